@@ -56,7 +56,7 @@ const APPEND_ENTRIES: readonly string[] = [
 
 /** Diagram labels of the messages between servers, and of clients' and operators' requests. */
 export const RAFT_LABELS: LabelTemplates = {
-  RequestVote: ['RequestVote, term {term}', 'RequestVote t{term}', 'RequestVote'],
+  RequestVote: ['RequestVote, term {term}', 'RequestVote'],
   RequestVoteReply: [
     '{voteGranted=yes}vote for {receiver}, term {term}',
     '{voteGranted=yes}vote for {receiver}',
@@ -74,7 +74,7 @@ export const RAFT_LABELS: LabelTemplates = {
     '{success=yes}ack up to index {matchIndex}',
     '{success=yes}ack #{matchIndex}',
     '{success=no}{conflict=}rejected: term is {term}',
-    '{success=no}{conflict=}rejected: t{term}',
+    '{success=no}{conflict=}rejected: term {term}',
     'mismatch at index {conflict.prevLogIndex}',
     'mismatch at #{conflict.prevLogIndex}',
   ],

@@ -14,6 +14,7 @@ const PLAYHEAD_ITEM: LegendItem = {
   swatch: [{ path: 'M13 0v14', width: 1, dash: '2 3' }],
   isPresent: () => true,
   tone: null,
+  isInStrip: true,
 };
 
 export interface DiagramLegendProps extends TimelineProps {

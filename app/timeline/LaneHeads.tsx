@@ -46,7 +46,10 @@ export function LaneHeads(props: LaneHeadsProps) {
       <ol
         ref={list}
         className={styles['heads']}
-        style={{ width: area.left - half, ...(overflow > 0 && { height: area.bottom }) }}
+        style={{
+          width: area.left - Math.min(half, 8),
+          ...(overflow > 0 && { height: area.bottom }),
+        }}
         data-scrolls={overflow > 0 || undefined}
         data-sockets={trace.data.guide?.showsSockets}
         aria-label="Nodes"

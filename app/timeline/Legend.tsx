@@ -1,6 +1,6 @@
 /**
- * Legend: a swatch and a label for each kind of visible mark. One row shows the items that fit, and
- * a button lists them all. An item in that list goes to the next mark of its kind.
+ * Legend: a swatch and a label for each kind of visible mark. A strip shows the marks that have no
+ * label of their own, and a button lists all. An item there goes to the next mark of its kind.
  */
 import { ChevronIcon } from '../ui/controls/icons.tsx';
 import { PopupButton } from '../ui/controls/OverlayButton.tsx';
@@ -26,11 +26,13 @@ export function Legend(props: LegendProps) {
   return (
     <>
       <ul className={styles.row} aria-label="Legend">
-        {props.items.map((item) => (
-          <li key={item.kind} className={styles.item}>
-            <Entry {...item} />
-          </li>
-        ))}
+        {props.items
+          .filter(({ isInStrip }) => isInStrip)
+          .map((item) => (
+            <li key={item.kind} className={styles.item}>
+              <Entry {...item} />
+            </li>
+          ))}
       </ul>
       <PopupButton
         button={{ className: styles.more, title: 'Show the full legend', children: LEGEND_LABEL }}

@@ -10,24 +10,24 @@ import { fit } from '../model/axis/view.ts';
 
 // The coordinates come from `testdata/calls.txt`.
 
-it('finds the event whose dot is under the pointer', () => {
-  expect(hitTest(scene(), { x: 219, y: 105 })).toEqual({ on: 'event', event: 3 });
+it('finds the event under the pointer, although it has no dot', () => {
+  expect(hitTest(scene(), { x: 219, y: 70 })).toEqual({ on: 'event', event: 3 });
 });
 
 it('cycles through the events at one point on repeated clicks', () => {
-  const spot = { x: 317, y: 271 };
+  const spot = { x: 317, y: 262 };
   expect(hitTest(scene(), spot)).toEqual({ on: 'event', event: 5 });
   expect(hitTest(scene(), spot, 5)).toEqual({ on: 'event', event: 6 });
   expect(hitTest(scene(), spot, 6)).toEqual({ on: 'event', event: 5 });
 });
 
 it('finds a message’s send near its start, and its delivery near its end', () => {
-  expect(hitTest(scene(), { x: 240, y: 141 })).toEqual({ on: 'event', event: 3 });
-  expect(hitTest(scene(), { x: 295, y: 234 })).toEqual({ on: 'event', event: 5 });
+  expect(hitTest(scene(), { x: 240, y: 122 })).toEqual({ on: 'event', event: 3 });
+  expect(hitTest(scene(), { x: 295, y: 220 })).toEqual({ on: 'event', event: 5 });
 });
 
 it('finds the loss, not the send, at the cross', () => {
-  expect(hitTest(scene(), { x: 671, y: 180 })).toEqual({ on: 'event', event: 13 });
+  expect(hitTest(scene(), { x: 671, y: 155 })).toEqual({ on: 'event', event: 13 });
 });
 
 it('finds an operation by the nearer end of its bar', () => {
@@ -36,7 +36,7 @@ it('finds an operation by the nearer end of its bar', () => {
 });
 
 it('finds a partition, the axis and the empty plot', () => {
-  expect(hitTest(scene(), { x: 540, y: 190 })).toEqual({ on: 'event', event: 10 });
+  expect(hitTest(scene(), { x: 540, y: 166 })).toEqual({ on: 'event', event: 10 });
   expect(hitTest(scene(), { x: 540, y: 371 })).toEqual({ on: 'axis' });
   expect(hitTest(scene(), { x: 900, y: 220 })).toEqual({ on: 'plot' });
 });

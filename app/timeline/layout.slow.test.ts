@@ -40,8 +40,6 @@ it('leaves a gap in a crashed node’s lane and labels network faults', async ()
     'paused',
     'clock or disk changed',
     'network change',
-    'event',
-    'start',
   ]);
 });
 
@@ -94,7 +92,7 @@ it('de-emphasises messages between servers when there are clients', () => {
   expect(quiet(['S1', 'S2'], { ms: 1, ...vote }, end)).toEqual([false]);
 });
 
-it('labels a long state above its lane when events leave no space inside', () => {
+it('labels a state inside its box, where routine timers take no space', () => {
   const beats = Array.from({ length: 60 }, (_, i) => {
     return {
       ms: 2 * i,
@@ -106,7 +104,7 @@ it('labels a long state above its lane when events leave no space inside', () =>
   });
   const { bands } = scene(buildIndex(buildTrace(['S1', 'S2'], beats)));
   expect(bands.map(({ label, top }) => label && [label.text, label.y < top])).toEqual([
-    ['leader', true],
+    ['leader', false],
   ]);
 });
 
@@ -308,7 +306,7 @@ it('draws density profiles for too many events, and reports what it omitted', ()
   expect(crowded.profiles).toHaveLength(7);
   expect(crowded.arrows.length).toBeLessThanOrEqual(120);
   expect(crowded.leftOut).toMatch(
-    /^[\d,]+ messages folded: .* density profiles; [\d,]+ messages and .* are not drawn: zoom in$/,
+    /^[\d,]+ messages folded: .* density profiles; .* and [\d,]+ messages are not drawn: zoom in$/,
   );
   const near = scene(traceIndex, { from: 100_000, until: 110_000 });
   expect(near.profiles).toEqual([]);
@@ -346,12 +344,9 @@ it('lists exactly the visible marks in the legend', () => {
     'partition',
     'call succeeded',
     'outcome unknown',
-    'waiting',
-    'event',
-    'start',
   ]);
   const early = scene(buildIndex(calls()), { from: 11_000, until: 19_000 });
-  expect(buildLegend(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok', 'waiting']);
+  expect(buildLegend(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok']);
 });
 
 it('does work proportional to the visible events, not to the length of the run', () => {

@@ -7,6 +7,8 @@ import type { Tone } from '../model/text/tone.ts';
 
 export interface LegendItem extends LegendEntry<Scene> {
   readonly tone: Tone | null;
+  /** False for a mark that has a label of its own, which the strip omits. */
+  readonly isInStrip: boolean;
 }
 
 /**
@@ -64,7 +66,6 @@ export const LEGEND_ORDER: readonly string[] = [
   'ok',
   'fail',
   'unknown',
-  'waiting',
   'blocked',
   'holds',
   'shares',
@@ -99,7 +100,12 @@ export function buildLegend(scene: Scene): readonly LegendItem[] {
     .filter(({ isPresent }) => isPresent(scene))
     .map((entry) => {
       const label = entry.getLabel?.(scene) ?? entry.label;
-      return { ...entry, label, tone: entry.getTone?.(scene) ?? null };
+      return {
+        ...entry,
+        label,
+        isInStrip: !entry.isLabelled?.(scene),
+        tone: entry.getTone?.(scene) ?? null,
+      };
     });
 }
 

@@ -50,7 +50,7 @@ it('draws a call that took effect after its timeout beside its bar', async () =>
   expect(buildLegend(scene).map(({ label }) => label)).not.toContain('cannot come next');
 });
 
-it('routes between one client’s calls along its lane, above or below it', () => {
+it('routes between one client’s calls just below their boxes', () => {
   const traceIndex = history(
     ['A', 'B'],
     [
@@ -60,15 +60,14 @@ it('routes between one client’s calls along its lane, above or below it', () =
       ['B', 'read 1', 80, 90],
     ],
   );
-  const { plot, bars, order } = draw(traceIndex, buildOrder(traceIndex, [0, 1, 2, 3]));
-  const [above = 0, under = 0] = plot.rows.map(({ y }) => y);
+  const { bars, order } = draw(traceIndex, buildOrder(traceIndex, [0, 1, 2, 3]));
   const between = (from: number, to: number) => {
     const aisles = order!.path.slice(4 * from + 1, 4 * to - 1).map(({ y }) => y);
     expect(aisles).toHaveLength(2);
     return aisles;
   };
-  for (const y of between(0, 1)) expect((y - bars[0]!.bottom) * (above - y)).toBeGreaterThan(0);
-  for (const y of between(2, 3)) expect((bars[2]!.top - y) * (y - under)).toBeGreaterThan(0);
+  for (const y of between(0, 1)) expect(y - bars[0]!.bottom).toBeCloseTo(5);
+  for (const y of between(2, 3)) expect(y - bars[2]!.bottom).toBeCloseTo(5);
 });
 
 it('keeps simultaneous points apart and inside their bars', () => {

@@ -38,7 +38,7 @@ it('paints faults as glyphs, lane gaps and a strip above the lanes', async () =>
 
 it('paints a lost message with a cross and no arrowhead', () => {
   const lines = paintToText(scene()).split('\n');
-  const lost = lines.findIndex((line) => line.startsWith('line 1.3 message: 614.5,107.4'));
+  const lost = lines.findIndex((line) => line.startsWith('line 1.5 message: 612'));
   expect(lines[lost + 1]).toMatch(/^line 5 paper/);
   expect(lines.filter((line) => line.startsWith('line 2.2 bad'))).toHaveLength(1);
 });

@@ -4,9 +4,9 @@
  * testing and the legend all read the scene.
  */
 import { annotations } from './marks/protocol/annotations.ts';
-import { arrows } from './marks/arrows.ts';
+import { arrows, lossRoom } from './marks/arrows.ts';
 import { attempts } from './marks/attempts.ts';
-import { bands } from './marks/bands.ts';
+import { bands } from './marks/lane/bands.ts';
 import { bars } from './marks/bars.ts';
 import { batches } from './marks/batches.ts';
 import { breaks } from './marks/axis/breaks.ts';
@@ -24,14 +24,14 @@ import { finalValues } from './marks/values/final-values.ts';
 import { faults } from './marks/faults.ts';
 import { previousRun } from './marks/previous-run.ts';
 import { held } from './marks/values/stored-values.ts';
-import { holdings } from './marks/locks.ts';
-import { inbox } from './marks/inbox.ts';
-import { lanes } from './marks/lanes.ts';
+import { holdings } from './marks/lane/locks.ts';
+import { inbox } from './marks/lane/inbox.ts';
+import { lanes } from './marks/lane/lanes.ts';
 import { lasso } from './marks/axis/lasso.ts';
 import { leases } from './marks/strips/leases.ts';
 import { margin } from './marks/races/margin.ts';
 import { order } from './marks/order.ts';
-import { outages } from './marks/outages.ts';
+import { outages } from './marks/lane/outages.ts';
 import { past } from './marks/past.ts';
 import { notes } from './marks/protocol/notes.ts';
 import { profiles } from './marks/overview/profiles.ts';
@@ -40,12 +40,12 @@ import { readRounds } from './marks/strips/read-rounds.ts';
 import { requestPath } from './marks/request-path.ts';
 import { rings } from './marks/rings.ts';
 import type { Plot } from './plot/plot.ts';
-import { captions } from './marks/step-captions.ts';
-import { steps } from './marks/steps.ts';
+import { captions, steps } from './marks/steps.ts';
+import { timeouts } from './marks/lane/timeouts.ts';
 import { ticks } from './marks/axis/ticks.ts';
 import { verdictRoom, verdicts } from './marks/verdicts.ts';
 import { partitions } from './marks/partitions.ts';
-import { works } from './marks/busy.ts';
+import { works } from './marks/lane/busy.ts';
 import { waits } from './marks/waits.ts';
 
 /**
@@ -59,9 +59,9 @@ export const MARKS = {
   cycle,
   lasso,
   races,
-  steps,
   finalValues,
   dots,
+  lossRoom,
   profiles,
   margin,
   bars,
@@ -81,13 +81,15 @@ export const MARKS = {
   leases,
   readRounds,
   attempts,
+  steps,
   captions,
+  timeouts,
+  bands,
   logNotes,
   arrows,
   waits,
   overview,
   notes,
-  bands,
   works,
   cones,
   requestPath,

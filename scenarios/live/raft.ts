@@ -122,8 +122,8 @@ const GUIDE: Guide = {
     ...LABELS,
     operations: {
       ...LABELS.operations,
-      AddServer: ['{outcome=ok}add {newServer}  ok', '{outcome=pending}add {newServer}'],
-      RemoveServer: ['{outcome=ok}remove {oldServer}  ok', '{outcome=pending}remove {oldServer}'],
+      AddServer: ['{outcome=ok}add {newServer}: ok', '{outcome=pending}add {newServer}'],
+      RemoveServer: ['{outcome=ok}remove {oldServer}: ok', '{outcome=pending}remove {oldServer}'],
     },
   },
   claims: {

@@ -42,6 +42,7 @@ export const FAMILY: Family = {
     words: {
       term: 'epoch',
       roles: { leads: 'Master', follows: 'member' },
+      leadsAcrossTerms: true,
       // Replies from the record servers contain the whole record, so show only the status.
       says: { ...RAFT_SAYS, ClientReply: '{status}' },
       // Lanes are labelled only when a member is stopped or blocked.

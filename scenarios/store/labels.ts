@@ -56,20 +56,20 @@ export const LABELS: DiagramLabels = {
   },
   operations: {
     get: [
-      '{error=alias_not_found}get {key}  not found',
+      '{error=alias_not_found}get {key}: not found',
       '{error=alias_not_found}not found',
-      '{error=wrong_peer}get {key}  failed: wrong node',
+      '{error=wrong_peer}get {key}: wrong node',
       '{error=wrong_peer}wrong node',
     ],
     put: [
-      '{error=alias_already_exists}put {key}={content}  rejected',
-      '{error=alias_already_exists}put  rejected',
+      '{error=alias_already_exists}put {key}={content}: rejected',
+      '{error=alias_already_exists}put: rejected',
       '{error=alias_already_exists}rejected',
     ],
     compare_and_swap: [
-      '{outcome=ok}CAS {comparand}→{content}  ok',
+      '{outcome=ok}CAS {comparand}→{content}: ok',
       '{outcome=ok}CAS  ok',
-      '{error=unmatched_content}CAS {comparand}→{content}  rejected',
+      '{error=unmatched_content}CAS {comparand}→{content}: rejected',
       '{error=unmatched_content}CAS  rejected',
     ],
   },

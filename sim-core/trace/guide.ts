@@ -125,6 +125,8 @@ export interface DisplayNames {
   readonly term?: string;
   /** The protocol's names for a leader and a follower. */
   readonly roles?: { readonly leads: string; readonly follows: string };
+  /** True if a leader starts new terms itself, and so leads until it resigns. */
+  readonly leadsAcrossTerms?: boolean;
   /**
    * Limits `fields` and `reads` to messages that have one of these fields. Defaults to all
    * messages.

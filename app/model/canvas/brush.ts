@@ -82,10 +82,10 @@ export function strokeBox(
 }
 
 /**
- * Returns the corner radius of an operation's bar. Narrow bars are square, to avoid a pill shape.
+ * Returns the corner radius of a box on a lane. Narrow boxes are square, to avoid a pill shape.
  */
 export function getCornerRadius({ left, right, top, bottom }: Box): number {
-  return right - left < 12 ? 0 : Math.min(6, (bottom - top) / 4, (right - left) / 4);
+  return right - left < 12 ? 0 : Math.min(4, (bottom - top) / 4, (right - left) / 4);
 }
 
 export function fillDisc(brush: Brush, x: number, y: number, radius: number): void {

@@ -19,6 +19,18 @@ export function textWidth(text: string, face: FontFace, size: number = FONT_SIZE
   return measureEms(text) * size * STRETCH[face];
 }
 
+/** Returns the length to which a text must be cut, with its ellipsis, to fit a width. */
+export function countFitting(text: string, face: FontFace, width: number): number {
+  let rest = width / (FONT_SIZE * STRETCH[face]);
+  let fitting = 0;
+  for (let i = 0; i < text.length; i++) {
+    if (rest >= LETTER_EMS) fitting = i + 1;
+    rest -= measureEms(text.charAt(i));
+    if (rest < 0) return fitting;
+  }
+  return text.length;
+}
+
 const LETTER_EMS = 0.585;
 const ASCII_EMS = Array.from({ length: 128 }, (_, code) =>
   measureLetter(String.fromCharCode(code)),

@@ -6,7 +6,6 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { TERM_TINT } from '../../timeline/marks/bands.ts';
 
 const css = readFileSync(new URL('../../ui/style/tokens.css', import.meta.url), 'utf8');
 const THEMES = [
@@ -32,24 +31,24 @@ const MIN_DISTANCE = 6;
 
 describe.each(THEMES)('term colours of the %s theme', (_name, text) => {
   const terms = [0, 1, 2, 3, 4, 5].map((term) => colour(text, `term-${term}-soft`));
-  const lane = colour(text, 'lane');
 
   it.each(Object.entries(VISION_MATRICES))('are distinguishable with %s vision', (_eye, matrix) => {
-    for (const tint of [TERM_TINT.faint, TERM_TINT.strong]) {
-      const seen = terms.map((term) => lab(simulateVision(matrix, blend(term, lane, tint))));
-      seen.forEach((one, i) => {
-        for (const other of seen.slice(i + 1))
-          expect(labDistance(one, other)).toBeGreaterThan(MIN_DISTANCE);
-      });
-    }
+    const seen = terms.map((term) => lab(simulateVision(matrix, term)));
+    seen.forEach((one, i) => {
+      for (const other of seen.slice(i + 1))
+        expect(labDistance(one, other)).toBeGreaterThan(MIN_DISTANCE);
+    });
   });
 
-  it.each(['strong', 'faint'] as const)('keep text readable on their %s tints', (tint) => {
-    const ink = luminance(colour(text, 'ink'));
-    for (const term of terms) {
-      const ground = luminance(blend(term, lane, TERM_TINT[tint]));
-      const [low, high] = [Math.min(ink, ground), Math.max(ink, ground)];
-      expect((high + 0.05) / (low + 0.05)).toBeGreaterThanOrEqual(4.5);
+  it.each([0, 1, 2, 3, 4, 5])('keep text readable on the boxes of term %i', (term) => {
+    const [edge, tint] = [`term-${term}`, `term-${term}-soft`];
+    for (const pair of [
+      ['ink', tint],
+      [edge, tint],
+      ['paper', edge],
+    ]) {
+      const both = pair.map((token) => luminance(colour(text, token)) + 0.05);
+      expect(Math.max(...both) / Math.min(...both)).toBeGreaterThanOrEqual(4.5);
     }
   });
 });
@@ -59,10 +58,6 @@ type Triple = readonly [number, number, number];
 function colour(text: string, token: string): Triple {
   const [, hex = ''] = new RegExp(`--${token}: #([0-9a-f]{6})`).exec(text) ?? [];
   return mapChannels((i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16) / 255);
-}
-
-function blend(a: Triple, b: Triple, fraction: number): Triple {
-  return mapChannels((i) => (a[i] ?? 0) * fraction + (b[i] ?? 0) * (1 - fraction));
 }
 
 /** Converts a colour to linear RGB and applies a vision matrix. */

@@ -87,14 +87,14 @@ export function demandForLaneText(
   const { trace, spans, operations } = traceIndex;
   const bars = operations.longest(story, MAX_INTERVALS).map((number): Demand => {
     const labels = getBarLabels(traceIndex, spans.operations[number]!);
-    const width = Math.min(170, textWidth(labels[1] ?? labels[0] ?? '', 'words') + 12);
+    const width = Math.min(190, textWidth(labels[1] ?? labels[0] ?? '', 'value') + 14);
     const [from, until] = [operations.starts[number]!, operations.ends[number]!];
     return { from, until, width, rank: 'text' };
   });
   const { stays, intervals } = getLaneValues(traceIndex, options);
   const values = intervals.longest(story, MAX_INTERVALS).map((number): Demand => {
     const { from, until, brief } = stays[number]!;
-    return { from, until, width: Math.min(120, textWidth(brief, 'value') + 30), rank: 'text' };
+    return { from, until, width: Math.min(120, textWidth(brief, 'value') + 20), rank: 'text' };
   });
   if (!trace.data.isStepwise) return [...bars, ...values];
   return [...bars, ...values]

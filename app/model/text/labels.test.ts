@@ -20,9 +20,9 @@ const put: Operation = {
 
 it('labels a call and its outcome, from longest to shortest', () => {
   expect(getOperationLabels(put)).toEqual([
-    'put car=roadster  ok',
-    'put roadster  ok',
-    'put  ok',
+    'put car=roadster: ok',
+    'put roadster: ok',
+    'put: ok',
     'ok',
   ]);
 });
@@ -31,7 +31,7 @@ it('labels reads, rejections and unknown outcomes', () => {
   const get = { ...put, name: 'get', args: { alias: 'car' } };
   expect(getOperationLabels({ ...get, value: 'sedan' })[0]).toBe('get car → sedan');
   const write = { ...put, name: 'write', key: 'state machine', args: { value: 3 }, value: 3 };
-  expect(getOperationLabels(write)).toEqual(['write 3  ok', 'write 3  ok', 'write  ok', 'ok']);
+  expect(getOperationLabels(write)).toEqual(['write 3: ok', 'write 3: ok', 'write: ok', 'ok']);
   const asked = { ...put, name: 'acquire', key: '', args: { owner: 'A' } };
   const granted = { ...asked, value: { granted: true, owner: 'A' } };
   expect(getOperationLabels(granted)[0]).toBe('acquire owner A → granted true, owner A');
@@ -40,7 +40,7 @@ it('labels reads, rejections and unknown outcomes', () => {
   const rejected = { ...put, outcome: 'fail', error: 'alias_already_exists' } as const;
   expect(getOperationLabels(rejected)[3]).toBe('alias_already_exists');
   const unknown = { ...put, outcome: 'info', error: 'timeout' } as const;
-  expect(getOperationLabels(unknown)[0]).toBe('put car=roadster  unknown: timeout');
+  expect(getOperationLabels(unknown)[0]).toBe('put car=roadster: unknown: timeout');
 });
 
 it('counts the records in a list', () => {
@@ -48,31 +48,31 @@ it('counts the records in a list', () => {
   const called = { ...put, name: 'on_update', args: { messages }, value: messages };
   expect(getOperationLabels(called)[0]).toBe('on_update 2 messages → 2 results');
   const one = { ...called, args: { messages: messages.slice(1) }, value: null };
-  expect(getOperationLabels(one)[0]).toBe('on_update 1 message  ok');
+  expect(getOperationLabels(one)[0]).toBe('on_update 1 message: ok');
 });
 
 it('shows a swap’s old and new values, whether or not it succeeded', () => {
   const args = { alias: 'car', comparand: 'free', content: 'sedan' };
   const swap = { ...put, name: 'compare_and_swap', args, value: 'free' };
   expect(getOperationLabels(swap)).toEqual([
-    'compare_and_swap car free→sedan  ok',
-    'compare_and_swap free→sedan  ok',
-    'compare_and_swap  ok',
+    'compare_and_swap car free→sedan: ok',
+    'compare_and_swap free→sedan: ok',
+    'compare_and_swap: ok',
     'ok',
   ]);
   const rejected = { ...swap, outcome: 'fail', error: 'unmatched_content' } as const;
-  expect(getOperationLabels(rejected)[1]).toBe('compare_and_swap free→sedan  unmatched_content');
+  expect(getOperationLabels(rejected)[1]).toBe('compare_and_swap free→sedan: unmatched_content');
 });
 
 it('shows the value that a write replaced, if the reply has it', () => {
   const write = { ...put, name: 'get_update', key: 'n', value: '10' };
   const words = getOperationLabels({ ...write, args: { alias: 'n', content: '11' } });
-  expect(words.slice(0, 2)).toEqual(['get_update n=11  was 10', 'get_update 11  was 10']);
+  expect(words.slice(0, 2)).toEqual(['get_update n=11: was 10', 'get_update 11: was 10']);
 });
 
 it('names further arguments', () => {
   const args = { alias: 'car', content: 'sedan', expiry: 7 };
-  expect(getOperationLabels({ ...put, args })[0]).toBe('put car=sedan expiry 7  ok');
+  expect(getOperationLabels({ ...put, args })[0]).toBe('put car=sedan expiry 7: ok');
 });
 
 it('labels a request with its arguments and a reply with its value', () => {

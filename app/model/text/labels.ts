@@ -43,8 +43,7 @@ export function getOperationLabels(raw: Operation, guide: Guide = {}): string[] 
   const outcome = hasResult
     ? `→ ${formatShortData(value, MAX_VALUE_LENGTH)}`
     : formatOutcome(operation);
-  // An arrow needs only one space.
-  const gap = outcome.startsWith('→') ? ' ' : '  ';
+  const gap = outcome === '' ? '' : outcome.startsWith('→') ? ' ' : ': ';
   const names = isLiteral
     ? getLiteralCallLabels(name, { ...(key !== '' && { key }), ...args })
     : getCallLabels(name, args);

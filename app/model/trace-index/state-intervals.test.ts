@@ -5,10 +5,10 @@ import { buildTrace, type EventSpec } from '../../timeline/testing/build-trace.t
 it('finds the intervals of a node’s non-resting states', () => {
   const trace = buildTrace(
     ['A'],
-    [step(0, 'thinking'), step(10, 'waiting'), step(30, 'idle'), step(40)],
+    [step(0, 'voting'), step(10, 'waiting'), step(30, 'idle'), step(40)],
   );
   expect(computeStateIntervals(trace.data).map(formatInterval)).toEqual([
-    'thinking 0..10',
+    'voting 0..10',
     'waiting 10..30',
   ]);
 });
@@ -21,8 +21,8 @@ it('shows a resting state if the guide gives it a display name', () => {
 });
 
 it('extends the last state to the end of the run', () => {
-  const trace = buildTrace(['A'], [step(5, 'thinking'), step(40)]);
-  expect(computeStateIntervals(trace.data).map(formatInterval)).toEqual(['thinking 5..40']);
+  const trace = buildTrace(['A'], [step(5, 'voting'), step(40)]);
+  expect(computeStateIntervals(trace.data).map(formatInterval)).toEqual(['voting 5..40']);
 });
 
 it('names nested and parallel states', () => {

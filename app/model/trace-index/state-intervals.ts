@@ -18,7 +18,7 @@ export interface StateInterval {
   readonly until: number;
   /** The step that entered the state. */
   readonly step: number;
-  /** States of the parts that are not resting: `thinking`, `waiting`. */
+  /** States of the parts that are not resting: `voting`, `waiting`. */
   readonly states: readonly string[];
   /** The node's term, in protocols that elect a leader. `stance` is its role in that term. */
   readonly term: number | null;
@@ -28,6 +28,8 @@ export interface StateInterval {
 /** Resting states, in which a part does nothing worth showing unless it has an election term. */
 const RESTING = new Set([
   'idle',
+  'thinking',
+  'pausing',
   'serving',
   'ready',
   'done',
@@ -47,6 +49,7 @@ export function computeStateIntervals(
 ): StateInterval[] {
   const stances = findRoles(data);
   const changes = listMachineChanges(data, stances || carried ? TERM_FIELDS : undefined);
+  const keepsRole = data.guide?.words?.leadsAcrossTerms ?? false;
   const names = data.guide?.words?.states ?? {};
   // A state with a display name never counts as resting. For example, `stopped` matters in the
   // `ring` family.
@@ -56,10 +59,28 @@ export function computeStateIntervals(
     const { lane, step } = changes[from]!;
     while (changes[next]?.lane === lane && changes[next]?.step === step) next++;
     const stance = (step === 0 ? carried?.get(lane) : undefined) ?? stances?.get(step) ?? null;
-    lanes[lane]?.change({ at: data.at[step] ?? 0, changes: changes.slice(from, next), stance });
+    lanes[lane]?.change({
+      at: data.at[step] ?? 0,
+      changes: changes.slice(from, next),
+      stance,
+      keepsRole,
+    });
   }
   const stateRanges = lanes.flatMap((lane) => lane.close(data.ends));
-  return stateRanges.flatMap((interval) => withDisplayNames(interval, names));
+  return joinEqual(stateRanges.flatMap((interval) => withDisplayNames(interval, names)));
+}
+
+/** Joins neighbours that have the same display names. */
+function joinEqual(intervals: readonly StateInterval[]): StateInterval[] {
+  const joined: StateInterval[] = [];
+  for (const next of intervals) {
+    const last = joined.at(-1);
+    const follows =
+      last?.lane === next.lane && last.strand === next.strand && last.until === next.from;
+    if (follows && isSame(last, next)) joined[joined.length - 1] = { ...last, until: next.until };
+    else joined.push(next);
+  }
+  return joined;
 }
 
 /**
@@ -78,6 +99,8 @@ function withDisplayNames(interval: StateInterval, names: Names): StateInterval[
 interface StepChanges {
   readonly at: number;
   readonly changes: readonly MachineChange[];
+  /** True if a new term leaves the role as it is. */
+  readonly keepsRole: boolean;
   /** The role that the step reported. */
   readonly stance: ElectionRole | null;
 }
@@ -130,8 +153,8 @@ class IntervalTracker {
     private readonly resting: ReadonlySet<string>,
   ) {}
 
-  change({ at, changes, stance }: StepChanges): void {
-    for (const change of changes) this.partOf(change.part).change(change);
+  change({ at, changes, stance, keepsRole }: StepChanges): void {
+    for (const change of changes) this.partOf(change.part).change(change, keepsRole);
     if (stance) for (const { part } of changes) this.partOf(part).stance = stance;
     const look = getAppearance([...this.parts.values()], this.resting);
     if (isSame(look, this.look)) return;
@@ -159,16 +182,16 @@ class PartTracker {
   term: number | null = null;
   stance: ElectionRole = 'follows';
 
-  change({ field, value }: MachineChange): void {
-    if (field !== '') this.enter(typeof value === 'number' ? value : null);
+  change({ field, value }: MachineChange, keepsRole: boolean): void {
+    if (field !== '') this.enter(typeof value === 'number' ? value : null, keepsRole);
     else if (this.state !== stateName(value)) {
       this.state = stateName(value);
       if (this.stance === 'stands' || this.state === '') this.stance = 'follows';
     }
   }
 
-  private enter(term: number | null): void {
-    if (this.term !== term) this.stance = 'follows';
+  private enter(term: number | null, keepsRole: boolean): void {
+    if (this.term !== term && !keepsRole) this.stance = 'follows';
     this.term = term;
   }
 }

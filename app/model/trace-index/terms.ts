@@ -5,7 +5,7 @@
  * - A run has terms if one of its parts reports the fact `stands` or `leads`.
  * - A part's term is the context field that has one of the names in `TERM_FIELDS`.
  * - A part is leader from the step that reports `leads` until it reports `resigns` or its term
- *   changes.
+ *   changes. The guide's `leadsAcrossTerms` lifts the second limit.
  * - A part is a candidate from the step that reports `stands` until its state changes.
  */
 import { getFields } from '../../../sim-core/base/fields.ts';

@@ -18,23 +18,26 @@ import { getLabelsOfMessage, type MessageLabels } from '../../model/figure/messa
 import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
+import { bars } from './bars.ts';
+import { isCrossed } from './clear-spots.ts';
+import { createGrouper } from './label-groups.ts';
+import { findCovered } from './lane-boxes.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { addCount } from '../../model/figure/fold/repeats.ts';
 
 /** A longer label would reach other arrows, and be mistaken for theirs. */
 const MAX_LENGTH = 30;
 
-const LATE_WIDTH = 400;
-
 /** Costs of a position. A position is clear if it costs less than one crossing. */
-const COST = { onOwnLine: 3, offMiddle: 6, neighbour: 4, crossing: 10, onLane: 26 } as const;
-const MAX_COST = { clear: 9, ordinary: 45, key: 100 } as const;
+const COST = { onOwnLine: 6, offMiddle: 6, neighbour: 4, crossing: 20, onStub: 26 } as const;
+const COVER_COST = { nothing: 0, line: 9, box: 60 } as const;
+const MAX_COST = { clear: 14, ordinary: 45, key: 180 } as const;
 
 /** Another arrow within this distance of a label is a neighbour. */
 const CLEARANCE = 14;
 
 /** A run of steps has long, flat arrows. A label must be on its own, or clear above and below. */
-const IN_STEPS = { clearance: 9, neighbour: COST.crossing } as const;
+const IN_STEPS = { clearance: 9, neighbour: 15 } as const;
 
 /** Positions to try along the arrow: the middle first, then towards the ends. */
 const POSITIONS = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86, 0.07, 0.93] as const;
@@ -57,21 +60,23 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
     arrow.reason = placeReason(drawing, arrow, reasons);
   }
   const { trace } = drawing.traceIndex;
+  const getGroup = createGrouper(drawing, front);
   const named = new Set<string>();
-  for (const arrow of sortByPriority(chosen).filter((one) => needsLabel(drawing, one))) {
+  const waiting = sortByPriority(chosen).filter((one) => needsLabel(drawing, one));
+  const place = (arrow: (typeof labelled)[number], mustBeClear: boolean): void => {
     const { texts, isError } = getArrowLabels(trace, arrow);
     arrow.isError = isError;
-    // A broadcast is labelled once, but in a run of steps a late message is far from the others.
-    const isLate =
-      trace.data.isStepwise && arrow.points.at(-1)!.x - arrow.points[0]!.x > LATE_WIDTH;
-    const broadcast = `${trace.cause(arrow.sent)} ${texts[0]} ${isLate}`;
-    if (named.has(broadcast)) continue;
+    const group = `${getGroup(arrow)} ${texts[0]}`;
+    if (named.has(group)) return;
     const isKey = arrow.isKey || isError || arrow.repeats || trace.data.isStepwise;
-    const importance = isKey ? 'key' : isInFront(arrow) ? 'ordinary' : 'clear';
+    const importance = mustBeClear ? 'clear' : isKey ? 'key' : 'ordinary';
     const wanted = { text: texts.at(-1) ?? '', size: FONT_SIZE, maxCost: MAX_COST[importance] };
     arrow.label = placeLabel(drawing, arrow, front, wanted);
-    if (arrow.label) named.add(broadcast);
-  }
+    if (arrow.label) named.add(group);
+  };
+  // Another arrow of the group may have a clear place for the label.
+  if (front.length <= MAX_IMPROVED) for (const arrow of waiting) place(arrow, true);
+  for (const arrow of waiting) place(arrow, false);
   return labelled;
 }
 
@@ -84,13 +89,22 @@ function improveLabels(
   // A moving diagram is laid out for every frame, and its labels should not keep changing.
   if (front.length > MAX_IMPROVED || drawing.plot.isLive) return arrows;
   const { placer, fontSize, traceIndex } = drawing;
+  const { trace } = traceIndex;
+  const calls = bars.layOut(drawing);
   const improved = arrows.map((arrow) => ({ ...arrow }));
   const sizes = [...new Set([fontSize, FONT_SIZE])];
   for (const arrow of sortByPriority(improved)) {
     const { label } = arrow;
     if (!label) continue;
-    const choices = getArrowLabels(traceIndex.trace, arrow)
-      .texts.filter((text) => text.length <= MAX_LENGTH || text === label.text)
+    // A request need not repeat the text of the call that it leaves.
+    const call = calls.find(
+      ({ left, begun }) =>
+        left === arrow.points[0]?.x && trace.lane(begun) === trace.lane(arrow.sent),
+    );
+    const { texts } = getArrowLabels(trace, arrow);
+    const isRepeated = texts.slice(0, 1).some((text) => call?.label?.text.startsWith(text));
+    const choices = texts
+      .filter((text) => text === label.text || (text.length <= MAX_LENGTH && !isRepeated))
       .flatMap((text) => sizes.map((size) => ({ text, size, maxCost: MAX_COST.clear })));
     placer.remove(label);
     arrow.label =
@@ -132,18 +146,19 @@ interface WantedLabel {
 
 /** Places a label at its cheapest free position, or returns null if all cost too much. */
 function placeLabel(
-  { placer, plot, traceIndex }: Drawing,
+  drawing: Drawing,
   { points, end }: ArrowMark,
   front: readonly ArrowMark[],
   { text, size, maxCost }: WantedLabel,
 ): Label | null {
   const segment = longestSegment(points);
   if (!segment) return null;
+  const { placer, traceIndex } = drawing;
   let best: LabelAnchor | null = null;
   let limit = maxCost;
   // A label on a stub would hide it.
   const onOwnLine =
-    end === 'underway' && traceIndex.trace.data.isStepwise ? COST.onLane : COST.onOwnLine;
+    end === 'underway' && traceIndex.trace.data.isStepwise ? COST.onStub : COST.onOwnLine;
   const { clearance, neighbour } = traceIndex.trace.data.isStepwise
     ? IN_STEPS
     : { ...COST, clearance: 0 };
@@ -153,10 +168,10 @@ function placeLabel(
     if (offMiddle > limit) break;
     for (const spot of listAnchors(segment, fraction, size)) {
       const box = labelBox(text, 'words', spot);
-      const isOnLane = plot.rows.some(({ y, half }) => Math.abs(spot.y - y) < half + size / 2 + 4);
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
-      let cost = offMiddle + (isOnLane ? COST.onLane : 0) + (isOnLine ? onOwnLine : 0);
+      let cost = offMiddle + (isOnLine ? onOwnLine : 0);
       if (cost > limit || !placer.isFree(box)) continue;
+      cost += COVER_COST[findCovered(drawing, box)];
       // A label beside its arrow could be taken for a neighbour's. A label on its arrow cannot.
       const [top, bottom] = [box.top - clearance, box.bottom + clearance];
       const around = { left: box.left - CLEARANCE, right: box.right + CLEARANCE, top, bottom };
@@ -214,8 +229,8 @@ function listAnchors(
   ];
 }
 
-/** Horizontal distances from a ✕ to its reason. The larger ones leave room for a step's number. */
-const REASON_OFFSETS = [10, -10, 34, 54] as const;
+/** Offsets from a ✕ to its reason. */
+const REASON_OFFSETS = [0, -12, 12].flatMap((dy) => [10, -10].map((dx) => [dx, dy] as const));
 
 /**
  * Places the reason for a loss or delay beside its ✕ or kink.
@@ -236,10 +251,15 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
   const text = end === 'lost' ? getLossLabel(why) : delayed;
   const broadcast = `${trace.cause(arrow.sent)} ${text}`;
   if (given.has(broadcast) && !arrow.isEdited) return null;
-  const label = findFirst(REASON_OFFSETS, (offset) => {
-    const align = offset > 0 ? 'left' : 'right';
-    return placer.place(text, 'words', { x: spot.x + offset, y: spot.y, align });
+  const spots = REASON_OFFSETS.map(([dx, dy]): Label => {
+    return { text, x: spot.x + dx, y: spot.y + dy, align: dx > 0 ? 'left' : 'right' };
   });
+  const clear = spots.filter(
+    (one) =>
+      !isCrossed(drawing, one, 'words') &&
+      findCovered(drawing, labelBox(text, 'words', one)) !== 'box',
+  );
+  const label = findFirst([...clear, ...spots], (one) => placer.place(text, 'words', one));
   if (label) given.add(broadcast);
   return label;
 }

@@ -11,7 +11,6 @@ import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
 import { getFocus, type Focus } from '../plot/focus.ts';
 import { computeArrowPath, type ArrowPath } from './arrow-path.ts';
-import { stopAtSteps } from './steps.ts';
 import { overlaps } from '../../model/figure/fold/overview.ts';
 import { countRepeats, type Repeats } from '../../model/figure/fold/repeats.ts';
 import { isEditedByUser } from '../../model/figure/fold/rule.ts';
@@ -215,7 +214,7 @@ function layOutArrow(drawing: Drawing, message: MessageSpan): ArrowMark | null {
     message: -1,
     sent,
     until,
-    points: stopAtSteps(drawing, path),
+    points: path.points,
     end: path.end,
     fades: path.fades,
     delays: path.delays,

@@ -6,10 +6,13 @@
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { clipX, distance, line, pointAtX, towards } from '../../model/canvas/geometry.ts';
+import { clipX, line, pointAtX } from '../../model/canvas/geometry.ts';
 import type { Polyline, Point } from '../../model/canvas/geometry.ts';
 import { findStripBetween, type PartitionStrip } from './partitions.ts';
 import { findEventY } from './deferred.ts';
+import { measureLane } from './lane-boxes.ts';
+import type { Row } from '../plot/row-layout.ts';
+import { getContent } from '../../../sim-core/trace/annotations.ts';
 
 export interface ArrowPath {
   readonly points: Polyline;
@@ -19,9 +22,6 @@ export interface ArrowPath {
   /** Points where the message was delayed. */
   readonly delays: readonly Point[];
 }
-
-/** Gap between a dot's centre and the start or tip of an arrow. */
-const DOT_CLEARANCE = 5;
 
 /** Width of a message that is lost at the moment it is sent, on the Story axis. */
 const LOST_AT_ONCE = 24;
@@ -53,28 +53,30 @@ const STUB_GAP = 80;
  * visible or both are hidden.
  */
 function computeStub(
-  { plot, traceIndex }: Drawing,
+  drawing: Drawing,
   { sent, until, fate: outcome }: MessageSpan,
 ): ArrowPath | null {
+  const { plot, traceIndex } = drawing;
   const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
   if (from && to) return null;
   const [lane, peer] = [traceIndex.trace.lane(sent), traceIndex.trace.peerLane(sent)];
   const row = to ?? from;
   if (!row || peer < 0) return null;
   if (!from && outcome !== 'delivered') return null;
-  const here = { x: plot.xOf(from ? sent : until), y: row.y };
   const there = plot.xOf(from ? (until < 0 ? sent : until) : sent);
   const down = (from ? peer > lane : lane > peer) ? 1 : -1;
+  const own = from ? sent : until;
+  const here = { x: plot.xOf(own), y: findEdgeY(drawing, row, own, row.y + down) };
   const lean = Math.max(-2 * STUB, Math.min(2 * STUB, ((there - here.x) * STUB) / STUB_GAP));
   const beyond = { x: here.x + lean, y: here.y + down * STUB };
   const { left, right } = plot.area;
   if (Math.max(here.x, beyond.x) < left - 30 || Math.min(here.x, beyond.x) > right + 30)
     return null;
   if (from) {
-    const points = [towards(here, beyond, DOT_CLEARANCE - 1), beyond];
+    const points = [here, beyond];
     return { points, end: 'underway', fades: 'to', delays: [] };
   }
-  const points = [beyond, towards(beyond, here, distance(beyond, here) - DOT_CLEARANCE)];
+  const points = [beyond, here];
   return { points, end: 'head', fades: 'from', delays: [] };
 }
 
@@ -84,7 +86,7 @@ interface Endpoints {
   readonly row: number;
   readonly peer: number;
   readonly start: Point;
-  /** The y of the receiver's row. */
+  /** The y at which the arrow meets the receiver's row. */
   readonly target: number;
 }
 
@@ -92,11 +94,23 @@ function findEndpoints(drawing: Drawing, { sent, until }: MessageSpan): Endpoint
   const { plot } = drawing;
   const [from, to] = [plot.rowOf(sent), plot.peerRowOf(sent)];
   if (!from) return null;
-  const start = { x: plot.xOf(sent), y: findEventY(drawing, from, sent, to?.y) };
   // A message without a receiver points down, or up from the last lane.
   const aside = from.y + (from.row + 1 < plot.rows.length ? 40 : -40);
-  const target = to ? findEventY(drawing, to, until, from.y) : aside;
+  const start = { x: plot.xOf(sent), y: findEdgeY(drawing, from, sent, to?.y ?? aside) };
+  const target = to ? findEdgeY(drawing, to, until < 0 ? sent : until, from.y) : aside;
   return { drawing, row: from.row, peer: to?.row ?? -1, start, target };
+}
+
+/** The least distance from a lane's centre to an arrow's end. It leaves room for a dot. */
+const DOT_CLEARANCE = 2;
+
+/** Returns the y at which an arrow meets a lane: the edge of the box there that faces `towards`. */
+function findEdgeY(drawing: Drawing, row: Row, event: number, towards: number): number {
+  const { traceIndex, plot } = drawing;
+  if (getContent(traceIndex.trace.data) === 'spans')
+    return findEventY(drawing, row, event, towards);
+  const half = Math.max(DOT_CLEARANCE, measureLane(drawing, row, plot.xOf(event)));
+  return row.y + (towards > row.y ? half : -half);
 }
 
 function throughDelays(
@@ -110,8 +124,7 @@ function throughDelays(
   if (delays.length === 0 && message.fate === 'delivered' && isLoop(endpoints)) {
     return loopOver(start, last);
   }
-  const tip = message.fate === 'delivered' ? trimToDot(before, last) : last;
-  return [towards(start, delays[0] ?? tip, DOT_CLEARANCE - 1), ...delays, tip];
+  return [start, ...delays, last];
 }
 
 function findEndPoint(
@@ -179,7 +192,7 @@ function loopOver(start: Point, end: Point): Polyline {
     { x: start.x + inset, y },
     { x: end.x - inset, y },
   ];
-  return [towards(start, left, DOT_CLEARANCE - 1), left, right, trimToDot(right, end)];
+  return [start, left, right, end];
 }
 
 /** Returns the point of a loss or delay: at the partition that caused it, or near the receiver. */
@@ -192,10 +205,6 @@ function findStopPoint(
   const strip = why === 'partition' ? findStripBetween(drawing, at, row, peer) : null;
   const y = strip ? nearSide(strip, start.y) : justShort(start.y, target);
   return { x: drawing.plot.xOf(event), y };
-}
-
-function trimToDot(from: Point, to: Point): Point {
-  return towards(from, to, Math.max(0, distance(from, to) - DOT_CLEARANCE));
 }
 
 /** Returns a y just short of the receiver's lane, to show that the message never arrived. */

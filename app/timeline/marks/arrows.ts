@@ -4,7 +4,7 @@
  * may also still be in flight when the run ends.
  */
 import type { Brush } from '../../model/canvas/brush.ts';
-import { distance, distanceTo, type Point } from '../../model/canvas/geometry.ts';
+import { boxAround, distance, distanceTo, type Point } from '../../model/canvas/geometry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
@@ -75,6 +75,8 @@ export const arrows = {
       label: 'message',
       swatch: [{ path: 'M1 7h18M18 4l6 3-6 3z', color: 'message', fill: 'message' }],
       isPresent: ({ arrows }) => arrows.some(({ shape }) => shape === 'request'),
+      isLabelled: ({ arrows }) =>
+        arrows.some(({ shape, label }) => label !== null && shape === 'request'),
       findEvents: (traceIndex) =>
         findSends(traceIndex, (number) => traceIndex.replies[number] !== 1),
     },
@@ -86,6 +88,8 @@ export const arrows = {
         { path: 'M18 4l6 3-6 3z', color: 'reply', fill: 'reply' },
       ],
       isPresent: ({ arrows }) => arrows.some(({ shape }) => shape === 'reply'),
+      isLabelled: ({ arrows }) =>
+        arrows.some(({ shape, label }) => label !== null && shape === 'reply'),
       findEvents: (traceIndex) =>
         findSends(traceIndex, (number) => traceIndex.replies[number] === 1),
     },
@@ -97,6 +101,8 @@ export const arrows = {
         { path: 'M17 3.5l7 7m0-7l-7 7', color: 'bad', width: 2 },
       ],
       isPresent: ({ arrows }) => arrows.some(({ end }) => end === 'lost'),
+      isLabelled: ({ arrows }) =>
+        arrows.some(({ end, reason }) => end === 'lost' && reason !== null),
       findEvents: ({ spans }) =>
         spans.messages.filter(({ fate: outcome }) => outcome === 'lost').map(({ until }) => until),
     },
@@ -122,6 +128,16 @@ export const arrows = {
       findEvents: ({ spans }) => spans.messages.flatMap(({ delays }) => delays),
     },
   ] satisfies readonly LegendEntry<Arrows>[],
+};
+
+/** Keeps all text off the crosses of lost messages. */
+export const lossRoom = {
+  layOut(drawing: Drawing): null {
+    for (const { end, points } of getArrowLayout(drawing).front) {
+      if (end === 'lost') drawing.placer.block(boxAround(points.at(-1)!, 12, 10));
+    }
+    return null;
+  },
 };
 
 /** Hit radii. A finger is wider than a line, and so is a ✕. */

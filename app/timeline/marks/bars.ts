@@ -1,5 +1,5 @@
 /**
- * Client operations, drawn as bars beside their lanes from invocation to response, with the
+ * Client operations, drawn as bars on their lanes from invocation to response, with the
  * outcome.
  */
 import { getContent } from '../../../sim-core/trace/annotations.ts';
@@ -15,6 +15,7 @@ import { drawLabel, type Brush } from '../../model/canvas/brush.ts';
 import { getIntervalEmphasis, type Drawing } from '../plot/drawing.ts';
 import {
   contains,
+  overlaps,
   type Box,
   type Label,
   type Polyline,
@@ -22,17 +23,18 @@ import {
 } from '../../model/canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
-import { isCrossed, listClearSpots } from './clear-spots.ts';
+import { isCrossed, listClearSpots, listSpots } from './clear-spots.ts';
+import { getDotBoxes } from './dots.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import { findDiscsIn } from './steps.ts';
+import { findCovered } from './lane-boxes.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import {
   findFirst,
   fitFontSize,
+  labelBox,
   LINE_HEIGHT,
-  CHARACTER_WIDTH,
   textWidth,
 } from '../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
@@ -62,10 +64,11 @@ export const bars = {
    * that order.
    */
   layOut(drawing: Drawing): readonly BarMark[] {
-    const route = getRoute(drawing);
-    const bars = getBars(drawing);
-    order.layOut(drawing);
-    return addLabels(drawing, bars, route);
+    return memoize(labelledCache, drawing, () => {
+      const bars = getBars(drawing);
+      order.layOut(drawing);
+      return addLabels(drawing, bars, getRoute(drawing));
+    });
   },
 
   paint(brush: Brush, { bars }: Bars, palette: Palette): void {
@@ -79,7 +82,7 @@ export const bars = {
       // Arrows pass over the bars, so the text needs a halo.
       const halo = palette[label && contains(bar, label) ? fill : 'paper'];
       brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
-      drawLabel(brush, label, { face: 'words', color: palette[line], halo });
+      drawLabel(brush, label, { face: 'value', color: palette[line], halo });
     }
     brush.globalAlpha = 1;
   },
@@ -98,6 +101,8 @@ export const bars = {
       label: 'call succeeded',
       swatch: [{ path: BAR, color: 'ok', fill: 'okSoft' }],
       isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'ok'),
+      isLabelled: ({ bars }) =>
+        bars.some(({ outcome, label }) => label !== null && outcome === 'ok'),
       findEvents: ({ spans }) => findEndEvents(spans, 'ok'),
     },
     {
@@ -111,6 +116,8 @@ export const bars = {
       label: 'call failed',
       swatch: [{ path: BAR, color: 'fail', fill: 'failSoft', dash: '4 2' }],
       isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'fail'),
+      isLabelled: ({ bars }) =>
+        bars.some(({ outcome, label }) => label !== null && outcome === 'fail'),
       findEvents: ({ spans }) => findEndEvents(spans, 'fail'),
     },
     {
@@ -120,6 +127,8 @@ export const bars = {
         { path: 'M24 2H1v10h23l-3-2 3-2-3-2 3-2-3-1z', color: 'unknown', fill: 'unknownSoft' },
       ],
       isPresent: ({ bars }) => bars.some(({ outcome }) => outcome === 'info'),
+      isLabelled: ({ bars }) =>
+        bars.some(({ outcome, label }) => label !== null && outcome === 'info'),
       findEvents: ({ spans }) =>
         spans.operations.filter(({ outcome }) => outcome === 'info').map(({ begun }) => begun),
     },
@@ -138,10 +147,11 @@ const MIN_DENSE_WIDTH = 8;
 const MAX_LABELLED = 80;
 const PADDING = 5;
 /** Minimum height of a bar that can hold a label. */
-const MIN_LABEL_HEIGHT = 15;
+const MIN_LABEL_HEIGHT = 14;
 /** Distance from a bar's edge to the centre of a label above or below it. */
-const LABEL_OFFSET = 9;
+const LABEL_OFFSET = 12;
 
+const labelledCache = new WeakMap<Drawing, readonly BarMark[]>();
 const cache = new WeakMap<Drawing, readonly BarMark[]>();
 
 /** Returns the bars without their labels. Spans have a mark of their own. */
@@ -193,7 +203,7 @@ function mapEventsToOperations(traceIndex: TraceIndex): ReadonlyMap<number, numb
   });
 }
 
-/** Adds labels that avoid the order's ticks and the steps' discs. */
+/** Adds labels that avoid the order's ticks. */
 function addLabels(
   drawing: Drawing,
   bars: readonly BarMark[],
@@ -206,10 +216,7 @@ function addLabels(
   const isCrowded = bars.length > MAX_LABELLED || hasTooManyBars(drawing);
   const label = isCrowded ? placeInnerLabel : placeBestLabel;
   return bars.map((bar) => {
-    const taken = [occupied.get(bar.begun) ?? EMPTY_RANGE, ...findDiscsIn(drawing, bar)];
-    const left = Math.min(...taken.map((range) => range.left));
-    const right = Math.max(...taken.map((range) => range.right));
-    const own = label(drawing, bar, { left, right });
+    const own = label(drawing, bar, occupied.get(bar.begun) ?? EMPTY_RANGE);
     const placed = own?.text ? own : (placeOverWitness(drawing, bar) ?? own);
     if (placed || !isHistory) return { ...bar, label: placed };
     // In a history, a label over the order's tick is better than none.
@@ -224,7 +231,7 @@ function placeOverWitness(drawing: Drawing, bar: BarMark): Label | null {
   if (!evidence.includes(bar.begun) && !evidence.includes(bar.ended)) return null;
   const operation = traceIndex.spans.operations[bar.operation]!;
   const text = getBarLabels(traceIndex, operation).at(-1) || operation.name;
-  const x = Math.min(bar.left + PADDING, plot.area.right - textWidth(text, 'words'));
+  const x = Math.min(bar.left + PADDING, plot.area.right - textWidth(text, 'value'));
   return { text, x: Math.max(x, plot.area.left + PADDING), y: centreY(bar), align: 'left' };
 }
 
@@ -253,25 +260,20 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
   };
 }
 
-/**
- * Places the longest label that fits. A label beside the bar is preferred to a shorter one inside
- * it, which would omit the written value or the error.
- */
+/** Places the longest label that fits inside. The shortest says little, so it comes last. */
 function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation) return null;
-  const labels = getBarLabels(drawing.traceIndex, operation, countRoom(drawing, bar, occupied));
-  const [whole = '', ...shorter] = labels;
+  const labels = getBarLabels(drawing.traceIndex, operation, measureRoom(drawing, bar, occupied));
+  const telling = labels.length > 1 ? labels.slice(0, -1) : labels;
   const placeClear = (text: string): Label | null => {
     const label = placeInside(drawing, text, bar, occupied);
-    return label && !isCrossed(drawing, label, 'words') ? label : null;
+    return label && !isCrossed(drawing, label, 'value') ? label : null;
   };
   return (
-    placeClear(whole) ??
-    findFirst(
-      shorter.length > 0 ? shorter : labels,
-      (text) => placeClear(text) ?? placeBeside(drawing, bar, text),
-    ) ??
+    findFirst(telling, placeClear) ??
+    findFirst(telling.slice(-2), (text) => placeBeside(drawing, bar, text)) ??
+    findFirst(labels.slice(-1), (text) => placeClear(text) ?? placeBeside(drawing, bar, text)) ??
     findFirst(labels, (text) => placeInside(drawing, text, bar, occupied))
   );
 }
@@ -280,7 +282,7 @@ function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange)
 function placeInnerLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange): Label | null {
   const operation = drawing.traceIndex.spans.operations[bar.operation];
   if (!operation || bar.right - bar.left < 2 * LINE_HEIGHT) return null;
-  const labels = getBarLabels(drawing.traceIndex, operation, countRoom(drawing, bar, occupied));
+  const labels = getBarLabels(drawing.traceIndex, operation, measureRoom(drawing, bar, occupied));
   return findFirst(labels, (text) => placeInside(drawing, text, bar, occupied));
 }
 
@@ -289,14 +291,14 @@ type OccupiedRange = Pick<Box, 'left' | 'right'>;
 
 const EMPTY_RANGE: OccupiedRange = { left: Infinity, right: -Infinity };
 
-/** Returns the number of characters that fit into the visible part of a bar. */
-function countRoom({ plot }: Drawing, bar: BarMark, occupied: OccupiedRange): number {
+/** Returns the width for text in the visible part of a bar. */
+function measureRoom({ plot }: Drawing, bar: BarMark, occupied: OccupiedRange): number {
   const [left, right] = [Math.max(bar.left, plot.area.left), Math.min(bar.right, plot.area.right)];
   const [before, behind] = [
     Math.min(right, occupied.left) - left,
     right - Math.max(left, occupied.right),
   ];
-  return Math.floor((Math.max(before, behind) - 2 * PADDING - 0.01) / CHARACTER_WIDTH);
+  return Math.max(before, behind) - 2 * PADDING - 0.01;
 }
 
 /**
@@ -312,16 +314,24 @@ function placeInside(
   if (bar.bottom - bar.top < MIN_LABEL_HEIGHT) return null;
   const left = Math.max(bar.left, plot.area.left);
   const right = Math.min(bar.right, plot.area.right);
-  const needed = textWidth(text, 'words') + 2 * PADDING;
+  const needed = textWidth(text, 'value') + 2 * PADDING;
   const behind = Math.max(left, occupied.right);
   const start = left + needed <= Math.min(right, occupied.left) ? left : behind;
   if (start + needed > right) return null;
   const end = start < occupied.left ? Math.min(right, occupied.left) : right;
   const maxSize = Math.min(fontSize, bar.bottom - bar.top - 8);
-  const size = fitFontSize(text, 'words', end - start - 2 * PADDING, maxSize);
+  const size = fitFontSize(text, 'value', end - start - 2 * PADDING, maxSize);
   const label = { text, x: start + PADDING, y: centreY(bar), align: 'left', size } as const;
-  const [clear = label] = listClearSpots(drawing, label, 'words', end);
-  return clear;
+  const glyphs = getDotBoxes(drawing).filter((box) => overlaps(box, bar));
+  const findBare = (spots: Iterable<Label>): Label | null =>
+    findFirst(spots, (spot) => {
+      return glyphs.some((box) => overlaps(box, labelBox(text, 'value', spot))) ? null : spot;
+    });
+  return (
+    findBare(listClearSpots(drawing, label, 'value', end)) ??
+    findBare(listSpots(label, 'value', end)) ??
+    label
+  );
 }
 
 /** Tries the side without messages first, then after the bar, then before it. */
@@ -340,11 +350,14 @@ function placeBeside(drawing: Drawing, bar: BarMark, text: string): Label | null
     { x: right, y: off(0), align: 'right' },
     { x: bar.right + PADDING, y: level, align: 'left' },
     { x: bar.left - PADDING, y: level, align: 'right' },
+    { x: left, y: 2 * level - off(0), align: 'left' },
     { x: left, y: off(1), align: 'left' },
     { x: right, y: off(1), align: 'right' },
   ];
-  const clear = spots.filter((spot) => !isCrossed(drawing, { ...spot, text }, 'words'));
-  return findFirst(clear, (spot) => placer.place(text, 'words', spot));
+  const clear = spots
+    .filter((spot) => findCovered(drawing, labelBox(text, 'value', spot)) !== 'box')
+    .filter((spot) => !isCrossed(drawing, { ...spot, text }, 'value'));
+  return findFirst(clear, (spot) => placer.place(text, 'value', spot));
 }
 
 function centreY({ top, bottom }: BarMark): number {
@@ -361,6 +374,8 @@ const OUTCOMES = {
 function paintBar(brush: Brush, bar: BarMark, palette: Palette): void {
   const { line, fill, dash } = OUTCOMES[bar.outcome];
   const radius = getCornerRadius(bar);
+  // The lane must not show through a dimmed bar.
+  if (bar.weight === 'dim') fillBox(brush, bar, palette.paper, radius);
   brush.globalAlpha = OPACITY[bar.weight];
   const pen = { color: palette[line], width: 1.2, dash };
   if (bar.outcome === 'info') {

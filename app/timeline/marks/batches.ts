@@ -90,7 +90,7 @@ function layOutBatch(drawing: Drawing, { operation, messages }: Batch): BatchMar
   if (right < plot.area.left || first > plot.area.right) return null;
   const bar = barBox(plot, row, getBarLevel(traceIndex, row, operation));
   const edge = bar.top > row.y ? bar.top : bar.bottom;
-  const aisle = (edge + row.y + Math.sign(edge - row.y) * row.half) / 2;
+  const aisle = edge + (edge === bar.top ? -DISC_RADIUS : DISC_RADIUS);
   const arrivals = received.map(({ arrived }) => {
     return { x: plot.xOf(arrived), y: plot.rowOf(arrived)?.y ?? row.y };
   });

@@ -20,18 +20,27 @@ export function isCrossed(drawing: Drawing, label: Label, face: FontFace): boole
   return listCrossingPaths(drawing, labelBox(label.text, face, label)).length > 0;
 }
 
-/** Yields the positions, from a label's own to `right`, at which no arrow crosses the label. */
-export function* listClearSpots(
+/** Yields the positions from a label's own to `right`, except those that a path crosses. */
+export function* listSpots(
+  label: Label,
+  face: FontFace,
+  right: number,
+  avoided: readonly Polyline[] = [],
+): Iterable<Label> {
+  const box = labelBox(label.text, face, label);
+  for (let shift = 0; box.right + shift <= right; shift += STEP) {
+    const moved = { ...box, left: box.left + shift, right: box.right + shift };
+    if (!avoided.some((path) => crossesBox(path, moved))) yield { ...label, x: label.x + shift };
+  }
+}
+
+export function listClearSpots(
   drawing: Drawing,
   label: Label,
   face: FontFace,
   right: number,
 ): Iterable<Label> {
   const box = labelBox(label.text, face, label);
-  if (box.right > right) return;
-  const paths = listCrossingPaths(drawing, { ...box, right });
-  for (let shift = 0; box.right + shift <= right; shift += STEP) {
-    const moved = { ...box, left: box.left + shift, right: box.right + shift };
-    if (!paths.some((path) => crossesBox(path, moved))) yield { ...label, x: label.x + shift };
-  }
+  if (box.right > right) return [];
+  return listSpots(label, face, right, listCrossingPaths(drawing, { ...box, right }));
 }

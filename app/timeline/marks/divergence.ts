@@ -90,7 +90,7 @@ function findDivergence({ differs, traceIndex }: Drawing): number {
 /** Chooses the side of the lane that has neither operations nor the event's own message. */
 function computeTipY({ rows }: Plot, { y, half, row, bars }: Row, peer: Row | null): number {
   const isLast = row > 0 && row === rows.length - 1;
-  const hasBars = bars > 0;
+  const hasBars = bars > 1;
   const above = row > 0 && !(hasBars && !isLast) && !(peer && peer.row < row);
   const below = !(hasBars && isLast) && !(peer && peer.row > row);
   return above || !below ? y - half - POLE_LENGTH : y + half + POLE_LENGTH;

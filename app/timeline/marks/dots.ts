@@ -1,4 +1,4 @@
-/** Events, drawn as dots or glyphs on their lanes. */
+/** Events on their lanes. Those that matter get a dot or a glyph, and all can be selected. */
 import { memoize } from '../../ui/page/memoize.ts';
 import { fillDisc, fillPath, strokePath, type Brush } from '../../model/canvas/brush.ts';
 import { getEmphasis, type Drawing } from '../plot/drawing.ts';
@@ -17,16 +17,22 @@ import type { Row } from '../plot/row-layout.ts';
 import { getFocus } from '../plot/focus.ts';
 import { isMessageHidden } from './arrow-layout.ts';
 import { findEventY } from './deferred.ts';
+import { showsDetails } from './lane-boxes.ts';
+import { getTimeouts } from '../plot/timeouts.ts';
+import { getDrawings } from '../../model/figure/drawings.ts';
 
-export interface DotMark extends Point {
+export interface DotMark extends EventSpot {
+  /** False for a routine event, which is only a target for the pointer. */
+  readonly isDrawn: boolean;
+}
+
+interface EventSpot extends Point {
   /** The events at this point, in order. */
   readonly events: readonly number[];
   readonly shape: DotShape;
   readonly weight: Emphasis;
   /** True if none of the events changed anything. */
   readonly idle: boolean;
-  /** True if all of the events are background traffic. */
-  readonly aside: boolean;
   /** True if the compared run has no such event. */
   readonly differs: boolean;
 }
@@ -38,19 +44,12 @@ export interface Dots {
 
 export const dots = {
   layOut(drawing: Drawing): readonly DotMark[] {
-    const marked = layOutMarkedDots(drawing);
-    if (countIfTooDense(drawing) > 0) return marked;
-    const events = getVisibleEvents(drawing);
-    const dots = drawing.plot.rows.flatMap((row, number) => {
-      return layOutRow(drawing, row, mergeSorted(events[number] ?? []));
-    });
-    const others = marked.filter(({ events: [event = -1] }) => !isAmong(dots, event));
-    for (const box of mergeDotBoxes(dots)) drawing.placer.block(box);
-    return [...dots, ...others];
+    for (const box of getDotBoxes(drawing)) drawing.placer.block(box);
+    return getDots(drawing);
   },
 
   paint(brush: Brush, { dots, plot }: Dots, palette: Palette): void {
-    for (const dot of dots) paintDot(brush, dot, plot.dot, palette);
+    for (const dot of dots) if (dot.isDrawn) paintDot(brush, dot, plot.dot, palette);
   },
 
   /** Returns the first event at the point, or the next one if one of them is already selected. */
@@ -66,47 +65,47 @@ export const dots = {
       kind: 'event',
       label: 'event',
       swatch: [{ path: discPath(13, 2.6), color: 'ink', fill: 'ink' }],
-      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'event'),
+      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'event'),
     },
     {
       kind: 'start',
       label: 'start',
       swatch: [{ path: 'M13 2v10', width: 2 }],
-      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'start'),
+      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'start'),
     },
     {
       kind: 'crash',
       label: 'crash',
       swatch: [{ path: 'M8.5 2.5l9 9m0-9l-9 9', color: 'bad' }],
-      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'crash'),
+      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'crash'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'crash'),
     },
     {
       kind: 'restart',
       label: 'restart',
       swatch: [{ path: 'M17.5 5.5a5 5 0 1 1-3-3M14 .5l3 2.2-3 2', color: 'ok' }],
-      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'restart'),
+      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'restart'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'restart'),
     },
     {
       kind: 'reset',
       label: 'connection reset',
       swatch: [{ path: 'M9.5 3.5l7 7m0-7l-7 7', color: 'wall' }],
-      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'linkDown'),
+      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'linkDown'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'linkDown'),
     },
     {
       kind: 'reconnect',
       label: 'reconnected',
       swatch: [{ path: discPath(13, 3.4), color: 'wall' }],
-      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'linkUp'),
+      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'linkUp'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'linkUp'),
     },
     {
       kind: 'change',
       label: 'clock or disk changed',
       swatch: [{ path: boxPath(9, 3, [8, 8]), color: 'unknown', fill: 'unknown' }],
-      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'change'),
+      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'change'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'clock', 'slowSync'),
     },
     {
@@ -116,14 +115,14 @@ export const dots = {
         { path: boxPath(7.5, 1.5, [11, 11]), color: 'accent', fill: 'accent' },
         { path: 'M11.5 4l3 3-3 3', color: 'paper' },
       ],
-      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'command'),
+      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'command'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'command'),
     },
     {
       kind: 'timer',
       label: 'timer fired',
       swatch: [{ path: 'M9 2.5h8l-8 9h8z', color: 'ink', fill: 'ink' }],
-      isPresent: ({ dots }) => dots.some(({ shape }) => shape === 'timer'),
+      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'timer'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'timerFired'),
     },
   ] satisfies readonly LegendEntry<Dots>[],
@@ -135,6 +134,52 @@ const HIT_RADIUS = 9;
 const MAX_DOTS = 2500;
 /** Events closer than this many pixels share one mark. */
 const MERGE_DISTANCE = 1;
+
+const dotCache = new WeakMap<Drawing, readonly DotMark[]>();
+const boxCache = new WeakMap<Drawing, readonly Box[]>();
+
+/** Returns the space that the drawn dots take. */
+export function getDotBoxes(drawing: Drawing): readonly Box[] {
+  return memoize(boxCache, drawing, () =>
+    mergeDotBoxes(getDots(drawing).filter(({ isDrawn }) => isDrawn)),
+  );
+}
+
+function getDots(drawing: Drawing): readonly DotMark[] {
+  return memoize(dotCache, drawing, () => {
+    const events = countIfTooDense(drawing) > 0 ? [] : getVisibleEvents(drawing);
+    const spots = drawing.plot.rows.flatMap((row, number) => {
+      return layOutRow(drawing, row, mergeSorted(events[number] ?? []));
+    });
+    const marked = layOutMarkedDots(drawing).filter(
+      ({ events: [one = -1] }) => !isAmong(spots, one),
+    );
+    const countsEvents = isAboutEvents(drawing);
+    return [...spots, ...marked].map((spot): DotMark => {
+      if (showsDetails(drawing) || isNotable(drawing, spot)) return { ...spot, isDrawn: true };
+      return { ...spot, shape: 'event', isDrawn: countsEvents && spot.shape !== 'start' };
+    });
+  });
+}
+
+/** A light cone sorts the events, and a protocol that stamps them with clocks counts them. */
+function isAboutEvents({ cone, traceIndex }: Drawing): boolean {
+  return (
+    cone !== null ||
+    getDrawings(traceIndex.trace).items.some(
+      ({ drawn: { shape } }) => shape === 'value' || shape === 'clock',
+    )
+  );
+}
+
+function isNotable(drawing: Drawing, { shape, events, differs }: EventSpot): boolean {
+  const { marked, traceIndex, plot } = drawing;
+  if (differs || events.some((event) => marked.has(event) || getTimeouts(traceIndex).has(event)))
+    return true;
+  // In a figure, the label of a loss or a crash already says that the connection broke.
+  if (shape === 'linkDown' || shape === 'linkUp') return plot.timeScale.axis !== 'story';
+  return BY_SEVERITY.includes(shape);
+}
 
 /** Returns the number of visible events if there are too many for dots, and 0 otherwise. */
 export function countIfTooDense(drawing: Drawing): number {
@@ -164,7 +209,7 @@ function getVisibleEvents(drawing: Drawing): readonly (readonly Uint32Array[])[]
   });
 }
 
-function isAmong(dots: readonly DotMark[], event: number): boolean {
+function isAmong(dots: readonly EventSpot[], event: number): boolean {
   return dots.some(({ events }) => events.includes(event));
 }
 
@@ -172,7 +217,7 @@ function isAmong(dots: readonly DotMark[], event: number): boolean {
 function mergeDotBoxes(dots: readonly DotMark[]): Box[] {
   const boxes: { -readonly [side in keyof Box]: number }[] = [];
   for (const dot of dots) {
-    const box = boxAround(dot, 7, 7);
+    const box = boxAround(dot, dot.shape === 'event' ? 7 : 12, 7);
     const last = boxes.at(-1);
     const touches = last?.top === box.top && box.left <= last.right && box.left >= last.left;
     if (last && touches) last.right = box.right;
@@ -188,10 +233,10 @@ function mergeSorted(ranges: readonly Uint32Array[]): Uint32Array {
   return Uint32Array.from(ranges.flatMap((range) => [...range])).sort();
 }
 
-function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
+function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): EventSpot[] {
   const spots: { readonly x: number; readonly events: number[] }[] = [];
   const { spanByEvent } = drawing.traceIndex;
-  // The Story axis hides a message with its dots. Other axes keep the dots as a sign of traffic.
+  // The Story axis hides a message with its dots.
   const isStory = drawing.plot.timeScale.axis === 'story';
   const isHidden = (event: number): boolean => {
     const message = spanByEvent[event] ?? -1;
@@ -209,19 +254,13 @@ function layOutRow(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[]
     const message = folding.find(event);
     return message !== undefined && getDepth(message) !== 'front';
   };
-  // A timer whose message is hidden would stand alone, and explain nothing.
-  const isLoneTimer = ({ events: own }: (typeof spots)[number]): boolean =>
-    own.every((event) => drawing.traceIndex.trace.kind(event) === 'timerFired');
-  const hidesTimers = isStory && getFocus(drawing).isFolding;
-  const shown = hidesTimers ? spots.filter((spot) => !isLoneTimer(spot)) : spots;
-  return shown.map(({ x, events: spotEvents }) => ({
+  return spots.map(({ x, events: spotEvents }) => ({
     x,
     y,
     events: spotEvents,
     shape: chooseShape(drawing, spotEvents),
     weight: getDotEmphasis(drawing, spotEvents),
     idle: spotEvents.every(isIdle),
-    aside: false,
     differs: drawing.differs !== null && spotEvents.some((event) => drawing.differs?.[event] === 1),
   }));
 }
@@ -265,7 +304,7 @@ const BY_SEVERITY: readonly DotShape[] = [
 ];
 
 /** Returns dots for the selection and the witness. Steps and facts have no dot otherwise. */
-function layOutMarkedDots(drawing: Drawing): DotMark[] {
+function layOutMarkedDots(drawing: Drawing): EventSpot[] {
   const { traceIndex, plot, marked } = drawing;
   const { trace } = traceIndex;
   return [...marked].flatMap((event) => {
@@ -275,7 +314,7 @@ function layOutMarkedDots(drawing: Drawing): DotMark[] {
     const shape = chooseShape(drawing, [event]);
     const differs = drawing.differs?.[event] === 1;
     const spot = { x: plot.xOf(event), y: findEventY(drawing, row, event) };
-    const highlight = { weight: 'lit', idle: false, aside: false } as const;
+    const highlight = { weight: 'lit', idle: false } as const;
     return { ...spot, events: [event], shape, differs, ...highlight };
   });
 }
@@ -283,7 +322,7 @@ function layOutMarkedDots(drawing: Drawing): DotMark[] {
 function paintDot(brush: Brush, dot: DotMark, radius: number, palette: Palette): void {
   brush.globalAlpha = OPACITY[dot.weight];
   if (dot.differs) paintDiffers(brush, dot, radius, palette);
-  else if ((dot.idle || dot.aside) && dot.weight !== 'lit') paintIdle(brush, dot, radius, palette);
+  else if (dot.idle && dot.weight !== 'lit') paintIdle(brush, dot, radius, palette);
   else paintGlyph(brush, dot, radius, palette);
   brush.globalAlpha = 1;
 }

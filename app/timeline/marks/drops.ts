@@ -106,7 +106,7 @@ interface DropGroup {
 
 /** Places the tile opposite the execution tags, unless operations are on that side. */
 function layOutTile(drawing: Drawing, { row, x, drops: groupDrops }: DropGroup): DropMark {
-  const side = row.bars > 0 ? getTagSide(row, drawing.plot) : -getTagSide(row, drawing.plot);
+  const side = row.bars > 1 ? getTagSide(row, drawing.plot) : -getTagSide(row, drawing.plot);
   const edge = row.y + side * row.half;
   const events = groupDrops.map(({ event }) => event);
   return {

@@ -24,7 +24,6 @@ import type { Row } from '../plot/row-layout.ts';
 import { findMessageBehind } from '../../model/figure/key-messages.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { isMessageHidden } from './arrow-layout.ts';
-import { findDiscsIn } from './steps.ts';
 
 export interface ExecutionMark extends Point {
   readonly event: number;
@@ -56,8 +55,7 @@ export const executions = {
       });
       const free = places.find((tag) => placer.isFree(getTagCore(tag)));
       // A repeated execution is drawn even if it covers another mark.
-      const isClearOfSteps = (tag: Point) => findDiscsIn(drawing, getTagCore(tag)).length === 0;
-      const y = (free ?? (kind === 'again' ? places.find(isClearOfSteps) : undefined))?.y;
+      const y = (free ?? (kind === 'again' ? places[0] : undefined))?.y;
       if (y === undefined) return [];
       return [{ event, kind, nth, x, y, weight: getEmphasis(drawing, event), label: null }];
     });
@@ -114,7 +112,7 @@ const TAG_SIZE = { width: 22, height: 16 } as const;
 export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: Plot): 1 | -1 {
   const hasRoom = axis !== null || y + half + OFFSET + TAG_SIZE.height / 2 <= height;
   const isLast = row > 0 && row === rows.length - 1 && hasRoom;
-  return bars > 0 === isLast ? -1 : 1;
+  return bars > 1 === isLast ? -1 : 1;
 }
 
 /** True on the Story axis if the message that led to the event is hidden. */

@@ -74,7 +74,7 @@ function faultBox({ plot }: Drawing, { from, until, row }: FaultSpan): Box {
   const left = Math.max(x(from), area.left);
   const top = strip + row * FAULT_ROW;
   const right = Math.min(Math.max(x(until), left + 3), area.right);
-  return { left, right, top, bottom: top + FAULT_ROW - 3 };
+  return { left, right, top, bottom: top + FAULT_ROW - 2 };
 }
 
 /** Places the longest label that fits inside the mark, or else after or before it. */

@@ -172,7 +172,7 @@ function layOutStop(
   const left = plot.xOf(begun);
   const right = ended < 0 ? plot.x(traceIndex.trace.ends) : plot.xOf(ended);
   const bar = { left, right, ...barBox(plot, row, getBarLevel(traceIndex, row, number)) };
-  const inner = bar.bottom < row.y ? 'bottom' : 'top';
+  const inner = bar.top < row.y ? 'bottom' : 'top';
   const stop = { begun, number: index + 1, inner } as const;
   if (outcome !== 'info' || x <= right) {
     const within = Math.max(left, Math.min(x, right));

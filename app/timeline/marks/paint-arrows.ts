@@ -16,13 +16,14 @@ export function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): vo
   const { points, shape, copy, quiet, end, delays, weight } = arrow;
   const idle = arrow.isBackground;
   const color = arrowColor(arrow, palette);
-  const width = weight === 'lit' ? 2.4 : copy || quiet || idle ? 1.1 : arrow.isKey ? 2 : 1.3;
+  const width = weight === 'lit' ? 2.4 : copy || quiet || idle ? 1.1 : arrow.isKey ? 2 : 1.5;
   const opacity = idle ? IDLE_OPACITY : quiet ? QUIET_OPACITY : OPACITY.plain;
   brush.globalAlpha = weight === 'plain' ? opacity : OPACITY[weight];
   paintLine(brush, arrow, { color, width, dash: shape === 'reply' ? [5, 4] : [] });
   const tip = points.at(-1);
   const before = points.at(-2);
-  if (tip && before && end === 'head') fillPath(brush, arrowHead(before, tip, copy ? 6 : 8), color);
+  if (tip && before && end === 'head')
+    fillPath(brush, arrowHead(before, tip, copy ? 7 : 10), color);
   if (tip && before && end === 'underway' && arrow.fades === null) {
     // An open head tells a stub from a message that has arrived.
     const [, left = tip, , right = tip] = arrowHead(before, tip, 7);

@@ -173,11 +173,16 @@ function layOutCaptioned(drawing: Drawing, strips: readonly PartitionStrip[]): P
 function placeLabel(
   { placer, plot }: Drawing,
   partition: Json,
-  { left, top, bottom }: Box,
+  { left, right, top, bottom }: Box,
 ): Label | null {
   const x = Math.max(left, plot.area.left) + 2;
-  const spots = [bottom + 9, top - 9].map((y) => ({ x, y, align: 'left' as const }));
-  return findFirst(spots, (spot) => placer.place(describePartition(partition), 'words', spot));
+  const end = Math.min(right, plot.area.right) - 2;
+  const spots = [bottom + 9, top - 9, (top + bottom) / 2]
+    .filter((y) => plot.rows.every((row) => Math.abs(row.y - y) > row.half + 6))
+    .flatMap((y) => [{ x, y, align: 'left' } as const, { x: end, y, align: 'right' } as const]);
+  return findFirst([describePartition(partition), 'partition'], (text) =>
+    findFirst(spots, (spot) => placer.place(text, 'words', spot)),
+  );
 }
 
 function clipExtent({ area }: Plot, { left, right }: Pick<Box, 'left' | 'right'>) {

@@ -21,7 +21,7 @@ import type { OrderMarks } from './order.ts';
 import type { PastLayer } from './past.ts';
 import type { CulpritMark } from './culprit.ts';
 import type { Plot } from '../plot/plot.ts';
-import { captions as captionMarks, type CaptionLayer } from './step-captions.ts';
+import { captions as captionMarks, type CaptionLayer } from './steps.ts';
 import { STEP_RADIUS, steps as stepMarks, type StepLayer } from './steps.ts';
 import type { Verdicts } from './verdicts.ts';
 

@@ -12,6 +12,7 @@ import { line, type Polyline } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import type { Row } from '../plot/row-layout.ts';
+import { measureLane } from './lane-boxes.ts';
 import { arrows } from './arrows.ts';
 
 export interface RequestPathMark {
@@ -42,7 +43,8 @@ export const requestPath = {
     const { area } = plot;
     const lanes = [...spans].flatMap(([row, { left, right }]) => {
       const [from, until] = [Math.max(left, area.left - 10), Math.min(right, area.right + 10)];
-      const edges = [row.y - row.half + EDGE_WIDTH / 2, row.y + row.half - EDGE_WIDTH / 2];
+      const half = measureLane(drawing, row, from, until);
+      const edges = [row.y - half, row.y + half];
       return until > from ? edges.map((y) => line(from, y, until, y)) : [];
     });
     const requestArrows = arrows.layOut(drawing).filter(({ sent }) => request.has(sent));

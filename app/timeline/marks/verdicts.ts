@@ -39,6 +39,7 @@ export const verdicts = {
       label: 'violated',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'bad', fill: 'bad' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'violated'),
+      isLabelled: ({ verdicts }) => verdicts.every(({ label }) => label !== null),
       findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'violated'),
     },
     {
@@ -46,6 +47,7 @@ export const verdicts = {
       label: 'verdict unknown',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'unknown'),
+      isLabelled: ({ verdicts }) => verdicts.every(({ label }) => label !== null),
       findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'unknown'),
     },
     {
@@ -53,6 +55,7 @@ export const verdicts = {
       label: 'conflict noticed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'noticed'),
+      isLabelled: ({ verdicts }) => verdicts.every(({ label }) => label !== null),
       findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'noticed'),
     },
     {
@@ -60,6 +63,7 @@ export const verdicts = {
       label: 'conflict rejected',
       swatch: [{ path: boxPath(8, 2, [10, 10]), color: 'fail', fill: 'fail' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'refused'),
+      isLabelled: ({ verdicts }) => verdicts.every(({ label }) => label !== null),
       findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'refused'),
     },
     {
@@ -67,6 +71,7 @@ export const verdicts = {
       label: 'observed',
       swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'observed'),
+      isLabelled: ({ verdicts }) => verdicts.every(({ label }) => label !== null),
       findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'observed'),
     },
     {
@@ -74,6 +79,7 @@ export const verdicts = {
       label: 'holds',
       swatch: [{ path: discPath(13, 4), color: 'ok', fill: 'ok' }],
       isPresent: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'holds'),
+      isLabelled: ({ verdicts }) => verdicts.every(({ label }) => label !== null),
       findEvents: ({ trace }, { verdicts }) => lastWitnessEvents(trace, verdicts, 'holds'),
     },
   ] satisfies readonly LegendEntry<Verdicts>[],
@@ -181,7 +187,7 @@ function findFreeX({ plot }: Drawing, marks: readonly VerdictMark[], x: number):
  */
 function addLabels(drawing: Drawing, marks: readonly VerdictMark[]): VerdictMark[] {
   const { plot } = drawing;
-  const free = new LabelPlacer({ ...plot.area, top: plot.area.bottom + 4, bottom: plot.height });
+  const free = new LabelPlacer({ ...plot.area, top: plot.area.bottom + 2, bottom: plot.height });
   for (const mark of marks) free.block(boxAround(mark, STEP, STEP));
   const named = marks.toReversed().map((mark) => {
     const others = marks.filter((other) => other !== mark);
@@ -218,8 +224,8 @@ function tryLabel(
 ): Label | null {
   const { x, y, words } = mark;
   const beside: LabelAnchor[] = [
-    { x: x + 11, y: y - 1, align: 'left' },
-    { x: x - 11, y: y - 1, align: 'right' },
+    { x: x + 11, y: y - 3, align: 'left' },
+    { x: x - 11, y: y - 3, align: 'right' },
   ];
   const isClear = (spot: LabelAnchor): boolean =>
     !avoided.some((other) => isOver(other, words, spot));

@@ -8,6 +8,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { getFocus } from '../plot/focus.ts';
 import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { getArrowLayout } from './arrow-layout.ts';
+import { measureLane } from './lane-boxes.ts';
 
 export interface WaitMark extends Box {
   /** The delivery of the folded reply that ends the wait. */
@@ -57,8 +58,9 @@ function layOutWait(drawing: Drawing, { from, until, texts }: FoldedWait): WaitM
   if (!row || right < plot.area.left) return null;
   const left = Math.min(Math.max(plot.xOf(from), plot.area.left), right - THIN);
   const text = texts.find((one) => textWidth(one, 'words') + 4 <= right - left);
-  const below = row.y + row.half + GAP;
-  const labelled = findFirst([below, row.y - row.half - GAP - LINE_HEIGHT], (top) => {
+  const half = measureLane(drawing, row, left, right);
+  const below = row.y + half + GAP;
+  const labelled = findFirst([below, row.y - half - GAP - LINE_HEIGHT], (top) => {
     if (text === undefined) return null;
     const box = { left, right, top, bottom: top + LINE_HEIGHT };
     const anchor = { x: (left + right) / 2, y: top + LINE_HEIGHT / 2, align: 'center' } as const;

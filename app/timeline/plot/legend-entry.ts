@@ -13,6 +13,8 @@ export interface LegendEntry<Part> {
   readonly swatch: readonly SwatchPath[];
   /** True if the scene has such a mark. */
   readonly isPresent: (scene: Part) => boolean;
+  /** True if the scene's own labels explain the mark. Only the full legend then lists it. */
+  readonly isLabelled?: (scene: Part) => boolean;
   /** Returns the tone, for a mark that has a verdict's colour. */
   readonly getTone?: (scene: Part) => Tone | null;
   /**

@@ -4,7 +4,7 @@
  */
 import { range, sum } from 'd3-array';
 import type { Box } from '../../model/canvas/geometry.ts';
-import { FOLDED, hasBarsBelow, LANE, measureBars, type RowLayout } from './row-layout.ts';
+import { fitHalf, FOLDED, hasBarsBelow, LANE, measureBars, type RowLayout } from './row-layout.ts';
 import type { RowSpec } from './rows.ts';
 
 interface Packing {
@@ -38,8 +38,9 @@ const LIVE_CANDIDATES: readonly Packing[] = [
   ...range(70, 9, -10).map((percent) => ({ pitch: 13, barScale: percent / 100 })),
 ];
 
-/** Room between a bar and the lane above it, and beside an outer lane, at a scale of 1. */
-const CLEARANCE = 10;
+/** The least distance between the top level of bars and the lane above it. */
+const CLEARANCE = 24;
+/** Room beside an outer lane, at a scale of 1. */
 const MARGIN = 34;
 /** A step's disc fits into this margin. */
 const MIN_MARGIN = 12;
@@ -51,10 +52,10 @@ const FOLDED_PITCH = 18;
 function listDistances(specs: readonly RowSpec[], { pitch, barScale }: Packing): number[] {
   const getBars = (row: number, isBelow: boolean): number =>
     hasBarsBelow(row, specs.length) === isBelow ? measureBars(specs[row]?.bars ?? 0) : 0;
-  const getMargin = (bars: number) => Math.max(MIN_MARGIN, barScale * Math.max(MARGIN, bars));
+  const getMargin = (bars: number) => Math.max(MIN_MARGIN + barScale * bars, barScale * MARGIN);
   const gaps = specs.slice(1).map(({ folded }, above) => {
     const least = folded || specs[above]!.folded ? Math.min(pitch, FOLDED_PITCH) : pitch;
-    return Math.max(least, barScale * (getBars(above + 1, false) + CLEARANCE));
+    return Math.max(least, barScale * getBars(above + 1, false) + Math.min(least, CLEARANCE));
   });
   return [getMargin(getBars(0, false)), ...gaps, getMargin(getBars(specs.length - 1, true))];
 }
@@ -78,13 +79,13 @@ export function packRows(
   const spare = Math.max(0, bottom - top - sum(distances));
   const edge = Math.min(MAX_EDGE, spare / (specs.length + 1));
   const share = (spare - 2 * edge) / Math.max(1, sum(weights.slice(1)));
-  const half = Math.min(8, (pitch + share) * 0.14);
+  const half = fitHalf(pitch + share * Math.min(1, ...weights.slice(1)));
   let y = top + edge;
   const rows = specs.map((spec, row) => {
     y += distances[row]! + (row === 0 ? 0 : share * weights[row]!);
     const above = hasBarsBelow(row, specs.length) ? 0 : measureBars(spec.bars) * barScale;
-    const place = { row, y, ceiling: y - above, floor: y, isOffscreen: false };
+    const place = { row, y, ceiling: y - above - half, floor: y, isOffscreen: false };
     return { ...spec, ...place, half: spec.folded ? FOLDED : half };
   });
-  return { half, rows, barScale, barsRest: false, overflow: 0, partitionCaption: null };
+  return { half, rows, barScale, stacksUp: false, overflow: 0, partitionCaption: null };
 }

@@ -10,7 +10,7 @@ export interface Row extends RowSpec {
   readonly row: number;
   /** The y of the row's centre. */
   readonly y: number;
-  /** Half the height of the row's band. */
+  /** Half the height of a box on the row: a call, a role or a value. */
   readonly half: number;
   /** Top of the space that the row and its bars occupy. The last row has its bars below it. */
   readonly ceiling: number;
@@ -21,24 +21,24 @@ export interface Row extends RowSpec {
 }
 
 export interface RowLayout {
-  /** Half the height of an unfolded row's band. */
+  /** Half the height of a box on an unfolded row. */
   readonly half: number;
   /** Rows from top to bottom. A hidden node has none, and an unfolded node has several. */
   readonly rows: readonly Row[];
-  /** Scale factor for bar heights. Less than 1 when lanes are crowded. */
+  /** Scale factor for the heights of stacked bars. Less than 1 when lanes are crowded. */
   readonly barScale: number;
-  /** True in a recording, whose bars rest on their lanes. */
-  readonly barsRest: boolean;
+  /** True in a recording, where even the last row stacks its bars upwards. */
+  readonly stacksUp: boolean;
   /** Height of a recording's rows that does not fit into the area. They scroll by this much. */
   readonly overflow: number;
   /** The y of the line that describes a recording's partitions. */
   readonly partitionCaption: number | null;
 }
 
-const BAR_HEIGHT = 22;
-/** Distance from a lane's centre to the near edge of its first bar. */
-const BAR_LIFT = 17;
-const ROW_PITCH = BAR_HEIGHT + 4;
+const BAR_HEIGHT = 24;
+const ROW_PITCH = BAR_HEIGHT + 3;
+/** Half the height of the slimmest box that holds a text. */
+export const TEXT_HALF = 8;
 
 /** Height of a row of network faults above the lanes: one line of text. */
 export const FAULT_ROW = 18;
@@ -55,6 +55,8 @@ const GROUP_BAR = 12;
 
 /** Space above the first lane and below the last, as a fraction of the gap between lanes. */
 const EDGE_FRACTION = 0.32;
+/** That space, if the lanes can spare it. It holds a step's number and caption. */
+const CAPTION_EDGE = 34;
 /** Half the height of a folded lane's line. */
 export const FOLDED = 1.5;
 /** Across a wider gap, every message would be steep. */
@@ -90,7 +92,7 @@ export function lanesHeight(
   specs: readonly RowSpec[],
   space: keyof typeof LANE,
 ): number {
-  const bars = specs.reduce((total, spec) => total + headroom(spec.bars), 0);
+  const bars = specs.reduce((total, spec) => total + measureBars(spec.bars), 0);
   const lanes = specs.reduce((total, spec) => total + rowWeight(spec), 0);
   return stripHeight(traceIndex) + Math.max(1, lanes) * LANE[space] + bars * BARS[space];
 }
@@ -111,7 +113,7 @@ export function stackRows(traceIndex: TraceIndex, area: Box, specs: readonly Row
   const barScale = isRoomy ? 1 : COMPACT_BARS;
   const { extents, height } = measureStack(traceIndex, specs, ROW_PITCH * barScale);
   const share = Math.min(MAX_GAP, Math.max(0, space - height) / specs.length);
-  const half = Math.min(6, 3 + share / 16);
+  const half = (BAR_HEIGHT * barScale) / 2;
   let y = area.top - share / 2;
   let partitionCaption: number | null = null;
   const rows = extents.map(({ gap, above, below, caption }, row): Row => {
@@ -125,7 +127,7 @@ export function stackRows(traceIndex: TraceIndex, area: Box, specs: readonly Row
     rows,
     half,
     barScale,
-    barsRest: true,
+    stacksUp: true,
     overflow: Math.max(0, height - space),
     partitionCaption,
   };
@@ -141,14 +143,18 @@ export function positionRows(
   weights: readonly number[],
   maxScale: number,
 ): RowLayout {
-  const barHeights = specs.map(({ bars }) => headroom(bars) * maxScale);
+  const barHeights = specs.map(({ bars }) => measureBars(bars) * maxScale);
   const needed = sum(barHeights);
   const space = area.bottom - area.top;
   const scale = Math.min(1, (MAX_BAR_FRACTION * space) / Math.max(needed, 1));
-  const gaps = sum(weights.slice(1)) + 2 * EDGE_FRACTION;
-  const evenGap = (space - needed * scale) / Math.max(gaps, 1);
-  const gap = Math.min(evenGap, MAX_GAP);
-  const half = Math.max(2, Math.min(8, gap * 0.14));
+  const free = space - needed * scale;
+  const gaps = sum(weights.slice(1));
+  const spare = (free - (specs.length - 1) * LANE.labelled) / 2;
+  const edge = Math.max(
+    (free * EDGE_FRACTION) / (gaps + 2 * EDGE_FRACTION),
+    Math.min(CAPTION_EDGE, spare),
+  );
+  const gap = Math.min(gaps > 0 ? (free - 2 * edge) / gaps : free, MAX_GAP);
   const getAbove = (row: number): number =>
     hasBarsBelow(row, specs.length) ? 0 : (barHeights[row] ?? 0) * scale;
   const distances = widenNarrowGaps(
@@ -158,15 +164,22 @@ export function positionRows(
       return { bars, distance: (weights[row] ?? 1) * gap + bars, least: isThin ? 0 : LANE.fair };
     }),
   );
-  let y = area.top + EDGE_FRACTION * gap + ((evenGap - gap) * gaps) / 2;
+  const between = distances.filter((_, row) => !specs[row]!.folded && !specs[row + 1]!.folded);
+  const half = Math.min(Math.floor(edge), fitHalf(Math.min(...between)));
+  let y = area.top + (free - gap * gaps) / 2;
   const rows = specs.map((spec, row): Row => {
     const above = getAbove(row);
     y += distances[row - 1] ?? above;
-    const place = { row, y, ceiling: y - above, floor: y, isOffscreen: false };
+    const place = { row, y, ceiling: y - above - half, floor: y, isOffscreen: false };
     return { ...spec, ...place, half: spec.folded ? FOLDED : half };
   });
   const barScale = maxScale * scale;
-  return { half, rows, barScale, barsRest: false, overflow: 0, partitionCaption: null };
+  return { half, rows, barScale, stacksUp: false, overflow: 0, partitionCaption: null };
+}
+
+/** Returns half the height of the boxes on lanes that are this far apart. Arrows need the rest. */
+export function fitHalf(pitch: number): number {
+  return Math.min(BAR_HEIGHT / 2, Math.max(TEXT_HALF, pitch * 0.2), pitch * 0.4);
 }
 
 interface RowDistance {
@@ -177,7 +190,7 @@ interface RowDistance {
 }
 
 /** Room between a bar and the lane above it. */
-const BAR_CLEARANCE = 10;
+const BAR_CLEARANCE = 26;
 
 /** Gives each gap its least distance, as far as the wider gaps can spare the height. */
 function widenNarrowGaps(gaps: readonly RowDistance[]): number[] {
@@ -198,13 +211,9 @@ export function hasBarsBelow(row: number, rows: number): boolean {
   return row > 0 && row === rows - 1;
 }
 
-/** Returns the distance from a lane to the far edge of this many levels of bars. */
-export function measureBars(rows: number): number {
-  return rows === 0 ? 0 : headroom(rows) - ROW_PITCH + BAR_HEIGHT;
-}
-
-function headroom(rows: number): number {
-  return rows === 0 ? 0 : BAR_LIFT + rows * ROW_PITCH;
+/** Returns the height that concurrent calls add to a row. The first level lies on the lane. */
+export function measureBars(levels: number): number {
+  return Math.max(0, levels - 1) * ROW_PITCH;
 }
 
 /** Returns the stacking level of an operation's bar on its row. */
@@ -214,17 +223,14 @@ export function getBarLevel(traceIndex: TraceIndex, { strand }: Row, operation: 
 
 /** Returns the vertical extent of a bar at this stacking level. */
 export function barBox(
-  { barScale, barsRest, half, rows }: RowLayout,
-  { row, y, members }: Row,
+  { barScale, stacksUp, half, rows }: RowLayout,
+  { row, y, members, bars }: Row,
   level: number,
 ): Pick<Box, 'top' | 'bottom'> {
   // The bars of a folded group overlap, so they are too slim to hold a label.
   if (members.length > 1) return { top: y - GROUP_BAR / 2, bottom: y + GROUP_BAR / 2 };
-  const near = barsRest
-    ? half + level * ROW_PITCH * barScale
-    : (BAR_LIFT + level * ROW_PITCH) * barScale;
-  const far = near + BAR_HEIGHT * barScale;
-  return !barsRest && hasBarsBelow(row, rows.length)
-    ? { top: y + near, bottom: y + far }
-    : { top: y - far, bottom: y - near };
+  const own = bars > 1 ? Math.min(half, (BAR_HEIGHT * barScale) / 2) : half;
+  const side = !stacksUp && hasBarsBelow(row, rows.length) ? 1 : -1;
+  const middle = y + side * level * 2 * own * (ROW_PITCH / BAR_HEIGHT);
+  return { top: middle - own, bottom: middle + own };
 }

@@ -46,9 +46,11 @@ export function measureStack(
   const captioned = hasPartitions ? Math.max(0, firstServer) : -1;
   const extents: RowExtent[] = [];
   specs.forEach(({ bars, folded, group }, row) => {
-    // The outermost spans lie on their lane, and a child hangs below its parent.
+    // The first level lies on the lane. Calls stack upwards, and a span hangs below its parent.
     const above =
-      (getContent(traceIndex.trace.data) === 'spans' ? Math.min(bars, 0.5) : bars) * level;
+      (getContent(traceIndex.trace.data) === 'spans'
+        ? Math.min(bars, 0.5)
+        : Math.max(0, bars - 0.5)) * level;
     const below = bars * level - above;
     const isServer = hasPartitions && group !== 'clients';
     const pitch = folded ? PITCH.folded : isServer ? PITCH.partition : PITCH.name;
@@ -57,6 +59,6 @@ export function measureStack(
     const gap = Math.max(needed, row === 0 ? PITCH.first : pitch) + (caption ? CAPTION : 0);
     extents.push({ gap, above, below, caption });
   });
-  const end = (extents.at(-1)?.below ?? 0) + PITCH.name / 2;
+  const end = Math.max(0, (extents.at(-1)?.below ?? 0) - level / 2) + PITCH.name / 2;
   return { extents, height: extents.reduce((sum, { gap }) => sum + gap, end) };
 }

@@ -9,6 +9,7 @@ const THREE = ['S1', 'S2', 'S3'] as const;
 export const faultFixtures: readonly Fixture[] = [
   {
     name: 'started',
+    shown: { showsAll: true },
     trace: buildTrace(PAIR, [
       { ms: 8, kind: 'start', node: 'A' },
       { ms: 24, kind: 'start', node: 'S1' },
@@ -54,6 +55,7 @@ export const faultFixtures: readonly Fixture[] = [
   },
   {
     name: 'timer-fired',
+    shown: { showsAll: true },
     trace: buildTrace(PAIR, [{ ms: 16, kind: 'timerFired', node: 'S1', type: 'timeout' }, end(40)]),
   },
   {

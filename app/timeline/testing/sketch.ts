@@ -57,9 +57,9 @@ export function formatScene(scene: Scene): string {
     ...scene.dots.map((dot) => {
       const kind = [
         dot.shape,
+        !dot.isDrawn && 'undrawn',
         dot.differs && 'differs',
         dot.idle && 'idle',
-        dot.aside && 'aside',
         dot.weight,
       ].filter(Boolean);
       return `dot ${kind.join(' ')} ${point(dot)} #${dot.events.join(' #')}`;

@@ -163,6 +163,14 @@ export const lesson: Lesson = {
     ],
     holds: [showStored('state', STATE)],
     labels: {
+      operations: {
+        commit: [
+          '{outcome=ok}{key=lwj.next-id}new job {value}',
+          '{outcome=ok}{key=lwj.7.state}commit {value}',
+          '{outcome=ok}{key=lwj.7.state}{value}',
+          '{outcome=ok}commit',
+        ],
+      },
       messages: {
         ...labelCommits([
           '{key=lwj.next-id}new job {value}',

@@ -95,7 +95,7 @@ export const lesson: Lesson = {
         move: [
           '{outcome=ok}transfer',
           '{outcome=pending}transfer',
-          '{outcome=info}transfer  unfinished',
+          '{outcome=info}transfer: unfinished',
         ],
       },
     },

@@ -134,7 +134,7 @@ export const lesson: Lesson = {
         AppendEntriesReply: [
           '{success=yes}ack for read {round}',
           '{success=yes}{round=}ack #{matchIndex}',
-          '{success=no}rejected: t{term}',
+          '{success=no}rejected: term {term}',
         ],
       },
     },

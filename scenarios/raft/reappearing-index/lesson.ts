@@ -121,7 +121,7 @@ export const lesson: Lesson = {
     messages: ['ClientRequest', 'ClientReply'],
     labels: {
       operations: {
-        write: ['{outcome=ok}write {value} → ok, wrote {result}', '{outcome=ok}write {value}  ok'],
+        write: ['{outcome=ok}write {value} → ok, wrote {result}', '{outcome=ok}write {value}: ok'],
       },
     },
     holds: [{ name: 'client of entry 2', part: 'raft', path: ['log', '1', 'command', 'clientId'] }],

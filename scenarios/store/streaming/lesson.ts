@@ -116,8 +116,8 @@ export const lesson: Lesson = {
       },
       operations: {
         get_stream: [...SCENES.map((scene) => `{outcome=ok}${scene}`), '{error=conflict}conflict'],
-        open_stream: ['{outcome=ok}open  ok'],
-        update: ['{outcome=ok}update film  ok'],
+        open_stream: ['{outcome=ok}open: ok'],
+        update: ['{outcome=ok}update film: ok'],
       },
     },
   },

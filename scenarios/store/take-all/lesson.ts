@@ -91,8 +91,8 @@ export const lesson: Lesson = {
         reply: labelReplies('letters {content}', '{content}', '{error=}{content=}no letters'),
       },
       operations: {
-        compare_and_swap: ['{outcome=ok}add letter  ok', '{outcome=fail}add letter  rejected'],
-        update: ['{outcome=ok}empty box  ok'],
+        compare_and_swap: ['{outcome=ok}add letter: ok', '{outcome=fail}add letter: rejected'],
+        update: ['{outcome=ok}empty box: ok'],
       },
     },
   },

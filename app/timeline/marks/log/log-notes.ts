@@ -99,7 +99,7 @@ const RADIUS = 3.5;
 const HIT_RADIUS = 9;
 /** The notes within a crowded cell of this width are folded without looking at each one. */
 const CELL = 16;
-const FOLD_HEIGHT = 13;
+const FOLD_HEIGHT = 16;
 
 /** Returns the first event of each cell. The cells are fixed in time, so a pan refolds nothing. */
 function findCellEdges({ plot: { area, view, timeScale } }: Drawing): number[] {

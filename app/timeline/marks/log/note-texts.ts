@@ -4,7 +4,12 @@
  */
 import { before } from '../../../model/axis/intervals.ts';
 import type { Label } from '../../../model/canvas/geometry.ts';
-import { LINE_HEIGHT, CHARACTER_WIDTH, textWidth } from '../../../model/canvas/label-placer.ts';
+import {
+  countFitting,
+  LINE_HEIGHT,
+  CHARACTER_WIDTH,
+  textWidth,
+} from '../../../model/canvas/label-placer.ts';
 import { shorten } from '../../../model/text/recorded-sentences.ts';
 import { getNotes } from '../../plot/notes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
@@ -21,7 +26,7 @@ const MAX_LINES = 4;
 /** Fraction of the gap between two lanes that each may fill. The rest shows the arrows. */
 const SHARE = 0.4;
 /** Characters per line. Fewer would say nothing. */
-const COLUMNS = { least: 8, wrapped: 24, most: 64 } as const;
+const COLUMNS = { least: 7, wrapped: 24, most: 64 } as const;
 /** The time and the level at the start of a log line, which would fill a short label. */
 const PREAMBLE = /^(?:\[\d.{7,160}?\]|\d{4}[-/][\d/-]{5}[ T][\d:.,Z]{5,21}|\d{10,19}) +(?:INFO +)?/;
 /** Space between two texts. */
@@ -42,14 +47,16 @@ export function placeNoteTexts(drawing: Drawing, row: Row, marks: readonly Ancho
     if (events.length > 1 || x < area.left || x > area.right) return [];
     const left = Math.max(area.left, ((marks[i - stride]?.x ?? -Infinity) + x) / 2) + SPACE / 2;
     const right = Math.min(area.right, ((marks[i + stride]?.x ?? Infinity) + x) / 2) - SPACE / 2;
-    const columns = Math.min(widest, Math.floor((right - left) / CHARACTER_WIDTH));
-    if (columns < COLUMNS.least) return [];
+    if (right - left < COLUMNS.least * CHARACTER_WIDTH) return [];
     // The note's number on its lane chooses the side, so that a pan moves no text.
     const isBelow = before(getNotes(trace)[trace.lane(event)]!, event) % stride === 1;
     const { data, type } = trace.event(event);
     const text = typeof data === 'string' ? data : data === null ? type : JSON.stringify(data);
+    const body = text.replace(PREAMBLE, '') || text;
+    const fitting = countFitting(body, 'words', right - left);
+    const cells = fitting < body.length ? Math.min(widest, fitting * getCellSize(body)) : widest;
     for (let most = isBelow ? below : above; most > 0; most--) {
-      const lines = wrap(text.replace(PREAMBLE, '') || text, columns, most);
+      const lines = wrap(body, cells, most);
       const width = Math.max(...lines.map((one) => textWidth(one, 'words')));
       const middle = Math.max(left + width / 2, Math.min(x, right - width / 2));
       const top = isBelow ? row.y + offset : row.y - offset - (lines.length - 1) * LINE_HEIGHT;

@@ -15,6 +15,7 @@ import { findRaceMargin, type RaceMargin } from '../../../model/figure/race-marg
 import type { Tone } from '../../../model/text/tone.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { listCrossingPaths } from '../clear-spots.ts';
+import { measureLane } from '../lane-boxes.ts';
 
 export interface MarginMark {
   readonly path: Polyline;
@@ -40,11 +41,12 @@ export const margin = {
     if (!best) return null;
     const { level, label } = best;
     placer.block({ left, right, top: level - 3, bottom: level + 3 });
+    const getFoot = (x: number): number => y + Math.sign(level - y) * measureLane(drawing, row, x);
     const path = [
-      { x: left, y },
+      { x: left, y: getFoot(left) },
       { x: left, y: level },
       { x: right, y: level },
-      { x: right, y },
+      { x: right, y: getFoot(right) },
     ];
     return { path, label: placer.restore(label, 'value'), tone: race.tone };
   },
@@ -58,7 +60,7 @@ export const margin = {
   },
 };
 
-/** Distance from the lane to the bracket, which clears a step's disc, and on to the label. */
+/** Distance from the lane to the bracket, which clears the lane's boxes, and on to the label. */
 const HEIGHT = 21;
 const LABEL_OFFSET = 12;
 const FONT_SIZE = 15;

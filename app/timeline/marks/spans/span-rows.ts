@@ -76,8 +76,7 @@ export function findEventY(drawing: Drawing, row: Row, event: number, towards?: 
   const places = getSpanRows(drawing)?.get(row)?.places;
   const box = event >= 0 && places?.get(findSpan(drawing, event));
   if (!box) return row.y;
-  // An arrow keeps this distance from its end points.
-  const reach = Math.max(0, (box.bottom - box.top) / 2 - 4);
+  const reach = (box.bottom - box.top) / 2;
   return (box.top + box.bottom) / 2 + Math.sign((towards ?? row.y) - row.y) * reach;
 }
 

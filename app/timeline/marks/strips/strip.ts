@@ -3,7 +3,7 @@ import { drawLabel, type Brush } from '../../../model/canvas/brush.ts';
 import { contains, type Box, type Label, type Point } from '../../../model/canvas/geometry.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import type { Drawing } from '../../plot/drawing.ts';
-import { intervalBox } from '../bands.ts';
+import { intervalBox } from '../lane-boxes.ts';
 
 export interface Strip extends Box {
   readonly event: number;

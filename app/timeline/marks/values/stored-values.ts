@@ -8,6 +8,7 @@
  */
 import {
   fillBox,
+  getCornerRadius,
   strokeBox,
   strokePath,
   drawLabel,
@@ -20,15 +21,8 @@ import {
   type Label,
   type Point,
 } from '../../../model/canvas/geometry.ts';
-import type { Palette } from '../../../model/canvas/palette.ts';
-import {
-  findFirst,
-  fitFontSize,
-  labelBox,
-  LINE_HEIGHT,
-  textWidth,
-  type LabelAnchor,
-} from '../../../model/canvas/label-placer.ts';
+import { termColors, type Palette, type TermColors } from '../../../model/canvas/palette.ts';
+import { findFirst, labelBox, type LabelAnchor } from '../../../model/canvas/label-placer.ts';
 import { getFigure } from '../../../model/figure/figure.ts';
 import { listFinalValues } from '../../../model/figure/final-values.ts';
 import { isReadValue, listNotableChanges } from '../../../model/figure/notable-changes.ts';
@@ -36,18 +30,21 @@ import { getLaneValues, type ValueInterval } from '../../../model/trace-index/la
 import type { Drawing } from '../../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../../plot/legend-entry.ts';
 import type { Row } from '../../plot/row-layout.ts';
-import { getArrowLayout, type ArrowMark } from '../arrow-layout.ts';
+import { getArrowLayout } from '../arrow-layout.ts';
 import { findFinalColumn } from './final-values.ts';
 import { addLaterValues } from './later-values.ts';
-import { intervalBox, findVisibleIntervals } from '../bands.ts';
+import { findLeaderBehind, paintOnLeader, placeAlongBox, placeInBox } from '../box-labels.ts';
+import { getLaneBoxes, type LaneBox } from '../lane-boxes.ts';
 
 export interface StoredValueMark extends Box {
   readonly text: string;
-  /** Index of the tint, or null if the lane is coloured by term. */
+  /** Number of the tint, 0 for none, or null if the lane is coloured by term. */
   readonly look: number | null;
   readonly label: Label | null;
   /** True if a line joins a label outside the band to the band's edge. */
   readonly hasFlag: boolean;
+  /** The term of the leader on whose box the label lies. */
+  readonly leaderTerm: number | null;
 }
 
 interface StoredValueLayer {
@@ -56,38 +53,38 @@ interface StoredValueLayer {
 
 export const held = {
   layOut(drawing: Drawing): readonly StoredValueMark[] {
-    const { stays, intervals } = getLaneValues(drawing.traceIndex, drawing.options);
-    const marks = findVisibleIntervals(drawing, intervals).flatMap((number) => {
-      const interval = stays[number];
-      return interval ? layOutValue(drawing, interval) : [];
-    });
+    const named = new Set<Row>();
+    const marks = getLaneBoxes(drawing).values.map((value) => layOutValue(drawing, value, named));
     return addLaterValues(drawing, marks).map(({ interval: _, ...mark }) => mark);
   },
 
   paint(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
     for (const { look, ...box } of held) {
-      if (look !== null) fillBox(brush, box, palette[TINTS[look % TINTS.length] ?? 'paper']);
-    }
-  },
-
-  /** Paints the edges over the state bands. */
-  paintEdges(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
-    for (const { look, ...box } of held) {
+      if (look !== null) fillBox(brush, box, getColors(look, palette).tint, getCornerRadius(box));
       const { left, top, bottom } = box;
-      if (look !== null) strokeBox(brush, box, { color: palette.faint, width: 1 });
-      strokePath(brush, line(left, top - 1, left, bottom + 1), { color: palette.ink, width: 2 });
+      const pen = { color: getColors(look, palette).edge, width: 1.2 };
+      if (look === null) strokePath(brush, line(left, top, left, bottom), pen);
+      else
+        strokeBox(
+          brush,
+          box,
+          look === 0 ? { color: palette.faint, width: 1 } : pen,
+          getCornerRadius(box),
+        );
     }
   },
 
   paintWords(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
-    for (const { label, hasFlag, left, top, bottom } of held) {
+    for (const { label, hasFlag, look, leaderTerm, left, top, bottom } of held) {
       const isOutside = label !== null && (label.y < top || label.y > bottom);
       if (isOutside && hasFlag) {
         const [from, until] = label.y < top ? [top, label.y - 5] : [bottom, label.y + 5];
         strokePath(brush, line(left, from, left, until), { color: palette.ink, width: 1 });
       }
       const halo = isOutside ? { halo: palette.paper } : {};
-      drawLabel(brush, label, { face: 'value', color: palette.ink, ...halo });
+      if (label && leaderTerm !== null) paintOnLeader(brush, label, leaderTerm, palette);
+      else
+        drawLabel(brush, label, { face: 'value', color: getColors(look, palette).edge, ...halo });
     }
   },
 
@@ -103,38 +100,46 @@ export const held = {
     {
       kind: 'held',
       label: 'stored value',
-      swatch: [
-        { path: BAR, color: 'faint', fill: 'term4Soft', width: 1 },
-        { path: 'M2 1v12', color: 'ink', width: 2 },
-      ],
+      swatch: [{ path: BAR, color: 'term1', fill: 'term1Soft' }],
       isPresent: ({ held }) => held.length > 0,
+      isLabelled: ({ held }) => held.some(({ label }) => label !== null),
       findEvents: (traceIndex, { options }) =>
         getLaneValues(traceIndex, options).stays.map(({ step }) => step),
     },
   ] satisfies readonly LegendEntry<StoredValueLayer>[],
 };
 
-/** The first value has the lane's colour. Each later value has a distinct tint. */
-const TINTS = ['lane', 'term4Soft', 'term0Soft', 'term3Soft', 'term2Soft', 'term5Soft'] as const;
+/** The terms whose colours the values take in turn. */
+const TINTS = [1, 0, 2, 5, 4, 3] as const;
 
-function layOutValue(drawing: Drawing, interval: ValueInterval) {
-  const rows = drawing.plot
-    .rowsOf(interval.lane)
-    .filter(({ strand }) => strand === interval.strand);
-  return rows.map((row) => {
-    const band = intervalBox(drawing, row, interval, [interval.step, interval.endStep]);
-    const box = heighten(band, row, drawing.plot.barScale);
-    const { text, fields } = interval;
-    const { trace } = drawing.traceIndex;
-    // Equal tints mean something only for one value that matters.
-    const isPlain =
-      isSummary(drawing) && (fields.length > 1 || !isReadValue(trace, fields[0]?.name ?? ''));
-    const look = isPlain && interval.look !== null ? 0 : interval.look;
-    const isNamed = !isInFinalBox(drawing, interval);
-    const label = isNamed ? placeLabel(drawing, row, box, interval) : null;
-    const hasFlag = isStepChange(drawing, interval.step) || isLastChange(drawing, interval);
-    return { ...box, text, look, label, hasFlag, interval };
-  });
+function getColors(look: number | null, palette: Palette): TermColors {
+  if (!look) return { tint: palette.lane, edge: palette.ink };
+  return termColors(TINTS[(look - 1) % TINTS.length]!, palette);
+}
+
+/** @param named the rows on which an earlier label has the value's name */
+function layOutValue(drawing: Drawing, value: LaneBox<ValueInterval>, named: Set<Row>) {
+  const { row, box, interval } = value;
+  const { text, fields } = interval;
+  const { trace } = drawing.traceIndex;
+  // Equal tints mean something only for one value that matters.
+  const isPlain =
+    isSummary(drawing) && (fields.length > 1 || !isReadValue(trace, fields[0]?.name ?? ''));
+  const look = interval.look === null ? null : isPlain ? 0 : interval.look + 1;
+  const isNamed = !isInFinalBox(drawing, interval);
+  const label = isNamed ? placeLabel(drawing, value, named.has(row)) : null;
+  if (label && look !== null) named.add(row);
+  const hasFlag = isStepChange(drawing, interval.step) || isLastChange(drawing, interval);
+  const leader = label && findLeaderBehind(drawing, labelBox(label.text, 'value', label));
+  return {
+    ...box,
+    text,
+    look,
+    label,
+    hasFlag,
+    interval,
+    leaderTerm: leader?.interval.term ?? null,
+  };
 }
 
 /** True for the overview of a protocol's counterexample, unless the user asks for everything. */
@@ -185,64 +190,32 @@ function isLastChange({ traceIndex: { trace }, plot }: Drawing, stay: ValueInter
   );
 }
 
-/** The band is slightly taller than its lane, as far as the operation bars above the lane allow. */
-const HEIGHT = { by: 1.35, least: 13 } as const;
-
-function heighten(box: Box, { y, half, folded }: Row, squeeze: number): Box {
-  if (folded) return box;
-  const halfHeight = Math.max(half, Math.min(half * HEIGHT.by, HEIGHT.least * squeeze));
-  return { ...box, top: y - halfHeight, bottom: y + halfHeight };
-}
-
-const PADDING = 8;
-/** Number of positions to try for a label, from left to right. Dots may be in the way. */
-const MAX_TRIES = 24;
-const STEP = 9;
-
-function placeLabel(drawing: Drawing, row: Row, box: Box, interval: ValueInterval): Label | null {
-  const { plot, placer, furniture, fontSize } = drawing;
-  if (furniture !== 'whole' || row.folded) return null;
-  const left = Math.max(box.left, plot.area.left) + PADDING;
+function placeLabel(
+  drawing: Drawing,
+  { row, box, interval }: LaneBox<ValueInterval>,
+  isNamed: boolean,
+): Label | null {
+  if (drawing.furniture !== 'whole' || row.folded) return null;
   const column = findFinalColumn(drawing);
-  const end = column?.hasRoom && column.isEnd ? column.left : plot.area.right;
-  const right = Math.min(box.right, end) - 2;
-  const y = (box.top + box.bottom) / 2;
-  const { front, hasLabels } = getArrowLayout(drawing);
-  const crossing = hasLabels ? front.filter(({ points }) => crossesBox(points, box)) : [];
-  const within = (words: string, avoided: readonly ArrowMark[]): Label | null => {
-    const last = right - textWidth(words, 'value');
-    const maxSize = Math.min(fontSize, box.bottom - box.top - 8);
-    for (let x = left, tries = 0; x <= last && tries < MAX_TRIES; x += STEP, tries++) {
-      const spot = { x, y, align: 'left' } as const;
-      const size = fitFontSize(words, 'value', right - x, maxSize);
-      const textBox = labelBox(words, 'value', { ...spot, size });
-      if (avoided.some(({ points }) => crossesBox(points, textBox))) continue;
-      const label =
-        placer.place(words, 'value', { ...spot, size }) ?? placer.place(words, 'value', spot);
-      if (label) return label;
-    }
-    return null;
-  };
-  const over = (words: string): Label | null => {
-    const y = box.top - LINE_HEIGHT / 2 - 1;
-    const last = right - textWidth(words, 'value');
-    // An execution tag and its label may occupy the start of the band.
-    for (let x = left - PADDING, tries = 0; x <= last && tries < MAX_TRIES; x += STEP, tries++) {
-      const label = placer.place(words, 'value', { x, y, align: 'left' });
-      if (label) return label;
-    }
-    return null;
-  };
+  const room =
+    column?.hasRoom && column.isEnd ? { ...box, right: Math.min(box.right, column.left) } : box;
   const [texts, change] = listTexts(drawing, interval);
-  const words = [...new Set(texts)].filter((one) => one !== '');
-  const inside = findFirst(words, (one) => within(one, crossing) ?? within(one, []));
+  const wanted = { texts: [...new Set(texts)].filter(Boolean), face: 'value' } as const;
+  const bare = isNamed && interval.fields.length === 1 ? [`= ${interval.fields[0]!.value}`] : [];
+  const inside =
+    placeInBox(drawing, room, { ...wanted, texts: [...wanted.texts, ...bare] }) ??
+    placeInBox(drawing, room, { ...wanted, mayCross: true });
   const beside = (): Label | null => placeBeside(drawing, box, change);
   if (isStepChange(drawing, interval.step)) return inside ?? beside();
-  return inside ?? findFirst(words, over) ?? (isLastChange(drawing, interval) ? beside() : null);
+  return (
+    inside ??
+    placeAlongBox(drawing, room, wanted) ??
+    (isLastChange(drawing, interval) ? beside() : null)
+  );
 }
 
 /** Distances from a band's edge to a label's centre. A negative one is above the band. */
-const BESIDE = [-9, 9, -23, 23];
+const BESIDE = [-9, 9, -26, 26];
 /** Distance from such a label to the line that joins it to its step. */
 const FLAG_GAP = 4;
 
@@ -257,7 +230,8 @@ function placeBeside(drawing: Drawing, box: Box, text: string): Label | null {
       { x: box.left - FLAG_GAP, y, align: 'right' },
     ];
   });
-  const isOffLanes = ({ y }: Point): boolean => plot.rows.every((row) => Math.abs(row.y - y) > 14);
+  const isOffLanes = ({ y }: Point): boolean =>
+    plot.rows.every((row) => Math.abs(row.y - y) > row.half + 6);
   const { front } = getArrowLayout(drawing);
   // The line to a distant label passes the place of a near one.
   const cutsText = ({ y }: Point): boolean => {

@@ -4,19 +4,24 @@
  *     ──▐ A ▌▐ R1 R2 ▌───▐ B ▌──   the lane of the lock
  *           B waits ▨▨▨▨▨
  */
-import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../model/canvas/brush.ts';
-import type { Box, Label } from '../../model/canvas/geometry.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
-import { findFirst, textWidth } from '../../model/canvas/label-placer.ts';
+import { fillBox, hatch, strokeBox, drawLabel, type Brush } from '../../../model/canvas/brush.ts';
+import type { Box, Label } from '../../../model/canvas/geometry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
 import {
   getResources,
   type HoldInterval,
   type WaitInterval,
-} from '../../model/trace-index/resources.ts';
-import type { Drawing } from '../plot/drawing.ts';
-import { BAR, boxPath, type LegendEntry } from '../plot/legend-entry.ts';
-import type { Row } from '../plot/row-layout.ts';
-import { intervalBox, findVisibleIntervals } from './bands.ts';
+} from '../../../model/trace-index/resources.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import { BAR, boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
+import { placeAlongBox, placeInBox } from '../box-labels.ts';
+import {
+  findLockRow,
+  findVisibleIntervals,
+  getLaneBoxes,
+  intervalBox,
+  type LaneBox,
+} from '../lane-boxes.ts';
 
 export interface LockMarks {
   readonly holdings: readonly LockHoldMark[];
@@ -42,10 +47,7 @@ export const holdings = {
   layOut(drawing: Drawing): LockMarks {
     const { traceIndex } = drawing;
     const resources = getResources(traceIndex);
-    const held = findVisibleIntervals(drawing, resources.holdingIntervals).flatMap((number) => {
-      const holding = resources.holdings[number];
-      return holding ? (layOutHold(drawing, holding) ?? []) : [];
-    });
+    const held = getLaneBoxes(drawing).holds.map((hold) => layOutHold(drawing, hold));
     const queue = findVisibleIntervals(drawing, resources.queueingIntervals).flatMap((number) => {
       const queueing = resources.queueings[number];
       return queueing ? (layOutWait(drawing, queueing) ?? []) : [];
@@ -86,6 +88,8 @@ export const holdings = {
       label: 'exclusive lock',
       swatch: [{ path: BAR, color: 'accent', fill: 'accentSoft' }],
       isPresent: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => !isShared),
+      isLabelled: ({ holdings: { holdings } }) =>
+        holdings.some(({ isShared, label }) => label !== null && !isShared),
       findEvents: (traceIndex) =>
         toEvents(getResources(traceIndex).holdings.filter((one) => !one.isShared)),
     },
@@ -94,6 +98,8 @@ export const holdings = {
       label: 'shared lock',
       swatch: [{ path: BAR, fill: 'accentSoft', width: 0 }],
       isPresent: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => isShared),
+      isLabelled: ({ holdings: { holdings } }) =>
+        holdings.some(({ isShared, label }) => label !== null && isShared),
       findEvents: (traceIndex) =>
         toEvents(getResources(traceIndex).holdings.filter((one) => one.isShared)),
     },
@@ -114,37 +120,15 @@ function toEvents(intervals: readonly { readonly event: number }[]): readonly nu
   return intervals.map(({ event }) => event);
 }
 
-/**
- * Returns the row on which to draw a lock. Returns null if the node's parts share one row, because
- * their locks would overlap. A lock held by the node itself is drawn even then.
- */
-function findRow({ plot, traceIndex }: Drawing, event: number, by: string): Row | null {
-  const row = plot.rowOf(event);
-  if (!row || row.folded) return null;
-  const strands = traceIndex.tracks.filter(({ lane }) => lane === row.lane).length;
-  return row.strand === null && strands > 1 && by !== row.name ? null : row;
-}
-
-function layOutHold(drawing: Drawing, holding: HoldInterval): LockHoldMark | null {
-  const { event, isShared, holders } = holding;
-  const by = holders.join(' ');
-  const row = findRow(drawing, event, by);
-  if (!row) return null;
-  const box = intervalBox(drawing, row, holding, [event, holding.endEvent]);
-  // Omit the holder's name if the lock is on the holder's own lane.
-  const label = by === row.name ? null : placeLabel(drawing, box, by);
+function layOutHold(drawing: Drawing, { row, box, interval }: LaneBox<HoldInterval>): LockHoldMark {
+  const { event, isShared, holders } = interval;
+  const by = holders.join(', ');
+  // The lane's own name, or a value on the lane, already names the holder.
+  const isNamed = by === row.name || getLaneBoxes(drawing).values.some((one) => one.row === row);
+  const texts = isNamed ? [] : [`${isShared ? 'shared' : 'held'} by ${by}`, by];
+  const wanted = { texts, face: 'words' } as const;
+  const label = placeInBox(drawing, box, wanted) ?? placeAlongBox(drawing, box, wanted);
   return { ...box, event, isShared, label };
-}
-
-/** Places the label after the dots at the start of the hold, if it fits. */
-function placeLabel({ placer, furniture }: Drawing, box: Box, text: string): Label | null {
-  if (furniture !== 'whole') return null;
-  const y = (box.top + box.bottom) / 2;
-  return findFirst([7, 15, 23, 31, 43, 55], (offset) => {
-    const x = box.left + offset;
-    const ends = x + textWidth(text, 'words') + 4;
-    return ends > box.right ? null : placer.place(text, 'words', { x, y, align: 'left' });
-  });
 }
 
 const WAIT_HEIGHT = 6;
@@ -153,7 +137,7 @@ const PITCH = 9;
 const MAX_SLOTS = 3;
 
 function layOutWait(drawing: Drawing, queueing: WaitInterval): LockWaitMark | null {
-  const row = findRow(drawing, queueing.event, '');
+  const row = findLockRow(drawing, queueing.event, '');
   if (!row || queueing.slot >= MAX_SLOTS) return null;
   const { event, endEvent } = queueing;
   const { left, right, bottom } = intervalBox(drawing, row, queueing, [event, endEvent]);

@@ -1,15 +1,15 @@
-/** Outages. A crashed process has a gap in its lane, and a paused process has a faded interval. */
-import { fillBox, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
-import { intervalBox } from './bands.ts';
-import { eventsOfKind } from './dots.ts';
-import type { Drawing } from '../plot/drawing.ts';
-import type { Outage } from '../../model/trace-index/outages.ts';
-import { line, type Box, type Label } from '../../model/canvas/geometry.ts';
-import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
-import { findFirst, textWidth } from '../../model/canvas/label-placer.ts';
-import { formatTraceDuration } from '../../model/text/trace-time.ts';
-import { formatRoundedTime } from '../../../sim-core/base/time.ts';
+/** Outages. A crashed process has a red box on its lane, and a paused process a faded one. */
+import { fillBox, strokePath, drawLabel, type Brush } from '../../../model/canvas/brush.ts';
+import { placeAlongBox, placeInBox } from '../box-labels.ts';
+import { intervalBox } from '../lane-boxes.ts';
+import { eventsOfKind } from '../dots.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import type { Outage } from '../../../model/trace-index/outages.ts';
+import { line, type Box, type Label } from '../../../model/canvas/geometry.ts';
+import type { LegendEntry } from '../../plot/legend-entry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { formatTraceDuration } from '../../../model/text/trace-time.ts';
+import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 export interface OutageMark extends Box {
   readonly kind: Outage['kind'];
@@ -36,24 +36,27 @@ export const outages = {
     );
   },
 
-  /**
-   * Paints pauses, which are translucent because the state beneath them resumes later. The gaps for
-   * crashes are drawn in `lanes.ts`.
-   */
+  /** An outage is translucent, because the state or the call beneath it may outlast it. */
   paint(brush: Brush, { outages }: Outages, palette: Palette): void {
     const pen = { color: palette.faint, width: 1, dash: [2, 3] };
-    for (const outage of outages.filter(({ kind }) => kind === 'paused')) {
-      const { left, right, top, bottom } = outage;
-      brush.globalAlpha = 0.65;
+    for (const outage of outages) {
+      const { left, right, top, bottom, kind } = outage;
+      brush.globalAlpha = 0.75;
       fillBox(brush, outage, palette.paper);
+      brush.globalAlpha = 0.13;
+      if (kind === 'down') fillBox(brush, outage, palette.bad);
       brush.globalAlpha = 1;
-      for (const y of [top, bottom]) strokePath(brush, line(left, y, right, y), pen);
+      if (kind === 'paused')
+        for (const y of [top, bottom]) strokePath(brush, line(left, y, right, y), pen);
     }
   },
 
   paintWords(brush: Brush, { outages }: Outages, palette: Palette): void {
-    for (const { label } of outages)
-      drawLabel(brush, label, { face: 'words', color: palette.ink, halo: palette.paper });
+    for (const { label, kind } of outages)
+      drawLabel(brush, label, {
+        face: 'value',
+        color: kind === 'down' ? palette.bad : palette.ink,
+      });
   },
 
   legend: [
@@ -62,14 +65,12 @@ export const outages = {
       label: 'paused',
       swatch: [{ path: 'M1 3h24M1 11h24', color: 'faint', dash: '2 3' }],
       isPresent: ({ outages }) => outages.some(({ kind }) => kind === 'paused'),
+      isLabelled: ({ outages }) =>
+        outages.some(({ kind, label }) => label !== null && kind === 'paused'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'pause'),
     },
   ] satisfies readonly LegendEntry<Outages>[],
 };
-
-const PADDING = 5;
-/** Width of the glyphs at each end of a gap. */
-const GLYPH_WIDTH = 9;
 
 /** Returns the gaps in a lane, each from a crash to the restart. */
 export function findLaneGaps(
@@ -104,17 +105,11 @@ function getExtent(drawing: Drawing, outage: Outage): Pick<Box, 'left' | 'right'
   return { left, right };
 }
 
-/** Offsets from the start of the outage. Messages that arrive meanwhile have dots on the lane. */
-const OFFSETS = [0, 12, 24, 40, 64, 96] as const;
-
-function placeLabel({ placer, plot }: Drawing, box: Box, texts: readonly string[]): Label | null {
-  const x = Math.max(box.left, plot.area.left) + GLYPH_WIDTH + PADDING;
-  const right = Math.min(box.right - GLYPH_WIDTH, plot.area.right);
-  const y = (box.top + box.bottom) / 2;
-  return findFirst(texts, (text) =>
-    findFirst(OFFSETS, (offset) => {
-      const fits = textWidth(text, 'words') <= right - x - offset;
-      return fits ? placer.place(text, 'words', { x: x + offset, y, align: 'left' }) : null;
-    }),
+function placeLabel(drawing: Drawing, box: Box, texts: readonly string[]): Label | null {
+  const wanted = { texts, face: 'value' } as const;
+  return (
+    placeInBox(drawing, box, wanted) ??
+    placeAlongBox(drawing, box, wanted) ??
+    placeInBox(drawing, box, { ...wanted, mayCross: true })
   );
 }

@@ -1,10 +1,11 @@
-/** Lanes. Each row is a band that spans the run, with gaps while its node is down. */
-import { fillBox, type Brush } from '../../model/canvas/brush.ts';
-import type { Drawing } from '../plot/drawing.ts';
-import type { Box } from '../../model/canvas/geometry.ts';
+/** Lanes. Each row is a thin line that spans the run, with gaps while its node is down. */
+import { fillBox, type Brush } from '../../../model/canvas/brush.ts';
+import type { Drawing } from '../../plot/drawing.ts';
+import type { Box } from '../../../model/canvas/geometry.ts';
+import { LINE_HALF } from '../lane-boxes.ts';
 import { findLaneGaps } from './outages.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
-import type { Row } from '../plot/row-layout.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import type { Row } from '../../plot/row-layout.ts';
 
 export interface LaneMark extends Row {
   /** Horizontal extent: the run's duration, clipped to the plot area. */
@@ -27,12 +28,12 @@ export const lanes = {
   },
 
   paint(brush: Brush, { lanes }: { readonly lanes: readonly LaneMark[] }, palette: Palette): void {
-    for (const { left, right, y, half, gaps } of lanes) {
+    for (const { left, right, y, gaps } of lanes) {
       let from = left;
       for (const gap of [...gaps, { left: right, right }]) {
         const until = Math.min(gap.left, right);
-        const box = { left: from, right: until, top: y - half, bottom: y + half };
-        if (until > from) fillBox(brush, box, palette.lane, Math.min(half, (until - from) / 2));
+        const box = { left: from, right: until, top: y - LINE_HALF, bottom: y + LINE_HALF };
+        if (until > from) fillBox(brush, box, palette.rule);
         from = Math.max(from, gap.right);
       }
     }

@@ -6,18 +6,19 @@
  *          ▭▭▭▭▭▭▭▭▭▭▭▭
  *                 ▭▭▭▭▭▭▭▭  +12
  */
-import { fillBox, strokeBox, drawLabel, type Brush } from '../../model/canvas/brush.ts';
-import { getThreadActivity } from '../../model/trace-index/thread-activity.ts';
-import { getEmphasis, type Drawing } from '../plot/drawing.ts';
-import type { Box, Label, Point } from '../../model/canvas/geometry.ts';
-import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
-import { nearest } from '../plot/nearest.ts';
-import type { LegendEntry } from '../plot/legend-entry.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
-import { labelBox } from '../../model/canvas/label-placer.ts';
-import type { Row } from '../plot/row-layout.ts';
-import type { Wait } from '../../model/trace-index/waits.ts';
-import { isMessageHidden } from './arrow-layout.ts';
+import { fillBox, strokeBox, drawLabel, type Brush } from '../../../model/canvas/brush.ts';
+import { getThreadActivity } from '../../../model/trace-index/thread-activity.ts';
+import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
+import type { Box, Label, Point } from '../../../model/canvas/geometry.ts';
+import { OPACITY, type Emphasis } from '../../../model/canvas/emphasis.ts';
+import { nearest } from '../../plot/nearest.ts';
+import type { LegendEntry } from '../../plot/legend-entry.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { labelBox } from '../../../model/canvas/label-placer.ts';
+import type { Row } from '../../plot/row-layout.ts';
+import type { Wait } from '../../../model/trace-index/waits.ts';
+import { getArrowLayout } from '../arrow-layout.ts';
+import { measureLane, showsDetails } from '../lane-boxes.ts';
 
 export interface InboxMark {
   readonly tiles: readonly TileMark[];
@@ -39,17 +40,8 @@ interface Inbox {
 
 export const inbox = {
   layOut(drawing: Drawing): InboxMark {
-    const { plot, traceIndex } = drawing;
-    const { waits, waitIntervals } = getThreadActivity(traceIndex);
-    const found = waitIntervals.longest(plot.visible, MAX_MARKS).sort((a, b) => a - b);
-    const isHidden = ({ event }: Wait): boolean =>
-      plot.timeScale.axis === 'story' &&
-      isMessageHidden(drawing, traceIndex.spanByEvent[event] ?? -1);
-    const visible = found.flatMap((number) => {
-      const wait = waits[number];
-      const row = wait ? plot.rowOf(wait.event) : null;
-      return wait && row && !row.folded && !isHidden(wait) ? [{ wait, row }] : [];
-    });
+    const { plot } = drawing;
+    const visible = listVisibleWaits(drawing);
     // The lanes of a live run are close together, and leave room for only one row of tiles.
     const slots = plot.isLive ? 1 : MAX_SLOTS;
     const tiles = visible
@@ -113,6 +105,29 @@ const OFFSET = 4;
 /** Minimum visible width of a tile. */
 const MIN_WIDTH = 5;
 
+/** A figure omits a wait or a busy interval that is narrower than this. */
+export const MIN_DELAY_WIDTH = 16;
+
+/** True if only the delays of drawn messages are shown. Other axes show durations. */
+export function selectsDelays(drawing: Drawing): boolean {
+  return drawing.plot.timeScale.axis === 'story' && !showsDetails(drawing);
+}
+
+export function listVisibleWaits(drawing: Drawing): VisibleWait[] {
+  const { plot, traceIndex } = drawing;
+  const { waits, waitIntervals } = getThreadActivity(traceIndex);
+  const found = waitIntervals.longest(plot.visible, MAX_MARKS).sort((a, b) => a - b);
+  const drawn = new Set(getArrowLayout(drawing).front.map(({ until }) => until));
+  const isShown = ({ event, until }: Wait): boolean =>
+    !selectsDelays(drawing) ||
+    (drawn.has(event) && plot.x(until) - plot.xOf(event) >= MIN_DELAY_WIDTH);
+  return found.flatMap((number) => {
+    const wait = waits[number];
+    const row = wait ? plot.rowOf(wait.event) : null;
+    return wait && row && !row.folded && isShown(wait) ? [{ wait, row }] : [];
+  });
+}
+
 function layOutTile(drawing: Drawing, wait: Wait, row: Row): TileMark {
   const { traceIndex } = drawing;
   const isReply = traceIndex.replies[traceIndex.spanByEvent[wait.event] ?? -1] === 1;
@@ -124,11 +139,12 @@ function layOutTile(drawing: Drawing, wait: Wait, row: Row): TileMark {
   };
 }
 
-function tileBox({ plot }: Drawing, { event, until, slot }: Wait, row: Row): Box {
+function tileBox(drawing: Drawing, { event, until, slot }: Wait, row: Row): Box {
+  const { plot } = drawing;
   const { area } = plot;
   const left = Math.max(plot.xOf(event), area.left - 10);
   const right = Math.min(Math.max(plot.x(until) - 1, left + MIN_WIDTH), area.right + 10);
-  const offset = row.half + OFFSET + slot * PITCH;
+  const offset = measureLane(drawing, row, area.left, area.right) + OFFSET + slot * PITCH;
   return hasBarsBelow(row, plot.rows.length)
     ? { left, right, top: row.y - offset - TILE_HEIGHT, bottom: row.y - offset }
     : { left, right, top: row.y + offset, bottom: row.y + offset + TILE_HEIGHT };
@@ -136,10 +152,10 @@ function tileBox({ plot }: Drawing, { event, until, slot }: Wait, row: Row): Box
 
 /** The last row has its bars below it, so its tiles go above. */
 function hasBarsBelow({ row, bars }: Row, rows: number): boolean {
-  return row > 0 && row === rows - 1 && bars > 0;
+  return row > 0 && row === rows - 1 && bars > 1;
 }
 
-interface VisibleWait {
+export interface VisibleWait {
   readonly wait: Wait;
   readonly row: Row;
 }

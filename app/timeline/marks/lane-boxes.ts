@@ -1,0 +1,209 @@
+/**
+ * The boxes on the lanes, without their text. Arrows end at these boxes, and the text then avoids
+ * the arrows, so the geometry comes first.
+ */
+import { group } from 'd3-array';
+import type { Intervals } from '../../model/axis/intervals.ts';
+import type { Box } from '../../model/canvas/geometry.ts';
+import { textWidth } from '../../model/canvas/label-placer.ts';
+import { getLaneValues, type ValueInterval } from '../../model/trace-index/lane-values.ts';
+import { getResources, type HoldInterval } from '../../model/trace-index/resources.ts';
+import type { StateInterval } from '../../model/trace-index/state-intervals.ts';
+import {
+  getThreadActivity,
+  type BlockedInterval,
+} from '../../model/trace-index/thread-activity.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import type { Drawing } from '../plot/drawing.ts';
+import { barBox, getBarLevel, TEXT_HALF, type Row } from '../plot/row-layout.ts';
+
+export interface LaneBox<Interval = unknown> {
+  readonly row: Row;
+  readonly box: Box;
+  readonly interval: Interval;
+}
+
+export interface LaneBoxes {
+  readonly values: readonly LaneBox<ValueInterval>[];
+  readonly holds: readonly LaneBox<HoldInterval>[];
+  readonly blocks: readonly LaneBox<BlockedInterval>[];
+  readonly states: readonly LaneBox<StateInterval>[];
+  /** All of these, and the calls and outages. */
+  readonly byRow: ReadonlyMap<Row, readonly LaneBox[]>;
+}
+
+/** Half the width of a lane's line. */
+export const LINE_HALF = 1;
+/** Distance from the side of a box to its text. */
+export const PADDING = 6;
+/** A box behind calls shows this much of itself above and below them. */
+export const RIM = 3;
+const MAX_MARKS = 600;
+/** Minimum width in pixels. Narrower bands cannot be distinguished. */
+const MIN_WIDTH = 3;
+
+const cache = new WeakMap<Drawing, LaneBoxes>();
+
+export function getLaneBoxes(drawing: Drawing): LaneBoxes {
+  return memoize(cache, drawing, () => {
+    const values = listValues(drawing);
+    const holds = listHolds(drawing);
+    const calls = listCalls(drawing);
+    const blocks = listBlocks(drawing);
+    const others = [...calls, ...values, ...holds, ...blocks];
+    const states = listStates(drawing, groupByRow(others));
+    const byRow = groupByRow([...others, ...states, ...listOutages(drawing)]);
+    return { values, holds, blocks, states, byRow };
+  });
+}
+
+/** Returns the distance from a lane's centre to the edge of what lies on it, within an x range. */
+export function measureLane(drawing: Drawing, row: Row, left: number, right = left): number {
+  let half = LINE_HALF;
+  // A thumbnail has no boxes, and gaps at its arrows' ends would give them away.
+  if (drawing.furniture === 'bare') return half;
+  for (const { box } of getLaneBoxes(drawing).byRow.get(row) ?? []) {
+    if (box.left - 1 <= right && left <= box.right + 1) half = Math.max(half, box.bottom - row.y);
+  }
+  return half;
+}
+
+/** Returns what a text in this place would cover. */
+export function findCovered(drawing: Drawing, place: Box): 'box' | 'line' | 'nothing' {
+  let covered: 'line' | 'nothing' = 'nothing';
+  for (const row of drawing.plot.rows) {
+    const away = Math.max(place.top - row.y, row.y - place.bottom);
+    if (away >= row.half + RIM) continue;
+    const half = measureLane(drawing, row, place.left, place.right);
+    if (away >= half) continue;
+    if (half > LINE_HALF) return 'box';
+    covered = 'line';
+  }
+  return covered;
+}
+
+/** True if the drawing keeps its minor marks. Nothing says which ones matter in a recording. */
+export function showsDetails({ showsAll, traceIndex }: Drawing): boolean {
+  return showsAll || traceIndex.trace.data.annotations !== undefined;
+}
+
+/** Returns the longest visible intervals that are wide enough to see. */
+export function findVisibleIntervals({ plot }: Drawing, intervals: Intervals): number[] {
+  const least = MIN_WIDTH * plot.pixel;
+  return intervals.longest({ ...plot.visible, minLength: least }, MAX_MARKS).sort((a, b) => a - b);
+}
+
+/**
+ * Returns the box of an interval on a lane, clipped to slightly beyond the plot area.
+ * @param events the events at its ends, or -1; the Story axis may draw them before their instant
+ */
+export function intervalBox(
+  { plot }: Drawing,
+  { y, half }: Pick<Row, 'y' | 'half'>,
+  interval: { readonly from: number; readonly until: number },
+  events: readonly [start: number, end: number] = [-1, -1],
+): Box {
+  const { area, timeScale } = plot;
+  const locate = (at: number, event: number): number =>
+    event >= 0 && timeScale.axis === 'story' ? plot.xOf(event) : plot.x(at);
+  const left = Math.max(locate(interval.from, events[0]), area.left - 10);
+  const right = Math.min(locate(interval.until, events[1]), area.right + 10);
+  return { left, right, top: y - half, bottom: y + half };
+}
+
+/**
+ * Returns the row on which to draw a lock. Returns null if the node's parts share one row, because
+ * their locks would overlap. A lock held by the node itself is drawn even then.
+ */
+export function findLockRow({ plot, traceIndex }: Drawing, event: number, by: string): Row | null {
+  const row = plot.rowOf(event);
+  if (!row || row.folded) return null;
+  const strands = traceIndex.tracks.filter(({ lane }) => lane === row.lane).length;
+  return row.strand === null && strands > 1 && by !== row.name ? null : row;
+}
+
+function groupByRow(boxes: readonly LaneBox[]): LaneBoxes['byRow'] {
+  return group(boxes, ({ row }) => row);
+}
+
+function addRim({ y, half, bars }: Row): Pick<Row, 'y' | 'half'> {
+  return { y, half: bars > 0 ? half + RIM : half };
+}
+
+function findRow(
+  { plot }: Drawing,
+  { lane, strand }: Pick<Row, 'lane' | 'strand'>,
+): Row | undefined {
+  return plot.rowsOf(lane).find((row) => row.strand === strand);
+}
+
+function listCalls(drawing: Drawing): LaneBox[] {
+  const { traceIndex, plot } = drawing;
+  return findVisibleIntervals(drawing, traceIndex.operations).flatMap((number) => {
+    const interval = traceIndex.spans.operations[number]!;
+    const { begun, ended } = interval;
+    const row = plot.rowOf(begun);
+    if (!row || row.folded || getBarLevel(traceIndex, row, number) > 0) return [];
+    const right = ended < 0 ? plot.x(traceIndex.trace.ends) : plot.xOf(ended);
+    return { row, interval, box: { left: plot.xOf(begun), right, ...barBox(plot, row, 0) } };
+  });
+}
+
+function listValues(drawing: Drawing): LaneBox<ValueInterval>[] {
+  const { stays, intervals } = getLaneValues(drawing.traceIndex, drawing.options);
+  return findVisibleIntervals(drawing, intervals).flatMap((number) => {
+    const interval = stays[number]!;
+    const row = findRow(drawing, interval);
+    const events = [interval.step, interval.endStep] as const;
+    return row ? { row, interval, box: intervalBox(drawing, addRim(row), interval, events) } : [];
+  });
+}
+
+function listHolds(drawing: Drawing): LaneBox<HoldInterval>[] {
+  const { holdings, holdingIntervals } = getResources(drawing.traceIndex);
+  return findVisibleIntervals(drawing, holdingIntervals).flatMap((number) => {
+    const interval = holdings[number]!;
+    const row = findLockRow(drawing, interval.event, interval.holders.join(' '));
+    const events = [interval.event, interval.endEvent] as const;
+    return row ? { row, interval, box: intervalBox(drawing, addRim(row), interval, events) } : [];
+  });
+}
+
+function listBlocks(drawing: Drawing): LaneBox<BlockedInterval>[] {
+  const { blocks, blockIntervals } = getThreadActivity(drawing.traceIndex);
+  return findVisibleIntervals(drawing, blockIntervals).flatMap((number) => {
+    const interval = blocks[number]!;
+    const row = drawing.plot.rowOf(interval.event);
+    return row ? { row, interval, box: intervalBox(drawing, addRim(row), interval) } : [];
+  });
+}
+
+function listOutages(drawing: Drawing): LaneBox[] {
+  return drawing.traceIndex.outages.flatMap((interval) =>
+    drawing.plot.rowsOf(interval.lane).map((row) => {
+      return { row, interval, box: intervalBox(drawing, row, interval, interval.events) };
+    }),
+  );
+}
+
+/** A role is always drawn. Another state needs room for its name, beside boxes that say more. */
+function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateInterval>[] {
+  const { traceIndex, options } = drawing;
+  const { lanes } = getLaneValues(traceIndex, options);
+  return findVisibleIntervals(drawing, traceIndex.stateIntervals).flatMap((number) => {
+    const interval = traceIndex.states[number]!;
+    const row = findRow(drawing, interval);
+    if (!row) return [];
+    const isSlim = interval.stance === 'follows' && !lanes.has(row.lane);
+    const own = isSlim ? { y: row.y, half: Math.min(row.half, TEXT_HALF) } : row;
+    const start = traceIndex.trace.data.isStepwise ? interval.step : -1;
+    const box = intervalBox(drawing, own, interval, [start, -1]);
+    if (interval.term !== null) return { row, interval, box };
+    const room = (taken.get(row) ?? []).reduce((rest, { box: { left, right } }) => {
+      return rest - Math.max(0, Math.min(right, box.right) - Math.max(left, box.left));
+    }, box.right - box.left);
+    const name = interval.states.at(-1) ?? '';
+    const needed = showsDetails(drawing) ? 1 : textWidth(name, 'words') + 2 * PADDING;
+    return room >= needed ? { row, interval, box } : [];
+  });
+}
