@@ -1,6 +1,6 @@
 /** The comparison of one claim's violations in two runs, whose times and event indexes differ. */
 import type { TraceEvent } from '../trace/event.ts';
-import { isFaultEvent } from '../trace/faults/descriptors.ts';
+import { isFaultEvent } from '../trace/faults/event-kinds.ts';
 import type { Judgement } from './claim.ts';
 
 type EventOutline = Pick<TraceEvent, 'at' | 'node' | 'kind' | 'type' | 'why' | 'request' | 'data'>;

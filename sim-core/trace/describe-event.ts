@@ -3,7 +3,8 @@ import { getFields } from '../base/fields.ts';
 import { formatTime } from '../base/time.ts';
 import { findDifferingFields, type Difference } from './difference.ts';
 import type { TraceEvent } from './event.ts';
-import { FAULT_EVENTS, isFaultEvent, type ByOtherKind } from './faults/descriptors.ts';
+import { FAULT_EVENTS, type ByOtherKind } from './faults/descriptors.ts';
+import { isFaultEvent } from './faults/event-kinds.ts';
 
 export function describeWithoutTime(event: TraceEvent): string {
   const { kind } = event;

@@ -12,7 +12,7 @@
  */
 import { readFact, type FactFields } from '../../../sim-core/checkers/stated.ts';
 import type { FactName } from '../../../sim-core/trace/event.ts';
-import { isFaultEvent } from '../../../sim-core/trace/faults/descriptors.ts';
+import { isFaultEvent } from '../../../sim-core/trace/faults/event-kinds.ts';
 import type { Operation, Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';

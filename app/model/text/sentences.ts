@@ -7,9 +7,9 @@ import { formatData } from '../../../sim-core/base/packed.ts';
 import {
   FAULT_EVENTS,
   readFault,
-  isFaultEvent,
   type ByOtherKind,
 } from '../../../sim-core/trace/faults/descriptors.ts';
+import { isFaultEvent } from '../../../sim-core/trace/faults/event-kinds.ts';
 import { describePartition } from '../../../sim-core/trace/faults/phrases.ts';
 import { isHeldInput } from '../../../sim-core/trace/held-inputs.ts';
 import { describeSkipped } from '../../../sim-core/trace/user-events.ts';

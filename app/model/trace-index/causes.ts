@@ -1,6 +1,6 @@
 /** Causes of an event. */
 import { isInTransit, type EventKind } from '../../../sim-core/trace/event.ts';
-import { isFaultEvent } from '../../../sim-core/trace/faults/descriptors.ts';
+import { isFaultEvent } from '../../../sim-core/trace/faults/event-kinds.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { isEventShown, isShown } from '../axis/steps.ts';
 import { findInputSteps } from './changes.ts';

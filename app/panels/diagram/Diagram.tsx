@@ -4,7 +4,6 @@
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { usePreviousRun } from '../editing/previous-run.ts';
 import { handlePointer } from '../editing/apply-edit.ts';
 import type { EditTarget } from '../editing/offers/edit-context.ts';
 import { arrange, clearSelection, setView, player, seek } from '../../session/player.ts';
@@ -17,8 +16,8 @@ import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
 import { ShowAllToggle } from './ShowAllToggle.tsx';
-import { useEventSentences } from './use-event-sentences.ts';
-import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { fetchPreviousRun, fetchSentences, useDeferred } from './use-deferred.ts';
+import { hasSpec, type OpenRecording, type OpenRun } from '../../model/run/open-run.ts';
 import { isDefaultArrangement, type Arrangement } from '../../model/run/arrangement.ts';
 import { describeValueChange } from '../../model/trace-index/lane-values.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
@@ -124,8 +123,16 @@ function useFrame(run: OpenRecording, half: ComparedDiagram | null): OpenFrame |
   return frame ? openFrame(run, frame) : null;
 }
 
+/** Returns null if there is no previous run to overlay, or the edit changed nothing. */
+function usePreviousRun(run: OpenRun | null) {
+  const previous = useStore(current, (state) => state.previousRun);
+  const code = useDeferred(fetchPreviousRun);
+  const before = previous && run && code?.compareWithPrevious(previous, run);
+  return before?.comparison.first ? before : null;
+}
+
 function useHandlers(run: OpenRecording, half: ComparedDiagram | null) {
-  const sentences = useEventSentences();
+  const sentences = useDeferred(fetchSentences);
   return useMemo(() => {
     const describe = (event: number): string => {
       if (!sentences) return '';

@@ -8,7 +8,8 @@ import {
   type EventKind,
   type TraceEvent,
 } from '../../../sim-core/trace/event.ts';
-import { getDescriptor, isFaultEvent } from '../../../sim-core/trace/faults/descriptors.ts';
+import { getDescriptor } from '../../../sim-core/trace/faults/descriptors.ts';
+import { isFaultEvent } from '../../../sim-core/trace/faults/event-kinds.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Intervention } from '../../session/undo/history.ts';
 

@@ -2,11 +2,9 @@
  * Previous run. Compares the run before the user's last edit with the current one, and caches the
  * result.
  */
-import { useStore } from 'zustand';
 import { count as counted } from '../../../sim-core/base/format.ts';
 import { isShown } from '../../model/axis/steps.ts';
 import { ABSENT, compareRuns, SAME, type Comparison } from '../../model/run/comparison.ts';
-import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import type { DisplayVerdict } from '../../model/text/tone.ts';
 import type { PreviousRun } from '../../timeline/plot/drawing.ts';
@@ -14,16 +12,6 @@ import type { PreviousRun } from '../../timeline/plot/drawing.ts';
 export interface PreviousRunDiff {
   readonly previousRun: PreviousRun;
   readonly comparison: Comparison;
-}
-
-/**
- * Returns null if the edit changed nothing, so that there is no previous run to overlay.
- * @param run null to disable the overlay
- */
-export function usePreviousRun(run: OpenRun | null): PreviousRunDiff | null {
-  const previous = useStore(current, (state) => state.previousRun);
-  const before = previous && run && compareWithPrevious(previous, run);
-  return before?.comparison.first ? before : null;
 }
 
 /** Returns a summary such as "12 events and 1 verdict differ from before". */
@@ -55,7 +43,7 @@ export function findChangedVerdicts(previous: OpenRun, run: OpenRun): readonly D
 /** Keyed by the current run, which has one previous run at a time. */
 const cache = new WeakMap<OpenRun, { readonly left: OpenRun; readonly before: PreviousRunDiff }>();
 
-function compareWithPrevious(previous: OpenRun, run: OpenRun): PreviousRunDiff {
+export function compareWithPrevious(previous: OpenRun, run: OpenRun): PreviousRunDiff {
   const cached = cache.get(run);
   if (cached?.left === previous) return cached.before;
   const comparison = compareRuns(previous.trace, run.trace);

@@ -8,7 +8,7 @@ import { OverlayBoundary } from '../../ui/failures/Section.tsx';
 import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import { hasSpec, isEditable, type OpenRecording } from '../../model/run/open-run.ts';
-import { PreviousRunChip } from '../../panels/editing/PreviousRunChip.tsx';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { HasActions } from '../../timeline/actions.ts';
 import {
   closeMenu,
@@ -18,6 +18,10 @@ import {
 } from '../../panels/editing/editor-state.ts';
 import styles from './over-diagram.module.css';
 
+const PreviousRunChip = lazyComponent(
+  async () => (await import('../../panels/editing/PreviousRunChip.tsx')).PreviousRunChip,
+  null,
+);
 const EditMenu = lazy(load(() => import('../../panels/editing/EditMenu.tsx')));
 const Commands = lazy(load(() => import('./keys/Commands.tsx')));
 

@@ -1,6 +1,7 @@
 /** What edits do to messages. A lost, held or released message is why most outcomes change. */
 import { isInTransit, type EventKind, type Reason } from '../../trace/event.ts';
-import { getDescriptor, isFaultEvent, readFault } from '../../trace/faults/descriptors.ts';
+import { getDescriptor, readFault } from '../../trace/faults/descriptors.ts';
+import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { findSend, nameMessage } from '../../trace/words/messages.ts';
 import { addClause, toBeat, toWording, type LocatedBeat } from './beat.ts';

@@ -4,7 +4,7 @@
  */
 import { lightCone } from '../../trace/causality.ts';
 import { isInTransit, isLeftOpen, type TraceEvent } from '../../trace/event.ts';
-import { isFaultEvent } from '../../trace/faults/descriptors.ts';
+import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { continuesHandler, findTrigger } from './beat.ts';
 

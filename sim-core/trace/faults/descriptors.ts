@@ -11,6 +11,7 @@ import type { Fault } from '../../network/faults.ts';
 import type { FaultDescriptor, FaultDescriptors, FaultEventDescriptor } from './descriptor.ts';
 import { NETWORK_FAULTS } from './network-faults.ts';
 import { NODE_FAULTS } from './node-faults.ts';
+import { isFaultEvent } from './event-kinds.ts';
 
 export type FaultEventKind = (typeof FAULTS)[Fault['type']]['event']['kind'];
 
@@ -25,10 +26,6 @@ export function getDescriptor({ type }: Fault): FaultDescriptor {
 /** Returns the time that a fault's own steps take. Most faults act at one instant. */
 export function getFaultDuration(fault: Fault): Micros {
   return getDescriptor(fault).getDuration?.(fault) ?? 0;
-}
-
-export function isFaultEvent(kind: EventKind): kind is FaultEventKind {
-  return Object.hasOwn(FAULT_EVENTS, kind);
 }
 
 /** Returns the fault that an event records, or null for any other event. */

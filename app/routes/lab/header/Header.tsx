@@ -15,7 +15,6 @@ import { listFeaturedVariants } from './featured-variants.ts';
 import { GoLiveLink } from './GoLiveLink.tsx';
 import { useIsPanelOpen } from '../keys/panels.ts';
 import { NARROW, PHONE, useMedia } from '../../../ui/page/use-media.ts';
-import { ShowBugButton } from '../../../panels/verdicts/ShowBugButton.tsx';
 import { getChipText, VerdictChip } from '../../../panels/verdicts/VerdictChip.tsx';
 import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
 import styles from './header.module.css';
@@ -23,6 +22,10 @@ import styles from './header.module.css';
 const fetchControls = () => import('./HeaderControls.tsx');
 const RunControls = lazyComponent(async () => (await fetchControls()).RunControls, null);
 const HelpAndShare = lazyComponent(async () => (await fetchControls()).HelpAndShare, null);
+const ShowBugButton = lazyComponent(
+  async () => (await import('../../../panels/verdicts/ShowBugButton.tsx')).ShowBugButton,
+  null,
+);
 
 export function Header({ run }: { readonly run: OpenRun }) {
   const { lesson, spec } = run;

@@ -6,7 +6,8 @@ import type { Json } from '../../../base/json.ts';
 import { fault } from '../../../spec/fault-schema.ts';
 import type { EventKind } from '../../../trace/event.ts';
 import { coerceInteger, isObject, type Fields } from '../../../base/fields.ts';
-import { FAULT_EVENTS, isFaultEvent } from '../../../trace/faults/descriptors.ts';
+import { FAULT_EVENTS } from '../../../trace/faults/descriptors.ts';
+import { isFaultEvent } from '../../../trace/faults/event-kinds.ts';
 import { integerToText } from '../event-file.ts';
 import { describeWrongKind, type Problem } from './check.ts';
 

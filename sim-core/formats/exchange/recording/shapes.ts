@@ -3,7 +3,8 @@ import { VERDICT_CODES } from '../../../checkers/claim.ts';
 import type { FactFields } from '../../../checkers/stated.ts';
 import { CONTENTS, SPAN_KINDS } from '../../../trace/annotations.ts';
 import { EVENT_KINDS, type EventKind, type FactName } from '../../../trace/event.ts';
-import { FAULT_EVENTS, isFaultEvent, type ByOtherKind } from '../../../trace/faults/descriptors.ts';
+import { FAULT_EVENTS, type ByOtherKind } from '../../../trace/faults/descriptors.ts';
+import { isFaultEvent } from '../../../trace/faults/event-kinds.ts';
 import {
   ANYTHING,
   COUNT,

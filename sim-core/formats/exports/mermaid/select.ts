@@ -1,5 +1,6 @@
 /** Selection of the events that a sequence diagram shows, for a witness or for a view. */
-import { FAULT_EVENTS, isFaultEvent } from '../../../trace/faults/descriptors.ts';
+import { FAULT_EVENTS } from '../../../trace/faults/descriptors.ts';
+import { isFaultEvent } from '../../../trace/faults/event-kinds.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
 import { getContent } from '../../../trace/annotations.ts';
 import type { EventKind } from '../../../trace/event.ts';
