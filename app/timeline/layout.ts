@@ -10,18 +10,30 @@ import { createDrawing, DEFAULT_DISPLAY, type DisplayState } from './plot/drawin
 import { MARKS, type MarkLayouts, type Scene } from './scene.ts';
 import { createPlot, type PlotOptions } from './plot/plot.ts';
 import type { TraceIndex } from '../model/trace-index/trace-index.ts';
+import { getFigure } from '../model/figure/figure.ts';
+import { describeUnusedLanes } from './plot/folded-lanes.ts';
+import { listLanes } from '../model/figure/unused-lanes.ts';
 
 export function computeLayout(
   traceIndex: TraceIndex,
   options: PlotOptions,
   display: DisplayState = DEFAULT_DISPLAY,
 ): Scene {
-  const plot = createPlot(traceIndex, options);
+  const plot = createPlot(traceIndex, options, canFoldLanes(traceIndex, options, display));
   const drawing = createDrawing(traceIndex, plot, options.furniture, display);
   const marks = Object.entries(MARKS).map(([name, mark]) => [name, mark.layOut(drawing)] as const);
   // The cast is safe because the keys come from MARKS.
   const laidOut = Object.fromEntries(marks) as MarkLayouts;
   const { ends, data } = traceIndex.trace;
   const isImported = data.annotations !== undefined;
-  return { ...laidOut, plot, ends, isImported, leftOut: drawing.omissions.sentence() };
+  const notes = [describeUnusedLanes(traceIndex.trace, plot.unused), drawing.omissions.sentence()];
+  return { ...laidOut, plot, ends, isImported, leftOut: notes.filter(Boolean).join('; ') };
+}
+
+/** The user's own arrangement and highlights come first, and compared runs keep the same lanes. */
+function canFoldLanes({ trace }: TraceIndex, options: PlotOptions, display: DisplayState): boolean {
+  const { showsSteps, showsAll, selection, witness } = display;
+  if (!showsSteps || showsAll || options.arrangement || options.pairing) return false;
+  const lit = listLanes(trace, selection === null ? witness : [selection, ...witness]);
+  return !getFigure(trace)?.unused?.some((lane) => lit.includes(lane));
 }

@@ -13,6 +13,7 @@ import { listSteps } from './steps.ts';
 import { selectOverview, toSends } from './fold/overview.ts';
 import { getFolding } from './fold/rule.ts';
 import { findRaceMargin } from './race-margin.ts';
+import { listUnusedLanes } from './unused-lanes.ts';
 
 /** The parts of a run that determine its figure. */
 export interface FigureSource {
@@ -38,7 +39,12 @@ export function attachFigure(run: FigureSource, options: DiagramOptions | null):
     const [steps, events] = [listSteps(run), listEvidence(run)];
     const reading = findReading(trace, run.verdicts);
     const race = findRaceMargin(run);
-    return planFigure(getTraceIndex(trace, spans), { steps, events, reading, race, options });
+    const traceIndex = getTraceIndex(trace, spans);
+    const figure = planFigure(traceIndex, { steps, events, reading, race, options });
+    if (!figure) return null;
+    const { window, near, faint } = figure;
+    const drawn = [...steps.map(({ event }) => event), ...events, ...near, ...faint];
+    return { ...figure, unused: listUnusedLanes(traceIndex, { window, events: drawn, options }) };
   });
 }
 
@@ -76,7 +82,16 @@ export function shareFigure(
     );
     const window = { from, until: trace.ends };
     const { near, faint } = selectOverview(traceIndex, options, { window, key }, QUESTION_ROOM);
-    return { ...figure, steps: [], key, near, faint, final: undefined, race: undefined };
+    return {
+      ...figure,
+      steps: [],
+      key,
+      near,
+      faint,
+      final: undefined,
+      race: undefined,
+      unused: [],
+    };
   });
 }
 

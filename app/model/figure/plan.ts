@@ -34,6 +34,8 @@ export interface Figure extends StoryPlan, Selection {
   readonly links: readonly TimedArrow['tracks'][];
   /** The event that the column of final values follows, if the figure has one. */
   readonly final?: number | undefined;
+  /** The lanes on which the figure draws nothing. */
+  readonly unused?: readonly number[];
   readonly race?: RaceMargin | undefined;
   /** Set if the figure is one frame of a stepped figure. */
   readonly frame?: FrameFocus;

@@ -7,6 +7,8 @@ const FOLDED_WEIGHT = 0.45;
 const STRAND_WEIGHT = 0.75;
 /** Factor for a gap that none of the figure's arrows crosses. */
 const UNCROSSED = 0.6;
+/** An unused lane gets little more than the least gap. */
+const UNUSED_WEIGHT = 0.15;
 
 /** Returns the weight of the gap above each row: the mean of the two rows' weights. */
 export function weighGaps(
@@ -15,7 +17,9 @@ export function weighGaps(
 ): readonly number[] {
   const isCrossed = (row: number): boolean =>
     links.some(([from, to]) => (rowByTrack[from] ?? 0) < row !== (rowByTrack[to] ?? 0) < row);
+  const firstUsed = specs.findIndex(({ isUnused }) => !isUnused);
   return specs.map((spec, row) => {
+    if (spec.isUnused || (row > 0 && row === firstUsed)) return UNUSED_WEIGHT;
     const weight = (rowWeight(spec) + rowWeight(specs[row - 1] ?? spec)) / 2;
     return links.length === 0 || isCrossed(row) ? weight : weight * UNCROSSED;
   });

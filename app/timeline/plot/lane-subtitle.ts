@@ -15,7 +15,7 @@ const TWO_LINE_HEIGHT = 34;
 export function getLaneSubtitle(
   trace: Trace,
   rows: readonly Row[],
-  { strand, lane, name, group, folded, members, row: number }: Row,
+  { strand, lane, name, group, folded, isUnused, members, row: number }: Row,
   event: number,
 ): string {
   if (strand !== null) return strand === '' ? 'main' : strand;
@@ -25,7 +25,7 @@ export function getLaneSubtitle(
   // The lanes of a service's instances already have the service in their names.
   if (group.endsWith(' instances') && getContent(trace.data) === 'spans') return '';
   const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINE_HEIGHT);
-  if (isTight || folded) return '';
+  if (isTight || (folded && !isUnused)) return '';
   if (trace.data.annotations && rows[number + 1]?.group === group) return group;
   const socket = trace.data.guide?.showsSockets ? getSocketLabel(trace, lane, event) : '';
   return [describeRole(trace, { name, group }), socket].filter(Boolean).join(' · ');

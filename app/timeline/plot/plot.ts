@@ -15,6 +15,7 @@ import type { Box } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { getWindow } from '../../model/axis/window.ts';
 import { getFigure } from '../../model/figure/figure.ts';
+import { foldUnusedLanes } from './folded-lanes.ts';
 import { weighGaps } from './gaps.ts';
 import { measurePackedRows, PACKINGS, packRows } from './packed-rows.ts';
 import { getRowAssignment, type RowAssignment } from './rows.ts';
@@ -52,6 +53,8 @@ export interface Plot extends RowLayout {
   readonly pixel: number;
   /** Indices of the hidden nodes. */
   readonly hidden: readonly number[];
+  /** Indices of the nodes that are folded because the figure draws nothing on them. */
+  readonly unused: readonly number[];
   /** The radius of an event's dot. */
   readonly dot: number;
   /** Top of the fault strip above the lanes. */
@@ -130,11 +133,12 @@ const SLIM_BARS = 0.72;
 const PACKED_EDGE = 1;
 const PARTING_LABEL_WIDTH = 122;
 
-export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
+export function createPlot(traceIndex: TraceIndex, options: PlotOptions, mayFold = false): Plot {
   const { width, height, view, furniture, gutter, arrangement = null, scrolled = 0 } = options;
   const timeScale = options.timeScale ?? getTimeScale(traceIndex.trace, options.axis ?? 'physical');
   const whole = furniture === 'whole';
-  const assignment = getRowAssignment(traceIndex, arrangement);
+  const folded = mayFold ? foldUnusedLanes(traceIndex, view, timeScale) : null;
+  const assignment = folded ?? getRowAssignment(traceIndex, arrangement);
   const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
   const wanted = lanesHeight(traceIndex, assignment.specs, links ? 'labelled' : 'fair');
   const isRecording = whole && traceIndex.trace.data.annotations !== undefined;
@@ -178,6 +182,7 @@ export function createPlot(traceIndex: TraceIndex, options: PlotOptions): Plot {
     rows: visibleRows.filter((row) => row !== null),
     ...createRowLookup(traceIndex, assignment, visibleRows),
     hidden: assignment.hidden,
+    unused: assignment.unused ?? [],
     dot: whole ? 3 : 2,
     strip: EDGE - shift,
     stop: options.hasQuestion || isLive ? scale.x(traceIndex.trace.ends) : null,

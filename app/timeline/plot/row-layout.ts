@@ -159,7 +159,8 @@ export function positionRows(
     hasBarsBelow(row, specs.length) ? 0 : (barHeights[row] ?? 0) * scale;
   const distances = widenNarrowGaps(
     specs.slice(1).map((spec, index) => {
-      const [row, isThin] = [index + 1, spec.folded || specs[index]!.folded];
+      const row = index + 1;
+      const isThin = [spec, specs[index]!].some(({ folded, isUnused }) => folded && !isUnused);
       const bars = getAbove(row);
       return { bars, distance: (weights[row] ?? 1) * gap + bars, least: isThin ? 0 : LANE.fair };
     }),

@@ -34,6 +34,8 @@ export interface RowSpec {
   readonly group: string;
   /** A folded row is thin and has no labels. */
   readonly folded: boolean;
+  /** True if the row is folded because the figure draws nothing on it. */
+  readonly isUnused?: boolean;
   readonly pinned: boolean;
   /** True for the node's top row. */
   readonly first: boolean;
@@ -49,6 +51,7 @@ export interface RowAssignment {
   readonly rowByTrack: Int16Array;
   /** Indices of the hidden nodes. */
   readonly hidden: readonly number[];
+  readonly unused?: readonly number[];
 }
 
 /** Set with the marks of recordings, so that the span tree's code is not in the first load. */

@@ -15,13 +15,14 @@ import { getTraceIndex, indexPrefix, type TraceIndex } from '../../trace-index/t
 import { spreadInstants, timeArrows } from '../arrows.ts';
 import { demandForArrows, demandForDrawings } from '../demands.ts';
 import { demandForLaneText, demandForSteps } from '../demands.ts';
-import { listEvidence, setFigure, type FigureSource } from '../figure.ts';
+import { getFigure, listEvidence, setFigure, type FigureSource } from '../figure.ts';
 import { demandForFinalValues, findFinalEvent, findReading } from '../final-values.ts';
 import { WIDTH, type Figure } from '../plan.ts';
 import { getStorySteps, type Step } from '../steps.ts';
 import type { Frame } from './frames.ts';
 import { selectMessages, type FrameSubject } from './select-messages.ts';
 import { demandForRace, findRaceMargin } from '../race-margin.ts';
+import { listLanes } from '../unused-lanes.ts';
 
 export interface OpenFrame extends Omit<FigureSource, 'beats'> {
   readonly view: TimeView;
@@ -57,7 +58,10 @@ export function openFrame(run: FramedRun, frame: Frame, from?: number): OpenFram
     const traceIndex = indexPrefix(trace, spans, getTraceIndex(run.trace, run.spans));
     const reading = evidence.find((event) => event === findReading(run.trace, run.verdicts));
     const figure = planFrame(traceIndex, subject, getStorySteps(run), reading);
-    setFigure(trace, () => figure);
+    // The frames fold the overview's lanes, so that the others stay in place.
+    const ofMessages = listLanes(trace, [...figure.near, ...figure.faint]);
+    const unused = getFigure(run.trace)?.unused?.filter((lane) => !ofMessages.includes(lane)) ?? [];
+    setFigure(trace, () => ({ ...figure, unused }));
     const verdicts = run.verdicts.filter(({ claim, witness }) => {
       const told = run.beats.filter((beat) => beat.claim === claim).map(({ event }) => event);
       return witness.length > 0 && [...witness, ...told].every((event) => event <= last);

@@ -1,0 +1,45 @@
+/**
+ * Unused lanes: the nodes on which a figure draws nothing. A silent server still counts towards a
+ * quorum, so only a client is unused while another node of its group is in use.
+ */
+import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
+import type { Trace } from '../../../sim-core/trace/trace.ts';
+import type { TimeView } from '../axis/view.ts';
+import { getLaneValues } from '../trace-index/lane-values.ts';
+import type { TraceIndex } from '../trace-index/trace-index.ts';
+import { getDrawings } from './drawings.ts';
+
+interface Content {
+  readonly window: TimeView;
+  /** The steps, the evidence and the sends of the messages that are drawn. */
+  readonly events: readonly number[];
+  readonly options: DiagramOptions | null;
+}
+
+export function listUnusedLanes(traceIndex: TraceIndex, content: Content): readonly number[] {
+  const { trace, spans, outages } = traceIndex;
+  const { nodes, data } = trace;
+  const { window, events, options } = content;
+  const isInView = (first: number, last: number): boolean =>
+    trace.at(first) <= window.until && (last < 0 || trace.at(last) >= window.from);
+  // A partition and a protocol's own drawings, such as a cut, involve every node.
+  const isPartitioned = spans.partitions.some(({ started, healed }) => isInView(started, healed));
+  if (data.annotations || isPartitioned || getDrawings(trace).items.length > 0) return [];
+  const marks = [
+    ...spans.operations.filter(({ begun, ended }) => isInView(begun, ended)),
+    ...outages.filter((outage) => isInView(...outage.events)),
+    ...getLaneValues(traceIndex, options).stays.filter(({ step, endStep }) =>
+      isInView(step, endStep),
+    ),
+  ];
+  const used = new Set([...listLanes(trace, events), ...marks.map(({ lane }) => lane)]);
+  const groups = new Set(nodes.filter((_, lane) => used.has(lane)).map(({ group }) => group));
+  if (groups.size === 0) return [];
+  groups.delete('clients');
+  return nodes.flatMap(({ group }, lane) => (used.has(lane) || groups.has(group) ? [] : lane));
+}
+
+/** Lists the lanes of these events and of their peers. */
+export function listLanes(trace: Trace, events: readonly number[]): number[] {
+  return events.flatMap((event) => [trace.lane(event), trace.peerLane(event)]);
+}
