@@ -202,7 +202,7 @@ export function jobNeverRun(jobs: number): Claim {
           const missing = Array.from({ length: jobs }, (_, n) => n + 1).filter((n) => !run.has(n));
           if (missing.length === 0) return holds(`All ${jobs} jobs were run.`, jobs);
           const sentence = `${formatJobs(missing)} never run.`;
-          const witness = toWitness([last]);
+          const witness = last < 0 ? [] : [last];
           if (cut) return unknown(sentence, witness);
           return {
             ...violated(sentence, witness, jobs),
