@@ -30,7 +30,7 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['flowkit', 'postgres', 'redis', 'locks', 'zeromq', 'program'],
   guide: {
-    lanes: { FlowAPI: 'web server', flowmachines: 'backend', Redis: 'shared store' },
+    lanes: { FlowAPI: 'web server', flowmachines: 'backend', Redis: 'registry' },
     steps: {
       callers: ['T1', 'T2', 'T3', 'T4'],
       calls: { look: 'lookup', store: 'submission' },
