@@ -82,16 +82,8 @@ export function shareFigure(
     );
     const window = { from, until: trace.ends };
     const { near, faint } = selectOverview(traceIndex, options, { window, key }, QUESTION_ROOM);
-    return {
-      ...figure,
-      steps: [],
-      key,
-      near,
-      faint,
-      final: undefined,
-      race: undefined,
-      unused: [],
-    };
+    const { final: _, race: __, unused: ___, ...axis } = figure;
+    return { ...axis, steps: [], key, near, faint };
   });
 }
 

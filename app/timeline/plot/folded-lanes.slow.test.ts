@@ -13,7 +13,7 @@ import { computeLayout } from '../layout.ts';
 import type { Scene } from '../scene.ts';
 import { DEFAULT_DISPLAY, type DisplayState } from './drawing.ts';
 
-const run = openResize();
+const run = open('ring/resize', 'repaired-lossy');
 const RECORD = run.trace.nodes.findIndex(({ name }) => name === 'Record');
 
 it('removes an unused lane from the overview, and names it', () => {
@@ -23,9 +23,10 @@ it('removes an unused lane from the overview, and names it', () => {
 });
 
 it('keeps a thin line in a frame', () => {
-  const { rows } = layOut(openFrame(run, getFrames(run)[2]!)).plot;
-  expect(rows[RECORD]?.folded).toBe(true);
-  expect(rows[RECORD]!.y - rows[RECORD - 1]!.y).toBeCloseTo(36);
+  const causal = open('classics/consistency-models', 'causal');
+  const { rows } = layOut(openFrame(causal, getFrames(causal)[0]!)).plot;
+  expect(rows.filter(({ folded }) => folded).map(({ name }) => name)).toEqual(['leader']);
+  expect(rows.at(-1)!.y - rows.at(-2)!.y).toBeCloseTo(36);
 });
 
 it('restores the lane for Show all, a selection, a wider view and a question', () => {
@@ -47,11 +48,11 @@ it('keeps the silent members of a group that is in use', () => {
   expect(listUnusedLanes(getTraceIndex(trace, spans), content)).toEqual([0, RECORD]);
 });
 
-function openResize(): OpenRun {
-  const { id, seed, fix } = SCENARIOS.find(({ lesson }) => lesson.id === 'ring/resize')!.lesson;
+function open(id: string, variant: string): OpenRun {
+  const { seed, fix } = SCENARIOS.find(({ lesson }) => lesson.id === id)!.lesson;
   const spec = {
     scenario: id,
-    variant: 'repaired-lossy',
+    variant,
     seed: fix?.seed ?? seed,
     parameters: {},
     interventions: [],
