@@ -72,7 +72,8 @@ export function findCarriedRoles(trace: Trace): ReadonlyMap<number, ElectionRole
     if (trace.cause(event) >= 0 || trace.type(event) !== 'leads') continue;
     const lane = trace.lane(event);
     const term = findTerm(trace.stateAt(lane, 0)?.parts ?? []);
-    if (term === (getFields(trace.event(event).data)['term'] ?? term)) roles.set(lane, 'leads');
+    const isSameTerm = term === (getFields(trace.event(event).data)['term'] ?? term);
+    if (isSameTerm || trace.data.guide?.words?.leadsAcrossTerms) roles.set(lane, 'leads');
   }
   return roles;
 }

@@ -79,6 +79,10 @@ function place(
     { x, y: y + 20, align: 'center' },
     { x: x + ASIDE, y: y + 12, align: 'left' },
     { x: x - ASIDE, y: y - 12, align: 'right' },
+    { x: x + 8, y: y - 20, align: 'right' },
+    { x: x - 8, y: y - 20, align: 'left' },
+    { x: x + 8, y: y + 20, align: 'right' },
+    { x: x - 8, y: y + 20, align: 'left' },
   ];
   return findFirst(words, (text) => findFirst(spots, (spot) => room.place(text, face, spot)));
 }

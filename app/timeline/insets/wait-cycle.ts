@@ -19,7 +19,7 @@ import { LINE, measure, wrap, write, writeLines } from './text.ts';
 
 /** Sizes in CSS pixels: of a box, an arrow in a row, the step between rows, and the caption. */
 const BOX_HEIGHT = 36;
-const ARROW_LENGTH = { wide: 130, least: 62, narrow: 84 } as const;
+const ARROW_LENGTH = { wide: 130, least: 62, narrow: 116 } as const;
 const ROW_STEP = 66;
 const CAPTION_WIDTH = 300;
 const MARGIN = 8;

@@ -20,7 +20,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 import { bars } from './bars.ts';
 import { isCrossed } from './clear-spots.ts';
-import { createGrouper } from './label-groups.ts';
+import { groupLabels } from './label-groups.ts';
 import { findCovered } from './lane-boxes.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { addCount } from '../../model/figure/fold/repeats.ts';
@@ -31,7 +31,7 @@ const MAX_LENGTH = 30;
 /** Costs of a position. A position is clear if it costs less than one crossing. */
 const COST = { onOwnLine: 6, offMiddle: 6, neighbour: 4, crossing: 20, onStub: 26 } as const;
 const COVER_COST = { nothing: 0, line: 9, box: 60 } as const;
-const MAX_COST = { clear: 14, ordinary: 45, key: 180 } as const;
+const MAX_COST = { clear: 14, ordinary: 32, key: 180 } as const;
 
 /** Another arrow within this distance of a label is a neighbour. */
 const CLEARANCE = 14;
@@ -60,20 +60,27 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
     arrow.reason = placeReason(drawing, arrow, reasons);
   }
   const { trace } = drawing.traceIndex;
-  const getGroup = createGrouper(drawing, front);
+  const groups = groupLabels(drawing, front);
+  const shown = new Set<string | undefined>();
   const named = new Set<string>();
   const waiting = sortByPriority(chosen).filter((one) => needsLabel(drawing, one));
   const place = (arrow: (typeof labelled)[number], mustBeClear: boolean): void => {
     const { texts, isError } = getArrowLabels(trace, arrow);
     arrow.isError = isError;
-    const group = `${getGroup(arrow)} ${texts[0]}`;
+    const group = `${groups.getKey(arrow)} ${texts[0]}`;
     if (named.has(group)) return;
-    const isKey = arrow.isKey || isError || arrow.repeats || trace.data.isStepwise;
-    const importance = mustBeClear ? 'clear' : isKey ? 'key' : 'ordinary';
+    const isKey =
+      arrow.isKey || arrow.isEdited || isError || arrow.repeats || trace.data.isStepwise;
+    // A text that the figure already has is not worth a crossing, except on the evidence.
+    const isRepeat = shown.has(texts[0]) && !arrow.repeats && !groups.isApart(arrow);
+    const importance = mustBeClear || isRepeat ? 'clear' : isKey ? 'key' : 'ordinary';
     const wanted = { text: texts.at(-1) ?? '', size: FONT_SIZE, maxCost: MAX_COST[importance] };
     arrow.label = placeLabel(drawing, arrow, front, wanted);
-    if (arrow.label) named.add(group);
+    if (!arrow.label) return;
+    named.add(group);
+    shown.add(texts[0]);
   };
+  for (const arrow of waiting) if (arrow.isEdited) place(arrow, false);
   // Another arrow of the group may have a clear place for the label.
   if (front.length <= MAX_IMPROVED) for (const arrow of waiting) place(arrow, true);
   for (const arrow of waiting) place(arrow, false);
@@ -230,7 +237,9 @@ function listAnchors(
 }
 
 /** Offsets from a ✕ to its reason. */
-const REASON_OFFSETS = [0, -12, 12].flatMap((dy) => [10, -10].map((dx) => [dx, dy] as const));
+const REASON_OFFSETS = [0, -12, 12, -22, 22].flatMap((dy) =>
+  [10, -10].map((dx) => [dx, dy] as const),
+);
 
 /**
  * Places the reason for a loss or delay beside its ✕ or kink.
@@ -259,7 +268,11 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
       !isCrossed(drawing, one, 'words') &&
       findCovered(drawing, labelBox(text, 'words', one)) !== 'box',
   );
-  const label = findFirst([...clear, ...spots], (one) => placer.place(text, 'words', one));
+  // The strip of a partition and the box of an outage explain their losses.
+  const isEvident = ['down', 'partition'].includes(why) && end === 'lost' && clear.length === 0;
+  const label = findFirst(isEvident ? [] : [...clear, ...spots], (one) =>
+    placer.place(text, 'words', one),
+  );
   if (label) given.add(broadcast);
   return label;
 }

@@ -8,7 +8,7 @@ import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { clipX, line, pointAtX } from '../../model/canvas/geometry.ts';
 import type { Polyline, Point } from '../../model/canvas/geometry.ts';
-import { findStripBetween, type PartitionStrip } from './partitions.ts';
+import { findStripBetween, type PartitionStrip } from '../plot/partition-strips.ts';
 import { findEventY } from './deferred.ts';
 import { measureLane } from './lane-boxes.ts';
 import type { Row } from '../plot/row-layout.ts';

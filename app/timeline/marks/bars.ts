@@ -274,7 +274,8 @@ function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange)
     findFirst(telling, placeClear) ??
     findFirst(telling.slice(-2), (text) => placeBeside(drawing, bar, text)) ??
     findFirst(labels.slice(-1), (text) => placeClear(text) ?? placeBeside(drawing, bar, text)) ??
-    findFirst(labels, (text) => placeInside(drawing, text, bar, occupied))
+    findFirst(labels, (text) => placeInside(drawing, text, bar, occupied)) ??
+    placeBeside(drawing, bar, labels.at(-1) ?? '', true)
   );
 }
 
@@ -335,7 +336,7 @@ function placeInside(
 }
 
 /** Tries the side without messages first, then after the bar, then before it. */
-function placeBeside(drawing: Drawing, bar: BarMark, text: string): Label | null {
+function placeBeside(drawing: Drawing, bar: BarMark, text: string, mayCross = false): Label | null {
   const { plot, placer } = drawing;
   const isLow = centreY(bar) > (plot.rows[0]?.y ?? 0);
   const off = (lines: number): number => {
@@ -351,12 +352,13 @@ function placeBeside(drawing: Drawing, bar: BarMark, text: string): Label | null
     { x: bar.right + PADDING, y: level, align: 'left' },
     { x: bar.left - PADDING, y: level, align: 'right' },
     { x: left, y: 2 * level - off(0), align: 'left' },
+    { x: right, y: 2 * level - off(0), align: 'right' },
     { x: left, y: off(1), align: 'left' },
     { x: right, y: off(1), align: 'right' },
   ];
   const clear = spots
     .filter((spot) => findCovered(drawing, labelBox(text, 'value', spot)) !== 'box')
-    .filter((spot) => !isCrossed(drawing, { ...spot, text }, 'value'));
+    .filter((spot) => mayCross || !isCrossed(drawing, { ...spot, text }, 'value'));
   return findFirst(clear, (spot) => placer.place(text, 'value', spot));
 }
 

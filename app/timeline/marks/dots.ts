@@ -65,47 +65,47 @@ export const dots = {
       kind: 'event',
       label: 'event',
       swatch: [{ path: discPath(13, 2.6), color: 'ink', fill: 'ink' }],
-      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'event'),
+      isPresent: ({ dots }) => hasGlyph(dots, 'event'),
     },
     {
       kind: 'start',
       label: 'start',
       swatch: [{ path: 'M13 2v10', width: 2 }],
-      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'start'),
+      isPresent: ({ dots }) => hasGlyph(dots, 'start'),
     },
     {
       kind: 'crash',
       label: 'crash',
       swatch: [{ path: 'M8.5 2.5l9 9m0-9l-9 9', color: 'bad' }],
-      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'crash'),
+      isPresent: ({ dots }) => hasGlyph(dots, 'crash'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'crash'),
     },
     {
       kind: 'restart',
       label: 'restart',
       swatch: [{ path: 'M17.5 5.5a5 5 0 1 1-3-3M14 .5l3 2.2-3 2', color: 'ok' }],
-      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'restart'),
+      isPresent: ({ dots }) => hasGlyph(dots, 'restart'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'restart'),
     },
     {
       kind: 'reset',
       label: 'connection reset',
       swatch: [{ path: 'M9.5 3.5l7 7m0-7l-7 7', color: 'wall' }],
-      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'linkDown'),
+      isPresent: ({ dots }) => hasGlyph(dots, 'linkDown'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'linkDown'),
     },
     {
       kind: 'reconnect',
       label: 'reconnected',
       swatch: [{ path: discPath(13, 3.4), color: 'wall' }],
-      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'linkUp'),
+      isPresent: ({ dots }) => hasGlyph(dots, 'linkUp'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'linkUp'),
     },
     {
       kind: 'change',
       label: 'clock or disk changed',
       swatch: [{ path: boxPath(9, 3, [8, 8]), color: 'unknown', fill: 'unknown' }],
-      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'change'),
+      isPresent: ({ dots }) => hasGlyph(dots, 'change'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'clock', 'slowSync'),
     },
     {
@@ -115,14 +115,14 @@ export const dots = {
         { path: boxPath(7.5, 1.5, [11, 11]), color: 'accent', fill: 'accent' },
         { path: 'M11.5 4l3 3-3 3', color: 'paper' },
       ],
-      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'command'),
+      isPresent: ({ dots }) => hasGlyph(dots, 'command'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'command'),
     },
     {
       kind: 'timer',
       label: 'timer fired',
       swatch: [{ path: 'M9 2.5h8l-8 9h8z', color: 'ink', fill: 'ink' }],
-      isPresent: ({ dots }) => dots.some(({ shape, isDrawn }) => isDrawn && shape === 'timer'),
+      isPresent: ({ dots }) => hasGlyph(dots, 'timer'),
       findEvents: ({ trace }) => eventsOfKind(trace, 'timerFired'),
     },
   ] satisfies readonly LegendEntry<Dots>[],
@@ -157,25 +157,32 @@ function getDots(drawing: Drawing): readonly DotMark[] {
     const countsEvents = isAboutEvents(drawing);
     return [...spots, ...marked].map((spot): DotMark => {
       if (showsDetails(drawing) || isNotable(drawing, spot)) return { ...spot, isDrawn: true };
-      return { ...spot, shape: 'event', isDrawn: countsEvents && spot.shape !== 'start' };
+      // A light cone sorts the arrows' ends into causes and effects.
+      const isDrawn = countsEvents
+        ? spot.shape !== 'start'
+        : drawing.cone !== null && endsArrow(drawing, spot);
+      return { ...spot, shape: 'event', isDrawn };
     });
   });
 }
 
-/** A light cone sorts the events, and a protocol that stamps them with clocks counts them. */
-function isAboutEvents({ cone, traceIndex }: Drawing): boolean {
-  return (
-    cone !== null ||
-    getDrawings(traceIndex.trace).items.some(
-      ({ drawn: { shape } }) => shape === 'value' || shape === 'clock',
-    )
+/** A protocol that stamps its events with clocks counts them. */
+function isAboutEvents({ traceIndex }: Drawing): boolean {
+  return getDrawings(traceIndex.trace).items.some(
+    ({ drawn }) => drawn.shape === 'value' || drawn.shape === 'clock',
   );
 }
 
-function isNotable(drawing: Drawing, { shape, events, differs }: EventSpot): boolean {
+function endsArrow(drawing: Drawing, { events }: EventSpot): boolean {
+  const { folding, getDepth } = getFocus(drawing);
+  return events.map(folding.find).some((message) => message && getDepth(message) === 'front');
+}
+
+function isNotable(drawing: Drawing, spot: EventSpot): boolean {
+  const { shape, events, differs } = spot;
   const { marked, traceIndex, plot } = drawing;
-  if (differs || events.some((event) => marked.has(event) || getTimeouts(traceIndex).has(event)))
-    return true;
+  if (differs && endsArrow(drawing, spot)) return true;
+  if (events.some((event) => marked.has(event) || getTimeouts(traceIndex).has(event))) return true;
   // In a figure, the label of a loss or a crash already says that the connection broke.
   if (shape === 'linkDown' || shape === 'linkUp') return plot.timeScale.axis !== 'story';
   return BY_SEVERITY.includes(shape);
@@ -209,6 +216,14 @@ function getVisibleEvents(drawing: Drawing): readonly (readonly Uint32Array[])[]
   });
 }
 
+function hasGlyph(dots: readonly DotMark[], wanted: DotShape): boolean {
+  // A diamond replaces the glyph of a routine event.
+  const isFault = BY_SEVERITY.includes(wanted);
+  return dots.some(
+    ({ shape, isDrawn, differs }) => isDrawn && shape === wanted && (isFault || !differs),
+  );
+}
+
 function isAmong(dots: readonly EventSpot[], event: number): boolean {
   return dots.some(({ events }) => events.includes(event));
 }
@@ -217,7 +232,7 @@ function isAmong(dots: readonly EventSpot[], event: number): boolean {
 function mergeDotBoxes(dots: readonly DotMark[]): Box[] {
   const boxes: { -readonly [side in keyof Box]: number }[] = [];
   for (const dot of dots) {
-    const box = boxAround(dot, dot.shape === 'event' ? 7 : 12, 7);
+    const box = boxAround(dot, dot.shape === 'event' && !dot.differs ? 7 : 12, 7);
     const last = boxes.at(-1);
     const touches = last?.top === box.top && box.left <= last.right && box.left >= last.left;
     if (last && touches) last.right = box.right;

@@ -28,6 +28,10 @@ export function paintGlyph(
   brush.fillStyle = palette.ink;
   switch (shape) {
     case 'event':
+      // The rim shows the dot on a leader's dark box.
+      brush.fillStyle = palette.paper;
+      fillDisc(brush, x, y, radius + 1);
+      brush.fillStyle = palette.ink;
       return fillDisc(brush, x, y, radius);
     case 'timer':
       return paintHourglass(brush, glyph, radius * 1.5, palette);

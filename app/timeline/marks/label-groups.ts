@@ -12,11 +12,14 @@ import { showsDetails } from './lane-boxes.ts';
 /** In a run of steps, an arrow of this width is far from the rest of its broadcast. */
 const LATE_WIDTH = 400;
 
-/** Returns a function that gives the arrows of one group the same key. */
-export function createGrouper(
-  drawing: Drawing,
-  front: readonly ArrowMark[],
-): (arrow: ArrowMark) => string {
+export interface LabelGroups {
+  /** Equal for the arrows of one group. */
+  getKey(arrow: ArrowMark): string;
+  /** True for evidence, which shares a label only with its own broadcast. */
+  isApart(arrow: ArrowMark): boolean;
+}
+
+export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): LabelGroups {
   const { traceIndex, verdicts } = drawing;
   const { trace } = traceIndex;
   const { find, handlings } = getExchanges(traceIndex);
@@ -42,15 +45,15 @@ export function createGrouper(
       .filter((one) => one.request && drawn.has(one));
     return replies.every(isEqual) ? (replies[0] ?? message) : message;
   };
-  return ({ sent, points }) => {
-    const message = find(sent);
+  const isApart = ({ sent }: ArrowMark): boolean =>
+    trace.data.isStepwise ||
+    showsDetails(drawing) ||
+    (find(sent)?.broadcast.some((one) => evidence.has(one)) ?? true);
+  const getKey = (arrow: ArrowMark): string => {
+    const { sent, points } = arrow;
+    if (!isApart(arrow)) return String(trace.cause(findFirstOfGroup(find(sent)!).span.sent));
     const isLate = trace.data.isStepwise && points.at(-1)!.x - points[0]!.x > LATE_WIDTH;
-    // These share a label only with their own broadcast.
-    const isApart =
-      message?.broadcast.some((one) => evidence.has(one)) ||
-      trace.data.isStepwise ||
-      showsDetails(drawing);
-    if (!message || isApart) return `${trace.cause(sent)} ${isLate ? 'late' : 'apart'}`;
-    return String(trace.cause(findFirstOfGroup(message).span.sent));
+    return `${trace.cause(sent)} ${isLate ? 'late' : 'apart'}`;
   };
+  return { getKey, isApart };
 }

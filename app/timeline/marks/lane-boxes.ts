@@ -15,7 +15,7 @@ import {
 } from '../../model/trace-index/thread-activity.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { barBox, getBarLevel, TEXT_HALF, type Row } from '../plot/row-layout.ts';
+import { barBox, getBarLevel, LANE, TEXT_HALF, type Row } from '../plot/row-layout.ts';
 
 export interface LaneBox<Interval = unknown> {
   readonly row: Row;
@@ -38,6 +38,8 @@ export const LINE_HALF = 1;
 export const PADDING = 6;
 /** A box behind calls shows this much of itself above and below them. */
 export const RIM = 3;
+/** Half the height of a follower's band where the arrows need the room. */
+const STRIPE_HALF = 3;
 const MAX_MARKS = 600;
 /** Minimum width in pixels. Narrower bands cannot be distinguished. */
 const MIN_WIDTH = 3;
@@ -189,13 +191,17 @@ function listOutages(drawing: Drawing): LaneBox[] {
 /** A role is always drawn. Another state needs room for its name, beside boxes that say more. */
 function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateInterval>[] {
   const { traceIndex, options } = drawing;
+  const { area, rows } = drawing.plot;
+  const isTight = drawing.plot.isLive && area.bottom - area.top < rows.length * LANE.fair;
   const { lanes } = getLaneValues(traceIndex, options);
   return findVisibleIntervals(drawing, traceIndex.stateIntervals).flatMap((number) => {
     const interval = traceIndex.states[number]!;
     const row = findRow(drawing, interval);
     if (!row) return [];
     const isSlim = interval.stance === 'follows' && !lanes.has(row.lane);
-    const own = isSlim ? { y: row.y, half: Math.min(row.half, TEXT_HALF) } : row;
+    const own = isSlim
+      ? { y: row.y, half: Math.min(row.half, isTight ? STRIPE_HALF : TEXT_HALF) }
+      : row;
     const start = traceIndex.trace.data.isStepwise ? interval.step : -1;
     const box = intervalBox(drawing, own, interval, [start, -1]);
     if (interval.term !== null) return { row, interval, box };

@@ -1,27 +1,29 @@
-/**
- * Partitions, drawn for their duration as hatched strips between the lanes that they separate. A
- * message lost to a partition ends at its strip, so partitions are laid out before messages.
- */
+/** Partitions, drawn for their duration as hatched strips between the lanes that they separate. */
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
-import type { PartitionSpan } from '../../../sim-core/trace/spans.ts';
-import { memoize } from '../../ui/page/memoize.ts';
-import { fillPath, hatch, strokePath, drawLabel, type Brush } from '../../model/canvas/brush.ts';
+import {
+  fillBox,
+  fillPath,
+  hatch,
+  strokePath,
+  drawLabel,
+  type Brush,
+} from '../../model/canvas/brush.ts';
 import { shorten } from '../../model/text/recorded-sentences.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { contains, line, type Box, type Label, type Point } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
-import { findFirst, CHARACTER_WIDTH } from '../../model/canvas/label-placer.ts';
-import type { Plot } from '../plot/plot.ts';
-import type { Row } from '../plot/row-layout.ts';
+import { findFirst, labelBox, CHARACTER_WIDTH } from '../../model/canvas/label-placer.ts';
+import { asPartition, getStrips, type PartitionStrip } from '../plot/partition-strips.ts';
+import { placeAlongBox } from './box-labels.ts';
+import { listClearSpots } from './clear-spots.ts';
 
 export interface PartitionMark extends Box {
   readonly event: number;
   /** The blocked direction. */
-  readonly blocks: 'both' | 'down' | 'up';
+  readonly blocks: PartitionStrip['blocks'];
   readonly label: Label | null;
   /** Height of the arrowheads of a one-way partition. */
   readonly head: number;
@@ -31,23 +33,14 @@ interface PartitionLayer {
   readonly partitions: readonly PartitionMark[];
 }
 
-/** A partition's strip between rows `gap` and `gap + 1`. */
-export interface PartitionStrip extends Box {
-  readonly partition: PartitionSpan;
-  readonly gap: number;
-  readonly from: number;
-  readonly until: number;
-  readonly blocks: PartitionMark['blocks'];
-}
-
 export const partitions = {
   /** A partition with several strips is labelled once, at the first strip with space. */
   layOut(drawing: Drawing): readonly PartitionMark[] {
     const strips = getStrips(drawing);
-    for (const strip of strips) drawing.placer.block(strip);
-    if (drawing.plot.partitionCaption !== null) return layOutCaptioned(drawing, strips);
+    if (drawing.plot.partitionCaption !== null)
+      return block(drawing, layOutCaptioned(drawing, strips));
     const named = new Set<number>();
-    return strips.map(({ partition, blocks, left, right, top, bottom }) => {
+    const marks = strips.map(({ partition, blocks, left, right, top, bottom }) => {
       const box = { left, right, top, bottom };
       const mark = { ...box, event: partition.started, blocks, head: 6, label: null };
       if (drawing.furniture === 'bare' || named.has(partition.started)) return mark;
@@ -56,6 +49,7 @@ export const partitions = {
       if (label) named.add(partition.started);
       return { ...mark, label };
     });
+    return block(drawing, marks);
   },
 
   paint(brush: Brush, { partitions }: PartitionLayer, palette: Palette): void {
@@ -67,6 +61,8 @@ export const partitions = {
       for (const y of sides) strokePath(brush, line(left, y, right, y), pen);
       if (blocks !== 'both') paintDirection(brush, partition, palette);
     }
+    for (const { label } of partitions)
+      if (label) fillBox(brush, labelBox(label.text, 'words', label), palette.paper);
   },
 
   paintWords(brush: Brush, { partitions }: PartitionLayer, palette: Palette): void {
@@ -84,60 +80,16 @@ export const partitions = {
       label: 'partition',
       swatch: [{ path: 'M1 2h24M1 12h24M2 12l9-10M8 12l9-10M14 12l9-10', color: 'wall' }],
       isPresent: ({ partitions }) => partitions.length > 0,
+      isLabelled: ({ partitions }) => partitions.some(({ label }) => label !== null),
       findEvents: ({ spans }) => spans.partitions.map(({ started }) => started),
     },
   ] satisfies readonly LegendEntry<PartitionLayer>[],
 };
 
-const THICKNESS = 12;
 /** On the Story axis, further partitions leave the room to the messages' labels. */
 const MAX_LABELS = 2;
 /** A caption of fewer characters would say nothing. */
 const MIN_CAPTION = 10;
-
-const cache = new WeakMap<Drawing, readonly PartitionStrip[]>();
-
-/** Cached per drawing, because message paths also need the strips. */
-export function getStrips(drawing: Drawing): readonly PartitionStrip[] {
-  return memoize(cache, drawing, () => findStrips(drawing));
-}
-
-function findStrips({ traceIndex, plot }: Drawing): PartitionStrip[] {
-  const { trace, spans } = traceIndex;
-  return spans.partitions.flatMap((partition) => {
-    const from = trace.at(partition.started);
-    const until = partition.healed < 0 ? trace.ends : trace.at(partition.healed);
-    if (until < plot.visible.from || from > plot.visible.until) return [];
-    const locate = (at: number, event: number): number =>
-      trace.data.isStepwise && event >= 0 ? plot.xOf(event) : plot.x(at);
-    const left = locate(from, partition.started);
-    const extent = { left, right: Math.max(locate(until, partition.healed), left + 2) };
-    return findGaps(partition.wall, plot.rows).map(({ gap, blocks }) => ({
-      partition,
-      gap,
-      blocks,
-      from,
-      until,
-      ...clipExtent(plot, extent),
-      ...verticalExtent(plot, gap),
-    }));
-  });
-}
-
-/** Returns the first strip that a message meets on its path from the sender's row. */
-export function findStripBetween(
-  drawing: Drawing,
-  at: number,
-  row: number,
-  peer: number,
-): PartitionStrip | null {
-  const [top, bottom] = [Math.min(row, peer), Math.max(row, peer)];
-  const crossed = getStrips(drawing).filter(
-    ({ from, until, gap }) => from <= at && at <= until && top <= gap && gap < bottom,
-  );
-  crossed.sort((a, b) => Math.abs(a.gap + 0.5 - row) - Math.abs(b.gap + 0.5 - row));
-  return crossed[0] ?? null;
-}
 
 /**
  * Lays out a recording's partitions, whose lanes have no room for text between them. Partitions
@@ -170,76 +122,36 @@ function layOutCaptioned(drawing: Drawing, strips: readonly PartitionStrip[]): P
   });
 }
 
-function placeLabel(
-  { placer, plot }: Drawing,
-  partition: Json,
-  { left, right, top, bottom }: Box,
-): Label | null {
-  const x = Math.max(left, plot.area.left) + 2;
-  const end = Math.min(right, plot.area.right) - 2;
-  const spots = [bottom + 9, top - 9, (top + bottom) / 2]
-    .filter((y) => plot.rows.every((row) => Math.abs(row.y - y) > row.half + 6))
-    .flatMap((y) => [{ x, y, align: 'left' } as const, { x: end, y, align: 'right' } as const]);
-  return findFirst([describePartition(partition), 'partition'], (text) =>
-    findFirst(spots, (spot) => placer.place(text, 'words', spot)),
+function block({ placer }: Drawing, marks: PartitionMark[]): PartitionMark[] {
+  for (const mark of marks) placer.block(mark);
+  return marks;
+}
+
+/** The hatching on each side of a label, and how far one may outrun its strip. */
+const LABEL = { inset: 24, overhang: 120 } as const;
+
+/** Places the label on the strip, where it takes no room from the messages, or else along it. */
+function placeLabel(drawing: Drawing, partition: Json, box: Box): Label | null {
+  const { placer, plot } = drawing;
+  const x = Math.max(box.left, plot.area.left) + LABEL.inset;
+  const y = (box.top + box.bottom) / 2;
+  if (plot.rows.some((row) => Math.abs(row.y - y) < row.half + 7)) return null;
+  const wider = { ...box, right: box.right + LABEL.overhang };
+  return findFirst(
+    [describePartition(partition), describePartition(partition, 'brief')],
+    (text) => {
+      const spots = listClearSpots(
+        drawing,
+        { text, x, y, align: 'left' },
+        'words',
+        box.right - LABEL.inset,
+      );
+      return (
+        findFirst(spots, (spot) => placer.place(text, 'words', spot)) ??
+        placeAlongBox(drawing, wider, { texts: [text], face: 'words' })
+      );
+    },
   );
-}
-
-function clipExtent({ area }: Plot, { left, right }: Pick<Box, 'left' | 'right'>) {
-  return { left: Math.max(left, area.left - 10), right: Math.min(right, area.right + 10) };
-}
-
-/** Centres the strip in the space between the upper lane and the lower lane's bars. */
-function verticalExtent(plot: Plot, gap: number): Pick<Box, 'top' | 'bottom'> {
-  const upper = plot.rows[gap];
-  const above = (upper?.y ?? 0) + (upper?.half ?? 0);
-  const below = plot.rows[gap + 1]?.ceiling ?? plot.area.bottom;
-  const half = Math.max(1.5, Math.min(THICKNESS, (below - above) * 0.3) / 2);
-  const middle = (above + below) / 2;
-  return { top: middle - half, bottom: middle + half };
-}
-
-interface Gap {
-  readonly gap: number;
-  readonly blocks: PartitionMark['blocks'];
-}
-
-/**
- * Returns the gaps between adjacent rows that the partition separates, in any lane order. The
- * partition may separate no adjacent rows (two clients of one server, for example). Each separated
- * pair then uses the gap above its lower node, and the label names the nodes. Hidden lanes and the
- * rows within one node have no gaps.
- */
-function findGaps(partition: Json, rows: readonly Row[]): Gap[] {
-  const gaps: Gap[] = [];
-  for (let gap = 0; gap + 1 < rows.length; gap++) {
-    const blocks = blockedBetween(partition, rows[gap]?.name ?? '', rows[gap + 1]?.name ?? '');
-    if (blocks) gaps.push({ gap, blocks });
-  }
-  return gaps.length > 0 ? gaps : findDistantGaps(partition, rows);
-}
-
-function findDistantGaps(partition: Json, rows: readonly Row[]): Gap[] {
-  const gaps = new Map<number, Gap>();
-  rows.forEach((lower, below) => {
-    for (const upper of rows.slice(0, below)) {
-      const blocks = lower.first ? blockedBetween(partition, upper.name, lower.name) : null;
-      if (blocks) gaps.set(below - 1, { gap: below - 1, blocks });
-    }
-  });
-  return [...gaps.values()];
-}
-
-function blockedBetween(
-  partition: Json,
-  upper: NodeId,
-  lower: NodeId,
-): PartitionMark['blocks'] | null {
-  if (upper === lower) return null;
-  const down = separates(asPartition(partition), upper, lower);
-  const up = separates(asPartition(partition), lower, upper);
-  if (down && up) return 'both';
-  return down ? 'down' : up ? 'up' : null;
 }
 
 /** A brief label omits the word "partition", because the nodes say more. */
@@ -266,11 +178,6 @@ function describePartition(partition: Json, form: LabelForm = 'whole'): string {
     default:
       return unreachable(spec);
   }
-}
-
-/** The cast is safe because the network produced this payload. */
-function asPartition(partition: Json): Partition {
-  return partition as unknown as Partition;
 }
 
 /** Distance between the arrowheads that show the blocked direction. */

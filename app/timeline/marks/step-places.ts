@@ -44,6 +44,8 @@ const COST = {
   max: 900,
 } as const;
 const COVER_COST = { nothing: 0, line: 45, box: 260 } as const;
+/** A narrow plot has no room for every caption, and keeps those that cover little. */
+const NARROW = { width: 400, maxCost: 200 } as const;
 /** Space between a disc and its event or caption. */
 const GAP = 5;
 
@@ -101,7 +103,8 @@ function findPlace(drawing: Drawing, target: StepTarget, taken: readonly Box[]):
   };
   const shapes = target.label ? listShapes(target.label, drawing.fontSize) : [];
   let best: StepPlace | null = null;
-  let limit: number = COST.max;
+  let limit: number =
+    target.label && area.right - area.left < NARROW.width ? NARROW.maxCost : COST.max;
   for (const { rise, shift, side, cost } of OFFSETS) {
     if (cost >= limit) break;
     const x = Math.max(area.left + radius, Math.min(area.right - radius, target.x + shift));
@@ -114,7 +117,7 @@ function findPlace(drawing: Drawing, target: StepTarget, taken: readonly Box[]):
       if (base + shape.cost >= limit) continue;
       const box = locateCaption(disc, side, shape);
       // A caption is further from another disc than from its own.
-      const total = base + shape.cost + price(box, 2 * GAP);
+      const total = base + shape.cost + price(box, 2 * GAP) * shape.texts.length;
       if (total < limit) [best, limit] = [{ disc, caption: fillCaption(box, shape) }, total];
     }
   }
@@ -137,7 +140,7 @@ function priceStem(
   const strikes =
     distance(disc, foot) > 2 * STEP_RADIUS &&
     (taken.some((box) => crossesBox(stem, box)) ||
-      !placer.isFree(boxAround(between(foot, disc, 0.4), 1, 1)));
+      [0.2, 0.4, 0.6].some((part) => !placer.isFree(boxAround(between(foot, disc, part), 1, 1))));
   return (
     (isNearer ? COST.nearOtherLane : 0) + passed * COST.passedLane + (strikes ? COST.crossing : 0)
   );
@@ -147,7 +150,8 @@ interface CaptionShape {
   readonly texts: readonly string[];
   readonly size: number;
   readonly width: number;
-  /** A centred caption is above or below its disc. */
+  /** True for a caption above or below its disc. */
+  readonly isStacked?: boolean;
   readonly align: Label['align'];
   readonly cost: number;
 }
@@ -166,7 +170,9 @@ function listShapes(text: string, fontSize: number): CaptionShape[] {
       return [
         { texts, size, width, align: 'left', cost },
         { texts, size, width, align: 'right', cost: cost + COST.before },
-        { texts, size, width, align: 'center', cost: cost + COST.stacked },
+        ...(['center', 'left', 'right'] as const).map((align) => {
+          return { texts, size, width, align, isStacked: true, cost: cost + COST.stacked };
+        }),
       ];
     }),
   );
@@ -176,12 +182,18 @@ function listShapes(text: string, fontSize: number): CaptionShape[] {
 function locateCaption(
   { x, y, radius }: Disc,
   side: number,
-  { texts, size, width, align }: CaptionShape,
+  { texts, size, width, align, isStacked }: CaptionShape,
 ): Box {
   const height = texts.length * (size + 2);
-  if (align === 'center')
-    return boxAround({ x, y: y + side * (STEP_RADIUS + 2 + height / 2) }, width, height);
-  const shift = (align === 'left' ? 1 : -1) * (radius + GAP + width / 2);
+  const direction = { left: 1, center: 0, right: -1 }[align];
+  if (isStacked) {
+    const centre = {
+      x: x + direction * (width / 2 - radius),
+      y: y + side * (STEP_RADIUS + 2 + height / 2),
+    };
+    return boxAround(centre, width, height);
+  }
+  const shift = direction * (radius + GAP + width / 2);
   return boxAround({ x: x + shift, y: y + (side * (height - size - 2)) / 2 }, width, height);
 }
 

@@ -14,7 +14,7 @@ import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
 import { computeArrowPath } from './arrow-path.ts';
 import { measureLane } from './lane-boxes.ts';
-import { getStrips } from './partitions.ts';
+import { getStrips } from '../plot/partition-strips.ts';
 import { placeSteps, STEP_RADIUS, type Caption } from './step-places.ts';
 
 export { STEP_RADIUS };

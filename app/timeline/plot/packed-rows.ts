@@ -21,7 +21,7 @@ export const PACKINGS = {
   /** Any closer, and a step's disc would touch the next lane's. */
   closest: { pitch: 20, barScale: 0.3 },
   /** A live run's lanes have no steps, and its bars hold their labels. */
-  live: { pitch: 22, barScale: 0.72 },
+  live: { pitch: 26, barScale: 0.72 },
 } as const satisfies Record<string, Packing>;
 
 /** From the roomiest to the closest. */
@@ -40,7 +40,7 @@ const LIVE_CANDIDATES: readonly Packing[] = [
 
 /** The least distance between the top level of bars and the lane above it. */
 const CLEARANCE = 24;
-/** Room beside an outer lane, at a scale of 1. */
+/** Room beside an outer lane, at a scale of 1, unless the lanes are too close. */
 const MARGIN = 34;
 /** A step's disc fits into this margin. */
 const MIN_MARGIN = 12;
@@ -52,7 +52,8 @@ const FOLDED_PITCH = 18;
 function listDistances(specs: readonly RowSpec[], { pitch, barScale }: Packing): number[] {
   const getBars = (row: number, isBelow: boolean): number =>
     hasBarsBelow(row, specs.length) === isBelow ? measureBars(specs[row]?.bars ?? 0) : 0;
-  const getMargin = (bars: number) => Math.max(MIN_MARGIN + barScale * bars, barScale * MARGIN);
+  const getMargin = (bars: number) =>
+    Math.max(MIN_MARGIN + barScale * bars, pitch < LANE.fair ? 0 : barScale * MARGIN);
   const gaps = specs.slice(1).map(({ folded }, above) => {
     const least = folded || specs[above]!.folded ? Math.min(pitch, FOLDED_PITCH) : pitch;
     return Math.max(least, barScale * getBars(above + 1, false) + Math.min(least, CLEARANCE));

@@ -151,7 +151,7 @@ export function positionRows(
   const gaps = sum(weights.slice(1));
   const spare = (free - (specs.length - 1) * LANE.labelled) / 2;
   const edge = Math.max(
-    (free * EDGE_FRACTION) / (gaps + 2 * EDGE_FRACTION),
+    (free * EDGE_FRACTION) / (Math.max(gaps, specs.length - 1) + 2 * EDGE_FRACTION),
     Math.min(CAPTION_EDGE, spare),
   );
   const gap = Math.min(gaps > 0 ? (free - 2 * edge) / gaps : free, MAX_GAP);
@@ -180,7 +180,7 @@ export function positionRows(
 
 /** Returns half the height of the boxes on lanes that are this far apart. Arrows need the rest. */
 export function fitHalf(pitch: number): number {
-  return Math.min(BAR_HEIGHT / 2, Math.max(TEXT_HALF, pitch * 0.2), pitch * 0.4);
+  return Math.min(BAR_HEIGHT / 2, Math.max(TEXT_HALF, pitch * 0.2), pitch * 0.42);
 }
 
 interface RowDistance {

@@ -8,6 +8,7 @@ import type { Palette } from '../../../model/canvas/palette.ts';
 import { getFigure } from '../../../model/figure/figure.ts';
 import { getTimeouts } from '../../plot/timeouts.ts';
 import type { Drawing } from '../../plot/drawing.ts';
+import { isCrossed } from '../clear-spots.ts';
 import { measureLane } from '../lane-boxes.ts';
 import { placeNear } from '../protocol/annotation.ts';
 
@@ -31,8 +32,14 @@ export const timeouts = {
       if (named.has(key) || captioned.includes(event)) return [];
       const half = measureLane(drawing, row, x);
       const label = placeNear(drawing, text, 'words', { x, y: row.y, half, side: -1 });
-      if (label) named.add(key);
-      return label ?? [];
+      if (!label) return [];
+      // A lesson's story also tells of the timeout, so its label gives way to the arrows.
+      if (captioned.length > 0 && isCrossed(drawing, label, 'words')) {
+        drawing.placer.remove(label);
+        return [];
+      }
+      named.add(key);
+      return label;
     });
   },
 

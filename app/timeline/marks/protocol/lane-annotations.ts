@@ -5,6 +5,7 @@ import { labelBox, LINE_HEIGHT, textWidth } from '../../../model/canvas/label-pl
 import { getDrawings, type DrawnItem } from '../../../model/figure/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/row-layout.ts';
+import { listClearSpots } from '../clear-spots.ts';
 import { clampX, getSpanSide, getStem, placeNear, type Annotation } from './annotation.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
@@ -43,8 +44,11 @@ export function labelSpan(drawing: Drawing, name: string, box: Box, row: Row): L
   const [left, right] = [Math.max(box.left, plot.area.left), Math.min(box.right, plot.area.right)];
   const [y, half] = [(box.top + box.bottom) / 2, (box.bottom - box.top) / 2];
   const room = right - left - textWidth(name, 'words');
-  if (room >= 4 && half >= 5)
-    return { text: name, x: left + Math.min(12, room / 2), y, align: 'left' };
+  if (room >= 4 && half >= 5) {
+    const label = { text: name, x: left + Math.min(12, room / 2), y, align: 'left' } as const;
+    const [clear = label] = listClearSpots(drawing, label, 'words', right);
+    return clear;
+  }
   return (
     placer.place(name, 'words', { x: right + 4, y, align: 'left' }) ??
     placeNear(drawing, name, 'words', { x: left, y, half, side: getSpanSide(plot, row) })

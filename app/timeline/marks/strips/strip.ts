@@ -3,6 +3,8 @@ import { drawLabel, type Brush } from '../../../model/canvas/brush.ts';
 import { contains, type Box, type Label, type Point } from '../../../model/canvas/geometry.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import type { Drawing } from '../../plot/drawing.ts';
+import { findFirst } from '../../../model/canvas/label-placer.ts';
+import { isCrossed, listClearSpots } from '../clear-spots.ts';
 import { intervalBox } from '../lane-boxes.ts';
 
 export interface Strip extends Box {
@@ -53,12 +55,18 @@ export function findStripEvent(strips: readonly Strip[], point: Point): number |
   return strips.find((strip) => contains(strip, point))?.event ?? null;
 }
 
-/** Places the label after the strip or, if that does not fit, before it. */
-function placeLabel({ placer, furniture }: Drawing, box: Box, name: string): Label | null {
-  if (furniture !== 'whole') return null;
+/** Places the label after, before or below the strip, clear of the arrows if possible. */
+function placeLabel(drawing: Drawing, box: Box, name: string): Label | null {
+  if (drawing.furniture !== 'whole') return null;
   const y = (box.top + box.bottom) / 2;
-  return (
-    placer.place(name, 'words', { x: box.right + 4, y, align: 'left' }) ??
-    placer.place(name, 'words', { x: box.left - 4, y, align: 'right' })
-  );
+  const spots: Label[] = [
+    { text: name, x: box.right + 4, y: y + 2, align: 'left' },
+    { text: name, x: box.left - 4, y: y + 2, align: 'right' },
+  ];
+  const below = { text: name, x: box.left, y: box.bottom + 9, align: 'left' } as const;
+  const clear = [
+    ...spots.filter((spot) => !isCrossed(drawing, spot, 'words')),
+    ...listClearSpots(drawing, below, 'words', box.right),
+  ];
+  return findFirst([...clear, ...spots], (spot) => drawing.placer.place(name, 'words', spot));
 }

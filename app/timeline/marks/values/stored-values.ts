@@ -204,14 +204,10 @@ function placeLabel(
   const bare = isNamed && interval.fields.length === 1 ? [`= ${interval.fields[0]!.value}`] : [];
   const inside =
     placeInBox(drawing, room, { ...wanted, texts: [...wanted.texts, ...bare] }) ??
+    (isStepChange(drawing, interval.step) ? null : placeAlongBox(drawing, room, wanted)) ??
     placeInBox(drawing, room, { ...wanted, mayCross: true });
-  const beside = (): Label | null => placeBeside(drawing, box, change);
-  if (isStepChange(drawing, interval.step)) return inside ?? beside();
-  return (
-    inside ??
-    placeAlongBox(drawing, room, wanted) ??
-    (isLastChange(drawing, interval) ? beside() : null)
-  );
+  const isNeeded = isStepChange(drawing, interval.step) || isLastChange(drawing, interval);
+  return inside ?? (isNeeded ? placeBeside(drawing, box, change) : null);
 }
 
 /** Distances from a band's edge to a label's centre. A negative one is above the band. */
