@@ -142,7 +142,7 @@ export function layOutRun(
   return {
     figure: stackParts([...title, diagram]),
     notes: layOutNotes(half?.name ?? '', scene.leftOut, steps, width),
-    legend: choice.legend ? buildLegend(scene) : [],
+    legend: choice.legend ? buildLegend(scene).filter(({ isInStrip }) => isInStrip) : [],
   };
 }
 

@@ -1,21 +1,21 @@
 /** The look of a figure: boxes on the lanes, few dots and labels, and text that can be read. */
 import { describe, expect, it } from 'vitest';
-import { getTimeScale } from '../model/axis/time-scale.ts';
-import { fit } from '../model/axis/view.ts';
-import { crossesBox, distance } from '../model/canvas/geometry.ts';
-import { labelBox } from '../model/canvas/label-placer.ts';
-import { getDiagramSettings } from '../model/run/diagram-settings.ts';
-import { findStoryView } from '../model/run/story-view.ts';
-import { getTraceIndex } from '../model/trace-index/trace-index.ts';
-import { sampleRun } from '../testing/sample-run.ts';
-import { SCENARIOS } from '../../scenarios/all.ts';
-import { computeLayout } from './layout.ts';
-import { buildLegend } from './legend.ts';
-import { paint } from './paint.ts';
-import { DEFAULT_DISPLAY, type DisplayState } from './plot/drawing.ts';
-import type { Scene } from './scene.ts';
-import { createRecordingBrush } from './testing/brush.ts';
-import { colorNames } from './testing/color-names.ts';
+import { getTimeScale } from '../../../model/axis/time-scale.ts';
+import { fit } from '../../../model/axis/view.ts';
+import { crossesBox, distance } from '../../../model/canvas/geometry.ts';
+import { labelBox } from '../../../model/canvas/label-placer.ts';
+import { getDiagramSettings } from '../../../model/run/diagram-settings.ts';
+import { findStoryView } from '../../../model/run/story-view.ts';
+import { getTraceIndex } from '../../../model/trace-index/trace-index.ts';
+import { sampleRun } from '../../../testing/sample-run.ts';
+import { SCENARIOS } from '../../../../scenarios/all.ts';
+import { computeLayout } from '../../layout.ts';
+import { buildLegend } from '../../legend.ts';
+import { paint } from '../../paint.ts';
+import { DEFAULT_DISPLAY, type DisplayState } from '../../plot/drawing.ts';
+import type { Scene } from '../../scene.ts';
+import { createRecordingBrush } from '../../testing/brush.ts';
+import { colorNames } from '../../testing/color-names.ts';
 
 describe('put versus update', () => {
   const scene = layOutLesson('store/put-versus-update');
@@ -98,13 +98,13 @@ it('keeps the dots that a clock counts', () => {
 });
 
 it('shows the ring’s Master as the leader of the epoch that it starts', () => {
-  const { bands } = layOutLesson('ring/resize');
+  const { bands } = layOutLesson('ring/resize', {}, -1);
   expect(bands).toContainEqual(expect.objectContaining({ term: 1, stance: 'leads' }));
 });
 
-function layOutLesson(id: string, display: Partial<DisplayState> = {}): Scene {
+function layOutLesson(id: string, display: Partial<DisplayState> = {}, variant = 0): Scene {
   const { lesson } = SCENARIOS.find((one) => one.lesson.id === id)!;
-  const run = sampleRun({ scenario: id, variant: lesson.variants[0]!.id, seed: lesson.seed });
+  const run = sampleRun({ scenario: id, variant: lesson.variants.at(variant)!.id, seed: lesson.seed });
   const view = findStoryView(run, 'story') ?? fit(getTimeScale(run.trace, 'story'));
   const options = getDiagramSettings(run, false);
   return computeLayout(
