@@ -141,43 +141,74 @@ function createKindReader(trace: Trace): (sent: number) => number {
   };
 }
 
-/** A reply has its request's id or phase. Without either, it goes straight back to the sender. */
-function linkReplies({ trace, replies, spanByEvent }: TraceIndex, find: Exchanges['find']): void {
-  const { place, peer, places, types } = trace.data;
+function linkReplies(traceIndex: TraceIndex, find: Exchanges['find']): void {
+  const { trace } = traceIndex;
   const received = new Map<number, Message>();
   for (let event = 0; event < trace.length; event++) {
     const message = find(event);
     if (!message) continue;
-    const { span, kind, cause, broadcast } = message;
-    const { sent } = span;
-    const isCall = trace.kind(sent) === 'call';
-    const from = isCall ? place[sent]! : trace.lane(sent);
-    const to = isCall ? peer[sent]! : trace.peerLane(sent);
-    const id = trace.requestNumber(sent);
-    const hasPhase = kind >= types.length;
-    const subject = isCall ? -1 : id || (hasPhase ? -kind - 1 : 0);
-    const size = places.length + trace.nodes.length;
-    // At the start of a live run's window, a message without a cause may be a reply.
-    const mayAsk = !message.request && (!hasPhase || id > 0 || trace.cause(sent) >= 0);
-    if (event === span.until && span.fate === 'delivered' && mayAsk) {
-      received.set((subject * size + from) * size + to, message);
+    const { span, cause } = message;
+    if (event === span.from) {
+      message.request = findRequest(
+        traceIndex,
+        message,
+        received.get(getRoute(trace, message, true)),
+      );
+      (message.request ?? (isRelay(trace, message) ? cause : undefined))?.sequels.push(message);
+    } else if (event === span.until && span.fate === 'delivered' && !message.request) {
+      const route = getRoute(trace, message, false);
+      if (takesNextReply(trace, message, received.get(route))) received.set(route, message);
     }
-    if (event !== span.from) continue;
-    const isReply = isCall ? isReturn(trace.type(sent)) : replies[spanByEvent[event]!] === 1;
-    const goesBack = cause && !cause.request && trace.lane(cause.span.sent) === to;
-    const named = received.get((subject * size + to) * size + from);
-    if (subject !== 0) {
-      const isAnswer =
-        isReply ||
-        id > 0 ||
-        (hasPhase && named?.sequels.length === 0 && !isBroadcast(message)) ||
-        goesBack;
-      message.request = isAnswer ? named : undefined;
-    } else if (goesBack && broadcast.every((one) => trace.peerLane(one.span.sent) === to)) {
-      message.request = cause;
-    } else if (isReply) message.request = named;
-    (message.request ?? (isRelay(trace, message) ? cause : undefined))?.sequels.push(message);
   }
+}
+
+/** Returns a message's request id, or a negative number for a call or a phase, or else 0. */
+function getSubject(trace: Trace, { span, kind }: Message): number {
+  if (trace.kind(span.sent) === 'call') return CALL;
+  return trace.requestNumber(span.sent) || (kind >= trace.data.types.length ? CALL - kind : 0);
+}
+
+const CALL = -1;
+
+/** Returns a number for a message's subject and its two ends. */
+function getRoute(trace: Trace, message: Message, isReversed: boolean): number {
+  const { place, peer, places, nodes } = trace.data;
+  const [subject, { sent }] = [getSubject(trace, message), message.span];
+  const from = subject === CALL ? place[sent]! : trace.lane(sent);
+  const to = subject === CALL ? peer[sent]! : trace.peerLane(sent);
+  const size = places.length + nodes.length;
+  return isReversed ? (subject * size + to) * size + from : (subject * size + from) * size + to;
+}
+
+/** True if a deferred reply would answer this message, and not the one before it on its route. */
+function takesNextReply(trace: Trace, message: Message, previous: Message | undefined): boolean {
+  if (getSubject(trace, message) >= CALL) return true;
+  const { detail } = trace.data;
+  const { sent } = message.span;
+  const isReminder = previous?.sequels.length === 0 && detail[previous.span.sent] === detail[sent];
+  // At the start of a live run's window, a message without a cause may itself be a reply.
+  return !isReminder && trace.cause(sent) >= 0;
+}
+
+/**
+ * A reply has its request's id or phase. Without either, it goes straight back to the sender.
+ * @param open the request that its sender has from its receiver, on the same subject
+ */
+function findRequest(
+  { trace, replies, spanByEvent }: TraceIndex,
+  message: Message,
+  open: Message | undefined,
+): Message | undefined {
+  const { span, cause } = message;
+  const subject = getSubject(trace, message);
+  if (subject === CALL) return isReturn(trace.type(span.sent)) ? open : undefined;
+  const to = trace.peerLane(span.sent);
+  const hasOneReceiver = message.broadcast.every((one) => trace.peerLane(one.span.sent) === to);
+  const goesBack = cause && !cause.request && trace.lane(cause.span.sent) === to;
+  if (goesBack && (subject === 0 ? hasOneReceiver : subject === getSubject(trace, cause)))
+    return cause;
+  if (subject > 0 || replies[spanByEvent[span.from]!] === 1) return open;
+  return subject < 0 && hasOneReceiver && open?.sequels.length === 0 ? open : undefined;
 }
 
 function linkSeries(

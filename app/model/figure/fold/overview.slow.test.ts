@@ -77,6 +77,8 @@ it('shows the ring’s resend without the health checks, which Show all restores
   const listPhase = ({ arrows }, phase) => arrows.filter(({ data }) => data.phase === phase);
   const toA = listPhase(folded, 2).filter(({ peer }) => peer === 'A');
   expect(toA.map(({ end }) => end)).toEqual(['lost', 'head']);
+  const acks = listPhase(folded, 2).filter(({ peer }) => peer === 'Master');
+  expect(new Set(acks.map(({ node }) => node))).toEqual(new Set('ABCD'));
   expect(listPhase(folded, 0)).toEqual([]);
   expect(folded.leftOut).toContain(`${all.arrows.length - folded.arrows.length} messages folded`);
   expect(listPhase(all, 0).length).toBeGreaterThan(8);

@@ -77,6 +77,16 @@ export function selectOverview(
     ([first]) => !first!.request || trace.at(first!.span.sent) >= window.from,
   );
   addOthers(draft, folding, others, spare);
+  // A request that a later try gets answered must not seem to go unanswered.
+  for (const { series, request } of [...draft.front]) {
+    const replies = series
+      .flatMap(({ sequels }) => sequels)
+      .filter(
+        (one) => one.request && one.span.fate === 'delivered' && overlaps(trace, one, window),
+      );
+    if (!request && !replies.some(draft.has))
+      draft.complete(replies.filter(folding.matters).slice(0, 1));
+  }
   // A message must not come from nowhere, and a waiting bar can stand only for a reply.
   for (const round of rounds.toReversed()) {
     if (!draft.hasRoom()) break;

@@ -41,7 +41,7 @@ export function countRepeats(
 export function addCount(texts: readonly string[], { times, to }: Repeats): string[] {
   const receiver = to === null ? '' : ` to ${to}`;
   return [
-    ...texts.map((text) => `${text}, sent${receiver} ${formatTimes(times)}`),
+    `${texts.at(-1)}, sent${receiver} ${formatTimes(times)}`,
     `${texts.at(-1)}${receiver} ×${times}`,
   ];
 }
