@@ -11,17 +11,22 @@ const MAX_COMPARED = 60;
 const OFTEN = 3;
 
 /**
- * Names the most frequent kinds. A reply counts with its request.
+ * Names the most frequent kinds. A reply counts with its request, unless that is drawn.
  * @param sample the folded messages, or some of them if there are very many
+ * @param drawn the send events of the other messages
  */
-export function describeFolded(trace: Trace, sample: readonly Message[], total: number): string {
+export function describeFolded(
+  trace: Trace,
+  sample: readonly Message[],
+  total: number,
+  drawn: ReadonlySet<number>,
+): string {
   if (total <= 0) return '';
   const isWhole = sample.length === total;
-  const folded = new Set(sample);
   const byKind = new Map<unknown, Message[]>();
   for (const message of sample) {
     const { request } = message;
-    const first = request && (!isWhole || folded.has(request)) ? request : message;
+    const first = request && !drawn.has(request.span.sent) ? request : message;
     // Heartbeats have the type of other messages, but a label of their own.
     const { series, kind } = first;
     const label =

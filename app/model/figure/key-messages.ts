@@ -4,9 +4,10 @@
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
-import { addRequests, getExchanges, listEarlierVotes } from './fold/exchanges.ts';
+import { addRequests, getExchanges, isBroadcast, listEarlierVotes } from './fold/exchanges.ts';
 import type { Message } from './fold/exchanges.ts';
-import { isTransport } from './fold/rule.ts';
+import { getFolding, isTransport } from './fold/rule.ts';
+import { NEWS } from './fold/news.ts';
 
 /** Maximum number of calls between threads that count as leading to one event. */
 const MAX_CALLS = 2;
@@ -31,13 +32,14 @@ export function findOwnMessages(traceIndex: TraceIndex, event: number): MessageS
 }
 
 /**
- * Returns the message that an event is about, if it reacts to none: the request on which a server
- * has been working, or else the first message that a timeout leads its node to send.
+ * Returns the messages that a step's caption may name, although its event is not theirs: the
+ * request on which a server has been working, and the first message that the step sends. A
+ * broadcast counts only if the step reacts to no message.
  */
 export function findImpliedMessages(traceIndex: TraceIndex, event: number): MessageSpan[] {
-  if (findKeyMessages(traceIndex, event).length > 0) return [];
   const { trace } = traceIndex;
-  const { messages, handlings } = getExchanges(traceIndex);
+  const { messages, handlings, isRoutine, hasNews } = getFolding(traceIndex, null);
+  const isReaction = findKeyMessages(traceIndex, event).length > 0;
   const [id, lane] = [trace.requestNumber(event), trace.lane(event)];
   const isServed = ({ request, span: { sent, until, fate } }: Message): boolean => {
     const hasArrived = fate === 'delivered' && until < event && trace.lane(until) === lane;
@@ -49,7 +51,13 @@ export function findImpliedMessages(traceIndex: TraceIndex, event: number): Mess
     while (first.cause && isTransport(trace, first.cause)) first = first.cause;
     return handlings[first.span.sent] === handlings[event];
   };
-  const found = messages.find(isServed) ?? messages.find(isEffect);
+  const effects = messages.filter(isEffect);
+  // What a client sends after a result belongs to its next call.
+  const found = isReaction
+    ? effects.find((one) => !isBroadcast(one) && !hasNews(event, NEWS.result))
+    : (messages.find(isServed) ??
+      effects.find((one) => !isBroadcast(one)) ??
+      effects.find((one) => !isRoutine(one)));
   return found ? findOwnMessages(traceIndex, found.span.from) : [];
 }
 

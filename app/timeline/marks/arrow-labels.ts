@@ -126,8 +126,10 @@ function getArrowLabels(trace: Trace, { sent, repeats }: ArrowMark): MessageLabe
   return repeats ? { ...labels, texts: addCount(labels.texts, repeats) } : labels;
 }
 
-function needsLabel({ traceIndex: { trace } }: Drawing, arrow: ArrowMark): boolean {
-  if (arrow.copy || arrow.fades !== null || arrow.isBackground) return false;
+function needsLabel({ traceIndex: { trace }, options }: Drawing, arrow: ArrowMark): boolean {
+  // No story explains a recording, so even its heartbeats are named.
+  const isContext = arrow.isBackground && (trace.data.guide !== undefined || options !== null);
+  if (arrow.copy || arrow.fades !== null || isContext) return false;
   // The log entries or spans at the arrow's ends have the text.
   return !['log', 'spans'].includes(getContent(trace.data));
 }

@@ -97,7 +97,8 @@ function noteFolded(drawing: Drawing, arrows: ArrowMark[]): ArrowMark[] {
   const kept = folding.intervals.count(from, until);
   const total =
     inView <= MAX_SAMPLE ? folded.length : inView - (kept > MAX_ARROWS ? kept : arrows.length);
-  omissions.noteFolded(describeFolded(trace, folded, total));
+  const drawn = new Set(arrows.map(({ sent }) => sent));
+  omissions.noteFolded(describeFolded(trace, folded, total, drawn));
   if (arrows.length > MAX_LABELLED) return arrows;
   const front = arrows.filter(isInFront).flatMap(({ sent }) => folding.find(sent) ?? []);
   const counts = countRepeats(trace, front, plot.visible, isFolded);

@@ -1,5 +1,5 @@
 /** Waiting bars. Each stands for folded requests and replies, along the lane that waits. */
-import { drawLabel, fillBox, type Brush } from '../../model/canvas/brush.ts';
+import { drawLabel, fillBox, strokeBox, type Brush } from '../../model/canvas/brush.ts';
 import { crossesBox, type Box, type Label } from '../../model/canvas/geometry.ts';
 import { findFirst, labelBox, LINE_HEIGHT, textWidth } from '../../model/canvas/label-placer.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
@@ -31,7 +31,10 @@ export const waits = {
   },
 
   paint(brush: Brush, { waits }: Waits, palette: Palette): void {
-    for (const wait of waits) fillBox(brush, wait, wait.label ? palette.lane : palette.faint, 2);
+    for (const wait of waits) {
+      fillBox(brush, wait, palette.lane, 2);
+      strokeBox(brush, wait, { color: palette.faint, width: 1, dash: [1, 2] }, 2);
+    }
   },
 
   paintWords(brush: Brush, { waits }: Waits, palette: Palette): void {
@@ -42,14 +45,16 @@ export const waits = {
     {
       kind: 'foldedWait',
       label: 'waits for a folded reply',
-      swatch: [{ path: boxPath(1, 5, [24, 4], 2), fill: 'faint', width: 0 }],
+      swatch: [
+        { path: boxPath(1, 4, [24, 7], 2), fill: 'lane', color: 'faint', dash: '1 2', width: 1 },
+      ],
       isPresent: ({ waits }) => waits.some(({ label }) => label === null),
     },
   ] satisfies readonly LegendEntry<Waits>[],
 };
 
 /** The size of a bar that has no room for text, and every bar's distance from its lane. */
-const [THIN, GAP] = [4, 2];
+const [THIN, GAP] = [7, 2];
 
 function layOutWait(drawing: Drawing, { from, until, texts }: FoldedWait): WaitMark | null {
   const { plot, placer } = drawing;

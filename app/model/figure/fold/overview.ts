@@ -46,13 +46,13 @@ const BUDGETS = {
 /** No round is begun faintly once this many arrows are drawn. */
 const MAX_WITH_FAINT = 48;
 /** A figure has room for this many arrows, whatever else it shows. */
-const MIN_ARROWS = 10;
+const MIN_ARROWS = 12;
 /** Maximum number of rounds to try. It bounds the cost of planning. */
 const MAX_TRIES = 60;
 /** So few folded messages of a drawn kind would seem not to have been sent. */
 const MAX_LEFT_OVER = 4;
 
-const VISIBLE = NEWS.result | NEWS.value | NEWS.role;
+const VISIBLE = NEWS.call | NEWS.result | NEWS.value | NEWS.role;
 
 /** @param room the figure's share of a full-size diagram */
 export function selectOverview(
@@ -229,7 +229,7 @@ function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[], spa
   const [whole, others] = [limit(BUDGETS.whole, MAX_LEFT_OVER), limit(BUDGETS.others)];
   const listed = rounds.filter((round) => round.some(folding.isListed));
   const telling = listed.filter((round) => !round.every(folding.isRoutine));
-  if (draft.add(telling.flat(), whole)) return;
+  if (draft.add(listed.flat(), BUDGETS.others) || draft.add(telling.flat(), whole)) return;
   const wanted = listed.filter((round) => round.some(folding.matters));
   const tryEach = (some: readonly Round[]): void => {
     for (const round of some.slice(0, MAX_TRIES)) draft.add(round, others);

@@ -44,7 +44,7 @@ describe('in Raft', () => {
 
   it('names the folded heartbeats, and counts the lost ones', () => {
     const lost = folded.filter(({ span }) => span.fate === 'lost').length;
-    const line = describeFolded(trace, folded, folded.length);
+    const line = describeFolded(trace, folded, folded.length, new Set());
     expect(line).toContain(`${folded.length} messages folded (${lost} lost): heartbeat`);
   });
 
