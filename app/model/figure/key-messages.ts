@@ -33,8 +33,7 @@ export function findOwnMessages(traceIndex: TraceIndex, event: number): MessageS
 
 /**
  * Returns the messages that a step's caption may name, although its event is not theirs: the
- * request on which a server has been working, and the first message that the step sends. A
- * broadcast counts only if the step reacts to no message.
+ * request on which a server has been working, and the first message that the step sends.
  */
 export function findImpliedMessages(traceIndex: TraceIndex, event: number): MessageSpan[] {
   const { trace } = traceIndex;
@@ -51,13 +50,13 @@ export function findImpliedMessages(traceIndex: TraceIndex, event: number): Mess
     while (first.cause && isTransport(trace, first.cause)) first = first.cause;
     return handlings[first.span.sent] === handlings[event];
   };
-  const effects = messages.filter(isEffect);
-  // What a client sends after a result belongs to its next call.
-  const found = isReaction
-    ? effects.find((one) => !isBroadcast(one) && !hasNews(event, NEWS.result))
-    : (messages.find(isServed) ??
-      effects.find((one) => !isBroadcast(one)) ??
-      effects.find((one) => !isRoutine(one)));
+  // A client's next call and a new leader's first messages are not what such a step is about.
+  const isEnd = hasNews(event, NEWS.result) || trace.type(event) === 'leads';
+  const effects = isEnd || trace.kind(event) === 'send' ? [] : messages.filter(isEffect);
+  const found =
+    (isReaction ? undefined : messages.find(isServed)) ??
+    effects.find((one) => !isRoutine(one)) ??
+    effects.find((one) => !isBroadcast(one));
   return found ? findOwnMessages(traceIndex, found.span.from) : [];
 }
 

@@ -155,7 +155,9 @@ function outlineStory(
     ...steps.flatMap((step) => findStepMessages(traceIndex, step)),
     ...events.flatMap((event) => findKeyMessages(traceIndex, event)),
   ];
-  const implied = steps.flatMap(({ event }) => findImpliedMessages(traceIndex, event));
+  const implied = steps
+    .filter(({ messages }) => !messages?.length)
+    .flatMap(({ event }) => findImpliedMessages(traceIndex, event));
   // A counterexample that delivers nothing is about the messages that it leaves in flight.
   if (trace.data.isStepwise && keyMessages.length === 0) {
     keyMessages.push(...traceIndex.spans.messages.slice(0, MAX_PLAIN_MESSAGES));
@@ -185,7 +187,10 @@ function outlineStory(
   const attempts = findFirstAttempts(traceIndex, keyMessages, earlier);
   const first = Math.min(start, ...attempts.map(({ sent }) => sent));
   const range = { ...around, from: trace.at(first) };
-  const spreadTimes = spreadInstants(trace, listed);
+  const spreadTimes = spreadInstants(trace, [
+    ...listed,
+    ...listArrowSpans(traceIndex, null, around),
+  ]);
   const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);
   // An instant is shown whole, because the playhead and the link hold whole microseconds.
   const from = getTime(trace.lastBefore(range.from - 1) + 1);

@@ -233,8 +233,9 @@ function linkSeries(
   for (const message of messages) {
     const { sent, copy } = message.span;
     if (message.series.length > 1) continue;
-    const isAlone = copy > 0 || (trace.requestNumber(sent) > 0 && calls.has(handlings[sent]));
-    message.series = isAlone ? [] : getList(equals, getSource(sent) * places.length + peer[sent]!);
+    const link = getSource(sent) * places.length + peer[sent]!;
+    if (copy === 0 && calls.has(handlings[sent])) equals.delete(link);
+    message.series = copy > 0 ? [] : getList(equals, link);
     message.series.push(message);
   }
 }

@@ -84,6 +84,13 @@ it('shows the ring’s resend without the health checks, which Show all restores
   expect(listPhase(all, 0).length).toBeGreaterThan(8);
 });
 
+it('draws the broadcast that a step sends', () => {
+  const run = sampleRun({ scenario: 'ring/master-dies', variant: 'as-written', seed: 4 });
+  expect(run.beats.map(({ label }) => label)).toContain('Master sends the new list');
+  const sent = draw(run).arrows.filter(({ node, data }) => node === 'Master' && data.phase === 2);
+  expect(sent).toHaveLength(4);
+});
+
 it('draws a bar where a leader waits for folded acknowledgements', () => {
   const run = sampleRun({ scenario: 'raft/jobs', variant: 'with-the-worker', seed: 1 });
   const ends = draw(run).waits.map(({ until }) => run.trace.type(until));

@@ -82,9 +82,8 @@ it('takes a poll for routine until its reply changes', () => {
     if (node !== 'Redis' || typeof data.value !== 'string') return [];
     return isRoutine(reply) ? `(${data.value})` : data.value;
   });
-  // The first request is the call's own, and the second starts the polls.
   expect(replies.join(' ')).toBe(
-    'queued queued executing (executing) (executing) (executing) completed',
+    'queued (queued) executing (executing) (executing) (executing) completed',
   );
 });
 
