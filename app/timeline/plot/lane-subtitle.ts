@@ -26,6 +26,7 @@ export function getLaneSubtitle(
   if (group.endsWith(' instances') && getContent(trace.data) === 'spans') return '';
   const isTight = rows.some(({ y }, row) => y - (rows[row - 1]?.y ?? -Infinity) < TWO_LINE_HEIGHT);
   if (isTight || (folded && !isUnused)) return '';
+  if (isUnused) return 'unused';
   if (trace.data.annotations && rows[number + 1]?.group === group) return group;
   const socket = trace.data.guide?.showsSockets ? getSocketLabel(trace, lane, event) : '';
   return [describeRole(trace, { name, group }), socket].filter(Boolean).join(' · ');

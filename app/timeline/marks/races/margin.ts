@@ -83,10 +83,15 @@ function findSpot(drawing: Drawing, text: string, { left, right, top, bottom }: 
   const beside = [right + reach + LABEL_OFFSET, left - reach - LABEL_OFFSET].flatMap((x) => {
     return [top, bottom].map((y) => ({ x, y, level: y }));
   });
+  // A step's disc is joined to its event by a line.
+  const steps = getFigure(drawing.traceIndex.trace)?.steps ?? [];
+  const stems = steps.map(({ event }) => drawing.plot.xOf(event));
   const spots = [...beyond, ...beside].flatMap(({ x, y, level }) => {
     const label: Label = { text, x, y, align: 'center', size: FONT_SIZE };
     const box = labelBox(text, 'value', label);
-    const crossings = listCrossingPaths(drawing, box).length;
+    const crossings =
+      listCrossingPaths(drawing, box).length +
+      stems.filter((stem) => box.left < stem && stem < box.right).length / 2;
     return drawing.placer.isFree(box) ? [{ label, level, crossings }] : [];
   });
   return spots.sort((a, b) => a.crossings - b.crossings)[0];
