@@ -2,7 +2,6 @@
  * The page's worker. Lessons are simulated here, off the main thread. It has the page's origin and
  * no content security policy, so it must never load a user's protocol (see `app/worker/sandbox/`).
  */
-import { runIntroduction } from '../../sim-core/run/introduction-run.ts';
 import { loadScenarios, gradeAttempt } from './grading.ts';
 import { withLatestBuild } from './latest-build.ts';
 import { prefetchRun, takePrefetched } from './prefetch.ts';
@@ -27,8 +26,10 @@ async function loadWork(request: WorkRequest): Promise<Responses> {
   const { scenario } = 'spec' in request ? request.spec : request;
   // A script on the page can send a value of any type.
   const scenarios = (await loadScenarios(String(scenario))).map(withLatestBuild);
-  if (request.type === 'introduction')
+  if (request.type === 'introduction') {
+    const { runIntroduction } = await import('../../sim-core/run/introduction-run.ts');
     return [toRunResponse(request.id, runIntroduction(scenarios, scenario))].values();
+  }
   const run = request.type === 'run' && takePrefetched(request.spec, request.asks ?? false);
   return run ? [toRunResponse(request.id, run)].values() : createWork(request, scenarios);
 }
