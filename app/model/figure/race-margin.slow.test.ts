@@ -21,6 +21,7 @@ it.each([
   ['kvs/watch-chaining', 'chained', ['too early', 'too late']],
   ['kvs/watch-chaining', 'waitcreate', ['too late']],
   ['kvs/watch-chaining', 'touch-point', []],
+  ['kvs/stale-follower', 'plain-get', ['too early']],
   ['kvs/out-of-order-lookups', 'by-arrival', ['too early']],
   ['store/put-versus-update', 'both-update', ['too late']],
   ['store/put-versus-update', 'a-put-b-update', ['later', 'too late']],

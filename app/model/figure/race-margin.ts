@@ -1,7 +1,7 @@
 /**
  * Race margin: the two arrivals at one node whose order decided a verdict.
  *
- * The witness ends at a client, after a reply. The request behind that reply is one arrival. The
+ * The witness ends with a read, or after a reply. The request behind that end is one arrival. The
  * other is the write that the store's facts show it to have raced with:
  *
  *     too late     the request read a key after a value of the witness had been overwritten
@@ -64,7 +64,7 @@ export function demandForRace(
   ];
 }
 
-/** A request's arrival at the node that serves it, and the send of the reply. */
+/** A request's arrival at the node that serves it, and the read or the reply. */
 interface Exchange {
   readonly asked: number;
   readonly answered: number;
@@ -84,6 +84,8 @@ function findRace(run: JudgedRun, witness: readonly number[]): Race | null {
 }
 
 function findExchange(trace: Trace, event: number): Exchange | null {
+  const isRead = trace.kind(event) === 'fact' && trace.type(event) === 'read';
+  if (isRead) return { asked: findArrival(trace, event), answered: event };
   const answered = trace.cause(findArrival(trace, event));
   const request = trace.requestNumber(answered);
   for (let asked = answered; asked >= 0 && request !== 0; asked--) {
@@ -100,7 +102,7 @@ function findMissedValue(
 ): Race | null {
   const { asked, answered } = exchange;
   const lane = trace.lane(asked);
-  const read = listFacts(trace, 'read').findLast(({ event }) => event < answered);
+  const read = listFacts(trace, 'read').findLast(({ event }) => event <= answered);
   if (!read || findArrival(trace, read.event) !== findArrival(trace, answered)) return null;
   const writes = listWrites(trace, read.key);
   const seen = writes.findLastIndex(({ version }) => version <= read.version);

@@ -75,12 +75,12 @@ function getShownMargin(drawing: Drawing): RaceMargin | undefined {
 
 /** Returns the free spot, at the top or the bottom of the box, that the fewest arrows cross. */
 function findSpot(drawing: Drawing, text: string, { left, right, top, bottom }: Box) {
-  const reach = textWidth(text, 'value', FONT_SIZE) / 2;
+  const reach = textWidth(text, 'value', FONT_SIZE) / 2 + LABEL_OFFSET;
   const beyond = [(left + right) / 2, left + reach, right - reach].flatMap((x) => [
     { x, y: top - LABEL_OFFSET, level: top },
     { x, y: bottom + LABEL_OFFSET, level: bottom },
   ]);
-  const beside = [right + reach + LABEL_OFFSET, left - reach - LABEL_OFFSET].flatMap((x) => {
+  const beside = [right + reach, left - reach].flatMap((x) => {
     return [top, bottom].map((y) => ({ x, y, level: y }));
   });
   // A step's disc is joined to its event by a line.
@@ -92,7 +92,9 @@ function findSpot(drawing: Drawing, text: string, { left, right, top, bottom }: 
     const crossings =
       listCrossingPaths(drawing, box).length +
       stems.filter((stem) => box.left < stem && stem < box.right).length / 2;
-    return drawing.placer.isFree(box) ? [{ label, level, crossings }] : [];
+    // Before the bracket, the label would seem to describe the first arrival.
+    const cost = crossings + (x < left ? 2 : 0);
+    return drawing.placer.isFree(box) ? [{ label, level, cost }] : [];
   });
-  return spots.sort((a, b) => a.crossings - b.crossings)[0];
+  return spots.sort((a, b) => a.cost - b.cost)[0];
 }
