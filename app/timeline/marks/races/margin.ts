@@ -37,7 +37,8 @@ export const margin = {
     const { y } = row;
     const gaps = plot.rows.map((other) => Math.abs(other.y - y) || Infinity);
     const height = Math.min(HEIGHT, 0.6 * Math.min(...gaps));
-    const best = findSpot(drawing, text, { left, right, top: y - height, bottom: y + height });
+    const box = { left, right, top: y - height, bottom: y + height };
+    const best = findSpot(drawing, text, box, race.kind === 'too early');
     if (!best) return null;
     const { level, label } = best;
     placer.block({ left, right, top: level - 3, bottom: level + 3 });
@@ -74,7 +75,12 @@ function getShownMargin(drawing: Drawing): RaceMargin | undefined {
 }
 
 /** Returns the free spot, at the top or the bottom of the box, that the fewest arrows cross. */
-function findSpot(drawing: Drawing, text: string, { left, right, top, bottom }: Box) {
+function findSpot(
+  drawing: Drawing,
+  text: string,
+  { left, right, top, bottom }: Box,
+  isEarly: boolean,
+) {
   const reach = textWidth(text, 'value', FONT_SIZE) / 2 + LABEL_OFFSET;
   const beyond = [(left + right) / 2, left + reach, right - reach].flatMap((x) => [
     { x, y: top - LABEL_OFFSET, level: top },
@@ -92,8 +98,8 @@ function findSpot(drawing: Drawing, text: string, { left, right, top, bottom }: 
     const crossings =
       listCrossingPaths(drawing, box).length +
       stems.filter((stem) => box.left < stem && stem < box.right).length / 2;
-    // Before the bracket, the label would seem to describe the first arrival.
-    const cost = crossings + (x < left ? 2 : 0);
+    // The label describes the request, so it avoids the other arrival's side.
+    const cost = crossings + ((isEarly ? x > right : x < left) ? 2 : 0);
     return drawing.placer.isFree(box) ? [{ label, level, cost }] : [];
   });
   return spots.sort((a, b) => a.cost - b.cost)[0];
