@@ -47,7 +47,8 @@ freshTest(
 test('the fix has the ring beside its figure, and the ring’s words', async ({ page }) => {
   await open(page, '#/ring/resize?story.stage=fix');
   await expect(page.getByRole('region', { name: 'Ring' })).toContainText('4 members are active');
-  const legend = page.getByRole('list', { name: 'Legend' });
+  await page.getByRole('button', { name: 'Legend' }).click();
+  const legend = page.getByRole('dialog', { name: 'Full legend' });
   await expect(legend).toContainText('Master (one colour per epoch)');
   await expect(legend).not.toContainText('follower');
 });

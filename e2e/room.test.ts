@@ -71,7 +71,9 @@ test('a button shows the full legend, and the diagram stays in place', async ({ 
   await expect(row.last()).not.toBeInViewport();
   await page.getByRole('button', { name: 'Legend' }).click();
   const full = page.getByRole('dialog', { name: 'Full legend' }).getByRole('listitem');
-  await expect(full).toHaveText(await row.allTextContents());
+  await expect(full).toContainText(await row.allTextContents());
+  await expect(full.getByText('message', { exact: true })).toBeVisible();
+  await expect(row.getByText('message', { exact: true })).toHaveCount(0);
   await expect(full.last()).toBeInViewport({ ratio: 1 });
   expect(await diagram(page).boundingBox()).toEqual(before);
 });

@@ -32,9 +32,10 @@ test('a user goes from the gallery to a race', async ({ page }) => {
   await expect(
     page.getByRole('img', { name: /^Space-time diagram of A, server, B/ }),
   ).toBeVisible();
+  await page.getByRole('button', { name: 'Legend' }).click();
   await expect(
     page
-      .getByRole('list', { name: 'Legend' })
+      .getByRole('dialog', { name: 'Full legend' })
       .getByRole('listitem')
       .filter({ hasText: 'violated' }),
   ).toBeVisible();

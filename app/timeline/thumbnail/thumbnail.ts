@@ -36,5 +36,8 @@ export function paintOutline(brush: Brush, scene: Scene, palette: Palette): void
     strokePath(brush, points, { color: palette.message, width: 1.2 });
   }
   brush.fillStyle = palette.ink;
-  for (const { x, y } of scene.dots) fillDisc(brush, x, y, scene.plot.dot);
+  const ends = new Set(scene.arrows.filter(isInFront).flatMap(({ sent, until }) => [sent, until]));
+  for (const { x, y, events } of scene.dots) {
+    if (events.some((event) => ends.has(event))) fillDisc(brush, x, y, scene.plot.dot);
+  }
 }

@@ -7,7 +7,7 @@ import {
 } from '../../../sim-core/protocols/kvs/request-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { contractHolds } from '../instance.ts';
-import { IS_APPEND, IS_PUT, labelCommits } from '../labels.ts';
+import { IS_APPEND, IS_PUT, labelCommits, showStored } from '../labels.ts';
 import { commits } from '../patterns.ts';
 
 const clerkCrash = { kind: 'crash', node: 'clerk' } as const;
@@ -112,6 +112,7 @@ export const lesson: Lesson = {
   ],
   picture: {
     lanes: { clerk: 'service' },
+    holds: ['A.response', 'B.response'].map((key) => showStored(key, key)),
     labels: {
       messages: {
         ...labelCommits([
