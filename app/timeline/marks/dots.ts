@@ -232,7 +232,9 @@ function isAmong(dots: readonly EventSpot[], event: number): boolean {
 function mergeDotBoxes(dots: readonly DotMark[]): Box[] {
   const boxes: { -readonly [side in keyof Box]: number }[] = [];
   for (const dot of dots) {
-    const box = boxAround(dot, dot.shape === 'event' && !dot.differs ? 7 : 12, 7);
+    // A highlighted dot may have a ring.
+    const width = dot.weight === 'lit' ? 18 : dot.shape === 'event' && !dot.differs ? 7 : 12;
+    const box = boxAround(dot, width, 7);
     const last = boxes.at(-1);
     const touches = last?.top === box.top && box.left <= last.right && box.left >= last.left;
     if (last && touches) last.right = box.right;

@@ -22,19 +22,18 @@ const BARE = { of: 'run', width: 1280, title: false, steps: false, legend: false
 const FIGURE = { ...BARE, of: 'figure' } as const;
 const ON_STORY = { ...START, axis: 'story' } as const;
 
-it('contains the nodes, calls, title and legend as text', () => {
+it('contains the nodes, calls and title as text, and no legend for labelled marks', () => {
   const svg = toSvg({ ...BARE, title: true, legend: true });
-  for (const words of [
-    'A',
-    'server',
-    'B',
-    'Put versus update: both update (last write wins)',
-    'message',
-    'reply',
-  ]) {
+  for (const words of ['A', 'server', 'B', 'Put versus update: both update (last write wins)']) {
     expect(svg).toContain(`>${words}</text>`);
   }
+  expect(svg).not.toContain('>message</text>');
   expect(svg).toContain(`fingerprint ${run.fingerprint}`);
+});
+
+it('has a legend for the marks without a label', () => {
+  const image = createImage(run, { ...START, axis: 'story' }, { ...BARE, legend: true });
+  expect(renderSvg(image)).toContain('>compressed time</text>');
 });
 
 it('shows only the open step, without later steps or the verdict', () => {

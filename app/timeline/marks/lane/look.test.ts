@@ -98,13 +98,17 @@ it('keeps the dots that a clock counts', () => {
 });
 
 it('shows the ring’s Master as the leader of the epoch that it starts', () => {
-  const { bands } = layOutLesson('ring/resize', {}, -1);
+  const { bands } = layOutLesson('ring/resize', {}, 'repaired-lossy');
   expect(bands).toContainEqual(expect.objectContaining({ term: 1, stance: 'leads' }));
 });
 
-function layOutLesson(id: string, display: Partial<DisplayState> = {}, variant = 0): Scene {
+function layOutLesson(id: string, display: Partial<DisplayState> = {}, variant?: string): Scene {
   const { lesson } = SCENARIOS.find((one) => one.lesson.id === id)!;
-  const run = sampleRun({ scenario: id, variant: lesson.variants.at(variant)!.id, seed: lesson.seed });
+  const run = sampleRun({
+    scenario: id,
+    variant: variant ?? lesson.variants[0]!.id,
+    seed: lesson.seed,
+  });
   const view = findStoryView(run, 'story') ?? fit(getTimeScale(run.trace, 'story'));
   const options = getDiagramSettings(run, false);
   return computeLayout(
