@@ -33,25 +33,25 @@ export function getLaneSubtitle(
 }
 
 /** The built-in groups, in the singular. A recording's own group names are shown as they are. */
-const ROLES: ReadonlyMap<string, string> = new Map([
-  ['brokers', 'broker'],
-  ['clients', 'client'],
-  ['databases', 'database'],
-  ['evaluators', 'evaluator'],
-  ['members', 'member'],
-  ['monitors', 'monitor'],
-  ['peers', 'peer'],
-  ['publishers', 'publisher'],
-  ['queues', 'queue'],
-  ['servers', 'server'],
-  ['services', 'service'],
-  ['subscribers', 'subscriber'],
-  ['workers', 'worker'],
-  ['processes', 'process'],
-  ['acceptors', 'acceptor'],
-  ['leaders', 'leader'],
-  ['resource managers', 'resource manager'],
-]);
+const ROLES: readonly string[] = [
+  'acceptor',
+  'broker',
+  'client',
+  'database',
+  'evaluator',
+  'leader',
+  'member',
+  'monitor',
+  'peer',
+  'process',
+  'publisher',
+  'queue',
+  'resource manager',
+  'server',
+  'service',
+  'subscriber',
+  'worker',
+];
 
 /** Returns '' if the role only repeats the node's name. */
 export function describeRole(
@@ -59,6 +59,7 @@ export function describeRole(
   { name, group }: Pick<Row, 'name' | 'group'>,
 ): string {
   const own = new Map(Object.entries(data.guide?.lanes ?? {}));
-  const role = own.get(name) ?? own.get(group) ?? ROLES.get(group) ?? group;
+  const singular = ROLES.find((one) => group === `${one}s` || group === `${one}es`);
+  const role = own.get(name) ?? own.get(group) ?? singular ?? group;
   return role === name.toLowerCase() ? '' : role;
 }
