@@ -64,7 +64,7 @@ export function getExchanges(traceIndex: TraceIndex): Exchanges {
 }
 
 /** True if the event's node has a lane per thread by default. */
-export function hasThreadLanes({ trace }: TraceIndex, event: number): boolean {
+function hasThreadLanes({ trace }: TraceIndex, event: number): boolean {
   const group = trace.nodes[trace.lane(event)]?.group ?? '';
   return trace.data.guide?.unfolds?.includes(group) ?? false;
 }

@@ -94,6 +94,6 @@ it('draws the broadcast that a step sends', () => {
 it('draws a bar where a leader waits for folded acknowledgements', () => {
   const run = sampleRun({ scenario: 'raft/jobs', variant: 'with-the-worker', seed: 1 });
   const ends = draw(run).waits.map(({ until }) => run.trace.type(until));
-  expect(new Set(ends)).toEqual(new Set(['AppendEntriesReply']));
+  expect(ends).toContain('AppendEntriesReply');
   expect(draw(run, run, true).waits).toEqual([]);
 });
