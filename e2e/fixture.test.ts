@@ -35,6 +35,14 @@ test('openLesson leaves a lesson idle, at its end or at the link’s moment', as
   expect(page.url()).toContain('time=20000');
 });
 
+test('openLesson shows a crowded run alike in a new page and in a used one', async ({
+  openLesson,
+}) => {
+  const first = (await openLesson('raft/figure-8?seed=930')).url();
+  expect(first).not.toContain('story.step');
+  expect((await openLesson('raft/figure-8?seed=930')).url()).toBe(first);
+});
+
 test('openLesson warns of a broken link, and still resolves', async ({ openLesson }, info) => {
   const warn = async (link: string) => {
     const before = info.annotations.length;

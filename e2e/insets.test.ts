@@ -6,7 +6,7 @@ import { open, stepToOverview } from './page-actions.ts';
 
 test('Figure 8 has five grids that lead to their steps', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await open(page, '#/raft/figure-8?show');
+  await open(page, '#/raft/figure-8?story.step=0');
   const grids = logGrids(page).getByRole('button');
   await expect(grids).toHaveCount(5);
   for (const grid of await grids.all()) await expect(grid).toBeInViewport({ ratio: 1 });
