@@ -33,7 +33,7 @@ it('contains the nodes, calls and title as text, and no legend for labelled mark
 
 it('has a legend for the marks without a label', () => {
   const image = createImage(run, { ...START, axis: 'story' }, { ...BARE, legend: true });
-  expect(renderSvg(image)).toContain('>compressed time</text>');
+  expect(renderSvg(image, colors)).toContain('>compressed time</text>');
 });
 
 it('shows only the open step, without later steps or the verdict', () => {

@@ -161,7 +161,7 @@ function listTexts(drawing: Drawing, interval: ValueInterval): [inside: string[]
   if (!trace.data.isStepwise) return [[text, brief], first];
   if (!isSummary(drawing)) return [[text, changes.join(' · '), first, brief], first];
   const whole = text.length <= MAX_SUMMARY_LENGTH ? [text] : [];
-  if (!isStepChange(drawing, step)) return [[text, brief], ''];
+  if (!isStepChange(drawing, step)) return [[...whole, ...whole.map(() => brief)], ''];
   const [notable] = listNotableChanges(trace, interval);
   return [
     [...whole, notable ?? first, ...(interval.fields.length > 1 ? [] : [brief])],
