@@ -73,6 +73,7 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
       arrow.isKey || arrow.isEdited || isError || arrow.repeats || trace.data.isStepwise;
     // A text that the figure already has is not worth a crossing, except on the evidence.
     const isRepeat = shown.has(texts[0]) && !arrow.repeats && !groups.isApart(arrow);
+    if (isRepeat && !mustBeClear && front.length <= MAX_IMPROVED) return;
     const importance = mustBeClear || isRepeat ? 'clear' : isKey ? 'key' : 'ordinary';
     const wanted = { text: texts.at(-1) ?? '', size: FONT_SIZE, maxCost: MAX_COST[importance] };
     arrow.label = placeLabel(drawing, arrow, front, wanted);
@@ -172,7 +173,8 @@ function placeLabel(
     ? IN_STEPS
     : { ...COST, clearance: 0 };
   const neighbours = findNeighbours(points, front, textWidth(text, 'words', size));
-  for (const fraction of front.length > MAX_IMPROVED ? POSITIONS.slice(0, 5) : POSITIONS) {
+  const isHurried = front.length > (maxCost > MAX_COST.clear ? MAX_IMPROVED : MAX_IMPROVED / 2);
+  for (const fraction of isHurried ? POSITIONS.slice(0, 5) : POSITIONS) {
     const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
     if (offMiddle > limit) break;
     for (const spot of listAnchors(segment, fraction, size)) {
@@ -181,6 +183,7 @@ function placeLabel(
       let cost = offMiddle + (isOnLine ? onOwnLine : 0);
       if (cost > limit || !placer.isFree(box)) continue;
       cost += COVER_COST[findCovered(drawing, box)];
+      if (cost > limit) continue;
       // A label beside its arrow could be taken for a neighbour's. A label on its arrow cannot.
       const [top, bottom] = [box.top - clearance, box.bottom + clearance];
       const around = { left: box.left - CLEARANCE, right: box.right + CLEARANCE, top, bottom };

@@ -156,12 +156,13 @@ function getDots(drawing: Drawing): readonly DotMark[] {
     );
     const countsEvents = isAboutEvents(drawing);
     return [...spots, ...marked].map((spot): DotMark => {
-      if (showsDetails(drawing) || isNotable(drawing, spot)) return { ...spot, isDrawn: true };
+      if (showsDetails(drawing) || isNotable(drawing, spot))
+        return Object.assign(spot, { isDrawn: true });
       // A light cone sorts the arrows' ends into causes and effects.
       const isDrawn = countsEvents
         ? spot.shape !== 'start'
         : drawing.cone !== null && endsArrow(drawing, spot);
-      return { ...spot, shape: 'event', isDrawn };
+      return Object.assign(spot, { shape: 'event', isDrawn } as const);
     });
   });
 }

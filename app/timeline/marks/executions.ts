@@ -50,8 +50,8 @@ export const executions = {
       const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
       const offset = getTagSide(row, plot) * (row.half + OFFSET);
-      const places = [offset, -offset, 2.3 * offset, -2.3 * offset].map((down) => {
-        return { x, y: Math.max(TAG_SIZE.height / 2, row.y + down) };
+      const places = [1, -1, 0, 2, -2, 3, -3].map((down) => {
+        return { x, y: Math.max(TAG_SIZE.height / 2, row.y + down * offset) };
       });
       const free = places.find((tag) => placer.isFree(getTagCore(tag)));
       // A repeated execution is drawn even if it covers another mark.

@@ -47,16 +47,18 @@ const MIN_WIDTH = 3;
 const cache = new WeakMap<Drawing, LaneBoxes>();
 
 export function getLaneBoxes(drawing: Drawing): LaneBoxes {
-  return memoize(cache, drawing, () => {
-    const values = listValues(drawing);
-    const holds = listHolds(drawing);
-    const calls = listCalls(drawing);
-    const blocks = listBlocks(drawing);
-    const others = [...calls, ...values, ...holds, ...blocks];
-    const states = listStates(drawing, groupByRow(others));
-    const byRow = groupByRow([...others, ...states, ...listOutages(drawing)]);
-    return { values, holds, blocks, states, byRow };
-  });
+  return memoize(cache, drawing, () => layOutBoxes(drawing));
+}
+
+function layOutBoxes(drawing: Drawing): LaneBoxes {
+  const values = listValues(drawing);
+  const holds = listHolds(drawing);
+  const calls = listCalls(drawing);
+  const blocks = listBlocks(drawing);
+  const others = [...calls, ...values, ...holds, ...blocks];
+  const states = listStates(drawing, groupByRow(others));
+  const byRow = groupByRow([...others, ...states, ...listOutages(drawing)]);
+  return { values, holds, blocks, states, byRow };
 }
 
 /** Returns the distance from a lane's centre to the edge of what lies on it, within an x range. */

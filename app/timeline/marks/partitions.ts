@@ -61,8 +61,9 @@ export const partitions = {
       for (const y of sides) strokePath(brush, line(left, y, right, y), pen);
       if (blocks !== 'both') paintDirection(brush, partition, palette);
     }
-    for (const { label } of partitions)
-      if (label) fillBox(brush, labelBox(label.text, 'words', label), palette.paper);
+    for (const { label, top, bottom } of partitions)
+      if (label && top < label.y && label.y < bottom)
+        fillBox(brush, labelBox(label.text, 'words', label), palette.paper);
   },
 
   paintWords(brush: Brush, { partitions }: PartitionLayer, palette: Palette): void {
@@ -131,12 +132,15 @@ function block({ placer }: Drawing, marks: PartitionMark[]): PartitionMark[] {
 const LABEL = { inset: 24, overhang: 120 } as const;
 
 /** Places the label on the strip, where it takes no room from the messages, or else along it. */
-function placeLabel(drawing: Drawing, partition: Json, box: Box): Label | null {
+function placeLabel(drawing: Drawing, partition: Json, box: PartitionMark): Label | null {
   const { placer, plot } = drawing;
   const x = Math.max(box.left, plot.area.left) + LABEL.inset;
   const y = (box.top + box.bottom) / 2;
   if (plot.rows.some((row) => Math.abs(row.y - y) < row.half + 7)) return null;
-  const wider = { ...box, right: box.right + LABEL.overhang };
+  // The arrowheads of a one-way partition stay visible.
+  const top = box.top - (box.blocks === 'down' ? box.head : 0);
+  const bottom = box.bottom + (box.blocks === 'up' ? box.head : 0);
+  const wider = { left: box.left, top, bottom, right: box.right + LABEL.overhang };
   return findFirst(
     [describePartition(partition), describePartition(partition, 'brief')],
     (text) => {

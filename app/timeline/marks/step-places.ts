@@ -46,13 +46,15 @@ const COST = {
 const COVER_COST = { nothing: 0, line: 45, box: 260 } as const;
 /** A narrow plot has no room for every caption, and keeps those that cover little. */
 const NARROW = { width: 400, maxCost: 200 } as const;
+/** The area around an event in which its caption can be. */
+const REACH = { width: 800, height: 320 } as const;
 /** Space between a disc and its event or caption. */
 const GAP = 5;
 
 /** Offsets from the nearest places above and below the event, the cheapest first. */
-const OFFSETS = [0, -GAP, 12, 24, 40, 60, 84, -GAP - STEP_RADIUS]
+const OFFSETS = [0, -GAP, 14, 32, 56, 84, -GAP - STEP_RADIUS]
   .flatMap((rise) =>
-    [0, 12, -12, 24, -24, 40, -40, 62, -62, 90, -90].flatMap((shift) =>
+    [0, 14, -14, 30, -30, 54, -54, 86, -86].flatMap((shift) =>
       [-1, 1].map((side) => {
         const cost = Math.hypot(1.2 * shift, rise) + (side > 0 ? COST.below : 0);
         return { rise, shift, side, cost };
@@ -94,12 +96,17 @@ function listBoxes({ disc, caption }: StepPlace): Box[] {
 function findPlace(drawing: Drawing, target: StepTarget, taken: readonly Box[]): StepPlace | null {
   const { area } = drawing.plot;
   const { radius } = target;
-  const price = (box: Box, margin: number): number => {
+  const nearby = listCrossingPaths(drawing, boxAround(target, REACH.width, REACH.height));
+  const price = (box: Box, margin: number, most: number): number => {
+    if (!drawing.placer.isFree(box)) return Infinity;
     const padded = widen(box, margin);
-    if (!drawing.placer.isFree(box) || taken.some((one) => overlaps(one, padded))) return Infinity;
-    return (
-      COVER_COST[findCovered(drawing, box)] + COST.crossing * listCrossingPaths(drawing, box).length
-    );
+    for (const other of taken) if (overlaps(other, padded)) return Infinity;
+    let cost = 0;
+    for (const path of nearby) {
+      if (crossesBox(path, box)) cost += COST.crossing;
+      if (cost >= most) return Infinity;
+    }
+    return cost + COVER_COST[findCovered(drawing, box)];
   };
   const shapes = target.label ? listShapes(target.label, drawing.fontSize) : [];
   let best: StepPlace | null = null;
@@ -109,7 +116,7 @@ function findPlace(drawing: Drawing, target: StepTarget, taken: readonly Box[]):
     if (cost >= limit) break;
     const x = Math.max(area.left + radius, Math.min(area.right - radius, target.x + shift));
     const disc = { radius, x, y: target.y + side * (target.half + GAP + STEP_RADIUS + rise) };
-    const own = cost + price(getDiscBox(disc), 0);
+    const own = cost + price(getDiscBox(disc), 0, limit - cost);
     if (own >= limit) continue;
     const base = own + priceStem(drawing, target, disc, taken);
     if (shapes.length === 0 && base < limit) [best, limit] = [{ disc, caption: null }, base];
@@ -117,7 +124,8 @@ function findPlace(drawing: Drawing, target: StepTarget, taken: readonly Box[]):
       if (base + shape.cost >= limit) continue;
       const box = locateCaption(disc, side, shape);
       // A caption is further from another disc than from its own.
-      const total = base + shape.cost + price(box, 2 * GAP) * shape.texts.length;
+      const total =
+        base + shape.cost + price(box, 2 * GAP, limit - base - shape.cost) * shape.texts.length;
       if (total < limit) [best, limit] = [{ disc, caption: fillCaption(box, shape) }, total];
     }
   }
@@ -185,7 +193,7 @@ function locateCaption(
   { texts, size, width, align, isStacked }: CaptionShape,
 ): Box {
   const height = texts.length * (size + 2);
-  const direction = { left: 1, center: 0, right: -1 }[align];
+  const direction = align === 'center' ? 0 : align === 'left' ? 1 : -1;
   if (isStacked) {
     const centre = {
       x: x + direction * (width / 2 - radius),

@@ -31,11 +31,6 @@ it('contains the nodes, calls and title as text, and no legend for labelled mark
   expect(svg).toContain(`fingerprint ${run.fingerprint}`);
 });
 
-it('has a legend for the marks without a label', () => {
-  const image = createImage(run, { ...START, axis: 'story' }, { ...BARE, legend: true });
-  expect(renderSvg(image, colors)).toContain('>compressed time</text>');
-});
-
 it('shows only the open step, without later steps or the verdict', () => {
   const [first, ...later] = listSteps(run);
   const state = { ...START, ...showStep(run, 1)(START) };

@@ -6,11 +6,14 @@ import { getDrawings, type DrawnItem } from '../../../model/figure/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/row-layout.ts';
 import { listClearSpots } from '../clear-spots.ts';
+import { measureLane } from '../lane-boxes.ts';
 import { clampX, getSpanSide, getStem, placeNear, type Annotation } from './annotation.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 /** The fraction of the gap to the next lane that spans may take. */
 const SPAN_FRACTION = 0.48;
+/** The least distance from a lane's centre to its spans. */
+const DOT_ROOM = 5;
 
 /** A value is plain text, and a flag is text in a box. A stem joins each to its event. */
 export function layOutTag(
@@ -30,10 +33,11 @@ export function layOutTag(
 export function getSpanBox(drawing: Drawing, item: DrawnItem, row: Row): Box {
   const { plot, traceIndex } = drawing;
   const side = getSpanSide(plot, row);
-  const gap = Math.abs((plot.rows[row.row + side]?.y ?? plot.area.bottom) - row.y) - 2 * row.half;
+  const edge = Math.max(DOT_ROOM, measureLane(drawing, row, -Infinity, Infinity));
+  const gap = Math.abs((plot.rows[row.row + side]?.y ?? plot.area.bottom) - row.y) - 2 * edge;
   const levels = getDrawings(traceIndex.trace).levels.get(item.lane) ?? 1;
   const pitch = Math.max(3, Math.min(LINE_HEIGHT + 1, (SPAN_FRACTION * gap) / levels));
-  const middle = row.y + side * (row.half + 1 + (item.level + 0.5) * pitch);
+  const middle = row.y + side * (edge + 1 + (item.level + 0.5) * pitch);
   const half = (pitch - 1) / 2;
   return { ...getExtent(drawing, item), top: middle - half, bottom: middle + half };
 }
@@ -44,7 +48,7 @@ export function labelSpan(drawing: Drawing, name: string, box: Box, row: Row): L
   const [left, right] = [Math.max(box.left, plot.area.left), Math.min(box.right, plot.area.right)];
   const [y, half] = [(box.top + box.bottom) / 2, (box.bottom - box.top) / 2];
   const room = right - left - textWidth(name, 'words');
-  if (room >= 4 && half >= 5) {
+  if (room >= 4 && half >= 6) {
     const label = { text: name, x: left + Math.min(12, room / 2), y, align: 'left' } as const;
     const [clear = label] = listClearSpots(drawing, label, 'words', right);
     return clear;
