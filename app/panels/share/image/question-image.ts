@@ -12,6 +12,7 @@ import type { ImageOptions, RunImage } from './image.ts';
 
 export function createQuestionImage(asking: QuestionState, choice: ImageOptions): RunImage {
   const { lesson, trace } = asking.whole;
+  const { text, order, choices } = asking.question;
   const { width } = choice;
   const { run, player } = arriveAtQuestion(asking, true);
   const questionScale = getTimeScale(trace, player.axis);
@@ -19,7 +20,10 @@ export function createQuestionImage(asking: QuestionState, choice: ImageOptions)
   const { figure, notes, legend } = layOutRun(run, player, options, null);
   const heading = [
     layOutText(lesson.title, 'title', width),
-    layOutText(stripMarkup(asking.question.text), 'sentence', width),
+    layOutText(stripMarkup(text), 'sentence', width),
+    ...order.map((one, place) =>
+      layOutText(`${place + 1}. ${stripMarkup(choices[one]!.text)}`, 'note', width),
+    ),
   ];
   return toImage(lesson.title, width, [
     stackParts(choice.title ? heading : [], EDGE / 2),
