@@ -1,12 +1,14 @@
 /**
- * Stand-ins for the marks that only recordings have, which keep their code out of the first load.
- * They draw nothing until `recording-marks.ts` is installed, which happens before a file opens.
+ * Stand-ins for the marks that a link's first picture never has, which keep their code out of the
+ * first load. They draw nothing until `recording-marks.ts` or `analysis-marks.ts` is installed.
  */
 import type { culprit as Culprit } from './culprit.ts';
 import type { cycle as Cycle } from './cycle/cycle.ts';
 import type { logNotes as LogNotes } from './log/log-notes.ts';
 import type { spanBars as SpanBars } from './spans/span-bars.ts';
 import type { findEventY as FindEventY } from './spans/span-rows.ts';
+import type { causes as Causes } from './causes.ts';
+import type { previousRun as PreviousRun } from './previous-run.ts';
 
 export const installed: {
   culprit?: typeof Culprit;
@@ -14,6 +16,8 @@ export const installed: {
   logNotes?: typeof LogNotes;
   spanBars?: typeof SpanBars;
   findEventY?: typeof FindEventY;
+  causes?: typeof Causes;
+  previousRun?: typeof PreviousRun;
 } = {};
 
 export const culprit: typeof Culprit = {
@@ -47,6 +51,23 @@ export const spanBars: typeof SpanBars = {
   eventAt: (...args) => installed.spanBars?.eventAt(...args) ?? null,
   get legend() {
     return installed.spanBars?.legend ?? [];
+  },
+};
+
+export const causes: typeof Causes = {
+  layOut: (drawing) => installed.causes?.layOut(drawing) ?? null,
+  paint: (...args) => installed.causes?.paint(...args),
+  paintNumbers: (...args) => installed.causes?.paintNumbers(...args),
+  get legend() {
+    return installed.causes?.legend ?? [];
+  },
+};
+
+export const previousRun: typeof PreviousRun = {
+  layOut: (drawing) => installed.previousRun?.layOut(drawing) ?? null,
+  paint: (...args) => installed.previousRun?.paint(...args),
+  get legend() {
+    return installed.previousRun?.legend ?? [];
   },
 };
 
