@@ -42,12 +42,10 @@ export function countSpareArrows(
   return LOAD.full - load;
 }
 
-export function isOverloaded(
-  traceIndex: TraceIndex,
-  { near, faint }: Selection,
-  spare: number,
-): boolean {
-  const excess = near.size + WEIGHT.faint * faint.size - spare;
-  if (LOAD.full + excess > LOAD.crowded) return true;
-  return !fitsBudget(traceIndex, listSpans(traceIndex, near), MAX_FRONT);
+export function measureLoad({ near, faint }: Selection, spare: number): number {
+  return LOAD.full - spare + near.size + WEIGHT.faint * faint.size;
+}
+
+export function isOverloaded(traceIndex: TraceIndex, { near }: Selection, load: number): boolean {
+  return load > LOAD.crowded || !fitsBudget(traceIndex, listSpans(traceIndex, near), MAX_FRONT);
 }

@@ -24,10 +24,12 @@ import { demandForSelection, listSpans } from './selection-demands.ts';
 import { selectOverview, type Selection } from './fold/overview.ts';
 import { getFolding } from './fold/rule.ts';
 import { demandForRace, type RaceMargin } from './race-margin.ts';
-import { countSpareArrows, isOverloaded } from './load.ts';
+import { countSpareArrows, isOverloaded, measureLoad } from './load.ts';
 
 export interface Figure extends StoryPlan, Selection {
   readonly steps: readonly Step[];
+  /** How much an overview asks of its reader (`load.ts`). */
+  readonly load?: number;
   /** True if the figure is hard to read even after folding. */
   readonly isCrowded: boolean;
   /** The pairs of tracks that the figure's arrows join. */
@@ -74,6 +76,7 @@ const MAX_WITH_CONTEXT = 16;
 const MARGIN_WIDTH = { before: 30, after: 50 } as const;
 /** A run with nothing to point at is its own figure if it has at most this many messages. */
 const MAX_PLAIN_MESSAGES = 40;
+const MAX_WHOLE_STEPS = 32;
 
 /** Returns null for a run that takes no time, and for a long run without steps or a witness. */
 export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figure | null {
@@ -108,7 +111,7 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   const until = Math.max(isStepwise ? 0 : padded.until, column[0]?.until ?? 0);
   const window = { ...padded, until };
   if (window.until <= window.from) return null;
-  const spare = countSpareArrows(traceIndex, options, window, steps.length);
+  const spare = countSpareArrows(traceIndex, options, window, listToldSteps(steps).length);
   const selection = selectOverview(traceIndex, options, { window, key, spare });
   const front = listSpans(traceIndex, selection.near);
   const outside = arrows.filter((arrow) => !isWithin(arrow, window));
@@ -120,10 +123,12 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
     { from: range.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'text' },
   ];
   const isTight = !isStepwise && computeEase({ demands, window: story, width }) < CROWDED_EASE;
-  const isCrowded = isTight || isOverloaded(traceIndex, selection, spare);
+  const load = measureLoad(selection, spare);
+  const isCrowded =
+    isTight || steps.length > 2 * MAX_WHOLE_STEPS || isOverloaded(traceIndex, selection, load);
   const pairs = timeArrows(traceIndex, front, getTime).map(({ tracks }) => tracks);
   const links = [...new Map(pairs.map((tracks) => [tracks.join(), tracks])).values()];
-  return { ...selection, steps, isCrowded, links, demands, width, spreadTimes, final, race };
+  return { ...selection, steps, load, isCrowded, links, demands, width, spreadTimes, final, race };
 }
 
 /** Returns the messages that a step names, and those on which its event depends. */
@@ -151,11 +156,12 @@ function outlineStory(
   { steps, events, options }: FigureSubject,
 ): StoryOutline | null {
   const { trace } = traceIndex;
+  const told = listToldSteps(steps);
   const keyMessages = [
-    ...steps.flatMap((step) => findStepMessages(traceIndex, step)),
+    ...told.flatMap((step) => findStepMessages(traceIndex, step)),
     ...events.flatMap((event) => findKeyMessages(traceIndex, event)),
   ];
-  const implied = steps
+  const implied = told
     .filter(({ messages }) => !messages?.length)
     .flatMap(({ event }) => findImpliedMessages(traceIndex, event));
   // A counterexample that delivers nothing is about the messages that it leaves in flight.
@@ -200,6 +206,11 @@ function outlineStory(
     story: { from, until: getTime(trace.lastBefore(range.until)) },
     spreadTimes,
   };
+}
+
+/** A counterexample that is too long to draw whole is folded around its captioned steps. */
+function listToldSteps(steps: readonly Step[]): readonly Step[] {
+  return steps.length > MAX_WHOLE_STEPS ? steps.filter(({ isMinor }) => !isMinor) : steps;
 }
 
 /** Returns the values and cuts, which a figure shows in full unless the run draws too much. */

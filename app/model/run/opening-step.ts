@@ -25,12 +25,17 @@ export function isCrowded({ trace }: FigureSource): boolean {
   return getFigure(trace)?.isCrowded === true;
 }
 
-/** Returns the first violation, or else the end of the witness, or else the last step. */
+/** Returns a fatal fault, the first violation, the witness's end or the last step. */
 export function findDecidingStep(run: FigureSource): number | null {
   const steps = getStorySteps(run);
   const [worst] = run.verdicts;
   const end = worst && worst.tone !== 'holds' && isMarked(worst) ? worst.witness.at(-1) : undefined;
+  // A counterexample in which something never happens ends with steps that decide nothing.
+  const { trace } = run;
+  const last = steps.at(-1)?.event ?? 0;
+  const isStuck = trace.data.isStepwise && trace.at(end ?? 0) < trace.at(last);
   const step =
+    steps.findLast(({ event }) => isStuck && ['lose', 'crash'].includes(trace.kind(event))) ??
     steps.find(({ isViolation }) => isViolation) ??
     steps.find(({ event }) => end !== undefined && event >= end) ??
     steps.at(-1);

@@ -67,10 +67,10 @@ export function SharedCaption({ looked, children }: SharedCaptionProps) {
   );
 }
 
-/** "Above, 605 messages folded: heartbeat. Below, 12 messages folded: fetch" */
+/** "Above, 605 messages folded: heartbeat · Below, 12 messages folded: fetch" */
 function joinNotes(notes: readonly string[]): string {
   if (notes.every((note) => note === notes[0])) return notes[0] ? `In each run, ${notes[0]}` : '';
   return notes
     .flatMap((note, half) => (note ? `${half === 0 ? 'Above' : 'Below'}, ${note}` : []))
-    .join('. ');
+    .join(' · ');
 }

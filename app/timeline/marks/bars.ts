@@ -43,6 +43,7 @@ import { hasOwnStoryScale } from '../../model/axis/story.ts';
 import { getBarLabels } from '../../model/figure/bar-labels.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
+import { findRepeatedCalls } from '../plot/repeated-calls.ts';
 
 export interface BarMark extends Box {
   readonly operation: number;
@@ -214,8 +215,9 @@ function addLabels(
   if (route?.stuck) occupied.set(route.stuck.begun, getOccupiedRange(route.stuck, true));
   const isHistory = hasOwnStoryScale(drawing.traceIndex.trace);
   const isCrowded = bars.length > MAX_LABELLED || hasTooManyBars(drawing);
-  const label = isCrowded ? placeInnerLabel : placeBestLabel;
+  const repeated = isCrowded ? null : findRepeatedCalls(drawing, bars);
   return bars.map((bar) => {
+    const label = isCrowded || repeated?.has(bar.operation) ? placeInnerLabel : placeBestLabel;
     const own = label(drawing, bar, occupied.get(bar.begun) ?? EMPTY_RANGE);
     const placed = own?.text ? own : (placeOverWitness(drawing, bar) ?? own);
     if (placed || !isHistory) return { ...bar, label: placed };

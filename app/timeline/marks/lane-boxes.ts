@@ -16,6 +16,7 @@ import {
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { barBox, getBarLevel, LANE, TEXT_HALF, type Row } from '../plot/row-layout.ts';
+import { getDrawings, type DrawnItem } from '../../model/figure/drawings.ts';
 
 export interface LaneBox<Interval = unknown> {
   readonly row: Row;
@@ -28,6 +29,8 @@ export interface LaneBoxes {
   readonly holds: readonly LaneBox<HoldInterval>[];
   readonly blocks: readonly LaneBox<BlockedInterval>[];
   readonly states: readonly LaneBox<StateInterval>[];
+  /** The spans that a protocol draws, where nothing else lies on their lane. */
+  readonly spans: readonly LaneBox<DrawnItem>[];
   /** All of these, and the calls and outages. */
   readonly byRow: ReadonlyMap<Row, readonly LaneBox[]>;
 }
@@ -57,8 +60,9 @@ function layOutBoxes(drawing: Drawing): LaneBoxes {
   const blocks = listBlocks(drawing);
   const others = [...calls, ...values, ...holds, ...blocks];
   const states = listStates(drawing, groupByRow(others));
-  const byRow = groupByRow([...others, ...states, ...listOutages(drawing)]);
-  return { values, holds, blocks, states, byRow };
+  const spans = listDrawnSpans(drawing, groupByRow([...others, ...states]));
+  const byRow = groupByRow([...others, ...states, ...spans, ...listOutages(drawing)]);
+  return { values, holds, blocks, states, spans, byRow };
 }
 
 /** Returns the distance from a lane's centre to the edge of what lies on it, within an x range. */
@@ -179,6 +183,24 @@ function listBlocks(drawing: Drawing): LaneBox<BlockedInterval>[] {
     const interval = blocks[number]!;
     const row = drawing.plot.rowOf(interval.event);
     return row ? { row, interval, box: intervalBox(drawing, addRim(row), interval) } : [];
+  });
+}
+
+function listDrawnSpans(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<DrawnItem>[] {
+  const { plot, traceIndex } = drawing;
+  const { items, intervals } = getDrawings(traceIndex.trace);
+  return findVisibleIntervals(drawing, intervals).flatMap((number) => {
+    const interval = items[number]!;
+    const { drawn, level, event, last } = interval;
+    const row = drawn.shape === 'span start' && level === 0 ? plot.rowOf(event) : null;
+    if (!row || row.folded || row.bars > 0 || taken.has(row)) return [];
+    const range = { from: intervals.starts[number]!, until: intervals.ends[number]! };
+    const isInterrupted = traceIndex.outages.some(({ lane, from, until }) => {
+      return lane === row.lane && from < range.until && range.from < until;
+    });
+    return isInterrupted
+      ? []
+      : { row, interval, box: intervalBox(drawing, row, range, [event, last]) };
   });
 }
 

@@ -91,6 +91,19 @@ it('draws the broadcast that a step sends', () => {
   expect(sent).toHaveLength(4);
 });
 
+it('labels only the start of a row of equal calls', () => {
+  const run = sampleRun({ scenario: 'pubsub/blocking-subscriber', variant: 'poll', seed: 1 });
+  const count = ({ bars }) => bars.filter(({ label }) => label?.text.includes('EAGAIN')).length;
+  expect(count(draw(run))).toBeLessThan(count(draw(run, run, true)) / 2);
+});
+
+it('draws a protocol’s roles on their lanes', () => {
+  const spec = { scenario: 'classics/primary-backup', variant: 'primary-reads-alone', seed: 7 };
+  const { annotations, plot } = draw(sampleRun(spec));
+  const { label, event } = annotations.find((one) => one.label?.text === 'primary, view 1');
+  expect(label.y).toBeCloseTo(plot.rowOf(event).y);
+});
+
 it('draws a bar where a leader waits for folded acknowledgements', () => {
   const run = sampleRun({ scenario: 'raft/jobs', variant: 'with-the-worker', seed: 1 });
   const ends = draw(run).waits.map(({ until }) => run.trace.type(until));

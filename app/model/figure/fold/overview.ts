@@ -155,7 +155,9 @@ class Draft {
     const votes = needed
       .filter(({ span }) => this.folding.hasNews(span.until, VISIBLE))
       .flatMap((message) => listEarlierVotes(this.traceIndex.trace, message));
-    for (const one of addRequests([...needed, ...votes])) if (!this.has(one)) this.faint.add(one);
+    // One missing reply among many would seem not to have been sent.
+    const shown = round.length - needed.length === 1 ? round : [...needed, ...votes];
+    for (const one of addRequests(shown)) if (!this.has(one)) this.faint.add(one);
   }
 }
 

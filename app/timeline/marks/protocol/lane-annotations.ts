@@ -6,7 +6,7 @@ import { getDrawings, type DrawnItem } from '../../../model/figure/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/row-layout.ts';
 import { listClearSpots } from '../clear-spots.ts';
-import { measureLane } from '../lane-boxes.ts';
+import { getLaneBoxes, measureLane } from '../lane-boxes.ts';
 import { clampX, getSpanSide, getStem, placeNear, type Annotation } from './annotation.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
@@ -32,6 +32,8 @@ export function layOutTag(
 /** Returns a span's bar. Overlapping spans are stacked, and become thinner if room is short. */
 export function getSpanBox(drawing: Drawing, item: DrawnItem, row: Row): Box {
   const { plot, traceIndex } = drawing;
+  const onLane = getLaneBoxes(drawing).spans.find(({ interval }) => interval === item);
+  if (onLane) return { ...onLane.box, ...getExtent(drawing, item) };
   const side = getSpanSide(plot, row);
   const edge = Math.max(DOT_ROOM, measureLane(drawing, row, -Infinity, Infinity));
   const gap = Math.abs((plot.rows[row.row + side]?.y ?? plot.area.bottom) - row.y) - 2 * edge;

@@ -1,0 +1,26 @@
+/** Repeated calls. In a row of equal calls, only the first two get a label beside their bar. */
+import { getBarLabels } from '../../model/figure/bar-labels.ts';
+import { getFigure } from '../../model/figure/figure.ts';
+import type { Drawing } from './drawing.ts';
+
+/** Returns the operations that read like the two before them, unless the story needs them. */
+export function findRepeatedCalls(
+  { traceIndex, verdicts, showsAll }: Drawing,
+  bars: readonly { readonly operation: number }[],
+): Set<number> {
+  const { trace, spans } = traceIndex;
+  const repeated = new Set<number>();
+  if (showsAll || !trace.data.guide) return repeated;
+  const steps = getFigure(trace)?.steps.map(({ event }) => event) ?? [];
+  const told = new Set([...steps, ...verdicts.flatMap(({ witness }) => witness)]);
+  const latest = new Map<number, readonly (string | undefined)[]>();
+  for (const { operation } of bars) {
+    const call = spans.operations[operation]!;
+    const [text] = getBarLabels(traceIndex, call);
+    const [previous, earlier] = latest.get(call.lane) ?? [];
+    const isTold = told.has(call.begun) || told.has(call.ended);
+    if (text === previous && text === earlier && !isTold) repeated.add(operation);
+    latest.set(call.lane, [text, previous]);
+  }
+  return repeated;
+}
