@@ -25,17 +25,16 @@ export function isCrowded({ trace }: FigureSource): boolean {
   return getFigure(trace)?.isCrowded === true;
 }
 
-/** Returns a fatal fault, the first violation, the witness's end or the last step. */
+/** Returns a fatal loss, the first violation, the witness's end or the last step. */
 export function findDecidingStep(run: FigureSource): number | null {
   const steps = getStorySteps(run);
   const [worst] = run.verdicts;
   const end = worst && worst.tone !== 'holds' && isMarked(worst) ? worst.witness.at(-1) : undefined;
   // A counterexample in which something never happens ends with steps that decide nothing.
-  const { trace } = run;
-  const last = steps.at(-1)?.event ?? 0;
-  const isStuck = trace.data.isStepwise && trace.at(end ?? 0) < trace.at(last);
+  const loss = run.spans.messages.findLast(({ fate }) => fate === 'lost')?.until ?? -1;
+  const isStuck = run.trace.data.isStepwise && loss > (end ?? Infinity);
   const step =
-    steps.findLast(({ event }) => isStuck && ['lose', 'crash'].includes(trace.kind(event))) ??
+    steps.findLast(({ event }) => isStuck && run.trace.at(event) <= run.trace.at(loss)) ??
     steps.find(({ isViolation }) => isViolation) ??
     steps.find(({ event }) => end !== undefined && event >= end) ??
     steps.at(-1);
@@ -57,5 +56,7 @@ const RUN_FIELDS: ReadonlySet<string> = new Set<keyof LinkView>([
 
 /** True if a link leaves the choice of the view to the page. */
 export function namesNoView(view: LinkView): boolean {
-  return !view.against?.apart && Object.keys(view).every((field) => RUN_FIELDS.has(field));
+  // The Story axis is the default, and that of every step.
+  const fields = Object.keys(view).filter((field) => field !== 'axis' || view.axis !== 'story');
+  return !view.against?.apart && fields.every((field) => RUN_FIELDS.has(field));
 }

@@ -104,6 +104,13 @@ it('draws a protocol’s roles on their lanes', () => {
   expect(label.y).toBeCloseTo(plot.rowOf(event).y);
 });
 
+it('draws the try with which a write succeeds, and counts the others', () => {
+  const run = sampleRun({ scenario: 'raft/stale-read', variant: 'check-quorum', seed: 3433 });
+  const { arrows } = draw(run);
+  expect(arrows.filter(({ peer }) => peer === 'B').at(-1).data.status).toBe('OK');
+  expect(arrows.find(({ node }) => node === 'B').repeats.times).toBeGreaterThan(5);
+});
+
 it('draws a bar where a leader waits for folded acknowledgements', () => {
   const run = sampleRun({ scenario: 'raft/jobs', variant: 'with-the-worker', seed: 1 });
   const ends = draw(run).waits.map(({ until }) => run.trace.type(until));

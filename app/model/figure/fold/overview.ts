@@ -70,11 +70,14 @@ export function selectOverview(
   const rounds = groupRounds(trace, folding, inside, draft.front);
   const begun = rounds.filter((round) => round.some(draft.has));
   for (const round of begun.sort(bySize)) draft.complete(round);
-  for (const round of listElections(trace, folding, rounds))
+  for (const round of [
+    ...listResults(trace, folding, rounds, draft),
+    ...listElections(trace, folding, rounds),
+  ])
     if (draft.hasRoom()) draft.complete(round);
-  // A reply from before the window would be only the tip of an arrow.
+  // A message from before the window would be only the tip of an arrow.
   const others = omitRepeats(trace, folding, rounds, draft.has).filter(
-    ([first]) => !first!.request || trace.at(first!.span.sent) >= window.from,
+    ([first]) => trace.at(first!.span.sent) >= window.from,
   );
   addOthers(draft, folding, others, spare);
   // A request that a later try gets answered must not seem to go unanswered.
@@ -176,6 +179,25 @@ function groupRounds(
     getList(rounds, isAlone ? first : first.broadcast[0]!).push(message);
   }
   return [...rounds.values()];
+}
+
+/** A client whose calls all had no arrow would seem idle. Returns the first result of each. */
+function listResults(
+  trace: Trace,
+  { hasNews }: Folding,
+  rounds: readonly Round[],
+  draft: Draft,
+): Round[] {
+  const isResult = ({ span, request }: Message): boolean =>
+    request !== undefined && span.fate === 'delivered' && hasNews(span.until, NEWS.result);
+  const getClient = ({ span }: Message): number => trace.lane(span.until);
+  const served = new Set([...draft.front].filter(isResult).map(getClient));
+  return rounds.filter((round) => {
+    const result = round.find(isResult);
+    if (!result || !round.includes(result.request!)) return false;
+    const client = getClient(result);
+    return trace.nodes[client]?.group === 'clients' && !served.has(client) && served.add(client);
+  });
 }
 
 /** A leader has its votes, and a candidate the requests of its first try. */
