@@ -11,6 +11,8 @@ import { shorten } from '../text/recorded-sentences.ts';
 const MAX_LENGTH = { label: 26, transaction: 64, key: 12 } as const;
 const MIN_STEP_LENGTH = 8;
 
+const cache = new WeakMap<Operation, readonly string[]>();
+
 /**
  * A recording's own label comes with the key in front if the operations have several keys.
  * @param width the room for text in the bar, if it is known
@@ -19,10 +21,10 @@ export function getBarLabels(
   { trace, spans }: { readonly trace: Trace; readonly spans: Spans },
   operation: Operation,
   width?: number,
-): string[] {
+): readonly string[] {
   const { annotations, guide } = trace.data;
   const own = annotations ? readText(annotations.label, operation.begun) : '';
-  if (own === '') return getOperationLabels(operation, guide);
+  if (own === '') return memoize(cache, operation, () => getOperationLabels(operation, guide));
   const planned = operation.name === 'txn' ? MAX_LENGTH.transaction : 0;
   const count = (text: string): number =>
     width === undefined ? planned : countFitting(text, 'value', width);
