@@ -4,7 +4,7 @@ import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../axis/view.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
-import { overlaps } from './fold/overview.ts';
+import { MAX_ARROWS, overlaps } from './fold/overview.ts';
 import { getFolding } from './fold/rule.ts';
 
 /** A message or call, with the times at which the Story axis draws its ends. */
@@ -15,9 +15,6 @@ export interface TimedArrow extends TimeView {
   /** True if no other arrow is in flight when this one leaves. */
   readonly startsExchange: boolean;
 }
-
-/** Maximum number of arrows that get room. It bounds the cost of planning. */
-const MAX_ARROWS = 300;
 
 /** Returns the arrows that are not routine: all of them, or in a long run those in `range`. */
 export function listArrowSpans(

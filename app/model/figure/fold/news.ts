@@ -34,7 +34,7 @@ export function findNews(traceIndex: TraceIndex, options: DiagramOptions | null)
   };
   for (const { step } of getLaneValues(traceIndex, options).stays) add(step, NEWS.value);
   noteStates(traceIndex, add);
-  if (lacksFacts(trace)) for (const event of listPossibleNews(trace)) add(event, NEWS.other);
+  if (lacksFacts(trace)) notePossibleNews(trace, (event) => add(event, NEWS.other));
   const firstLanes = new Map<number, number>();
   const isEcho = (fact: number): boolean => {
     const lane = trace.lane(fact);
@@ -62,16 +62,15 @@ export function lacksFacts(trace: Trace): boolean {
 }
 
 /** Without facts, any change may be news. So may a delivery whose handling is not recorded. */
-function listPossibleNews(trace: Trace): Set<number> {
-  const events = new Set<number>(trace.data.states.step);
-  for (let event = 0; event < trace.length; event++) {
+function notePossibleNews(trace: Trace, add: (event: number) => void): void {
+  const isHandled = new Uint8Array(trace.length);
+  for (const step of trace.data.states.step) add(step);
+  for (let event = trace.length - 1; event >= 0; event--) {
     const kind = trace.kind(event);
-    if (['deliver', 'persist', 'open', 'close'].includes(kind)) events.add(event);
-    const isHandled = (kind === 'step' || kind === 'take') && trace.cause(event) >= 0;
-    if (isHandled && trace.kind(trace.cause(event)) === 'deliver')
-      events.delete(trace.cause(event));
+    if (kind === 'step' || kind === 'take') isHandled[trace.cause(event)] = 1;
+    else if (kind === 'persist' || kind === 'open' || kind === 'close') add(event);
+    else if (kind === 'deliver' && isHandled[event] === 0) add(event);
   }
-  return events;
 }
 
 function noteStates({ trace, states }: TraceIndex, add: (step: number, flag: number) => void) {

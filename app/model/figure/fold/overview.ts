@@ -43,6 +43,8 @@ const BUDGETS = {
   others: { arrows: 16, crossings: 4, passes: 16 },
 } as const satisfies Record<string, Budget>;
 
+/** Maximum number of arrows that get room on the axis. It bounds the cost of planning. */
+export const MAX_ARROWS = 300;
 /** No round is begun faintly once this many arrows are drawn. */
 const MAX_WITH_FAINT = 48;
 /** A figure has room for this many arrows, whatever else it shows. */
@@ -64,9 +66,12 @@ export function selectOverview(
   const { trace } = traceIndex;
   const folding = getFolding(traceIndex, options);
   const inside = folding.messages.filter((message) => overlaps(trace, message, window));
-  const isPinned = (message: Message): boolean =>
-    key.has(message.span.sent) || (lacksFacts(trace) && folding.matters(message));
-  const draft = new Draft(traceIndex, folding, inside.filter(isPinned), room);
+  const pinned = inside.filter(({ span }) => key.has(span.sent));
+  if (lacksFacts(trace)) {
+    const near = toSends([...pinned, ...inside.filter(folding.matters).slice(-MAX_ARROWS)]);
+    return { window, key, near, faint: new Set() };
+  }
+  const draft = new Draft(traceIndex, folding, pinned, room);
   const rounds = groupRounds(trace, folding, inside, draft.front);
   const begun = rounds.filter((round) => round.some(draft.has));
   for (const round of begun.sort(bySize)) draft.complete(round);

@@ -1,4 +1,5 @@
 /** Repeats. A message that stands for folded ones says how often it was sent. */
+import { bisector } from 'd3-array';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../../axis/view.ts';
 import { isBroadcast, type Message } from './exchanges.ts';
@@ -19,8 +20,12 @@ export function countRepeats(
   view: TimeView,
   isFolded: (message: Message) => boolean,
 ): Map<number, Repeats> {
-  const listInView = ({ series }: Message): Message[] =>
-    series.filter((one) => overlaps(trace, one, view));
+  const byTime = bisector(({ span }: Message): number => trace.at(span.sent));
+  const listInView = ({ series }: Message): Message[] => {
+    let first = byTime.left(series, view.from);
+    while (first > 0 && overlaps(trace, series[first - 1]!, view)) first--;
+    return series.slice(first, byTime.right(series, view.until));
+  };
   const counts = new Map<number, Repeats>();
   const seen = new Set<readonly Message[]>();
   for (const message of drawn) {

@@ -54,7 +54,9 @@ export function getFolding(traceIndex: TraceIndex, options: DiagramOptions | nul
       trace.kind(handlings[(message.request ?? message).span.sent]!) === 'timerFired';
     const isRoutine = (message: Message): boolean =>
       isTransport(trace, message) || (!kept.has(message) && isPeriodic(message));
-    const intervals = filterIntervals(traceIndex.messages, (number) => matters(messages[number]!));
+    const intervals = messages.every(matters)
+      ? traceIndex.messages
+      : filterIntervals(traceIndex.messages, (number) => matters(messages[number]!));
     return { ...exchanges, intervals, matters, isListed, isRoutine, hasNews };
   });
 }
