@@ -52,7 +52,7 @@ test.describe('at 1280×720', () => {
 
   for (const [lanes, link] of [
     ['three', `${PAIR}&axis=story`],
-    ['seven', '#/raft/leader-in-the-minority?seed=1&axis=story&with-variant=pre-vote'],
+    ['seven', '#/raft/leader-in-the-minority?seed=1&axis=story&with-variant=pre-vote&story.step=0'],
   ] as const) {
     test(`two runs of ${lanes} lanes are whole, on one axis and with one legend`, async ({
       page,

@@ -54,6 +54,8 @@ export const FAMILY: Family = {
         behind: 'lag',
       },
       states: {
+        // A broker that serves a watch is in this state too.
+        watching: 'watch open',
         unheard: 'parent lost',
         deaf: 'watch ended',
         leftAlone: 'watch ended',

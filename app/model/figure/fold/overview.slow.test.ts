@@ -108,7 +108,7 @@ it('draws the try with which a write succeeds, and counts the others', () => {
   const run = sampleRun({ scenario: 'raft/stale-read', variant: 'check-quorum', seed: 3433 });
   const { arrows } = draw(run);
   expect(arrows.filter(({ peer }) => peer === 'B').at(-1).data.status).toBe('OK');
-  expect(arrows.find(({ node }) => node === 'B').repeats.times).toBeGreaterThan(5);
+  expect(arrows.find(({ node }) => node === 'B').label.text).toBe('write 2, try 12 of 12');
 });
 
 it('draws a bar where a leader waits for folded acknowledgements', () => {

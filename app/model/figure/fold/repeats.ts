@@ -11,6 +11,8 @@ export interface Repeats {
   readonly times: number;
   /** The receiver, if the rest of the message's broadcast has another count. */
   readonly to: string | null;
+  /** Which try this one is, if the others went to other nodes too. */
+  readonly nth?: number;
 }
 
 /** Counts each series that is partly folded, by the send event of its first drawn message. */
@@ -37,13 +39,18 @@ export function countRepeats(
     const isOwn =
       isBroadcast(message) && broadcast.some((one) => listInView(one).length !== sends.length);
     const to = isOwn ? trace.nodes[trace.peerLane(span.sent)]?.name : null;
-    counts.set(span.sent, { times: sends.length, to: to ?? null });
+    const isRedirected = sends.some(
+      (one) => trace.peerLane(one.span.sent) !== trace.peerLane(span.sent),
+    );
+    const place = isRedirected && { nth: sends.indexOf(message) + 1 };
+    counts.set(span.sent, { times: sends.length, to: to ?? null, ...place });
   }
   return counts;
 }
 
 /** Returns a message's labels with their count, from longest to shortest. */
-export function addCount(texts: readonly string[], { times, to }: Repeats): string[] {
+export function addCount(texts: readonly string[], { times, to, nth }: Repeats): string[] {
+  if (nth) return [`${texts.at(-1)}, try ${nth} of ${times}`];
   const receiver = to === null ? '' : ` to ${to}`;
   return [
     `${texts.at(-1)}, sent${receiver} ${formatTimes(times)}`,

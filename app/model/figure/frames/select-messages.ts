@@ -131,7 +131,11 @@ function select(
     for (const group of listRelated(traceIndex, [...front], recent)) add(withCauses(group));
   }
   const earlier = others.filter(isPast);
-  const behind = [...wanted, ...(earlier.length <= BUDGET.arrows ? earlier : [])];
+  // Without its losses, a broadcast would seem to pass a partition.
+  const losses = [...front]
+    .flatMap(({ sent }) => getExchanges(traceIndex).find(sent)?.broadcast ?? [])
+    .flatMap(({ span }) => (span.fate === 'lost' && isInWindow(span) ? span : []));
+  const behind = [...wanted, ...losses, ...(earlier.length <= BUDGET.arrows ? earlier : [])];
   const faint = [...behind, ...listCauses([...front, ...behind])].filter((one) => !front.has(one));
   return { from, key, front: [...front], faint, isComplete };
 }

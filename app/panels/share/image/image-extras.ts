@@ -17,7 +17,7 @@ export interface ImageExtras {
   paint(brush: Brush, palette: Palette): void;
 }
 
-/** @param playhead the moment of the logs and the graph, or null for the end of the run */
+/** @param playhead the moment of the logs and the graph, or null for the end */
 export function layOutExtras(
   { trace, inset }: Pick<OpenRecording, 'trace'> & { readonly inset: ReturnType<typeof getInset> },
   { plot }: Scene,
@@ -26,7 +26,9 @@ export function layOutExtras(
 ): ImageExtras {
   const event = playhead ? (playhead.stepped ?? trace.lastBefore(playhead.at)) : Infinity;
   const below = inset && layOutInset(trace, inset, width, { event, maxWidth: width });
-  const logs = room > 0 ? layOutLaneLogs(trace, Math.min(event, trace.length - 1), room) : null;
+  // The logs stand at the lanes' ends, and must not show what happens after the view.
+  const last = playhead ? event : trace.lastBefore(plot.view.until);
+  const logs = room > 0 ? layOutLaneLogs(trace, Math.min(last, trace.length - 1), room) : null;
   return {
     height: inset ? getInsetHeight(inset, width) : 0,
     paint(brush, palette) {

@@ -60,6 +60,13 @@ it('contains the logs beside the lanes', () => {
   expect(svg).toMatch(/>#\d+<\/text>.*>t\d+<\/text>/s);
 });
 
+it('shows the logs as they are at the end of the figure', () => {
+  const raft = sampleRun({ scenario: 'raft/stale-read', variant: 'local', seed: 71 });
+  const svg = renderSvg(createImage(raft, ON_STORY, FIGURE), colors);
+  // The old leader gets the entry only after the partition has healed.
+  expect(svg.match(/>(?:&quot;|")2(?:&quot;|")</g)).toHaveLength(2);
+});
+
 it('is shorter without title and legend', () => {
   const whole = createImage(run, START, { ...BARE, title: true, legend: true });
   const bare = createImage(run, START, BARE);

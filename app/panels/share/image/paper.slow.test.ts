@@ -15,6 +15,7 @@ import { createQuestionImage } from './question-image.ts';
 import { renderSvg } from './render.ts';
 import { createStepImages } from './step-images.ts';
 import { createTopologyImage } from './topology-image.ts';
+import { stripMarkup } from '../../../model/text/strip-markup.ts';
 
 const PAPER = { of: 'figure', width: WIDTHS.paper, title: true, steps: true, legend: true };
 const COLUMN_POINTS = (16 / 2.54) * 72;
@@ -45,7 +46,8 @@ describe.each(CATALOGUE)('$id', ({ id, variants, seed }) => {
 
   it('has a legible question, which does not depend on anything that tells the answer', () => {
     const image = createQuestionImage({ question, whole: run }, PAPER);
-    expectLegible(image);
+    const texts = expectLegible(image).map(({ text }) => text);
+    expect(texts.join(' ')).toContain(stripMarkup(run.variant.rule ?? run.lesson.setting));
     const whole = {
       ...run,
       title: '',

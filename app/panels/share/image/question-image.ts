@@ -9,9 +9,10 @@ import { arriveAtQuestion } from '../../../session/asking.ts';
 import { EDGE, layOutText } from './image-text.ts';
 import { layOutLegend, layOutRun, stackParts, toImage } from './image.ts';
 import type { ImageOptions, RunImage } from './image.ts';
+import { describeSetting } from '../../../../sim-core/lesson/lesson.ts';
 
 export function createQuestionImage(asking: QuestionState, choice: ImageOptions): RunImage {
-  const { lesson, trace } = asking.whole;
+  const { lesson, variant, trace } = asking.whole;
   const { text, order, choices } = asking.question;
   const { width } = choice;
   const { run, player } = arriveAtQuestion(asking, true);
@@ -20,6 +21,7 @@ export function createQuestionImage(asking: QuestionState, choice: ImageOptions)
   const { figure, notes, legend } = layOutRun(run, player, options, null);
   const heading = [
     layOutText(lesson.title, 'title', width),
+    layOutText(stripMarkup(describeSetting(lesson, variant)), 'note', width),
     layOutText(stripMarkup(text), 'sentence', width),
     ...order.map((one, place) =>
       layOutText(`${place + 1}. ${stripMarkup(choices[one]!.text)}`, 'note', width),
