@@ -15,7 +15,6 @@ import { createQuestionImage } from './question-image.ts';
 import { renderSvg } from './render.ts';
 import { createStepImages } from './step-images.ts';
 import { createTopologyImage } from './topology-image.ts';
-import { stripMarkup } from '../../../model/text/strip-markup.ts';
 
 const PAPER = { of: 'figure', width: WIDTHS.paper, title: true, steps: true, legend: true };
 const COLUMN_POINTS = (16 / 2.54) * 72;
