@@ -188,11 +188,11 @@ function listBlocks(drawing: Drawing): LaneBox<BlockedInterval>[] {
 
 function listDrawnSpans(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<DrawnItem>[] {
   const { plot, traceIndex } = drawing;
-  const { items, intervals } = getDrawings(traceIndex.trace);
+  const { items, intervals, levels } = getDrawings(traceIndex.trace);
   return findVisibleIntervals(drawing, intervals).flatMap((number) => {
     const interval = items[number]!;
-    const { drawn, level, event, last } = interval;
-    const row = drawn.shape === 'span start' && level === 0 ? plot.rowOf(event) : null;
+    const { drawn, lane: own, event, last } = interval;
+    const row = drawn.shape === 'span start' && levels.get(own) === 1 ? plot.rowOf(event) : null;
     if (!row || row.folded || row.bars > 0 || taken.has(row)) return [];
     const range = { from: intervals.starts[number]!, until: intervals.ends[number]! };
     const isInterrupted = traceIndex.outages.some(({ lane, from, until }) => {
