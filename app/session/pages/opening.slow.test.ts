@@ -44,6 +44,10 @@ it.each([RUN, COMPARISON, ANSWER, `${ANSWER}&embed`])('opens %s on the violation
   expect(await open(link)).toMatchObject({ isViolation: true });
 });
 
+it('does not take the default axis for a view', async () => {
+  expect(await open(`${RUN}&axis=story`)).toMatchObject({ isViolation: true });
+});
+
 it('opens a run without a violation on a step too', async () => {
   expect(await open(FIX)).toMatchObject({ isViolation: false });
 });
@@ -59,7 +63,7 @@ it.each([
   'time=5',
   'selected=3',
   'from=0&until=9000',
-  'axis=story',
+  'axis=logical',
   'claim=silent-conflict',
   'show=topology',
   'all',
