@@ -25,16 +25,12 @@ export function isCrowded({ trace }: FigureSource): boolean {
   return getFigure(trace)?.isCrowded === true;
 }
 
-/** Returns a fatal loss, the first violation, the witness's end or the last step. */
+/** Returns the first violation, or else the end of the witness, or else the last step. */
 export function findDecidingStep(run: FigureSource): number | null {
   const steps = getStorySteps(run);
   const [worst] = run.verdicts;
   const end = worst && worst.tone !== 'holds' && isMarked(worst) ? worst.witness.at(-1) : undefined;
-  // A counterexample in which something never happens ends with steps that decide nothing.
-  const loss = run.spans.messages.findLast(({ fate }) => fate === 'lost')?.until ?? -1;
-  const isStuck = run.trace.data.isStepwise && loss > (end ?? Infinity);
   const step =
-    steps.findLast(({ event }) => isStuck && run.trace.at(event) <= run.trace.at(loss)) ??
     steps.find(({ isViolation }) => isViolation) ??
     steps.find(({ event }) => end !== undefined && event >= end) ??
     steps.at(-1);
