@@ -1,4 +1,4 @@
-/** Clear spots: the positions at which no arrow strikes a text. */
+/** Clear spots: the positions at which no arrow crosses a text. */
 import { crossesBox, type Box, type Label, type Polyline } from '../../model/canvas/geometry.ts';
 import { labelBox, type FontFace } from '../../model/canvas/label-placer.ts';
 import type { Drawing } from '../plot/drawing.ts';

@@ -132,7 +132,7 @@ function findPlace(drawing: Drawing, target: StepTarget, taken: readonly Box[]):
   return best;
 }
 
-/** Beside another lane, the step would seem to happen there. Its line should strike no text. */
+/** Beside another lane, the step would seem to happen there. Its line should cross no text. */
 function priceStem(
   { plot, placer }: Drawing,
   target: StepTarget,
@@ -145,12 +145,12 @@ function priceStem(
   const passed = plot.rows.filter(({ y }) => (y - disc.y) * (y - target.y) < 0).length;
   const foot = { x: target.x, y: target.y + Math.sign(disc.y - target.y) * target.half };
   const stem = disc.x < foot.x ? [disc, foot] : [foot, disc];
-  const strikes =
+  const crosses =
     distance(disc, foot) > 2 * STEP_RADIUS &&
     (taken.some((box) => crossesBox(stem, box)) ||
       [0.2, 0.4, 0.6].some((part) => !placer.isFree(boxAround(between(foot, disc, part), 1, 1))));
   return (
-    (isNearer ? COST.nearOtherLane : 0) + passed * COST.passedLane + (strikes ? COST.crossing : 0)
+    (isNearer ? COST.nearOtherLane : 0) + passed * COST.passedLane + (crosses ? COST.crossing : 0)
   );
 }
 

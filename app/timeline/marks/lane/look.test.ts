@@ -68,16 +68,16 @@ describe('the election', () => {
     expect([...fonts].join('\n')).toMatch(/^(\d+ 1[4-9]px "Inter.*\n?)+$/);
   });
 
-  it('names roles and terms in words that no arrow strikes', () => {
+  it('names roles and terms in words that no arrow crosses', () => {
     const labels = scene.bands.flatMap(({ label }) => label ?? []);
     expect(labels.map(({ text }) => text)).toContain('candidate, term 1');
-    const struck = labels.filter((label) =>
+    const crossed = labels.filter((label) =>
       scene.arrows.some(
         ({ points, isBackground }) =>
           !isBackground && crossesBox(points, labelBox(label.text, 'words', label)),
       ),
     );
-    expect(struck).toEqual([]);
+    expect(crossed).toEqual([]);
   });
 
   it('names its timeouts', () => {
