@@ -111,6 +111,12 @@ it('draws the try with which a write succeeds, and counts the others', () => {
   expect(arrows.find(({ node }) => node === 'B').label.text).toBe('write 2, try 12 of 12');
 });
 
+it('draws the lost part of a frame’s broadcast', () => {
+  const run = sampleRun({ scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 12 });
+  const { arrows } = draw(run, openFrame(run, getFrames(run).at(-1)));
+  expect(arrows.filter(({ end }) => end === 'lost')).toMatchObject([{ node: 'S5', peer: 'S3' }]);
+});
+
 it('draws a bar where a leader waits for folded acknowledgements', () => {
   const run = sampleRun({ scenario: 'raft/jobs', variant: 'with-the-worker', seed: 1 });
   const ends = draw(run).waits.map(({ until }) => run.trace.type(until));

@@ -75,25 +75,21 @@ export function selectOverview(
   const rounds = groupRounds(trace, folding, inside, draft.front);
   const begun = rounds.filter((round) => round.some(draft.has));
   for (const round of begun.sort(bySize)) draft.complete(round);
-  for (const round of [
-    ...listResults(trace, folding, rounds, draft),
-    ...listElections(trace, folding, rounds),
-  ])
+  const results = listResults(trace, folding, rounds, draft);
+  for (const round of [...results, ...listElections(trace, folding, rounds)]) {
     if (draft.hasRoom()) draft.complete(round);
+  }
   // A message from before the window would be only the tip of an arrow.
   const others = omitRepeats(trace, folding, rounds, draft.has).filter(
     ([first]) => trace.at(first!.span.sent) >= window.from,
   );
   addOthers(draft, folding, others, spare);
-  // A request that a later try gets answered must not seem to go unanswered.
-  for (const { series, request } of [...draft.front]) {
-    const replies = series
-      .flatMap(({ sequels }) => sequels)
-      .filter(
-        (one) => one.request && one.span.fate === 'delivered' && overlaps(trace, one, window),
-      );
-    if (!request && !replies.some(draft.has))
-      draft.complete(replies.filter(folding.matters).slice(0, 1));
+  // If only a retry gets a reply, the drawn request would seem to have none.
+  const isReceivedReply = (one: Message): boolean =>
+    one.request !== undefined && one.span.fate === 'delivered' && overlaps(trace, one, window);
+  for (const { series } of [...draft.front].filter(({ request }) => !request)) {
+    const replies = series.flatMap(({ sequels }) => sequels).filter(isReceivedReply);
+    if (!replies.some(draft.has)) draft.complete(replies.filter(folding.matters).slice(0, 1));
   }
   // A message must not come from nowhere, and a waiting bar can stand only for a reply.
   for (const round of rounds.toReversed()) {

@@ -81,15 +81,15 @@ function applyRule(
     const { sent, until, fate } = message.span;
     if (trace.kind(sent) === 'call' || isEditedByUser(trace, message.span)) return true;
     // A poll changes its node's state every time.
-    const any = message.series[0] === message ? NEWS.any : NEWS.any & ~NEWS.state;
-    if (hasNews(sent, message.cause && fate !== 'lost' ? NEWS.call : any)) return true;
-    return fate === 'delivered' && hasNews(until, isLookup(message) ? NEWS.result : any);
+    const relevant = message.series[0] === message ? NEWS.any : NEWS.any & ~NEWS.state;
+    if (hasNews(sent, message.cause && fate !== 'lost' ? NEWS.call : relevant)) return true;
+    return fate === 'delivered' && hasNews(until, isLookup(message) ? NEWS.result : relevant);
   };
   const { guide } = trace.data;
-  const isUntold = !guide || guide.words?.isLiteral;
+  const mayOmitFacts = !guide || guide.words?.isLiteral;
   const kept = new Set([
     ...messages.filter(hasEffect),
-    ...(isUntold ? listNew(trace, messages) : []),
+    ...(mayOmitFacts ? listNew(trace, messages) : []),
   ]);
   for (const message of kept) {
     const { span, request, cause, sequels, broadcast } = message;
