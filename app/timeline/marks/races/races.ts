@@ -6,7 +6,13 @@
  *     ─────◆──────◆──────◆──────◆───
  *                 └─────(b)─────┘
  */
-import { fillDisc, fillPath, strokePath, drawLabel, type Brush } from '../../../model/canvas/brush.ts';
+import {
+  fillDisc,
+  fillPath,
+  strokePath,
+  drawLabel,
+  type Brush,
+} from '../../../model/canvas/brush.ts';
 import {
   boxAround,
   diamond,
