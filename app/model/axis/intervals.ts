@@ -130,7 +130,12 @@ function scanByLength(
 
 function pickLongest({ starts, ends }: IntervalData, members: number[], limit: number): number[] {
   const length = (member: number): number => (ends[member] ?? 0) - (starts[member] ?? 0);
-  return members.sort((a, b) => length(b) - length(a) || a - b).slice(0, limit);
+  // Numbers sort many times faster without a comparator.
+  const least = new Float64Array(members).map(length).sort().at(-limit) ?? 0;
+  return members
+    .filter((member) => length(member) >= least)
+    .sort((a, b) => length(b) - length(a) || a - b)
+    .slice(0, limit);
 }
 
 /**
@@ -218,7 +223,7 @@ export function addHistogram(
  * lane and pixel column, and the result is usually near. D3's bisection from `start` takes 3 to 15
  * times as long.
  */
-function seek(values: Uint32Array, start: number, value: number): number {
+export function seek(values: Uint32Array, start: number, value: number): number {
   let step = 1;
   let low = start;
   while (low + step < values.length && (values[low + step - 1] ?? 0) < value) {

@@ -23,6 +23,7 @@ import { createStoryScale } from './story.ts';
 import { createWarpedScale } from './warped.ts';
 import { getWindow } from './window.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
+import { seek } from './intervals.ts';
 
 /** Width of a break, as a fraction of the run's total non-idle time. */
 const BREAK_FRACTION = 0.14;
@@ -90,7 +91,12 @@ export function createScaleWithBreaks(
     toAxis: scale,
     at: scale.invert,
     position: (event) => scale(times[event] ?? ends),
-    firstEvent: (length) => byPosition.left(times, length),
+    firstEvent(length) {
+      // The inverse is exact to a microsecond, and a search by time is faster than one by position.
+      const time = scale.invert(length);
+      const first = seek(times, 0, time - 1);
+      return byPosition.left(times, length, first, seek(times, first, time + 1));
+    },
   };
 }
 

@@ -40,15 +40,20 @@ const ASCII_EMS = Array.from({ length: 128 }, (_, code) =>
 export function measureEms(text: string): number {
   let ems = 0;
   for (let i = 0; i < text.length; i++) {
-    ems += ASCII_EMS[text.charCodeAt(i)] ?? measureLetter(text.charAt(i));
+    const code = text.charCodeAt(i);
+    ems += code < ASCII_EMS.length ? ASCII_EMS[code]! : measureSymbol(text.charAt(i));
   }
   return ems;
 }
 
-function measureLetter(letter: string): number {
+function measureSymbol(symbol: string): number {
   // East Asian characters are square.
-  if (/[\u2e80-\ud7ff]/.test(letter)) return 1;
-  const narrow = /[ ijl.,:;’'I]/.test(letter) ? 0.3 : /[frt1]/.test(letter) ? 0.2 : 0;
+  if ('\u2e80' <= symbol && symbol <= '\ud7ff') return 1;
+  return symbol === '’' ? measureEms("'") : LETTER_EMS;
+}
+
+function measureLetter(letter: string): number {
+  const narrow = /[ ijl.,:;'I]/.test(letter) ? 0.3 : /[frt1]/.test(letter) ? 0.2 : 0;
   const wide = (/[A-Z]/.test(letter) ? 0.1 : 0) + (/[mwMW]/.test(letter) ? 0.27 : 0);
   return LETTER_EMS - narrow + wide;
 }
@@ -66,8 +71,11 @@ export type LabelAnchor = Omit<Label, 'text'>;
 
 /** Returns the bounding box of a label. */
 export function labelBox(text: string, face: FontFace, anchor: LabelAnchor): Box {
-  const { x, y, align, size = FONT_SIZE } = anchor;
-  const width = textWidth(text, face, size);
+  return anchorBox(textWidth(text, face, anchor.size), anchor);
+}
+
+/** Returns the bounding box of a label whose width is known. */
+export function anchorBox(width: number, { x, y, align, size = FONT_SIZE }: LabelAnchor): Box {
   const half = (LINE_HEIGHT + size - FONT_SIZE) / 2;
   const left = align === 'left' ? x : align === 'right' ? x - width : x - width / 2;
   return { left: left - 2, right: left + width + 2, top: y - half, bottom: y + half };

@@ -1,7 +1,7 @@
 /** Arrow layout: selects the messages and calls to draw, and computes their paths and styles. */
 import { getContent } from '../../../sim-core/trace/annotations.ts';
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
-import { filterIntervals, type Intervals } from '../../model/axis/intervals.ts';
+import { before, filterIntervals, type Intervals } from '../../model/axis/intervals.ts';
 import { hasOwnStoryScale } from '../../model/axis/story.ts';
 import type { Emphasis } from '../../model/canvas/emphasis.ts';
 import type { Label } from '../../model/canvas/geometry.ts';
@@ -60,9 +60,11 @@ const MAX_ARROWS = 400;
 /** Above this many messages, events are no longer dots, and only a few arrows are drawn. */
 const DENSE_THRESHOLD = 2500;
 const MAX_DENSE_ARROWS = 120;
-const MAX_LABELLED = 160;
-/** Maximum number of messages from which the folded kinds are named. */
-const MAX_SAMPLE = 1000;
+/** Among more arrows, only the key ones get labels. A recording has no story to name the rest. */
+const MAX_LABELLED = { run: 100, recording: 160 } as const;
+/** With more messages in view, the folded kinds are named from a sample. */
+const MAX_COUNTED = 1000;
+const SAMPLE_SIZE = 200;
 
 const cache = new WeakMap<Drawing, ArrowLayout>();
 
@@ -72,10 +74,11 @@ export function getArrowLayout(drawing: Drawing): ArrowLayout {
     const { arrows: messages, total } = layOutMessages(drawing);
     const arrows = noteFolded(drawing, [...messages, ...layOutCalls(drawing)]);
     const front = arrows.filter(isInFront);
-    const isFew = front.length <= MAX_LABELLED && total <= MAX_ARROWS;
+    const isRecording = drawing.traceIndex.trace.data.annotations !== undefined;
+    const isFew =
+      front.length <= MAX_LABELLED[isRecording ? 'recording' : 'run'] && total <= MAX_ARROWS;
     const hasLabels = isFew && drawing.furniture === 'whole';
     // A recording's repeated messages are folded as heartbeats, but their losses still matter.
-    const isRecording = drawing.traceIndex.trace.data.annotations !== undefined;
     const omitsMessages = total > MAX_ARROWS || (isRecording && getFocus(drawing).isFolding);
     return { arrows, front, hasLabels, omitsMessages };
   });
@@ -88,18 +91,23 @@ function noteFolded(drawing: Drawing, arrows: ArrowMark[]): ArrowMark[] {
   const { folding, isFolding, isFolded } = getFocus(drawing);
   if (!isFolding || furniture === 'bare') return arrows;
   const { from, until } = plot.visible;
-  const sample = messages.longest(plot.visible, MAX_SAMPLE).map((one) => folding.messages[one]!);
+  const inView = messages.count(from, until);
+  const middle = before(messages.starts, from) + Math.floor(inView / 2);
+  const sample =
+    inView <= MAX_COUNTED
+      ? messages.longest(plot.visible, inView).map((one) => folding.messages[one]!)
+      : folding.messages.slice(middle, middle + SAMPLE_SIZE);
   const calls = folding.messages
     .slice(spans.messages.length)
     .filter((call) => overlaps(trace, call, plot.visible) && joinsRows(drawing, call.span));
   const folded = [...sample, ...calls].filter(isFolded);
-  const inView = messages.count(from, until);
   const kept = folding.intervals.count(from, until);
   const total =
-    inView <= MAX_SAMPLE ? folded.length : inView - (kept > MAX_ARROWS ? kept : arrows.length);
+    inView <= MAX_COUNTED ? folded.length : inView - (kept > MAX_ARROWS ? kept : arrows.length);
   const drawn = new Set(arrows.map(({ sent }) => sent));
   omissions.noteFolded(describeFolded(trace, folded, total, drawn));
-  if (arrows.length > MAX_LABELLED) return arrows;
+  if (total === 0 || kept > DENSE_THRESHOLD || arrows.length > MAX_LABELLED.recording)
+    return arrows;
   const front = arrows.filter(isInFront).flatMap(({ sent }) => folding.find(sent) ?? []);
   const counts = countRepeats(trace, front, plot.visible, isFolded);
   return arrows.map((arrow) => ({ ...arrow, repeats: counts.get(arrow.sent) ?? null }));

@@ -358,10 +358,12 @@ function placeBeside(drawing: Drawing, bar: BarMark, text: string, mayCross = fa
     { x: left, y: off(1), align: 'left' },
     { x: right, y: off(1), align: 'right' },
   ];
-  const clear = spots
-    .filter((spot) => findCovered(drawing, labelBox(text, 'value', spot)) !== 'box')
-    .filter((spot) => mayCross || !isCrossed(drawing, { ...spot, text }, 'value'));
-  return findFirst(clear, (spot) => placer.place(text, 'value', spot));
+  const clear = spots.find((spot) => {
+    const box = labelBox(text, 'value', spot);
+    if (!placer.isFree(box) || findCovered(drawing, box) === 'box') return false;
+    return mayCross || !isCrossed(drawing, { ...spot, text }, 'value');
+  });
+  return clear ? placer.place(text, 'value', clear) : null;
 }
 
 function centreY({ top, bottom }: BarMark): number {

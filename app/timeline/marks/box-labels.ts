@@ -6,12 +6,13 @@ import {
   fitFontSize,
   labelBox,
   LINE_HEIGHT,
+  textWidth,
   type FontFace,
 } from '../../model/canvas/label-placer.ts';
 import { termColors, type Palette } from '../../model/canvas/palette.ts';
 import type { StateInterval } from '../../model/trace-index/state-intervals.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { listClearSpots, listSpots } from './clear-spots.ts';
+import { isDense, listClearSpots, listSpots } from './clear-spots.ts';
 import { findCovered, getLaneBoxes, PADDING, RIM, type LaneBox } from './lane-boxes.ts';
 
 export interface BoxText {
@@ -38,6 +39,7 @@ export function placeInBox(drawing: Drawing, box: Box, wanted: BoxText): Label |
     return ground.left <= own.left && own.right <= ground.right;
   };
   return findFirst(texts, (text) => {
+    if (x + textWidth(text, face) > right) return null;
     const size = fitFontSize(text, face, right - x - 4 * PADDING, Math.min(fontSize, height - 8));
     const label = { text, x, y: box.top + height / 2, align: 'left', size } as const;
     const spots = mayCross
@@ -54,11 +56,12 @@ export function placeInBox(drawing: Drawing, box: Box, wanted: BoxText): Label |
 /** Places a text above or below a box, and within its width. */
 export function placeAlongBox(drawing: Drawing, box: Box, { texts, face }: BoxText): Label | null {
   const { plot, placer, furniture } = drawing;
-  if (furniture !== 'whole') return null;
+  if (furniture !== 'whole' || isDense(drawing)) return null;
   const x = Math.max(box.left, plot.area.left) + 2;
   const right = Math.min(box.right, plot.area.right);
   const offset = LINE_HEIGHT / 2 + 1;
-  return findFirst(texts, (text) =>
+  const fitting = texts.filter((text) => x + textWidth(text, face) < right);
+  return findFirst(fitting, (text) =>
     findFirst(
       [0, RIM].flatMap((rim) => [box.top - offset - rim, box.bottom + offset + rim]),
       (y) =>

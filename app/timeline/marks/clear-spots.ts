@@ -9,10 +9,15 @@ const MAX_AVOIDED = 60;
 /** Distance between the positions that a label tries. */
 const STEP = 8;
 
+/** True if there are too many arrows for a text to avoid them. */
+export function isDense(drawing: Drawing): boolean {
+  return getArrowLayout(drawing).front.length > MAX_AVOIDED;
+}
+
 /** Returns the paths of the foreground arrows that pass through a box. */
 export function listCrossingPaths(drawing: Drawing, box: Box): Polyline[] {
+  if (isDense(drawing)) return [];
   const { front } = getArrowLayout(drawing);
-  if (front.length > MAX_AVOIDED) return [];
   return front.filter(({ points }) => crossesBox(points, box)).map(({ points }) => points);
 }
 

@@ -60,12 +60,13 @@ function computeFocus(drawing: Drawing): Focus {
   const inView = traceIndex.messages.count(plot.visible.from, plot.visible.until);
   const isFew = inView <= MAX_UNFOLDED[isRecording ? 'recording' : 'run'];
   const isFolding = !showsAll && (plot.isLive || Boolean(window) || !isFew);
+  const isMinor = (message: Message): boolean =>
+    folding.isRoutine(message) || !(showsAll || folding.isListed(message));
   const getDepth: Focus['getDepth'] = (message) => {
     const { span } = message;
     if (near.has(span.sent)) return 'front';
     if (lit.has(message) || isEditedByUser(trace, span)) return isFrame ? 'faint' : 'front';
-    const isMinor = folding.isRoutine(message) || !(showsAll || folding.isListed(message));
-    if (!isFolding) return isFrame || isMinor ? 'faint' : 'front';
+    if (!isFolding) return isFrame || isMinor(message) ? 'faint' : 'front';
     if (faint.has(span.sent)) return 'faint';
     // A reply that follows the figure is folded with its request.
     const isDecided = (one: Message | undefined): boolean =>

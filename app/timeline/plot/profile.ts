@@ -53,9 +53,12 @@ export function findTroubles(
  * count, so that a single event stays visible beside a hundred.
  */
 export function toHeights(counts: readonly Uint32Array[]): number[][] {
-  const maxCount = counts.reduce(
-    (peak, rowCounts) => rowCounts.reduce((a, b) => Math.max(a, b), peak),
-    1,
-  );
-  return counts.map((rowCounts) => Array.from(rowCounts, (count) => Math.sqrt(count / maxCount)));
+  // Indexed loops are several times faster here than a typed array's iterator.
+  let peak = 1;
+  for (const row of counts) for (let i = 0; i < row.length; i++) peak = Math.max(peak, row[i]!);
+  return counts.map((row) => {
+    const heights: number[] = [];
+    for (let i = 0; i < row.length; i++) heights.push(Math.sqrt(row[i]! / peak));
+    return heights;
+  });
 }

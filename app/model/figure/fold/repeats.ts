@@ -15,6 +15,9 @@ export interface Repeats {
   readonly nth?: number;
 }
 
+/** Maximum number of a series' messages to read. It bounds the cost of a frame. */
+const MAX_READ = 200;
+
 /** Counts each series that is partly folded, by the send event of its first drawn message. */
 export function countRepeats(
   trace: Trace,
@@ -23,10 +26,10 @@ export function countRepeats(
   isFolded: (message: Message) => boolean,
 ): Map<number, Repeats> {
   const byTime = bisector(({ span }: Message): number => trace.at(span.sent));
-  const listInView = ({ series }: Message): Message[] => {
+  const findInView = ({ series }: Message): { first: number; times: number } => {
     let first = byTime.left(series, view.from);
     while (first > 0 && overlaps(trace, series[first - 1]!, view)) first--;
-    return series.slice(first, byTime.right(series, view.until));
+    return { first, times: byTime.right(series, view.until) - first };
   };
   const counts = new Map<number, Repeats>();
   const seen = new Set<readonly Message[]>();
@@ -34,16 +37,16 @@ export function countRepeats(
     const { span, series, request, broadcast } = message;
     if (request || series.length === 1 || seen.has(series)) continue;
     seen.add(series);
-    const sends = listInView(message);
-    if (sends.length < 2 || !sends.some(isFolded)) continue;
-    const isOwn =
-      isBroadcast(message) && broadcast.some((one) => listInView(one).length !== sends.length);
+    const { first, times } = findInView(message);
+    const sends = series.slice(first, first + Math.min(times, MAX_READ));
+    if (times < 2 || !sends.some(isFolded)) continue;
+    const isOwn = isBroadcast(message) && broadcast.some((one) => findInView(one).times !== times);
     const to = isOwn ? trace.nodes[trace.peerLane(span.sent)]?.name : null;
     const isRedirected = sends.some(
       (one) => trace.peerLane(one.span.sent) !== trace.peerLane(span.sent),
     );
-    const place = isRedirected && { nth: sends.indexOf(message) + 1 };
-    counts.set(span.sent, { times: sends.length, to: to ?? null, ...place });
+    const place = isRedirected && { nth: series.indexOf(message, first) - first + 1 };
+    counts.set(span.sent, { times, to: to ?? null, ...place });
   }
   return counts;
 }
