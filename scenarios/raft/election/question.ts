@@ -13,7 +13,7 @@ export const question: Question = {
   stop: (run) =>
     pickEarlier(
       run.first({ kind: 'deliver', type: 'RequestVote' }),
-      run.first({ kind: 'fact', type: 'stands', nth: 2 }),
+      run.first({ kind: 'timerFired', nth: 2 }),
     ),
 
   ask({ variant, parameters }) {
