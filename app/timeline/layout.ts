@@ -13,13 +13,14 @@ import type { TraceIndex } from '../model/trace-index/trace-index.ts';
 import { getFigure } from '../model/figure/figure.ts';
 import { describeUnusedLanes } from './plot/folded-lanes.ts';
 import { listLanes } from '../model/figure/unused-lanes.ts';
+import type { Selection } from '../model/figure/fold/overview.ts';
 
 export function computeLayout(
   traceIndex: TraceIndex,
   options: PlotOptions,
   display: DisplayState = DEFAULT_DISPLAY,
 ): Scene {
-  const plot = createPlot(traceIndex, options, canFoldLanes(traceIndex, options, display));
+  const plot = createPlot(traceIndex, options, findFoldable(traceIndex, options, display));
   const drawing = createDrawing(traceIndex, plot, options.furniture, display);
   const marks = Object.entries(MARKS).map(([name, mark]) => [name, mark.layOut(drawing)] as const);
   // The cast is safe because the keys come from MARKS.
@@ -30,10 +31,15 @@ export function computeLayout(
   return { ...laidOut, plot, ends, isImported, leftOut: notes.filter(Boolean).join('; ') };
 }
 
-/** The user's own arrangement and highlights come first, and compared runs keep the same lanes. */
-function canFoldLanes({ trace }: TraceIndex, options: PlotOptions, display: DisplayState): boolean {
+/** Returns the selection whose unused lanes fold, unless the user arranges or highlights them. */
+function findFoldable(
+  { trace }: TraceIndex,
+  options: PlotOptions,
+  display: DisplayState,
+): Selection | null {
   const { showsSteps, showsAll, selection, witness } = display;
-  if (!showsSteps || showsAll || options.arrangement || options.pairing) return false;
+  if (!showsSteps || showsAll || options.arrangement) return null;
+  const shown = options.pairing ? display.shown : getFigure(trace);
   const lit = listLanes(trace, selection === null ? witness : [selection, ...witness]);
-  return !getFigure(trace)?.unused?.some((lane) => lit.includes(lane));
+  return shown?.unused?.every((lane) => !lit.includes(lane)) ? shown : null;
 }

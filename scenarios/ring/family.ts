@@ -41,6 +41,7 @@ export const FAMILY: Family = {
     labels: LABELS,
     words: {
       term: 'epoch',
+      ownTerms: { R1: 'term', R2: 'term', R3: 'term' },
       roles: { leads: 'Master', follows: 'member' },
       leadsAcrossTerms: true,
       // Replies from the record servers contain the whole record, so show only the status.

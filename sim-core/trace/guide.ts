@@ -123,6 +123,8 @@ export interface DisplayNames {
   readonly values?: Names;
   /** The protocol's name for a leader's term, such as `epoch`. Defaults to `term`. */
   readonly term?: string;
+  /** The name on nodes that hold an election of their own, by node. */
+  readonly ownTerms?: Names;
   /** The protocol's names for a leader and a follower. */
   readonly roles?: { readonly leads: string; readonly follows: string };
   /** True if a leader starts new terms itself, and so leads until it resigns. */

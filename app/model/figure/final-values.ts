@@ -10,6 +10,7 @@ import { textWidth } from '../canvas/label-placer.ts';
 import { getLaneValues, type LaneField, type ValueInterval } from '../trace-index/lane-values.ts';
 import type { DisplayVerdict } from '../text/tone.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
+import { getTermName } from '../../../sim-core/trace/words/term.ts';
 
 export type FinalValues = Pick<ValueInterval, 'lane' | 'strand' | 'fields'>;
 
@@ -62,7 +63,7 @@ export function listFinalValues(
 function findRole({ trace, states }: TraceIndex, lane: number, last: number): LaneField[] {
   const now = states.findLast((one) => one.lane === lane && one.term !== null && one.step <= last);
   if (!now || now.until <= trace.at(last)) return [];
-  const term = `${trace.data.guide?.words?.term ?? 'term'} ${now.term}`;
+  const term = `${getTermName(trace.data.guide, trace.nodes[lane]?.name)} ${now.term}`;
   const text = [...now.states, term].join(' · ');
   return [{ name: '', text, value: text, step: now.step }];
 }

@@ -11,9 +11,11 @@ const WEIGHT = {
   step: 2,
   column: 0.6,
   lane: 2,
+  tightLane: 5,
   call: 1,
   fault: 2,
   value: 0.5,
+  role: 0.5,
   faint: 0.5,
 } as const;
 
@@ -42,8 +44,24 @@ export function countSpareArrows(
   return LOAD.full - load;
 }
 
-export function measureLoad({ near, faint }: Selection, spare: number): number {
-  return LOAD.full - spare + near.size + WEIGHT.faint * faint.size;
+/** A reader follows this many changes of role on each lane without effort. */
+const FREE_ROLES = 2;
+/** With more lanes, the boxes of their roles leave little room for labels. */
+const ROOMY_LANES = 7;
+
+export function measureLoad(
+  { states, trace }: TraceIndex,
+  selection: Selection,
+  spare: number,
+): number {
+  const { near, faint, window } = selection;
+  const roles = states.filter(({ term, strand, from }) => {
+    return term !== null && strand === null && window.from < from && from <= window.until;
+  });
+  const ofRoles = WEIGHT.role * Math.max(0, roles.length - FREE_ROLES * trace.nodes.length);
+  const ofLanes =
+    roles.length > 0 ? WEIGHT.tightLane * Math.max(0, trace.nodes.length - ROOMY_LANES) : 0;
+  return LOAD.full - spare + near.size + WEIGHT.faint * faint.size + ofRoles + ofLanes;
 }
 
 export function isOverloaded(traceIndex: TraceIndex, { near }: Selection, load: number): boolean {

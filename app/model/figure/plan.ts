@@ -25,6 +25,7 @@ import { selectOverview, type Selection } from './fold/overview.ts';
 import { getFolding } from './fold/rule.ts';
 import { demandForRace, type RaceMargin } from './race-margin.ts';
 import { countSpareArrows, isOverloaded, measureLoad } from './load.ts';
+import { getExchanges } from './fold/exchanges.ts';
 
 export interface Figure extends StoryPlan, Selection {
   readonly steps: readonly Step[];
@@ -36,8 +37,6 @@ export interface Figure extends StoryPlan, Selection {
   readonly links: readonly TimedArrow['tracks'][];
   /** The event that the column of final values follows, if the figure has one. */
   readonly final?: number | undefined;
-  /** The lanes on which the figure draws nothing. */
-  readonly unused?: readonly number[];
   readonly race?: RaceMargin | undefined;
   /** Set if the figure is one frame of a stepped figure. */
   readonly frame?: FrameFocus;
@@ -87,18 +86,19 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   const { arrows, key, story, spreadTimes } = outline;
   const width = hasCommands(trace) && !options?.logs ? WIDTH.withLogs : WIDTH.plain;
   const getTime = (event: number): number => spreadTimes.get(event) ?? trace.at(event);
-  const stepTimes = steps.map(({ event }) => getTime(event));
+  const told = listToldSteps(steps).map(({ event }) => event);
   const final = findFinalEvent(trace, story.until, subject.reading);
   const column = demandForFinalValues(traceIndex, options, final, getTime);
   const { isStepwise } = trace.data;
+  const keepApart = (events: readonly number[]): Demand[] =>
+    demandForSteps(traceIndex, events.map(getTime), story, width - (column[0]?.width ?? 0));
   const own = [
-    ...demandForSteps(traceIndex, stepTimes, story, width - (column[0]?.width ?? 0)),
     ...demandForLaneText(traceIndex, options, story),
     ...demandForDrawings(trace, story),
     ...demandForRace(race, getTime),
     ...column,
   ];
-  const all = [...own, ...demandForArrows(trace, arrows, key, story)];
+  const all = [...keepApart(told), ...own, ...demandForArrows(trace, arrows, key, story)];
   const countCalls = ({ from, until }: TimeView): number =>
     traceIndex.operations.count(from, until);
   const range = addContext(story, arrows, (window) => {
@@ -111,11 +111,16 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
   const until = Math.max(isStepwise ? 0 : padded.until, column[0]?.until ?? 0);
   const window = { ...padded, until };
   if (window.until <= window.from) return null;
-  const spare = countSpareArrows(traceIndex, options, window, listToldSteps(steps).length);
+  const spare = countSpareArrows(traceIndex, options, window, told.length);
   const selection = selectOverview(traceIndex, options, { window, key, spare });
   const front = listSpans(traceIndex, selection.near);
   const outside = arrows.filter((arrow) => !isWithin(arrow, window));
+  // A folded step gets a column only if a drawn message starts or ends there.
+  const ends = listEnds([...front, ...listSpans(traceIndex, selection.faint)]);
+  const times = new Set([...told, ...ends].map((event) => trace.at(event)));
+  const drawn = steps.map(({ event }) => event).filter((event) => times.has(trace.at(event)));
   const demands: Demand[] = [
+    ...keepApart(drawn),
     ...own,
     ...demandForSelection(traceIndex, selection, story, getTime),
     ...demandForArrows(trace, outside, key, { from: 0, until: 0 }),
@@ -123,9 +128,8 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
     { from: range.until, until: window.until, width: MARGIN_WIDTH.after, rank: 'text' },
   ];
   const isTight = !isStepwise && computeEase({ demands, window: story, width }) < CROWDED_EASE;
-  const load = measureLoad(selection, spare);
-  const isCrowded =
-    isTight || steps.length > 2 * MAX_WHOLE_STEPS || isOverloaded(traceIndex, selection, load);
+  const load = measureLoad(traceIndex, selection, spare);
+  const isCrowded = isTight || isOverloaded(traceIndex, selection, load);
   const pairs = timeArrows(traceIndex, front, getTime).map(({ tracks }) => tracks);
   const links = [...new Map(pairs.map((tracks) => [tracks.join(), tracks])).values()];
   return { ...selection, steps, load, isCrowded, links, demands, width, spreadTimes, final, race };
@@ -134,7 +138,12 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
 /** Returns the messages that a step names, and those on which its event depends. */
 export function findStepMessages(traceIndex: TraceIndex, step: Step): MessageSpan[] {
   const named = (step.messages ?? []).flatMap((event) => findOwnMessages(traceIndex, event));
-  return [...named, ...findKeyMessages(traceIndex, step.event)];
+  const { trace, spans } = traceIndex;
+  // A counterexample breaks a connection in order to lose a message.
+  const lost = (trace.data.isStepwise ? spans.messages : []).filter(({ fate, until }) => {
+    return fate === 'lost' && trace.at(until) === trace.at(step.event);
+  });
+  return [...named, ...findKeyMessages(traceIndex, step.event), ...lost];
 }
 
 /** Returns the events at both ends of these messages. */
@@ -186,6 +195,7 @@ function outlineStory(
   if (events.length === 0) {
     anchors.push(...findLastChanges(traceIndex, options, Math.max(...anchors)));
   }
+  anchors.push(...listBroadcastEnds(traceIndex, keyMessages, anchors));
   const [start, last] = [Math.min(...anchors), Math.max(...anchors)];
   const around = { from: trace.at(start), until: trace.at(last) };
   const listed = [...new Set([...listArrowSpans(traceIndex, options, around), ...keyMessages])];
@@ -206,6 +216,24 @@ function outlineStory(
     story: { from, until: getTime(trace.lastBefore(range.until)) },
     spreadTimes,
   };
+}
+
+/** The rest of a broadcast may lengthen the story by this share. */
+const MAX_EXTENSION = 0.25;
+
+/** A broadcast that the figure cuts off would seem not to reach its other receivers. */
+function listBroadcastEnds(
+  traceIndex: TraceIndex,
+  messages: readonly MessageSpan[],
+  anchors: readonly number[],
+): number[] {
+  const { trace } = traceIndex;
+  const last = Math.max(...anchors);
+  const limit = trace.at(last) + MAX_EXTENSION * (trace.at(last) - trace.at(Math.min(...anchors)));
+  return messages
+    .flatMap(({ sent }) => getExchanges(traceIndex).find(sent)?.broadcast ?? [])
+    .map(({ span }) => span.until)
+    .filter((end) => end > last && trace.at(end) <= limit);
 }
 
 /** A counterexample that is too long to draw whole is folded around its captioned steps. */

@@ -4,7 +4,7 @@
  */
 import type { LinkView } from '../../../sim-core/spec/link.ts';
 import { getFigure, type FigureSource } from '../figure/figure.ts';
-import { getStorySteps } from '../figure/steps.ts';
+import { getStorySteps, type Step } from '../figure/steps.ts';
 import { isMarked } from '../text/tone.ts';
 
 /** The step by which a link names the overview. */
@@ -30,9 +30,14 @@ export function findDecidingStep(run: FigureSource): number | null {
   const steps = getStorySteps(run);
   const [worst] = run.verdicts;
   const end = worst && worst.tone !== 'holds' && isMarked(worst) ? worst.witness.at(-1) : undefined;
+  // A counterexample's step comes before its effects.
+  const findStepAt = (last: number): Step | undefined =>
+    run.trace.data.isStepwise
+      ? steps.findLast(({ event }) => event <= last)
+      : steps.find(({ event }) => event >= last);
   const step =
     steps.find(({ isViolation }) => isViolation) ??
-    steps.find(({ event }) => end !== undefined && event >= end) ??
+    (end === undefined ? undefined : findStepAt(end)) ??
     steps.at(-1);
   return step?.number ?? null;
 }

@@ -16,6 +16,8 @@ import { type TimeView } from '../axis/view.ts';
 import { getFigure, shareFigure } from '../figure/figure.ts';
 import type { OpenRun } from './open-run.ts';
 import { fitWindow } from './story-view.ts';
+import { countSpareArrows } from '../figure/load.ts';
+import { getTraceIndex } from '../trace-index/trace-index.ts';
 
 export interface QuestionState {
   readonly question: PosedQuestion;
@@ -94,6 +96,8 @@ export function viewForAnswer(
 
 /** The question shows at least this much of the past: units of the Story axis, or else events. */
 const MIN_PAST = { units: 240, events: 30 } as const;
+/** If calls and faults leave room for fewer arrows, the question shows only the recent past. */
+const MIN_SPARE_ARROWS = 24;
 /** Space before the known part and for the covered part, as multiples of the known part. */
 const MARGIN = 0.04;
 const COVERED = 0.45;
@@ -110,7 +114,10 @@ export function viewForQuestion({ question, whole }: QuestionState, axis: Axis):
   const recent = scale.elastic
     ? now - MIN_PAST.units
     : scale.position(Math.max(0, stop - MIN_PAST.events));
-  const start = scale.toAxis(getFigure(trace)?.window.from ?? 0);
+  const figure = getFigure(trace);
+  const known = { from: figure?.window.from ?? 0, until: trace.at(stop) };
+  const spare = countSpareArrows(getTraceIndex(trace, whole.spans), null, known, 0);
+  const start = figure?.isCrowded && spare < MIN_SPARE_ARROWS ? recent : scale.toAxis(known.from);
   const past = Math.max(now - Math.max(0, Math.min(start, recent)), scale.minSpan);
   return { from: scale.at(now - past * (1 + MARGIN)), until: scale.at(now + past * COVERED) };
 }

@@ -18,6 +18,8 @@ export interface StateInterval {
   readonly until: number;
   /** The step that entered the state. */
   readonly step: number;
+  /** The step that left it, or -1. */
+  readonly endStep: number;
   /** States of the parts that are not resting: `voting`, `waiting`. */
   readonly states: readonly string[];
   /** The node's term, in protocols that elect a leader. `stance` is its role in that term. */
@@ -77,7 +79,8 @@ function joinEqual(intervals: readonly StateInterval[]): StateInterval[] {
     const last = joined.at(-1);
     const follows =
       last?.lane === next.lane && last.strand === next.strand && last.until === next.from;
-    if (follows && isSame(last, next)) joined[joined.length - 1] = { ...last, until: next.until };
+    if (follows && isSame(last, next))
+      joined[joined.length - 1] = { ...last, until: next.until, endStep: next.endStep };
     else joined.push(next);
   }
   return joined;
@@ -158,16 +161,17 @@ class IntervalTracker {
     if (stance) for (const { part } of changes) this.partOf(part).stance = stance;
     const look = getAppearance([...this.parts.values()], this.resting);
     if (isSame(look, this.look)) return;
-    this.close(at);
+    const step = changes[0]?.step ?? -1;
+    this.close(at, step);
     this.look = look;
     this.from = at;
-    this.step = changes[0]?.step ?? -1;
+    this.step = step;
   }
 
-  close(until: number): void {
+  close(until: number, endStep = -1): void {
     const { lane, strand, from, step, look } = this;
     if (look.states.length === 0 || until <= from) return;
-    this.stays.push({ lane, strand, from, until, step, ...look });
+    this.stays.push({ lane, strand, from, until, step, endStep, ...look });
   }
 
   private partOf(name: string): PartTracker {
@@ -202,7 +206,8 @@ function getAppearance(parts: readonly PartTracker[], resting: ReadonlySet<strin
   });
   const elector = active.find(({ term }) => term !== null);
   const { term = null, stance = null } = elector ?? {};
-  return { states: active.map(({ state }) => state), term, stance };
+  // The states of a node's other parts would cut its role into pieces.
+  return { states: (elector ? [elector] : active).map(({ state }) => state), term, stance };
 }
 
 function isSame(a: Appearance, b: Appearance): boolean {

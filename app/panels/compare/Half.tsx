@@ -15,7 +15,7 @@ import {
 } from '../../session/compare/pair.ts';
 import { getMergedRun, sharedTimeScale } from '../../session/compare/shared-time-scale.ts';
 import { describeEdits, describeRun } from './compare-text.ts';
-import { HEADER, type PairLayout } from './arrange-pair.ts';
+import { alignLanes, HEADER, type PairLayout } from './arrange-pair.ts';
 import type { OpenHalf } from './open-paired-frame.ts';
 import { PartingLine } from './PartingLine.tsx';
 import { LEGEND_SOURCES } from './SharedCaption.tsx';
@@ -120,6 +120,7 @@ function useHalf({ pair, place, layout, part }: HalfProps): ComparedDiagram {
   const axis = useStore(player, (state) => state.axis);
   const timeScale = useMemo(() => sharedTimeScale(pair, place, axis), [pair, place, axis]);
   const shown = part ? null : getHalfSelection(pair, place);
+  const lanes = useMemo(() => alignLanes(pair, place), [pair, place]);
   const span = getMergedRun(pair);
   const { gutter, logs } = layout;
   const hasAxis = layout.axes.includes(place);
@@ -134,6 +135,7 @@ function useHalf({ pair, place, layout, part }: HalfProps): ComparedDiagram {
       view: part?.frame.view ?? view,
       differs,
       shown,
+      lanes,
       frame: part?.frame ?? null,
       pace: part?.timeScale ?? timeScale,
       pairing,
@@ -150,6 +152,7 @@ function useHalf({ pair, place, layout, part }: HalfProps): ComparedDiagram {
       view,
       differs,
       shown,
+      lanes,
       timeScale,
       span,
       isActive,

@@ -4,7 +4,11 @@
  * not enough, or the screen is narrow, they scroll, with the axis between them.
  */
 import type { Axis } from '../../model/axis/axis.ts';
-import type { Arrangement } from '../../model/run/arrangement.ts';
+import {
+  arrangeAround,
+  defaultArrangement,
+  type Arrangement,
+} from '../../model/run/arrangement.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { HALVES, type HalfName, type RunPair } from '../../session/compare/pair.ts';
 import { logsWidth } from '../../timeline/logs/width.ts';
@@ -73,6 +77,18 @@ export function arrangePair(pair: Runs, room: Size, view: PairView): PairLayout 
     heights: { upper: getHeight('upper'), lower: getHeight('lower') },
     axes,
   };
+}
+
+/** Gives the lower run the order of the upper one. Returns null if a run keeps its own order. */
+export function alignLanes({ upper, lower }: Runs, half: HalfName): Arrangement | null {
+  if (half === 'upper') return null;
+  const names = lower.trace.nodes.map(({ name }) => name);
+  const shared = defaultArrangement(upper.trace)
+    .lanes.map(({ lane }) => names.indexOf(upper.trace.nodes[lane]!.name))
+    .filter((lane) => lane >= 0);
+  const own = defaultArrangement(lower.trace).lanes.filter(({ lane }) => shared.includes(lane));
+  const isAligned = own.every(({ lane }, place) => lane === shared[place]);
+  return isAligned ? null : arrangeAround(lower.trace, shared);
 }
 
 /** The logical axis numbers the events of one run, so it cannot serve the other. */

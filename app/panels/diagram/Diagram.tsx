@@ -46,6 +46,8 @@ export interface ComparedDiagram {
   readonly differs: Uint8Array | null;
   /** The messages of this run's overview. */
   readonly shown: Selection | null;
+  /** The lanes until the user arranges them, or null for the run's own. */
+  readonly lanes: Arrangement | null;
   /** This run's part of the current frame, or null for the overview. */
   readonly frame?: OpenFrame | null;
   /** This run's scale on the shared axis. */
@@ -100,7 +102,7 @@ export function Diagram({ run, half = null }: DiagramProps) {
       covered={covered}
       inset={covered || half ? null : getInset(run)}
       decided={decided}
-      arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : null}
+      arrangement={lanes?.lanes.length === trace.nodes.length ? lanes : (half?.lanes ?? null)}
       previousRun={before?.previousRun ?? null}
       options={getDiagramSettings(run)}
       showsSteps={!covered}

@@ -1,6 +1,6 @@
 /** The diagram of a whole run as a figure in an Explore section, without playback or edits. */
 import { useState } from 'react';
-import { defaultArrangement, type Arrangement } from '../../model/run/arrangement.ts';
+import { type Arrangement } from '../../model/run/arrangement.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
@@ -24,7 +24,7 @@ const NO_EVENTS: readonly number[] = [];
 
 export function RunFigure({ run, className, extraHeight, ...props }: RunFigureProps) {
   const { trace, spans } = run;
-  const [arrangement, arrange] = useState<Arrangement>(() => defaultArrangement(trace));
+  const [arrangement, arrange] = useState<Arrangement | null>(null);
   const least = computeMinHeight(getTraceIndex(trace, spans), arrangement);
   return (
     <div className={className} style={extraHeight ? { height: least + extraHeight } : {}}>

@@ -8,7 +8,12 @@
  */
 import type { TimeView } from '../../model/axis/view.ts';
 import { getFigure, listEvidence } from '../../model/figure/figure.ts';
-import { findHandlerStart, getFrames, MAX_FRAMES } from '../../model/figure/frames/frames.ts';
+import {
+  findHandlerStart,
+  getFrames,
+  MAX_FRAMES,
+  planPages,
+} from '../../model/figure/frames/frames.ts';
 import type { Frame } from '../../model/figure/frames/frames.ts';
 import { openFrame } from '../../model/figure/frames/open-frame.ts';
 import type { Step } from '../../model/figure/steps.ts';
@@ -36,13 +41,21 @@ const cache = new WeakMap<RunPair['comparison'], readonly PairedFrame[]>();
 
 export function getPairedFrames(pair: Runs): readonly PairedFrame[] {
   return memoize(cache, pair.comparison, () => {
-    const groups = limitGroups(joinCounterparts(pair, listOwnFrames(pair)));
-    const frames: PairedFrame[] = [];
-    groups.forEach((group, index) => {
-      frames.push(createFrame(pair, group, frames.at(-1), groups.slice(index + 1).flat()));
-    });
-    return frames;
+    return createFrames(pair, limitGroups(joinCounterparts(pair, listOwnFrames(pair, getFrames))));
   });
+}
+
+/** Returns frames that tell at most one step of each run, however many that makes. */
+export function planPairedPages(pair: Runs): readonly PairedFrame[] {
+  return createFrames(pair, joinCounterparts(pair, listOwnFrames(pair, planPages)));
+}
+
+function createFrames(pair: Runs, groups: readonly Group[]): PairedFrame[] {
+  const frames: PairedFrame[] = [];
+  groups.forEach((group, index) => {
+    frames.push(createFrame(pair, group, frames.at(-1), groups.slice(index + 1).flat()));
+  });
+  return frames;
 }
 
 /** Returns the number of the frame that tells this step of one run. */
@@ -63,7 +76,13 @@ export function findOpeningFrame(pair: RunPair): number | null {
   if (!isFull(pair.upper) && !isFull(pair.lower)) return null;
   const half = HALVES.find((one) => pair[one].verdicts[0]?.tone === 'violated') ?? pair.looked;
   const step = findDecidingStep(pair[half]);
-  return step === null ? null : findFrameOfStep(pair, half, step);
+  const deciding = step === null ? null : findFrameOfStep(pair, half, step);
+  if (deciding === null) return null;
+  // A frame that says the same of both runs does not show how they differ.
+  const differing = getPairedFrames(pair).findIndex(({ sentences }, index) => {
+    return index + 1 >= deciding && sentences.some(({ upper, lower }) => !upper || !lower);
+  });
+  return differing < 0 ? deciding : differing + 1;
 }
 
 /** A frame that one run has on its own. */
@@ -76,11 +95,12 @@ interface OwnFrame extends Frame {
 type Group = readonly OwnFrame[];
 
 /** At one instant the runs take turns, so that the steps that they share are neighbours. */
-function listOwnFrames(pair: Runs): OwnFrame[] {
+function listOwnFrames(pair: Runs, plan: typeof getFrames): OwnFrame[] {
   const frames = HALVES.flatMap((half) => {
     const run = pair[half];
-    const times = getFrames(run).map(({ steps }) => run.trace.at(steps.at(-1)!.event));
-    return getFrames(run).map((frame, index) => {
+    const own = plan(run);
+    const times = own.map(({ steps }) => run.trace.at(steps.at(-1)!.event));
+    return own.map((frame, index) => {
       const at = times[index]!;
       return { ...frame, half, at, turn: index - times.indexOf(at) };
     });

@@ -12,7 +12,13 @@ import {
   longestSegment,
 } from '../../model/canvas/geometry.ts';
 import type { Label, Point, Polyline } from '../../model/canvas/geometry.ts';
-import { findFirst, FONT_SIZE, labelBox, textWidth } from '../../model/canvas/label-placer.ts';
+import {
+  anchorBox,
+  findFirst,
+  FONT_SIZE,
+  labelBox,
+  textWidth,
+} from '../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
 import { getLabelsOfMessage, type MessageLabels } from '../../model/figure/message-labels.ts';
 import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
@@ -24,13 +30,14 @@ import { groupLabels } from './label-groups.ts';
 import { findCovered } from './lane-boxes.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { addCount } from '../../model/figure/fold/repeats.ts';
+import { findLeaderBehind } from './box-labels.ts';
 
 /** A longer label would reach other arrows, and be mistaken for theirs. */
 const MAX_LENGTH = 30;
 
 /** Costs of a position. A position is clear if it costs less than one crossing. */
 const COST = { onOwnLine: 6, offMiddle: 6, neighbour: 4, crossing: 20, onStub: 26 } as const;
-const COVER_COST = { nothing: 0, line: 9, box: 60 } as const;
+const COVER_COST = { nothing: 0, line: 9, box: 60, leader: 150 } as const;
 const MAX_COST = { clear: 14, ordinary: 32, key: 180 } as const;
 
 /** Another arrow within this distance of a label is a neighbour. */
@@ -172,17 +179,19 @@ function placeLabel(
   const { clearance, neighbour } = traceIndex.trace.data.isStepwise
     ? IN_STEPS
     : { ...COST, clearance: 0 };
-  const neighbours = findNeighbours(points, front, textWidth(text, 'words', size));
+  const width = textWidth(text, 'words', size);
+  const neighbours = findNeighbours(points, front, width);
   const isHurried = front.length > (maxCost > MAX_COST.clear ? MAX_IMPROVED : MAX_IMPROVED / 2);
   for (const fraction of isHurried ? POSITIONS.slice(0, 5) : POSITIONS) {
     const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
     if (offMiddle > limit) break;
     for (const spot of listAnchors(segment, fraction, size)) {
-      const box = labelBox(text, 'words', spot);
+      const box = anchorBox(width, spot);
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
       let cost = offMiddle + (isOnLine ? onOwnLine : 0);
       if (cost > limit || !placer.isFree(box)) continue;
-      cost += COVER_COST[findCovered(drawing, box)];
+      const covered = findCovered(drawing, box);
+      cost += COVER_COST[covered === 'box' && findLeaderBehind(drawing, box) ? 'leader' : covered];
       if (cost > limit) continue;
       // A label beside its arrow could be taken for a neighbour's. A label on its arrow cannot.
       const [top, bottom] = [box.top - clearance, box.bottom + clearance];
@@ -265,19 +274,24 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
   const text = end === 'lost' ? getLossLabel(why) : delayed;
   const broadcast = `${trace.cause(arrow.sent)} ${text}`;
   if (given.has(broadcast) && !arrow.isEdited) return null;
-  const spots = REASON_OFFSETS.map(([dx, dy]): Label => {
-    return { text, x: spot.x + dx, y: spot.y + dy, align: dx > 0 ? 'left' : 'right' };
-  });
-  const clear = spots.filter(
-    (one) =>
+  const listSpots = (words: string): Label[] =>
+    REASON_OFFSETS.map(([dx, dy]) => {
+      return { text: words, x: spot.x + dx, y: spot.y + dy, align: dx > 0 ? 'left' : 'right' };
+    });
+  const placeClear = (one: Label): Label | null => {
+    const box = labelBox(one.text, 'words', one);
+    const isClear =
+      placer.isFree(box) &&
       !isCrossed(drawing, one, 'words') &&
-      findCovered(drawing, labelBox(text, 'words', one)) !== 'box',
-  );
+      findCovered(drawing, box) !== 'box';
+    return isClear ? placer.restore(one, 'words') : null;
+  };
   // The strip of a partition and the box of an outage explain their losses.
-  const isEvident = ['down', 'partition'].includes(why) && end === 'lost' && clear.length === 0;
-  const label = findFirst(isEvident ? [] : [...clear, ...spots], (one) =>
-    placer.place(text, 'words', one),
-  );
+  const isEvident = ['down', 'partition'].includes(why) && end === 'lost';
+  const brief = isEvident ? [] : listSpots(end === 'lost' && !arrow.isEdited ? 'lost' : text);
+  const label =
+    findFirst([...listSpots(text), ...brief], placeClear) ??
+    findFirst(brief, (one) => placer.place(one.text, 'words', one));
   if (label) given.add(broadcast);
   return label;
 }

@@ -96,9 +96,25 @@ function findEndpoints(drawing: Drawing, { sent, until }: MessageSpan): Endpoint
   if (!from) return null;
   // A message without a receiver points down, or up from the last lane.
   const aside = from.y + (from.row + 1 < plot.rows.length ? 40 : -40);
-  const start = { x: plot.xOf(sent), y: findEdgeY(drawing, from, sent, to?.y ?? aside) };
+  const start = {
+    x: findStartX(drawing, sent, until),
+    y: findEdgeY(drawing, from, sent, to?.y ?? aside),
+  };
   const target = to ? findEdgeY(drawing, to, until < 0 ? sent : until, from.y) : aside;
   return { drawing, row: from.row, peer: to?.row ?? -1, start, target };
+}
+
+/**
+ * A message from before a figure starts at the figure's edge, on its sender's lane. If it were cut
+ * off there, it would seem to come from a lane that it only passes.
+ */
+function findStartX({ plot, traceIndex }: Drawing, sent: number, until: number): number {
+  const x = plot.xOf(sent);
+  const { left } = plot.area;
+  if (x >= left || until < 0 || plot.timeScale.axis !== 'story') return x;
+  const figure = getFigure(traceIndex.trace);
+  const isOpeningView = figure && (plot.stop !== null || plot.x(figure.window.from) >= left - 1);
+  return isOpeningView && plot.xOf(until) > left ? left : x;
 }
 
 /** The least distance from a lane's centre to an arrow's end. It leaves room for a dot. */

@@ -218,22 +218,32 @@ function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateI
   const { area, rows } = drawing.plot;
   const isTight = drawing.plot.isLive && area.bottom - area.top < rows.length * LANE.fair;
   const { lanes } = getLaneValues(traceIndex, options);
-  return findVisibleIntervals(drawing, traceIndex.stateIntervals).flatMap((number) => {
+  const all = findVisibleIntervals(drawing, traceIndex.stateIntervals).flatMap((number) => {
     const interval = traceIndex.states[number]!;
     const row = findRow(drawing, interval);
-    if (!row) return [];
+    // A band without a name would seem to continue the previous state.
+    if (!row || (interval.stance === 'follows' && interval.states.length === 0)) return [];
     const isSlim = interval.stance === 'follows' && !lanes.has(row.lane);
     const own = isSlim
       ? { y: row.y, half: Math.min(row.half, isTight ? STRIPE_HALF : TEXT_HALF) }
       : row;
-    const start = traceIndex.trace.data.isStepwise ? interval.step : -1;
-    const box = intervalBox(drawing, own, interval, [start, -1]);
-    if (interval.term !== null) return { row, interval, box };
+    const box = intervalBox(drawing, own, interval, [interval.step, interval.endStep]);
+    return { row, interval, box };
+  });
+  const fitting = all.map(({ row, interval, box }) => {
+    if (interval.term !== null) return true;
+    const name = interval.states.at(-1) ?? '';
+    const needed = showsDetails(drawing) ? 1 : textWidth(name, 'words') + 2 * PADDING;
+    if (box.right - box.left < needed) return false;
     const room = (taken.get(row) ?? []).reduce((rest, { box: { left, right } }) => {
       return rest - Math.max(0, Math.min(right, box.right) - Math.max(left, box.left));
     }, box.right - box.left);
-    const name = interval.states.at(-1) ?? '';
-    const needed = showsDetails(drawing) ? 1 : textWidth(name, 'words') + 2 * PADDING;
-    return room >= needed ? { row, interval, box } : [];
+    return room >= needed;
   });
+  // A gap between two drawn states would say that the node was idle.
+  const isJoined = (index: number): boolean =>
+    all[index]!.interval.endStep === all[index + 1]!.interval.step;
+  const isBetween = (index: number) =>
+    fitting[index - 1] && fitting[index + 1] && isJoined(index - 1) && isJoined(index);
+  return all.filter((_, index) => fitting[index] || isBetween(index));
 }

@@ -43,7 +43,7 @@ const COST = {
   passedLane: 250,
   max: 900,
 } as const;
-const COVER_COST = { nothing: 0, line: 45, box: 260 } as const;
+const COVER_COST = { nothing: 0, line: 45, box: 420 } as const;
 /** A narrow plot has no room for every caption, and keeps those that cover little. */
 const NARROW = { width: 400, maxCost: 200 } as const;
 /** The area around an event in which its caption can be. */

@@ -13,7 +13,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
 import { computeArrowPath } from './arrow-path.ts';
-import { measureLane } from './lane-boxes.ts';
+import { findCovered, measureLane } from './lane-boxes.ts';
 import { getStrips } from '../plot/partition-strips.ts';
 import { placeSteps, STEP_RADIUS, type Caption } from './step-places.ts';
 
@@ -31,6 +31,8 @@ export interface StepMark extends Point {
 export interface CaptionMark extends Caption {
   readonly number: number;
   readonly isViolation: boolean;
+  /** True if the caption lies on a lane's box, and so needs a ground of its own. */
+  readonly hasGround: boolean;
 }
 
 export interface CaptionLayer {
@@ -80,12 +82,20 @@ export const steps = {
 export const captions = {
   layOut(drawing: Drawing): readonly CaptionMark[] {
     return steps.layOut(drawing).flatMap(({ caption, step: { number, isViolation } }) => {
-      return caption ? { ...caption, number, isViolation } : [];
+      if (!caption) return [];
+      return {
+        ...caption,
+        number,
+        isViolation,
+        hasGround: findCovered(drawing, caption) === 'box',
+      };
     });
   },
 
   paint(brush: Brush, { captions }: CaptionLayer, palette: Palette): void {
-    for (const { lines, isViolation } of captions) {
+    for (const { lines, isViolation, hasGround, ...box } of captions) {
+      if (hasGround)
+        fillBox(brush, { ...box, left: box.left - 3, right: box.right + 3 }, palette.paper, 3);
       const color = isViolation ? palette.bad : palette.ink;
       for (const line of lines)
         drawLabel(brush, line, { face: 'value', color, halo: palette.paper });

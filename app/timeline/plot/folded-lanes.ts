@@ -7,31 +7,33 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { TimeScale } from '../../model/axis/axis.ts';
 import type { TimeView } from '../../model/axis/view.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import type { Figure } from '../../model/figure/plan.ts';
 import { defaultArrangement } from '../../model/run/arrangement.ts';
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { getRowAssignment, type RowAssignment } from './rows.ts';
+import type { Selection } from '../../model/figure/fold/overview.ts';
 
 /** A view may exceed the figure by this share of its width, as the opening view does. */
 const OVERHANG = 0.1;
 
-const cache = new WeakMap<Figure, RowAssignment>();
+const cache = new WeakMap<Selection, RowAssignment>();
 
 /** Returns null if every lane is in use, or if the view shows more than the figure. */
 export function foldUnusedLanes(
   traceIndex: TraceIndex,
+  selection: Selection,
   view: TimeView,
   scale: TimeScale,
 ): RowAssignment | null {
   const figure = getFigure(traceIndex.trace);
-  if (!figure?.unused?.length) return null;
-  const { unused, window, frame, steps } = figure;
+  const { unused, window } = selection;
+  if (!figure || !unused?.length) return null;
+  const { frame, steps } = figure;
   const left = scale.toAxis(window.from);
   const right = scale.toAxis(window.until);
   const overhang = Math.max(left - scale.toAxis(view.from), scale.toAxis(view.until) - right);
   if (overhang > OVERHANG * (right - left)) return null;
-  return memoize(cache, figure, () => {
+  return memoize(cache, selection, () => {
     const change = frame || steps.length === 0 ? { folded: true } : { hidden: true };
     const lanes = defaultArrangement(traceIndex.trace).lanes.map((one) => {
       return unused.includes(one.lane) ? { ...one, ...change } : one;

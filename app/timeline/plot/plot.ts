@@ -34,6 +34,7 @@ import {
 import type { TraceIndex } from '../../model/trace-index/trace-index.ts';
 import type { TimeView } from '../../model/axis/view.ts';
 import type { Axis, TimeScale } from '../../model/axis/axis.ts';
+import type { Selection } from '../../model/figure/fold/overview.ts';
 
 export interface Plot extends RowLayout {
   readonly width: number;
@@ -133,11 +134,15 @@ const SLIM_BARS = 0.72;
 const PACKED_EDGE = 1;
 const PARTING_LABEL_WIDTH = 122;
 
-export function createPlot(traceIndex: TraceIndex, options: PlotOptions, mayFold = false): Plot {
+export function createPlot(
+  traceIndex: TraceIndex,
+  options: PlotOptions,
+  foldable: Selection | null = null,
+): Plot {
   const { width, height, view, furniture, gutter, arrangement = null, scrolled = 0 } = options;
   const timeScale = options.timeScale ?? getTimeScale(traceIndex.trace, options.axis ?? 'physical');
   const whole = furniture === 'whole';
-  const folded = mayFold ? foldUnusedLanes(traceIndex, view, timeScale) : null;
+  const folded = foldable && foldUnusedLanes(traceIndex, foldable, view, timeScale);
   const assignment = folded ?? getRowAssignment(traceIndex, arrangement);
   const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
   const wanted = lanesHeight(traceIndex, assignment.specs, links ? 'labelled' : 'fair');

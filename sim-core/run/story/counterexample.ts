@@ -48,6 +48,9 @@ export function tellSteps(
   const closing = { label: labelVerdict(trace, verdict), isAboutClaim: true, claim: verdict.claim };
   const isLater = goesOn && end >= (found[steps.length]?.event ?? Infinity);
   const conclusion = { event: WHOLE_RUN, text: statement, isAboutClaim: true };
+  // The last step may only end the run, and its node may have no part in the violation.
+  const isBystander = last && end < last.event && trace.lane(end) !== trace.lane(last.event);
+  if (isBystander) return [...beats, conclusion];
   if (last && !isLater) return [...beats.with(-1, { ...last, ...closing }), conclusion];
   return end < 0 ? beats : [...beats, { ...closing, event: end, text: statement }];
 }

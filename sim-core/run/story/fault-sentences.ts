@@ -9,6 +9,7 @@ import { describeSeparation } from '../../trace/faults/phrases.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { describeSkipped } from '../../trace/user-events.ts';
 import { toWording, type Wording } from './beat.ts';
+import { getTermName } from '../../trace/words/term.ts';
 
 /** Returns null if the event is not a fault. */
 export function describeFaultEvent(trace: Trace, event: TraceEvent): Wording | null {
@@ -77,14 +78,14 @@ function phraseFault(trace: Trace, event: TraceEvent, asked: Fault | null): Word
 }
 
 /** Returns ", the leader in term 2" if the node leads at this event, and otherwise ''. */
-function describeRole(trace: Trace, { index }: TraceEvent): string {
+function describeRole(trace: Trace, { index, node }: TraceEvent): string {
   for (let event = index - 1; event >= 0; event--) {
     if (trace.lane(event) !== trace.lane(index)) continue;
     const type = trace.kind(event) === 'fact' ? trace.type(event) : '';
     if (trace.kind(event) === 'crash' || type === 'resigns' || type === 'stands') break;
     if (type !== 'leads') continue;
     const { term } = getFields(trace.event(event).data);
-    return `, the leader in ${trace.data.guide?.words?.term ?? 'term'} ${String(term)}`;
+    return `, the leader in ${getTermName(trace.data.guide, node)} ${String(term)}`;
   }
   return '';
 }

@@ -12,6 +12,7 @@ import type { Guide } from '../guide.ts';
 import type { DisplayEvent } from '../trace.ts';
 import { nameError } from './errors.ts';
 import { formatWords } from './values.ts';
+import { getTermName } from './term.ts';
 
 export interface FactPhrase {
   /** A node, or one of its threads, jobs, sessions or watchers. */
@@ -39,7 +40,7 @@ export function phraseFact(event: DisplayEvent, guide: Guide = {}, limit?: numbe
   const show: Context['show'] = (value) => formatWords(value, limit) || 'nothing';
   // The kernel or a recording's reader has checked the fields of a known fact.
   const word = getOwn(PHRASES, type) as ((fact: unknown, context: Context) => Phrase) | undefined;
-  const phrase = word?.(fields, { show, node, term: guide.words?.term ?? 'term' });
+  const phrase = word?.(fields, { show, node, term: getTermName(guide, node) });
   const [action = `reports ${type}: ${show(fields)}`, detail = ''] = [phrase].flat();
   const party = word ? formatWords(fields['watcher'] ?? fields['by']) : '';
   // A job or a session may be named after its node, as in "A: Q".

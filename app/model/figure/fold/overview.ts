@@ -30,6 +30,8 @@ export interface Selection {
   /** The messages in front, including the key ones. */
   readonly near: ReadonlySet<number>;
   readonly faint: ReadonlySet<number>;
+  /** The lanes on which the figure draws nothing. */
+  readonly unused?: readonly number[];
 }
 
 interface Subject extends Pick<Selection, 'window' | 'key'> {
@@ -214,7 +216,7 @@ function listElections(trace: Trace, { hasNews }: Folding, rounds: readonly Roun
     const stands = !first.cause && isBroadcast(first) && hasNews(first.span.sent, NEWS.role);
     if (stands) firstTries.set(trace.lane(first.span.sent), round);
   }
-  return [...won, ...firstTries.values()];
+  return [...won.reverse(), ...firstTries.values()];
 }
 
 /** Returns the undrawn rounds, without those that repeat another and have no visible effect. */

@@ -23,12 +23,19 @@ export const MAX_FRAMES = 11;
 const cache = new WeakMap<FigureSource, readonly Frame[]>();
 
 export function getFrames(run: FigureSource): readonly Frame[] {
-  return memoize(cache, run, () => planFrames(run, MAX_FRAMES));
+  return memoize(cache, run, () => planFrames(run, groupEvenly(getStorySteps(run), MAX_FRAMES)));
 }
 
-export function planFrames(run: FigureSource, most: number): Frame[] {
+/** Returns a frame for each step, for printing. */
+export function planPages(run: FigureSource): readonly Frame[] {
+  return planFrames(
+    run,
+    getStorySteps(run).map((step) => [step]),
+  );
+}
+
+function planFrames(run: FigureSource, groups: readonly Step[][]): Frame[] {
   const traceIndex = getTraceIndex(run.trace, run.spans);
-  const groups = groupEvenly(getStorySteps(run), most);
   let [past, shown] = [-1, -1];
   return groups.map((steps, index) => {
     const next = groups[index + 1]?.[0];

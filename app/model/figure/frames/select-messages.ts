@@ -11,6 +11,8 @@ import { findHandlerStart, listHandlerSends, type Frame } from './frames.ts';
 import { listArrowSpans } from '../arrows.ts';
 import { fitsBudget, type Budget } from '../fold/budget.ts';
 import { getExchanges } from '../fold/exchanges.ts';
+import { getFolding } from '../fold/rule.ts';
+import { NEWS } from '../fold/news.ts';
 
 export interface FrameSubject extends Frame {
   /** The witness events and edits that the frame must show. */
@@ -131,11 +133,20 @@ function select(
     for (const group of listRelated(traceIndex, [...front], recent)) add(withCauses(group));
   }
   const earlier = others.filter(isPast);
-  // Without its losses, a broadcast would seem to pass a partition.
-  const losses = [...front]
-    .flatMap(({ sent }) => getExchanges(traceIndex).find(sent)?.broadcast ?? [])
-    .flatMap(({ span }) => (span.fate === 'lost' && isInWindow(span) ? span : []));
-  const behind = [...wanted, ...losses, ...(earlier.length <= BUDGET.arrows ? earlier : [])];
+  const { find, messages, hasNews } = getFolding(traceIndex, subject.options);
+  // The other run's arrows would otherwise seem to be the difference.
+  if (front.size === 0 && subject.from !== undefined) {
+    const spans = messages.map(({ span }) => span).filter((one) => isInWindow(one) && !isPast(one));
+    add(withCauses(spans.filter(({ until }) => hasNews(until, NEWS.any))));
+  }
+  // Half a round would mislead. Without its losses, a broadcast would seem to pass a partition.
+  const rest = [...front]
+    .flatMap(({ sent }) => find(sent) ?? [])
+    .flatMap(({ broadcast, sequels }) => [...broadcast, ...sequels.filter((one) => one.request)])
+    .flatMap(({ span }) => (span.until >= 0 && isInWindow(span) ? span : []));
+  const losses = rest.filter((one) => one.fate === 'lost' && !isPast(one));
+  add(losses, KEY_BUDGET);
+  const behind = [...wanted, ...rest, ...(earlier.length <= BUDGET.arrows ? earlier : [])];
   const faint = [...behind, ...listCauses([...front, ...behind])].filter((one) => !front.has(one));
   return { from, key, front: [...front], faint, isComplete };
 }
@@ -159,15 +170,16 @@ function listCausesIn(
   return [...found].slice(given);
 }
 
-/** Returns the lesson's messages and calls that end in the window. */
+/** Returns the lesson's messages and calls whose exchanges begin in the window. */
 function listCandidates(
   traceIndex: TraceIndex,
   { options }: FrameSubject,
   from: number,
 ): MessageSpan[] {
   const { trace } = traceIndex;
-  return listArrowSpans(traceIndex, options, { from, until: trace.ends }).filter(({ until }) => {
-    return until >= 0 && trace.at(until) >= from;
+  return listArrowSpans(traceIndex, options, { from, until: trace.ends }).filter((span) => {
+    const first = getExchanges(traceIndex).find(span.sent)?.request?.span ?? span;
+    return span.until >= 0 && trace.at(first.sent) >= from;
   });
 }
 

@@ -11,7 +11,7 @@ import { findSharedView, sharedTimeScale } from '../../../session/compare/shared
 import type { Player } from '../../../session/player.ts';
 import type { OpenRun, OpenRecording } from '../../../model/run/open-run.ts';
 import { mergeLegends } from '../../../timeline/legend.ts';
-import { divideWidth, sharesAxis } from '../../compare/arrange-pair.ts';
+import { alignLanes, divideWidth, sharesAxis } from '../../compare/arrange-pair.ts';
 import { nameRun } from '../../compare/compare-text.ts';
 import { createImage, layOutLegend, layOutRun, toImage } from './image.ts';
 import type { RunImage, ImageOptions } from './image.ts';
@@ -42,7 +42,9 @@ function layOutHalf(pair: RunPair, half: HalfName, state: Player, choice: ImageO
   // A frame has its own axis and window.
   const hasOneAxis =
     (isScreen && state.step !== null) || sharesAxis({ ...state, apart: isScreen && state.apart });
-  return layOutRun(pair[half], halfState, choice, {
+  const isArranged = state.lanes?.lanes.length === pair[half].trace.nodes.length;
+  const lanes = isArranged ? state.lanes : alignLanes(pair, half);
+  return layOutRun(pair[half], { ...halfState, lanes }, choice, {
     ...divideWidth(pair, choice.width),
     name: nameRun(pair, half),
     hasAxis: half === 'lower' || !hasOneAxis,

@@ -5,8 +5,8 @@ import { findFrame, type Frame } from '../../../model/figure/frames/frames.ts';
 import { openFrame, type OpenFrame } from '../../../model/figure/frames/open-frame.ts';
 import type { Step } from '../../../model/figure/steps.ts';
 import type { OpenRecording, OpenRun } from '../../../model/run/open-run.ts';
-import { getRunPair, HALVES } from '../../../session/compare/pair.ts';
-import { getPairedFrames } from '../../../session/compare/paired-frames.ts';
+import { getRunPair, HALVES, type RunPair } from '../../../session/compare/pair.ts';
+import { getPairedFrames, type PairedFrame } from '../../../session/compare/paired-frames.ts';
 import type { Player } from '../../../session/player.ts';
 import { openPairedFrame } from '../../compare/open-paired-frame.ts';
 
@@ -30,14 +30,21 @@ export function openImageFrames(
   const pair = getRunPair({ run, against }, state);
   if (pair) {
     const paired = getPairedFrames(pair)[state.step - 1];
-    if (!paired) return new Map();
-    const halves = openPairedFrame(pair, paired, PLOT_SHARE * width);
-    return new Map(
-      HALVES.map((half) => [pair[half], { ...halves[half], steps: paired.parts[half].steps }]),
-    );
+    return paired ? openBothFrames(pair, paired, width) : new Map();
   }
   const own = findFrame(run, state.step);
   return own ? openOwnFrame(run, own) : new Map();
+}
+
+export function openBothFrames(
+  pair: RunPair,
+  paired: PairedFrame,
+  width: number,
+): ReadonlyMap<OpenRecording, ImageFrame> {
+  const halves = openPairedFrame(pair, paired, PLOT_SHARE * width);
+  return new Map(
+    HALVES.map((half) => [pair[half], { ...halves[half], steps: paired.parts[half].steps }]),
+  );
 }
 
 export function openOwnFrame(

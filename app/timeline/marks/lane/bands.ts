@@ -21,6 +21,7 @@ import { termColors, type Palette, type TermColors } from '../../../model/canvas
 import type { Row } from '../../plot/row-layout.ts';
 import type { StateInterval } from '../../../model/trace-index/state-intervals.ts';
 import type { ElectionRole } from '../../../model/trace-index/terms.ts';
+import { getTermName } from '../../../../sim-core/trace/words/term.ts';
 
 export interface BandMark extends Box {
   readonly tone: 'state' | 'blocked';
@@ -40,7 +41,7 @@ export const bands = {
   layOut(drawing: Drawing): readonly BandMark[] {
     const { states, blocks } = getLaneBoxes(drawing);
     const blocked = blocks.map((block) => layOutBlockedBand(drawing, block));
-    const named = new Map<Row, number | null>();
+    const named: NamedSoFar = { terms: new Map(), candidates: new Set() };
     return [...states.map((state) => layOutStateBand(drawing, state, named)), ...blocked];
   },
 
@@ -113,27 +114,36 @@ export const bands = {
 /** A leader's label may extend this far beyond a narrow band. */
 const LEADER_OVERHANG = 40;
 
-/** @param named the term that each row's labels have last named, which the next need not repeat */
+/** What earlier labels have said, and the next need not repeat. */
+interface NamedSoFar {
+  readonly terms: Map<Row, number | null>;
+  readonly candidates: Set<string>;
+}
+
 function layOutStateBand(
   drawing: Drawing,
   { row, box, interval }: LaneBox<StateInterval>,
-  named: Map<Row, number | null>,
+  named: NamedSoFar,
 ): BandMark {
   const { term, stance, states } = interval;
-  const words = drawing.traceIndex.trace.data.guide?.words;
+  const { guide } = drawing.traceIndex.trace.data;
+  const words = guide?.words;
   // The last part is the closest to the network.
   const names = [...new Set([states.join(', '), ...states.slice(-1)])].filter(Boolean);
-  const termName = `${words?.term ?? 'term'} ${term}`;
+  const termName = `${getTermName(guide, row.name)} ${term}`;
   const withTerm = names.map((name) => `${name}, ${termName}`);
   const isLeader = stance === 'leads';
-  const isNew = term !== null && (isLeader || named.get(row) !== term);
-  const full = stance === 'follows' ? [...withTerm, termName] : [...withTerm, ...names, termName];
+  const isNew = term !== null && (isLeader || named.terms.get(row) !== term);
+  // Only colour would show a new term. A candidate's outline is known once it has been named.
+  const hasShape = names.some((name) => name === 'follower' || named.candidates.has(name));
+  const full = hasShape ? [...withTerm, termName] : [...withTerm, ...names, termName];
   const wanted = { texts: isNew ? full : names, face: isLeader ? 'value' : 'words' } as const;
   const wider = { ...box, right: box.right + (isLeader ? LEADER_OVERHANG : 0) };
   const mayLeave = (isLeader || stance === 'stands') && !row.folded;
   const label =
     placeInBox(drawing, box, wanted) ?? (mayLeave ? placeAlongBox(drawing, wider, wanted) : null);
-  if (label && !names.includes(label.text)) named.set(row, term);
+  if (label && !names.includes(label.text)) named.terms.set(row, term);
+  if (stance === 'stands' && label && label.text !== termName) named.candidates.add(names[0]!);
   return { ...box, tone: 'state', term, stance, label, ...(words && { words }) };
 }
 

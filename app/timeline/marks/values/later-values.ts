@@ -61,16 +61,16 @@ function extendLabel(
   const changed = final.fields.filter(
     ({ text }) => !interval.fields.some((one) => one.text === text),
   );
-  const later = changed
-    .map(({ text, value }) => (final.fields.length > 1 ? text : value))
-    .join(' · ');
-  if (later === '') return label;
+  if (changed.length === 0) return label;
+  const texts = changed.map(({ text, value }) => (final.fields.length > 1 ? text : value));
+  // Without brackets, the second of several later values would seem to be a current one.
+  const later = texts.length > 1 ? ` (later ${texts.join(', ')})` : `, later ${texts[0]}`;
   const choices = [label.text, interval.brief]
     .flatMap((text) =>
       [label.size ?? FONT_SIZE, FONT_SIZE].map((size) => ({
         ...label,
         size,
-        text: `${text}, later ${later}`,
+        text: `${text}${later}`,
       })),
     )
     .filter((one) => labelBox(one.text, 'value', one).right <= Math.min(right, plot.area.right));

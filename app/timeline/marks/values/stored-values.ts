@@ -43,6 +43,7 @@ export interface StoredValueMark extends Box {
   readonly label: Label | null;
   /** True if a line joins a label outside the band to the band's edge. */
   readonly hasFlag: boolean;
+  readonly isCleared: boolean;
   /** The term of the leader on whose box the label lies. */
   readonly leaderTerm: number | null;
 }
@@ -55,22 +56,19 @@ export const held = {
   layOut(drawing: Drawing): readonly StoredValueMark[] {
     const named = new Set<Row>();
     const marks = getLaneBoxes(drawing).values.map((value) => layOutValue(drawing, value, named));
-    return addLaterValues(drawing, marks).map(({ interval: _, ...mark }) => mark);
+    return addLaterValues(drawing, marks).map(({ interval: _, ...mark }) => {
+      // A role's name must not lie across a value's edge.
+      const { left, right, top, bottom, look, isCleared } = mark;
+      if (look === null) drawing.placer.block({ left, top, bottom, right: left + 1 });
+      if (isCleared) drawing.placer.block({ left: right - 1, top, bottom, right });
+      return mark;
+    });
   },
 
   paint(brush: Brush, { held }: StoredValueLayer, palette: Palette): void {
-    for (const { look, ...box } of held) {
-      if (look !== null) fillBox(brush, box, getColors(look, palette).tint, getCornerRadius(box));
-      const { left, top, bottom } = box;
-      const pen = { color: getColors(look, palette).edge, width: 1.2 };
-      if (look === null) strokePath(brush, line(left, top, left, bottom), pen);
-      else
-        strokeBox(
-          brush,
-          box,
-          look === 0 ? { color: palette.faint, width: 1 } : pen,
-          getCornerRadius(box),
-        );
+    for (const mark of held) {
+      if (mark.look === null) paintOnRole(brush, mark, palette);
+      else paintBox(brush, mark, palette);
     }
   },
 
@@ -117,6 +115,37 @@ function getColors(look: number | null, palette: Palette): TermColors {
   return termColors(TINTS[(look - 1) % TINTS.length]!, palette);
 }
 
+function paintBox(brush: Brush, { look, ...box }: StoredValueMark, palette: Palette): void {
+  const { tint, edge } = getColors(look, palette);
+  const pen = look === 0 ? { color: palette.faint, width: 1 } : { color: edge, width: 1.2 };
+  fillBox(brush, box, tint, getCornerRadius(box));
+  strokeBox(brush, box, pen, getCornerRadius(box));
+}
+
+/** Length of a bracket's arms. */
+const ARM = 5;
+
+/** Paints an edge, or two brackets if no value follows. The light rim shows on a leader's box. */
+function paintOnRole(brush: Brush, mark: StoredValueMark, palette: Palette): void {
+  const { left, right, top, bottom, isCleared } = mark;
+  const paintEdge = (x: number, arm: number): void => {
+    const path = [...line(x + arm, top, x, top), ...line(x, bottom, x + arm, bottom)];
+    strokePath(brush, path, { color: palette.paper, width: 3.5 });
+    strokePath(brush, path, { color: palette.ink, width: 1.2 });
+  };
+  paintEdge(left, isCleared ? ARM : 0);
+  if (isCleared) paintEdge(right, -ARM);
+}
+
+/** True if a value on a role's box ends in view, on a running node, and no other replaces it. */
+function endsAlone({ traceIndex, options, plot }: Drawing, interval: ValueInterval): boolean {
+  const { look, lane, until, endStep } = interval;
+  if (look !== null || endStep < 0 || until > plot.visible.until) return false;
+  const { stays, intervals } = getLaneValues(traceIndex, options);
+  const next = intervals.longest({ from: until, until }, Infinity).map((one) => stays[one]!);
+  return ![...next, ...traceIndex.outages].some((one) => one.lane === lane && one.from === until);
+}
+
 /** @param named the rows on which an earlier label has the value's name */
 function layOutValue(drawing: Drawing, value: LaneBox<ValueInterval>, named: Set<Row>) {
   const { row, box, interval } = value;
@@ -129,7 +158,7 @@ function layOutValue(drawing: Drawing, value: LaneBox<ValueInterval>, named: Set
   const isNamed = !isInFinalBox(drawing, interval);
   const label = isNamed ? placeLabel(drawing, value, named.has(row)) : null;
   if (label && look !== null) named.add(row);
-  const hasFlag = isStepChange(drawing, interval.step) || isLastChange(drawing, interval);
+  const hasFlag = isNeeded(drawing, interval) || isOneOfFew(drawing, interval);
   const leader = label && findLeaderBehind(drawing, labelBox(label.text, 'value', label));
   return {
     ...box,
@@ -137,6 +166,7 @@ function layOutValue(drawing: Drawing, value: LaneBox<ValueInterval>, named: Set
     look,
     label,
     hasFlag,
+    isCleared: endsAlone(drawing, interval),
     interval,
     leaderTerm: leader?.interval.term ?? null,
   };
@@ -158,7 +188,9 @@ function listTexts(drawing: Drawing, interval: ValueInterval): [inside: string[]
   const changes = interval.changes.map((change) => change.text);
   const { trace } = drawing.traceIndex;
   const [first = brief] = changes;
-  if (!trace.data.isStepwise) return [[text, brief], first];
+  // On a role's box, a node's name without its field would seem to name the lane.
+  const isAmbiguous = interval.look === null && trace.nodes.some(({ name }) => name === brief);
+  if (!trace.data.isStepwise) return [isAmbiguous ? [text] : [text, brief], first];
   if (!isSummary(drawing)) return [[text, changes.join(' · '), first, brief], first];
   const whole = text.length <= MAX_SUMMARY_LENGTH ? [text] : [];
   if (!isStepChange(drawing, step)) return [[...whole, ...whole.map(() => brief)], ''];
@@ -190,6 +222,17 @@ function isLastChange({ traceIndex: { trace }, plot }: Drawing, stay: ValueInter
   );
 }
 
+function isNeeded(drawing: Drawing, interval: ValueInterval): boolean {
+  return isStepChange(drawing, interval.step) || isLastChange(drawing, interval);
+}
+
+/** With at most this many values in view, even a narrow one gets its name, where that is clear. */
+const MAX_FLAGGED = 8;
+
+function isOneOfFew(drawing: Drawing, { look, from }: ValueInterval): boolean {
+  return look !== null && from > 0 && getLaneBoxes(drawing).values.length <= MAX_FLAGGED;
+}
+
 function placeLabel(
   drawing: Drawing,
   { row, box, interval }: LaneBox<ValueInterval>,
@@ -206,8 +249,8 @@ function placeLabel(
     placeInBox(drawing, room, { ...wanted, texts: [...wanted.texts, ...bare] }) ??
     (isStepChange(drawing, interval.step) ? null : placeAlongBox(drawing, room, wanted)) ??
     placeInBox(drawing, room, { ...wanted, mayCross: true });
-  const isNeeded = isStepChange(drawing, interval.step) || isLastChange(drawing, interval);
-  return inside ?? (isNeeded ? placeBeside(drawing, box, change) : null);
+  if (inside || isNeeded(drawing, interval)) return inside ?? placeBeside(drawing, box, change);
+  return isOneOfFew(drawing, interval) ? placeBeside(drawing, box, interval.brief, 0) : null;
 }
 
 /** Distances from a band's edge to a label's centre. A negative one is above the band. */
@@ -216,7 +259,12 @@ const BESIDE = [-9, 9, -26, 26];
 const FLAG_GAP = 4;
 
 /** Places a change whose band is too narrow for it, above or below the band's start. */
-function placeBeside(drawing: Drawing, box: Box, text: string): Label | null {
+function placeBeside(
+  drawing: Drawing,
+  box: Box,
+  text: string,
+  maxCrossings = Infinity,
+): Label | null {
   const { placer, plot } = drawing;
   if (text === '' || box.left < plot.area.left) return null;
   const spots = BESIDE.flatMap((offset): LabelAnchor[] => {
@@ -234,11 +282,13 @@ function placeBeside(drawing: Drawing, box: Box, text: string): Label | null {
     const [top, bottom] = y < box.top ? [y + 8, box.top - 6] : [box.bottom + 6, y - 8];
     return top < bottom && !placer.isFree({ left: box.left, right: box.left + 1, top, bottom });
   };
+  const countCrossings = (spot: LabelAnchor): number =>
+    front.filter(({ points }) => crossesBox(points, labelBox(text, 'value', spot))).length;
   // A label on the left could be taken for the previous value.
   const getCost = (spot: LabelAnchor): number =>
-    (spot.align === 'left' ? 0 : 2.5) +
-    (cutsText(spot) ? 3 : 0) +
-    front.filter(({ points }) => crossesBox(points, labelBox(text, 'value', spot))).length;
-  const best = spots.filter(isOffLanes).sort((a, b) => getCost(a) - getCost(b));
+    (spot.align === 'left' ? 0 : 2.5) + (cutsText(spot) ? 3 : 0) + countCrossings(spot);
+  const best = spots
+    .filter((spot) => isOffLanes(spot) && countCrossings(spot) <= maxCrossings)
+    .sort((a, b) => getCost(a) - getCost(b));
   return findFirst(best, (spot) => placer.place(text, 'value', spot));
 }
