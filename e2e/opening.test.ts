@@ -3,14 +3,14 @@ import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { open } from './page-actions.ts';
 
-test('a long counterexample opens on its violation, with its stepper in view', async ({ page }) => {
+test('a crowded counterexample opens on its violation, with its stepper', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   // The page is not idle until Explore's other sections have finished.
-  await page.goto('./#/explore/queries/error-is-for-ever?variant=as-built&seed=9929');
+  await page.goto('./#/explore/raft/jobs?variant=with-the-worker&seed=6121');
   const section = page.getByRole('region', { name: 'The shortest run' });
   const stepper = section.getByRole('group', { name: 'Steps of the story' });
   await stepper.waitFor();
-  await expect(stepper).toContainText('129 / 129');
+  await expect(stepper).toContainText('25 / 25');
   await expect(stepper).toBeInViewport({ ratio: 1 });
   await stepper.getByRole('button', { name: 'Next' }).click();
   await expect(page).toHaveURL(/shortest\.step=0/);

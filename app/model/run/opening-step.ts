@@ -6,6 +6,7 @@ import type { LinkView } from '../../../sim-core/spec/link.ts';
 import { getFigure, type FigureSource } from '../figure/figure.ts';
 import { getStorySteps, type Step } from '../figure/steps.ts';
 import { isMarked } from '../text/tone.ts';
+import { isPhone } from '../../ui/page/phone.ts';
 
 /** The step by which a link names the overview. */
 export const OVERVIEW = 0;
@@ -21,25 +22,37 @@ export function writeStep(run: FigureSource, step: number | null): number | unde
   return step ?? (isCrowded(run) ? OVERVIEW : undefined);
 }
 
-export function isCrowded({ trace }: FigureSource): boolean {
-  return getFigure(trace)?.isCrowded === true;
+/** A phone's diagram and each of two compared ones are crowded above this load. */
+const MAX_SMALL_LOAD = 42;
+
+export function isCrowded({ trace }: FigureSource, isSmall = isPhone()): boolean {
+  const figure = getFigure(trace);
+  return figure?.isCrowded === true || (isSmall && (figure?.load ?? 0) > MAX_SMALL_LOAD);
 }
 
-/** Returns the first violation, or else the end of the witness, or else the last step. */
+/** Returns the step of a race, or else the first violation, the witness's end or the last step. */
 export function findDecidingStep(run: FigureSource): number | null {
   const steps = getStorySteps(run);
-  const [worst] = run.verdicts;
-  const end = worst && worst.tone !== 'holds' && isMarked(worst) ? worst.witness.at(-1) : undefined;
-  // A counterexample's step comes before its effects.
-  const findStepAt = (last: number): Step | undefined =>
-    run.trace.data.isStepwise
-      ? steps.findLast(({ event }) => event <= last)
-      : steps.find(({ event }) => event >= last);
+  const race = getFigure(run.trace)?.race;
   const step =
+    steps.find(({ event }) => race && event >= race.second) ??
     steps.find(({ isViolation }) => isViolation) ??
-    (end === undefined ? undefined : findStepAt(end)) ??
+    findWitnessEnd(run, steps) ??
     steps.at(-1);
   return step?.number ?? null;
+}
+
+function findWitnessEnd(
+  { trace, verdicts: [worst] }: FigureSource,
+  steps: readonly Step[],
+): Step | undefined {
+  const end = worst && worst.tone !== 'holds' && isMarked(worst) ? worst.witness.at(-1) : undefined;
+  if (end === undefined) return undefined;
+  // A witness may end where a partition heals, which is after the harm.
+  if (trace.lane(end) < 0) return steps.findLast(({ event }) => event < end);
+  // A counterexample's step comes before its effects.
+  if (trace.data.isStepwise) return steps.findLast(({ event }) => event <= end);
+  return steps.find(({ event }) => event >= end);
 }
 
 /** The fields that choose a run or a screen, and say nothing about its figure. */

@@ -68,7 +68,8 @@ export function SharedCaption({ looked, children }: SharedCaptionProps) {
 }
 
 /** "Above, 605 messages folded: heartbeat · Below, 12 messages folded: fetch" */
-function joinNotes(notes: readonly string[]): string {
+function joinNotes(lines: readonly string[]): string {
+  const notes = lines.map((line) => line.charAt(0).toLowerCase() + line.slice(1));
   if (notes.every((note) => note === notes[0])) return notes[0] ? `In each run, ${notes[0]}` : '';
   return notes
     .flatMap((note, half) => (note ? `${half === 0 ? 'Above' : 'Below'}, ${note}` : []))

@@ -1,4 +1,4 @@
-/** Tests of the messages that two compared overviews draw. */
+/** Tests of the messages, lanes and frames of two compared runs. */
 import { expect, it } from 'vitest';
 import { findSend } from '../../../sim-core/trace/words/messages.ts';
 import { getFigure } from '../../model/figure/figure.ts';
@@ -6,6 +6,12 @@ import { findCounterpart, getRunPair } from '../../session/compare/pair.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
 import { describeDivergence, listNamedEvents } from './describe-divergence.ts';
 import { getHalfSelection } from './select-pair.ts';
+import { alignLanes } from './arrange-pair.ts';
+import {
+  findOpeningFrame,
+  getPairedFrames,
+  planPairedPages,
+} from '../../session/compare/paired-frames.ts';
 
 const SPEC = { scenario: 'raft/leader-in-the-minority', variant: 'keeps-on', seed: 1 };
 const run = sampleRun(SPEC);
@@ -30,3 +36,42 @@ it('draws in one run what the other draws at the same time', () => {
   expect(counterparts).toContain(heartbeat.sent);
   expect([...upper.near, ...upper.faint]).toEqual(expect.arrayContaining(counterparts));
 });
+
+it('folds a lane that neither run uses', () => {
+  const votes = compare('raft/forgotten-vote', 1, ['in-memory', 'on-the-disk']);
+  expect(['upper', 'lower'].map((half) => getHalfSelection(votes, half).unused)).toEqual([
+    [0],
+    [0],
+  ]);
+  expect([upper.unused, lower.unused]).toEqual([[], []]);
+});
+
+it('gives runs with different nodes one order of lanes', () => {
+  const servers = compare('rpc/one-at-a-time', 1, ['rep', 'ready-list']);
+  const names = alignLanes(servers, 'lower').lanes.map(
+    ({ lane }) => servers.lower.trace.nodes[lane].name,
+  );
+  expect(names).toEqual(['A', 'S', 'B', 'W1', 'W2']);
+  expect(alignLanes(pair, 'lower')).toBeNull();
+});
+
+it('opens full diagrams on a step at which the runs differ', () => {
+  const sessions = compare('raft/expired-session', 2426, ['own-clocks', 'a-new-session']);
+  const { sentences } = getPairedFrames(sessions)[findOpeningFrame(sessions) - 1];
+  expect(sentences.map(({ upper, lower }) => [upper?.number, lower?.number])).toEqual([
+    [5, undefined],
+  ]);
+});
+
+it('prints each step on a page of its own, although the stepper joins some', () => {
+  const long = compare(SPEC.scenario, 8933, ['steps-down', 'pre-vote']);
+  const pages = planPairedPages(long);
+  expect(pages.length).toBeGreaterThan(getPairedFrames(long).length);
+  const told = pages.map(({ parts }) => parts.upper.steps).filter(({ length }) => length > 0);
+  expect(told).toEqual(getFigure(long.upper.trace).steps.map((step) => [step]));
+});
+
+function compare(scenario, seed, variants) {
+  const [run, against] = variants.map((variant) => sampleRun({ scenario, variant, seed }));
+  return getRunPair({ run, against }, { under: false });
+}

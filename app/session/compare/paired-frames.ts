@@ -66,14 +66,9 @@ export function findFrameOfStep(pair: Runs, half: HalfName, step: number): numbe
   return index < 0 ? null : index + 1;
 }
 
-/** A compared diagram has half the height, and is crowded above this load. */
-const MAX_LOAD = 42;
-
 /** Returns the deciding frame if either run is crowded. A run with a violation decides. */
 export function findOpeningFrame(pair: RunPair): number | null {
-  const isFull = (run: OpenRun): boolean =>
-    isCrowded(run) || (getFigure(run.trace)?.load ?? 0) > MAX_LOAD;
-  if (!isFull(pair.upper) && !isFull(pair.lower)) return null;
+  if (!HALVES.some((half) => isCrowded(pair[half], true))) return null;
   const half = HALVES.find((one) => pair[one].verdicts[0]?.tone === 'violated') ?? pair.looked;
   const step = findDecidingStep(pair[half]);
   const deciding = step === null ? null : findFrameOfStep(pair, half, step);

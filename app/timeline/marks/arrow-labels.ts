@@ -31,6 +31,7 @@ import { findCovered } from './lane-boxes.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { addCount } from '../../model/figure/fold/repeats.ts';
 import { findLeaderBehind } from './box-labels.ts';
+import { steps } from './steps.ts';
 
 /** A longer label would reach other arrows, and be mistaken for theirs. */
 const MAX_LENGTH = 30;
@@ -286,8 +287,9 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
       findCovered(drawing, box) !== 'box';
     return isClear ? placer.restore(one, 'words') : null;
   };
-  // The strip of a partition and the box of an outage explain their losses.
-  const isEvident = ['down', 'partition'].includes(why) && end === 'lost';
+  // The strip of a partition, the box of an outage and a caption explain their losses.
+  const isTold = steps.layOut(drawing).some(({ step, caption }) => caption && step.event === until);
+  const isEvident = end === 'lost' && (isTold || ['down', 'partition'].includes(why));
   const brief = isEvident ? [] : listSpots(end === 'lost' && !arrow.isEdited ? 'lost' : text);
   const label =
     findFirst([...listSpots(text), ...brief], placeClear) ??

@@ -8,11 +8,12 @@ import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { clipX, line, pointAtX } from '../../model/canvas/geometry.ts';
 import type { Polyline, Point } from '../../model/canvas/geometry.ts';
-import { findStripBetween, type PartitionStrip } from '../plot/partition-strips.ts';
+import { asPartition, findStripBetween, type PartitionStrip } from '../plot/partition-strips.ts';
 import { findEventY } from './deferred.ts';
 import { measureLane } from './lane-boxes.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getContent } from '../../../sim-core/trace/annotations.ts';
+import { separates } from '../../../sim-core/spec/spec.ts';
 
 export interface ArrowPath {
   readonly points: Polyline;
@@ -140,7 +141,27 @@ function throughDelays(
   if (delays.length === 0 && message.fate === 'delivered' && isLoop(endpoints)) {
     return loopOver(start, last);
   }
-  return [start, ...delays, last];
+  return [start, ...delays, ...findHealPoint(endpoints, message, before), last];
+}
+
+/** A message that outlasts a partition waits at its strip, and must not seem to pass through. */
+function findHealPoint(
+  { drawing, row, peer, start }: Endpoints,
+  { sent, until, fate }: MessageSpan,
+  before: Point,
+): Point[] {
+  const { plot, traceIndex } = drawing;
+  const { trace, spans } = traceIndex;
+  if (fate !== 'delivered') return [];
+  const partition = spans.partitions.findLast(({ started, healed, wall }) => {
+    if (healed < sent || until < healed || (sent < started && before === start)) return false;
+    const { node, peer: receiver } = trace.event(sent);
+    return separates(asPartition(wall), node, receiver);
+  });
+  const strip = partition && findStripBetween(drawing, trace.at(partition.healed), row, peer);
+  if (!strip) return [];
+  const x = plot.xOf(partition.healed);
+  return x > before.x ? [{ x, y: nearSide(strip, start.y) }] : [];
 }
 
 function findEndPoint(

@@ -65,6 +65,7 @@ export const arrows = {
         { path: 'M5 7h9M17 7h4', color: 'paper' },
       ],
       isPresent: ({ arrows }) => arrows.some(({ isEdited }) => isEdited),
+      isLabelled: () => true,
       findEvents: ({ spans, trace }) =>
         spans.messages
           .flatMap(({ from, until, delays }) => [from, until, ...delays])

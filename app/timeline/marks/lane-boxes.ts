@@ -212,6 +212,11 @@ function listOutages(drawing: Drawing): LaneBox[] {
   );
 }
 
+/** In its term's colour, such a band would seem to continue the previous state. */
+export function isNameless({ stance, states }: StateInterval): boolean {
+  return stance === 'follows' && states.length === 0;
+}
+
 /** A role is always drawn. Another state needs room for its name, beside boxes that say more. */
 function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateInterval>[] {
   const { traceIndex, options } = drawing;
@@ -221,8 +226,7 @@ function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateI
   const all = findVisibleIntervals(drawing, traceIndex.stateIntervals).flatMap((number) => {
     const interval = traceIndex.states[number]!;
     const row = findRow(drawing, interval);
-    // A band without a name would seem to continue the previous state.
-    if (!row || (interval.stance === 'follows' && interval.states.length === 0)) return [];
+    if (!row || (isNameless(interval) && !lanes.has(row.lane))) return [];
     const isSlim = interval.stance === 'follows' && !lanes.has(row.lane);
     const own = isSlim
       ? { y: row.y, half: Math.min(row.half, isTight ? STRIPE_HALF : TEXT_HALF) }

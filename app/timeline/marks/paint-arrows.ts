@@ -2,7 +2,7 @@
 import { drawLabel, fillBox, fillPath, strokePath } from '../../model/canvas/brush.ts';
 import type { Brush, Pen } from '../../model/canvas/brush.ts';
 import { OPACITY } from '../../model/canvas/emphasis.ts';
-import { arrowHead, between, distance, line } from '../../model/canvas/geometry.ts';
+import { arrowHead, between, clipX, distance, line } from '../../model/canvas/geometry.ts';
 import type { Label, Point } from '../../model/canvas/geometry.ts';
 import { labelBox } from '../../model/canvas/label-placer.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
@@ -40,8 +40,17 @@ export function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): vo
 export function paintArrowLabel(brush: Brush, arrow: ArrowMark, palette: Palette): void {
   brush.globalAlpha = arrow.weight === 'dim' ? 0.5 : 1;
   const color = arrowColor(arrow, palette);
+  if (arrow.label) clearLine(brush, arrow, arrow.label, palette);
   drawLabel(brush, arrow.label, { face: 'words', color, halo: palette.paper });
   brush.globalAlpha = 1;
+}
+
+/** A flat arrow would show between the words of a label that lies on it. */
+function clearLine(brush: Brush, { points }: ArrowMark, label: Label, palette: Palette): void {
+  const { left, right, top, bottom } = labelBox(label.text, 'words', label);
+  const behind = clipX(points, left, right);
+  if (behind.length < 2 || behind.some(({ y }) => y < top || y > bottom)) return;
+  strokePath(brush, behind, { color: palette.paper, width: 4 });
 }
 
 function arrowColor({ shape, isError }: ArrowMark, palette: Palette): string {

@@ -39,6 +39,7 @@ const COST = {
   smaller: 14,
   secondLine: 16,
   crossing: 110,
+  adjoining: 130,
   nearOtherLane: 70,
   passedLane: 250,
   max: 900,
@@ -66,6 +67,7 @@ const OFFSETS = [0, -GAP, 14, 32, 56, 84, -GAP - STEP_RADIUS]
 /** A caption with no free place is omitted. The last steps matter most, so they choose first. */
 export function placeSteps(drawing: Drawing, targets: readonly StepTarget[]): StepPlace[] {
   const places: StepPlace[] = [];
+  const listCaptions = (): Box[] => places.flatMap(({ caption }) => caption ?? []);
   const listTaken = (own: number): Box[] =>
     places.flatMap((place, index) => (index === own ? [] : listBoxes(place)));
   for (const target of targets) {
@@ -74,7 +76,8 @@ export function placeSteps(drawing: Drawing, targets: readonly StepTarget[]): St
   }
   for (const [index, target] of [...targets.entries()].reverse()) {
     if (target.label)
-      places[index] = findPlace(drawing, target, listTaken(index)) ?? places[index]!;
+      places[index] =
+        findPlace(drawing, target, listTaken(index), listCaptions()) ?? places[index]!;
   }
   for (const box of listTaken(-1)) drawing.placer.block(box);
   return places;
@@ -93,7 +96,12 @@ function listBoxes({ disc, caption }: StepPlace): Box[] {
   return caption ? [own, widen(caption, GAP)] : [own];
 }
 
-function findPlace(drawing: Drawing, target: StepTarget, taken: readonly Box[]): StepPlace | null {
+function findPlace(
+  drawing: Drawing,
+  target: StepTarget,
+  taken: readonly Box[],
+  captions: readonly Box[] = [],
+): StepPlace | null {
   const { area } = drawing.plot;
   const { radius } = target;
   const nearby = listCrossingPaths(drawing, boxAround(target, REACH.width, REACH.height));
@@ -101,7 +109,14 @@ function findPlace(drawing: Drawing, target: StepTarget, taken: readonly Box[]):
     if (!drawing.placer.isFree(box)) return Infinity;
     const padded = widen(box, margin);
     for (const other of taken) if (overlaps(other, padded)) return Infinity;
-    let cost = 0;
+    // Two captions above each other would read as one sentence.
+    const tall = {
+      left: box.left,
+      right: box.right,
+      top: box.top - margin,
+      bottom: box.bottom + margin,
+    };
+    let cost = captions.some((other) => overlaps(other, tall)) ? COST.adjoining : 0;
     for (const path of nearby) {
       if (crossesBox(path, box)) cost += COST.crossing;
       if (cost >= most) return Infinity;

@@ -81,9 +81,9 @@ export function selectOverview(
   for (const round of [...results, ...listElections(trace, folding, rounds)]) {
     if (draft.hasRoom()) draft.complete(round);
   }
-  // A message from before the window would be only the tip of an arrow.
+  // A round from before the window would be only the tip of an arrow, or a reply to nothing.
   const others = omitRepeats(trace, folding, rounds, draft.has).filter(
-    ([first]) => trace.at(first!.span.sent) >= window.from,
+    ([first]) => trace.at((first!.request ?? first!).span.sent) >= window.from,
   );
   addOthers(draft, folding, others, spare);
   // If only a retry gets a reply, the drawn request would seem to have none.

@@ -38,6 +38,8 @@ const SHARED_BUDGET = { arrows: 10, crossings: 4, passes: 12 } as const;
 const KEY_BUDGET = { arrows: 28, crossings: 7, passes: Infinity } as const;
 /** Numbers of earlier messages to try as context, if those since the previous step do not fit. */
 const CONTEXT = [8, 4, 2] as const;
+/** Context that spans more messages than this, folded or not, has little to do with the step. */
+const MAX_IN_CONTEXT = 60;
 
 export function selectMessages(traceIndex: TraceIndex, subject: FrameSubject): MessageSelection {
   const { trace } = traceIndex;
@@ -73,6 +75,7 @@ function selectWidest(
     .sort((a, b) => b - a);
   // The window is the widest one in which all messages fit, or else that of the required ones.
   for (const from of [since, ...CONTEXT.flatMap((count) => sends[count - 1] ?? [])]) {
+    if (required.length > 0 && traceIndex.messages.count(from, near) > MAX_IN_CONTEXT) continue;
     const wide = select(traceIndex, subject, required, from);
     if (wide.isComplete) return wide;
   }
@@ -118,12 +121,14 @@ function select(
     listCausesIn(traceIndex, messages, isInWindow);
   const wanted = required.filter(isInWindow);
   const key = wanted.filter((message) => add([message], KEY_BUDGET));
-  for (const cause of listCauses(key)) if (!isPast(cause) && !add([cause])) break;
+  // A cause from before the window lacks its own cause, and so stays faint.
+  const isRecent = (one: MessageSpan): boolean => !isPast(one) && trace.at(one.sent) >= from;
+  for (const cause of listCauses(key)) if (isRecent(cause) && !add([cause])) break;
   const others = listCandidates(traceIndex, subject, from);
   const recent = others.filter((message) => !isPast(message));
   const withCauses = (group: readonly MessageSpan[]): MessageSpan[] => [
     ...group,
-    ...listCauses(group).filter((cause) => !isPast(cause)),
+    ...listCauses(group).filter(isRecent),
   ];
   const isComplete = add(withCauses(recent));
   if (!isComplete) {

@@ -13,7 +13,7 @@ import {
   type BlockedInterval,
 } from '../../../model/trace-index/thread-activity.ts';
 import { paintOnLeader, placeAlongBox, placeInBox } from '../box-labels.ts';
-import { getLaneBoxes, type LaneBox } from '../lane-boxes.ts';
+import { getLaneBoxes, isNameless, type LaneBox } from '../lane-boxes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { contains, type Box, type Label } from '../../../model/canvas/geometry.ts';
 import { BAR, boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
@@ -125,6 +125,8 @@ function layOutStateBand(
   { row, box, interval }: LaneBox<StateInterval>,
   named: NamedSoFar,
 ): BandMark {
+  // It is only the ground for the lane's values.
+  if (isNameless(interval)) return { ...box, tone: 'state', term: null, stance: null, label: null };
   const { term, stance, states } = interval;
   const { guide } = drawing.traceIndex.trace.data;
   const words = guide?.words;

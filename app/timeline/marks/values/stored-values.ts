@@ -22,7 +22,12 @@ import {
   type Point,
 } from '../../../model/canvas/geometry.ts';
 import { termColors, type Palette, type TermColors } from '../../../model/canvas/palette.ts';
-import { findFirst, labelBox, type LabelAnchor } from '../../../model/canvas/label-placer.ts';
+import {
+  countFitting,
+  findFirst,
+  labelBox,
+  type LabelAnchor,
+} from '../../../model/canvas/label-placer.ts';
 import { getFigure } from '../../../model/figure/figure.ts';
 import { listFinalValues } from '../../../model/figure/final-values.ts';
 import { isReadValue, listNotableChanges } from '../../../model/figure/notable-changes.ts';
@@ -34,7 +39,7 @@ import { getArrowLayout } from '../arrow-layout.ts';
 import { findFinalColumn } from './final-values.ts';
 import { addLaterValues } from './later-values.ts';
 import { findLeaderBehind, paintOnLeader, placeAlongBox, placeInBox } from '../box-labels.ts';
-import { getLaneBoxes, type LaneBox } from '../lane-boxes.ts';
+import { getLaneBoxes, PADDING, type LaneBox } from '../lane-boxes.ts';
 
 export interface StoredValueMark extends Box {
   readonly text: string;
@@ -245,12 +250,23 @@ function placeLabel(
   const [texts, change] = listTexts(drawing, interval);
   const wanted = { texts: [...new Set(texts)].filter(Boolean), face: 'value' } as const;
   const bare = isNamed && interval.fields.length === 1 ? [`= ${interval.fields[0]!.value}`] : [];
+  const cut =
+    isOneOfFew(drawing, interval) && !column ? abbreviate(drawing, box, interval.brief) : [];
   const inside =
     placeInBox(drawing, room, { ...wanted, texts: [...wanted.texts, ...bare] }) ??
     (isStepChange(drawing, interval.step) ? null : placeAlongBox(drawing, room, wanted)) ??
-    placeInBox(drawing, room, { ...wanted, mayCross: true });
+    placeInBox(drawing, room, { ...wanted, texts: [...wanted.texts, ...cut], mayCross: true });
   if (inside || isNeeded(drawing, interval)) return inside ?? placeBeside(drawing, box, change);
   return isOneOfFew(drawing, interval) ? placeBeside(drawing, box, interval.brief, 0) : null;
+}
+
+const MIN_LETTERS = 3;
+
+/** Cuts a word to its box. A cut number or list would be another value. */
+function abbreviate({ plot }: Drawing, { left, right }: Box, word: string): string[] {
+  const room = Math.min(right, plot.area.right) - left - 2 * PADDING;
+  const letters = countFitting(word, 'value', room) - 1;
+  return letters >= MIN_LETTERS && /^\p{L}+$/u.test(word) ? [`${word.slice(0, letters)}…`] : [];
 }
 
 /** Distances from a band's edge to a label's centre. A negative one is above the band. */

@@ -1,0 +1,136 @@
+/** Figures that could suggest something false, as the page lays them out. */
+import { expect, it } from 'vitest';
+import { getFigure } from '../model/figure/figure.ts';
+import { getExchanges } from '../model/figure/fold/exchanges.ts';
+import { getFrames } from '../model/figure/frames/frames.ts';
+import { openFrame } from '../model/figure/frames/open-frame.ts';
+import { getDiagramSettings } from '../model/run/diagram-settings.ts';
+import { getTraceIndex } from '../model/trace-index/trace-index.ts';
+import { crossesBox } from '../model/canvas/geometry.ts';
+import { SAMPLE, sampleRun } from '../testing/sample-run.ts';
+import { computeLayout } from './layout.ts';
+import { DEFAULT_DISPLAY } from './plot/drawing.ts';
+import { SCENARIOS } from '../../scenarios/all.ts';
+import { shrink } from '../../sim-core/explore/shrink.ts';
+import { findDecidingStep } from '../model/run/opening-step.ts';
+
+const FIGURE_8 = { scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 12 };
+
+it('starts a message from before a frame on its sender’s lane', () => {
+  const early = drawFrames(sampleRun(FIGURE_8)).flatMap(({ arrows, plot, trace }) =>
+    arrows
+      .filter(({ sent, until }) => trace.at(sent) < plot.view.from && until >= 0)
+      .map(({ sent, points: [start] }) => ({ start, row: plot.rowOf(sent), area: plot.area })),
+  );
+  expect(early).not.toEqual([]);
+  for (const { start, row, area } of early) {
+    expect(start.x).toBeGreaterThanOrEqual(area.left);
+    expect(Math.abs(start.y - row.y)).toBeLessThanOrEqual(row.half + 3);
+  }
+});
+
+it('draws the replies that a frame’s requests have got', () => {
+  for (const { trace, find } of drawFrames(
+    sampleRun({ scenario: 'raft/election', variant: 'nearly-equal', seed: 77 }),
+  )) {
+    const { near, faint } = getFigure(trace);
+    const replies = [...near]
+      .flatMap((sent) => find(sent).sequels)
+      .filter(({ request, span }) => request && span.fate === 'delivered');
+    expect([...near, ...faint]).toEqual(
+      expect.arrayContaining(replies.map(({ span }) => span.sent)),
+    );
+  }
+});
+
+it('lets no message pass through the partition that holds it', () => {
+  const run = sampleRun({ scenario: 'ring/false-suspicion', variant: 'lease', seed: 4 });
+  const {
+    arrows,
+    partitions: [strip],
+    trace,
+  } = drawFrames(run)[2];
+  const held = arrows.filter(({ sent, end }) => trace.event(sent).peer === 'A' && end === 'head');
+  expect(held).not.toEqual([]);
+  expect(
+    held.filter(({ points }) => crossesBox(points, { ...strip, right: strip.right - 1 })),
+  ).toEqual([]);
+});
+
+it.each([
+  ['the-advice', 8527, ['A']],
+  ['repeated', 1690, []],
+])('ends the ring’s figure %s with a band only on stopped members', (variant, seed, stopped) => {
+  const { bands, plot } = draw(sampleRun({ scenario: 'ring/lost-release', variant, seed }));
+  const last = bands.filter(({ right }) => right > plot.area.right);
+  const rows = plot.rows.filter(({ y }) => last.some(({ top, bottom }) => top < y && y < bottom));
+  expect(rows.map(({ name }) => name).filter((name) => name !== 'Master')).toEqual(stopped);
+});
+
+it('tells the terms of the ring’s Raft servers from its epochs', () => {
+  const { bands } = draw(sampleRun({ scenario: 'ring/master-dies', variant: 'on-raft', seed: 4 }));
+  expect(bands.map(({ label }) => label?.text)).toEqual(
+    expect.arrayContaining(['leader, term 1', 'phase 1, epoch 1']),
+  );
+});
+
+it('marks the end of a value that is cleared, and of no other', () => {
+  const listEnds = (spec) => new Set(draw(sampleRun(spec)).held.map(({ isCleared }) => isCleared));
+  expect(
+    listEnds({ scenario: 'raft/duplicate-command', variant: 'session', seed: 2640 }),
+  ).toContain(true);
+  expect(listEnds({ scenario: 'raft/expired-session', variant: 'by-the-log', seed: 2 })).toEqual(
+    new Set([false]),
+  );
+});
+
+it('names a value that is too brief for a label in its box', () => {
+  const { held } = draw(
+    sampleRun({ scenario: 'store/put-versus-update', variant: 'both-update', seed: 23 }),
+  );
+  expect(held.map(({ label }) => label?.text)).toEqual(['roadster', 'car = sedan']);
+});
+
+it('folds a long counterexample around its fault, and blames no bystander', () => {
+  const spec = {
+    ...SAMPLE,
+    scenario: 'rpc/should-you-use-this',
+    variant: 'req-and-rep',
+    seed: 8857,
+  };
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === spec.scenario);
+  const run = sampleRun(shrink(scenario, spec).value.spec);
+  const { steps, arrows, leftOut } = draw(run);
+  expect(steps.map(({ step }) => [step.number, step.label])).toEqual([
+    [21, 'Starts call'],
+    [22, 'The connection breaks'],
+    [62, undefined],
+  ]);
+  expect(arrows.filter(({ end, isKey }) => end === 'lost' && isKey)).toHaveLength(1);
+  expect(leftOut).toContain('messages folded');
+  expect(findDecidingStep(run)).toBe(21);
+});
+
+it.each([
+  ['kvs/watch-chaining', 'chained', 28, 'Too late: two states missed'],
+  ['raft/leader-in-the-minority', 'keeps-on', 1, '3 of 5: committed'],
+])('finds the step that decides %s', (scenario, variant, seed, label) => {
+  const run = sampleRun({ scenario, variant, seed });
+  expect(getFigure(run.trace).steps[findDecidingStep(run) - 1].label).toBe(label);
+});
+
+function draw(run, { trace, spans } = run) {
+  const view = getFigure(trace).window;
+  const plot = { width: 1024, height: 530, gutter: 80, furniture: 'whole', axis: 'story', view };
+  const display = { ...DEFAULT_DISPLAY, options: getDiagramSettings(run), showsSteps: true };
+  const traceIndex = getTraceIndex(trace, spans);
+  return {
+    ...computeLayout(traceIndex, plot, display),
+    trace,
+    find: getExchanges(traceIndex).find,
+  };
+}
+
+function drawFrames(run) {
+  return getFrames(run).map((frame) => draw(run, openFrame(run, frame)));
+}
