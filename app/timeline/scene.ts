@@ -12,8 +12,15 @@ import { batches } from './marks/batches.ts';
 import { breaks } from './marks/axis/breaks.ts';
 import { compressions } from './marks/axis/compressions.ts';
 import { cones } from './marks/cones.ts';
-import { causes, culprit, cycle, logNotes, previousRun, spanBars } from './marks/deferred.ts';
-import { races } from './marks/races/races.ts';
+import {
+  causes,
+  culprit,
+  cycle,
+  logNotes,
+  previousRun,
+  spanBars,
+  races,
+} from './marks/deferred.ts';
 import { overview } from './marks/overview/overview.ts';
 import { decided } from './marks/decided.ts';
 import { divergence } from './marks/divergence.ts';

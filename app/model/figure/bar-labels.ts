@@ -5,7 +5,7 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { countFitting } from '../canvas/label-placer.ts';
 import { getOperationLabels } from '../text/labels.ts';
-import { shorten } from '../text/recorded-sentences.ts';
+import { shorten } from '../text/shorten.ts';
 
 /** Characters that a label keeps in a narrow bar, and that the Labels axis makes room for. */
 const MAX_LENGTH = { label: 26, transaction: 64, key: 12 } as const;

@@ -3,12 +3,9 @@
  * are shown as they are, and long ones are cut.
  */
 import type { Json } from '../../../sim-core/base/json.ts';
-import { printable } from '../../../sim-core/base/quoted.ts';
 import type { DisplayEvent } from '../../../sim-core/trace/trace.ts';
 import { formatValue, getFields } from './format-data.ts';
-
-/** Maximum length of a value in a sentence. A log line may be twice as long. */
-const MAX_VALUE_LENGTH = 80;
+import { MAX_VALUE_LENGTH, shorten } from './shorten.ts';
 
 /**
  * Returns null for an event that reads the same as in a simulated run.
@@ -54,13 +51,6 @@ export function formatRecordedCall(
 export function formatRecordedResult({ data }: DisplayEvent): string | null {
   const { value } = getFields(data);
   return value === undefined ? null : formatRawValue(value ?? 'nil') || '""';
-}
-
-/** Cuts a text to one line of at most `limit` characters. */
-export function shorten(text: string, limit = MAX_VALUE_LENGTH): string {
-  // The cut must not split a surrogate pair.
-  const start = text.slice(0, limit - 1).replace(/[\ud800-\udbff]$/, '');
-  return printable((text.length > limit ? `${start}…` : text).replace(/[\t\n\r]+/g, ' '));
 }
 
 /** Formats a record's fields, including those that are null: "key 2, value null". */

@@ -13,7 +13,6 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { goTo, START } from '../../session/player.ts';
 import { hasNodeStates, hasTopology, listTabs, tabTitle } from '../../session/tabs.ts';
 import { describeVerdict, formatMarkLabel, labelVerdict } from '../../model/text/claim-text.ts';
-import { shorten } from '../../model/text/recorded-sentences.ts';
 import { describeEvent, describeTimedEvent } from '../../model/text/sentences.ts';
 import { listReasons } from '../../model/trace-index/causes.ts';
 import { findWaits } from '../../model/trace-index/waits.ts';
@@ -22,6 +21,7 @@ import { parseQuery } from '../tables/query.ts';
 import { startSearch, validateQuery } from '../tables/search.ts';
 import { getRecordedDetails } from './about/recorded-rows.ts';
 import { getNodeCaption } from '../topology/node-text.ts';
+import { shorten } from '../../model/text/shorten.ts';
 
 describe('a history with logical time', () => {
   const values = Array.from({ length: 878 }, (_, index) => 1000 + index);

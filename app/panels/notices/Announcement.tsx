@@ -14,7 +14,7 @@ import {
   describeVerdictFully,
 } from '../../model/text/claim-text.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
-import { shorten } from '../../model/text/recorded-sentences.ts';
+import { shorten } from '../../model/text/shorten.ts';
 
 export function Announcement({ run }: { readonly run: OpenRecording }) {
   const selected = useStore(player, ({ selected: event, playing }) => (playing ? null : event));

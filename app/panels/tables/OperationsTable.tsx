@@ -23,12 +23,9 @@ import { PHONE, useMedia } from '../../ui/page/use-media.ts';
 import { getContent, hasLogicalTime } from '../../../sim-core/trace/annotations.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { tabTitle } from '../../session/tabs.ts';
-import {
-  formatRecordedCall,
-  formatRecordedResult,
-  shorten,
-} from '../../model/text/recorded-sentences.ts';
+import { formatRecordedCall, formatRecordedResult } from '../../model/text/recorded-sentences.ts';
 import { formatStep, formatTraceTime, getKnownDuration } from '../../model/text/trace-time.ts';
+import { shorten } from '../../model/text/shorten.ts';
 
 const [START, DURATION, CLIENT, CALL, OUTCOME] = [
   'Start',

@@ -4,9 +4,9 @@ import { boxAround, type Box, type Label, type Point } from '../../model/canvas/
 import { textWidth } from '../../model/canvas/label-placer.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { formatMarkLabel } from '../../model/text/claim-text.ts';
-import { shorten } from '../../model/text/recorded-sentences.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { getBars } from './bars.ts';
+import { shorten } from '../../model/text/shorten.ts';
 
 export interface CulpritMark {
   readonly frame: Box;

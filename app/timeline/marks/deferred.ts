@@ -9,6 +9,7 @@ import type { spanBars as SpanBars } from './spans/span-bars.ts';
 import type { findEventY as FindEventY } from './spans/span-rows.ts';
 import type { causes as Causes } from './causes.ts';
 import type { previousRun as PreviousRun } from './previous-run.ts';
+import type { races as Races } from './races/races.ts';
 
 export const installed: {
   culprit?: typeof Culprit;
@@ -18,6 +19,7 @@ export const installed: {
   findEventY?: typeof FindEventY;
   causes?: typeof Causes;
   previousRun?: typeof PreviousRun;
+  races?: typeof Races;
 } = {};
 
 export const culprit: typeof Culprit = {
@@ -68,6 +70,16 @@ export const previousRun: typeof PreviousRun = {
   paint: (...args) => installed.previousRun?.paint(...args),
   get legend() {
     return installed.previousRun?.legend ?? [];
+  },
+};
+
+export const races: typeof Races = {
+  layOut: (drawing) => installed.races?.layOut(drawing) ?? { diamonds: [], brackets: [] },
+  paint: (...args) => installed.races?.paint(...args),
+  paintWords: (...args) => installed.races?.paintWords(...args),
+  raceAt: (...args) => installed.races?.raceAt(...args) ?? null,
+  get legend() {
+    return installed.races?.legend ?? [];
   },
 };
 

@@ -10,7 +10,6 @@ import {
   drawLabel,
   type Brush,
 } from '../../model/canvas/brush.ts';
-import { shorten } from '../../model/text/recorded-sentences.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { contains, line, type Box, type Label, type Point } from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
@@ -19,6 +18,7 @@ import { findFirst, labelBox, CHARACTER_WIDTH } from '../../model/canvas/label-p
 import { asPartition, getStrips, type PartitionStrip } from '../plot/partition-strips.ts';
 import { placeAlongBox } from './box-labels.ts';
 import { listClearSpots } from './clear-spots.ts';
+import { shorten } from '../../model/text/shorten.ts';
 
 export interface PartitionMark extends Box {
   readonly event: number;

@@ -1,8 +1,8 @@
 /** Long texts and long lists. Their start is shown, and the rest on request. */
 import { useState, type ReactNode } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
-import { shorten } from '../../../model/text/recorded-sentences.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
+import { shorten } from '../../../model/text/shorten.ts';
 
 const MAX_TEXT_LENGTH = 300;
 const PAGE_SIZE = 50;

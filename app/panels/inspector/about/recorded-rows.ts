@@ -12,10 +12,11 @@ import {
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { formatValue } from '../../../model/text/format-data.ts';
-import { formatRawValue, shorten } from '../../../model/text/recorded-sentences.ts';
+import { formatRawValue } from '../../../model/text/recorded-sentences.ts';
 import { describeEvent } from '../../../model/text/sentences.ts';
 import { formatTraceTime, getKnownDuration } from '../../../model/text/trace-time.ts';
 import { getEventDetails, row, type DetailGroup, type DetailRow } from './rows.ts';
+import { shorten } from '../../../model/text/shorten.ts';
 
 /** Returns the details of any event. An event without annotations has those of a simulated run. */
 export function getRecordedDetails(run: OpenRecording, event: number): readonly DetailGroup[] {

@@ -12,11 +12,11 @@ import { distance, distanceTo, overlaps } from '../../../model/canvas/geometry.t
 import type { Box, Label, Point, Polyline } from '../../../model/canvas/geometry.ts';
 import { textWidth } from '../../../model/canvas/label-placer.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
-import { shorten } from '../../../model/text/recorded-sentences.ts';
 import type { DisplayState, Drawing } from '../../plot/drawing.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
 import { barBox, getBarLevel } from '../../plot/row-layout.ts';
 import { routeArrow, type CycleNode, type Surroundings } from './route.ts';
+import { shorten } from '../../../model/text/shorten.ts';
 
 export interface CycleMark {
   readonly transactions: readonly TransactionMark[];

@@ -10,10 +10,10 @@ import {
   CHARACTER_WIDTH,
   textWidth,
 } from '../../../model/canvas/label-placer.ts';
-import { shorten } from '../../../model/text/recorded-sentences.ts';
 import { getNotes } from '../../plot/notes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/row-layout.ts';
+import { shorten } from '../../../model/text/shorten.ts';
 
 interface Anchor {
   readonly x: number;

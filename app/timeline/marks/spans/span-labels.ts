@@ -11,11 +11,11 @@ import {
   CHARACTER_WIDTH,
 } from '../../../model/canvas/label-placer.ts';
 import type { LabelAnchor } from '../../../model/canvas/label-placer.ts';
-import { shorten } from '../../../model/text/recorded-sentences.ts';
 import { hasFailed } from '../../../model/trace-index/spans/span-tree.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { PITCH, type SpanBox } from './span-rows.ts';
 import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
+import { shorten } from '../../../model/text/shorten.ts';
 
 const PADDING = 4;
 /** Room for the mark of a moved span. */
