@@ -13,6 +13,7 @@ import { DEFAULT_DISPLAY } from './plot/drawing.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { shrink } from '../../sim-core/explore/shrink.ts';
 import { findDecidingStep } from '../model/run/opening-step.ts';
+import { layOutLaneLogs } from './logs/lane-logs.ts';
 
 const FIGURE_8 = { scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 12 };
 
@@ -117,6 +118,38 @@ it.each([
 ])('finds the step that decides %s', (scenario, variant, seed, label) => {
   const run = sampleRun({ scenario, variant, seed });
   expect(getFigure(run.trace).steps[findDecidingStep(run) - 1].label).toBe(label);
+});
+
+it('numbers a call’s tries from its first, wherever the frame starts', () => {
+  const run = sampleRun({ scenario: 'raft/stale-read', variant: 'lease-restart', seed: 412 });
+  const tries = drawFrames(run).flatMap(({ arrows }) =>
+    arrows.filter((one) => one.repeats?.attempt),
+  );
+  const { find } = draw(run);
+  const numbers = tries.map(({ sent }) => find(sent).series.indexOf(find(sent)) + 1);
+  expect(Math.max(...numbers)).toBeGreaterThan(5);
+  expect(tries.map(({ repeats }) => Number(repeats.attempt.split(' ')[1]))).toEqual(numbers);
+});
+
+it('folds a server’s nested poll with the client’s repeated one', () => {
+  const { arrows, trace } = draw(
+    sampleRun({ scenario: 'queries/run-poll-get', variant: 'one-backend', seed: 5150 }),
+  );
+  const count = (from, to) =>
+    arrows.filter(({ sent }) => trace.event(sent).node === from && trace.event(sent).peer === to)
+      .length;
+  expect(count('C', 'FlowAPI')).toBe(4);
+  expect(count('FlowAPI', 'A')).toBeLessThanOrEqual(5);
+});
+
+it('says where a log ends if no column shows it', () => {
+  const { trace } = sampleRun({
+    scenario: 'raft/recovery',
+    variant: 'snapshot-and-log',
+    seed: 6150,
+  });
+  const { logs } = layOutLaneLogs(trace, trace.lastBefore(getFigure(trace).window.until), 136);
+  expect(logs.map(({ ending }) => ending)).toEqual(['ends at #11', null, null]);
 });
 
 function draw(run, { trace, spans } = run) {

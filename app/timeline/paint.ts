@@ -28,6 +28,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.bars.paint,
   MARKS.spanBars.paint,
   MARKS.outages.paint,
+  MARKS.holdings.paintFrames,
   MARKS.annotations.paint,
   MARKS.past.paint,
   MARKS.steps.paintStems,

@@ -20,10 +20,10 @@ import {
   previousRun,
   spanBars,
   races,
+  divergence,
 } from './marks/deferred.ts';
 import { overview } from './marks/overview/overview.ts';
 import { decided } from './marks/decided.ts';
-import { divergence } from './marks/divergence.ts';
 import { dots } from './marks/dots.ts';
 import { drops } from './marks/drops.ts';
 import { executions } from './marks/executions.ts';

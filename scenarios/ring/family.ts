@@ -26,6 +26,7 @@ export const FAMILY: Family = {
       Record: 'job store',
       servers: 'Raft server',
     },
+    transport: ['SUBSCRIBE'],
     keeps: [{ shape: 'ring', master: 'master', member: 'member', title: 'Ring' }],
     steps: {
       ...RAFT_STEPS,

@@ -55,9 +55,23 @@ export function findImpliedMessages(traceIndex: TraceIndex, event: number): Mess
   const effects = isEnd || trace.kind(event) === 'send' ? [] : messages.filter(isEffect);
   const found =
     (isReaction ? undefined : messages.find(isServed)) ??
+    (isReaction ? undefined : findUnanswered(traceIndex, event)) ??
     effects.find((one) => !isRoutine(one)) ??
     effects.find((one) => !isBroadcast(one));
   return found ? findOwnMessages(traceIndex, found.span.from) : [];
+}
+
+/** Returns the last request that a call got through, if this event ends the call. */
+function findUnanswered(traceIndex: TraceIndex, event: number): Message | undefined {
+  const { trace, spans } = traceIndex;
+  const call = spans.operations.find(({ ended, outcome }) => ended === event && outcome !== 'ok');
+  if (!call) return undefined;
+  return getExchanges(traceIndex).messages.findLast((message) => {
+    const { sent, until, fate } = message.span;
+    const isOwn = call.begun < sent && until < event && trace.lane(sent) === call.lane;
+    const isOpen = !message.request && message.sequels.every(({ request }) => !request);
+    return isOwn && isOpen && fate === 'delivered' && trace.requestNumber(sent) > 0;
+  });
 }
 
 /** Follows causes back to a message and returns its number, or -1 if a timer comes first. */

@@ -16,6 +16,7 @@ const WEIGHT = {
   fault: 2,
   value: 0.5,
   role: 0.5,
+  held: 2,
   faint: 0.5,
 } as const;
 
@@ -49,11 +50,8 @@ const FREE_ROLES = 2;
 /** With more lanes, the boxes of their roles leave little room for labels. */
 const ROOMY_LANES = 7;
 
-export function measureLoad(
-  { states, trace }: TraceIndex,
-  selection: Selection,
-  spare: number,
-): number {
+export function measureLoad(traceIndex: TraceIndex, selection: Selection, spare: number): number {
+  const { states, trace } = traceIndex;
   const { near, faint, window } = selection;
   const roles = states.filter(({ term, strand, from }) => {
     return term !== null && strand === null && window.from < from && from <= window.until;
@@ -61,7 +59,9 @@ export function measureLoad(
   const ofRoles = WEIGHT.role * Math.max(0, roles.length - FREE_ROLES * trace.nodes.length);
   const ofLanes =
     roles.length > 0 ? WEIGHT.tightLane * Math.max(0, trace.nodes.length - ROOMY_LANES) : 0;
-  return LOAD.full - spare + near.size + WEIGHT.faint * faint.size + ofRoles + ofLanes;
+  const held = listSpans(traceIndex, near).filter(({ delays }) => delays.length > 0);
+  const ofArrows = near.size + WEIGHT.held * held.length + WEIGHT.faint * faint.size;
+  return LOAD.full - spare + ofArrows + ofRoles + ofLanes;
 }
 
 export function isOverloaded(traceIndex: TraceIndex, { near }: Selection, load: number): boolean {

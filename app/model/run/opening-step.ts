@@ -34,8 +34,9 @@ export function isCrowded({ trace }: FigureSource, isSmall = isPhone()): boolean
 export function findDecidingStep(run: FigureSource): number | null {
   const steps = getStorySteps(run);
   const race = getFigure(run.trace)?.race;
+  const request = (race?.kind === 'too early' ? race.first : race?.second) ?? Infinity;
   const step =
-    steps.find(({ event }) => race && event >= race.second) ??
+    steps.find(({ event }) => event >= request) ??
     steps.find(({ isViolation }) => isViolation) ??
     findWitnessEnd(run, steps) ??
     steps.at(-1);

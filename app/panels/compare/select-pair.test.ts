@@ -7,11 +7,8 @@ import { dropAt, sampleRun } from '../../testing/sample-run.ts';
 import { describeDivergence, listNamedEvents } from './describe-divergence.ts';
 import { getHalfSelection } from './select-pair.ts';
 import { alignLanes } from './arrange-pair.ts';
-import {
-  findOpeningFrame,
-  getPairedFrames,
-  planPairedPages,
-} from '../../session/compare/paired-frames.ts';
+import { getPairedFrames, planPairedPages } from '../../session/compare/paired-frames.ts';
+import { findOpeningFrame } from '../../session/compare/opening-frame.ts';
 
 const SPEC = { scenario: 'raft/leader-in-the-minority', variant: 'keeps-on', seed: 1 };
 const run = sampleRun(SPEC);

@@ -15,11 +15,12 @@ import { findStoryView, isStoryView } from '../../model/run/story-view.ts';
 import { getRunPair, listDifferences, nextDifference } from './pair.ts';
 import type { HalfName, RunDifference, RunPair } from './pair.ts';
 import { findSharedView, getMergedRun } from './shared-time-scale.ts';
-import { findFrameOfStep, findOpeningFrame, getPairedFrames } from './paired-frames.ts';
+import { findFrameOfStep, getPairedFrames } from './paired-frames.ts';
 import { NO_SELECTION } from '../story-steps.ts';
 import { diffSpecs, resolveComparedSpec, type ComparedSpec } from '../compared-spec.ts';
 import { installed, type PairView } from '../pair-view.ts';
 import { openRun, type OpenRecording, type OpenRun, hasSpec } from '../../model/run/open-run.ts';
+import { findOpeningFrame } from './opening-frame.ts';
 
 installed.comparison = { loadComparedRun, stopComparing, viewPair };
 

@@ -20,7 +20,6 @@ import type { Step } from '../../model/figure/steps.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { HALVES, type HalfName, type RunPair } from './pair.ts';
-import { findDecidingStep, isCrowded } from '../../model/run/opening-step.ts';
 
 export interface PairedFrame {
   /** Each run's part of the frame. It has no steps if the frame tells none of that run's. */
@@ -64,20 +63,6 @@ export function findFrameOfStep(pair: Runs, half: HalfName, step: number): numbe
     return parts[half].steps.some(({ number }) => number === step);
   });
   return index < 0 ? null : index + 1;
-}
-
-/** Returns the deciding frame if either run is crowded. A run with a violation decides. */
-export function findOpeningFrame(pair: RunPair): number | null {
-  if (!HALVES.some((half) => isCrowded(pair[half], true))) return null;
-  const half = HALVES.find((one) => pair[one].verdicts[0]?.tone === 'violated') ?? pair.looked;
-  const step = findDecidingStep(pair[half]);
-  const deciding = step === null ? null : findFrameOfStep(pair, half, step);
-  if (deciding === null) return null;
-  // A frame that says the same of both runs does not show how they differ.
-  const differing = getPairedFrames(pair).findIndex(({ sentences }, index) => {
-    return index + 1 >= deciding && sentences.some(({ upper, lower }) => !upper || !lower);
-  });
-  return differing < 0 ? deciding : differing + 1;
 }
 
 /** A frame that one run has on its own. */

@@ -66,14 +66,15 @@ interface LogProps {
 }
 
 const Log = memo(function Log({ log, columns }: LogProps) {
-  const { name, down, cells, snapshot, lost } = log;
-  const covered = snapshot?.columns ?? 0;
+  const { name, down, cells, snapshot, ending, lost } = log;
+  const covered = ending ? columns.length : (snapshot?.columns ?? 0);
   return (
     <>
       <span className={controls['hidden']}>
         {name}
         {down && ', down'}:
       </span>
+      {ending && <span className={styles['ending']}>{ending}</span>}
       {snapshot && <Snapshot {...snapshot} down={down} />}
       {columns.slice(covered).map((column, position) => (
         <Entry

@@ -39,6 +39,8 @@ export interface LaneLog {
   readonly snapshot: LaneSnapshot | null;
   /** Entries by column, or null where the log has none. */
   readonly cells: readonly (LogCell | null)[];
+  /** Says where the log ends, if all of it lies before the first column. */
+  readonly ending: string | null;
   /** Entries that the server has lost, newest last. */
   readonly lost: readonly LogLoss[];
 }
@@ -78,7 +80,10 @@ export function layOutLaneLogs(trace: Trace, event: number, width: number): Lane
   const first = lastColumn + 1 - columns.length;
   const logs = rows.map(({ lane, name, isDown, cells, snapshot }, row): LaneLog => {
     const shown = cells.slice(first, lastColumn + 1);
+    const last = Math.max(snapshot?.last ?? 0, indices[cells.findLastIndex(Boolean)] ?? 0);
+    const isBehind = last > 0 && first > 0 && last < indices[first]!;
     return {
+      ending: isBehind ? `ends at #${last}` : null,
       lane,
       name,
       down: isDown,

@@ -29,6 +29,7 @@ export function paintLaneLogs(
     write(brush, label, { ...soft, x: getLeft(column) + width / 2, y: top - 22 });
   });
   for (const { log, y } of placed) {
+    if (log.ending) write(brush, log.ending, { ...soft, align: 'left', x: LEFT_MARGIN, y });
     if (log.snapshot) {
       const { columns: covered, last, width } = log.snapshot;
       fillBox(brush, getBox(0, covered, y), palette.lane, ENTRY_RADIUS);

@@ -1,10 +1,11 @@
-/** The marks of “Why?”, of an edit and of races. The diagram reaches them through `deferred.ts`. */
+/** The marks of “Why?”, edits, comparisons and races. Their stand-ins are in `deferred.ts`. */
 import { installed } from './deferred.ts';
 import { causes } from './causes.ts';
 import { previousRun } from './previous-run.ts';
 import { races } from './races/races.ts';
+import { divergence } from './divergence.ts';
 
 export function installAnalysisMarks(): void {
-  const marks: typeof installed = { causes, previousRun, races };
+  const marks: typeof installed = { causes, previousRun, divergence, races };
   Object.assign(installed, marks);
 }

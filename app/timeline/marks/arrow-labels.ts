@@ -78,7 +78,12 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
     const group = `${groups.getKey(arrow)} ${texts[0]}`;
     if (named.has(group)) return;
     const isKey =
-      arrow.isKey || arrow.isEdited || isError || arrow.repeats || trace.data.isStepwise;
+      arrow.isKey ||
+      arrow.isEdited ||
+      arrow.delays.length > 0 ||
+      isError ||
+      arrow.repeats ||
+      trace.data.isStepwise;
     // A text that the figure already has is not worth a crossing, except on the evidence.
     const isRepeat = shown.has(texts[0]) && !arrow.repeats && !groups.isApart(arrow);
     if (isRepeat && !mustBeClear && front.length <= MAX_IMPROVED) return;
@@ -243,7 +248,7 @@ function listAnchors(
       onLine,
     ];
   }
-  const down = Math.sign(b.y - a.y) * (size / 2 + 3);
+  const down = (Math.sign(b.y - a.y) || 1) * (size / 2 + 3);
   return [
     { x, y: y - down, size, align: 'left' },
     { x, y: y + down, size, align: 'right' },

@@ -241,7 +241,7 @@ function findStopPoint(
   const at = drawing.traceIndex.trace.at(event);
   const strip = why === 'partition' ? findStripBetween(drawing, at, row, peer) : null;
   const y = strip ? nearSide(strip, start.y) : justShort(start.y, target);
-  return { x: drawing.plot.xOf(event), y };
+  return { x: Math.max(start.x, drawing.plot.xOf(event)), y };
 }
 
 /** Returns a y just short of the receiver's lane, to show that the message never arrived. */

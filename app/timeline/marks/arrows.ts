@@ -29,7 +29,9 @@ export const arrows = {
   },
 
   paint(brush: Brush, { arrows }: Arrows, palette: Palette): void {
-    for (const arrow of arrows) paintArrow(brush, arrow, palette);
+    // No other arrow may cover the cross of a loss.
+    for (const arrow of arrows) if (arrow.end !== 'lost') paintArrow(brush, arrow, palette);
+    for (const arrow of arrows) if (arrow.end === 'lost') paintArrow(brush, arrow, palette);
   },
 
   paintReasons(brush: Brush, { arrows }: Arrows, palette: Palette): void {

@@ -10,6 +10,7 @@ import type { findEventY as FindEventY } from './spans/span-rows.ts';
 import type { causes as Causes } from './causes.ts';
 import type { previousRun as PreviousRun } from './previous-run.ts';
 import type { races as Races } from './races/races.ts';
+import type { divergence as Divergence } from './divergence.ts';
 
 export const installed: {
   culprit?: typeof Culprit;
@@ -20,6 +21,7 @@ export const installed: {
   causes?: typeof Causes;
   previousRun?: typeof PreviousRun;
   races?: typeof Races;
+  divergence?: typeof Divergence;
 } = {};
 
 export const culprit: typeof Culprit = {
@@ -70,6 +72,14 @@ export const previousRun: typeof PreviousRun = {
   paint: (...args) => installed.previousRun?.paint(...args),
   get legend() {
     return installed.previousRun?.legend ?? [];
+  },
+};
+
+export const divergence: typeof Divergence = {
+  layOut: (drawing) => installed.divergence?.layOut(drawing) ?? null,
+  paint: (...args) => installed.divergence?.paint(...args),
+  get legend() {
+    return installed.divergence?.legend ?? [];
   },
 };
 

@@ -92,7 +92,7 @@ export function findCovered(drawing: Drawing, place: Box): 'box' | 'line' | 'not
 
 /** True if the drawing keeps its minor marks. Nothing says which ones matter in a recording. */
 export function showsDetails({ showsAll, traceIndex }: Drawing): boolean {
-  return showsAll || traceIndex.trace.data.annotations !== undefined;
+  return showsAll || !traceIndex.trace.data.guide;
 }
 
 /** Returns the longest visible intervals that are wide enough to see. */
@@ -230,14 +230,16 @@ function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateI
     const isSlim = interval.stance === 'follows' && !lanes.has(row.lane);
     const own = isSlim
       ? { y: row.y, half: Math.min(row.half, isTight ? STRIPE_HALF : TEXT_HALF) }
-      : row;
+      : showsDetails(drawing)
+        ? addRim(row)
+        : row;
     const box = intervalBox(drawing, own, interval, [interval.step, interval.endStep]);
     return { row, interval, box };
   });
   const fitting = all.map(({ row, interval, box }) => {
-    if (interval.term !== null) return true;
+    if (interval.term !== null || showsDetails(drawing)) return true;
     const name = interval.states.at(-1) ?? '';
-    const needed = showsDetails(drawing) ? 1 : textWidth(name, 'words') + 2 * PADDING;
+    const needed = textWidth(name, 'words') + 2 * PADDING;
     if (box.right - box.left < needed) return false;
     const room = (taken.get(row) ?? []).reduce((rest, { box: { left, right } }) => {
       return rest - Math.max(0, Math.min(right, box.right) - Math.max(left, box.left));

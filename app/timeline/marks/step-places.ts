@@ -46,7 +46,7 @@ const COST = {
 } as const;
 const COVER_COST = { nothing: 0, line: 45, box: 420 } as const;
 /** A narrow plot has no room for every caption, and keeps those that cover little. */
-const NARROW = { width: 400, maxCost: 200 } as const;
+const NARROW = { width: 400, maxCost: 320 } as const;
 /** The area around an event in which its caption can be. */
 const REACH = { width: 800, height: 320 } as const;
 /** Space between a disc and its event or caption. */

@@ -132,7 +132,7 @@ export const lesson: Lesson = {
   picture: {
     messages: ['RequestVoteReply'],
     holds: [
-      { name: 'last write', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
+      { name: 'last entry', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
   },
   measures: [LOG_RECOVERY_TIME, APPLIED_AGAIN],

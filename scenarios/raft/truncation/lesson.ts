@@ -131,7 +131,7 @@ export const lesson: Lesson = {
       { step: lost, caption: 'The new leader lacks a committed entry' },
     ],
     holds: [
-      { name: 'last write', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
+      { name: 'last entry', part: 'raft', path: ['log', '-1', 'command', 'command', 'value'] },
     ],
   },
   claims: [COMMITTED_ENTRY_LOST, A_COMMAND_COMMITS, ...SAFETY],

@@ -168,6 +168,7 @@ export const lesson: Lesson = {
           text: prose`A replied to *stop* and *new list* before it crashed, so the others are told
             to resume.`,
           label: 'A replied in time: B resumes',
+          messages: [{ ...replyArrives(2), peer: 'A' }],
           looksBeyond: true,
         },
       ],

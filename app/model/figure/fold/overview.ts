@@ -136,7 +136,12 @@ class Draft {
   /** Returns the folded messages that cause a drawn one. */
   listCauses(): Message[] {
     const causes = [...this.front, ...this.faint].flatMap(({ cause }) => cause ?? []);
-    return causes.filter((cause) => !this.has(cause));
+    const folded = new Set(causes.filter((cause) => !this.has(cause)));
+    // A waiting bar has a cause too.
+    for (const { request } of folded) {
+      if (request?.cause && !this.has(request.cause)) folded.add(request.cause);
+    }
+    return [...folded];
   }
 
   /** Adds all of the messages in front, or none. */
@@ -161,8 +166,8 @@ class Draft {
     const votes = needed
       .filter(({ span }) => this.folding.hasNews(span.until, VISIBLE))
       .flatMap((message) => listEarlierVotes(this.traceIndex.trace, message));
-    // One missing reply among many would seem not to have been sent.
-    const shown = round.length - needed.length === 1 ? round : [...needed, ...votes];
+    // One or two missing replies would seem not to have been sent.
+    const shown = round.length - needed.length <= 2 ? round : [...needed, ...votes];
     for (const one of addRequests(shown)) if (!this.has(one)) this.faint.add(one);
   }
 }
@@ -234,10 +239,17 @@ function omitRepeats(
       })
       .join();
   const seen = new Set(rounds.filter((round) => round.some(isDrawn)).map(identify));
+  const omitted = new Set<Message | undefined>();
   return rounds.filter((round) => {
-    const isRepeat = seen.has(identify(round));
+    // The requests that serve a repeated one are repeats too.
+    const isRepeat = seen.has(identify(round)) || omitted.has(round[0]!.cause);
     seen.add(identify(round));
-    return !round.some(isDrawn) && (!isRepeat || hasVisibleEffect(folding, round));
+    if (round.some(isDrawn)) return false;
+    if (!isRepeat || hasVisibleEffect(folding, round)) return true;
+    if (!isTransport(trace, round[0]!) || omitted.has(round[0]!.cause)) {
+      for (const message of round) omitted.add(message);
+    }
+    return false;
   });
 }
 

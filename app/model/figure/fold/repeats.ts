@@ -5,14 +5,15 @@ import type { TimeView } from '../../axis/view.ts';
 import { isBroadcast, type Message } from './exchanges.ts';
 import { overlaps } from './overview.ts';
 import { formatTimes } from '../../../../sim-core/base/format.ts';
+import { getWindow } from '../../axis/window.ts';
 
 export interface Repeats {
   /** The number of sends in view, including those that are drawn. */
   readonly times: number;
   /** The receiver, if the rest of the message's broadcast has another count. */
   readonly to: string | null;
-  /** Which try this one is, if the others went to other nodes too. */
-  readonly nth?: number;
+  /** Says which try this one is, if the others went to other nodes too. */
+  readonly attempt?: string;
 }
 
 /** Maximum number of a series' messages to read. It bounds the cost of a frame. */
@@ -45,15 +46,20 @@ export function countRepeats(
     const isRedirected = sends.some(
       (one) => trace.peerLane(one.span.sent) !== trace.peerLane(span.sent),
     );
-    const place = isRedirected && { nth: series.indexOf(message, first) - first + 1 };
+    // A live run's window may have lost the first tries.
+    const place = isRedirected && {
+      attempt: getWindow(trace)
+        ? `${times} tries in view`
+        : `try ${series.indexOf(message, first) + 1} of ${first + times}`,
+    };
     counts.set(span.sent, { times, to: to ?? null, ...place });
   }
   return counts;
 }
 
 /** Returns a message's labels with their count, from longest to shortest. */
-export function addCount(texts: readonly string[], { times, to, nth }: Repeats): string[] {
-  if (nth) return [`${texts.at(-1)}, try ${nth} of ${times}`];
+export function addCount(texts: readonly string[], { times, to, attempt }: Repeats): string[] {
+  if (attempt) return [`${texts.at(-1)}, ${attempt}`];
   const receiver = to === null ? '' : ` to ${to}`;
   return [
     `${texts.at(-1)}, sent${receiver} ${formatTimes(times)}`,

@@ -10,7 +10,7 @@ import { findStepMessages } from '../plan.ts';
 import { findHandlerStart, listHandlerSends, type Frame } from './frames.ts';
 import { listArrowSpans } from '../arrows.ts';
 import { fitsBudget, type Budget } from '../fold/budget.ts';
-import { getExchanges } from '../fold/exchanges.ts';
+import { getExchanges, type Message } from '../fold/exchanges.ts';
 import { getFolding } from '../fold/rule.ts';
 import { NEWS } from '../fold/news.ts';
 
@@ -121,8 +121,9 @@ function select(
     listCausesIn(traceIndex, messages, isInWindow);
   const wanted = required.filter(isInWindow);
   const key = wanted.filter((message) => add([message], KEY_BUDGET));
-  // A cause from before the window lacks its own cause, and so stays faint.
+  // A cause from before the window lacks its own cause, and stays faint unless it was delayed.
   const isRecent = (one: MessageSpan): boolean => !isPast(one) && trace.at(one.sent) >= from;
+  add(listCauses(key).filter(({ delays }) => delays.length > 0));
   for (const cause of listCauses(key)) if (isRecent(cause) && !add([cause])) break;
   const others = listCandidates(traceIndex, subject, from);
   const recent = others.filter((message) => !isPast(message));
@@ -144,14 +145,24 @@ function select(
     const spans = messages.map(({ span }) => span).filter((one) => isInWindow(one) && !isPast(one));
     add(withCauses(spans.filter(({ until }) => hasNews(until, NEWS.any))));
   }
+  // A vote or a value must not change for no reason.
+  const changing = recent.filter(({ until }) => hasNews(until, NEWS.value | NEWS.role));
+  add(withCauses(changing));
   // Half a round would mislead. Without its losses, a broadcast would seem to pass a partition.
   const rest = [...front]
     .flatMap(({ sent }) => find(sent) ?? [])
-    .flatMap(({ broadcast, sequels }) => [...broadcast, ...sequels.filter((one) => one.request)])
-    .flatMap(({ span }) => (span.until >= 0 && isInWindow(span) ? span : []));
-  const losses = rest.filter((one) => one.fate === 'lost' && !isPast(one));
+    .flatMap(({ broadcast, sequels }) => [...broadcast, ...sequels.filter(isEndedReply)])
+    .map(({ span }) => span)
+    .filter(isInWindow);
+  const losses = rest.filter((one) => one.fate === 'lost');
   add(losses, KEY_BUDGET);
-  const behind = [...wanted, ...rest, ...(earlier.length <= BUDGET.arrows ? earlier : [])];
+  add(rest.filter(({ until }) => until < 0));
+  const behind = [
+    ...wanted,
+    ...rest,
+    ...changing.slice(-BUDGET.arrows),
+    ...(earlier.length <= BUDGET.arrows ? earlier : []),
+  ];
   const faint = [...behind, ...listCauses([...front, ...behind])].filter((one) => !front.has(one));
   return { from, key, front: [...front], faint, isComplete };
 }
@@ -205,6 +216,10 @@ function listRelated(
   const siblings = candidates.filter(({ sent }) => senders.has(trace.cause(sent)));
   const lost = candidates.filter(({ fate }) => fate === 'lost').sort(bySendDescending);
   return [...[...drawn, ...siblings].map(withEffects), ...lost.slice(0, 3).map((one) => [one])];
+}
+
+function isEndedReply({ request, span }: Message): boolean {
+  return request !== undefined && span.until >= 0;
 }
 
 function bySendDescending(a: MessageSpan, b: MessageSpan): number {

@@ -13,7 +13,7 @@ import {
   type BlockedInterval,
 } from '../../../model/trace-index/thread-activity.ts';
 import { paintOnLeader, placeAlongBox, placeInBox } from '../box-labels.ts';
-import { getLaneBoxes, isNameless, type LaneBox } from '../lane-boxes.ts';
+import { getLaneBoxes, isNameless, showsDetails, type LaneBox } from '../lane-boxes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { contains, type Box, type Label } from '../../../model/canvas/geometry.ts';
 import { BAR, boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
@@ -141,7 +141,7 @@ function layOutStateBand(
   const full = hasShape ? [...withTerm, termName] : [...withTerm, ...names, termName];
   const wanted = { texts: isNew ? full : names, face: isLeader ? 'value' : 'words' } as const;
   const wider = { ...box, right: box.right + (isLeader ? LEADER_OVERHANG : 0) };
-  const mayLeave = (isLeader || stance === 'stands') && !row.folded;
+  const mayLeave = (isLeader || stance === 'stands' || showsDetails(drawing)) && !row.folded;
   const label =
     placeInBox(drawing, box, wanted) ?? (mayLeave ? placeAlongBox(drawing, wider, wanted) : null);
   if (label && !names.includes(label.text)) named.terms.set(row, term);

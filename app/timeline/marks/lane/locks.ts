@@ -31,6 +31,8 @@ export interface LockMarks {
 export interface LockHoldMark extends Box {
   readonly event: number;
   readonly isShared: boolean;
+  /** True if calls lie on the same lane. The hold is then a frame around them. */
+  readonly isFrame: boolean;
   readonly label: Label | null;
 }
 
@@ -59,13 +61,19 @@ export const holdings = {
   paint(brush: Brush, { holdings: { holdings, queue } }: LockLayer, palette: Palette): void {
     for (const box of holdings) {
       fillBox(brush, box, palette.accentSoft, 2);
-      if (!box.isShared) strokeBox(brush, box, { color: palette.accent, width: 1.4 }, 2);
+      if (!box.isShared) strokeBox(brush, box, { color: palette.ink, width: 1.4 }, 2);
     }
     for (const box of queue) {
       brush.globalAlpha = 0.5;
       hatch(brush, box, { color: palette.soft, width: 1 }, 4);
       brush.globalAlpha = 1;
       strokeBox(brush, box, { color: palette.soft, width: 1 }, 2);
+    }
+  },
+
+  paintFrames(brush: Brush, { holdings: { holdings } }: LockLayer, palette: Palette): void {
+    for (const box of holdings.filter(({ isFrame }) => isFrame)) {
+      strokeBox(brush, box, { color: palette.ink, width: 2, dash: box.isShared ? [2, 3] : [] }, 2);
     }
   },
 
@@ -86,7 +94,7 @@ export const holdings = {
     {
       kind: 'alone',
       label: 'exclusive lock',
-      swatch: [{ path: BAR, color: 'accent', fill: 'accentSoft' }],
+      swatch: [{ path: BAR, color: 'ink', fill: 'accentSoft' }],
       isPresent: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => !isShared),
       isLabelled: ({ holdings: { holdings } }) =>
         holdings.some(({ isShared, label }) => label !== null && !isShared),
@@ -125,10 +133,13 @@ function layOutHold(drawing: Drawing, { row, box, interval }: LaneBox<HoldInterv
   const by = holders.join(', ');
   // The lane's own name, or a value on the lane, already names the holder.
   const isNamed = by === row.name || getLaneBoxes(drawing).values.some((one) => one.row === row);
-  const texts = isNamed ? [] : [`${isShared ? 'shared' : 'held'} by ${by}`, by];
+  const isFrame = row.bars > 0;
+  // The node may only believe that it still holds the lock.
+  const own = isFrame && by === row.name ? ['critical section'] : [];
+  const texts = isNamed ? own : [`${isShared ? 'shared' : 'held'} by ${by}`, by];
   const wanted = { texts, face: 'words' } as const;
   const label = placeInBox(drawing, box, wanted) ?? placeAlongBox(drawing, box, wanted);
-  return { ...box, event, isShared, label };
+  return { ...box, event, isShared, isFrame, label };
 }
 
 const WAIT_HEIGHT = 6;

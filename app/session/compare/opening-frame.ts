@@ -1,0 +1,49 @@
+/** The frame on which a link to a crowded comparison opens. */
+import { getFigure } from '../../model/figure/figure.ts';
+import { openFrame } from '../../model/figure/frames/open-frame.ts';
+import { getStorySteps } from '../../model/figure/steps.ts';
+import { findDecidingStep, isCrowded } from '../../model/run/opening-step.ts';
+import type { Tone } from '../../model/text/tone.ts';
+import { HALVES, type HalfName, type RunPair } from './pair.ts';
+import {
+  findFrameOfStep,
+  getPairedFrames,
+  type PairedFrame,
+  type PairedSentence,
+} from './paired-frames.ts';
+
+/**
+ * Returns the first frame that tells what only one run does, from the deciding step of a violation
+ * on. Returns null unless a run is crowded.
+ */
+export function findOpeningFrame(pair: RunPair): number | null {
+  if (!HALVES.some((half) => isCrowded(pair[half], true))) return null;
+  const findHalf = (isBad: (tone: Tone) => boolean): HalfName | undefined =>
+    HALVES.find((one) => isBad(pair[one].verdicts[0]?.tone ?? 'holds'));
+  const harmed = findHalf((tone) => tone === 'violated') ?? findHalf((tone) => tone !== 'holds');
+  const half = harmed ?? pair.looked;
+  const step = findDecidingStep(pair[half]);
+  const deciding = step === null ? null : findFrameOfStep(pair, half, step);
+  if (deciding === null) return null;
+  const isOwn = ({ upper, lower }: PairedSentence): boolean => {
+    const { event, text, label, isViolation } = (upper ?? lower)!;
+    if (isViolation) return !upper || !lower;
+    // A partition is part of the setting.
+    if (pair[upper ? 'upper' : 'lower'].trace.lane(event) < 0) return false;
+    const others = getStorySteps(upper ? pair.lower : pair.upper);
+    return !others.some((other) => (other.label ?? other.text) === (label ?? text));
+  };
+  const differing = getPairedFrames(pair).findIndex(({ sentences }, index) => {
+    return (!harmed || index + 1 >= deciding) && sentences.some(isOwn);
+  });
+  const chosen = differing < 0 ? deciding : differing + 1;
+  const mustStep = HALVES.some((one) => isCrowded(pair[one]));
+  return mustStep || drawsBoth(pair, getPairedFrames(pair)[chosen - 1]!) ? chosen : null;
+}
+
+/** A frame with an empty half compares nothing, so a full overview is better. */
+function drawsBoth(pair: RunPair, { parts, view }: PairedFrame): boolean {
+  return HALVES.every((half) => {
+    return getFigure(openFrame(pair[half], parts[half], Math.ceil(view.from)).trace)!.near.size > 0;
+  });
+}
