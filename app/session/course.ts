@@ -5,11 +5,8 @@
 import { CARDS } from '../../scenarios/cards.ts';
 import type { LocatedBeat, RunPayload } from '../../sim-core/run/display-run.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
-import { startsWithQuestion } from '../../sim-core/spec/link.ts';
 import type { PartialSpec, RunSpec } from '../../sim-core/spec/spec.ts';
 import type { HiddenSection } from '../../sim-core/teaching/pack.ts';
-import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
-import { matchesProtocolStep, matchesStep } from '../../sim-core/teaching/match-step.ts';
 import { listNearestSteps, type StepRun } from '../../sim-core/teaching/match-step.ts';
 import { StoredValue } from '../ui/page/storage.ts';
 import { hasSpec } from '../model/run/open-run.ts';
@@ -141,46 +138,8 @@ export function findRunStop(spec: PartialSpec): CourseStop | undefined {
 }
 
 /** Lists the open course's steps that have this packed code. */
-function listCodeStops(code: string): readonly CourseStop[] {
+export function listCodeStops(code: string): readonly CourseStop[] {
   return course.getState().open?.stops.filter((stop) => hasCode(stop, code)) ?? [];
-}
-
-/** Returns the name of the open course's own lesson that asks about this run, or null. */
-export function findAnswerName(spec: RunSpec): string | null {
-  const stops = spec.code === undefined ? [] : listCodeStops(spec.code);
-  const asking = stops.filter((one) => !one.kind && matchesProtocolStep(spec, parseStopRun(one)));
-  return pickFollowed(asking)?.name ?? null;
-}
-
-/**
- * Handles a run that matches none of the open course's steps for its lesson. Returns the link of
- * such a step that is still unanswered, or null.
- */
-export function findMissedStep(spec: RunSpec, answers: readonly StudentAnswer[]): string | null {
-  if (spec.code !== undefined) return findMissedOwnLesson(spec, spec.code, answers);
-  const card = CARDS.find(({ id }) => id === spec.scenario);
-  const stops = course.getState().open?.stops.filter(({ lesson }) => lesson === card?.id) ?? [];
-  if (!card || stops.some((stop) => matchesStep(spec, parseStopRun(stop), card))) return null;
-  const lessonAnswers = answers.flatMap((one) =>
-    'lesson' in one && one.lesson === card.id ? [one] : [],
-  );
-  const missed = stops.find((stop) => {
-    const link = decodeLink(stop.href);
-    if (stop.kind || !link.ok || !startsWithQuestion(link.value)) return false;
-    return !lessonAnswers.some((answer) => matchesStep(answer, link.value.spec, card));
-  });
-  return missed?.href ?? null;
-}
-
-function findMissedOwnLesson(
-  spec: RunSpec,
-  code: string,
-  answers: readonly StudentAnswer[],
-): string | null {
-  if (findAnswerName(spec) !== null) return null;
-  const names = answers.flatMap((one) => ('protocol' in one ? [one.protocol] : []));
-  const missed = listCodeStops(code).find(({ kind, name = '' }) => !kind && !names.includes(name));
-  return missed?.href ?? null;
 }
 
 /**
@@ -246,7 +205,7 @@ function findStop(
 }
 
 /** Picks the first of the steps whose link is most like the one that was followed. */
-function pickFollowed(stops: readonly CourseStop[]): CourseStop | undefined {
+export function pickFollowed(stops: readonly CourseStop[]): CourseStop | undefined {
   const split = (href: string): string[] => href.split(/[?&]/);
   const fields = new Set(split(followed));
   const scores = stops.map(({ href }) => {
@@ -260,7 +219,7 @@ function hasCode({ href }: CourseStop, code: string): boolean {
 }
 
 /** The link was written from a validated course. */
-function parseStopRun({ href }: CourseStop): StepRun {
+export function parseStopRun({ href }: CourseStop): StepRun {
   const link = decodeLink(href);
   return link.ok ? link.value.spec : {};
 }

@@ -11,7 +11,7 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../model/run/arrangement.ts';
 import { HasActions, type MenuPlace } from './actions.ts';
 import type { TimelineProps } from './props.ts';
-import { listGroupEdits, moveLane } from './arranging.ts';
+import { listGroupEdits, moveLane } from './arranging/arranging.ts';
 import type { Scene } from './scene.ts';
 import type { Row } from './plot/row-layout.ts';
 import { findTerms } from '../model/text/terms.ts';

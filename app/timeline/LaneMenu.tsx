@@ -4,8 +4,9 @@ import { useRef } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../model/run/arrangement.ts';
 import { findTerms } from '../model/text/terms.ts';
-import { listGroupEdits, listLaneEdits } from './arranging.ts';
+import { listGroupEdits } from './arranging/arranging.ts';
 import styles from './lane-heads.module.css';
+import { listLaneEdits } from './arranging/lane-edits.ts';
 
 export interface LaneMenuProps {
   readonly lane: number;

@@ -11,7 +11,7 @@ import { load } from '../ui/page/loads.ts';
 import { formatTraceDuration } from '../model/text/trace-time.ts';
 import { Caption, HiddenNote } from './Caption.tsx';
 import { defaultArrangement, type Arrangement } from '../model/run/arrangement.ts';
-import { showAllLanes } from './arranging.ts';
+import { showAllLanes } from './arranging/arranging.ts';
 import { computeGutter } from './plot/gutter.ts';
 import { InsetSlot } from './insets/InsetSlot.tsx';
 import { computeLayout } from './layout.ts';

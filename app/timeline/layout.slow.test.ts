@@ -40,6 +40,8 @@ it('leaves a gap in a crashed node’s lane and labels network faults', async ()
     'paused',
     'clock or disk changed',
     'network change',
+    'event',
+    'start',
   ]);
 });
 
@@ -92,7 +94,7 @@ it('de-emphasises messages between servers when there are clients', () => {
   expect(quiet(['S1', 'S2'], { ms: 1, ...vote }, end)).toEqual([false]);
 });
 
-it('labels a state inside its box, where routine timers take no space', () => {
+it('labels a recording’s state above its box if timers fill the box', () => {
   const beats = Array.from({ length: 60 }, (_, i) => {
     return {
       ms: 2 * i,
@@ -104,7 +106,7 @@ it('labels a state inside its box, where routine timers take no space', () => {
   });
   const { bands } = scene(buildIndex(buildTrace(['S1', 'S2'], beats)));
   expect(bands.map(({ label, top }) => label && [label.text, label.y < top])).toEqual([
-    ['leader', false],
+    ['leader', true],
   ]);
 });
 
@@ -344,9 +346,11 @@ it('lists exactly the visible marks in the legend', () => {
     'partition',
     'call succeeded',
     'outcome unknown',
+    'event',
+    'start',
   ]);
   const early = scene(buildIndex(calls()), { from: 11_000, until: 19_000 });
-  expect(buildLegend(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok']);
+  expect(buildLegend(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok', 'event']);
 });
 
 it('does work proportional to the visible events, not to the length of the run', () => {

@@ -35,7 +35,7 @@ import { inbox } from './marks/lane/inbox.ts';
 import { lanes } from './marks/lane/lanes.ts';
 import { lasso } from './marks/axis/lasso.ts';
 import { leases } from './marks/strips/leases.ts';
-import { margin } from './marks/races/margin.ts';
+import { margin } from './marks/lane/margin.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/lane/outages.ts';
 import { past } from './marks/past.ts';

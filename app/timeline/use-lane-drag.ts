@@ -1,7 +1,7 @@
 /** Drag and drop for reordering lanes by their headers. */
 import { useRef, useState, type PointerEvent } from 'react';
 import type { Arrangement } from '../model/run/arrangement.ts';
-import { moveLaneBefore } from './arranging.ts';
+import { moveLaneBefore } from './arranging/arranging.ts';
 import { unmagnify } from '../ui/page/magnified.ts';
 import { capturePointer } from '../ui/page/capture-pointer.ts';
 import type { Row } from './plot/row-layout.ts';

@@ -6,6 +6,8 @@ import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { fitsBudget, type Budget } from './fold/budget.ts';
 import type { Selection } from './fold/overview.ts';
 import { listSpans } from './selection-demands.ts';
+import { getResources } from '../trace-index/resources.ts';
+import { hasCommands } from '../trace-index/logs/log-parts.ts';
 
 const WEIGHT = {
   step: 2,
@@ -16,6 +18,8 @@ const WEIGHT = {
   fault: 2,
   value: 0.5,
   role: 0.5,
+  logs: 4,
+  lock: 0.6,
   held: 2,
   faint: 0.5,
 } as const;
@@ -59,9 +63,11 @@ export function measureLoad(traceIndex: TraceIndex, selection: Selection, spare:
   const ofRoles = WEIGHT.role * Math.max(0, roles.length - FREE_ROLES * trace.nodes.length);
   const ofLanes =
     roles.length > 0 ? WEIGHT.tightLane * Math.max(0, trace.nodes.length - ROOMY_LANES) : 0;
+  const locks = getResources(traceIndex).holdingIntervals.count(window.from, window.until);
+  const ofLogs = hasCommands(trace) ? WEIGHT.logs : 0;
   const held = listSpans(traceIndex, near).filter(({ delays }) => delays.length > 0);
   const ofArrows = near.size + WEIGHT.held * held.length + WEIGHT.faint * faint.size;
-  return LOAD.full - spare + ofArrows + ofRoles + ofLanes;
+  return LOAD.full - spare + ofArrows + ofRoles + ofLanes + WEIGHT.lock * locks + ofLogs;
 }
 
 export function isOverloaded(traceIndex: TraceIndex, { near }: Selection, load: number): boolean {

@@ -22,7 +22,7 @@ import type { Step } from './steps.ts';
 import { addContext, addMargin } from './window.ts';
 import { demandForSelection, listSpans } from './selection-demands.ts';
 import { selectOverview, type Selection } from './fold/overview.ts';
-import { getFolding } from './fold/rule.ts';
+import { getFolding, isTransport } from './fold/rule.ts';
 import { demandForRace, type RaceMargin } from './race-margin.ts';
 import { countSpareArrows, isOverloaded, measureLoad } from './load.ts';
 import { getExchanges } from './fold/exchanges.ts';
@@ -138,12 +138,13 @@ export function planFigure(traceIndex: TraceIndex, subject: FigureSubject): Figu
 /** Returns the messages that a step names, and those on which its event depends. */
 export function findStepMessages(traceIndex: TraceIndex, step: Step): MessageSpan[] {
   const named = (step.messages ?? []).flatMap((event) => findOwnMessages(traceIndex, event));
-  const { trace, spans } = traceIndex;
+  const { trace } = traceIndex;
+  const own = [...named, ...findKeyMessages(traceIndex, step.event)];
+  if (own.length > 0 || !trace.data.isStepwise) return own;
   // A counterexample breaks a connection in order to lose a message.
-  const lost = (trace.data.isStepwise ? spans.messages : []).filter(({ fate, until }) => {
-    return fate === 'lost' && trace.at(until) === trace.at(step.event);
-  });
-  return [...named, ...findKeyMessages(traceIndex, step.event), ...lost];
+  return getExchanges(traceIndex)
+    .messages.flatMap((message) => (isTransport(trace, message) ? [] : message.span))
+    .filter(({ fate, until }) => fate === 'lost' && trace.at(until) === trace.at(step.event));
 }
 
 /** Returns the events at both ends of these messages. */

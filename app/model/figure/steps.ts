@@ -3,6 +3,7 @@ import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { DisplayVerdict } from '../text/tone.ts';
+import { findMarkedEvent } from '../../../sim-core/run/story/marked-event.ts';
 
 export interface Step extends LocatedBeat {
   /** From 1, in the order of events. */
@@ -39,9 +40,9 @@ export function listSteps(run: StepSource): readonly Step[] {
   const violated = run.verdicts.filter(({ tone }) => tone === 'violated');
   const untold = violated.filter(({ claim }) => !run.beats.some((beat) => beat.claim === claim));
   const harms = untold
-    .flatMap(({ witness }) => witness.slice(-1))
+    .map((verdict) => findMarkedEvent(run.trace, verdict))
     // A witness may end where a partition heals, which is not the harm.
-    .filter((event) => run.trace.lane(event) >= 0);
+    .filter((event) => event >= 0 && run.trace.lane(event) >= 0);
   const hasOnlyLiveness = untold.every(({ kind }) => kind === 'eventually');
   const steps = run.beats
     .filter(({ event }) => event >= 0)

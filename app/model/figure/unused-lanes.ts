@@ -8,6 +8,7 @@ import type { TimeView } from '../axis/view.ts';
 import { getLaneValues } from '../trace-index/lane-values.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { getDrawings } from './drawings.ts';
+import { getResources } from '../trace-index/resources.ts';
 
 interface Content {
   readonly window: TimeView;
@@ -25,7 +26,11 @@ export function listUnusedLanes(traceIndex: TraceIndex, content: Content): reado
   // A partition and a protocol's own drawings, such as a cut, involve every node.
   const isPartitioned = spans.partitions.some(({ started, healed }) => isInView(started, healed));
   if (data.annotations || isPartitioned || getDrawings(trace).items.length > 0) return [];
+  const holds = getResources(traceIndex).holdings.filter((one) =>
+    isInView(one.event, one.endEvent),
+  );
   const marks = [
+    ...holds.map(({ event }) => ({ lane: trace.lane(event) })),
     ...spans.operations.filter(({ begun, ended }) => isInView(begun, ended)),
     ...outages.filter((outage) => isInView(...outage.events)),
     ...getLaneValues(traceIndex, options).stays.filter(({ step, endStep }) =>

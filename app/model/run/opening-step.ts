@@ -7,6 +7,9 @@ import { getFigure, type FigureSource } from '../figure/figure.ts';
 import { getStorySteps, type Step } from '../figure/steps.ts';
 import { isMarked } from '../text/tone.ts';
 import { isPhone } from '../../ui/page/phone.ts';
+import { getFrames } from '../figure/frames/frames.ts';
+import { openFrame } from '../figure/frames/open-frame.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 
 /** The step by which a link names the overview. */
 export const OVERVIEW = 0;
@@ -22,12 +25,16 @@ export function writeStep(run: FigureSource, step: number | null): number | unde
   return step ?? (isCrowded(run) ? OVERVIEW : undefined);
 }
 
-/** A phone's diagram and each of two compared ones are crowded above this load. */
-const MAX_SMALL_LOAD = 42;
+/** The loads that crowd a phone's or a compared diagram, and one beside the playground's editor. */
+const MAX_LOAD = { small: 38, besideCode: 48 } as const;
 
-export function isCrowded({ trace }: FigureSource, isSmall = isPhone()): boolean {
+export function isCrowded(
+  { trace, spec }: FigureSource & { readonly spec?: RunSpec | null },
+  isSmall = isPhone(),
+): boolean {
   const figure = getFigure(trace);
-  return figure?.isCrowded === true || (isSmall && (figure?.load ?? 0) > MAX_SMALL_LOAD);
+  const own = spec?.code === undefined || trace.data.isStepwise ? Infinity : MAX_LOAD.besideCode;
+  return figure?.isCrowded === true || (figure?.load ?? 0) > (isSmall ? MAX_LOAD.small : own);
 }
 
 /** Returns the step of a race, or else the first violation, the witness's end or the last step. */
@@ -39,8 +46,15 @@ export function findDecidingStep(run: FigureSource): number | null {
     steps.find(({ event }) => event >= request) ??
     steps.find(({ isViolation }) => isViolation) ??
     findWitnessEnd(run, steps) ??
+    findLastExchange(run) ??
     steps.at(-1);
   return step?.number ?? null;
+}
+
+/** Returns the last step whose frame has a message. */
+function findLastExchange(run: FigureSource): Step | undefined {
+  const frame = getFrames(run).findLast((one) => getFigure(openFrame(run, one).trace)?.near.size);
+  return frame?.steps.at(-1);
 }
 
 function findWitnessEnd(

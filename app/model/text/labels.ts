@@ -230,7 +230,7 @@ function formatOutcome({ name, outcome, error, value, args, ended }: Operation):
   if (answers !== null) return `→ reply ${answers}`;
   if (isRecordList(value)) return `→ ${count(value.length, 'result')}`;
   const writes = formatIfPresent(args['content']) !== null;
-  return writes ? `was ${formatValue(value)}` : `→ ${formatValue(value)}`;
+  return `${writes ? 'was' : '→'} ${formatValue(value) || 'empty'}`;
 }
 
 /** True for a list of records. They do not fit on the diagram, so they are only counted. */

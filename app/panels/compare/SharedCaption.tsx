@@ -3,7 +3,7 @@ import { useLayoutEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { HALVES, type HalfName } from '../../session/compare/pair.ts';
 import { arrange, player } from '../../session/player.ts';
-import { showAllLanes } from '../../timeline/arranging.ts';
+import { showAllLanes } from '../../timeline/arranging/arranging.ts';
 import { Caption, HiddenNote } from '../../timeline/Caption.tsx';
 import { useLegend, type DiagramLegendProps } from '../../timeline/DiagramLegend.tsx';
 import { Legend, type LegendProps } from '../../timeline/Legend.tsx';

@@ -99,7 +99,7 @@ function addCounterparts(
     const event = findCounterpart(pair, there, sent);
     // Once the runs have drifted apart, nobody looks for the message at another time.
     const isAligned = event !== null && trace.at(event) === pair[there].trace.at(sent);
-    return isAligned ? (find(event) ?? []) : [];
+    return isAligned ? (find(event)?.broadcast ?? []) : [];
   });
   const missing = [...toSends(addRequests(counterparts))].filter((sent) => !own.near.has(sent));
   return { ...own, faint: new Set([...own.faint, ...missing]) };

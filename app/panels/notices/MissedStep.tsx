@@ -1,10 +1,11 @@
 /** Warning for a user who is about to predict another run than the one in the course's step. */
 import { useStore } from 'zustand';
-import { course, findMissedStep } from '../../session/course.ts';
+import { course } from '../../session/course.ts';
 import { current } from '../../session/current.ts';
 import { notebook } from '../../session/notebook.ts';
 import styles from './banners.module.css';
 import controls from '../../ui/style/controls.module.css';
+import { findMissedStep } from '../../session/course-answers.ts';
 
 export function MissedStep() {
   const spec = useStore(current, ({ asking, embed }) => (embed ? null : asking?.whole.spec));

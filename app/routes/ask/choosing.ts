@@ -7,12 +7,12 @@ import type {
 } from '../../../sim-core/teaching/answer.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { GivenChoice, QuestionState } from '../../model/run/question-state.ts';
-import { findAnswerName } from '../../session/course.ts';
 import { current } from '../../session/current.ts';
 import { notePrediction, noteRateGuess, type LessonRun } from '../../session/notebook.ts';
 import { isPreviewOf } from '../../session/protocol/preview.ts';
 import { createStore } from '../../ui/page/state.ts';
 import { showAnswer } from './stages.ts';
+import { findAnswerName } from '../../session/course-answers.ts';
 
 export interface ChoiceState {
   /** Indices of the selected choices. A prediction has at most one. */

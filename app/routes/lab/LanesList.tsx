@@ -8,14 +8,10 @@ import {
   isDefaultArrangement,
   type Arrangement,
 } from '../../model/run/arrangement.ts';
-import {
-  showAllLanes,
-  listGroupEdits,
-  listLaneEdits,
-  type LaneEdit,
-} from '../../timeline/arranging.ts';
+import { showAllLanes, listGroupEdits } from '../../timeline/arranging/arranging.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './lanes-list.module.css';
+import { listLaneEdits, type LaneEdit } from '../../timeline/arranging/lane-edits.ts';
 
 export function LanesList({ run: { trace } }: { readonly run: OpenRecording }) {
   const lanes = useStore(player, (state) => state.lanes) ?? defaultArrangement(trace);

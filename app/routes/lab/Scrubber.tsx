@@ -20,13 +20,13 @@ import { player, seek } from '../../session/player.ts';
 import { useSpan } from '../../session/span.ts';
 import { layOutMinimap } from '../../timeline/marks/overview/minimap.ts';
 import { paintMinimap } from '../../timeline/marks/overview/paint-minimap.ts';
-import { findMarkedEvent } from '../../timeline/marks/verdicts.ts';
 import { ignoreSyntheticPress } from '../../ui/page/capture-pointer.ts';
 import { useSize } from '../../ui/page/use-size.ts';
 import { formatPosition } from './position.ts';
 import { toPercent } from './track.ts';
 import { VisibleRange } from './VisibleRange.tsx';
 import styles from './transport.module.css';
+import { findMarkedEvent } from '../../../sim-core/run/story/marked-event.ts';
 
 export function Scrubber({ run }: { readonly run: OpenRecording }) {
   const axis = useStore(player, (state) => state.axis);

@@ -33,15 +33,15 @@ export function findOpeningFrame(pair: RunPair): number | null {
     const others = getStorySteps(upper ? pair.lower : pair.upper);
     return !others.some((other) => (other.label ?? other.text) === (label ?? text));
   };
-  const differing = getPairedFrames(pair).findIndex(({ sentences }, index) => {
-    return (!harmed || index + 1 >= deciding) && sentences.some(isOwn);
-  });
-  const chosen = differing < 0 ? deciding : differing + 1;
-  const mustStep = HALVES.some((one) => isCrowded(pair[one]));
-  return mustStep || drawsBoth(pair, getPairedFrames(pair)[chosen - 1]!) ? chosen : null;
+  const frames = getPairedFrames(pair);
+  const differing = frames
+    .slice(harmed ? deciding - 1 : 0)
+    .filter(({ sentences }) => sentences.some(isOwn));
+  const chosen = differing.find((frame) => harmed ?? drawsBoth(pair, frame)) ?? differing[0];
+  return chosen ? frames.indexOf(chosen) + 1 : deciding;
 }
 
-/** A frame with an empty half compares nothing, so a full overview is better. */
+/** A frame with an empty half compares little. */
 function drawsBoth(pair: RunPair, { parts, view }: PairedFrame): boolean {
   return HALVES.every((half) => {
     return getFigure(openFrame(pair[half], parts[half], Math.ceil(view.from)).trace)!.near.size > 0;

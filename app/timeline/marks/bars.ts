@@ -26,7 +26,7 @@ import { order, getOccupiedRange } from './order.ts';
 import { isCrossed, listClearSpots, listSpots } from './clear-spots.ts';
 import { getDotBoxes } from './dots.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import { findCovered } from './lane-boxes.ts';
+import { locateCallEnd, findCovered } from './lane-boxes.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
@@ -241,12 +241,11 @@ function layOutBar(drawing: Drawing, number: number, route: Route | null): BarMa
   const { traceIndex, plot } = drawing;
   const operation = traceIndex.spans.operations[number];
   if (!operation) return null;
-  const { trace } = traceIndex;
   const { begun, ended, outcome } = operation;
   const row = plot.rowOf(begun);
   if (!row || row.folded) return null;
   const left = plot.xOf(begun);
-  const right = ended < 0 ? plot.x(trace.ends) : plot.xOf(ended);
+  const right = locateCallEnd(drawing, operation);
   return {
     operation: number,
     begun,

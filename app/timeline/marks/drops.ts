@@ -17,6 +17,8 @@ import { boxPath, type LegendEntry } from '../plot/legend-entry.ts';
 import { nearest } from '../plot/nearest.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getTagSide } from './executions.ts';
+import { getArrowLayout } from './arrow-layout.ts';
+import { isCrossed } from './clear-spots.ts';
 
 export interface DropMark extends Point {
   /** The `dropped` facts at this point, in order. */
@@ -121,18 +123,23 @@ function layOutTile(drawing: Drawing, { row, x, drops: groupDrops }: DropGroup):
 }
 
 function placeLabel(
-  { placer }: Drawing,
+  drawing: Drawing,
   { drops: groupDrops }: DropGroup,
   { x, y }: DropMark,
 ): Label | null {
-  const summary = groupDrops.length === 1 ? 'dropped' : `${groupDrops.length} dropped`;
+  // An arrow that leaves from the same point is not the dropped message.
+  const isBesideArrow = getArrowLayout(drawing).front.some(({ points }) => points[0]?.x === x);
+  const single = isBesideArrow ? 'another message dropped' : 'dropped';
+  const summary = groupDrops.length === 1 ? single : `${groupDrops.length} dropped`;
   const reasons = new Set(groupDrops.map(({ why }) => REASON_LABELS[why] ?? why));
   const spots: readonly LabelAnchor[] = [
     { x: x + TILE_SIZE, y, align: 'left' },
     { x: x - TILE_SIZE, y, align: 'right' },
   ];
   const texts = [`${summary}: ${[...reasons].join(', ')}`, summary];
-  return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
+  const labels = texts.flatMap((text) => spots.map((spot) => ({ ...spot, text })));
+  const clear = labels.slice(0, spots.length).filter((one) => !isCrossed(drawing, one, 'words'));
+  return findFirst([...clear, ...labels], (one) => drawing.placer.place(one.text, 'words', one));
 }
 
 const REASON_LABELS: Readonly<Record<string, string>> = {

@@ -17,6 +17,8 @@ import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { barBox, getBarLevel, LANE, TEXT_HALF, type Row } from '../plot/row-layout.ts';
 import { getDrawings, type DrawnItem } from '../../model/figure/drawings.ts';
+import { isLeftOpen } from '../../../sim-core/trace/event.ts';
+import type { Operation } from '../../../sim-core/trace/spans.ts';
 
 export interface LaneBox<Interval = unknown> {
   readonly row: Row;
@@ -145,14 +147,23 @@ function findRow(
   return plot.rowsOf(lane).find((row) => row.strand === strand);
 }
 
+/** A call that a counterexample leaves open lasts as long as the states do. */
+export function locateCallEnd(
+  { plot, traceIndex: { trace } }: Drawing,
+  { ended }: Operation,
+): number {
+  const isOpen = ended < 0 || (trace.data.isStepwise && isLeftOpen(trace.event(ended)));
+  return isOpen ? plot.x(trace.ends) : plot.xOf(ended);
+}
+
 function listCalls(drawing: Drawing): LaneBox[] {
   const { traceIndex, plot } = drawing;
   return findVisibleIntervals(drawing, traceIndex.operations).flatMap((number) => {
     const interval = traceIndex.spans.operations[number]!;
-    const { begun, ended } = interval;
+    const { begun } = interval;
     const row = plot.rowOf(begun);
     if (!row || row.folded || getBarLevel(traceIndex, row, number) > 0) return [];
-    const right = ended < 0 ? plot.x(traceIndex.trace.ends) : plot.xOf(ended);
+    const right = locateCallEnd(drawing, interval);
     return { row, interval, box: { left: plot.xOf(begun), right, ...barBox(plot, row, 0) } };
   });
 }
@@ -238,8 +249,10 @@ function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateI
   });
   const fitting = all.map(({ row, interval, box }) => {
     if (interval.term !== null || showsDetails(drawing)) return true;
+    // A lane's last state is part of the outcome.
+    const isLast = interval.endStep < 0 || box.right > area.right;
     const name = interval.states.at(-1) ?? '';
-    const needed = textWidth(name, 'words') + 2 * PADDING;
+    const needed = isLast ? MIN_WIDTH : textWidth(name, 'words') + 2 * PADDING;
     if (box.right - box.left < needed) return false;
     const room = (taken.get(row) ?? []).reduce((rest, { box: { left, right } }) => {
       return rest - Math.max(0, Math.min(right, box.right) - Math.max(left, box.left));

@@ -19,6 +19,7 @@ import {
 } from '../../model/canvas/label-placer.ts';
 import { boxPath, discPath, type LegendEntry } from '../plot/legend-entry.ts';
 import type { VerdictMark } from '../plot/footer.ts';
+import { findMarkedEvent } from '../../../sim-core/run/story/marked-event.ts';
 
 export interface Verdicts {
   readonly verdicts: readonly VerdictMark[];
@@ -102,14 +103,6 @@ function placeMarks(drawing: Drawing): VerdictMark[] {
     marks.push(createMark(drawing, spot, findFreeX(drawing, marks, spot.x)));
   }
   return marks.sort((a, b) => a.x - b.x);
-}
-
-/** Returns the event at which a verdict is marked, or -1 for the end of the run. */
-export function findMarkedEvent(trace: Trace, { culprit, witness }: DisplayVerdict): number {
-  if (culprit === undefined) return witness.reduce((a, b) => Math.max(a, b), -1);
-  return (
-    witness.find((one) => trace.kind(one) === 'end' && trace.cause(one) === culprit) ?? culprit
-  );
 }
 
 /** Distance between marks that share a position. */

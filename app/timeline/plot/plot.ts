@@ -163,7 +163,12 @@ export function createPlot(
   };
   const isShort = links !== undefined && area.bottom < wanted;
   const maxScale = whole ? (isShort ? SLIM_BARS : 1) : 0.5;
-  const lanesArea = links && whole ? { ...area, top: area.top + STEP_HEADROOM } : area;
+  // A compared run's captions need the room above its lanes more than its verdicts need two rows.
+  const lowered = options.pairing ? STEP_HEADROOM : 0;
+  const lanesArea =
+    links && whole
+      ? { ...area, top: area.top + STEP_HEADROOM + lowered, bottom: area.bottom + lowered }
+      : area;
   const weights = weighGaps(assignment, links);
   const { rows, ...sizes } = isRecording
     ? stackRows(traceIndex, area, assignment.specs)

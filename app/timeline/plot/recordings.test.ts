@@ -6,7 +6,7 @@ import { fit } from '../../model/axis/view.ts';
 import { overlaps } from '../../model/canvas/geometry.ts';
 import { labelBox } from '../../model/canvas/label-placer.ts';
 import { arrangeAround, defaultArrangement } from '../../model/run/arrangement.ts';
-import { listGroupEdits } from '../arranging.ts';
+import { listGroupEdits } from '../arranging/arranging.ts';
 import { hitTest } from '../hit.ts';
 import { computeLayout } from '../layout.ts';
 import { getRowTitle, measureName, shortenLaneNames } from './lane-names.ts';

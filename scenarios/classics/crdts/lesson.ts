@@ -38,5 +38,12 @@ export const lesson = defineLesson(declared, {
     meaning.`,
   challenge: prose`Edit the OR-set so that every add of an item has the same tag. Which other
     variant does it now behave like?`,
-  labels: { sync: ['cart: {cart.added.*}', 'cart'], ack: ['ack'] },
+  labels: {
+    sync: [
+      'cart: {cart.added.*}; removed {cart.removed.*}',
+      '{cart.removed.length=0}cart: {cart.added.*}',
+      'cart',
+    ],
+    ack: ['ack'],
+  },
 });

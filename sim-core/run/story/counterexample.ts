@@ -49,7 +49,8 @@ export function tellSteps(
   const isLater = goesOn && end >= (found[steps.length]?.event ?? Infinity);
   const conclusion = { event: WHOLE_RUN, text: statement, isAboutClaim: true };
   // The last step may only end the run, and its node may have no part in the violation.
-  const isBystander = last && end < last.event && trace.lane(end) !== trace.lane(last.event);
+  const isElsewhere = last && end < last.event && trace.lane(end) !== trace.lane(last.event);
+  const isBystander = isElsewhere || end < (beats.at(-2)?.event ?? 0);
   if (isBystander) return [...beats, conclusion];
   if (last && !isLater) return [...beats.with(-1, { ...last, ...closing }), conclusion];
   return end < 0 ? beats : [...beats, { ...closing, event: end, text: statement }];

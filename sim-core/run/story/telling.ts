@@ -15,6 +15,7 @@ import { listOutline } from './outline.ts';
 import { isNotable, labelVerdict, omitValues, stateVerdict } from './verdicts.ts';
 import type { TonedVerdict } from './verdicts.ts';
 import { isLiveSpec } from '../../lesson/live.ts';
+import { findMarkedEvent } from './marked-event.ts';
 
 export interface StorySource {
   readonly scenario: Scenario;
@@ -57,7 +58,7 @@ export function isAuthored(matched: readonly MatchedBeat[], { claim }: TonedVerd
  */
 export function tellVerdict(telling: Telling, verdict: TonedVerdict, contrast = '', since = 0) {
   const { trace, draft, isLesson } = telling;
-  const event = verdict.witness.at(-1) ?? -1;
+  const event = findMarkedEvent(trace, verdict);
   const text = stateVerdict(trace, isLesson ? omitValues(verdict) : verdict, contrast);
   // A lesson's checker says what happens at the event, but a protocol's only lists values. The
   // witness of an event that never happens is wherever the run ends.

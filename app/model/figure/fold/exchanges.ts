@@ -4,6 +4,7 @@
  *
  * A handling is everything that one delivery, timer or command does on its node.
  */
+import { bisectLeft, group } from 'd3-array';
 import { getFields } from '../../../../sim-core/base/fields.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
@@ -228,13 +229,20 @@ function linkSeries(
     if (series[0] && !readsAlike(trace, series[0].span.sent, sent)) continue;
     (message.series = series).push(message);
   }
-  // The request of a new call repeats nothing, even if an earlier call sent the same.
+  // The requests of a new call repeat nothing, even if an earlier call sent the same.
   const calls = new Set(spans.operations.map(({ begun }) => handlings[begun]));
+  const byPlace = group(
+    spans.operations.map(({ begun }) => begun),
+    (begun) => place[begun],
+  );
+  const countCalls = (sent: number): number => bisectLeft(byPlace.get(place[sent]) ?? [], sent);
   for (const message of messages) {
     const { sent, copy } = message.span;
     if (message.series.length > 1) continue;
     const link = getSource(sent) * places.length + peer[sent]!;
-    if (copy === 0 && calls.has(handlings[sent])) equals.delete(link);
+    const previous = equals.get(link)?.at(-1)?.span.sent ?? sent;
+    const isNew = calls.has(handlings[sent]) || countCalls(previous) < countCalls(sent);
+    if (copy === 0 && isNew) equals.delete(link);
     message.series = copy > 0 ? [] : getList(equals, link);
     message.series.push(message);
   }

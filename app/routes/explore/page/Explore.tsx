@@ -158,6 +158,7 @@ function Heading({ run, verdict }: ExploreTarget) {
         <span>
           <strong>{words}</strong>
           {rest}
+          {verdict.outcome === 'violated' && <small> (in the original run)</small>}
         </span>
       </p>
     </div>

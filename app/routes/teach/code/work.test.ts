@@ -3,13 +3,14 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { packCode, PROTOCOL_ID } from '../../../../sim-core/spec/protocol-code.ts';
 import type { Pack } from '../../../../sim-core/teaching/pack.ts';
 import { enterCourse } from '../../../session/courses/enter-course.ts';
-import { course, findAnswerName, findMissedStep, findRunStop } from '../../../session/course.ts';
+import { course, findRunStop } from '../../../session/course.ts';
 import { leaveCourse, noteFollowedLink } from '../../../session/course.ts';
 import { notebook } from '../../../session/notebook.ts';
 import { installStorage } from '../../../testing/fake-storage.ts';
 import { getDraft } from '../../assignments/drafts.ts';
 import { hasConflict, restoreAnswers } from '../restore-answers.ts';
 import { listCodeAnswers, listStarters } from './work.ts';
+import { findAnswerName, findMissedStep } from '../../../session/course-answers.ts';
 
 const CODE = { title: 'Bank', source: '// Your code' };
 const PACK: Pack = {

@@ -63,6 +63,8 @@ export const works = {
 };
 
 const HEIGHT = 3;
+/** A box that only adjoins the bar does not push it off the lane. */
+const INSET = 2;
 
 /** Returns the work that handles a drawn message, leads to one, or keeps one waiting. */
 function selectDelaying(drawing: Drawing, busy: readonly BusyInterval[]): BusyInterval[] {
@@ -86,7 +88,7 @@ function layOutBusyMark(drawing: Drawing, work: BusyInterval, named: Set<string>
   const row = drawing.plot.rowOf(work.event);
   if (!row) return null;
   const { left, right } = intervalBox(drawing, row, work);
-  const half = measureLane(drawing, row, left, right);
+  const half = measureLane(drawing, row, left + INSET, right - INSET);
   const box = { left, right, top: row.y + half, bottom: row.y + half + HEIGHT };
   const key = `${row.row} ${work.type}`;
   const texts = row.folded || named.has(key) ? [] : [`busy: ${work.type}`, 'busy'];

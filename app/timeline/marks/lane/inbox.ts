@@ -144,7 +144,11 @@ function tileBox(drawing: Drawing, { event, until, slot }: Wait, row: Row): Box 
   const { area } = plot;
   const left = Math.max(plot.xOf(event), area.left - 10);
   const right = Math.min(Math.max(plot.x(until) - 1, left + MIN_WIDTH), area.right + 10);
-  const offset = measureLane(drawing, row, area.left, area.right) + OFFSET + slot * PITCH;
+  const half =
+    selectsDelays(drawing) && slot === 0
+      ? measureLane(drawing, row, left, right - 2)
+      : measureLane(drawing, row, area.left, area.right);
+  const offset = half + OFFSET + slot * PITCH;
   return hasBarsBelow(row, plot.rows.length)
     ? { left, right, top: row.y - offset - TILE_HEIGHT, bottom: row.y - offset }
     : { left, right, top: row.y + offset, bottom: row.y + offset + TILE_HEIGHT };

@@ -22,6 +22,7 @@ import {
   intervalBox,
   type LaneBox,
 } from '../lane-boxes.ts';
+import { formatValue, getFields } from '../../../model/text/format-data.ts';
 
 export interface LockMarks {
   readonly holdings: readonly LockHoldMark[];
@@ -135,7 +136,9 @@ function layOutHold(drawing: Drawing, { row, box, interval }: LaneBox<HoldInterv
   const isNamed = by === row.name || getLaneBoxes(drawing).values.some((one) => one.row === row);
   const isFrame = row.bars > 0;
   // The node may only believe that it still holds the lock.
-  const own = isFrame && by === row.name ? ['critical section'] : [];
+  const name = formatValue(getFields(drawing.traceIndex.trace.event(event).data)['resource'] ?? '');
+  const own =
+    by !== row.name ? [] : isFrame ? ['critical section'] : [`critical section of ${name}`, name];
   const texts = isNamed ? own : [`${isShared ? 'shared' : 'held'} by ${by}`, by];
   const wanted = { texts, face: 'words' } as const;
   const label = placeInBox(drawing, box, wanted) ?? placeAlongBox(drawing, box, wanted);

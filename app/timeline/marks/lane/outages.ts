@@ -30,6 +30,8 @@ export const outages = {
           const box = { ...getExtent(drawing, outage), top: y - half, bottom: y + half };
           const texts = listLabels(drawing, outage);
           const label = furniture === 'whole' && !folded ? placeLabel(drawing, box, texts) : null;
+          // A state's name in here would say that the node was running.
+          drawing.placer.block(box);
           return { ...box, kind, label };
         }),
       ),

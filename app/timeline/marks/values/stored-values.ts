@@ -290,6 +290,12 @@ function placeBeside(
       { x: box.left - FLAG_GAP, y, align: 'right' },
     ];
   });
+  const hasPrevious = getLaneBoxes(drawing).values.some(
+    (one) => one.box.top === box.top && one.box.right === box.left,
+  );
+  const isTimed = !drawing.traceIndex.trace.data.isStepwise;
+  const getText = ({ align }: LabelAnchor): string =>
+    isTimed && hasPrevious && align === 'right' ? `then ${text}` : text;
   const isOffLanes = ({ y }: Point): boolean =>
     plot.rows.every((row) => Math.abs(row.y - y) > row.half + 6);
   const { front } = getArrowLayout(drawing);
@@ -299,12 +305,12 @@ function placeBeside(
     return top < bottom && !placer.isFree({ left: box.left, right: box.left + 1, top, bottom });
   };
   const countCrossings = (spot: LabelAnchor): number =>
-    front.filter(({ points }) => crossesBox(points, labelBox(text, 'value', spot))).length;
+    front.filter(({ points }) => crossesBox(points, labelBox(getText(spot), 'value', spot))).length;
   // A label on the left could be taken for the previous value.
   const getCost = (spot: LabelAnchor): number =>
     (spot.align === 'left' ? 0 : 2.5) + (cutsText(spot) ? 3 : 0) + countCrossings(spot);
   const best = spots
     .filter((spot) => isOffLanes(spot) && countCrossings(spot) <= maxCrossings)
     .sort((a, b) => getCost(a) - getCost(b));
-  return findFirst(best, (spot) => placer.place(text, 'value', spot));
+  return findFirst(best, (spot) => placer.place(getText(spot), 'value', spot));
 }

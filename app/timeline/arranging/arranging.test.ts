@@ -1,10 +1,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { plainArrangement, readArrangement, writeArrangement } from '../model/run/arrangement.ts';
-import { showAllLanes, listLaneEdits, moveLane, moveLaneBefore } from './arranging.ts';
-import { findDrop } from './use-lane-drag.ts';
-import { buildTrace } from './testing/build-trace.ts';
-import type { Row } from './plot/row-layout.ts';
+import {
+  plainArrangement,
+  readArrangement,
+  writeArrangement,
+} from '../../model/run/arrangement.ts';
+import { showAllLanes, moveLane, moveLaneBefore } from './arranging.ts';
+import { findDrop } from '../use-lane-drag.ts';
+import { buildTrace } from '../testing/build-trace.ts';
+import type { Row } from '../plot/row-layout.ts';
+import { listLaneEdits } from './lane-edits.ts';
 
 const trace = buildTrace(['A', 'B', 'S1'], [], ['raft', 'jobs']);
 

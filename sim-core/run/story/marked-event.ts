@@ -1,0 +1,22 @@
+/** The event at which a story and a diagram mark a verdict. */
+import type { Judgement } from '../../checkers/claim.ts';
+import type { Trace } from '../../trace/trace.ts';
+
+interface MarkedVerdict extends Pick<Judgement, 'witness' | 'evidence'> {
+  /** The `begin` event of the operation at fault. */
+  readonly culprit?: number | undefined;
+}
+
+/** Returns the end of the operation at fault, or else the last event of the witness, or -1. */
+export function findMarkedEvent(trace: Trace, verdict: MarkedVerdict): number {
+  const { witness, evidence, culprit } = verdict;
+  const stuck = new Set(evidence?.orders.map((order) => order.stuck?.begun));
+  const begun = culprit ?? (stuck.size === 1 ? [...stuck][0] : undefined);
+  const last = witness.reduce((a, b) => Math.max(a, b), -1);
+  if (begun === undefined) return last;
+  const { place, n } = trace.data;
+  const isOwnEnd = (one: number): boolean =>
+    trace.kind(one) === 'end' &&
+    (trace.cause(one) === begun || (place[one] === place[begun] && n[one] === n[begun]));
+  return witness.find(isOwnEnd) ?? culprit ?? last;
+}
