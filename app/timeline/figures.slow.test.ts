@@ -14,6 +14,8 @@ import { SCENARIOS } from '../../scenarios/all.ts';
 import { shrink } from '../../sim-core/explore/shrink.ts';
 import { findDecidingStep } from '../model/run/opening-step.ts';
 import { layOutLaneLogs } from './logs/lane-logs.ts';
+import { listHighlighted } from '../model/trace-index/drawings.ts';
+import { findMarkedEvent } from '../../sim-core/run/story/marked-event.ts';
 
 const FIGURE_8 = { scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 12 };
 
@@ -150,6 +152,28 @@ it('says where a log ends if no column shows it', () => {
   });
   const { logs } = layOutLaneLogs(trace, trace.lastBefore(getFigure(trace).window.until), 136);
   expect(logs.map(({ ending }) => ending)).toEqual(['ends at #11', null, null]);
+});
+
+it('never folds the payment that crosses a snapshot’s cut', () => {
+  const run = sampleRun({
+    scenario: 'classics/snapshot',
+    variant: 'markers-and-channel-state',
+    seed: 1,
+  });
+  const crossing = listHighlighted(run.trace, run.spans.messages).map(({ sent }) => sent);
+  expect(crossing).not.toEqual([]);
+  expect([...getFigure(run.trace).near]).toEqual(expect.arrayContaining(crossing));
+});
+
+it('marks a stale read, and not a write that ends after it', () => {
+  const run = sampleRun({
+    scenario: 'classics/primary-backup',
+    variant: 'primary-reads-alone',
+    seed: 1347,
+  });
+  const verdict = run.verdicts.find(({ claim }) => claim === 'linearizable');
+  const events = [findMarkedEvent(run.trace, verdict), verdict.witness.at(-1)];
+  expect(events.map((event) => run.trace.type(event))).toEqual(['read', 'write']);
 });
 
 function draw(run, { trace, spans } = run) {

@@ -9,6 +9,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.cones.paint,
   MARKS.lasso.paint,
   MARKS.ticks.paint,
+  MARKS.past.paint,
   MARKS.lanes.paint,
   MARKS.previousRun.paint,
   // Intervals: on the lanes, between them and above them.
@@ -30,7 +31,6 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.outages.paint,
   MARKS.holdings.paintFrames,
   MARKS.annotations.paint,
-  MARKS.past.paint,
   MARKS.steps.paintStems,
   MARKS.requestPath.paint,
   MARKS.arrows.paint,

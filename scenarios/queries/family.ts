@@ -35,6 +35,7 @@ export const FAMILY: Family = {
       callers: ['T1', 'T2', 'T3', 'T4'],
       calls: { look: 'lookup', store: 'submission' },
       results: {
+        run: ['is accepted'],
         get: [
           '{result=computed}computes the result',
           '{result=from its table}reads the result from its table',

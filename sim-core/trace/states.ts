@@ -6,7 +6,7 @@ import { getUint } from '../base/checked.ts';
 import type { Json } from '../base/json.ts';
 import { FIELD_SEPARATOR, type StateTable, type TraceData } from './columns.ts';
 import { openTexts } from './texts.ts';
-import { openValues } from './values.ts';
+import { openValues } from './open-values.ts';
 
 /** All state that a handler or a later delivery can depend on. It excludes times and counters. */
 export interface NodeSnapshot {

@@ -11,9 +11,9 @@ import { EVENT_KINDS, type EventKind, type TraceEvent } from './event.ts';
 import { displayEvent, toOwnData, type DisplayMessage } from './display-message.ts';
 import { openStates, type PartSnapshot, type StateAt } from './states.ts';
 import { openTexts } from './texts.ts';
-import { openValues } from './values.ts';
 
 export type { NodeSnapshot, PartSnapshot } from './states.ts';
+import { openValues } from './open-values.ts';
 
 /** An event, with the display form of its message if the trace has a guide. */
 export interface DisplayEvent extends TraceEvent {

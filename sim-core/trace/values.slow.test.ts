@@ -5,7 +5,8 @@ import { canonical, type Json } from '../base/json.ts';
 import { anyEdits, applyEdits } from '../testing/edits.ts';
 import { Texts } from './growable.ts';
 import { openTexts } from './texts.ts';
-import { openValues, Values } from './values.ts';
+import { Values } from './values.ts';
+import { openValues } from './open-values.ts';
 
 describe('values', () => {
   it('round-trip through any sequence of edits', () => {

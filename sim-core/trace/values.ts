@@ -13,24 +13,13 @@
  */
 import { canonical, type Json } from '../base/json.ts';
 import { compareNames } from '../base/names.ts';
-import type { TraceData, ValueTable } from './columns.ts';
+import type { ValueTable } from './columns.ts';
 import { words, type Texts } from './growable.ts';
-import { boundedCache } from './bounded-cache.ts';
-import type { ReadText } from './texts.ts';
-
-/** The number of a canonical JSON text. */
-const SCALAR = 0;
-/** A row of item references. */
-const LIST = 1;
-/** A row of references to lists or trees, whose items are concatenated. */
-const TREE = 2;
-/** Two lists: the keys in order, and their values. */
-const OBJECT = 3;
+import { LIST, OBJECT, SCALAR, TREE, type List } from './open-values.ts';
 
 /** Maximum number of references in a list or tree row. */
 const WIDTH = 16;
 
-type List = readonly Json[];
 type Fields = { readonly [key: string]: Json };
 
 interface Spread {
@@ -176,27 +165,4 @@ function listOr(value: Json | undefined): List {
 
 function isList(value: object): value is List {
   return Array.isArray(value);
-}
-
-/** Returns a reader for values by reference. Values are frozen because all readers share them. */
-export function openValues(
-  { values }: Pick<TraceData, 'values'>,
-  text: ReadText,
-): (ref: number) => Json {
-  const { refs, starts } = values;
-  const inRow = (ref: number) => refs.subarray(starts[ref >> 2], starts[(ref >> 2) + 1]);
-  const read = boundedCache(make, estimateSize);
-  function make(ref: number): Json {
-    if ((ref & 3) === SCALAR) return JSON.parse(text(ref >> 2)) as Json;
-    const parts = Array.from(inRow(ref), read);
-    if ((ref & 3) === LIST) return Object.freeze(parts);
-    if ((ref & 3) === TREE) return Object.freeze((parts as List[]).flat());
-    const [keys, fields] = parts as [readonly string[], List];
-    return Object.freeze(Object.fromEntries(keys.map((key, i) => [key, fields[i] ?? null])));
-  }
-  return read;
-}
-
-function estimateSize(value: Json): number {
-  return typeof value === 'object' && value !== null && isList(value) ? value.length : 1;
 }

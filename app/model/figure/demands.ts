@@ -5,7 +5,7 @@ import type { Demand } from '../axis/elastic.ts';
 import type { TimeView } from '../axis/view.ts';
 import { textWidth } from '../canvas/label-placer.ts';
 import { getBarLabels } from './bar-labels.ts';
-import { getDrawings } from './drawings.ts';
+import { getDrawings } from '../trace-index/drawings.ts';
 import { getLaneValues } from '../trace-index/lane-values.ts';
 import { getLabelsOfMessage } from './message-labels.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';

@@ -8,7 +8,7 @@ import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import { computeEase, type Demand } from '../axis/elastic.ts';
 import type { StoryPlan } from '../axis/story.ts';
 import type { TimeView } from '../axis/view.ts';
-import { getDrawings } from './drawings.ts';
+import { getDrawings } from '../trace-index/drawings.ts';
 import { hasCommands } from '../trace-index/logs/log-parts.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { listArrowSpans, spreadInstants, timeArrows } from './arrows.ts';
@@ -45,7 +45,7 @@ export interface Figure extends StoryPlan, Selection {
 interface FrameFocus {
   /** Send events of the messages that the frame is about, although they arrive after it. */
   readonly inFlight: ReadonlySet<number>;
-  /** The last event of the previous frame. Marks up to it are dimmed. */
+  /** The last event of the previous frame. The plot is shaded up to it. */
   readonly past: number;
   /** The witness events and edits that this frame is the first to show. */
   readonly evidence: readonly number[];

@@ -7,7 +7,7 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../axis/view.ts';
 import { getLaneValues } from '../trace-index/lane-values.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
-import { getDrawings } from './drawings.ts';
+import { getDrawings } from '../trace-index/drawings.ts';
 import { getResources } from '../trace-index/resources.ts';
 
 interface Content {

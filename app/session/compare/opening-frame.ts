@@ -33,11 +33,16 @@ export function findOpeningFrame(pair: RunPair): number | null {
     const others = getStorySteps(upper ? pair.lower : pair.upper);
     return !others.some((other) => (other.label ?? other.text) === (label ?? text));
   };
+  // A generated step states a liveness violation wherever the run happens to end.
+  const isArbitrary =
+    pair[half].verdicts[0]?.kind === 'eventually' &&
+    getStorySteps(pair[half])[step! - 1]?.authored === undefined;
+  const isDecisive = harmed !== undefined && !isArbitrary;
   const frames = getPairedFrames(pair);
   const differing = frames
-    .slice(harmed ? deciding - 1 : 0)
+    .slice(isDecisive ? deciding - 1 : 0)
     .filter(({ sentences }) => sentences.some(isOwn));
-  const chosen = differing.find((frame) => harmed ?? drawsBoth(pair, frame)) ?? differing[0];
+  const chosen = differing.find((frame) => isDecisive || drawsBoth(pair, frame)) ?? differing[0];
   return chosen ? frames.indexOf(chosen) + 1 : deciding;
 }
 

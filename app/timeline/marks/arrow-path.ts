@@ -198,7 +198,7 @@ function findFlightEnd(
   const { trace } = traceIndex;
   if (!getFigure(trace)?.frame?.inFlight.has(sent) || peer < 0 || peer === row) return null;
   const x = Math.min(plot.xOf(trace.length - 1) + FLIGHT.width, plot.area.right - FLIGHT.margin);
-  return x > start.x + UNDELIVERED.width ? { x, y: justShort(start.y, target) } : null;
+  return x > start.x + UNDELIVERED.width ? { x, y: justShort(drawing, start.y, target) } : null;
 }
 
 /** The stub of an undelivered message: its size, and its share of the gap to the next lane. */
@@ -240,14 +240,17 @@ function findStopPoint(
 ): Point {
   const at = drawing.traceIndex.trace.at(event);
   const strip = why === 'partition' ? findStripBetween(drawing, at, row, peer) : null;
-  const y = strip ? nearSide(strip, start.y) : justShort(start.y, target);
+  const y = strip ? nearSide(strip, start.y) : justShort(drawing, start.y, target);
   return { x: Math.max(start.x, drawing.plot.xOf(event)), y };
 }
 
 /** Returns a y just short of the receiver's lane, to show that the message never arrived. */
-function justShort(from: number, to: number): number {
+function justShort({ plot }: Drawing, from: number, to: number): number {
   const gap = to - from;
-  return to - Math.sign(gap) * Math.min(26, Math.abs(gap) * 0.3);
+  // The point is nearer to the receiver than to a lane that the message passes.
+  const passed = plot.rows.filter(({ y }) => (y - from) * (y - to) < 0);
+  const room = Math.min(Math.abs(gap), ...passed.map(({ y }) => Math.abs(y - to)));
+  return to - Math.sign(gap) * Math.min(26, room * 0.3);
 }
 
 function nearSide({ top, bottom }: PartitionStrip, from: number): number {

@@ -26,7 +26,7 @@ import { order, getOccupiedRange } from './order.ts';
 import { isCrossed, listClearSpots, listSpots } from './clear-spots.ts';
 import { getDotBoxes } from './dots.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import { locateCallEnd, findCovered } from './lane-boxes.ts';
+import { getLaneBoxes, locateCallEnd, findCovered } from './lane-boxes.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
@@ -218,7 +218,17 @@ function addLabels(
   const repeated = isCrowded ? null : findRepeatedCalls(drawing, bars);
   return bars.map((bar) => {
     const label = isCrowded || repeated?.has(bar.operation) ? placeInnerLabel : placeBestLabel;
-    const own = label(drawing, bar, occupied.get(bar.begun) ?? EMPTY_RANGE);
+    // The final values lie on the part of a call that outlasts a counterexample.
+    const end = drawing.plot.xOf(drawing.traceIndex.trace.length - 1);
+    const isCovered =
+      drawing.traceIndex.trace.data.isStepwise &&
+      end < bar.right &&
+      getLaneBoxes(drawing).values.some(({ box }) => overlaps(box, bar));
+    const own = label(
+      drawing,
+      isCovered ? { ...bar, right: end } : bar,
+      occupied.get(bar.begun) ?? EMPTY_RANGE,
+    );
     const placed = own?.text ? own : (placeOverWitness(drawing, bar) ?? own);
     if (placed || !isHistory) return { ...bar, label: placed };
     // In a history, a label over the order's tick is better than none.

@@ -19,7 +19,7 @@ import { isMessageHidden } from './arrow-layout.ts';
 import { findEventY } from './deferred.ts';
 import { showsDetails } from './lane-boxes.ts';
 import { getTimeouts } from '../plot/timeouts.ts';
-import { getDrawings } from '../../model/figure/drawings.ts';
+import { getDrawings } from '../../model/trace-index/drawings.ts';
 
 export interface DotMark extends EventSpot {
   /** False for a routine event, which is only a target for the pointer. */

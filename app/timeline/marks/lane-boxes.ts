@@ -16,7 +16,7 @@ import {
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { barBox, getBarLevel, LANE, TEXT_HALF, type Row } from '../plot/row-layout.ts';
-import { getDrawings, type DrawnItem } from '../../model/figure/drawings.ts';
+import { getDrawings, type DrawnItem } from '../../model/trace-index/drawings.ts';
 import { isLeftOpen } from '../../../sim-core/trace/event.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 

@@ -1,4 +1,4 @@
-/** The past of a frame: a veil over everything that the previous frame has shown. */
+/** The past of a frame: a shade behind everything that the previous frame has shown. */
 import { fillBox, type Brush } from '../../model/canvas/brush.ts';
 import type { Box } from '../../model/canvas/geometry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
@@ -6,11 +6,11 @@ import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from '../plot/drawing.ts';
 
 export interface PastLayer {
-  /** Null unless the diagram is a frame. The first frame's veil has no width. */
+  /** Null unless the diagram is a frame. The first frame's shade has no width. */
   readonly past: Box | null;
 }
 
-const VEIL_OPACITY = 0.55;
+const SHADE_OPACITY = 0.4;
 
 export const past = {
   layOut({ traceIndex, plot }: Drawing): Box | null {
@@ -23,8 +23,8 @@ export const past = {
 
   paint(brush: Brush, { past }: PastLayer, palette: Palette): void {
     if (!past) return;
-    brush.globalAlpha = VEIL_OPACITY;
-    fillBox(brush, past, palette.paper);
+    brush.globalAlpha = SHADE_OPACITY;
+    fillBox(brush, past, palette.lane);
     brush.globalAlpha = 1;
   },
 };

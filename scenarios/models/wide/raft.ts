@@ -23,6 +23,7 @@ import { within } from '../../vocabulary.ts';
 import type { Model } from '../model.ts';
 import { buildTermModel, describeTerms, type Term, type TermPlan } from './raft-terms.ts';
 import { defineWideModel, type WideVariant } from './wide-model.ts';
+import { LABELS as JOB_LABELS } from '../../raft/jobs/labels.ts';
 
 const PAPER = 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014)';
 
@@ -191,6 +192,7 @@ const report = (op: string, assignment: number, value: Json): Json =>
 export const raftJobs: Model = defineWideModel(
   {
     id: 'models/raft-jobs',
+    picture: { labels: JOB_LABELS },
     about: 'The job table in Raft’s log gets the commands of two workers in every order.',
     source: 'Kleppmann, How to do distributed locking (2016)',
   },

@@ -12,7 +12,10 @@ export interface WideVariant {
   build(): MinimalModel;
 }
 
-type WideInfo = Pick<Model, 'id' | 'title' | 'about' | 'source' | 'isSampled' | 'timedEnd'>;
+type WideInfo = Pick<
+  Model,
+  'id' | 'title' | 'about' | 'source' | 'picture' | 'isSampled' | 'timedEnd'
+>;
 
 /** @param info its id starts with the family whose protocol it uses, as in `models/raft-…` */
 export function defineWideModel(

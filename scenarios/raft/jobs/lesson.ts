@@ -9,10 +9,10 @@ import {
   SAFETY,
   STEPS_REDONE,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import type { DiagramLabels } from '../../../sim-core/trace/guide.ts';
 import { DOCUMENT } from '../../ring/document.ts';
 import { holds, observed, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { safe } from '../safe.ts';
+import { LABELS } from './labels.ts';
 
 const silence: readonly Beat[] = [
   {
@@ -53,34 +53,6 @@ const twice: Beat = {
   text: 'W1 and W2 have both finished, and {command.clientId}’s result overwrites the first.',
   label: 'Second result overwrites',
   looksBeyond: true,
-};
-
-const LABELS: DiagramLabels = {
-  messages: {
-    work: ['job available'],
-    ClientRequest: [
-      '{command.op=claim}claim a job',
-
-      '{command.op=progress}step {command.step} done',
-      '{command.op=finish}finish, assignment {command.assignment}',
-      '{command.op=finish}finish {command.job}',
-    ],
-    ClientReply: [
-      '{response.job}: assignment {response.assignment}, step {response.step}',
-      '{response.job}, assignment {response.assignment}',
-      '{response.job} assigned',
-      '{response.reopened} reopened',
-      '{response.accepted=yes}accepted',
-      '{response.accepted=no}rejected',
-      '{status=NOT_LEADER}not leader',
-    ],
-  },
-  operations: {
-    claim: ['claim → {result.job}'],
-    suspect: ['{outcome=ok}suspect {worker}'],
-    progress: ['{result.accepted=yes}step {step} done', '{result.accepted=no}rejected'],
-    finish: ['{result.accepted=yes}finish {job}', '{result.accepted=no}rejected'],
-  },
 };
 
 const IN_TIME = 'W1 resumed before the Master suspected it.';

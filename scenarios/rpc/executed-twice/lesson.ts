@@ -220,7 +220,7 @@ export const lesson: Lesson = {
           when: { kind: 'open', node: 'S' },
           text: prose`The server starts a thread for C’s request, but the key is stored only with
             the result.`,
-          label: 'A thread starts the work',
+          label: 'Each request gets a thread',
         },
         {
           when: { kind: 'timerFired', node: 'C', type: 'patience' },

@@ -21,6 +21,7 @@ import {
 import { lacksFacts, NEWS } from './news.ts';
 import { getFolding, isTransport, type Folding } from './rule.ts';
 import { getDataNumber } from '../../../../sim-core/trace/details.ts';
+import { listHighlighted } from '../../trace-index/drawings.ts';
 
 /** What a figure draws within its window. Messages are given by their send events. */
 export interface Selection {
@@ -42,6 +43,7 @@ interface Subject extends Pick<Selection, 'window' | 'key'> {
 const BUDGETS = {
   whole: { arrows: 22, crossings: 5, passes: 16 },
   begun: { arrows: 28, crossings: 6, passes: 40 },
+  highlighted: { arrows: 28, crossings: 8, passes: Infinity },
   others: { arrows: 16, crossings: 4, passes: 16 },
 } as const satisfies Record<string, Budget>;
 
@@ -55,6 +57,7 @@ const MIN_ARROWS = 12;
 const MAX_TRIES = 60;
 /** So few folded messages of a drawn kind would seem not to have been sent. */
 const MAX_LEFT_OVER = 4;
+const MAX_LAST_EFFECTS = 8;
 
 const VISIBLE = NEWS.call | NEWS.result | NEWS.value | NEWS.role;
 
@@ -74,6 +77,12 @@ export function selectOverview(
     return { window, key, near, faint: new Set() };
   }
   const draft = new Draft(traceIndex, folding, pinned, room);
+  for (const { from } of listHighlighted(
+    trace,
+    inside.map(({ span }) => span),
+  )) {
+    if (draft.hasRoom()) draft.complete([folding.find(from)!], BUDGETS.highlighted);
+  }
   const rounds = groupRounds(trace, folding, inside, draft.front);
   const begun = rounds.filter((round) => round.some(draft.has));
   for (const round of begun.sort(bySize)) draft.complete(round);
@@ -81,11 +90,14 @@ export function selectOverview(
   for (const round of [...results, ...listElections(trace, folding, rounds)]) {
     if (draft.hasRoom()) draft.complete(round);
   }
-  // A round from before the window would be only the tip of an arrow, or a reply to nothing.
-  const others = omitRepeats(trace, folding, rounds, draft.has).filter(
-    ([first]) => trace.at((first!.request ?? first!).span.sent) >= window.from,
+  // A message from before the window would be only the tip of an arrow.
+  const isInside = ({ span }: Message): boolean => trace.at(span.sent) >= window.from;
+  const others = omitRepeats(trace, folding, rounds, draft.has).filter(([first]) =>
+    isInside(first!),
   );
-  addOthers(draft, folding, others, spare);
+  const whole = others.filter(([first]) => isInside(first!.request ?? first!));
+  addOthers(draft, folding, whole, spare);
+  addLastEffects(draft, folding, others);
   // If only a retry gets a reply, the drawn request would seem to have none.
   const isReceivedReply = (one: Message): boolean =>
     one.request !== undefined && one.span.fate === 'delivered' && overlaps(trace, one, window);
@@ -157,8 +169,8 @@ class Draft {
   }
 
   /** Adds a round in front, or else faintly. A faint request omits a reply that changes nothing. */
-  complete(round: Round): void {
-    if (round.every(this.has) || this.add(round, BUDGETS.begun)) return;
+  complete(round: Round, budget: Budget = BUDGETS.begun): void {
+    if (round.every(this.has) || this.add(round, budget)) return;
     const needed = round.filter(({ request, span }) => {
       if (!request || this.front.has(request)) return true;
       return [span.sent, span.until].some((event) => this.folding.hasNews(event, VISIBLE));
@@ -285,6 +297,17 @@ function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[], spa
     const isLeftOver = rest.length <= MAX_LEFT_OVER && drawnKinds.has(rest[0]!.kind);
     draft.add(rest, isLeftOver ? whole : others);
   }
+}
+
+/** Where most values and calls have their arrows, a few without would seem to have no cause. */
+function addLastEffects(draft: Draft, folding: Folding, rounds: readonly Round[]): void {
+  const left = rounds.filter((round) => {
+    const hasEffect =
+      hasVisibleEffect(folding, round) || folding.hasNews(round[0]!.span.sent, NEWS.result);
+    return hasEffect && round.some(folding.isListed) && !round.some(draft.has);
+  });
+  if (left.flat().length > MAX_LAST_EFFECTS || !draft.hasRoom()) return;
+  for (const round of left) draft.complete(round, BUDGETS.whole);
 }
 
 function bySize(a: Round, b: Round): number {

@@ -11,7 +11,7 @@ import { getStorySteps, type Step } from '../steps.ts';
 
 export interface Frame {
   readonly steps: readonly Step[];
-  /** The last event that is dimmed, because an earlier frame has shown it, or -1. */
+  /** The last event that an earlier frame has shown, or -1. */
   readonly past: number;
   /** The last event that the frame shows. */
   readonly last: number;

@@ -40,6 +40,8 @@ const KEY_BUDGET = { arrows: 28, crossings: 7, passes: Infinity } as const;
 const CONTEXT = [8, 4, 2] as const;
 /** Context that spans more messages than this, folded or not, has little to do with the step. */
 const MAX_IN_CONTEXT = 60;
+/** More changes than this are a workload, whose messages the reader does not miss. */
+const MAX_EFFECTS = 8;
 
 export function selectMessages(traceIndex: TraceIndex, subject: FrameSubject): MessageSelection {
   const { trace } = traceIndex;
@@ -140,14 +142,18 @@ function select(
   }
   const earlier = others.filter(isPast);
   const { find, messages, hasNews } = getFolding(traceIndex, subject.options);
+  const current = messages.map(({ span }) => span).filter((one) => isInWindow(one) && !isPast(one));
   // The other run's arrows would otherwise seem to be the difference.
   if (front.size === 0 && subject.from !== undefined) {
-    const spans = messages.map(({ span }) => span).filter((one) => isInWindow(one) && !isPast(one));
-    add(withCauses(spans.filter(({ until }) => hasNews(until, NEWS.any))));
+    add(withCauses(current.filter(({ until }) => hasNews(until, NEWS.any))));
   }
-  // A vote or a value must not change for no reason.
-  const changing = recent.filter(({ until }) => hasNews(until, NEWS.value | NEWS.role));
-  add(withCauses(changing));
+  // A vote, a value or a result must not appear for no reason.
+  const hasEffect = ({ until }: MessageSpan): boolean =>
+    hasNews(until, NEWS.value | NEWS.role | NEWS.result);
+  add(withCauses(recent.filter(hasEffect)));
+  const effects = current.filter(hasEffect);
+  const changing = effects.length <= MAX_EFFECTS ? effects : [];
+  if (front.size === 0) for (const message of changing) add([message]);
   // Half a round would mislead. Without its losses, a broadcast would seem to pass a partition.
   const rest = [...front]
     .flatMap(({ sent }) => find(sent) ?? [])
@@ -160,7 +166,7 @@ function select(
   const behind = [
     ...wanted,
     ...rest,
-    ...changing.slice(-BUDGET.arrows),
+    ...changing,
     ...(earlier.length <= BUDGET.arrows ? earlier : []),
   ];
   const faint = [...behind, ...listCauses([...front, ...behind])].filter((one) => !front.has(one));

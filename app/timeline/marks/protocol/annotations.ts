@@ -10,7 +10,7 @@ import { OPACITY, type Emphasis } from '../../../model/canvas/emphasis.ts';
 import { contains, distanceTo, type Point } from '../../../model/canvas/geometry.ts';
 import { labelBox } from '../../../model/canvas/label-placer.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
-import { findCrossing, getDrawings, type DrawnItem } from '../../../model/figure/drawings.ts';
+import { findCrossing, getDrawings, type DrawnItem } from '../../../model/trace-index/drawings.ts';
 import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import { getEmphasis, type Drawing } from '../../plot/drawing.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';

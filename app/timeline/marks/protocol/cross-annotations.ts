@@ -1,7 +1,7 @@
 /** Layout of the drawings that cross lanes: cuts, quorums, and highlights of messages. */
 import { between, boxAround, line, longestSegment } from '../../../model/canvas/geometry.ts';
 import { findFirst } from '../../../model/canvas/label-placer.ts';
-import { findCrossing, getDrawings, type DrawnItem } from '../../../model/figure/drawings.ts';
+import { findCrossing, getDrawings, type DrawnItem } from '../../../model/trace-index/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { getArrowLayout, type ArrowMark } from '../arrow-layout.ts';
 import { placeNear, type Annotation, type AnnotationKind } from './annotation.ts';

@@ -2,7 +2,7 @@
 import type { Drawing as Drawn } from '../../../../sim-core/trace/drawings.ts';
 import { line, type Box, type Label } from '../../../model/canvas/geometry.ts';
 import { labelBox, LINE_HEIGHT, textWidth } from '../../../model/canvas/label-placer.ts';
-import { getDrawings, type DrawnItem } from '../../../model/figure/drawings.ts';
+import { getDrawings, type DrawnItem } from '../../../model/trace-index/drawings.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import type { Row } from '../../plot/row-layout.ts';
 import { listClearSpots } from '../clear-spots.ts';
@@ -72,14 +72,18 @@ export function layOutClock(
   const side = -getSpanSide(plot, row);
   const [x, y] = [plot.xOf(event), row.y + side * (row.half + 8)];
   const now = traceIndex.trace.at(event);
-  const getX = (at: number): number => clampX(plot, at === now ? x : plot.x(at));
+  // A line to a time that is out of view would point at nothing.
+  const isInView =
+    plot.visible.from <= reading + uncertainty && reading - uncertainty <= plot.visible.until;
+  const getX = (at: number): number => clampX(plot, at === now || !isInView ? x : plot.x(at));
   const [left, right] = [getX(reading - uncertainty), getX(reading + uncertainty)];
   placer.block({ left, right, top: y - 3, bottom: y + 3 });
   const bound = uncertainty > 0 ? ` ± ${formatRoundedTime(uncertainty)}` : '';
   const text = `clock ${Number((reading / 1000).toFixed(1))} ms${bound}`;
   const label = placeNear(drawing, text, 'words', { x, y: y - side * 5, half: 0, side });
   const ends = [left, right].map((end) => line(end, y - 3, end, y + 3));
-  const paths = [line(x, row.y, getX(reading), y), line(left, y, right, y), ...ends];
+  const foot = row.y + side * measureLane(drawing, row, x);
+  const paths = [line(x, foot, getX(reading), y), line(left, y, right, y), ...ends];
   return { kind: 'clock', event, paths, boxes: [], label };
 }
 

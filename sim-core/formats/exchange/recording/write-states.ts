@@ -4,8 +4,8 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import { parseSlotName, type FieldName } from '../../../trace/states.ts';
 import { openTexts } from '../../../trace/texts.ts';
 import type { PartSnapshot, Trace } from '../../../trace/trace.ts';
-import { openValues } from '../../../trace/values.ts';
 import { formatObject, type Field } from './json-fields.ts';
+import { openValues } from '../../../trace/open-values.ts';
 
 export class StateWriter {
   private readonly names: readonly FieldName[];

@@ -63,6 +63,15 @@ export function findCrossing(
   return isSentBefore ? 'forwards' : 'backwards';
 }
 
+/** Returns the messages that the drawings highlight: the lies, and those that cross a cut. */
+export function listHighlighted(trace: Trace, messages: readonly MessageSpan[]): MessageSpan[] {
+  const { items, lies } = getDrawings(trace);
+  const cuts = items.filter(({ drawn }) => drawn.shape === 'cut');
+  return messages.filter(
+    (one) => lies.has(one.sent) || cuts.some((cut) => findCrossing(trace, cut, one)),
+  );
+}
+
 class DrawingReader {
   readonly items: DrawnItem[] = [];
   readonly levels = new Map<number, number>();
