@@ -55,7 +55,12 @@ export const paxosRegister: Model = {
   ],
   size: { of: 'servers', usual: 3 },
   published: { states: 16_668, by: 'Stateright, examples/paxos.rs' },
-  guide: REGISTER_GUIDE,
+  guide: {
+    ...REGISTER_GUIDE,
+    labels: {
+      messages: { Accept: ['Accept {proposal.value}'], Decided: ['Decided {proposal.value}'] },
+    },
+  },
   build: (variant, size = 3) =>
     createRegisterModel(size, (cluster) =>
       serverMachine(cluster, variant === 'as-published' ? newestProposal : ownProposal),

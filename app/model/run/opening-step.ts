@@ -51,10 +51,11 @@ export function findDecidingStep(run: FigureSource): number | null {
   return step?.number ?? null;
 }
 
-/** Returns the last step whose frame has a message. */
+/** Returns the last step that is about a message, or else the last whose frame has one. */
 function findLastExchange(run: FigureSource): Step | undefined {
-  const frame = getFrames(run).findLast((one) => getFigure(openFrame(run, one).trace)?.near.size);
-  return frame?.steps.at(-1);
+  const findWith = (messages: 'key' | 'near') =>
+    getFrames(run).findLast((one) => getFigure(openFrame(run, one).trace)?.[messages].size);
+  return (findWith('key') ?? findWith('near'))?.steps.at(-1);
 }
 
 function findWitnessEnd(

@@ -62,6 +62,9 @@ export function Half(props: HalfProps) {
         </button>
       </header>
       <Diagram run={run} half={half} />
+      {props.part && props.part.frame.view.from > run.trace.ends && (
+        <p className={styles['ended']}>This run has already ended.</p>
+      )}
     </section>
   );
 }

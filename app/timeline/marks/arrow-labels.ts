@@ -125,7 +125,10 @@ function improveLabels(
     const { texts } = getArrowLabels(trace, arrow);
     const isRepeated = texts.slice(0, 1).some((text) => call?.label?.text.startsWith(text));
     const choices = texts
-      .filter((text) => text === label.text || (text.length <= MAX_LENGTH && !isRepeated))
+      .filter(
+        (text) =>
+          text === label.text || (text.length <= MAX_LENGTH && !text.endsWith('…') && !isRepeated),
+      )
       .flatMap((text) => sizes.map((size) => ({ text, size, maxCost: MAX_COST.clear })));
     placer.remove(label);
     arrow.label =
@@ -294,6 +297,7 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
   };
   // The strip of a partition, the box of an outage and a caption explain their losses.
   const isTold = steps.layOut(drawing).some(({ step, caption }) => caption && step.event === until);
+  if (isTold && arrow.isEdited && end === 'lost') return null;
   const isEvident = end === 'lost' && (isTold || ['down', 'partition'].includes(why));
   const brief = isEvident ? [] : listSpots(end === 'lost' && !arrow.isEdited ? 'lost' : text);
   const label =

@@ -14,6 +14,7 @@ import { measureLane } from './lane-boxes.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getContent } from '../../../sim-core/trace/annotations.ts';
 import { separates } from '../../../sim-core/spec/spec.ts';
+import { getLaneValues } from '../../model/trace-index/lane-values.ts';
 
 export interface ArrowPath {
   readonly points: Polyline;
@@ -109,13 +110,18 @@ function findEndpoints(drawing: Drawing, { sent, until }: MessageSpan): Endpoint
  * A message from before a figure starts at the figure's edge, on its sender's lane. If it were cut
  * off there, it would seem to come from a lane that it only passes.
  */
-function findStartX({ plot, traceIndex }: Drawing, sent: number, until: number): number {
+function findStartX({ plot, traceIndex, options }: Drawing, sent: number, until: number): number {
   const x = plot.xOf(sent);
   const { left } = plot.area;
   if (x >= left || until < 0 || plot.timeScale.axis !== 'story') return x;
   const figure = getFigure(traceIndex.trace);
   const isOpeningView = figure && (plot.stop !== null || plot.x(figure.window.from) >= left - 1);
-  return isOpeningView && plot.xOf(until) > left ? left : x;
+  if (!isOpeningView || plot.xOf(until) <= left) return x;
+  // An old reply must not seem to come from a newer value.
+  const isOutdated = getLaneValues(traceIndex, options).stays.some(({ lane, step, from }) => {
+    return lane === traceIndex.trace.lane(sent) && step > sent && from <= plot.view.from;
+  });
+  return isOutdated ? x : left;
 }
 
 /** The least distance from a lane's centre to an arrow's end. It leaves room for a dot. */

@@ -11,7 +11,15 @@ import {
   type Brush,
 } from '../../model/canvas/brush.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { contains, line, type Box, type Label, type Point } from '../../model/canvas/geometry.ts';
+import {
+  between,
+  boxAround,
+  contains,
+  line,
+  type Box,
+  type Label,
+  type Point,
+} from '../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { findFirst, labelBox, CHARACTER_WIDTH } from '../../model/canvas/label-placer.ts';
@@ -19,6 +27,7 @@ import { asPartition, getStrips, type PartitionStrip } from '../plot/partition-s
 import { placeAlongBox } from './box-labels.ts';
 import { listClearSpots } from './clear-spots.ts';
 import { shorten } from '../../model/text/shorten.ts';
+import type { Arrows } from './arrows.ts';
 
 export interface PartitionMark extends Box {
   readonly event: number;
@@ -52,7 +61,7 @@ export const partitions = {
     return block(drawing, marks);
   },
 
-  paint(brush: Brush, { partitions }: PartitionLayer, palette: Palette): void {
+  paint(brush: Brush, { partitions, arrows }: PartitionLayer & Arrows, palette: Palette): void {
     const pen = { color: palette.wall, width: 1.4 };
     for (const partition of partitions) {
       const { left, right, top, bottom, blocks } = partition;
@@ -60,6 +69,7 @@ export const partitions = {
       const sides = blocks === 'down' ? [top] : blocks === 'up' ? [bottom] : [top, bottom];
       for (const y of sides) strokePath(brush, line(left, y, right, y), pen);
       if (blocks !== 'both') paintDirection(brush, partition, palette);
+      if (arrows.length <= MAX_GAPS) paintGaps(brush, partition, { arrows }, palette);
     }
     for (const { label, top, bottom } of partitions)
       if (label && top < label.y && label.y < bottom)
@@ -86,6 +96,23 @@ export const partitions = {
     },
   ] satisfies readonly LegendEntry<PartitionLayer>[],
 };
+
+/** Among more arrows, gaps would leave little of a strip. */
+const MAX_GAPS = 40;
+
+/** Opens a strip for the messages that only pass it, between nodes that it does not separate. */
+function paintGaps(brush: Brush, strip: Box, { arrows }: Arrows, palette: Palette): void {
+  const y = (strip.top + strip.bottom) / 2;
+  for (const {
+    points: [a, b],
+    end,
+  } of arrows) {
+    if (!a || !b || end !== 'head' || (a.y - y) * (b.y - y) >= 0) continue;
+    const middle = between(a, b, (y - a.y) / (b.y - a.y));
+    if (contains(strip, middle))
+      fillBox(brush, boxAround(middle, 20, strip.bottom - strip.top + 2), palette.paper);
+  }
+}
 
 /** On the Story axis, further partitions leave the room to the messages' labels. */
 const MAX_LABELS = 2;

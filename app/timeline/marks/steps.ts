@@ -115,13 +115,29 @@ function layOutSteps(drawing: Drawing): StepMark[] {
     if (!anchor || anchor.x < plot.area.left - 0.5 || anchor.x > plot.area.right + 0.5) return [];
     const row = plot.rowOf(step.event);
     const half = row?.y === anchor.y ? measureLane(drawing, row, anchor.x) : GLYPH_HALF;
-    return { ...anchor, half, radius: measureDisc(step) / 2, label: step.label, step };
+    return {
+      ...anchor,
+      half,
+      radius: measureDisc(step) / 2,
+      label: getCaption(drawing, step),
+      step,
+    };
   });
   return placeSteps(drawing, targets).map(({ disc, caption }, index) => {
     const { x, y, half, step } = targets[index]!;
     const foot = { x, y: y + Math.sign(disc.y - y) * half };
     return { x: disc.x, y: disc.y, step, caption, foot, anchor: { x, y } };
   });
+}
+
+/** In an overview, the arrow's label already says what a generated step receives. */
+function getCaption(
+  { traceIndex: { trace } }: Drawing,
+  { label, authored }: Step,
+): string | undefined {
+  const isEvident =
+    authored === undefined && label?.startsWith('Receives ') && !getFigure(trace)?.frame;
+  return isEvident ? undefined : label;
 }
 
 /** A loss is at its ✕, a partition at its strip, and another network event above the lanes. */

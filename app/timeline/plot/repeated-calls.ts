@@ -3,6 +3,9 @@ import { getBarLabels } from '../../model/figure/bar-labels.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from './drawing.ts';
 
+/** Among more calls, those that differ only in their values count as equal. */
+const MAX_DISTINCT = 10;
+
 /** Returns the operations that read like the two before them, unless the story needs them. */
 export function findRepeatedCalls(
   { traceIndex, verdicts, showsAll }: Drawing,
@@ -16,7 +19,10 @@ export function findRepeatedCalls(
   const latest = new Map<number, readonly (string | undefined)[]>();
   for (const { operation } of bars) {
     const call = spans.operations[operation]!;
-    const [text] = getBarLabels(traceIndex, call);
+    const text =
+      bars.length > MAX_DISTINCT
+        ? `${call.name} ${call.outcome}`
+        : getBarLabels(traceIndex, call)[0];
     const [previous, earlier] = latest.get(call.lane) ?? [];
     const isTold = told.has(call.begun) || told.has(call.ended);
     if (text === previous && text === earlier && !isTold) repeated.add(operation);

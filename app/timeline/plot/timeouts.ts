@@ -17,7 +17,10 @@ export function getTimeouts(traceIndex: TraceIndex): ReadonlySet<number> {
   if (!figure) return NONE;
   return memoize(cache, figure, () => {
     const { handlings } = getExchanges(traceIndex);
-    const effects = [...figure.steps.map(({ event }) => event), ...figure.key];
+    const effects = [
+      ...figure.steps.map(({ event }) => event),
+      ...(figure.frame ? figure.near : figure.key),
+    ];
     // A counterexample has no step that it does not need.
     const inputs = trace.data.isStepwise
       ? [...handlings]

@@ -63,7 +63,11 @@ export const lesson: Lesson = {
   parameters: [],
   picture: {
     messages: ['CREATE TABLE', 'INSERT', 'COMMIT'],
-    holds: [{ name: 'third connection', part: 'database', path: ['taken', '2', 'by'] }],
+    holds: [0, 1, 2, 3].map((place) => ({
+      name: `connection ${place + 1}`,
+      part: 'database',
+      path: ['taken', String(place), 'by'],
+    })),
   },
   claims: [DEADLOCK, IS_ACCEPTED, A_RESULT_IS_THERE],
   variants: [

@@ -66,7 +66,6 @@ export const lesson: Lesson = {
   picture: {
     messages: ['ClientRequest', 'ClientReply', 'TransferLeadership', 'TimeoutNow'],
     holds: [{ name: 'leader', part: 'raft', path: ['leaderId'] }],
-    axis: 'physical',
   },
   claims: [NO_LEADER_FOR_LONG, STILL_ANSWERS, A_COMMAND_COMMITS, ...SAFETY],
   measures: [LONGEST_WAIT],

@@ -57,7 +57,7 @@ const MIN_ARROWS = 12;
 const MAX_TRIES = 60;
 /** So few folded messages of a drawn kind would seem not to have been sent. */
 const MAX_LEFT_OVER = 4;
-const MAX_LAST_EFFECTS = 8;
+const MAX_LAST_MESSAGES = 8;
 
 const VISIBLE = NEWS.call | NEWS.result | NEWS.value | NEWS.role;
 
@@ -97,7 +97,7 @@ export function selectOverview(
   );
   const whole = others.filter(([first]) => isInside(first!.request ?? first!));
   addOthers(draft, folding, whole, spare);
-  addLastEffects(draft, folding, others);
+  addLastRounds(draft, folding, others);
   // If only a retry gets a reply, the drawn request would seem to have none.
   const isReceivedReply = (one: Message): boolean =>
     one.request !== undefined && one.span.fate === 'delivered' && overlaps(trace, one, window);
@@ -299,15 +299,23 @@ function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[], spa
   }
 }
 
-/** Where most values and calls have their arrows, a few without would seem to have no cause. */
-function addLastEffects(draft: Draft, folding: Folding, rounds: readonly Round[]): void {
-  const left = rounds.filter((round) => {
-    const hasEffect =
-      hasVisibleEffect(folding, round) || folding.hasNews(round[0]!.span.sent, NEWS.result);
-    return hasEffect && round.some(folding.isListed) && !round.some(draft.has);
+/**
+ * The last few messages are not worth folding. Where most values and calls have their arrows, a few
+ * without would also seem to have no cause.
+ */
+function addLastRounds(draft: Draft, folding: Folding, rounds: readonly Round[]): void {
+  const left = rounds.filter((round) => round.some(folding.isListed) && !round.some(draft.has));
+  const effects = left.filter((round) => {
+    return hasVisibleEffect(folding, round) || folding.hasNews(round[0]!.span.sent, NEWS.result);
   });
-  if (left.flat().length > MAX_LAST_EFFECTS || !draft.hasRoom()) return;
-  for (const round of left) draft.complete(round, BUDGETS.whole);
+  const kinds = new Set(Array.from(draft.front, ({ kind }) => kind));
+  const alike = left.filter(
+    (round) => kinds.has(round[0]!.kind) && !round.every(folding.isRoutine),
+  );
+  for (const some of [effects, alike]) {
+    if (some.flat().length > MAX_LAST_MESSAGES || !draft.hasRoom()) continue;
+    for (const round of some) draft.complete(round, BUDGETS.whole);
+  }
 }
 
 function bySize(a: Round, b: Round): number {
