@@ -176,6 +176,13 @@ it('marks a stale read, and not a write that ends after it', () => {
   expect(events.map((event) => run.trace.type(event))).toEqual(['read', 'write']);
 });
 
+it('lists every holder of a pool on its lane', () => {
+  const { held } = draw(
+    sampleRun({ scenario: 'queries/connections-run-out', variant: 'its-own', seed: 9698 }),
+  );
+  expect(held.map(({ text }) => text)).toContain('connections = Q1, Q2, Q3');
+});
+
 function draw(run, { trace, spans } = run) {
   const view = getFigure(trace).window;
   const plot = { width: 1024, height: 530, gutter: 80, furniture: 'whole', axis: 'story', view };

@@ -85,10 +85,12 @@ function listFactChanges(data: TraceData, fact: Pattern, field: string): Machine
   return changes;
 }
 
-/** The index `-1` selects the last item of a list. */
+/** The index `-1` selects the last item of a list, and `*` selects every item. */
 function valueAt(value: Json, path: readonly string[]): Json {
   let here: Json | undefined = value;
-  for (const step of path) {
+  for (const [depth, step] of path.entries()) {
+    if (step === '*' && Array.isArray(here))
+      return here.map((item: Json) => valueAt(item, path.slice(depth + 1)));
     if (Array.isArray(here)) here = here.at(Number(step)) as Json | undefined;
     else if (typeof here === 'object' && here !== null) {
       here = (here as { readonly [field: string]: Json })[step];

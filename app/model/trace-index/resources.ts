@@ -53,6 +53,8 @@ export function getResources(traceIndex: TraceIndex): Resources {
 function computeResources(trace: Trace): Pick<Resources, 'holdings' | 'queueings'> {
   const resources = new Map<string, Resource>();
   for (let event = 0; event < trace.length; event++) {
+    if (trace.kind(event) === 'crash')
+      for (const [id, one] of resources) one.crash(id, trace.event(event));
     if (trace.kind(event) !== 'fact' || !RESOURCE_FACTS.has(trace.type(event))) continue;
     const fact = trace.event(event);
     const use = parseResourceFact(fact);
@@ -98,6 +100,11 @@ class Resource {
       this.holders.delete(by);
       this.change(index, at);
     }
+  }
+
+  /** A crash ends a node's own critical section. A lock server may still count it as the holder. */
+  crash(id: string, { node, index, at }: TraceEvent): void {
+    if (id.startsWith(`${node}/`) && this.holders.delete(node)) this.change(index, at);
   }
 
   end(ends: number): void {

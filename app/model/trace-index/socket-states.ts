@@ -3,7 +3,7 @@ import { listMachineChanges } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { countUpTo } from '../axis/steps.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { getSockets, type Socket } from './sockets.ts';
+import { getSockets, type Socket } from './socket-list.ts';
 
 /** The steps that changed a lane's sockets, and the label after each step. */
 interface LabelHistory {

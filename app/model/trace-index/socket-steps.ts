@@ -5,7 +5,8 @@ import type { ZmqSocket } from '../../../sim-core/protocols/shown-data.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { read, type Shape } from '../shapes/shape.ts';
 import { getFieldChanges } from './field-steps.ts';
-import type { Queue, Socket } from './sockets.ts';
+import type { Queue } from './sockets.ts';
+import type { Socket } from './socket-list.ts';
 
 /** Returns the last event that changed the queue at either end or dropped one of its messages. */
 export function findLastQueueChange(trace: Trace, queue: Queue, until: number): number | null {

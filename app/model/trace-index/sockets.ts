@@ -5,22 +5,17 @@
  *     sender                                                        receiver
  *     to be sent ─── in flight ──── to be read ──── read, and not reported
  *     `out`           └─────────────────── `unread` ────────────────────┘
- *
- * Sockets are recognised by their context fields, which the socket implementation documents.
  */
 import type { Moment } from '../../../sim-core/trace/moment.ts';
-import { parseSlotName } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { ZmqMessage, ZmqSocket } from '../../../sim-core/protocols/shown-data.ts';
-import { memoize } from '../../ui/page/memoize.ts';
 import { read, type Shape, type Shaped } from '../shapes/shape.ts';
 import { getDrops, type Drop } from './drops.ts';
-import { getFieldChanges } from './field-steps.ts';
+import { getSockets, type Socket } from './socket-list.ts';
 
 const MESSAGE = { as: 'string', about: 'string', envelope: 'json' } satisfies Shape<ZmqMessage>;
 
 const SOCKET = {
-  options: { connects: ['string'], identity: 'string', sndhwm: 'number?', rcvhwm: 'number?' },
   about: 'string',
   writer: 'json',
   reader: 'json',
@@ -28,22 +23,6 @@ const SOCKET = {
 } satisfies Shape<ZmqSocket>;
 
 type Pipes = Shaped<typeof SOCKET.pipes>;
-
-/** The constant properties of a socket. */
-export interface Socket {
-  /** `node/part`. */
-  readonly address: string;
-  readonly lane: number;
-  readonly node: string;
-  readonly part: string;
-  /** `REQ`, `PUB`. */
-  readonly type: string;
-  /** Addresses that the socket connects to. Empty if it binds. */
-  readonly connects: readonly string[];
-  readonly identity: string;
-  /** Queue capacity per connection, in messages. 0 means no limit. */
-  readonly places: Readonly<Record<'sending' | 'reading', number>>;
-}
 
 export interface SocketState extends Socket {
   /** State of the socket's machine, or `down` if its node is not running. */
@@ -97,44 +76,6 @@ export interface SocketsSnapshot {
   readonly links: readonly SocketLink[];
   /** Dropped messages that belong to no link. */
   readonly dropped: readonly Drop[];
-}
-
-const cache = new WeakMap<Trace, readonly Socket[]>();
-
-/** Returns the sockets in node order. */
-export function getSockets(trace: Trace): readonly Socket[] {
-  return memoize(cache, trace, () => {
-    const { fields, node } = trace.data.states;
-    const sockets = fields.flatMap((name, slot): Socket[] => {
-      const { part, what, field } = parseSlotName(name);
-      if (what !== 'context' || field !== 'pipes') return [];
-      return [createSocket(trace, node[slot] ?? 0, part)];
-    });
-    return sockets.sort((a, b) => a.lane - b.lane);
-  });
-}
-
-/** Default high-water marks (ZeroMQ's `SNDHWM` and `RCVHWM`). */
-const DEFAULT_CAPACITY = 1000;
-
-function createSocket(trace: Trace, lane: number, part: string): Socket {
-  const first = (field: keyof ZmqSocket) =>
-    getFieldChanges(trace, { lane, part }, field).find(({ value }) => value)?.value;
-  const { connects, identity, sndhwm, rcvhwm } = read(SOCKET.options, first('options'));
-  const node = trace.nodes[lane]?.name ?? '';
-  return {
-    address: `${node}/${part}`,
-    lane,
-    node,
-    part,
-    type: read('string', first('type')),
-    connects,
-    identity,
-    places: {
-      sending: sndhwm ?? DEFAULT_CAPACITY,
-      reading: rcvhwm ?? DEFAULT_CAPACITY,
-    },
-  };
 }
 
 export function socketsAt(trace: Trace, moment: Moment): SocketsSnapshot {

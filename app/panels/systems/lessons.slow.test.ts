@@ -7,7 +7,7 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { findStoredData } from '../../session/tabs.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { socketsAt, getSockets } from '../../model/trace-index/sockets.ts';
+import { socketsAt } from '../../model/trace-index/sockets.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { computeTables, type ConditionView } from './maro/conditions-at.ts';
 import { computeEntries } from './store/entries.ts';
@@ -18,6 +18,7 @@ import { computeStates } from './flowkit/states-at.ts';
 import { computeTree } from './kvs/tree.ts';
 import { computeStoreStep } from './shared/store-step.ts';
 import { computeWatchers } from './kvs/watchers.ts';
+import { getSockets } from '../../model/trace-index/socket-list.ts';
 
 const RUNS = SCENARIOS.flatMap(({ lesson: { id, seed, variants } }): [string, OpenRun][] => {
   const run = sampleRun({ scenario: id, variant: variants[0]?.id ?? '', seed });

@@ -2,6 +2,7 @@
  * Label groups: the arrows that share one label. They are a broadcast, the replies to it if all are
  * equal, or a message and the relays that pass it on unchanged.
  */
+import { group } from 'd3-array';
 import { getExchanges, type Message } from '../../model/figure/fold/exchanges.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { getLabelsOfMessage } from '../../model/figure/message-labels.ts';
@@ -45,10 +46,19 @@ export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): Labe
       .filter((one) => one.request && drawn.has(one));
     return replies.every(isEqual) ? (replies[0] ?? message) : message;
   };
-  const isApart = ({ sent }: ArrowMark): boolean =>
+  // Two messages may share one line, and the label of either would hide the other.
+  const byEnd = group(front, ({ points }) => points[1]?.x);
+  const sharesLine = (arrow: ArrowMark): boolean => {
+    const [from, to] = arrow.points;
+    return (byEnd.get(to?.x) ?? []).some(
+      ({ sent, points: [a, b] }) => sent !== arrow.sent && a?.x === from?.x && b?.y === to?.y,
+    );
+  };
+  const isApart = (arrow: ArrowMark): boolean =>
     trace.data.isStepwise ||
     showsDetails(drawing) ||
-    (find(sent)?.broadcast.some((one) => evidence.has(one)) ?? true);
+    (find(arrow.sent)?.broadcast.some((one) => evidence.has(one)) ?? true) ||
+    sharesLine(arrow);
   const getKey = (arrow: ArrowMark): string => {
     const { sent, points } = arrow;
     if (!isApart(arrow)) return String(trace.cause(findFirstOfGroup(find(sent)!).span.sent));

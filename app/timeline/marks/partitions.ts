@@ -99,6 +99,7 @@ export const partitions = {
 
 /** Among more arrows, gaps would leave little of a strip. */
 const MAX_GAPS = 40;
+const GAP_WIDTH = 10;
 
 /** Opens a strip for the messages that only pass it, between nodes that it does not separate. */
 function paintGaps(brush: Brush, strip: Box, { arrows }: Arrows, palette: Palette): void {
@@ -110,7 +111,7 @@ function paintGaps(brush: Brush, strip: Box, { arrows }: Arrows, palette: Palett
     if (!a || !b || end !== 'head' || (a.y - y) * (b.y - y) >= 0) continue;
     const middle = between(a, b, (y - a.y) / (b.y - a.y));
     if (contains(strip, middle))
-      fillBox(brush, boxAround(middle, 20, strip.bottom - strip.top + 2), palette.paper);
+      fillBox(brush, boxAround(middle, GAP_WIDTH, strip.bottom - strip.top + 2), palette.paper);
   }
 }
 

@@ -63,11 +63,7 @@ export const lesson: Lesson = {
   parameters: [],
   picture: {
     messages: ['CREATE TABLE', 'INSERT', 'COMMIT'],
-    holds: [0, 1, 2, 3].map((place) => ({
-      name: `connection ${place + 1}`,
-      part: 'database',
-      path: ['taken', String(place), 'by'],
-    })),
+    holds: [{ name: 'connections', part: 'database', path: ['taken', '*', 'by'] }],
   },
   claims: [DEADLOCK, IS_ACCEPTED, A_RESULT_IS_THERE],
   variants: [

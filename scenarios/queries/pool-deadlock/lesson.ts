@@ -107,9 +107,7 @@ export const lesson: Lesson = {
   ],
   picture: {
     holds: [
-      { name: 'thread 1', part: 'pool', path: ['running', '0', 'query'] },
-      { name: 'thread 2', part: 'pool', path: ['running', '1', 'query'] },
-      { name: 'thread 3', part: 'pool', path: ['running', '2', 'query'] },
+      { name: 'threads', part: 'pool', path: ['running', '*', 'query'] },
       { name: 'D', part: 'redis', path: ['db', 'D-state', 'value'], nodes: ['Redis'] },
     ],
   },

@@ -151,7 +151,8 @@ class Draft {
     const folded = new Set(causes.filter((cause) => !this.has(cause)));
     // A waiting bar has a cause too.
     for (const { request } of folded) {
-      if (request?.cause && !this.has(request.cause)) folded.add(request.cause);
+      if (request?.cause && !this.has(request.cause) && this.folding.isListed(request.cause))
+        folded.add(request.cause);
     }
     return [...folded];
   }

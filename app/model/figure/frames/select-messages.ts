@@ -142,14 +142,15 @@ function select(
   }
   const earlier = others.filter(isPast);
   const { find, messages, hasNews } = getFolding(traceIndex, subject.options);
-  const current = messages.map(({ span }) => span).filter((one) => isInWindow(one) && !isPast(one));
+  const inWindow = messages.map(({ span }) => span).filter(isInWindow);
+  const current = inWindow.filter((one) => !isPast(one));
   // A vote, a value or a result must not appear for no reason.
   const hasEffect = ({ until }: MessageSpan): boolean =>
     hasNews(until, NEWS.value | NEWS.role | NEWS.result);
   add(withCauses(recent.filter(hasEffect)));
   // An arrow that only one of two compared runs draws would seem to be their difference.
   const compared =
-    subject.from === undefined ? [] : current.filter(({ until }) => hasNews(until, NEWS.any));
+    subject.from === undefined ? [] : inWindow.filter(({ until }) => hasNews(until, NEWS.any));
   const effects = [compared, current.filter(hasEffect)];
   const changing = effects.filter(({ length }) => length <= MAX_EFFECTS).flat();
   if (front.size === 0) for (const message of changing) add([message]);

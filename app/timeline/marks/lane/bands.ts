@@ -41,6 +41,7 @@ export const bands = {
   layOut(drawing: Drawing): readonly BandMark[] {
     const { states, blocks } = getLaneBoxes(drawing);
     const blocked = blocks.map((block) => layOutBlockedBand(drawing, block));
+    for (const band of blocked) if (band.right - band.left > 1) drawing.placer.block(band);
     const named: NamedSoFar = { terms: new Map(), candidates: new Set() };
     return [...states.map((state) => layOutStateBand(drawing, state, named)), ...blocked];
   },
