@@ -46,7 +46,6 @@ export function findImpliedMessages(traceIndex: TraceIndex, event: number): Mess
   };
   const isEffect = (message: Message): boolean => {
     if (trace.lane(message.span.sent) !== lane || isTransport(trace, message)) return false;
-    if (message.span.fate === 'lost' && trace.kind(event) === 'restart') return false;
     let first = message;
     while (first.cause && isTransport(trace, first.cause)) first = first.cause;
     return handlings[first.span.sent] === handlings[event];

@@ -175,7 +175,7 @@ function outlineStory(
     .filter(({ messages }) => !messages?.length)
     .flatMap(({ event }) => findImpliedMessages(traceIndex, event));
   // A counterexample that delivers nothing is about the messages that it leaves in flight.
-  if (trace.data.isStepwise && keyMessages.length === 0) {
+  if (trace.data.isStepwise && keyMessages.length === 0 && told === steps) {
     keyMessages.push(...traceIndex.spans.messages.slice(0, MAX_PLAIN_MESSAGES));
   }
   // Without a story, the witness alone must explain the run, so its operations are shown whole.

@@ -6,7 +6,7 @@
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { clipX, line, pointAtX } from '../../model/canvas/geometry.ts';
+import { clipX, distanceTo, line, pointAtX } from '../../model/canvas/geometry.ts';
 import type { Polyline, Point } from '../../model/canvas/geometry.ts';
 import { asPartition, findStripBetween, type PartitionStrip } from '../plot/partition-strips.ts';
 import { findEventY } from './deferred.ts';
@@ -25,8 +25,10 @@ export interface ArrowPath {
   readonly delays: readonly Point[];
 }
 
-/** Width of a message that is lost at the moment it is sent, on the Story axis. */
-const LOST_AT_ONCE = 24;
+/** Widths to try for a message that is lost at the moment it is sent, on the Story axis. */
+const LOST_AT_ONCE = [24, 44, 64] as const;
+/** Its cross keeps this distance from that many other arrows. */
+const CROSS = { clearance: 10, neighbours: 20 } as const;
 
 /** Returns null if the message is not visible. */
 export function computeArrowPath(drawing: Drawing, message: MessageSpan): ArrowPath | null {
@@ -184,12 +186,32 @@ function findEndPoint(
   if (outcome === 'lost') {
     const { x, y } = findStopPoint(endpoints, until, why);
     // A message that is lost as it leaves would be a vertical line.
-    return { x: x === start.x && plot.timeScale.axis === 'story' ? x + LOST_AT_ONCE : x, y };
+    return {
+      x: x === start.x && plot.timeScale.axis === 'story' ? placeCross(endpoints, sent, y) : x,
+      y,
+    };
   }
   if (outcome === 'delivered') return { x: plot.xOf(until), y: target };
   // A message that is held up ends just after the place where it waits.
   if (before !== start) return { x: before.x + HELD_STUB, y: before.y };
   return findFlightEnd(endpoints, sent) ?? findStubEnd(endpoints);
+}
+
+/** On the line of a delivered message, the cross would seem to be that message's. */
+function placeCross({ drawing, start }: Endpoints, sent: number, y: number): number {
+  const { trace, messages, spans } = drawing.traceIndex;
+  const at = trace.at(sent);
+  const paths = messages
+    .longest(
+      { from: at, until: drawing.plot.at(start.x + Math.max(...LOST_AT_ONCE)) },
+      CROSS.neighbours,
+    )
+    .map((number) => spans.messages[number]!)
+    .flatMap((other) => (other.fate === 'delivered' && computeFullPath(drawing, other)) || []);
+  const width = LOST_AT_ONCE.find((one) =>
+    paths.every(({ points }) => distanceTo(points, { x: start.x + one, y }) > CROSS.clearance),
+  );
+  return start.x + (width ?? LOST_AT_ONCE[0]);
 }
 
 /** The most that a message in flight extends beyond a frame's last event, and its right margin. */

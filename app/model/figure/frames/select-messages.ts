@@ -97,9 +97,17 @@ function listRequired(traceIndex: TraceIndex, subject: FrameSubject): MessageSpa
   const received = steps.flatMap(({ event }) => {
     return spans.messages[spanByEvent[findHandlerStart(trace, event)] ?? -1] ?? [];
   });
-  // A counterexample is minimal, so each of its messages matters.
+  // A counterexample is minimal, so each of its messages matters, unless it goes on by itself.
   const minimal = trace.data.isStepwise ? spans.messages.filter((one) => one.sent > past) : [];
-  return [...new Set([...direct, ...received, ...named, ...sent, ...minimal])];
+  return [
+    ...new Set([
+      ...direct,
+      ...received,
+      ...named,
+      ...sent,
+      ...(minimal.length <= MAX_IN_CONTEXT ? minimal : []),
+    ]),
+  ];
 }
 
 function select(

@@ -144,10 +144,9 @@ function tileBox(drawing: Drawing, { event, until, slot }: Wait, row: Row): Box 
   const { area } = plot;
   const left = Math.max(plot.xOf(event), area.left - 10);
   const right = Math.min(Math.max(plot.x(until) - 1, left + MIN_WIDTH), area.right + 10);
-  const half =
-    selectsDelays(drawing) && slot === 0
-      ? measureLane(drawing, row, left, right - 2)
-      : measureLane(drawing, row, area.left, area.right);
+  const half = selectsDelays(drawing)
+    ? measureLane(drawing, row, left, right - 2)
+    : measureLane(drawing, row, area.left, area.right);
   const offset = half + OFFSET + slot * PITCH;
   return hasBarsBelow(row, plot.rows.length)
     ? { left, right, top: row.y - offset - TILE_HEIGHT, bottom: row.y - offset }

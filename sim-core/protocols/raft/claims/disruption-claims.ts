@@ -119,6 +119,7 @@ class NoLeaderLasts implements Monitor {
    */
   private readonly since = new Map<NodeId, number>();
   private broke: number | null = null;
+  private brokeAt = 0;
   private elected: number[] = [];
   private lasting: NodeId | null = null;
   private hasCampaigned = false;
@@ -144,6 +145,8 @@ class NoLeaderLasts implements Monitor {
     if (this.broke === null) return holds('No link broke.', 0);
     if (!this.hasCampaigned) return holds('No server started an election.', 0);
     if (lasting) return holds(`${lasting} stayed leader for long enough.`, 1);
+    if (last - this.brokeAt < this.longEnough)
+      return holds('The run ended before any leader could last.', 0);
     const leaders = count(this.elected.length, 'new leader');
     const sentence =
       this.elected.length === 0
@@ -155,6 +158,7 @@ class NoLeaderLasts implements Monitor {
 
   private breakAt(at: number, index: number): void {
     for (const node of this.since.keys()) this.since.set(node, at);
+    this.brokeAt = at;
     [this.broke, this.elected, this.lasting] = [index, [], null];
   }
 
