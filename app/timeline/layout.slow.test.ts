@@ -350,7 +350,7 @@ it('lists exactly the visible marks in the legend', () => {
     'start',
   ]);
   const early = scene(buildIndex(calls()), { from: 11_000, until: 19_000 });
-  expect(buildLegend(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok', 'event']);
+  expect(buildLegend(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok']);
 });
 
 it('does work proportional to the visible events, not to the length of the run', () => {

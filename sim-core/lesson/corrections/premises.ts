@@ -95,4 +95,12 @@ export const PREMISE_CORRECTIONS: readonly Correction[] = [
     isUnexercised: true,
     sentence: 'No handler is now expected of a master that crashes as it takes the last reply.',
   },
+  {
+    after: '0.3.0',
+    lessons: ['raft/partial-partition'],
+    events: [{ kind: 'partition' }],
+    claims: ['no-leader-lasts'],
+    isUnexercised: true,
+    sentence: 'A run that ends before any leader could last no longer counts as endless elections.',
+  },
 ];

@@ -1,4 +1,4 @@
-/** Corrections to the Raft lessons since release 0.2.0. */
+/** Corrections to the Raft lessons after release 0.2.0. */
 import type { Pattern } from '../../kernel/pattern.ts';
 import type { Correction } from './correction.ts';
 
@@ -149,13 +149,5 @@ export const RAFT_CORRECTIONS: readonly Correction[] = [
     sentence:
       'An invariant now remembers the votes and decisions of a crashed node, which is no longer ' +
       'a candidate or in a critical section.',
-  },
-  {
-    after: '0.3.0',
-    lessons: ['raft/partial-partition'],
-    events: [{ kind: 'partition' }],
-    claims: ['no-leader-lasts'],
-    isUnexercised: true,
-    sentence: 'A run that ends before any leader could last no longer counts as endless elections.',
   },
 ];
