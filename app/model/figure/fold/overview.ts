@@ -310,9 +310,11 @@ function addLastRounds(draft: Draft, folding: Folding, rounds: readonly Round[])
     return hasVisibleEffect(folding, round) || folding.hasNews(round[0]!.span.sent, NEWS.result);
   });
   const kinds = new Set(Array.from(draft.front, ({ kind }) => kind));
-  const alike = left.filter(
-    (round) => kinds.has(round[0]!.kind) && !round.every(folding.isRoutine),
-  );
+  // A count already stands for the other tries of a drawn message.
+  const alike = left.filter((round) => {
+    const { kind, series } = round[0]!;
+    return kinds.has(kind) && !series.some(draft.has) && !round.every(folding.isRoutine);
+  });
   for (const some of [effects, alike]) {
     if (some.flat().length > MAX_LAST_MESSAGES || !draft.hasRoom()) continue;
     for (const round of some) draft.complete(round, BUDGETS.whole);

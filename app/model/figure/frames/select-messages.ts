@@ -11,7 +11,7 @@ import { findHandlerStart, listHandlerSends, type Frame } from './frames.ts';
 import { listArrowSpans } from '../arrows.ts';
 import { fitsBudget, type Budget } from '../fold/budget.ts';
 import { getExchanges, type Message } from '../fold/exchanges.ts';
-import { getFolding } from '../fold/rule.ts';
+import { getFolding, isTransport } from '../fold/rule.ts';
 import { NEWS } from '../fold/news.ts';
 
 export interface FrameSubject extends Frame {
@@ -36,6 +36,8 @@ const BUDGET = { arrows: 14, crossings: 5, passes: 18 } as const;
 /** A frame that shares its axis with another run's has half the room. */
 const SHARED_BUDGET = { arrows: 10, crossings: 4, passes: 12 } as const;
 const KEY_BUDGET = { arrows: 28, crossings: 7, passes: Infinity } as const;
+/** A counterexample may need many handshakes. The others are drawn faintly. */
+const TRANSPORT_BUDGET = { arrows: 5, crossings: 2, passes: Infinity } as const;
 /** Numbers of earlier messages to try as context, if those since the previous step do not fit. */
 const CONTEXT = [8, 4, 2] as const;
 /** Context that spans more messages than this, folded or not, has little to do with the step. */
@@ -119,6 +121,7 @@ function select(
   const { trace } = traceIndex;
   const isInWindow = ({ until }: MessageSpan): boolean => until < 0 || trace.at(until) >= from;
   const isPast = ({ until }: MessageSpan): boolean => until >= 0 && until <= subject.past;
+  const { find, messages, hasNews } = getFolding(traceIndex, subject.options);
   const front = new Set<MessageSpan>();
   const usual: Budget = subject.from === undefined ? BUDGET : SHARED_BUDGET;
   const add = (group: readonly MessageSpan[], budget = usual): boolean => {
@@ -130,7 +133,14 @@ function select(
   const listCauses = (messages: Iterable<MessageSpan>): MessageSpan[] =>
     listCausesIn(traceIndex, messages, isInWindow);
   const wanted = required.filter(isInWindow);
-  const key = wanted.filter((message) => add([message], KEY_BUDGET));
+  const key = wanted.filter((message) =>
+    add(
+      [message],
+      trace.data.isStepwise && isTransport(trace, find(message.sent)!)
+        ? TRANSPORT_BUDGET
+        : KEY_BUDGET,
+    ),
+  );
   // A cause from before the window lacks its own cause, and stays faint unless it was delayed.
   const isRecent = (one: MessageSpan): boolean => !isPast(one) && trace.at(one.sent) >= from;
   add(listCauses(key).filter(({ delays }) => delays.length > 0));
@@ -149,7 +159,6 @@ function select(
     for (const group of listRelated(traceIndex, [...front], recent)) add(withCauses(group));
   }
   const earlier = others.filter(isPast);
-  const { find, messages, hasNews } = getFolding(traceIndex, subject.options);
   const inWindow = messages.map(({ span }) => span).filter(isInWindow);
   const current = inWindow.filter((one) => !isPast(one));
   // A vote, a value or a result must not appear for no reason.
@@ -170,7 +179,7 @@ function select(
     .filter(isInWindow);
   const losses = rest.filter((one) => one.fate === 'lost');
   add(losses, KEY_BUDGET);
-  add(rest.filter(({ until }) => until < 0));
+  add(rest.filter(({ sent, until }) => until < 0 && !isTransport(trace, find(sent)!)));
   const behind = [
     ...wanted,
     ...rest,

@@ -188,8 +188,8 @@ function findOverflows(visible: readonly VisibleWait[], slots: number): Overflow
 }
 
 /**
- * Places the count where the next tile would be. The count stands for undrawn tiles, so it is drawn
- * even if it overlaps other marks.
+ * Places the count where the next tile would be, or else before the tiles. The count stands for
+ * undrawn tiles, so it is drawn even if it overlaps other marks.
  */
 function placeOverflowLabel(drawing: Drawing, { wait, row, count, until }: Overflow): Label[] {
   if (drawing.plot.isLive) return placeLiveCount(drawing, { wait, row, count, until });
@@ -197,8 +197,10 @@ function placeOverflowLabel(drawing: Drawing, { wait, row, count, until }: Overf
   if (drawing.furniture === 'bare' || left < drawing.plot.area.left) return [];
   const spot = { x: left, y: top < row.y ? top - 5 : bottom + 5, align: 'left' } as const;
   const text = `+${count}`;
-  drawing.placer.block(labelBox(text, 'words', spot));
-  return [{ text, ...spot }];
+  const beside = { x: left - 4, y: top < row.y ? bottom : top, align: 'right' } as const;
+  const free = [spot, beside].find((one) => drawing.placer.fits(text, 'words', one)) ?? spot;
+  drawing.placer.block(labelBox(text, 'words', free));
+  return [{ text, ...free }];
 }
 
 /** The start of a live queue moves out of view, so its count stands at its end. */
