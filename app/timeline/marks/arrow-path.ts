@@ -8,7 +8,12 @@ import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { clipX, distanceTo, line, pointAtX } from '../../model/canvas/geometry.ts';
 import type { Polyline, Point } from '../../model/canvas/geometry.ts';
-import { asPartition, findStripBetween, type PartitionStrip } from '../plot/partition-strips.ts';
+import {
+  asPartition,
+  findStripBetween,
+  getStrips,
+  type PartitionStrip,
+} from '../plot/partition-strips.ts';
 import { findEventY } from './deferred.ts';
 import { measureLane } from './lane-boxes.ts';
 import type { Row } from '../plot/row-layout.ts';
@@ -152,6 +157,9 @@ function throughDelays(
   return [start, ...delays, ...findHealPoint(endpoints, message, before), last];
 }
 
+/** With more strips in view, each is too short to show a wait. */
+const MAX_STRIPS = 40;
+
 /** A message that outlasts a partition waits at its strip, and must not seem to pass through. */
 function findHealPoint(
   { drawing, row, peer, start }: Endpoints,
@@ -159,13 +167,14 @@ function findHealPoint(
   before: Point,
 ): Point[] {
   const { plot, traceIndex } = drawing;
-  const { trace, spans } = traceIndex;
-  if (fate !== 'delivered') return [];
-  const partition = spans.partitions.findLast(({ started, healed, wall }) => {
+  const { trace } = traceIndex;
+  const strips = getStrips(drawing);
+  if (fate !== 'delivered' || strips.length > MAX_STRIPS) return [];
+  const partition = strips.findLast(({ partition: { started, healed, wall } }) => {
     if (healed < sent || until < healed || (sent < started && before === start)) return false;
     const { node, peer: receiver } = trace.event(sent);
     return separates(asPartition(wall), node, receiver);
-  });
+  })?.partition;
   const strip = partition && findStripBetween(drawing, trace.at(partition.healed), row, peer);
   if (!strip) return [];
   const x = plot.xOf(partition.healed);

@@ -23,7 +23,7 @@ import {
 } from '../../model/canvas/geometry.ts';
 import { OPACITY, type Emphasis } from '../../model/canvas/emphasis.ts';
 import { order, getOccupiedRange } from './order.ts';
-import { isCrossed, listClearSpots, listSpots } from './clear-spots.ts';
+import { isCrossed, isDense, listClearSpots, listSpots } from './clear-spots.ts';
 import { getDotBoxes } from './dots.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { getLaneBoxes, locateCallEnd, findCovered } from './lane-boxes.ts';
@@ -214,7 +214,10 @@ function addLabels(
   const occupied = new Map(route?.stops.map((stop) => [stop.begun, getOccupiedRange(stop, false)]));
   if (route?.stuck) occupied.set(route.stuck.begun, getOccupiedRange(route.stuck, true));
   const isHistory = hasOwnStoryScale(drawing.traceIndex.trace);
-  const isCrowded = bars.length > MAX_LABELLED || hasTooManyBars(drawing);
+  const isCrowded =
+    bars.length > MAX_LABELLED ||
+    hasTooManyBars(drawing) ||
+    (!drawing.traceIndex.trace.data.annotations && isDense(drawing));
   const repeated = isCrowded ? null : findRepeatedCalls(drawing, bars);
   return bars.map((bar) => {
     const label = isCrowded || repeated?.has(bar.operation) ? placeInnerLabel : placeBestLabel;

@@ -216,7 +216,11 @@ function listDrawnSpans(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<Dr
 }
 
 function listOutages(drawing: Drawing): LaneBox[] {
-  return drawing.traceIndex.outages.flatMap((interval) =>
+  const { from, until } = drawing.plot.visible;
+  const visible = drawing.traceIndex.outages.filter(
+    (one) => one.from <= until && from <= one.until,
+  );
+  return visible.flatMap((interval) =>
     drawing.plot.rowsOf(interval.lane).map((row) => {
       return { row, interval, box: intervalBox(drawing, row, interval, interval.events) };
     }),

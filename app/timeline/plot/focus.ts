@@ -62,15 +62,15 @@ function computeFocus(drawing: Drawing): Focus {
   const isFolding = !showsAll && (plot.isLive || Boolean(window) || !isFew);
   const isMinor = (message: Message): boolean =>
     folding.isRoutine(message) || !(showsAll || folding.isListed(message));
+  // A reply that follows the figure is folded with its request.
+  const isDecided = (one: Message | undefined): boolean =>
+    Boolean(one && window && !near.has(one.span.sent) && overlaps(trace, one, window));
   const getDepth: Focus['getDepth'] = (message) => {
     const { span } = message;
     if (near.has(span.sent)) return 'front';
     if (lit.has(message) || isEditedByUser(trace, span)) return isFrame ? 'faint' : 'front';
     if (!isFolding) return isFrame || isMinor(message) ? 'faint' : 'front';
     if (faint.has(span.sent)) return 'faint';
-    // A reply that follows the figure is folded with its request.
-    const isDecided = (one: Message | undefined): boolean =>
-      Boolean(one && window && !near.has(one.span.sent) && overlaps(trace, one, window));
     if (isFrame || isDecided(message) || isDecided(message.request)) return 'folded';
     if (folding.matters(message)) return 'front';
     // Whether a message matters is often known only when it arrives.

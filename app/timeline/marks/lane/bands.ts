@@ -69,7 +69,7 @@ export const bands = {
       kind: 'leads',
       label: 'leader (one colour per term)',
       getLabel({ bands }) {
-        const { term = 'term', roles } = bands[0]?.words ?? {};
+        const { term = 'term', roles } = bands.find(({ words }) => words)?.words ?? {};
         return `${roles?.leads ?? 'leader'} (one colour per ${term})`;
       },
       swatch: [{ path: BAR, color: 'term0', fill: 'term0' }],
@@ -90,7 +90,8 @@ export const bands = {
     {
       kind: 'follows',
       label: 'follower',
-      getLabel: ({ bands }) => bands[0]?.words?.roles?.follows ?? 'follower',
+      getLabel: ({ bands }) =>
+        bands.find(({ words }) => words)?.words?.roles?.follows ?? 'follower',
       swatch: [{ path: BAR, fill: 'term0Soft', width: 0 }],
       isPresent: ({ bands }) => bands.some(({ stance }) => stance === 'follows'),
       isLabelled: ({ bands }) =>
@@ -112,6 +113,8 @@ export const bands = {
   ] satisfies readonly LegendEntry<Bands>[],
 };
 
+/** No name fits a narrower band. */
+const MIN_NAMED = 16;
 /** A leader's label may extend this far beyond a narrow band. */
 const LEADER_OVERHANG = 40;
 
@@ -131,6 +134,8 @@ function layOutStateBand(
   const { term, stance, states } = interval;
   const { guide } = drawing.traceIndex.trace.data;
   const words = guide?.words;
+  if (term === null && box.right - box.left < MIN_NAMED)
+    return { ...box, tone: 'state', term, stance, label: null };
   // The last part is the closest to the network.
   const names = [...new Set([states.join(', '), ...states.slice(-1)])].filter(Boolean);
   const termName = `${getTermName(guide, row.name)} ${term}`;
