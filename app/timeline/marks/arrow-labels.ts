@@ -27,7 +27,7 @@ import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 import { bars } from './bars.ts';
 import { isCrossed } from './clear-spots.ts';
 import { groupLabels } from './label-groups.ts';
-import { findCovered } from './lane-boxes.ts';
+import { findCovered, showsDetails } from './lane-boxes.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { addCount } from '../../model/figure/fold/repeats.ts';
 import { findLeaderBehind } from './box-labels.ts';
@@ -95,8 +95,9 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
     shown.add(texts[0]);
   };
   for (const arrow of waiting) if (arrow.isEdited) place(arrow, false);
-  // Another arrow of the group may have a clear place for the label.
-  if (front.length <= MAX_IMPROVED) for (const arrow of waiting) place(arrow, true);
+  // Another arrow of the group may have a clear place. A detailed drawing has few groups.
+  const most = showsDetails(drawing) ? MAX_IMPROVED / 4 : MAX_IMPROVED;
+  if (front.length <= most) for (const arrow of waiting) place(arrow, true);
   for (const arrow of waiting) place(arrow, false);
   return labelled;
 }
