@@ -5,10 +5,10 @@ import { searchLesson } from './testing/search-lesson.ts';
 import { searchAll } from '../sim-core/explore/states/search.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
 import { assert } from '../sim-core/base/assert.ts';
-import { describeCoverageLimits } from '../sim-core/lesson/coverage.ts';
 import { computeCoverage, withCoverage } from '../sim-core/run/claim-coverage.ts';
 import type { Scenario, MinimalModel } from '../sim-core/lesson/scenario.ts';
 import { SCENARIOS } from './all.ts';
+import { describeCoverageLimits } from '../sim-core/lesson/describe-budgets.ts';
 
 describe('the stored search results (`npm run update`)', () => {
   it('list exactly the variants that have a minimal model', () => {

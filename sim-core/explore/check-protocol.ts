@@ -6,7 +6,6 @@
 import { CALLS_RETURN } from '../base/calls-return.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 import type { Step } from '../kernel/interventions.ts';
-import { describeBudgets } from '../lesson/budgets.ts';
 import type { CheckRow, ClaimSearch } from '../lesson/check-row.ts';
 import { isObservation } from '../lesson/observation.ts';
 import type { Scenario } from '../lesson/scenario.ts';
@@ -31,6 +30,7 @@ import {
 } from '../reports/search.ts';
 import { findUnchecked } from '../reports/strict.ts';
 import type { Tally } from './tally.ts';
+import { describeBudgets } from '../lesson/describe-budgets.ts';
 
 /** The results of one variant. */
 export interface VariantResults {

@@ -5,7 +5,6 @@
  */
 import { lowerFirst, count, formatNumber } from '../base/format.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import { describeBudgets } from '../lesson/budgets.ts';
 import { isLiveSpec } from '../lesson/live.ts';
 import { buildCluster, run } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
@@ -23,6 +22,7 @@ import {
 } from '../reports/search.ts';
 import type { Search } from './states/search.ts';
 import { findUnbudgetedFaults, searchShorter } from './states/shorter.ts';
+import { describeBudgets } from '../lesson/describe-budgets.ts';
 
 export interface MinimizeOptions extends ShrinkOptions {
   /**

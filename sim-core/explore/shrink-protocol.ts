@@ -10,7 +10,6 @@ import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';
-import { describeBudgets } from '../lesson/budgets.ts';
 import { isClaimError } from '../lesson/bug.ts';
 import { isLiveSpec } from '../lesson/live.ts';
 import { isObservation, isObservationInSearch } from '../lesson/observation.ts';
@@ -33,6 +32,7 @@ import { startMinimizing } from './minimize.ts';
 import type { MinimizeOptions } from './minimize.ts';
 import { getModel, searchProtocol, toModelSpec } from './search-protocol.ts';
 import { compactRun } from './shrink.ts';
+import { describeBudgets } from '../lesson/describe-budgets.ts';
 
 export interface ProtocolShrinkOptions extends MinimizeOptions {
   /** Defaults to the first variant that has a violation. */

@@ -2,8 +2,7 @@
  * Coverage of a safety claim: exhaustive, depth-bounded or sampled. The three must never be
  * confused.
  */
-import { formatNumber } from '../base/format.ts';
-import { describeBudgets, type Budgets } from './budgets.ts';
+import type { Budgets } from './budgets.ts';
 
 /** Default number of seeds for `lightcone check`. */
 export const DEFAULT_CHECK_SEEDS = 200;
@@ -42,17 +41,4 @@ interface SearchExtent {
 
 export function isVacuous(coverage: Coverage): boolean {
   return coverage.on !== 'seeds' && coverage.exercised === false;
-}
-
-/** Describes the limits of the coverage, in full sentences. */
-export function describeCoverageLimits(coverage: Coverage): string {
-  if (coverage.on === 'seeds') return coverage.why;
-  const budgets = [
-    `Budgets: ${describeBudgets(coverage.budgets)}.`,
-    ...(coverage.besides ?? []),
-  ].join(' ');
-  if (coverage.on === 'all states') return budgets;
-  return (
-    `${budgets} Checked ${formatNumber(coverage.states)} ` + 'states. Longer runs were not checked.'
-  );
 }

@@ -2,8 +2,7 @@
 import * as z from 'zod/mini';
 import { count, formatList, formatNumber } from '../base/format.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
-import { describeDisabledMessages, describeModelBudgets } from '../lesson/budgets.ts';
-import { describeBudgets, isMessage, type Budgets } from '../lesson/budgets.ts';
+import { isMessage, type Budgets } from '../lesson/budgets.ts';
 import type { Omission } from '../lesson/coverage.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
 import {
@@ -22,6 +21,11 @@ import {
   type Infer,
 } from './fields.ts';
 import { MEGABYTE } from './search.ts';
+import {
+  describeBudgets,
+  describeModelBudgets,
+  describeDisabledMessages,
+} from '../lesson/describe-budgets.ts';
 
 export const swarmOptionsSchema = z.object({
   /** Selects the searches. */

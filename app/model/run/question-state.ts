@@ -12,7 +12,7 @@ import { openTrace } from '../../../sim-core/trace/trace.ts';
 import type { Confidence } from '../../../sim-core/teaching/answer.ts';
 import type { Axis } from '../axis/axis.ts';
 import { getTimeScale } from '../axis/time-scale.ts';
-import { type TimeView } from '../axis/view.ts';
+import type { TimeView } from '../axis/view.ts';
 import { getFigure, shareFigure } from '../figure/figure.ts';
 import type { OpenRun } from './open-run.ts';
 import { fitWindow } from './story-view.ts';

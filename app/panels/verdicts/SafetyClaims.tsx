@@ -1,9 +1,5 @@
 /** Safety claims that are expected to hold in this variant, each with its coverage. */
-import {
-  describeCoverageLimits,
-  isVacuous,
-  type Coverage,
-} from '../../../sim-core/lesson/coverage.ts';
+import { isVacuous, type Coverage } from '../../../sim-core/lesson/coverage.ts';
 import { UntestedIcon } from '../../ui/controls/icons.tsx';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import controls from '../../ui/style/controls.module.css';
@@ -13,6 +9,7 @@ import type { DisplayVerdict } from '../../model/text/tone.ts';
 import { CoverageIcon } from './CoverageIcon.tsx';
 import styles from './nevers.module.css';
 import { useCoverage } from './use-coverage.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/describe-budgets.ts';
 
 export interface SafetyClaimsProps {
   readonly run: OpenRun;

@@ -1,6 +1,6 @@
 /** An answered question's choices. A possible outcome opens a run, and the others say why not. */
 import { formatNumber } from '../../../sim-core/base/format.ts';
-import { describeCoverageLimits, type Coverage } from '../../../sim-core/lesson/coverage.ts';
+import type { Coverage } from '../../../sim-core/lesson/coverage.ts';
 import { listCorrectChoices } from '../../../sim-core/lesson/question.ts';
 import { CloseIcon, HoldsIcon } from '../../ui/controls/icons.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
@@ -10,6 +10,7 @@ import { stripMarkup } from '../../model/text/strip-markup.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './answer.module.css';
 import { showOutcome } from './stages.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/describe-budgets.ts';
 
 export function MarkedChoices({ asking }: { readonly asking: QuestionState }) {
   const { question, given } = asking;

@@ -1,6 +1,6 @@
 /** The diagram of a whole run as a figure in an Explore section, without playback or edits. */
 import { useState } from 'react';
-import { type Arrangement } from '../../model/run/arrangement.ts';
+import type { Arrangement } from '../../model/run/arrangement.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';

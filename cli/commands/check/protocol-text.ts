@@ -2,15 +2,15 @@
 import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
 import { capitalise, count, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
-import { describeBudgets } from '../../../sim-core/lesson/budgets.ts';
 import type { AnswerRow, CheckRow, ClaimSearch } from '../../../sim-core/lesson/check-row.ts';
-import { describeCoverageLimits } from '../../../sim-core/lesson/coverage.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { describeExtent, describeRaisedTimers } from '../../../sim-core/reports/guided-text.ts';
 import { describeParameters, describeVarying } from '../../../sim-core/reports/search.ts';
 import { formatBlock, formatFacts, type Fact, type Ink, type Terminal } from '../../terminal.ts';
 import { replaceLongLink } from './long-link.ts';
 import { describeThrow, formatSummary, type CheckedProtocols } from './summary.ts';
+import { describeBudgets } from '../../../sim-core/lesson/describe-budgets.ts';
+import { describeCoverageLimits } from '../../../sim-core/lesson/describe-budgets.ts';
 
 export function formatCheck(all: CheckedProtocols, isStrict: boolean, terminal: Terminal): string {
   const hasSeveral = all.checked.length + all.refused.length > 1;

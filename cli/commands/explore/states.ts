@@ -16,12 +16,7 @@ import {
 } from '../../../sim-core/reports/search.ts';
 import { MEGABYTE, MAX_BYTES } from '../../../sim-core/reports/search.ts';
 import type { Finding, SearchReport } from '../../../sim-core/reports/search.ts';
-import {
-  type Budgets,
-  describeDisabledMessages,
-  describeModelBudgets,
-  isMessage,
-} from '../../../sim-core/lesson/budgets.ts';
+import { type Budgets, isMessage } from '../../../sim-core/lesson/budgets.ts';
 import type { Timing } from '../../../sim-core/lesson/check-row.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import { getStoredDoubts } from '../../../sim-core/run/claim-coverage.ts';
@@ -46,6 +41,10 @@ import {
 import { describePublished, findPublishedCommand } from './published.ts';
 import { type ExploreRequest, type SearchTarget } from './request.ts';
 import { concludeExplore, concludeProtocol, type ClaimResult } from './exit-code.ts';
+import {
+  describeModelBudgets,
+  describeDisabledMessages,
+} from '../../../sim-core/lesson/describe-budgets.ts';
 
 type SearchOutcome = SearchReport & Pick<JobResult<'explore'>, 'symmetric'>;
 

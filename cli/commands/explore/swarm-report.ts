@@ -19,7 +19,6 @@ import {
   type SwarmModel,
   type SwarmTally,
 } from '../../../sim-core/reports/swarm.ts';
-import { describeModelBudgets } from '../../../sim-core/lesson/budgets.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
 import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
@@ -29,6 +28,7 @@ import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import { buildClaimReport, formatCounterexample } from './states.ts';
 import type { Counterexample, ExploreContext } from './states.ts';
 import type { SwarmRequest } from './swarm.ts';
+import { describeModelBudgets } from '../../../sim-core/lesson/describe-budgets.ts';
 
 export interface SwarmReportContext extends Omit<ExploreContext, 'asked'> {
   readonly asked: SwarmRequest;

@@ -1,5 +1,5 @@
 /** Gives code in the host the globals of QuickJS, and a `globalThis` of its own. */
-import type { power } from './power.ts';
+import { power } from './power.ts';
 
 /** The globals that QuickJS and every host have, except those that `globals.ts` replaces. */
 export const STANDARD_GLOBALS: readonly string[] = `Object Function Array Number Boolean String
@@ -26,7 +26,7 @@ export interface HostScope {
   typeOf(read: () => string): string;
 }
 
-export function createScope(hiddenNames: readonly string[]): Omit<HostScope, 'power'> {
+export function createScope(hiddenNames: readonly string[]): HostScope {
   const [hidden, global] = [Object.create(null), {}];
   for (const name of hiddenNames) {
     const refuse = (): never => {
@@ -38,7 +38,7 @@ export function createScope(hiddenNames: readonly string[]): Omit<HostScope, 'po
   for (const [name, value] of [...standard, ['globalThis', global] as const]) {
     Object.defineProperty(global, name, { value, writable: true, configurable: true });
   }
-  return { hidden, global, typeOf };
+  return { hidden, global, power, typeOf };
 }
 
 function typeOf(read: () => string): string {

@@ -7,7 +7,6 @@ import { findLine } from '../program/errors.ts';
 import { PARAMETERS, SOURCE_FILE, toModule, type Compiled } from '../runtime/compiled-module.ts';
 import type { ProtocolModule } from '../runtime/create-program.ts';
 import { insert, parseCompiled, walk, type Insertion } from './tree.ts';
-import { power } from '../engines/power.ts';
 
 /** @param words the words of the compiled code */
 export function toHostModule(compiled: string, words: ReadonlySet<string>): ProtocolModule {
@@ -21,7 +20,7 @@ export function toHostModule(compiled: string, words: ReadonlySet<string>): Prot
   // A bundler would turn `evaluate(…)` into a direct eval, which is strict and refuses `with`.
   const bind = Reflect.apply(evaluate, undefined, [`(function($host){${outer}})`]);
   // Each load has a new `globalThis`.
-  const create = (): ProtocolModule => toModule(bind({ ...createScope(hidden), power }));
+  const create = (): ProtocolModule => toModule(bind(createScope(hidden)));
   return { ...create(), load: () => create().load() };
 }
 

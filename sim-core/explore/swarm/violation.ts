@@ -3,12 +3,7 @@ import { formatTimes } from '../../base/format.ts';
 import { matchNames } from '../../kernel/enumerate-interleavings.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
-import {
-  describeDisabledMessages,
-  isMessage,
-  type Budgets,
-  type FaultBudget,
-} from '../../lesson/budgets.ts';
+import { isMessage, type Budgets, type FaultBudget } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
@@ -16,6 +11,7 @@ import { replayPath } from '../states/replay-path.ts';
 import { hasReading } from '../states/stage.ts';
 import { getAllowance, isFaultBudget } from './move-traits.ts';
 import type { PathMove, SwarmContext } from './path.ts';
+import { describeDisabledMessages } from '../../lesson/describe-budgets.ts';
 
 /** Returns the steps of these moves, or null if the claim has no violation or error in time. */
 export function confirmViolation(

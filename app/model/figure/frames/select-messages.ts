@@ -11,7 +11,7 @@ import { findHandlerStart, listHandlerSends, type Frame } from './frames.ts';
 import { listArrowSpans } from '../arrows.ts';
 import { fitsBudget, type Budget } from '../fold/budget.ts';
 import { getExchanges, type Message } from '../fold/exchanges.ts';
-import { getFolding, isTransport } from '../fold/rule.ts';
+import { getFolding, isTransport, type Folding } from '../fold/rule.ts';
 import { NEWS } from '../fold/news.ts';
 
 export interface FrameSubject extends Frame {
@@ -121,7 +121,8 @@ function select(
   const { trace } = traceIndex;
   const isInWindow = ({ until }: MessageSpan): boolean => until < 0 || trace.at(until) >= from;
   const isPast = ({ until }: MessageSpan): boolean => until >= 0 && until <= subject.past;
-  const { find, messages, hasNews } = getFolding(traceIndex, subject.options);
+  const folding = getFolding(traceIndex, subject.options);
+  const isHandshake = ({ sent }: MessageSpan): boolean => isTransport(trace, folding.find(sent)!);
   const front = new Set<MessageSpan>();
   const usual: Budget = subject.from === undefined ? BUDGET : SHARED_BUDGET;
   const add = (group: readonly MessageSpan[], budget = usual): boolean => {
@@ -134,12 +135,7 @@ function select(
     listCausesIn(traceIndex, messages, isInWindow);
   const wanted = required.filter(isInWindow);
   const key = wanted.filter((message) =>
-    add(
-      [message],
-      trace.data.isStepwise && isTransport(trace, find(message.sent)!)
-        ? TRANSPORT_BUDGET
-        : KEY_BUDGET,
-    ),
+    add([message], trace.data.isStepwise && isHandshake(message) ? TRANSPORT_BUDGET : KEY_BUDGET),
   );
   // A cause from before the window lacks its own cause, and stays faint unless it was delayed.
   const isRecent = (one: MessageSpan): boolean => !isPast(one) && trace.at(one.sent) >= from;
@@ -159,27 +155,14 @@ function select(
     for (const group of listRelated(traceIndex, [...front], recent)) add(withCauses(group));
   }
   const earlier = others.filter(isPast);
-  const inWindow = messages.map(({ span }) => span).filter(isInWindow);
-  const current = inWindow.filter((one) => !isPast(one));
-  // A vote, a value or a result must not appear for no reason.
-  const hasEffect = ({ until }: MessageSpan): boolean =>
-    hasNews(until, NEWS.value | NEWS.role | NEWS.result);
-  add(withCauses(recent.filter(hasEffect)));
-  // An arrow that only one of two compared runs draws would seem to be their difference.
-  const compared =
-    subject.from === undefined ? [] : inWindow.filter(({ until }) => hasNews(until, NEWS.any));
-  const effects = [compared, current.filter(hasEffect)];
-  const changing = effects.filter(({ length }) => length <= MAX_EFFECTS).flat();
+  add(withCauses(recent.filter(({ until }) => folding.hasNews(until, EFFECTS))));
+  const changing = listChanging(folding, subject, isInWindow);
   if (front.size === 0) for (const message of changing) add([message]);
-  // Half a round would mislead. Without its losses, a broadcast would seem to pass a partition.
-  const rest = [...front]
-    .flatMap(({ sent }) => find(sent) ?? [])
-    .flatMap(({ broadcast, sequels }) => [...broadcast, ...sequels.filter(isEndedReply)])
-    .map(({ span }) => span)
-    .filter(isInWindow);
+  const rest = listRestOfRounds(folding, [...front]).filter(isInWindow);
+  // Without its losses, a broadcast would seem to pass a partition.
   const losses = rest.filter((one) => one.fate === 'lost');
   add(losses, KEY_BUDGET);
-  add(rest.filter(({ sent, until }) => until < 0 && !isTransport(trace, find(sent)!)));
+  add(rest.filter((one) => one.until < 0 && !isHandshake(one)));
   const behind = [
     ...wanted,
     ...rest,
@@ -188,6 +171,30 @@ function select(
   ];
   const faint = [...behind, ...listCauses([...front, ...behind])].filter((one) => !front.has(one));
   return { from, key, front: [...front], faint, isComplete };
+}
+
+/** A vote, a value or a result must not appear for no reason. */
+const EFFECTS = NEWS.value | NEWS.role | NEWS.result;
+
+/** Returns the messages that change something in the frame, unless there are many. */
+function listChanging(
+  { messages, hasNews }: Folding,
+  { past, from }: FrameSubject,
+  isInWindow: (message: MessageSpan) => boolean,
+): MessageSpan[] {
+  const all = messages.map(({ span }) => span).filter(isInWindow);
+  const own = all.filter(({ until }) => until > past && hasNews(until, EFFECTS));
+  // An arrow that only one of two compared runs draws would seem to be their difference.
+  const compared = from === undefined ? [] : all.filter(({ until }) => hasNews(until, NEWS.any));
+  return [compared, own].filter(({ length }) => length <= MAX_EFFECTS).flat();
+}
+
+/** Returns the broadcasts and the replies of these messages. Half a round would mislead. */
+function listRestOfRounds({ find }: Folding, drawn: readonly MessageSpan[]): MessageSpan[] {
+  return drawn
+    .flatMap(({ sent }) => find(sent) ?? [])
+    .flatMap(({ broadcast, sequels }) => [...broadcast, ...sequels.filter(isEndedReply)])
+    .map(({ span }) => span);
 }
 
 /** Returns the messages that led to these, the nearest first, as far back as the window goes. */

@@ -3,7 +3,6 @@ import { useMemo, useRef, useState } from 'react';
 import { formatNumber } from '../../../../sim-core/base/format.ts';
 import { describeFinding, FAIRNESS } from '../../../../sim-core/reports/liveness.ts';
 import type { LivenessFinding, LivenessReport } from '../../../../sim-core/reports/liveness.ts';
-import { describeBudgets } from '../../../../sim-core/lesson/budgets.ts';
 import type { ModelSummary } from '../../../../sim-core/reports/search.ts';
 import { withoutEdits } from '../../../../sim-core/spec/spec.ts';
 import { ToneIcon } from '../../../panels/verdicts/VerdictChip.tsx';
@@ -19,6 +18,7 @@ import type { ExploreTarget } from '../target.ts';
 import { VariantSelect } from '../VariantSelect.tsx';
 import { LassoView } from './LassoView.tsx';
 import styles from './liveness.module.css';
+import { describeBudgets } from '../../../../sim-core/lesson/describe-budgets.ts';
 
 const NOTE =
   'A livelock is a fair loop of steps in which a claim is never met. The model checker searches ' +

@@ -5,7 +5,6 @@ import {
   type ModelSummary,
   type SearchReport,
 } from '../../../../sim-core/reports/search.ts';
-import { describeModelBudgets } from '../../../../sim-core/lesson/budgets.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import controls from '../../../ui/style/controls.module.css';
 import type { CounterexampleRun } from '../../../worker/job-messages.ts';
@@ -23,6 +22,7 @@ import { markObservations, describeProgress } from './results.ts';
 import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
 import { Shape } from './Shape.tsx';
 import styles from './states.module.css';
+import { describeModelBudgets } from '../../../../sim-core/lesson/describe-budgets.ts';
 
 export interface SearchResultsProps {
   readonly search: SearchRequest<'explore'>;

@@ -12,15 +12,13 @@ import {
   type ModelSummary,
 } from '../../../../sim-core/reports/search.ts';
 import { MEGABYTE, type SearchReport } from '../../../../sim-core/reports/search.ts';
-import {
-  describeDisabledMessages,
-  disableTimers,
-  isMessage,
-} from '../../../../sim-core/lesson/budgets.ts';
-import { describeCoverageLimits, type Coverage } from '../../../../sim-core/lesson/coverage.ts';
+import { disableTimers, isMessage } from '../../../../sim-core/lesson/budgets.ts';
+import type { Coverage } from '../../../../sim-core/lesson/coverage.ts';
 import { describeObservation } from '../../../../sim-core/lesson/observation.ts';
 import { describeCheckedClaim } from '../../../model/text/coverage-text.ts';
 import { describeConfidence } from '../seeds/seed-text.ts';
+import { describeDisabledMessages } from '../../../../sim-core/lesson/describe-budgets.ts';
+import { describeCoverageLimits } from '../../../../sim-core/lesson/describe-budgets.ts';
 
 export type ClaimResult = { readonly claim: string } &
   /** If `atRest` is true, the result covers only runs that terminate. */
