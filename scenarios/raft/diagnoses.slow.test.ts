@@ -30,5 +30,5 @@ it('expects no reply from the other side of the partition', () => {
 
 it('expects no lasting leader if the run ends just after a link breaks', () => {
   const text = explainEdits('raft/partial-partition steps-down 4', faultAt(10_990, isolate('S4')));
-  expect(text).toContain('The run ended before any leader could last.');
+  expect(text).toContain('The run ended before the leader could last or fail.');
 });

@@ -101,6 +101,6 @@ export const PREMISE_CORRECTIONS: readonly Correction[] = [
     events: [{ kind: 'partition' }],
     claims: ['no-leader-lasts'],
     isUnexercised: true,
-    sentence: 'A run that ends before any leader could last no longer counts as endless elections.',
+    sentence: 'A leader that still leads when the run ends just after a partition has not failed.',
   },
 ];

@@ -119,7 +119,6 @@ class NoLeaderLasts implements Monitor {
    */
   private readonly since = new Map<NodeId, number>();
   private broke: number | null = null;
-  private brokeAt = 0;
   private elected: number[] = [];
   private lasting: NodeId | null = null;
   private hasCampaigned = false;
@@ -145,8 +144,8 @@ class NoLeaderLasts implements Monitor {
     if (this.broke === null) return holds('No link broke.', 0);
     if (!this.hasCampaigned) return holds('No server started an election.', 0);
     if (lasting) return holds(`${lasting} stayed leader for long enough.`, 1);
-    if (last - this.brokeAt < this.longEnough)
-      return holds('The run ended before any leader could last.', 0);
+    if (this.elected.length === 0 && this.since.size > 0)
+      return holds('The run ended before the leader could last or fail.', 0);
     const leaders = count(this.elected.length, 'new leader');
     const sentence =
       this.elected.length === 0
@@ -158,7 +157,6 @@ class NoLeaderLasts implements Monitor {
 
   private breakAt(at: number, index: number): void {
     for (const node of this.since.keys()) this.since.set(node, at);
-    this.brokeAt = at;
     [this.broke, this.elected, this.lasting] = [index, [], null];
   }
 
