@@ -176,7 +176,7 @@ test.describe('by touch', () => {
   });
 
   test('a phone shows the whole summary, and scrolls to the lower run', async ({ page }) => {
-    await open(page, '#/locks/lease?variant=lease&with-variant=all-checked');
+    await open(page, '#/locks/lease?variant=lease&with-variant=all-checked&story.step=0');
     const summary = sentence(page);
     await expect(summary).toContainText(/^Only in “lease without fencing”: An update was lost/);
     await expect.poll(() => summary.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);

@@ -186,7 +186,7 @@ test('an edit of a clicked message leaves the story uncovered', async ({ page })
 });
 
 test('the actions work in a frame of the stepper', async ({ page }) => {
-  await open(page, '#/raft/leader-in-the-minority?show');
+  await open(page, '#/raft/leader-in-the-minority?show&story.step=0');
   await page.getByRole('button', { name: 'Step through' }).click();
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await waitForIdle(page);

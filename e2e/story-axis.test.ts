@@ -5,7 +5,7 @@ import { test } from './fixtures.ts';
 import { chooseView, expectAxis, storySteps } from './lab-actions.ts';
 import { open, waitForIdle, openAsNewUser } from './page-actions.ts';
 
-const LESSON = '#/raft/leader-in-the-minority?seed=1';
+const LESSON = '#/raft/leader-in-the-minority?seed=1&story.step=0';
 /** A run that continues after its figure. */
 const LONG = '#/raft/forgotten-vote?seed=1';
 

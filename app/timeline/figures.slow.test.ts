@@ -180,7 +180,7 @@ it('lists every holder of a pool on its lane', () => {
   const { held } = draw(
     sampleRun({ scenario: 'queries/connections-run-out', variant: 'its-own', seed: 9698 }),
   );
-  expect(held.map(({ text }) => text)).toContain('connections = Q1, Q2, Q3');
+  expect(held.map(({ text }) => text)).toContain('pool = Q1, Q2, Q3');
 });
 
 function draw(run, { trace, spans } = run) {

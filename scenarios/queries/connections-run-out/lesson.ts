@@ -63,7 +63,7 @@ export const lesson: Lesson = {
   parameters: [],
   picture: {
     messages: ['CREATE TABLE', 'INSERT', 'COMMIT'],
-    holds: [{ name: 'connections', part: 'database', path: ['taken', '*', 'by'] }],
+    holds: [{ name: 'pool', part: 'database', path: ['taken', '*', 'by'] }],
   },
   claims: [DEADLOCK, IS_ACCEPTED, A_RESULT_IS_THERE],
   variants: [
