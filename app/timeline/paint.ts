@@ -29,7 +29,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.bars.paint,
   MARKS.spanBars.paint,
   MARKS.outages.paint,
-  MARKS.holdings.paintFrames,
+  MARKS.holdings.paintOutlines,
   MARKS.annotations.paint,
   MARKS.steps.paintStems,
   MARKS.requestPath.paint,

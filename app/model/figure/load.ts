@@ -8,6 +8,8 @@ import type { Selection } from './fold/overview.ts';
 import { listSpans } from './selection-demands.ts';
 import { getResources } from '../trace-index/resources.ts';
 import { hasCommands } from '../trace-index/logs/log-parts.ts';
+import { getDrawings } from '../trace-index/drawings.ts';
+import { getExecutions } from '../trace-index/executions.ts';
 
 const WEIGHT = {
   step: 2,
@@ -22,6 +24,8 @@ const WEIGHT = {
   lock: 0.6,
   held: 2,
   faint: 0.5,
+  repeat: 1.5,
+  drawn: 0.7,
 } as const;
 
 /** Optional messages are added up to the first load. A figure above the second is crowded. */
@@ -67,7 +71,12 @@ export function measureLoad(traceIndex: TraceIndex, selection: Selection, spare:
   const ofLogs = hasCommands(trace) ? WEIGHT.logs : 0;
   const held = listSpans(traceIndex, near).filter(({ delays }) => delays.length > 0);
   const ofArrows = near.size + WEIGHT.held * held.length + WEIGHT.faint * faint.size;
-  return LOAD.full - spare + ofArrows + ofRoles + ofLanes + WEIGHT.lock * locks + ofLogs;
+  const repeats = getExecutions(trace).filter(({ kind, event }) => {
+    return kind === 'again' && window.from <= trace.at(event) && trace.at(event) <= window.until;
+  });
+  const drawn = getDrawings(trace).intervals.count(window.from, window.until);
+  const ofMarks = WEIGHT.lock * locks + WEIGHT.repeat * repeats.length + WEIGHT.drawn * drawn;
+  return LOAD.full - spare + ofArrows + ofRoles + ofLanes + ofMarks + ofLogs;
 }
 
 export function isOverloaded(traceIndex: TraceIndex, { near }: Selection, load: number): boolean {

@@ -12,6 +12,7 @@ import type { HalfName, RunPair } from '../../session/compare/pair.ts';
 import type { PairedFrame } from '../../session/compare/paired-frames.ts';
 import { createHalfScale } from '../../session/compare/shared-time-scale.ts';
 import { memoize } from '../../ui/page/memoize.ts';
+import { addCounterparts } from './counterparts.ts';
 
 export interface OpenHalf {
   readonly frame: OpenFrame;
@@ -37,7 +38,10 @@ export function openPairedFrame(
       const frame = openFrame(pair[half], parts[half], Math.ceil(view.from));
       return extendFrame(pair[half], { ...frame, view }, until);
     };
-    return { upper: open('upper'), lower: open('lower') };
+    const frames = { upper: open('upper'), lower: open('lower') };
+    shareMessages(frames.upper, frames.lower);
+    shareMessages(frames.lower, frames.upper);
+    return frames;
   });
   const margin: Demand = { from: until, until: view.until, width: END_MARGIN, rank: 'key' };
   const demands = [...listDemands(upper), ...listDemands(lower), margin];
@@ -46,6 +50,13 @@ export function openPairedFrame(
     return { frame, timeScale: createHalfScale(frame.trace, view.until, plan) };
   };
   return { upper: addScale(upper), lower: addScale(lower) };
+}
+
+function shareMessages(from: OpenFrame, to: OpenFrame): void {
+  const figure = getFigure(to.trace)!;
+  const source = { ...from, selection: getFigure(from.trace)! };
+  const { faint } = addCounterparts({ ...to, selection: figure }, source);
+  setFigure(to.trace, () => ({ ...figure, faint }));
 }
 
 /** Continues a run's bars and states from its last event to the end of the window. */

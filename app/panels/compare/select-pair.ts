@@ -1,26 +1,17 @@
-/**
- * The messages of two compared overviews. Each run draws what the summary names. A message that one
- * run draws is in the other too, if only faintly, because its absence would read as a difference.
- */
+/** The messages and lanes of two compared overviews. Each run draws what the summary names. */
 import { getFigure, listEvidence } from '../../model/figure/figure.ts';
-import { addRequests, getExchanges } from '../../model/figure/fold/exchanges.ts';
-import { selectOverview, toSends, type Selection } from '../../model/figure/fold/overview.ts';
+import { selectOverview, type Selection } from '../../model/figure/fold/overview.ts';
 import { findKeyMessages } from '../../model/figure/key-messages.ts';
 import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
-import {
-  findCounterpart,
-  getParting,
-  HALVES,
-  type HalfName,
-  type RunPair,
-} from '../../session/compare/pair.ts';
+import { getParting, HALVES, type HalfName, type RunPair } from '../../session/compare/pair.ts';
 import { findSharedWindow } from '../../session/compare/shared-time-scale.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { listNamedEvents } from './describe-divergence.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { listUnusedLanes } from '../../model/figure/unused-lanes.ts';
 import { alignLanes } from './arrange-pair.ts';
+import { addCounterparts } from './counterparts.ts';
 
 /** A compared diagram's share of a full-size one. */
 const ROOM = 0.75;
@@ -31,10 +22,11 @@ const cache = new WeakMap<RunPair['comparison'], Selections>();
 
 export function getHalfSelection(pair: RunPair, half: HalfName): Selection {
   return memoize(cache, pair.comparison, () => {
-    const [upper, lower] = [selectOwn(pair, 'upper'), selectOwn(pair, 'lower')];
+    const upper = { ...pair.upper, selection: selectOwn(pair, 'upper') };
+const lower = { ...pair.lower, selection: selectOwn(pair, 'lower') };
     return addUnusedLanes(pair, {
-      upper: addCounterparts(pair, 'upper', upper, lower),
-      lower: addCounterparts(pair, 'lower', lower, upper),
+      upper: addCounterparts(upper, lower),
+      lower: addCounterparts(lower, upper),
     });
   })[half];
 }
@@ -84,23 +76,4 @@ function selectOwn(pair: RunPair, half: HalfName): Selection {
   const key = new Set([...(getFigure(trace)?.key ?? []), ...named.map(({ sent }) => sent)]);
   const subject = { window: findSharedWindow(pair), key };
   return selectOverview(traceIndex, getDiagramSettings(pair[half]), subject, ROOM);
-}
-
-function addCounterparts(
-  pair: RunPair,
-  half: HalfName,
-  own: Selection,
-  other: Selection,
-): Selection {
-  const { trace, spans } = pair[half];
-  const { find } = getExchanges(getTraceIndex(trace, spans));
-  const there = half === 'upper' ? 'lower' : 'upper';
-  const counterparts = [...other.near].flatMap((sent) => {
-    const event = findCounterpart(pair, there, sent);
-    // Once the runs have drifted apart, nobody looks for the message at another time.
-    const isAligned = event !== null && trace.at(event) === pair[there].trace.at(sent);
-    return isAligned ? (find(event)?.broadcast ?? []) : [];
-  });
-  const missing = [...toSends(addRequests(counterparts))].filter((sent) => !own.near.has(sent));
-  return { ...own, faint: new Set([...own.faint, ...missing]) };
 }

@@ -43,8 +43,10 @@ export const executions = {
     const { plot, traceIndex, placer, request } = drawing;
     const { left, right } = plot.area;
     const evidence = getFigure(traceIndex.trace)?.frame?.evidence ?? [];
-    const marks = getExecutions(traceIndex.trace).flatMap(({ event, kind, nth }) => {
+    const marks = getExecutions(traceIndex.trace).flatMap((execution) => {
+      const { event, kind, nth } = execution;
       if (kind === 'first' && !request.has(event) && !evidence.includes(event)) return [];
+      if (kind === 'first' && isRepeatedOnlyElsewhere(traceIndex.trace, execution)) return [];
       if (kind === 'recalled' && !request.has(event) && hasHiddenCause(drawing, event)) return [];
       const x = plot.xOf(event);
       const row = x < left || x > right ? null : plot.rowOf(event);
@@ -113,6 +115,12 @@ export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: 
   const hasRoom = axis !== null || y + half + OFFSET + TAG_SIZE.height / 2 <= height;
   const isLast = row > 0 && row === rows.length - 1 && hasRoom;
   return bars > 1 === isLast ? -1 : 1;
+}
+
+/** A tag counts on one node, so "1×" would seem to deny that another node ran the request too. */
+function isRepeatedOnlyElsewhere(trace: Trace, { event, request }: Execution): boolean {
+  const others = getExecutions(trace).filter((one) => one.request === request && one.event !== event);
+  return others.length > 0 && others.every((one) => trace.lane(one.event) !== trace.lane(event));
 }
 
 /** True on the Story axis if the message that led to the event is hidden. */

@@ -251,17 +251,20 @@ function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateI
     const box = intervalBox(drawing, own, interval, [interval.step, interval.endStep]);
     return { row, interval, box };
   });
-  const fitting = all.map(({ row, interval, box }) => {
-    if (interval.term !== null || showsDetails(drawing)) return true;
+  const getName = ({ interval }: LaneBox<StateInterval>): string => interval.states.at(-1) ?? '';
+  const hasRoom = ({ row, box }: LaneBox, needed: number): boolean =>
+    box.right - box.left >= needed && measureUncovered(box, taken.get(row) ?? []) >= needed;
+  const isRequired = ({ interval }: LaneBox<StateInterval>): boolean =>
+    interval.term !== null || showsDetails(drawing);
+  const named = all.filter((one) => {
+    return !isRequired(one) && hasRoom(one, textWidth(getName(one), 'words') + 2 * PADDING);
+  });
+  const names = new Set(named.map(getName));
+  const fitting = all.map((one) => {
     // A lane's last state is part of the outcome.
-    const isLast = interval.endStep < 0 || box.right > area.right;
-    const name = interval.states.at(-1) ?? '';
-    const needed = isLast ? MIN_WIDTH : textWidth(name, 'words') + 2 * PADDING;
-    if (box.right - box.left < needed) return false;
-    const room = (taken.get(row) ?? []).reduce((rest, { box: { left, right } }) => {
-      return rest - Math.max(0, Math.min(right, box.right) - Math.max(left, box.left));
-    }, box.right - box.left);
-    return room >= needed;
+    const isLast = one.interval.endStep < 0 || one.box.right > area.right;
+    // A node that lacks a band which others have would seem to skip that state.
+    return isRequired(one) || ((isLast || names.has(getName(one))) && hasRoom(one, MIN_WIDTH));
   });
   // A gap between two drawn states would say that the node was idle.
   const isJoined = (index: number): boolean =>
@@ -269,4 +272,10 @@ function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateI
   const isBetween = (index: number) =>
     fitting[index - 1] && fitting[index + 1] && isJoined(index - 1) && isJoined(index);
   return all.filter((_, index) => fitting[index] || isBetween(index));
+}
+
+function measureUncovered(box: Box, others: readonly LaneBox[]): number {
+  return others.reduce((rest, { box: { left, right } }) => {
+    return rest - Math.max(0, Math.min(right, box.right) - Math.max(left, box.left));
+  }, box.right - box.left);
 }

@@ -130,14 +130,20 @@ function layOutSteps(drawing: Drawing): StepMark[] {
   });
 }
 
-/** In an overview, the arrow's label already says what a generated step receives. */
-function getCaption(
-  { traceIndex: { trace } }: Drawing,
-  { label, authored }: Step,
-): string | undefined {
-  const isEvident =
-    authored === undefined && label?.startsWith('Receives ') && !getFigure(trace)?.frame;
-  return isEvident ? undefined : label;
+/** An overview with more steps has no room for captions that say little. */
+const MAX_FULLY_CAPTIONED = 5;
+
+/** An overview omits a generated caption that repeats the label of an arrow, a call or a role. */
+function getCaption({ traceIndex: { trace } }: Drawing, step: Step): string | undefined {
+  const { label, authored, event, isAboutClaim, isEdit } = step;
+  const { frame, steps } = getFigure(trace)!;
+  if (authored !== undefined || frame || isAboutClaim || isEdit) return label;
+  const isOnLane =
+    trace.kind(event) === 'end'
+      ? trace.why(event) === 'ok'
+      : ['stands', 'leads'].includes(trace.type(event));
+  const isSpare = isOnLane && steps.length > MAX_FULLY_CAPTIONED && step !== steps.at(-1);
+  return isSpare || label?.startsWith('Receives ') ? undefined : label;
 }
 
 /** A loss is at its ✕, a partition at its strip, and another network event above the lanes. */

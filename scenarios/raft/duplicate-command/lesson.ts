@@ -14,9 +14,9 @@ const lost = { kind: 'lose', type: 'ClientReply', data: { status: 'OK' } } as co
 const lostReplyBeats: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'appended', data: { index: 2, term: 1 } },
-    text: prose`Leader {node} appends A’s lock request, which has the same sequence number on every
+    text: prose`Leader {node} appends A’s first request, which has the same sequence number on every
       duplicate and retry.`,
-    label: 'A’s request is logged',
+    label: 'A’s first request is logged',
   },
   {
     when: lost,

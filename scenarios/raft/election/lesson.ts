@@ -54,15 +54,13 @@ const campaigns: readonly Beat[] = [
   },
 ];
 
-function split(servers: number): Beat {
-  return {
-    when: { violated: 'split-vote' },
-    text: prose`{node}’s timer fires, and still no candidate has a majority: the vote was split, and
-      every server may vote again in term {term}.`,
-    label: `Split: nobody got ${getMajority(servers)} votes`,
-    looksBeyond: true,
-  };
-}
+const split: Beat = {
+  when: { violated: 'split-vote' },
+  text: prose`{node}’s timer fires, and still no candidate has a majority: the vote was split, and
+    every server may vote again in term {term}.`,
+  label: 'Split vote, so term {term} starts',
+  looksBeyond: true,
+};
 
 function elected(servers: number): readonly Beat[] {
   const leads: Beat = {
@@ -71,7 +69,7 @@ function elected(servers: number): readonly Beat[] {
       heartbeats, which reset each receiver’s election timer.`,
     label: `Leader with ${getMajority(servers)} of ${servers} votes`,
   };
-  return [...campaigns, split(servers), leads];
+  return [...campaigns, split, leads];
 }
 
 function getMajority(servers: number): number {
@@ -183,7 +181,7 @@ export const lesson: Lesson = {
       expect: { 'split-vote': breaks, 'no-leader': holds, 'elections-are-held': holds },
       story: [
         ...campaigns,
-        split(5),
+        split,
         {
           when: { kind: 'fact', type: 'stands', data: { term: 3 } },
           text: prose`{node} times out again and starts term {term}, because with equal timeouts all

@@ -62,6 +62,7 @@ const before: readonly Beat[] = [
     when: healed,
     text: 'The partition heals, and the delayed messages arrive, oldest first.',
     label: 'Delayed messages arrive',
+    messages: [{ kind: 'deliver', node: 'S1', after: healed }],
     looksBeyond: true,
   },
 ];

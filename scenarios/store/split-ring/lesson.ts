@@ -23,6 +23,8 @@ const partitionBeat: Beat = {
   looksBeyond: true,
 };
 
+const requested = { kind: 'deliver', node: 'N1', type: 'put', after: partitioned } as const;
+
 const healBeat: Beat = { when: healed, text: 'The partition heals.', label: 'The partition heals' };
 
 const byMajority: Pick<Variant, 'ends' | 'expect' | 'story'> = {
@@ -46,6 +48,7 @@ const byMajority: Pick<Variant, 'ends' | 'expect' | 'story'> = {
       unless: healed,
       text: 'N2 agrees with N1, and two of three is a majority, so A gets the lock.',
       label: 'N1 and N2 grant A the lock',
+      messages: [{ kind: 'deliver', node: 'N1', peer: 'N2', type: 'replicated', after: requested }],
     },
     healBeat,
     {

@@ -6,8 +6,9 @@ import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import { getExchanges } from './exchanges.ts';
 import { EVENT_KINDS } from '../../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { getDrawings } from '../../trace-index/drawings.ts';
 
-/** Bit flags. A `call` begins, a `result` ends it, and a `role` is a candidate's or a leader's. */
+/** Bit flags. A `call` begins, a `result` ends it, and a `role` asks for a quorum or has one. */
 export const NEWS = {
   call: 1,
   result: 2,
@@ -34,6 +35,9 @@ export function findNews(traceIndex: TraceIndex, options: DiagramOptions | null)
   };
   for (const { step } of getLaneValues(traceIndex, options).stays) add(step, NEWS.value);
   noteStates(traceIndex, add);
+  for (const { drawn, event } of getDrawings(trace).items) {
+    if (drawn.shape === 'quorum') add(event, NEWS.role);
+  }
   if (lacksFacts(trace)) notePossibleNews(trace, (event) => add(event, NEWS.other));
   const firstLanes = new Map<number, number>();
   const isEcho = (fact: number): boolean => {

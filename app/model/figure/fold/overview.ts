@@ -312,8 +312,10 @@ function addLastRounds(draft: Draft, folding: Folding, rounds: readonly Round[])
   const kinds = new Set(Array.from(draft.front, ({ kind }) => kind));
   // A count already stands for the other tries of a drawn message.
   const alike = left.filter((round) => {
-    const { kind, series } = round[0]!;
-    return kinds.has(kind) && !series.some(draft.has) && !round.every(folding.isRoutine);
+    const { kind, series, span } = round[0]!;
+    const isLostForGood = span.fate === 'lost' && series.length === 1 && !isBroadcast(round[0]!);
+    const isTelling = isLostForGood || !round.every(folding.isRoutine);
+    return kinds.has(kind) && !series.some(draft.has) && isTelling;
   });
   for (const some of [effects, alike]) {
     if (some.flat().length > MAX_LAST_MESSAGES || !draft.hasRoom()) continue;

@@ -1,5 +1,5 @@
 /** Repeats. A message that stands for folded ones says how often it was sent. */
-import { bisector } from 'd3-array';
+import { bisector, greatest } from 'd3-array';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../../axis/view.ts';
 import { isBroadcast, type Message } from './exchanges.ts';
@@ -42,6 +42,9 @@ export function countRepeats(
     const sends = series.slice(first, first + Math.min(times, MAX_READ));
     if (times < 2 || !sends.some(isFolded)) continue;
     const isOwn = isBroadcast(message) && broadcast.some((one) => findInView(one).times !== times);
+    // A count for each receiver would crowd a broadcast.
+    const shown = isOwn ? broadcast.filter((one) => drawn.includes(one)) : [message];
+    if (greatest(shown, (one) => findInView(one).times) !== message) continue;
     const to = isOwn ? trace.nodes[trace.peerLane(span.sent)]?.name : null;
     const isRedirected = sends.some(
       (one) => trace.peerLane(one.span.sent) !== trace.peerLane(span.sent),

@@ -20,10 +20,13 @@ export interface Frame {
 /** With the overview, a figure has at most twelve frames. */
 export const MAX_FRAMES = 11;
 
+/** The last frame has at most this many steps, because a link often opens on it. */
+const MAX_LAST_STEPS = 8;
+
 const cache = new WeakMap<FigureSource, readonly Frame[]>();
 
 export function getFrames(run: FigureSource): readonly Frame[] {
-  return memoize(cache, run, () => planFrames(run, groupEvenly(getStorySteps(run), MAX_FRAMES)));
+  return memoize(cache, run, () => planFrames(run, groupSteps(getStorySteps(run))));
 }
 
 /** Returns a frame for each step, for printing. */
@@ -66,6 +69,12 @@ export function findNeighbourStep(
   const own = step === null ? undefined : findFrame(run, step);
   const next = own ? frames[Math.max(0, frames.indexOf(own) + by)] : frames.at(by > 0 ? 0 : -1);
   return next?.steps[0]?.number ?? null;
+}
+
+function groupSteps(steps: readonly Step[]): Step[][] {
+  if (steps.length <= MAX_FRAMES * MAX_LAST_STEPS) return groupEvenly(steps, MAX_FRAMES);
+  const earlier = groupEvenly(steps.slice(0, -MAX_LAST_STEPS), MAX_FRAMES - 1);
+  return [...earlier, steps.slice(-MAX_LAST_STEPS)];
 }
 
 /** Splits a list into at most `most` groups. The last items matter most, so they share least. */

@@ -163,10 +163,14 @@ function select(
   const losses = rest.filter((one) => one.fate === 'lost');
   add(losses, KEY_BUDGET);
   add(rest.filter((one) => one.until < 0 && !isHandshake(one)));
+  const votes = changing
+    .filter(({ until }) => folding.hasNews(until, NEWS.role))
+    .flatMap(({ until }) => findKeyMessages(traceIndex, until).filter(isInWindow));
   const behind = [
     ...wanted,
     ...rest,
     ...changing,
+    ...votes,
     ...(earlier.length <= BUDGET.arrows ? earlier : []),
   ];
   const faint = [...behind, ...listCauses([...front, ...behind])].filter((one) => !front.has(one));
@@ -183,10 +187,11 @@ function listChanging(
   isInWindow: (message: MessageSpan) => boolean,
 ): MessageSpan[] {
   const all = messages.map(({ span }) => span).filter(isInWindow);
-  const own = all.filter(({ until }) => until > past && hasNews(until, EFFECTS));
+  const effects = all.filter(({ until }) => hasNews(until, EFFECTS));
+  const own = effects.filter(({ until }) => until > past);
   // An arrow that only one of two compared runs draws would seem to be their difference.
   const compared = from === undefined ? [] : all.filter(({ until }) => hasNews(until, NEWS.any));
-  return [compared, own].filter(({ length }) => length <= MAX_EFFECTS).flat();
+  return [compared, own, effects].filter(({ length }) => length <= MAX_EFFECTS).flat();
 }
 
 /** Returns the broadcasts and the replies of these messages. Half a round would mislead. */

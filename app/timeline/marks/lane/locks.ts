@@ -32,8 +32,8 @@ export interface LockMarks {
 export interface LockHoldMark extends Box {
   readonly event: number;
   readonly isShared: boolean;
-  /** True if calls lie on the same lane. The hold is then a frame around them. */
-  readonly isFrame: boolean;
+  /** True if calls lie on the same lane. The hold is then an outline around them. */
+  readonly enclosesCalls: boolean;
   readonly label: Label | null;
 }
 
@@ -72,8 +72,8 @@ export const holdings = {
     }
   },
 
-  paintFrames(brush: Brush, { holdings: { holdings } }: LockLayer, palette: Palette): void {
-    for (const box of holdings.filter(({ isFrame }) => isFrame)) {
+  paintOutlines(brush: Brush, { holdings: { holdings } }: LockLayer, palette: Palette): void {
+    for (const box of holdings.filter(({ enclosesCalls }) => enclosesCalls)) {
       strokeBox(brush, box, { color: palette.ink, width: 2, dash: box.isShared ? [2, 3] : [] }, 2);
     }
   },
@@ -134,15 +134,15 @@ function layOutHold(drawing: Drawing, { row, box, interval }: LaneBox<HoldInterv
   const by = holders.join(', ');
   // The lane's own name, or a value on the lane, already names the holder.
   const isNamed = by === row.name || getLaneBoxes(drawing).values.some((one) => one.row === row);
-  const isFrame = row.bars > 0;
+  const enclosesCalls = row.bars > 0;
   // The node may only believe that it still holds the lock.
   const name = formatValue(getFields(drawing.traceIndex.trace.event(event).data)['resource'] ?? '');
   const own =
-    by !== row.name ? [] : isFrame ? ['critical section'] : [`critical section of ${name}`, name];
+    by !== row.name ? [] : enclosesCalls ? ['critical section'] : [`critical section of ${name}`, name];
   const texts = isNamed ? own : [`${isShared ? 'shared' : 'held'} by ${by}`, by];
   const wanted = { texts, face: 'words' } as const;
   const label = placeInBox(drawing, box, wanted) ?? placeAlongBox(drawing, box, wanted);
-  return { ...box, event, isShared, isFrame, label };
+  return { ...box, event, isShared, enclosesCalls, label };
 }
 
 const WAIT_HEIGHT = 6;
