@@ -7,8 +7,9 @@ import type {
   LessonAnswer,
   ProtocolAnswer,
 } from '../../sim-core/teaching/answer.ts';
-import { mergeLists, mergeText } from '../ui/page/merge.ts';
 import { StoredValue } from '../ui/page/storage.ts';
+import { mergeLists } from '../ui/page/merge-lists.ts';
+import { mergeText } from '../ui/page/merge-text.ts';
 
 export interface Notebook {
   /** One answer per question, newest last. */

@@ -56,6 +56,8 @@ type Acceptor = {
 
 const SOURCE = `Lamport, The Part-Time Parliament (1998); Paxos.tla in ${EXAMPLES}`;
 
+const GUIDE = { steps: { facts: { 'believes itself': 'votes for the proposal' } } };
+
 const FORGETS = {
   id: 'forgets-promises',
   about: 'An acceptor votes in any ballot, regardless of its promises.',
@@ -77,6 +79,7 @@ export const mcPaxos: Model = {
       about: `${FORGETS.about} The second ballot proposes a different value.`,
     },
   ],
+  guide: GUIDE,
   size: null,
   published: { states: 25, depth: 8, by: `TLC, MCPaxos.cfg in ${EXAMPLES}` },
   build: (variant) => ({
@@ -99,6 +102,7 @@ export const paxos: Model = {
     { id: 'keeps-promises', about: 'An acceptor keeps its promises.' },
     { ...FORGETS, percent: 20 },
   ],
+  guide: GUIDE,
   size: { of: 'acceptors', usual: 3 },
   published: null,
   build(variant, size = 3) {

@@ -62,9 +62,17 @@ export const LABELS: DiagramLabels = {
       '{error=wrong_peer}wrong node',
     ],
     put: [
+      '{outcome=ok}put {key}={content}: ok',
+      '{outcome=ok}put {content}: ok',
+      '{outcome=ok}put: ok',
       '{error=alias_already_exists}put {key}={content}: rejected',
       '{error=alias_already_exists}put: rejected',
       '{error=alias_already_exists}rejected',
+    ],
+    remove_if: [
+      '{outcome=ok}remove_if {comparand}: ok',
+      '{outcome=fail}remove_if {comparand}: rejected',
+      '{outcome=fail}rejected',
     ],
     compare_and_swap: [
       '{outcome=ok}CAS {comparand}→{content}: ok',

@@ -44,7 +44,9 @@ export function attachFigure(run: FigureSource, options: DiagramOptions | null):
     if (!figure) return null;
     const { window, near, faint } = figure;
     const drawn = [...steps.map(({ event }) => event), ...events, ...near, ...faint];
-    return { ...figure, unused: listUnusedLanes(traceIndex, { window, events: drawn, options }) };
+    const unused = listUnusedLanes(traceIndex, { window, events: drawn, options });
+    const partitions = spans.partitions.filter(({ started }) => trace.at(started) <= window.until);
+    return { ...figure, unused, partitions };
   });
 }
 
@@ -83,7 +85,7 @@ export function shareFigure(
     const window = { from, until: trace.ends };
     const { near, faint } = selectOverview(traceIndex, options, { window, key }, QUESTION_ROOM);
     const { final: _, race: __, unused: ___, ...axis } = figure;
-    return { ...axis, steps: [], key, near, faint };
+    return { ...axis, steps: [], key, near, faint, partitions: spans.partitions };
   });
 }
 

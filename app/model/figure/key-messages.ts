@@ -62,7 +62,7 @@ export function findImpliedMessages(traceIndex: TraceIndex, event: number): Mess
 }
 
 /** Returns the last request that a call got through, if this event ends the call. */
-function findUnanswered(traceIndex: TraceIndex, event: number): Message | undefined {
+export function findUnanswered(traceIndex: TraceIndex, event: number): Message | undefined {
   const { trace, spans } = traceIndex;
   const call = spans.operations.find(({ ended, outcome }) => ended === event && outcome !== 'ok');
   if (!call) return undefined;

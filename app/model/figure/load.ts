@@ -24,8 +24,8 @@ const WEIGHT = {
   lock: 0.6,
   held: 2,
   faint: 0.5,
-  repeat: 1.5,
-  drawn: 0.7,
+  repeat: 2,
+  drawn: 0.8,
 } as const;
 
 /** Optional messages are added up to the first load. A figure above the second is crowded. */

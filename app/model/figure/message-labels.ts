@@ -5,7 +5,7 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { getWindow } from '../axis/window.ts';
 import { getLiteralLabels, getMessageLabels, isErrorReply } from '../text/labels.ts';
-import { listGuideLabels } from '../../../sim-core/trace/words/messages.ts';
+import { listGuideLabels } from '../../../sim-core/trace/words/guide-labels.ts';
 import { explainErrorLabel } from '../../../sim-core/trace/words/errors.ts';
 import { formatWords } from '../../../sim-core/trace/words/values.ts';
 import { getFields } from '../../../sim-core/base/fields.ts';

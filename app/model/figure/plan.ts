@@ -4,7 +4,7 @@
  * in the lab, in an embed and in an exported image.
  */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
-import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import type { MessageSpan, PartitionSpan } from '../../../sim-core/trace/spans.ts';
 import { computeEase, type Demand } from '../axis/elastic.ts';
 import type { StoryPlan } from '../axis/story.ts';
 import type { TimeView } from '../axis/view.ts';
@@ -35,6 +35,8 @@ export interface Figure extends StoryPlan, Selection {
   readonly isCrowded: boolean;
   /** The pairs of tracks that the figure's arrows join. */
   readonly links: readonly TimedArrow['tracks'][];
+  /** The partitions whose strips get room between the lanes. */
+  readonly partitions?: readonly PartitionSpan[] | undefined;
   /** The event that the column of final values follows, if the figure has one. */
   readonly final?: number | undefined;
   readonly race?: RaceMargin | undefined;
@@ -171,9 +173,10 @@ function outlineStory(
     ...told.flatMap((step) => findStepMessages(traceIndex, step)),
     ...events.flatMap((event) => findKeyMessages(traceIndex, event)),
   ];
-  const implied = told
-    .filter(({ messages }) => !messages?.length)
-    .flatMap(({ event }) => findImpliedMessages(traceIndex, event));
+  const implied = [
+    ...told.flatMap(({ event, messages }) => (messages?.length ? [] : event)),
+    ...events.filter((event) => trace.type(event) === 'executed'),
+  ].flatMap((event) => findImpliedMessages(traceIndex, event));
   // A counterexample that delivers nothing is about the messages that it leaves in flight.
   if (trace.data.isStepwise && keyMessages.length === 0 && told === steps) {
     keyMessages.push(...traceIndex.spans.messages.slice(0, MAX_PLAIN_MESSAGES));

@@ -1,6 +1,6 @@
 /**
  * Unused lanes: the nodes on which a figure draws nothing. A silent server still counts towards a
- * quorum, so only a client is unused while another node of its group is in use.
+ * quorum, so only a client is unused while another node with its role is in use.
  */
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -9,6 +9,7 @@ import { getLaneValues } from '../trace-index/lane-values.ts';
 import type { TraceIndex } from '../trace-index/trace-index.ts';
 import { getDrawings } from '../trace-index/drawings.ts';
 import { getResources } from '../trace-index/resources.ts';
+import { getOwn } from '../../../sim-core/base/fields.ts';
 
 interface Content {
   readonly window: TimeView;
@@ -38,10 +39,12 @@ export function listUnusedLanes(traceIndex: TraceIndex, content: Content): reado
     ),
   ];
   const used = new Set([...listLanes(trace, events), ...marks.map(({ lane }) => lane)]);
-  const groups = new Set(nodes.filter((_, lane) => used.has(lane)).map(({ group }) => group));
-  if (groups.size === 0) return [];
-  groups.delete('clients');
-  return nodes.flatMap(({ group }, lane) => (used.has(lane) || groups.has(group) ? [] : lane));
+  const roles = nodes.map(({ name, group }) => getOwn(data.guide?.lanes ?? {}, name) ?? group);
+  const active = new Set(roles.filter((_, lane) => used.has(lane)));
+  if (active.size === 0) return [];
+  return nodes.flatMap(({ group }, lane) => {
+    return used.has(lane) || (group !== 'clients' && active.has(roles[lane]!)) ? [] : lane;
+  });
 }
 
 /** Lists the lanes of these events and of their peers. */

@@ -10,6 +10,8 @@ import type { Intervals } from '../axis/intervals.ts';
 import { indexByTime } from './resources.ts';
 import type { TraceIndex } from './trace-index.ts';
 import { findWaits, type Wait } from './waits.ts';
+import { listMachineChanges } from '../../../sim-core/trace/states.ts';
+import { countUpTo } from '../axis/steps.ts';
 
 export interface ThreadActivity {
   readonly busy: readonly BusyInterval[];
@@ -54,12 +56,7 @@ function computeThreadActivity({ trace, spans }: TraceIndex): ThreadActivity {
     ...getTimes(trace, one),
     type: trace.type(one.from),
   }));
-  const names = trace.data.guide?.words?.states ?? {};
-  const blocks = withKind('blocked').map((one) => {
-    const state = getStateName(trace.event(one.from).data);
-    const name = names[state];
-    return { ...getTimes(trace, one), state: name ?? state, isNamed: name !== undefined };
-  });
+  const blocks = listBlocks(trace, withKind('blocked'));
   // A service is not one thread, so it has no inbox.
   const waits = trace.data.annotations?.content === 'spans' ? [] : findWaits(trace, spans);
   return {
@@ -70,6 +67,28 @@ function computeThreadActivity({ trace, spans }: TraceIndex): ThreadActivity {
     blockIntervals: indexByTime(blocks),
     waitIntervals: indexByTime(waits),
   };
+}
+
+/** A thread may go from one blocking state to the next, and each has an interval of its own. */
+function listBlocks(trace: Trace, blocked: readonly StatusInterval[]): BlockedInterval[] {
+  const names = trace.data.guide?.words?.states ?? {};
+  const changes = blocked.length > 0 ? listMachineChanges(trace.data) : [];
+  const steps = changes.map(({ step }) => step);
+  return blocked.flatMap((interval) => {
+    const { event, from, until } = getTimes(trace, interval);
+    const { data, part } = trace.event(event);
+    const later = changes
+      .slice(countUpTo(steps, event), countUpTo(steps, trace.lastBefore(until - 1)))
+      .filter((one) => one.lane === trace.lane(event) && one.part === part)
+      .flatMap(({ step, value }) =>
+        typeof value === 'string' ? { from: trace.at(step), state: value } : [],
+      );
+    return [{ from, state: getStateName(data) }, ...later].map(({ from, state }, index) => {
+      const name = names[state];
+      const times = { from, until: later[index]?.from ?? until };
+      return { event, ...times, state: name ?? state, isNamed: name !== undefined };
+    });
+  });
 }
 
 function getTimes(

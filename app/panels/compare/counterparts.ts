@@ -12,15 +12,25 @@ interface DrawnRun extends Pick<FigureSource, 'trace' | 'spans'> {
   readonly selection: Selection;
 }
 
+/** Returns the sends of a run's messages that match those of the other run, with their requests. */
+export function findCounterparts(
+  { trace, spans }: Pick<FigureSource, 'trace' | 'spans'>,
+  other: Trace,
+  sends: Iterable<number>,
+): Set<number> {
+  const wanted = new Set(Array.from(sends, (sent) => identify(other, sent)));
+  const { messages } = getExchanges(getTraceIndex(trace, spans));
+  return toSends(
+    addRequests(messages.filter(({ span }) => wanted.has(identify(trace, span.sent)))),
+  );
+}
+
 /** Returns a run's selection, with the messages that the other run draws. */
-export function addCounterparts({ trace, spans, selection }: DrawnRun, other: DrawnRun): Selection {
-  const { near, faint } = other.selection;
-  const drawn = new Set([...near, ...faint].map((sent) => identify(other.trace, sent)));
-  const counterparts = getExchanges(getTraceIndex(trace, spans)).messages.filter(({ span }) => {
-    return drawn.has(identify(trace, span.sent));
-  });
-  const missing = [...toSends(addRequests(counterparts))].filter((one) => !selection.near.has(one));
-  return { ...selection, faint: new Set([...selection.faint, ...missing]) };
+export function addCounterparts(own: DrawnRun, { trace, selection }: DrawnRun): Selection {
+  const { near, faint } = own.selection;
+  const counterparts = findCounterparts(own, trace, [...selection.near, ...selection.faint]);
+  const all = [...faint, ...counterparts];
+  return { ...own.selection, faint: new Set(all.filter((sent) => !near.has(sent))) };
 }
 
 /** Once the runs have drifted apart, nobody looks for the message at another time. */

@@ -12,7 +12,7 @@ import type { HalfName, RunPair } from '../../session/compare/pair.ts';
 import type { PairedFrame } from '../../session/compare/paired-frames.ts';
 import { createHalfScale } from '../../session/compare/shared-time-scale.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { addCounterparts } from './counterparts.ts';
+import { addCounterparts, findCounterparts } from './counterparts.ts';
 
 export interface OpenHalf {
   readonly frame: OpenFrame;
@@ -53,10 +53,13 @@ export function openPairedFrame(
 }
 
 function shareMessages(from: OpenFrame, to: OpenFrame): void {
-  const figure = getFigure(to.trace)!;
-  const source = { ...from, selection: getFigure(from.trace)! };
-  const { faint } = addCounterparts({ ...to, selection: figure }, source);
-  setFigure(to.trace, () => ({ ...figure, faint }));
+  const [source, own] = [getFigure(from.trace)!, getFigure(to.trace)!];
+  // A faint message in flight would be only a stub.
+  const flying = findCounterparts(to, from.trace, source.frame!.inFlight);
+  const frame = { ...own.frame!, inFlight: new Set([...own.frame!.inFlight, ...flying]) };
+  const selection = { ...own, frame, near: new Set([...own.near, ...flying]) };
+  const { faint } = addCounterparts({ ...to, selection }, { ...from, selection: source });
+  setFigure(to.trace, () => ({ ...selection, faint }));
 }
 
 /** Continues a run's bars and states from its last event to the end of the window. */

@@ -23,7 +23,7 @@ const cache = new WeakMap<RunPair['comparison'], Selections>();
 export function getHalfSelection(pair: RunPair, half: HalfName): Selection {
   return memoize(cache, pair.comparison, () => {
     const upper = { ...pair.upper, selection: selectOwn(pair, 'upper') };
-const lower = { ...pair.lower, selection: selectOwn(pair, 'lower') };
+    const lower = { ...pair.lower, selection: selectOwn(pair, 'lower') };
     return addUnusedLanes(pair, {
       upper: addCounterparts(upper, lower),
       lower: addCounterparts(lower, upper),

@@ -2,8 +2,8 @@
  * Drafts: the user's own protocols, in `localStorage`. A draft never changes. Saving replaces it
  * with a new one, so two tabs that edit the same draft end with one draft each.
  */
-import { mergeLists } from '../../ui/page/merge.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
+import { mergeLists } from '../../ui/page/merge-lists.ts';
 
 export interface Draft {
   readonly id: string;

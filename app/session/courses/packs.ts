@@ -11,11 +11,11 @@ import {
   type Pack,
 } from '../../../sim-core/teaching/pack.ts';
 import { readPack, type ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
-import { mergeLists } from '../../ui/page/merge.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
 import { leaveCourse } from '../course.ts';
 import { resolveSameOrigin } from './same-origin.ts';
 import { createStore } from '../../ui/page/state.ts';
+import { mergeLists } from '../../ui/page/merge-lists.ts';
 
 export interface Packs {
   /** Newest first, with only the newest copy of each course. */

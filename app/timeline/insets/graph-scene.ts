@@ -47,7 +47,7 @@ export function layOutGraph(
     const centre = centres.get(vertex.id);
     if (!centre) return [];
     const box = boxAround(centre, boxWidth, BOX_HEIGHT);
-    const label = shorten(vertex.label, Math.floor((boxWidth - 6) / measure('x', 'value')));
+    const label = shorten(vertex.label, MAX_LABEL);
     const text = describeVertex(vertex, graph, cycle);
     return [{ box, label, text, style: vertex.style, event: vertex.event }];
   });

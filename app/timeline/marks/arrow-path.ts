@@ -171,7 +171,9 @@ function findHealPoint(
   const strips = getStrips(drawing);
   if (fate !== 'delivered' || strips.length > MAX_STRIPS) return [];
   const partition = strips.findLast(({ partition: { started, healed, wall } }) => {
-    if (healed < sent || until < healed || (sent < started && before === start)) return false;
+    if (healed < sent || until < healed) return false;
+    // A message that queues behind a held one has no delay of its own.
+    if (sent < started && before === start && trace.at(healed) < trace.at(until)) return false;
     const { node, peer: receiver } = trace.event(sent);
     return separates(asPartition(wall), node, receiver);
   })?.partition;

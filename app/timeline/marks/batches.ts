@@ -50,6 +50,8 @@ export const batches = {
         { path: discPath(4, 3) + discPath(14, 3), fill: 'accent', width: 0 },
       ],
       isPresent: ({ batches }) => batches.length > 0,
+      // Only the selected batch is painted.
+      isLabelled: ({ batches }) => !batches.some(({ isSelected }) => isSelected),
       findEvents: (traceIndex) =>
         getBatches(traceIndex).map(
           ({ operation }) => traceIndex.spans.operations[operation]?.begun ?? -1,

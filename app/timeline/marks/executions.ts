@@ -24,6 +24,9 @@ import type { Row } from '../plot/row-layout.ts';
 import { findMessageBehind } from '../../model/figure/key-messages.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { isMessageHidden } from './arrow-layout.ts';
+import { listHandlerSends } from '../../model/figure/frames/frames.ts';
+import { hasCommands } from '../../model/trace-index/logs/log-parts.ts';
+import { showsDetails } from './lane-boxes.ts';
 
 export interface ExecutionMark extends Point {
   readonly event: number;
@@ -48,6 +51,8 @@ export const executions = {
       if (kind === 'first' && !request.has(event) && !evidence.includes(event)) return [];
       if (kind === 'first' && isRepeatedOnlyElsewhere(traceIndex.trace, execution)) return [];
       if (kind === 'recalled' && !request.has(event) && hasHiddenCause(drawing, event)) return [];
+      if (kind === 'recalled' && !showsDetails(drawing) && isSilentSkip(traceIndex.trace, event))
+        return [];
       const x = plot.xOf(event);
       const row = x < left || x > right ? null : plot.rowOf(event);
       if (!row || row.folded) return [];
@@ -119,8 +124,18 @@ export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: 
 
 /** A tag counts on one node, so "1×" would seem to deny that another node ran the request too. */
 function isRepeatedOnlyElsewhere(trace: Trace, { event, request }: Execution): boolean {
-  const others = getExecutions(trace).filter((one) => one.request === request && one.event !== event);
+  const others = getExecutions(trace).filter(
+    (one) => one.request === request && one.event !== event,
+  );
   return others.length > 0 && others.every((one) => trace.lane(one.event) !== trace.lane(event));
+}
+
+/** Every server skips a duplicate in a replicated log, but at most one replies to the client. */
+function isSilentSkip(trace: Trace, event: number): boolean {
+  return (
+    hasCommands(trace) &&
+    listHandlerSends(trace, event).every((sent) => trace.requestNumber(sent) === 0)
+  );
 }
 
 /** True on the Story axis if the message that led to the event is hidden. */

@@ -264,7 +264,10 @@ function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateI
     // A lane's last state is part of the outcome.
     const isLast = one.interval.endStep < 0 || one.box.right > area.right;
     // A node that lacks a band which others have would seem to skip that state.
-    return isRequired(one) || ((isLast || names.has(getName(one))) && hasRoom(one, MIN_WIDTH));
+    const isKnown = names.has(getName(one)) && hasRoom(one, one.box.right - one.box.left);
+    return (
+      isRequired(one) || named.includes(one) || ((isLast || isKnown) && hasRoom(one, MIN_WIDTH))
+    );
   });
   // A gap between two drawn states would say that the node was idle.
   const isJoined = (index: number): boolean =>

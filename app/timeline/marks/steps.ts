@@ -133,7 +133,7 @@ function layOutSteps(drawing: Drawing): StepMark[] {
 /** An overview with more steps has no room for captions that say little. */
 const MAX_FULLY_CAPTIONED = 5;
 
-/** An overview omits a generated caption that repeats the label of an arrow, a call or a role. */
+/** An overview omits a generated caption that is cut off, or repeats another mark's label. */
 function getCaption({ traceIndex: { trace } }: Drawing, step: Step): string | undefined {
   const { label, authored, event, isAboutClaim, isEdit } = step;
   const { frame, steps } = getFigure(trace)!;
@@ -143,7 +143,7 @@ function getCaption({ traceIndex: { trace } }: Drawing, step: Step): string | un
       ? trace.why(event) === 'ok'
       : ['stands', 'leads'].includes(trace.type(event));
   const isSpare = isOnLane && steps.length > MAX_FULLY_CAPTIONED && step !== steps.at(-1);
-  return isSpare || label?.startsWith('Receives ') ? undefined : label;
+  return isSpare || /^Receives | …$/.test(label ?? '') ? undefined : label;
 }
 
 /** A loss is at its ✕, a partition at its strip, and another network event above the lanes. */

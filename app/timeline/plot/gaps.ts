@@ -1,26 +1,32 @@
 /** Relative heights of the gaps between rows. A gap between two ordinary lanes has weight 1. */
 import type { Figure } from '../../model/figure/plan.ts';
 import type { RowAssignment, RowSpec } from './rows.ts';
+import { findGaps } from './partition-strips.ts';
 
 const FOLDED_WEIGHT = 0.45;
 /** The further rows of an unfolded node stay close to its first. */
 const STRAND_WEIGHT = 0.75;
 /** Factor for a gap that none of the figure's arrows crosses. */
 const UNCROSSED = 0.6;
+/** Factor for a gap with a partition's strip, where lost and held messages gather. */
+const PARTITIONED = 1.5;
 /** An unused lane gets little more than the least gap. */
 const UNUSED_WEIGHT = 0.15;
 
 /** Returns the weight of the gap above each row: the mean of the two rows' weights. */
 export function weighGaps(
   { specs, rowByTrack }: RowAssignment,
-  links: Figure['links'] = [],
+  figure?: Figure | null,
 ): readonly number[] {
+  const { links = [], partitions = [] } = figure ?? {};
+  const strips = partitions.flatMap(({ wall }) => findGaps(wall, specs));
   const isCrossed = (row: number): boolean =>
     links.some(([from, to]) => (rowByTrack[from] ?? 0) < row !== (rowByTrack[to] ?? 0) < row);
   const firstUsed = specs.findIndex(({ isUnused }) => !isUnused);
   return specs.map((spec, row) => {
     if (spec.isUnused || (row > 0 && row === firstUsed)) return UNUSED_WEIGHT;
     const weight = (rowWeight(spec) + rowWeight(specs[row - 1] ?? spec)) / 2;
+    if (strips.some(({ gap }) => gap === row - 1)) return weight * PARTITIONED;
     return links.length === 0 || isCrossed(row) ? weight : weight * UNCROSSED;
   });
 }

@@ -7,7 +7,7 @@ import { memoize } from '../../ui/page/memoize.ts';
 import type { Box } from '../../model/canvas/geometry.ts';
 import type { Drawing } from './drawing.ts';
 import type { Plot } from './plot.ts';
-import type { Row } from './row-layout.ts';
+import type { RowSpec } from './rows.ts';
 
 /** A partition's strip between rows `gap` and `gap + 1`. */
 export interface PartitionStrip extends Box {
@@ -88,7 +88,7 @@ interface Gap {
  * pair then uses the gap above its lower node, and the label names the nodes. Hidden lanes and the
  * rows within one node have no gaps.
  */
-function findGaps(partition: Json, rows: readonly Row[]): Gap[] {
+export function findGaps(partition: Json, rows: readonly RowSpec[]): Gap[] {
   const gaps: Gap[] = [];
   for (let gap = 0; gap + 1 < rows.length; gap++) {
     const blocks = blockedBetween(partition, rows[gap]?.name ?? '', rows[gap + 1]?.name ?? '');
@@ -97,7 +97,7 @@ function findGaps(partition: Json, rows: readonly Row[]): Gap[] {
   return gaps.length > 0 ? gaps : findDistantGaps(partition, rows);
 }
 
-function findDistantGaps(partition: Json, rows: readonly Row[]): Gap[] {
+function findDistantGaps(partition: Json, rows: readonly RowSpec[]): Gap[] {
   const gaps = new Map<number, Gap>();
   rows.forEach((lower, below) => {
     for (const upper of rows.slice(0, below)) {

@@ -144,8 +144,8 @@ export function createPlot(
   const whole = furniture === 'whole';
   const folded = foldable && foldUnusedLanes(traceIndex, foldable, view, timeScale);
   const assignment = folded ?? getRowAssignment(traceIndex, arrangement);
-  const links = timeScale.axis === 'story' ? getFigure(traceIndex.trace)?.links : undefined;
-  const wanted = lanesHeight(traceIndex, assignment.specs, links ? 'labelled' : 'fair');
+  const figure = timeScale.axis === 'story' ? getFigure(traceIndex.trace) : null;
+  const wanted = lanesHeight(traceIndex, assignment.specs, figure ? 'labelled' : 'fair');
   const isRecording = whole && traceIndex.trace.data.annotations !== undefined;
   const isLive = getWindow(traceIndex.trace) !== null;
   // A recording's lanes scroll, so its footer does not depend on them.
@@ -161,15 +161,15 @@ export function createPlot(
     top: whole ? findTop(traceIndex, footer.isPacked) : 0,
     bottom: Math.max(1, height - footer.height),
   };
-  const isShort = links !== undefined && area.bottom < wanted;
+  const isShort = figure !== null && area.bottom < wanted;
   const maxScale = whole ? (isShort ? SLIM_BARS : 1) : 0.5;
   // A compared run's captions need the room above its lanes more than its verdicts need two rows.
   const lowered = options.pairing ? STEP_HEADROOM : 0;
   const lanesArea =
-    links && whole
+    figure && whole
       ? { ...area, top: area.top + STEP_HEADROOM + lowered, bottom: area.bottom + lowered }
       : area;
-  const weights = weighGaps(assignment, links);
+  const weights = weighGaps(assignment, figure);
   const { rows, ...sizes } = isRecording
     ? stackRows(traceIndex, area, assignment.specs)
     : footer.isPacked

@@ -1,6 +1,8 @@
 /** Three-way merges of lists and texts. */
 import { expect, test } from 'vitest';
-import { mergeFields, mergeLists, mergeText } from './merge.ts';
+import { mergeFields } from './merge.ts';
+import { mergeLists } from './merge-lists.ts';
+import { mergeText } from './merge-text.ts';
 
 /** A letter is an item, and its capital is the same item after a change. */
 test.each([

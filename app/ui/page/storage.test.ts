@@ -4,8 +4,8 @@
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { installStorage, type FakeStorage } from '../../testing/fake-storage.ts';
-import { mergeLists } from './merge.ts';
 import { StoredValue } from './storage.ts';
+import { mergeLists } from './merge-lists.ts';
 
 type Tab = StoredValue<readonly string[]>;
 

@@ -71,7 +71,6 @@ export const lesson: Lesson = {
   seed: 3,
   parameters: [],
   picture: {
-    messages: ['train', ...UPDATES],
     holds: [FIRST_RULE],
     labels: {
       messages: {

@@ -162,6 +162,15 @@ export const lesson: Lesson = {
           text: prose`B reads that *x* is 1, because a delayed confirmation for \`A#1\` has
             confirmed A’s retry, and with it B’s older read.`,
           label: 'Old ack lets B read stale 1',
+          messages: [
+            {
+              kind: 'deliver',
+              node: 'S1',
+              type: 'AppendEntriesReply',
+              data: { round: 'A#1' },
+              after: healed,
+            },
+          ],
           looksBeyond: true,
         },
       ],

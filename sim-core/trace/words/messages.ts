@@ -1,16 +1,15 @@
 /** Names of messages and timers. A sentence calls them what the diagram does. */
 import { getFields } from '../../base/fields.ts';
-import type { Json } from '../../base/json.ts';
 import { formatWithFields } from '../../base/packed.ts';
 import type { TimerName } from '../../kernel/interventions.ts';
 import { describeMessage, type MessageName } from '../../network/interventions.ts';
-import { displayTimer, displayValues } from '../display-message.ts';
+import { displayTimer } from '../display-message.ts';
 import type { DisplayNames } from '../guide.ts';
 import type { DisplayEvent, Trace } from '../trace.ts';
-import { explainErrorLabel, nameError } from './errors.ts';
-import { fillTemplates } from './label-templates.ts';
+import { nameError } from './errors.ts';
 import { formatReply } from './label-values.ts';
 import { joinLines } from './values.ts';
+import { listGuideLabels } from './guide-labels.ts';
 
 /**
  * Returns the arrow's label, or else the message's type, in quotation marks.
@@ -90,18 +89,6 @@ export function describeHeldTimer({ node, type, said }: DisplayEvent): string {
   return `${node}’s “${said?.type ?? displayTimer(type)}” timer is due, but ${node} is paused`;
 }
 
-/** Returns the guide's labels for a `send` or a `call`, from longest to shortest. */
-export function listGuideLabels(trace: Trace, sent: number): string[] {
-  const templates = trace.data.guide?.labels?.messages;
-  if (!templates || !Object.hasOwn(templates, trace.type(sent))) return [];
-  const request = findRequest(trace, sent);
-  const aboutRequest = request < 0 ? [] : listSources(trace, request);
-  const sources = [...listSources(trace, sent), ...aboutRequest.map((data) => ({ request: data }))];
-  const { error } = getFields(sources[0] ?? null);
-  const labels = fillTemplates(templates, trace.type(sent), sources);
-  return typeof error === 'string' ? explainErrorLabel(labels, error) : labels;
-}
-
 /** Returns the send or the call of an event's message, or else the event itself. */
 export function findSend(trace: Trace, event: number): number {
   for (let one = event; one >= 0 && trace.type(one) === trace.type(event); one = trace.cause(one)) {
@@ -116,40 +103,4 @@ function findLabel(trace: Trace, { index }: DisplayEvent): string {
   const hasSend = trace.kind(sent) === 'send' || trace.kind(sent) === 'call';
   const [label] = hasSend ? listGuideLabels(trace, sent) : [];
   return joinLines(label ?? trace.event(sent).said?.short ?? '');
-}
-
-/** Returns a message's displayed fields, its raw fields, and its type and ends. */
-function listSources(trace: Trace, sent: number): Json[] {
-  const { said, data, type, node, peer, threads } = trace.event(sent);
-  const raw = displayValues(data, trace.data.guide?.words);
-  const ends = trace.kind(sent) === 'call' && threads;
-  const [sender, receiver] = ends ? [ends.own, ends.other] : [node, peer];
-  return [said?.data ?? null, raw, { type, sender, receiver, payload: raw }];
-}
-
-/** Number of earlier events in which to look for a request. */
-const MAX_SEARCH = 5000;
-
-/**
- * Returns the message that this one answers: the receiver's latest message to the sender, with the
- * same request id if there is one. Returns -1 if there is none.
- */
-function findRequest(trace: Trace, reply: number): number {
-  const { place, peer } = trace.data;
-  const isCall = trace.kind(reply) === 'call';
-  const id = trace.requestNumber(reply);
-  const isRequest = (event: number): boolean =>
-    trace.kind(event) === trace.kind(reply) &&
-    (isCall
-      ? place[event] === peer[reply] && peer[event] === place[reply]
-      : trace.lane(event) === trace.peerLane(reply) && trace.peerLane(event) === trace.lane(reply));
-  // A direct cause is certain. Otherwise the reply was deferred, for example until a lock was free.
-  const start = Math.max(0, reply - MAX_SEARCH);
-  const matches = (event: number): boolean =>
-    isRequest(event) && (id === 0 || trace.requestNumber(event) === id);
-  for (let event = reply; event >= start; event = trace.cause(event)) {
-    if (matches(event)) return event;
-  }
-  for (let event = reply; event >= start; event--) if (matches(event)) return event;
-  return -1;
 }

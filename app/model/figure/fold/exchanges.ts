@@ -11,7 +11,7 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { getCalls, isReturn } from '../../trace-index/calls.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { listGuideLabels } from '../../../../sim-core/trace/words/messages.ts';
+import { listGuideLabels } from '../../../../sim-core/trace/words/guide-labels.ts';
 import { getDataNumber } from '../../../../sim-core/trace/details.ts';
 
 /** A message, or a call between two threads that have lanes of their own. */

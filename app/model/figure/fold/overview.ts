@@ -317,7 +317,16 @@ function addLastRounds(draft: Draft, folding: Folding, rounds: readonly Round[])
     const isTelling = isLostForGood || !round.every(folding.isRoutine);
     return kinds.has(kind) && !series.some(draft.has) && isTelling;
   });
-  for (const some of [effects, alike]) {
+  const wanted = left.filter(
+    (round) => round.some(folding.matters) && !round[0]!.series.some(draft.has),
+  );
+  // No waiting bar stands for a request that is passed on and gets no reply of its own.
+  const onward = rounds.filter((round) => {
+    const { cause } = round[0]!;
+    const isAwaited = cause?.sequels.some((one) => one.request && draft.front.has(one));
+    return isAwaited && round.every((one) => !one.request && !folding.isRoutine(one));
+  });
+  for (const some of [effects, alike, onward, wanted]) {
     if (some.flat().length > MAX_LAST_MESSAGES || !draft.hasRoom()) continue;
     for (const round of some) draft.complete(round, BUDGETS.whole);
   }

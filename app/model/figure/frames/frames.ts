@@ -8,6 +8,9 @@ import { getTraceIndex, type TraceIndex } from '../../trace-index/trace-index.ts
 import { listEvidence, type FigureSource } from '../figure.ts';
 import { findStepMessages, listEnds } from '../plan.ts';
 import { getStorySteps, type Step } from '../steps.ts';
+import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
+import { getExchanges } from '../fold/exchanges.ts';
+import { isTransport } from '../fold/rule.ts';
 
 export interface Frame {
   readonly steps: readonly Step[];
@@ -89,16 +92,26 @@ export function groupEvenly<Item>(items: readonly Item[], most: number): Item[][
 
 /** A frame follows its steps' messages to their ends, but never as far as the next step. */
 function findLastEvent(traceIndex: TraceIndex, steps: readonly Step[], next?: Step): number {
-  const { trace, spans, spanByEvent } = traceIndex;
+  const { trace, spans } = traceIndex;
   const { event } = steps.at(-1)!;
   const own = findHandlerEnd(trace, event);
   const limit = next ? findHandlerStart(trace, next.event) : trace.length;
-  const sent = listHandlerSends(trace, event).flatMap(
-    (send) => spans.messages[spanByEvent[send] ?? -1] ?? [],
-  );
   const named = steps.flatMap((step) => findStepMessages(traceIndex, step));
-  const ends = listEnds([...named, ...sent]).filter((end) => end < limit);
+  // A message that a partition holds arrives long after the step.
+  const prompt = listSentMessages(traceIndex, event).filter(({ sent, until }) => {
+    return !spans.partitions.some(({ healed }) => sent < healed && healed < until);
+  });
+  const ends = listEnds([...named, ...prompt]).filter((end) => end < limit);
   return Math.max(own, Math.min(limit - 1, findHandlerEnd(trace, Math.max(event, ...ends))));
+}
+
+/** Returns what an event's handler sends. Only a counterexample has steps about the transport. */
+export function listSentMessages(traceIndex: TraceIndex, event: number): MessageSpan[] {
+  const { trace } = traceIndex;
+  return listHandlerSends(trace, event)
+    .flatMap((send) => getExchanges(traceIndex).find(send) ?? [])
+    .filter((message) => trace.data.isStepwise || !isTransport(trace, message))
+    .map(({ span }) => span);
 }
 
 /** Returns the messages that are sent in the same handler as this event. */

@@ -58,10 +58,11 @@ export function openFrame(run: FramedRun, frame: Frame, from?: number): OpenFram
     const traceIndex = indexPrefix(trace, spans, getTraceIndex(run.trace, run.spans));
     const reading = evidence.find((event) => event === findReading(run.trace, run.verdicts));
     const figure = planFrame(traceIndex, subject, getStorySteps(run), reading);
-    // The frames fold the overview's lanes, so that the others stay in place.
+    // The frames have the overview's folded lanes and partitions, so that lanes stay in place.
+    const overview = getFigure(run.trace);
     const ofMessages = listLanes(trace, [...figure.near, ...figure.faint]);
-    const unused = getFigure(run.trace)?.unused?.filter((lane) => !ofMessages.includes(lane)) ?? [];
-    setFigure(trace, () => ({ ...figure, unused }));
+    const unused = overview?.unused?.filter((lane) => !ofMessages.includes(lane)) ?? [];
+    setFigure(trace, () => ({ ...figure, unused, partitions: overview?.partitions }));
     const verdicts = run.verdicts.filter(({ claim, witness }) => {
       const told = run.beats.filter((beat) => beat.claim === claim).map(({ event }) => event);
       return witness.length > 0 && [...witness, ...told].every((event) => event <= last);
@@ -124,7 +125,7 @@ function planFrame(
     near: toSends(front),
     faint: toSends(faint),
     isCrowded: false,
-    // Even gaps keep the lanes in place from frame to frame.
+    // The lanes stay in place from frame to frame.
     links: [],
     frame: { inFlight, past, evidence },
     demands,

@@ -5,9 +5,9 @@
 import type { DiagramOptions } from '../../../../sim-core/lesson/lesson.ts';
 import type { MessageSpan } from '../../../../sim-core/trace/spans.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { findKeyMessages, findOwnMessages } from '../key-messages.ts';
+import { findKeyMessages, findOwnMessages, findUnanswered } from '../key-messages.ts';
 import { findStepMessages } from '../plan.ts';
-import { findHandlerStart, listHandlerSends, type Frame } from './frames.ts';
+import { findHandlerStart, listSentMessages, type Frame } from './frames.ts';
 import { listArrowSpans } from '../arrows.ts';
 import { fitsBudget, type Budget } from '../fold/budget.ts';
 import { getExchanges, type Message } from '../fold/exchanges.ts';
@@ -93,9 +93,10 @@ function listRequired(traceIndex: TraceIndex, subject: FrameSubject): MessageSpa
   const events = [...steps.map(({ event }) => event).reverse(), ...evidence];
   const direct = events.flatMap((event) => findKeyMessages(traceIndex, event).slice(0, 1));
   const named = steps.flatMap((step) => findStepMessages(traceIndex, step));
-  const sent = steps
-    .flatMap(({ event }) => listHandlerSends(trace, event))
-    .flatMap((send) => spans.messages[spanByEvent[send] ?? -1] ?? []);
+  const sent = steps.flatMap(({ event }) => listSentMessages(traceIndex, event));
+  const unanswered = steps.flatMap(({ event }) =>
+    named.length > 0 ? [] : (findUnanswered(traceIndex, event)?.span ?? []),
+  );
   const received = steps.flatMap(({ event }) => {
     return spans.messages[spanByEvent[findHandlerStart(trace, event)] ?? -1] ?? [];
   });
@@ -107,6 +108,7 @@ function listRequired(traceIndex: TraceIndex, subject: FrameSubject): MessageSpa
       ...received,
       ...named,
       ...sent,
+      ...unanswered,
       ...(minimal.length <= MAX_IN_CONTEXT ? minimal : []),
     ]),
   ];

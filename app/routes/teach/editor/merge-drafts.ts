@@ -1,7 +1,9 @@
 /** The three-way merge of course drafts, for edits from several tabs and for undo. */
 import { getStepName, isNamed, type Step } from '../../../../sim-core/teaching/pack.ts';
-import { isSameData, mergeFields, mergeLists, mergeText } from '../../../ui/page/merge.ts';
+import { isSameData, mergeFields } from '../../../ui/page/merge.ts';
 import type { Draft, Drafts, Row } from './draft.ts';
+import { mergeLists } from '../../../ui/page/merge-lists.ts';
+import { mergeText } from '../../../ui/page/merge-text.ts';
 
 export function mergeDrafts(base: Drafts, mine: Drafts, theirs: Drafts): Drafts {
   const earlier = mergeLists(base.earlier, mine.earlier, theirs.earlier, {

@@ -121,10 +121,16 @@ export function listVisibleWaits(drawing: Drawing): VisibleWait[] {
   const isShown = ({ event, until }: Wait): boolean =>
     !selectsDelays(drawing) ||
     (drawn.has(event) && plot.x(until) - plot.xOf(event) >= MIN_DELAY_WIDTH);
-  return found.flatMap((number) => {
+  const visible = found.flatMap((number) => {
     const wait = waits[number];
     const row = wait ? plot.rowOf(wait.event) : null;
     return wait && row && !row.folded && isShown(wait) ? [{ wait, row }] : [];
+  });
+  if (!selectsDelays(drawing)) return visible;
+  // The waits that are not shown leave no empty slots.
+  return visible.map(({ wait, row }) => {
+    const below = visible.filter((one) => one.row === row && one.wait.slot < wait.slot);
+    return { row, wait: { ...wait, slot: new Set(below.map((one) => one.wait.slot)).size } };
   });
 }
 

@@ -138,7 +138,11 @@ function layOutHold(drawing: Drawing, { row, box, interval }: LaneBox<HoldInterv
   // The node may only believe that it still holds the lock.
   const name = formatValue(getFields(drawing.traceIndex.trace.event(event).data)['resource'] ?? '');
   const own =
-    by !== row.name ? [] : enclosesCalls ? ['critical section'] : [`critical section of ${name}`, name];
+    by !== row.name
+      ? []
+      : enclosesCalls
+        ? ['critical section']
+        : [`critical section of ${name}`, name];
   const texts = isNamed ? own : [`${isShared ? 'shared' : 'held'} by ${by}`, by];
   const wanted = { texts, face: 'words' } as const;
   const label = placeInBox(drawing, box, wanted) ?? placeAlongBox(drawing, box, wanted);

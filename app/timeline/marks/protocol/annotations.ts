@@ -28,6 +28,8 @@ interface AnnotationLayer {
   readonly annotations: readonly AnnotationMark[];
 }
 
+/** The shapes whose own text says what they are. */
+const NAMED: readonly Annotation['kind'][] = ['flag', 'span', 'clock', 'traitor'];
 const MAX_ITEMS = 200;
 /** The order in which shapes choose the places of their text. */
 const ORDER = ['clock', 'value', 'flag', 'quorum', 'cut', 'traitor', 'span start'] as const;
@@ -97,6 +99,8 @@ export const annotations = {
       label: legend,
       swatch: [{ path: swatch, ...look }],
       isPresent: (scene) => scene.annotations.some((mark) => mark.kind === kind),
+      isLabelled: (scene) =>
+        scene.annotations.some((mark) => mark.kind === kind && NAMED.includes(kind) && mark.label),
       findEvents: (traceIndex) => findEvents(traceIndex, kind),
     };
   }),

@@ -81,13 +81,17 @@ export function publishing({ handshake, subscribers, start, news, gap }: Publish
       ...createHandshakeStates(handshake, isLastSubscriber),
       publishing: asks(
         publishNext,
-        { if: isLast, go: 'over' },
-        { learns: ({ said }) => ({ said: said + 1 }), go: gap === 0 ? 'publishing' : 'pausing' },
+        { if: isLast, learns: countPublished, go: 'over' },
+        { learns: countPublished, go: gap === 0 ? 'publishing' : 'pausing' },
       ),
       pausing: waits('gap', 'publishing'),
       over: {},
     },
   });
+}
+
+function countPublished({ said }: Memory): Partial<Memory> {
+  return { said: said + 1 };
 }
 
 function publishNext({ said }: Memory): PartCall {

@@ -1,0 +1,46 @@
+/** Three-way merges of text. `merge.ts` explains the three sides. */
+import { mergeValues } from './merge.ts';
+
+/**
+ * Applies both sides' edits. Where the edits overlap, the result has the version from `theirs`,
+ * then the one from `mine`.
+ */
+export function mergeText(base: string, mine: string, theirs: string): string {
+  return mergeValues(base, mine, theirs, () => {
+    const [my, their] = [findEdit(base, mine), findEdit(base, theirs)];
+    const [first, second] = my.from < their.from ? [my, their] : [their, my];
+    if (first.from < second.from && first.to <= second.from) {
+      const between = base.slice(first.to, second.from);
+      return base.slice(0, first.from) + first.text + between + second.text + base.slice(second.to);
+    }
+    const after = base.length - Math.max(my.to, their.to);
+    const versions = [theirs, mine].map((text) => text.slice(first.from, text.length - after));
+    const middle = versions.filter((text) => text !== '').join(' ');
+    return base.slice(0, first.from) + middle + base.slice(base.length - after);
+  });
+}
+
+/** The range of `base` that was replaced, and its replacement. */
+interface TextEdit {
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+}
+
+/**
+ * Finds the range of `base` that was edited. The range covers whole words, so that a merge never
+ * mixes the letters of two words.
+ */
+function findEdit(base: string, edited: string): TextEdit {
+  const splitWords = (text: string) => text.match(/\s+|\S+/g) ?? [];
+  const [old, now] = [splitWords(base), splitWords(edited)];
+  const shorter = Math.min(old.length, now.length);
+  let [head, tail] = [0, 0];
+  while (head < shorter && old[head] === now[head]) head++;
+  while (head + tail < shorter && old.at(-1 - tail) === now.at(-1 - tail)) tail++;
+  return {
+    from: old.slice(0, head).join('').length,
+    to: old.slice(0, old.length - tail).join('').length,
+    text: now.slice(head, now.length - tail).join(''),
+  };
+}
