@@ -46,18 +46,9 @@ it('draws the replies that a frame’s requests have got', () => {
   }
 });
 
-it('lets no message pass through the partition that holds it', () => {
-  const run = sampleRun({ scenario: 'ring/false-suspicion', variant: 'lease', seed: 4 });
-  const {
-    arrows,
-    partitions: [strip],
-    trace,
-  } = drawFrames(run)[2];
-  const held = arrows.filter(({ sent, end }) => trace.event(sent).peer === 'A' && end === 'head');
-  expect(held).not.toEqual([]);
-  expect(
-    held.filter(({ points }) => crossesBox(points, { ...strip, right: strip.right - 1 })),
-  ).toEqual([]);
+it('ends a frame before a partition releases what the step has sent', () => {
+  const run = open('ring/false-suspicion', 'lease', 4);
+  expect(getFrames(run)[2].last).toBeLessThan(run.spans.partitions[0].healed);
 });
 
 it.each([
@@ -95,14 +86,7 @@ it('names a value that is too brief for a label in its box', () => {
 });
 
 it('folds a long counterexample around its fault, and blames no bystander', () => {
-  const spec = {
-    ...SAMPLE,
-    scenario: 'rpc/should-you-use-this',
-    variant: 'req-and-rep',
-    seed: 8857,
-  };
-  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === spec.scenario);
-  const run = sampleRun(shrink(scenario, spec).value.spec);
+  const run = openShrunk('rpc/should-you-use-this', 'req-and-rep', 8857);
   const { steps, arrows, leftOut } = draw(run);
   expect(steps.map(({ step }) => [step.number, step.label])).toEqual([
     [21, 'Starts call'],
@@ -183,9 +167,103 @@ it('lists every holder of a pool on its lane', () => {
   expect(held.map(({ text }) => text)).toContain('pool = Q1, Q2, Q3');
 });
 
-function draw(run, { trace, spans } = run) {
+it('gives every stopped member a band, however narrow the screen is', () => {
+  const run = sampleRun({ scenario: 'ring/resize', variant: 'as-written-lossy', seed: 5 });
+  const { bands, plot } = draw(run, run, 360);
+  const states = bands.filter(({ tone }) => tone === 'state');
+  const rows = plot.rows.filter(({ y }) => states.some(({ top, bottom }) => top < y && y < bottom));
+  expect(rows.map(({ name }) => name)).toEqual(['Master', 'A', 'B', 'C', 'D']);
+});
+
+it('names a blocked thread’s current state, and counts no folded wait', () => {
+  const { bands, inbox } = draw(open('ring/jobs', 'handed-in-twice', 6704));
+  const names = bands.flatMap(({ label }) => label?.text ?? []);
+  expect(names.filter((name) => name.startsWith('phase'))).toEqual(['phase 2']);
+  expect(inbox.surplus).toEqual([]);
+});
+
+it('shows a cached reply only on the server that sends it', () => {
+  const { executions, trace } = drawFrames(open('raft/membership', 'joint-consensus', 6623)).at(-1);
+  expect(executions.map(({ event }) => trace.event(event).node)).toEqual(['S2']);
+});
+
+it('draws both requests of a repeated execution', () => {
+  const { arrows, trace } = draw(open('rpc/should-you-use-this', 'thread-per-request', 9952));
+  const requests = arrows.filter(
+    ({ sent, end }) => end === 'head' && trace.event(sent).node === 'C5',
+  );
+  expect(requests).toHaveLength(2);
+});
+
+it('does not write “1×” beside a job that two nodes ran', () => {
+  const frames = drawFrames(openShrunk('ring/jobs', 'at-the-least', 5254));
+  expect(frames.at(-1).executions).toEqual([]);
+});
+
+it('draws each of a few messages that are lost for good', () => {
+  const { arrows, trace } = draw(open('proxy/driver', 'datagrams', 9732));
+  expect(arrows.filter(({ sent }) => trace.event(sent).node === 'master')).toHaveLength(6);
+});
+
+it('draws the hops between a request and its reply', () => {
+  const { arrows, trace } = draw(open('kvs/broker-dies', 'leaf', 7294));
+  const hops = arrows
+    .map(({ sent }) => trace.event(sent))
+    .filter(({ type }) => type === 'kvs.relaycommit');
+  expect(hops.map(({ node }) => node).sort()).toEqual(['rank1', 'rank3']);
+});
+
+it('draws the retry that has the effect of a dropped message', () => {
+  const interventions = [{ do: 'drop', from: 'N1', to: 'N3', type: 'replicate', n: 1, copy: 0 }];
+  const { arrows, trace } = draw(
+    sampleRun({ scenario: 'store/replica-read', variant: 'balanced', seed: 4730, interventions }),
+  );
+  const copies = arrows.filter(({ sent }) => trace.type(sent) === 'replicate');
+  expect(copies.map(({ end }) => end).sort()).toEqual(['head', 'lost']);
+});
+
+it('holds the old ack at the partition, in a gap that is wider than the others', () => {
+  const run = open('raft/read-token-reuse', 'named-by-the-caller', 9539);
+  const {
+    arrows,
+    partitions: [strip],
+    plot,
+  } = drawFrames(run).at(-1);
+  const ack = arrows.find(({ label }) => label?.text === 'ack for read A#1');
+  expect(crossesBox(ack.points, { ...strip, right: strip.right - 1 })).toBe(false);
+  const [s1, s2, s3] = plot.rows.filter(({ name }) => name.startsWith('S')).map(({ y }) => y);
+  expect(s2 - s1).toBeGreaterThan(1.2 * (s3 - s2));
+});
+
+it('counts the repeats of a broadcast for only one receiver', () => {
+  const { arrows } = drawFrames(open('raft/leader-in-the-minority', 'keeps-on', 31))[3];
+  expect(arrows.filter(({ label }) => / to S\d/.test(label?.text ?? ''))).toHaveLength(1);
+});
+
+it('counts repeated executions towards a crowd', () => {
+  expect(getFigure(open('raft/duplicate-command', 'no-session', 77).trace).isCrowded).toBe(true);
+});
+
+it('keeps the last frame of a very long counterexample short', () => {
+  const sizes = getFrames(openShrunk('raft/partial-partition', 'plain', 7488)).map(
+    ({ steps }) => steps.length,
+  );
+  expect(sizes[0]).toBeGreaterThan(30);
+  expect(sizes.at(-1)).toBe(8);
+});
+
+function open(scenario, variant, seed) {
+  return sampleRun({ scenario, variant, seed });
+}
+
+function openShrunk(id, variant, seed) {
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id);
+  return sampleRun(shrink(scenario, { ...SAMPLE, scenario: id, variant, seed }).value.spec);
+}
+
+function draw(run, { trace, spans } = run, width = 1024) {
   const view = getFigure(trace).window;
-  const plot = { width: 1024, height: 530, gutter: 80, furniture: 'whole', axis: 'story', view };
+  const plot = { width, height: 530, gutter: 80, furniture: 'whole', axis: 'story', view };
   const display = { ...DEFAULT_DISPLAY, options: getDiagramSettings(run), showsSteps: true };
   const traceIndex = getTraceIndex(trace, spans);
   return {

@@ -20,6 +20,8 @@ export const FAMILY: Family = {
   guide: {
     lanes: { rank0: 'leader', brokers: 'replica' },
     steps: {
+      // A restarted service reuses its request ids, so a new request would seem to be a repeat.
+      facts: { executed: '' },
       calls: { getroot: 'request for the version' },
       results: {
         get_version: ['returns version {result}'],

@@ -26,6 +26,7 @@ const WEIGHT = {
   faint: 0.5,
   repeat: 2,
   drawn: 0.8,
+  partition: 1.5,
 } as const;
 
 /** Optional messages are added up to the first load. A figure above the second is crowded. */
@@ -41,14 +42,21 @@ export function countSpareArrows(
   { from, until }: TimeView,
   steps: number,
 ): number {
-  const { trace, operations, outages, faults } = traceIndex;
+  const { trace, spans, operations, outages, faults } = traceIndex;
   const isInside = (one: TimeView): boolean => from <= one.from && one.from <= until;
   const values = getLaneValues(traceIndex, options).stays.filter(({ strand }) => strand === null);
+  const isInView = (event: number): boolean => from <= trace.at(event) && trace.at(event) <= until;
+  const repeats = getExecutions(trace).filter(
+    ({ kind, event }) => kind === 'again' && isInView(event),
+  );
   const load =
     (trace.data.isStepwise ? WEIGHT.column : WEIGHT.step) * steps +
     WEIGHT.lane * trace.nodes.length +
     WEIGHT.call * operations.count(from, until) +
     WEIGHT.fault * [...outages, ...faults].filter(isInside).length +
+    WEIGHT.partition * spans.partitions.filter(({ started }) => isInView(started)).length +
+    WEIGHT.repeat * repeats.length +
+    WEIGHT.drawn * getDrawings(trace).intervals.count(from, until) +
     WEIGHT.value * values.filter(isInside).length;
   return LOAD.full - load;
 }
@@ -71,12 +79,7 @@ export function measureLoad(traceIndex: TraceIndex, selection: Selection, spare:
   const ofLogs = hasCommands(trace) ? WEIGHT.logs : 0;
   const held = listSpans(traceIndex, near).filter(({ delays }) => delays.length > 0);
   const ofArrows = near.size + WEIGHT.held * held.length + WEIGHT.faint * faint.size;
-  const repeats = getExecutions(trace).filter(({ kind, event }) => {
-    return kind === 'again' && window.from <= trace.at(event) && trace.at(event) <= window.until;
-  });
-  const drawn = getDrawings(trace).intervals.count(window.from, window.until);
-  const ofMarks = WEIGHT.lock * locks + WEIGHT.repeat * repeats.length + WEIGHT.drawn * drawn;
-  return LOAD.full - spare + ofArrows + ofRoles + ofLanes + ofMarks + ofLogs;
+  return LOAD.full - spare + ofArrows + ofRoles + ofLanes + WEIGHT.lock * locks + ofLogs;
 }
 
 export function isOverloaded(traceIndex: TraceIndex, { near }: Selection, load: number): boolean {

@@ -21,7 +21,7 @@ interface StepSource {
 }
 
 /** A longer counterexample numbers only its captioned steps. */
-const MAX_NUMBERED = 22;
+const MAX_NUMBERED = 16;
 
 const cache = new WeakMap<StepSource, readonly Step[]>();
 

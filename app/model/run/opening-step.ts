@@ -42,8 +42,12 @@ export function findDecidingStep(run: FigureSource): number | null {
   const steps = getStorySteps(run);
   const race = getFigure(run.trace)?.race;
   const request = (race?.kind === 'too early' ? race.first : race?.second) ?? Infinity;
+  // Something that never happens has no moment, but the edit that prevented it has.
+  const [worst] = run.verdicts;
+  const isLiveness = worst?.kind === 'eventually' && worst.tone === 'violated';
   const step =
     steps.find(({ event }) => event >= request) ??
+    (isLiveness ? steps.find(({ isEdit }) => isEdit) : undefined) ??
     steps.find(({ isViolation }) => isViolation) ??
     findWitnessEnd(run, steps) ??
     findLastExchange(run) ??
@@ -51,11 +55,17 @@ export function findDecidingStep(run: FigureSource): number | null {
   return step?.number ?? null;
 }
 
+/** A frame with more arrows, faint or not, is no relief from a crowded overview. */
+const MAX_ARROWS = 16;
+
 /** Returns the last step that is about a message, or else the last whose frame has one. */
 function findLastExchange(run: FigureSource): Step | undefined {
-  const findWith = (messages: 'key' | 'near') =>
-    getFrames(run).findLast((one) => getFigure(openFrame(run, one).trace)?.[messages].size);
-  return (findWith('key') ?? findWith('near'))?.steps.at(-1);
+  const findWith = (messages: 'key' | 'near', most = Infinity) =>
+    getFrames(run).findLast((frame) => {
+      const figure = getFigure(openFrame(run, frame).trace)!;
+      return figure[messages].size > 0 && figure.near.size + figure.faint.size <= most;
+    });
+  return (findWith('key', MAX_ARROWS) ?? findWith('key') ?? findWith('near'))?.steps.at(-1);
 }
 
 function findWitnessEnd(
@@ -63,7 +73,8 @@ function findWitnessEnd(
   steps: readonly Step[],
 ): Step | undefined {
   const end = worst && worst.tone !== 'holds' && isMarked(worst) ? worst.witness.at(-1) : undefined;
-  if (end === undefined) return undefined;
+  // A crash is only the cause of the harm.
+  if (end === undefined || trace.kind(end) === 'crash') return undefined;
   // A witness may end where a partition heals, which is after the harm.
   if (trace.lane(end) < 0) return steps.findLast(({ event }) => event < end);
   // A counterexample's step comes before its effects.

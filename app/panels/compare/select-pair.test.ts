@@ -9,6 +9,7 @@ import { getHalfSelection } from './select-pair.ts';
 import { alignLanes } from './arrange-pair.ts';
 import { getPairedFrames, planPairedPages } from '../../session/compare/paired-frames.ts';
 import { findOpeningFrame } from '../../session/compare/opening-frame.ts';
+import { openPairedFrame } from './open-paired-frame.ts';
 
 const SPEC = { scenario: 'raft/leader-in-the-minority', variant: 'keeps-on', seed: 1 };
 const run = sampleRun(SPEC);
@@ -66,6 +67,12 @@ it('prints each step on a page of its own, although the stepper joins some', () 
   expect(pages.length).toBeGreaterThan(getPairedFrames(long).length);
   const told = pages.map(({ parts }) => parts.upper.steps).filter(({ length }) => length > 0);
   expect(told).toEqual(getFigure(long.upper.trace).steps.map((step) => [step]));
+});
+
+it('draws in both halves of a frame a message that both runs have in flight', () => {
+  const reads = compare('kvs/stale-follower', 6725, ['pinned-root', 'wait-version']);
+  const { trace } = openPairedFrame(reads, getPairedFrames(reads)[2], 1000).lower.frame;
+  expect([...getFigure(trace).frame.inFlight].map((sent) => trace.event(sent).peer)).toContain('B');
 });
 
 function compare(scenario, seed, variants) {

@@ -192,7 +192,7 @@ function listBlocks(drawing: Drawing): LaneBox<BlockedInterval>[] {
   const { blocks, blockIntervals } = getThreadActivity(drawing.traceIndex);
   return findVisibleIntervals(drawing, blockIntervals).flatMap((number) => {
     const interval = blocks[number]!;
-    const row = drawing.plot.rowOf(interval.event);
+    const row = interval.from < interval.until && drawing.plot.rowOf(interval.event);
     return row ? { row, interval, box: intervalBox(drawing, addRim(row), interval) } : [];
   });
 }

@@ -48,14 +48,16 @@ export const partitions = {
     const strips = getStrips(drawing);
     if (drawing.plot.partitionCaption !== null)
       return block(drawing, layOutCaptioned(drawing, strips));
-    const named = new Set<number>();
+    const named = new Set<string>();
     const marks = strips.map(({ partition, blocks, left, right, top, bottom }) => {
       const box = { left, right, top, bottom };
       const mark = { ...box, event: partition.started, blocks, head: 6, label: null };
-      if (drawing.furniture === 'bare' || named.has(partition.started)) return mark;
+      // A random fault may repeat a partition that has not healed.
+      const id = JSON.stringify([partition.wall, partition.healed]);
+      if (drawing.furniture === 'bare' || named.has(id)) return mark;
       if (named.size >= MAX_LABELS && drawing.plot.timeScale.axis === 'story') return mark;
       const label = placeLabel(drawing, partition.wall, mark);
-      if (label) named.add(partition.started);
+      if (label) named.add(id);
       return { ...mark, label };
     });
     return block(drawing, marks);

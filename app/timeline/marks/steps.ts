@@ -130,20 +130,23 @@ function layOutSteps(drawing: Drawing): StepMark[] {
   });
 }
 
-/** An overview with more steps has no room for captions that say little. */
-const MAX_FULLY_CAPTIONED = 5;
+/** An overview with more captions omits those that say little. */
+const MAX_CAPTIONS = 5;
 
 /** An overview omits a generated caption that is cut off, or repeats another mark's label. */
 function getCaption({ traceIndex: { trace } }: Drawing, step: Step): string | undefined {
   const { label, authored, event, isAboutClaim, isEdit } = step;
   const { frame, steps } = getFigure(trace)!;
   if (authored !== undefined || frame || isAboutClaim || isEdit) return label;
+  const captioned = steps.filter((one) => {
+    return one.label && !/^Receives | …$/.test(one.label) && trace.type(one.event) !== 'drawn';
+  });
   const isOnLane =
     trace.kind(event) === 'end'
       ? trace.why(event) === 'ok'
-      : ['stands', 'leads'].includes(trace.type(event));
-  const isSpare = isOnLane && steps.length > MAX_FULLY_CAPTIONED && step !== steps.at(-1);
-  return isSpare || /^Receives | …$/.test(label ?? '') ? undefined : label;
+      : ['stands', 'leads', 'marked'].includes(trace.type(event));
+  const isSpare = isOnLane && captioned.length > MAX_CAPTIONS && step !== captioned.at(-1);
+  return captioned.includes(step) && !isSpare ? label : undefined;
 }
 
 /** A loss is at its ✕, a partition at its strip, and another network event above the lanes. */

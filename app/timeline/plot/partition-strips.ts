@@ -48,7 +48,7 @@ function findStrips({ traceIndex, plot }: Drawing): PartitionStrip[] {
   });
 }
 
-/** Returns the first strip that a message meets on its path from the sender's row. */
+/** Returns the first strip that stops a message on its path from the sender's row. */
 export function findStripBetween(
   drawing: Drawing,
   at: number,
@@ -60,7 +60,9 @@ export function findStripBetween(
     ({ from, until, gap }) => from <= at && at <= until && top <= gap && gap < bottom,
   );
   crossed.sort((a, b) => Math.abs(a.gap + 0.5 - row) - Math.abs(b.gap + 0.5 - row));
-  return crossed[0] ?? null;
+  const [from = '', to = ''] = [row, peer].map((one) => drawing.plot.rows[one]?.name);
+  const own = crossed.find(({ partition }) => separates(asPartition(partition.wall), from, to));
+  return own ?? crossed[0] ?? null;
 }
 
 function clipExtent({ area }: Plot, { left, right }: Pick<Box, 'left' | 'right'>) {

@@ -169,7 +169,8 @@ export function createPlot(
     figure && whole
       ? { ...area, top: area.top + STEP_HEADROOM + lowered, bottom: area.bottom + lowered }
       : area;
-  const weights = weighGaps(assignment, figure);
+  // Compared runs have equal gaps.
+  const weights = weighGaps(assignment, options.pairing ? null : figure);
   const { rows, ...sizes } = isRecording
     ? stackRows(traceIndex, area, assignment.specs)
     : footer.isPacked

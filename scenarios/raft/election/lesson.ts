@@ -58,7 +58,7 @@ const split: Beat = {
   when: { violated: 'split-vote' },
   text: prose`{node}’s timer fires, and still no candidate has a majority: the vote was split, and
     every server may vote again in term {term}.`,
-  label: 'Split vote, so term {term} starts',
+  label: 'Split, so term {term} starts',
   looksBeyond: true,
 };
 

@@ -43,10 +43,7 @@ export function tellSteps(
   });
   if (!verdict) return beats;
   if (verdict.lasso) return markLoop(beats, verdict.lasso.from);
-  const last = beats.at(-1);
-  const witnessed = verdict.witness.at(-1) ?? trace.length - 1;
-  // If a witness ends with a partition, only the rest of the run shows the harm.
-  const end = goesOn && trace.lane(witnessed) < 0 ? trace.length - 1 : witnessed;
+  const [last, end] = [beats.at(-1), verdict.witness.at(-1) ?? trace.length - 1];
   const statement = stateVerdict(trace, verdict);
   const closing = { label: labelVerdict(trace, verdict), isAboutClaim: true, claim: verdict.claim };
   const isLater = goesOn && end >= (found[steps.length]?.event ?? Infinity);

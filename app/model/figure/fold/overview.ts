@@ -9,19 +9,13 @@ import type { DiagramOptions } from '../../../../sim-core/lesson/lesson.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { fitsBudget, scaleBudget, type Budget } from './budget.ts';
-import {
-  addRequests,
-  getList,
-  isBroadcast,
-  isRelay,
-  listEarlierVotes,
-  type Message,
-} from './exchanges.ts';
+import type { Budget } from './budget.ts';
+import { getList, isBroadcast, isRelay, type Message } from './exchanges.ts';
 import { lacksFacts, NEWS } from './news.ts';
 import { getFolding, isTransport, type Folding } from './rule.ts';
 import { getDataNumber } from '../../../../sim-core/trace/details.ts';
 import { listHighlighted } from '../../trace-index/drawings.ts';
+import { BUDGETS, Draft, VISIBLE, type Round } from './draft.ts';
 
 /** What a figure draws within its window. Messages are given by their send events. */
 export interface Selection {
@@ -40,17 +34,8 @@ interface Subject extends Pick<Selection, 'window' | 'key'> {
   readonly spare?: number;
 }
 
-const BUDGETS = {
-  whole: { arrows: 22, crossings: 5, passes: 16 },
-  begun: { arrows: 28, crossings: 6, passes: 40 },
-  highlighted: { arrows: 28, crossings: 8, passes: Infinity },
-  others: { arrows: 16, crossings: 4, passes: 16 },
-} as const satisfies Record<string, Budget>;
-
 /** Maximum number of arrows that get room on the axis. It bounds the cost of planning. */
 export const MAX_ARROWS = 300;
-/** No round is begun faintly once this many arrows are drawn. */
-const MAX_WITH_FAINT = 48;
 /** A figure has room for this many arrows, whatever else it shows. */
 const MIN_ARROWS = 12;
 /** Maximum number of rounds to try. It bounds the cost of planning. */
@@ -58,8 +43,6 @@ const MAX_TRIES = 60;
 /** So few folded messages of a drawn kind would seem not to have been sent. */
 const MAX_LEFT_OVER = 4;
 const MAX_LAST_MESSAGES = 8;
-
-const VISIBLE = NEWS.call | NEWS.result | NEWS.value | NEWS.role;
 
 /** @param room the figure's share of a full-size diagram */
 export function selectOverview(
@@ -84,6 +67,7 @@ export function selectOverview(
     if (draft.hasRoom()) draft.complete([folding.find(from)!], BUDGETS.highlighted);
   }
   const rounds = groupRounds(trace, folding, inside, draft.front);
+  for (const retry of listRetries(trace, folding, pinned, inside)) draft.complete([retry]);
   const begun = rounds.filter((round) => round.some(draft.has));
   for (const round of begun.sort(bySize)) draft.complete(round);
   const results = listResults(trace, folding, rounds, draft);
@@ -97,7 +81,7 @@ export function selectOverview(
   );
   const whole = others.filter(([first]) => isInside(first!.request ?? first!));
   addOthers(draft, folding, whole, spare);
-  addLastRounds(draft, folding, others);
+  addLastRounds(trace, draft, folding, others);
   // If only a retry gets a reply, the drawn request would seem to have none.
   const isReceivedReply = (one: Message): boolean =>
     one.request !== undefined && one.span.fate === 'delivered' && overlaps(trace, one, window);
@@ -123,68 +107,6 @@ export function overlaps(trace: Trace, { span }: Message, { from, until }: TimeV
   return trace.at(span.sent) <= until && (span.until < 0 || trace.at(span.until) >= from);
 }
 
-type Round = readonly Message[];
-
-/** A selection that grows round by round. Every reply brings its request. */
-class Draft {
-  readonly front: Set<Message>;
-  readonly faint = new Set<Message>();
-
-  constructor(
-    private readonly traceIndex: TraceIndex,
-    private readonly folding: Folding,
-    pinned: readonly Message[],
-    private readonly room: number,
-  ) {
-    this.front = new Set(addRequests(pinned));
-  }
-
-  readonly has = (message: Message): boolean => this.front.has(message) || this.faint.has(message);
-
-  hasRoom(): boolean {
-    return this.front.size + this.faint.size < MAX_WITH_FAINT * this.room;
-  }
-
-  /** Returns the folded messages that cause a drawn one. */
-  listCauses(): Message[] {
-    const causes = [...this.front, ...this.faint].flatMap(({ cause }) => cause ?? []);
-    const folded = new Set(causes.filter((cause) => !this.has(cause)));
-    // A waiting bar has a cause too.
-    for (const { request } of folded) {
-      if (request?.cause && !this.has(request.cause) && this.folding.isListed(request.cause))
-        folded.add(request.cause);
-    }
-    return [...folded];
-  }
-
-  /** Adds all of the messages in front, or none. */
-  add(messages: readonly Message[], budget: Budget): boolean {
-    const all = addRequests([...this.front, ...messages]);
-    const spans = all.map(({ span }) => span);
-    if (!fitsBudget(this.traceIndex, spans, scaleBudget(budget, this.room))) return false;
-    for (const message of all) {
-      this.front.add(message);
-      this.faint.delete(message);
-    }
-    return true;
-  }
-
-  /** Adds a round in front, or else faintly. A faint request omits a reply that changes nothing. */
-  complete(round: Round, budget: Budget = BUDGETS.begun): void {
-    if (round.every(this.has) || this.add(round, budget)) return;
-    const needed = round.filter(({ request, span }) => {
-      if (!request || this.front.has(request)) return true;
-      return [span.sent, span.until].some((event) => this.folding.hasNews(event, VISIBLE));
-    });
-    const votes = needed
-      .filter(({ span }) => this.folding.hasNews(span.until, VISIBLE))
-      .flatMap((message) => listEarlierVotes(this.traceIndex.trace, message));
-    // One or two missing replies would seem not to have been sent.
-    const shown = round.length - needed.length <= 2 ? round : [...needed, ...votes];
-    for (const one of addRequests(shown)) if (!this.has(one)) this.faint.add(one);
-  }
-}
-
 function groupRounds(
   trace: Trace,
   folding: Folding,
@@ -200,6 +122,21 @@ function groupRounds(
     getList(rounds, isAlone ? first : first.broadcast[0]!).push(message);
   }
   return [...rounds.values()];
+}
+
+/** A lost message would seem to have the effect of the next one on its link. Returns that one. */
+function listRetries(trace: Trace, { hasNews }: Folding, drawn: Round, all: Round): Message[] {
+  const { place, peer } = trace.data;
+  return drawn
+    .filter(({ span }) => span.fate === 'lost')
+    .flatMap(({ kind, span: { sent } }) => {
+      const next = all.find(({ span, kind: other }) => {
+        const isAlike =
+          other === kind && place[span.sent] === place[sent] && peer[span.sent] === peer[sent];
+        return isAlike && span.sent > sent && span.fate === 'delivered';
+      });
+      return next && hasNews(next.span.until, VISIBLE) ? next : [];
+    });
 }
 
 /** A client whose calls all had no arrow would seem idle. Returns the first result of each. */
@@ -304,7 +241,12 @@ function addOthers(draft: Draft, folding: Folding, rounds: readonly Round[], spa
  * The last few messages are not worth folding. Where most values and calls have their arrows, a few
  * without would also seem to have no cause.
  */
-function addLastRounds(draft: Draft, folding: Folding, rounds: readonly Round[]): void {
+function addLastRounds(
+  trace: Trace,
+  draft: Draft,
+  folding: Folding,
+  rounds: readonly Round[],
+): void {
   const left = rounds.filter((round) => round.some(folding.isListed) && !round.some(draft.has));
   const effects = left.filter((round) => {
     return hasVisibleEffect(folding, round) || folding.hasNews(round[0]!.span.sent, NEWS.result);
@@ -317,16 +259,16 @@ function addLastRounds(draft: Draft, folding: Folding, rounds: readonly Round[])
     const isTelling = isLostForGood || !round.every(folding.isRoutine);
     return kinds.has(kind) && !series.some(draft.has) && isTelling;
   });
-  const wanted = left.filter(
-    (round) => round.some(folding.matters) && !round[0]!.series.some(draft.has),
+  const rest = left.filter(
+    (round) => !round.every(folding.isRoutine) && !round[0]!.series.some(draft.has),
   );
   // No waiting bar stands for a request that is passed on and gets no reply of its own.
   const onward = rounds.filter((round) => {
     const { cause } = round[0]!;
     const isAwaited = cause?.sequels.some((one) => one.request && draft.front.has(one));
-    return isAwaited && round.every((one) => !one.request && !folding.isRoutine(one));
+    return isAwaited && round.every((one) => !one.request && !isTransport(trace, one));
   });
-  for (const some of [effects, alike, onward, wanted]) {
+  for (const some of [effects, alike, onward, draft.front.size <= MIN_ARROWS ? rest : []]) {
     if (some.flat().length > MAX_LAST_MESSAGES || !draft.hasRoom()) continue;
     for (const round of some) draft.complete(round, BUDGETS.whole);
   }

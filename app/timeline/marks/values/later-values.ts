@@ -42,6 +42,9 @@ export function addLaterValues<Mark extends LabelledValue>(
   return marks.map((mark) => ({ ...mark, label: labels.get(mark) ?? mark.label }));
 }
 
+/** After more changes, the run's last values have nothing to do with the figure. */
+const MAX_LATER_CHANGES = 6;
+
 /** Returns the time of the state that the verdict is about, or null if this is not its figure. */
 function findVerdictTime(drawing: Drawing): number | null {
   const { traceIndex, plot, verdicts } = drawing;
@@ -49,7 +52,9 @@ function findVerdictTime(drawing: Drawing): number | null {
   if (!figure || figure.frame || !verdict || findFinalColumn(drawing)?.hasRoom) return null;
   const { from, until } = plot.visible;
   if (from > figure.window.from + 1 || until < figure.window.until - 1) return null;
-  return verdict.tone === 'holds' || verdict.witness.length === 0 ? traceIndex.trace.ends : until;
+  const later = getLaneValues(traceIndex, drawing.options).stays.filter((one) => one.from > until);
+  const isAboutEnd = verdict.tone === 'holds' || verdict.witness.length === 0;
+  return isAboutEnd && later.length <= MAX_LATER_CHANGES ? traceIndex.trace.ends : until;
 }
 
 function extendLabel(

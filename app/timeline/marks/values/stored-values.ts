@@ -296,8 +296,12 @@ function placeBeside(
   const isTimed = !drawing.traceIndex.trace.data.isStepwise;
   const getText = ({ align }: LabelAnchor): string =>
     isTimed && hasPrevious && align === 'right' ? `then ${text}` : text;
+  // A label that is nearer to another lane would seem to be that lane's value.
   const isOffLanes = ({ y }: Point): boolean =>
-    plot.rows.every((row) => Math.abs(row.y - y) > row.half + 6);
+    plot.rows.every((row) => {
+      const isNearer = Math.abs(row.y - y) < Math.abs((box.top + box.bottom) / 2 - y) - 1;
+      return Math.abs(row.y - y) > row.half + 6 && !isNearer;
+    });
   const { front } = getArrowLayout(drawing);
   // The line to a distant label passes the place of a near one.
   const cutsText = ({ y }: Point): boolean => {
