@@ -26,8 +26,6 @@ export interface LaneHeadsProps extends Pick<TimelineProps, 'onTools'> {
   readonly trace: Trace;
   /** Microseconds. */
   readonly playhead: number;
-  /** The event that the playhead was stepped to. */
-  readonly stepped?: number | null;
   readonly isFixed?: boolean;
   readonly arrangement: Arrangement;
   readonly onArrange: (arrangement: Arrangement) => void;
@@ -36,8 +34,7 @@ export interface LaneHeadsProps extends Pick<TimelineProps, 'onTools'> {
 }
 
 export function LaneHeads(props: LaneHeadsProps) {
-  const { scene, trace, playhead, stepped, arrangement, onArrange } = props;
-  const until = stepped ?? trace.lastBefore(playhead);
+  const { scene, trace, arrangement, onArrange } = props;
   const { area, half, rows, overflow } = scene.plot;
   const drag = useLaneDrag(rows, arrangement, onArrange);
   const list = useRestoreFocus();
@@ -51,7 +48,6 @@ export function LaneHeads(props: LaneHeadsProps) {
           ...(overflow > 0 && { height: area.bottom }),
         }}
         data-scrolls={overflow > 0 || undefined}
-        data-sockets={trace.data.guide?.showsSockets}
         aria-label="Nodes"
         inert={props.isFixed}
       >
@@ -70,7 +66,7 @@ export function LaneHeads(props: LaneHeadsProps) {
               row.first && <Head {...props} row={row} drag={drag} />
             )}
             {hasRoomBelow(row, scene.plot) && (
-              <Subtitle row={row} text={getLaneSubtitle(trace, rows, row, until)} />
+              <Subtitle row={row} text={getLaneSubtitle(trace, rows, row)} />
             )}
           </li>
         ))}

@@ -197,6 +197,7 @@ it('draws both requests of a repeated execution', () => {
 
 it('does not write “1×” beside a job that two nodes ran', () => {
   const frames = drawFrames(openShrunk('ring/jobs', 'at-the-least', 5254));
+  expect(frames.flatMap(({ executions }) => executions)).toMatchObject([{ kind: 'first' }]);
   expect(frames.at(-1).executions).toEqual([]);
 });
 
@@ -214,9 +215,8 @@ it('draws the hops between a request and its reply', () => {
 });
 
 it('draws the retry that has the effect of a dropped message', () => {
-  const interventions = [{ do: 'drop', from: 'N1', to: 'N3', type: 'replicate', n: 1, copy: 0 }];
   const { arrows, trace } = draw(
-    sampleRun({ scenario: 'store/replica-read', variant: 'balanced', seed: 4730, interventions }),
+    openEdited('store/replica-read', 'balanced', 4730, ['N1', 'N3', 'replicate', 1]),
   );
   const copies = arrows.filter(({ sent }) => trace.type(sent) === 'replicate');
   expect(copies.map(({ end }) => end).sort()).toEqual(['head', 'lost']);
@@ -251,6 +251,65 @@ it('keeps the last frame of a very long counterexample short', () => {
   expect(sizes[0]).toBeGreaterThan(30);
   expect(sizes.at(-1)).toBe(8);
 });
+
+it('draws the votes that win an election in front of those that lose one', () => {
+  const { arrows, trace } = draw(
+    openEdited('raft/replication', 'after-one', 7539, ['S1', 'S3', 'AppendEntries', 20]),
+  );
+  const votes = arrows.filter(({ sent, isBackground }) => {
+    const { data, peer } = trace.event(sent);
+    return !isBackground && data.voteGranted && peer === 'S1';
+  });
+  expect(votes.length).toBeGreaterThanOrEqual(2);
+});
+
+it('folds a figure of thousands of events, and keeps a stub clear of a partition', () => {
+  const run = openEdited('raft/partial-partition', 'steps-down', 4711, [
+    'S3',
+    'S2',
+    'AppendEntries',
+    200,
+  ]);
+  expect(draw(run).leftOut).toMatch(/^\d+ messages folded[^;]*$/);
+  const { arrows, partitions } = drawFrames(run).at(-1);
+  const tip = arrows.find(({ end }) => end === 'underway').points.at(-1);
+  expect(partitions.at(-1).top - tip.y).toBeGreaterThan(10);
+});
+
+it('opens on the edit that prevents something from ever happening', () => {
+  const run = openEdited('kvs/blocked-reactor', 'coroutine', 9834, [
+    'rank0',
+    'rank1',
+    'jobs.running',
+    1,
+  ]);
+  expect(getFigure(run.trace).steps[findDecidingStep(run) - 1].isEdit).toBe(true);
+});
+
+it('opens on the harm that follows a crash, and not on the crash', () => {
+  const run = open('raft/replication', 'after-all', 3712);
+  expect(getFigure(run.trace).steps[findDecidingStep(run) - 1].label).toBe(
+    'No reply: a server is down',
+  );
+});
+
+it('draws the release that ends a lock’s band', () => {
+  const { arrows } = draw(open('locks/lease', 'second-command', 2704));
+  expect(arrows.map(({ label }) => label?.text)).toContain('released');
+});
+
+it('omits a caption that is cut off', () => {
+  const { steps } = draw(open('store/two-entries', 'until-they-match', 5162));
+  expect(steps.filter(({ caption }) => !caption).map(({ step }) => step.label)).toEqual([
+    expect.stringMatching(/…$/),
+  ]);
+});
+
+/** Returns a run in which the user drops one message. */
+function openEdited(scenario, variant, seed, [from, to, type, n]) {
+  const interventions = [{ do: 'drop', from, to, type, n, copy: 0 }];
+  return sampleRun({ scenario, variant, seed, interventions });
+}
 
 function open(scenario, variant, seed) {
   return sampleRun({ scenario, variant, seed });

@@ -39,7 +39,11 @@ export const changRoberts: Model = {
   ],
   size: { of: 'nodes', usual: 3 },
   published: { states: 137, by: `TLC, MCChangRoberts.cfg in ${EXAMPLES}` },
-  guide: { words: { states: { n0: '', n1: '' } }, labels: { messages: { id: ['id {id}'] } } },
+  guide: {
+    lanes: { ring: 'process' },
+    words: { states: { n0: '', n1: '' } },
+    labels: { messages: { id: ['id {id}'] } },
+  },
   picture: { holds: [{ name: '', part: 'node', path: ['state'] }] },
   build(variant, size = 3) {
     const nodes = numberedNames('n', size).map((name, n) =>

@@ -22,7 +22,7 @@ function labelBlockingCall(name: string): string[] {
     ...returned,
     `{outcome=pending}blocked in ${name}()`,
     `{outcome=pending}${name}()`,
-    `{error=still open at the end of the run}${name}() never returns`,
+    `{error=still open at the end of the run}${name}() has not returned`,
     '{error=still open at the end of the run}blocked',
   ];
 }

@@ -32,7 +32,7 @@ export const FAMILY: Family = {
       ...RAFT_STEPS,
       facts: {
         'believes the ring is stopped': 'is stopped for a resize',
-        'believes the ring is running': 'returns to normal operation',
+        'believes the ring is running': 'finishes the resize',
         'believes members': 'regards the ring as running, with the members {value}',
         'believes members nothing': 'has no list of members',
         'believes sync_to': '',

@@ -4,11 +4,10 @@ import type { Scenario } from './scenario.ts';
 
 /** Returns the family's guide, with the lesson's own labels and roles. */
 export function buildGuide({ family, lesson }: Scenario): Guide {
-  const { labels: own, lanes, showsSockets } = lesson.picture ?? {};
+  const { labels: own, lanes } = lesson.picture ?? {};
   const guide = {
     ...family?.guide,
     ...(lanes && { lanes: { ...family?.guide?.lanes, ...lanes } }),
-    ...(showsSockets && { showsSockets }),
   };
   if (!own) return guide;
   const messages = { ...guide.labels?.messages, ...own.messages };

@@ -112,7 +112,7 @@ export interface OutcomeTable {
  * The messages and values that the diagram emphasises. Everything else is dimmed until the user
  * chooses to show it.
  */
-export interface DiagramOptions extends Pick<Guide, 'lanes' | 'showsSockets'> {
+export interface DiagramOptions extends Pick<Guide, 'lanes'> {
   /**
    * Types of the messages and calls that the folding rule may add to those of the steps. Defaults
    * to all, which suits most lessons.

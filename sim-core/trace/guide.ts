@@ -10,8 +10,6 @@ export interface Guide {
   readonly labels?: DiagramLabels;
   /** The role below a lane's name, by node or else by group: `{ JSC: 'monitor' }`. */
   readonly lanes?: Names;
-  /** True to add the state of a node's socket to its role. */
-  readonly showsSockets?: true;
   /** State tables. The first one that applies to the run is shown. */
   readonly keeps?: readonly StateTableSpec[];
   /** Message types and timer names that only maintain connections. The diagram folds them. */
@@ -56,7 +54,8 @@ interface StepPhrases {
    * Phrases for beliefs, marks, flags and cuts. A key is the fact's type, optionally with its name
    * and then its value: `{ 'drawn dawn': 'wakes', marked: 'records “{name}”' }`. An empty
    * phrase leaves the fact out of stories. A belief that has a phrase counts as a role change. The
-   * name `itself` stands for the node that reports the fact.
+   * name `itself` stands for the node that reports the fact. An empty phrase for `executed` also
+   * folds the tags that count executions.
    */
   readonly facts?: Names;
   /** For results that say little by themselves: `{ get_version: ['returns version {result}'] }`. */

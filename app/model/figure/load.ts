@@ -30,7 +30,7 @@ const WEIGHT = {
 } as const;
 
 /** Optional messages are added up to the first load. A figure above the second is crowded. */
-const LOAD = { full: 46, crowded: 57 } as const;
+const LOAD = { full: 46, crowded: 55 } as const;
 
 /** More arrows in front than this are a crowd, however little else there is. */
 const MAX_FRONT: Budget = { arrows: 30, crossings: 8, passes: Infinity };

@@ -25,9 +25,7 @@ export function getExecutions(trace: Trace): readonly Execution[] {
 }
 
 function computeExecutions(trace: Trace): Execution[] {
-  const { types, guide } = trace.data;
-  // A fact that stories leave out is only for the checkers.
-  if (guide?.steps?.facts?.['executed'] === '') return [];
+  const { types } = trace.data;
   if (!types.includes('executed') && !types.includes('recalled')) return [];
   const executions: Execution[] = [];
   const incarnations = trace.nodes.map(() => 0);

@@ -67,11 +67,15 @@ export function SharedCaption({ looked, children }: SharedCaptionProps) {
   );
 }
 
+const MAX_NOTE_LENGTH = 110;
+
 /** "Above, 605 messages folded: heartbeat · Below, 12 messages folded: fetch" */
 function joinNotes(lines: readonly string[]): string {
   const notes = lines.map((line) => line.charAt(0).toLowerCase() + line.slice(1));
   if (notes.every((note) => note === notes[0])) return notes[0] ? `In each run, ${notes[0]}` : '';
-  return notes
+  const line = notes
     .flatMap((note, half) => (note ? `${half === 0 ? 'Above' : 'Below'}, ${note}` : []))
     .join(' · ');
+  // The first run's kinds of messages must not push the second run's count out of the line.
+  return line.length > MAX_NOTE_LENGTH ? line.replace(/(: [^,;·]+), [^;·]*[^;· ]/g, '$1, …') : line;
 }

@@ -54,10 +54,10 @@ export function openPairedFrame(
 
 function shareMessages(from: OpenFrame, to: OpenFrame): void {
   const [source, own] = [getFigure(from.trace)!, getFigure(to.trace)!];
-  // A faint message in flight would be only a stub.
+  const near = new Set([...own.near, ...findCounterparts(to, from.trace, source.near)]);
   const flying = findCounterparts(to, from.trace, source.frame!.inFlight);
   const frame = { ...own.frame!, inFlight: new Set([...own.frame!.inFlight, ...flying]) };
-  const selection = { ...own, frame, near: new Set([...own.near, ...flying]) };
+  const selection = { ...own, frame, near };
   const { faint } = addCounterparts({ ...to, selection }, { ...from, selection: source });
   setFigure(to.trace, () => ({ ...selection, faint }));
 }

@@ -69,10 +69,16 @@ it('prints each step on a page of its own, although the stepper joins some', () 
   expect(told).toEqual(getFigure(long.upper.trace).steps.map((step) => [step]));
 });
 
-it('draws in both halves of a frame a message that both runs have in flight', () => {
+it('draws the message of one run’s step in flight in the other run too', () => {
   const reads = compare('kvs/stale-follower', 6725, ['pinned-root', 'wait-version']);
   const { trace } = openPairedFrame(reads, getPairedFrames(reads)[2], 1000).lower.frame;
   expect([...getFigure(trace).frame.inFlight].map((sent) => trace.event(sent).peer)).toContain('B');
+});
+
+it('does not open on a frame in which both runs send the same messages', () => {
+  const pools = compare('queries/connections-run-out', 7196, ['one-more', 'its-own']);
+  const { until } = getPairedFrames(pools)[findOpeningFrame(pools) - 1];
+  expect(until).toBeGreaterThan(1_000_000);
 });
 
 function compare(scenario, seed, variants) {

@@ -41,9 +41,21 @@ export function findOpeningFrame(pair: RunPair): number | null {
   const frames = getPairedFrames(pair);
   const differing = frames
     .slice(isDecisive ? deciding - 1 : 0)
-    .filter(({ sentences }) => sentences.some(isOwn));
-  const chosen = differing.find((frame) => isDecisive || drawsBoth(pair, frame)) ?? differing[0];
+    .filter((frame) => frame.sentences.some(isOwn) && (isDecisive || hasDiverged(pair, frame)));
+  // The first frame only sets the scene.
+  const isTelling = (frame: PairedFrame): boolean => frame !== frames[0] && drawsBoth(pair, frame);
+  const chosen = isDecisive ? differing[0] : (differing.find(isTelling) ?? differing.at(-1));
   return chosen ? frames.indexOf(chosen) + 1 : deciding;
+}
+
+/** True if the runs' messages differ by this frame. Two stories may tell one event differently. */
+function hasDiverged(pair: RunPair, { until }: PairedFrame): boolean {
+  const [upper, lower] = HALVES.map((half) => {
+    const { trace, spans } = pair[half];
+    const sends = spans.messages.filter(({ sent }) => trace.at(sent) <= until);
+    return sends.map(({ sent, fate }) => [trace.at(sent), trace.type(sent), fate]).join();
+  });
+  return upper !== lower;
 }
 
 /** A frame with an empty half compares little. */

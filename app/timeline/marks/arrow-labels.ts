@@ -23,7 +23,7 @@ import type { LabelAnchor } from '../../model/canvas/label-placer.ts';
 import { getLabelsOfMessage, type MessageLabels } from '../../model/figure/message-labels.ts';
 import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
+import { getArrowLayout, isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 import { bars } from './bars.ts';
 import { isCrossed } from './clear-spots.ts';
 import { groupLabels } from './label-groups.ts';
@@ -37,7 +37,14 @@ import { steps } from './steps.ts';
 const MAX_LENGTH = 30;
 
 /** Costs of a position. A position is clear if it costs less than one crossing. */
-const COST = { onOwnLine: 6, offMiddle: 6, neighbour: 4, crossing: 20, onStub: 26 } as const;
+const COST = {
+  onOwnLine: 6,
+  offMiddle: 6,
+  neighbour: 4,
+  onFaint: 12,
+  crossing: 20,
+  onStub: 26,
+} as const;
 const COVER_COST = { nothing: 0, line: 9, box: 60, leader: 150 } as const;
 const MAX_COST = { clear: 14, ordinary: 32, key: 180 } as const;
 
@@ -191,6 +198,8 @@ function placeLabel(
     : { ...COST, clearance: 0 };
   const width = textWidth(text, 'words', size);
   const neighbours = findNeighbours(points, front, width);
+  const faint =
+    front.length > MAX_IMPROVED ? [] : findNeighbours(points, getArrowLayout(drawing).faint, width);
   const isHurried = front.length > (maxCost > MAX_COST.clear ? MAX_IMPROVED : MAX_IMPROVED / 2);
   for (const fraction of isHurried ? POSITIONS.slice(0, 5) : POSITIONS) {
     const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
@@ -212,6 +221,8 @@ function placeLabel(
         if (crossesBox(other, box)) cost += COST.crossing;
         if (cost > limit) break;
       }
+      // A faint arrow has no label, so one that lies on it would seem to be its own.
+      if (cost <= limit && faint.some((other) => crossesBox(other, box))) cost += COST.onFaint;
       if (cost <= limit) [best, limit] = [spot, cost - 0.01];
     }
   }

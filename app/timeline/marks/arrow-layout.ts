@@ -47,6 +47,8 @@ export interface ArrowLayout {
   readonly arrows: readonly ArrowMark[];
   /** The arrows that labels should not cross. */
   readonly front: readonly ArrowMark[];
+  /** A figure's other arrows. */
+  readonly faint: readonly ArrowMark[];
   /** False if there are too many arrows to label any but the key ones. */
   readonly hasLabels: boolean;
   /** True if there are too many messages to draw them all. */
@@ -80,7 +82,8 @@ export function getArrowLayout(drawing: Drawing): ArrowLayout {
     const hasLabels = isFew && drawing.furniture === 'whole';
     // A recording's repeated messages are folded as heartbeats, but their losses still matter.
     const omitsMessages = total > MAX_ARROWS || (isRecording && getFocus(drawing).isFolding);
-    return { arrows, front, hasLabels, omitsMessages };
+    const faint = getFocus(drawing).isFigure ? arrows.filter((one) => !isInFront(one)) : [];
+    return { arrows, front, faint, hasLabels, omitsMessages };
   });
 }
 
@@ -128,9 +131,9 @@ export function isMessageHidden(drawing: Drawing, number: number): boolean {
 function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number } {
   const { traceIndex, plot, omissions } = drawing;
   const { from, until } = plot.visible;
-  const { folding, chosen: own, isFolding } = getFocus(drawing);
+  const { folding, chosen: own, isFolding, isFigure } = getFocus(drawing);
   const candidates = isFolding ? folding.intervals : traceIndex.messages;
-  const total = candidates.count(from, until);
+  const total = Math.min(candidates.count(from, until), isFigure ? own.length : Infinity);
   const most = total > DENSE_THRESHOLD ? MAX_DENSE_ARROWS : MAX_ARROWS;
   // The longest calls between spans would look like the only calls.
   const limit = total > most && getContent(traceIndex.trace.data) === 'spans' ? 0 : most;
@@ -151,7 +154,7 @@ function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number 
   const numbers = [...new Set([...chosen, ...required])]
     .filter((number) => !isMessageHidden(drawing, number))
     .sort((a, b) => a - b);
-  omissions.note({ number: total - chosen.length, noun: 'message' });
+  if (!isFigure) omissions.note({ number: total - chosen.length, noun: 'message' });
   const isFaint = total > MAX_STRONG[drawing.furniture] && total <= DENSE_THRESHOLD;
   return { total, arrows: numbers.flatMap((one) => layOutMessage(drawing, one, isFaint) ?? []) };
 }

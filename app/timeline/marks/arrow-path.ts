@@ -245,10 +245,13 @@ const UNDELIVERED = { width: 30, height: 38, share: 0.5 } as const;
 const HELD_STUB = 16;
 
 /** The stubs of a broadcast fan out: a stub is steeper if its receiver is further away. */
-function findStubEnd({ drawing: { plot }, row, peer, start, target }: Endpoints): Point {
+function findStubEnd({ drawing, row, peer, start, target }: Endpoints): Point {
   const { width, height, share } = UNDELIVERED;
   const down = target > start.y ? 1 : -1;
-  const gap = Math.abs((plot.rows[row + down]?.y ?? Infinity) - start.y);
+  // A stub that reached a partition's strip would seem to be stopped by it.
+  const strip = getStrips(drawing).find(({ gap }) => gap === Math.min(row, row + down));
+  const obstacle = strip ? nearSide(strip, start.y) : drawing.plot.rows[row + down]?.y;
+  const gap = Math.abs((obstacle ?? Infinity) - start.y);
   const lanes = peer < 0 ? 1 : Math.abs(peer - row);
   const rise = lanes === 0 ? LOOP_HEIGHT : Math.min(height, gap * share);
   return { x: start.x + width / Math.max(1, lanes) ** 0.8, y: start.y + down * rise };

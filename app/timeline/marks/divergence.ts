@@ -39,9 +39,7 @@ export const divergence = {
       { x: x + 15, y, align: 'left' },
       { x: x - 6, y, align: 'right' },
     ];
-    // The nodes' states may differ before any message does.
-    const texts =
-      x > (plot.parting?.x ?? Infinity) + 1 ? ['messages diverge'] : ['runs diverge', 'diverge'];
+    const texts = ['events diverge', 'diverge'];
     const label = findFirst(texts, (text) =>
       findFirst(spots, (spot) => placer.place(text, 'words', spot)),
     );

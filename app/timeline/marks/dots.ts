@@ -131,7 +131,9 @@ export const dots = {
 /** Hit radius. A finger is wider than a dot. */
 const HIT_RADIUS = 9;
 /** Above this many visible events, lanes show density profiles instead of dots. */
-const MAX_DOTS = 2500;
+const MAX_DOTS = { run: 2500, figure: 20_000 } as const;
+/** More marks than this say only that the compared runs have drifted apart. */
+const MAX_DIFFERENCES = 8;
 /** Events closer than this many pixels share one mark. */
 const MERGE_DISTANCE = 1;
 
@@ -155,8 +157,11 @@ function getDots(drawing: Drawing): readonly DotMark[] {
       ({ events: [one = -1] }) => !isAmong(spots, one),
     );
     const countsEvents = isAboutEvents(drawing);
+    const differences = spots.filter((spot) => spot.differs && endsArrow(drawing, spot));
+    const telling =
+      getFocus(drawing).isFigure && differences.length > MAX_DIFFERENCES ? [] : differences;
     return [...spots, ...marked].map((spot): DotMark => {
-      if (showsDetails(drawing) || isNotable(drawing, spot))
+      if (showsDetails(drawing) || telling.includes(spot) || isNotable(drawing, spot))
         return Object.assign(spot, { isDrawn: true });
       // A light cone sorts the arrows' ends into causes and effects.
       const isDrawn = countsEvents
@@ -179,10 +184,8 @@ function endsArrow(drawing: Drawing, { events }: EventSpot): boolean {
   return events.map(folding.find).some((message) => message && getDepth(message) === 'front');
 }
 
-function isNotable(drawing: Drawing, spot: EventSpot): boolean {
-  const { shape, events, differs } = spot;
+function isNotable(drawing: Drawing, { shape, events }: EventSpot): boolean {
   const { marked, traceIndex, plot } = drawing;
-  if (differs && endsArrow(drawing, spot)) return true;
   if (events.some((event) => marked.has(event) || getTimeouts(traceIndex).has(event))) return true;
   // In a figure, the label of a loss or a crash already says that the connection broke.
   if (shape === 'linkDown' || shape === 'linkUp') return plot.timeScale.axis !== 'story';
@@ -194,7 +197,7 @@ export function countIfTooDense(drawing: Drawing): number {
   const total = getVisibleEvents(drawing)
     .flat()
     .reduce((sum, { length }) => sum + length, 0);
-  return total > MAX_DOTS ? total : 0;
+  return total > MAX_DOTS[getFocus(drawing).isFigure ? 'figure' : 'run'] ? total : 0;
 }
 
 const cache = new WeakMap<Drawing, readonly (readonly Uint32Array[])[]>();

@@ -44,6 +44,8 @@ interface Executions {
 export const executions = {
   layOut(drawing: Drawing): readonly ExecutionMark[] {
     const { plot, traceIndex, placer, request } = drawing;
+    const isUntold = traceIndex.trace.data.guide?.steps?.facts?.['executed'] === '';
+    if (isUntold && !showsDetails(drawing)) return [];
     const { left, right } = plot.area;
     const evidence = getFigure(traceIndex.trace)?.frame?.evidence ?? [];
     const marks = getExecutions(traceIndex.trace).flatMap((execution) => {

@@ -20,6 +20,8 @@ export interface Focus {
   readonly chosen: readonly Message[];
   /** False if every message in view is drawn. */
   readonly isFolding: boolean;
+  /** True if a figure's selection decides the whole view, however many events it has. */
+  readonly isFigure: boolean;
   getDepth(message: Message): 'front' | 'faint' | 'folded';
   isFolded(message: Message): boolean;
 }
@@ -79,7 +81,9 @@ function computeFocus(drawing: Drawing): Focus {
   // A message's broadcast has its duplicates.
   const chosen = [...lit, ...findAll([...near, ...faint]).flatMap(({ broadcast }) => broadcast)];
   const isFolded = (message: Message): boolean => getDepth(message) === 'folded';
-  return { folding, key, chosen, isFolding, getDepth, isFolded };
+  const [from, until] = [Math.max(0, plot.view.from), Math.min(trace.ends, plot.view.until)];
+  const isFigure = isFolding && !!window && window.from - 1 <= from && until <= window.until + 1;
+  return { folding, key, chosen, isFolding, isFigure, getDepth, isFolded };
 }
 
 const narrowSelections = new WeakMap<Selection, Selection>();

@@ -6,9 +6,6 @@ import { defaultArrangement, type Arrangement } from '../../model/run/arrangemen
 import { measureName, shortenLaneNames } from './lane-names.ts';
 import { describeRole } from './lane-subtitle.ts';
 
-/** The longest state of a socket, as it follows a role. */
-const SOCKET = ' · REQ working';
-
 /** Sizes in lane-heads.module.css: a name's font, and the space around a name in a recording. */
 const HEAD = { font: 15, phoneFont: 14, padding: 32 } as const;
 /** Least room for a name. A folded group's name, such as "25 clients", also has an arrow. */
@@ -32,10 +29,9 @@ export function computeGutter(
   if (trace.data.annotations)
     return computeRecordingGutter(trace, width, arrangement ?? defaultArrangement(trace));
   const isPhone = width < 600;
-  const socket = trace.data.guide?.showsSockets ? SOCKET : '';
   const widths = trace.nodes.flatMap((node) => [
     measureName(node.name) * (isPhone ? HEAD.phoneFont : HEAD.font),
-    textWidth(describeRole(trace, node) + socket, 'words'),
+    textWidth(describeRole(trace, node), 'words'),
   ]);
   return Math.min(isPhone ? 104 : 180, Math.max(56, Math.ceil(Math.max(...widths)) + HEAD.padding));
 }

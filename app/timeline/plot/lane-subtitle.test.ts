@@ -11,7 +11,7 @@ it.each([
   ['cache-1', 'redis', 'redis'],
 ])('%s of the group “%s” has the subtitle “%s”', (name, group, subtitle) => {
   const row = { name, group, lane: 0, y: 50, strand: null, folded: false } as Row;
-  expect(getLaneSubtitle(buildTrace([name], []), [row], row, -1)).toBe(subtitle);
+  expect(getLaneSubtitle(buildTrace([name], []), [row], row)).toBe(subtitle);
 });
 
 it('prefers the guide’s role for a node to that for its group', () => {

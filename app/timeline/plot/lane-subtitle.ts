@@ -1,7 +1,6 @@
 /** The second line of a lane's name, on the page and in an exported image. */
 import { getContent } from '../../../sim-core/trace/annotations.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getSocketLabel } from '../../model/trace-index/socket-states.ts';
 import type { Row } from './row-layout.ts';
 
 /** Height of a name with its group below it. */
@@ -10,13 +9,11 @@ const TWO_LINE_HEIGHT = 34;
 /**
  * Returns the name of the row's thread or part, or else its node's role. Returns '' if
  * there is no room.
- * @param event the moment of the socket state
  */
 export function getLaneSubtitle(
   trace: Trace,
   rows: readonly Row[],
-  { strand, lane, name, group, folded, isUnused, members, row: number }: Row,
-  event: number,
+  { strand, name, group, folded, isUnused, members, row: number }: Row,
 ): string {
   if (strand !== null) return strand === '' ? 'main' : strand;
   // A recording names a group once, at its first lane, and only if there are others.
@@ -28,8 +25,7 @@ export function getLaneSubtitle(
   if (isTight || (folded && !isUnused)) return '';
   if (isUnused) return 'unused';
   if (trace.data.annotations && rows[number + 1]?.group === group) return group;
-  const socket = trace.data.guide?.showsSockets ? getSocketLabel(trace, lane, event) : '';
-  return [describeRole(trace, { name, group }), socket].filter(Boolean).join(' · ');
+  return describeRole(trace, { name, group });
 }
 
 /** The built-in groups, in the singular. A recording's own group names are shown as they are. */

@@ -103,7 +103,6 @@ export const lesson: Lesson = {
     { name: 'lease', title: 'Lease duration', unit: 'ms', least: 20, most: 1000, usual: 100 },
   ],
   picture: {
-    messages: ['INCR', 'read', 'write'],
     holds: [
       { name: 'lock', part: 'redis', path: ['db', 'lock', 'value'], nodes: ['Redis'] },
       { name: 'count', part: 'storage', path: ['value'], nodes: ['file'] },

@@ -112,9 +112,7 @@ export const lesson: Lesson = {
       usual: 300,
     },
   ],
-  picture: {
-    showsSockets: true,
-  },
+  picture: {},
   claims: [WAITS_FOREVER, ANSWERED_OR_GIVEN_UP, ANOTHER_IS_SERVED, THREE_SENDS_AT_MOST],
   variants: [
     {

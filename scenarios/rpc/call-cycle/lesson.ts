@@ -96,9 +96,7 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [],
-  picture: {
-    showsSockets: true,
-  },
+  picture: {},
   claims: [DEADLOCK, CLIENT_GIVES_UP, GIVES_UP_AGAIN, BOTH_ASK, WAITS_FOREVER],
   variants: [
     {

@@ -80,7 +80,6 @@ export const lesson: Lesson = {
     { name: 'workers', title: 'Workers', unit: 'servers', least: 1, most: 8, usual: 2 },
   ],
   picture: {
-    showsSockets: true,
     labels: {
       messages: { request: ['{body.client=A}long request', '{body.client=B}short request'] },
     },

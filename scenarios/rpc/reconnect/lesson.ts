@@ -95,7 +95,6 @@ export const lesson: Lesson = {
     },
   ],
   picture: {
-    showsSockets: true,
     labels: NUMBERED_LABELS,
   },
   claims: [LATE_REPLY_TAKEN, SENT_AFTER_GIVING_UP, RESPONSE_AFTER_RECONNECT, WAITS_FOREVER],

@@ -7,8 +7,12 @@ import { getExchanges } from './exchanges.ts';
 import { EVENT_KINDS } from '../../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { getDrawings } from '../../trace-index/drawings.ts';
+import { getResources } from '../../trace-index/resources.ts';
 
-/** Bit flags. A `call` begins, a `result` ends it, and a `role` asks for a quorum or has one. */
+/**
+ * Bit flags. A `call` begins, and a `result` ends it. A lock's holder counts as a `value`. A `role`
+ * means that the node becomes a candidate or a leader, or reports a quorum.
+ */
 export const NEWS = {
   call: 1,
   result: 2,
@@ -33,7 +37,11 @@ export function findNews(traceIndex: TraceIndex, options: DiagramOptions | null)
     news[start]! |= flag;
     if (news[start]! & ECHO && news[start]! & STORED) news[start]! |= NEWS.other;
   };
-  for (const { step } of getLaneValues(traceIndex, options).stays) add(step, NEWS.value);
+  const changes = [
+    ...getLaneValues(traceIndex, options).stays.flatMap(({ step, endStep }) => [step, endStep]),
+    ...getResources(traceIndex).holdings.flatMap(({ event, endEvent }) => [event, endEvent]),
+  ];
+  for (const event of changes) if (event >= 0) add(event, NEWS.value);
   noteStates(traceIndex, add);
   for (const { drawn, event } of getDrawings(trace).items) {
     if (drawn.shape === 'quorum') add(event, NEWS.role);

@@ -10,7 +10,7 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../../axis/view.ts';
 import type { TraceIndex } from '../../trace-index/trace-index.ts';
 import type { Budget } from './budget.ts';
-import { getList, isBroadcast, isRelay, type Message } from './exchanges.ts';
+import { getList, isBroadcast, isRelay, listEarlierVotes, type Message } from './exchanges.ts';
 import { lacksFacts, NEWS } from './news.ts';
 import { getFolding, isTransport, type Folding } from './rule.ts';
 import { getDataNumber } from '../../../../sim-core/trace/details.ts';
@@ -68,6 +68,9 @@ export function selectOverview(
   }
   const rounds = groupRounds(trace, folding, inside, draft.front);
   for (const retry of listRetries(trace, folding, pinned, inside)) draft.complete([retry]);
+  // The votes that win the last election come before the rest of any round.
+  const vote = inside.findLast((one) => isWinningVote(folding, one));
+  if (vote) draft.add([vote, ...listEarlierVotes(trace, vote)], BUDGETS.begun);
   const begun = rounds.filter((round) => round.some(draft.has));
   for (const round of begun.sort(bySize)) draft.complete(round);
   const results = listResults(trace, folding, rounds, draft);
@@ -124,7 +127,7 @@ function groupRounds(
   return [...rounds.values()];
 }
 
-/** A lost message would seem to have the effect of the next one on its link. Returns that one. */
+/** Returns the retries that change something. Without them, a lost message seems to arrive. */
 function listRetries(trace: Trace, { hasNews }: Folding, drawn: Round, all: Round): Message[] {
   const { place, peer } = trace.data;
   return drawn
@@ -158,17 +161,18 @@ function listResults(
   });
 }
 
+function isWinningVote({ hasNews }: Folding, { span, request }: Message): boolean {
+  return request !== undefined && isBroadcast(request) && hasNews(span.until, NEWS.role);
+}
+
 /** A leader has its votes, and a candidate the requests of its first try. */
-function listElections(trace: Trace, { hasNews }: Folding, rounds: readonly Round[]): Round[] {
-  const won = rounds.filter((round) =>
-    round.some(
-      ({ span, request }) => request && isBroadcast(request) && hasNews(span.until, NEWS.role),
-    ),
-  );
+function listElections(trace: Trace, folding: Folding, rounds: readonly Round[]): Round[] {
+  const won = rounds.filter((round) => round.some((one) => isWinningVote(folding, one)));
   const firstTries = new Map<number, Round>();
   for (const round of rounds.toReversed()) {
     const first = round[0]!;
-    const stands = !first.cause && isBroadcast(first) && hasNews(first.span.sent, NEWS.role);
+    const stands =
+      !first.cause && isBroadcast(first) && folding.hasNews(first.span.sent, NEWS.role);
     if (stands) firstTries.set(trace.lane(first.span.sent), round);
   }
   return [...won.reverse(), ...firstTries.values()];

@@ -32,6 +32,10 @@ export function countRepeats(
     while (first > 0 && overlaps(trace, series[first - 1]!, view)) first--;
     return { first, times: byTime.right(series, view.until) - first };
   };
+  const listInView = (message: Message): Message[] => {
+    const { first, times } = findInView(message);
+    return message.series.slice(first, first + Math.min(times, MAX_READ));
+  };
   const counts = new Map<number, Repeats>();
   const seen = new Set<readonly Message[]>();
   for (const message of drawn) {
@@ -39,11 +43,13 @@ export function countRepeats(
     if (request || series.length === 1 || seen.has(series)) continue;
     seen.add(series);
     const { first, times } = findInView(message);
-    const sends = series.slice(first, first + Math.min(times, MAX_READ));
+    const sends = listInView(message);
     if (times < 2 || !sends.some(isFolded)) continue;
     const isOwn = isBroadcast(message) && broadcast.some((one) => findInView(one).times !== times);
     // A count for each receiver would crowd a broadcast.
-    const shown = isOwn ? broadcast.filter((one) => drawn.includes(one)) : [message];
+    const shown = isOwn
+      ? broadcast.filter((one) => drawn.includes(one) && listInView(one).some(isFolded))
+      : [message];
     if (greatest(shown, (one) => findInView(one).times) !== message) continue;
     const to = isOwn ? trace.nodes[trace.peerLane(span.sent)]?.name : null;
     const isRedirected = sends.some(
@@ -64,8 +70,7 @@ export function countRepeats(
 export function addCount(texts: readonly string[], { times, to, attempt }: Repeats): string[] {
   if (attempt) return [`${texts.at(-1)}, ${attempt}`];
   const receiver = to === null ? '' : ` to ${to}`;
-  return [
-    `${texts.at(-1)}, sent${receiver} ${formatTimes(times)}`,
-    `${texts.at(-1)}${receiver} ×${times}`,
-  ];
+  const text = texts.at(-1) ?? '';
+  const brief = `${text}${receiver} ×${times}`;
+  return text.endsWith('?') ? [brief] : [`${text}, sent${receiver} ${formatTimes(times)}`, brief];
 }

@@ -130,7 +130,7 @@ export function layOutRun(
     paint(brush, palette) {
       paintParting(brush, scene, palette);
       paint(brush, scene, palette);
-      paintNames(brush, scene, listNames(subject, scene, playhead, width), palette);
+      paintNames(brush, scene, listNames(subject, scene, width), palette);
       extras.paint(brush, palette);
       if (choice.questionScale) {
         paintCover(brush, { ...layOutCover(scene, scene.ends), caption: '' }, palette);
@@ -245,16 +245,15 @@ function layOutScene(
   return computeLayout(index, frame, shown);
 }
 
-/** Returns each row's name, and its second line at the playhead or else at the end of the view. */
-function listNames({ trace }: Subject, { plot }: Scene, playhead: Player | null, width: number) {
-  const event = playhead?.stepped ?? trace.lastBefore(playhead?.at ?? plot.view.until);
+/** Returns each row's name and its second line. */
+function listNames({ trace }: Subject, { plot }: Scene, width: number) {
   const room = plot.area.left - EDGE - 2;
   return plot.rows.map((row) => {
     const isFitted = trace.data.annotations && row.members.length === 1;
     const title = isFitted
       ? (fitLaneNames(trace, width)[row.lane] ?? '')
       : fitText(getRowTitle(row), 'value', room);
-    const text = fitText(getLaneSubtitle(trace, plot.rows, row, event), 'words', room);
+    const text = fitText(getLaneSubtitle(trace, plot.rows, row), 'words', room);
     return { title: row.first ? title : '', text };
   });
 }

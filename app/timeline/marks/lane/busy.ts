@@ -13,6 +13,7 @@ import type { Drawing } from '../../plot/drawing.ts';
 import { line, type Box, type Label } from '../../../model/canvas/geometry.ts';
 import type { LegendEntry } from '../../plot/legend-entry.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
+import { getFigure } from '../../../model/figure/figure.ts';
 
 export interface BusyMark extends Box {
   /** The `take` event. */
@@ -74,9 +75,11 @@ function selectDelaying(drawing: Drawing, busy: readonly BusyInterval[]): BusyIn
     getArrowLayout(drawing).front.flatMap(({ sent, until }) => [handlings[sent], until]),
   );
   const waits = listVisibleWaits(drawing);
+  // In a frame or beside a compared run, a lane without its work would seem idle.
+  const keepsAll = Boolean(drawing.shown ?? getFigure(traceIndex.trace)?.frame);
   return busy.filter(({ event, from, until }) => {
     const isWide = plot.x(until) - plot.x(from) >= MIN_DELAY_WIDTH;
-    if (isWide && inputs.has(handlings[event])) return true;
+    if (isWide && (keepsAll || inputs.has(handlings[event]))) return true;
     return waits.some(
       ({ wait, row }) => row === plot.rowOf(event) && wait.from < until && from < wait.until,
     );
