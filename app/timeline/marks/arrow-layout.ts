@@ -15,6 +15,7 @@ import { overlaps } from '../../model/figure/fold/overview.ts';
 import { countRepeats, type Repeats } from '../../model/figure/fold/repeats.ts';
 import { isEditedByUser } from '../../model/figure/fold/rule.ts';
 import { describeFolded } from '../../model/figure/folded-line.ts';
+import { avoidEnds } from '../../model/canvas/detours.ts';
 
 export interface ArrowMark extends ArrowPath {
   /** Index of the message, or -1 for a call between threads. */
@@ -74,7 +75,9 @@ const cache = new WeakMap<Drawing, ArrowLayout>();
 export function getArrowLayout(drawing: Drawing): ArrowLayout {
   return memoize(cache, drawing, () => {
     const { arrows: messages, total } = layOutMessages(drawing);
-    const arrows = noteFolded(drawing, [...messages, ...layOutCalls(drawing)]);
+    const { isFigure } = getFocus(drawing);
+    const straight = [...messages, ...layOutCalls(drawing)];
+    const arrows = noteFolded(drawing, isFigure ? addDetours(straight) : straight);
     const front = arrows.filter(isInFront);
     const isRecording = drawing.traceIndex.trace.data.annotations !== undefined;
     const isFew =
@@ -82,9 +85,14 @@ export function getArrowLayout(drawing: Drawing): ArrowLayout {
     const hasLabels = isFew && drawing.furniture === 'whole';
     // A recording's repeated messages are folded as heartbeats, but their losses still matter.
     const omitsMessages = total > MAX_ARROWS || (isRecording && getFocus(drawing).isFolding);
-    const faint = getFocus(drawing).isFigure ? arrows.filter((one) => !isInFront(one)) : [];
+    const faint = isFigure ? arrows.filter((one) => !isInFront(one)) : [];
     return { arrows, front, faint, hasLabels, omitsMessages };
   });
+}
+
+function addDetours(arrows: readonly ArrowMark[]): ArrowMark[] {
+  const ends = arrows.filter(isInFront).flatMap(({ points }) => points);
+  return arrows.map((arrow) => ({ ...arrow, points: avoidEnds(arrow.points, ends) }));
 }
 
 /** Says what is folded, and returns the arrows with the counts of their folded repeats. */

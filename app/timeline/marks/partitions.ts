@@ -1,4 +1,5 @@
 /** Partitions, drawn for their duration as hatched strips between the lanes that they separate. */
+import { pairs } from 'd3-array';
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
@@ -106,11 +107,8 @@ const GAP_WIDTH = 10;
 /** Opens a strip for the messages that only pass it, between nodes that it does not separate. */
 function paintGaps(brush: Brush, strip: Box, { arrows }: Arrows, palette: Palette): void {
   const y = (strip.top + strip.bottom) / 2;
-  for (const {
-    points: [a, b],
-    end,
-  } of arrows) {
-    if (!a || !b || end !== 'head' || (a.y - y) * (b.y - y) >= 0) continue;
+  for (const [a, b] of arrows.flatMap(({ points, end }) => (end === 'head' ? pairs(points) : []))) {
+    if ((a.y - y) * (b.y - y) >= 0) continue;
     const middle = between(a, b, (y - a.y) / (b.y - a.y));
     if (contains(strip, middle))
       fillBox(brush, boxAround(middle, GAP_WIDTH, strip.bottom - strip.top + 2), palette.paper);
