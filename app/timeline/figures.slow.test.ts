@@ -109,12 +109,12 @@ it.each([
 it('numbers a call’s tries from its first, wherever the frame starts', () => {
   const run = sampleRun({ scenario: 'raft/stale-read', variant: 'lease-restart', seed: 412 });
   const tries = drawFrames(run).flatMap(({ arrows }) =>
-    arrows.filter((one) => one.repeats?.attempt),
+    arrows.filter((one) => one.repeats?.note?.startsWith('try')),
   );
   const { find } = draw(run);
   const numbers = tries.map(({ sent }) => find(sent).series.indexOf(find(sent)) + 1);
   expect(Math.max(...numbers)).toBeGreaterThan(5);
-  expect(tries.map(({ repeats }) => Number(repeats.attempt.split(' ')[1]))).toEqual(numbers);
+  expect(tries.map(({ repeats }) => Number(repeats.note.split(' ')[1]))).toEqual(numbers);
 });
 
 it('folds a server’s nested poll with the client’s repeated one', () => {
@@ -303,6 +303,20 @@ it('omits a caption that is cut off', () => {
   expect(steps.filter(({ caption }) => !caption).map(({ step }) => step.label)).toEqual([
     expect.stringMatching(/…$/),
   ]);
+});
+
+it('draws one strip for a partition of distant lanes, and counts only the losses there', () => {
+  const { arrows, partitions } = draw(openShrunk('raft/partial-partition', 'votes-refused', 6094));
+  expect(partitions).toHaveLength(1);
+  expect(arrows.map(({ repeats }) => repeats?.note)).toContain('1 of 4 lost');
+});
+
+it('goes on from a dropped request to the success of its call', () => {
+  const { arrows, trace } = draw(
+    openEdited('rpc/blocked-forever', 'backoff', 9697, ['C', 'S', 'request', 0]),
+  );
+  const replies = arrows.filter(({ sent }) => trace.type(sent) === 'reply');
+  expect(replies.map(({ sent }) => trace.event(sent).peer)).toContain('C');
 });
 
 /** Returns a run in which the user drops one message. */

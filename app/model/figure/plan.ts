@@ -26,6 +26,7 @@ import { getFolding, isTransport } from './fold/rule.ts';
 import { demandForRace, type RaceMargin } from './race-margin.ts';
 import { countSpareArrows, isOverloaded, measureLoad } from './load.ts';
 import { getExchanges } from './fold/exchanges.ts';
+import { listLanes } from './unused-lanes.ts';
 
 export interface Figure extends StoryPlan, Selection {
   readonly steps: readonly Step[];
@@ -195,7 +196,7 @@ function outlineStory(
     if (trace.length === 0 || intervals.count(0, trace.ends) > MAX_PLAIN_MESSAGES) return null;
     anchors.push(0, trace.length - 1);
   }
-  anchors.push(...listDrawnAnchors(traceIndex));
+  anchors.push(...listDrawnAnchors(traceIndex), ...findRecovery(traceIndex, steps.at(-1)));
   if (events.length === 0) {
     anchors.push(...findLastChanges(traceIndex, options, Math.max(...anchors)));
   }
@@ -220,6 +221,16 @@ function outlineStory(
     story: { from, until: getTime(trace.lastBefore(range.until)) },
     spreadTimes,
   };
+}
+
+/** If a story ends with the loss of a call's message, the figure goes on to the call's success. */
+function findRecovery({ trace, spans }: TraceIndex, last: Step | undefined): number[] {
+  if (!last?.isEdit || trace.kind(last.event) !== 'lose') return [];
+  const lanes = listLanes(trace, [last.event]);
+  const call = spans.operations.find(({ lane, begun, ended, outcome }) => {
+    return lanes.includes(lane) && begun < last.event && last.event < ended && outcome === 'ok';
+  });
+  return call ? [call.ended] : [];
 }
 
 /** The rest of a broadcast may lengthen the story by this share. */

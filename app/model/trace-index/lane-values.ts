@@ -151,10 +151,13 @@ function listSources(data: TraceData, holds: readonly HeldValue[]): ValueSource[
   for (const { node, part, field, name } of data.claimReads ?? []) {
     const key = `${part}/${field}/${name}`;
     const known = sources.get(key) ?? { name, part, path: [field], nodes: [] };
+    // A peer without the value would seem to be in another state. A counterexample stays minimal.
+    const group = data.nodes.find((one) => one.name === node)?.group;
+    const peers = data.nodes.filter((one) => one.group === group).map((one) => one.name);
     sources.set(key, {
       ...known,
       isRead: true,
-      ...(known.nodes && { nodes: [...known.nodes, node] }),
+      ...(known.nodes && { nodes: [...known.nodes, ...(data.isStepwise ? [node] : peers)] }),
     });
   }
   return [...sources.values()];

@@ -102,9 +102,11 @@ export function findGaps(partition: Json, rows: readonly RowSpec[]): Gap[] {
 function findDistantGaps(partition: Json, rows: readonly RowSpec[]): Gap[] {
   const gaps = new Map<number, Gap>();
   rows.forEach((lower, below) => {
-    for (const upper of rows.slice(0, below)) {
+    for (const [above, upper] of rows.slice(0, below).entries()) {
       const blocks = lower.first ? blockedBetween(partition, upper.name, lower.name) : null;
-      if (blocks) gaps.set(below - 1, { gap: below - 1, blocks });
+      // A second strip between the two would seem to cut off the lanes beside it.
+      const hasStrip = [...gaps.values()].some((one) => one.gap >= above && one.blocks === blocks);
+      if (blocks && !hasStrip) gaps.set(below - 1, { gap: below - 1, blocks });
     }
   });
   return [...gaps.values()];

@@ -29,6 +29,11 @@ const waits: Beat = {
   looksBeyond: true,
 };
 
+const rediscovery = [
+  { kind: 'send', node: 'worker_1', type: 'HSET', after: restarts },
+  { kind: 'send', node: 'master', type: 'HGETALL', after: { kind: 'begin', type: 'send', nth: 4 } },
+] as const;
+
 export const lesson: Lesson = {
   id: 'proxy/rejoin',
   title: 'A worker that leaves and rejoins',
@@ -141,6 +146,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'send', nth: 4 },
           text: 'worker_1 is on the list again and does this task, but the other two are lost.',
           label: 'Tasks 2 and 3 stay lost',
+          messages: rediscovery,
           looksBeyond: true,
         },
       ],
@@ -165,6 +171,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'send', nth: 4 },
           text: 'worker_1 is back and gets all three tasks, so one call returns three replies.',
           label: 'All three tasks are done',
+          messages: rediscovery,
         },
       ],
     },

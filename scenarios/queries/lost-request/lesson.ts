@@ -84,6 +84,7 @@ export const lesson: Lesson = {
   parameters: [],
   picture: {
     messages: ['POST run', 'GET poll', 'GET get', 'run_query', 'poll_query', 'get_query_params'],
+    labels: { operations: { store: ['another user submits {key}', 'another user'] } },
   },
   claims: [WAITS_FOR_EVER, PAID_TWICE, CLIENT_HAS_THE_RESULT, A_RESULT_IS_THERE],
   variants: [

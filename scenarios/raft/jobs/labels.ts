@@ -14,6 +14,7 @@ export const LABELS: DiagramLabels = {
       '{response.job}: assignment {response.assignment}, step {response.step}',
       '{response.job}, assignment {response.assignment}',
       '{response.job} assigned',
+      '{response.reopened.length=0}nothing to reopen',
       '{response.reopened} reopened',
       '{response.accepted=yes}accepted',
       '{response.accepted=no}rejected',

@@ -121,6 +121,7 @@ function tellRepeatedCall(
   for (const pair of runs.pairs) {
     const { now } = pair;
     if (now.event.index <= event.index || now.operation?.actor !== operation.actor) continue;
+    if (now.event.part !== event.part) continue;
     if (now.series !== series || now.operation.input !== operation.input) break;
     if (now.event.why !== 'ok') continue;
     const outcome = describeOutcome(runs.trace, now.event);

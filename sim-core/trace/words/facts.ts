@@ -6,7 +6,7 @@ import { getFields, getOwn, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { formatShortData } from '../../base/packed.ts';
 import { displayValues } from '../display-message.ts';
-import { describeDrawing } from '../drawings.ts';
+import { describeDrawing } from './drawings.ts';
 import type { Fact, FactName } from '../event.ts';
 import type { Guide } from '../guide.ts';
 import type { DisplayEvent } from '../trace.ts';

@@ -12,8 +12,8 @@ export interface Repeats {
   readonly times: number;
   /** The receiver, if the rest of the message's broadcast has another count. */
   readonly to: string | null;
-  /** Says which try this one is, if the others went to other nodes too. */
-  readonly attempt?: string;
+  /** Replaces the count if the other sends went to other nodes, or arrived while this is lost. */
+  readonly note?: string;
 }
 
 /** Maximum number of a series' messages to read. It bounds the cost of a frame. */
@@ -57,18 +57,21 @@ export function countRepeats(
     );
     // A live run's window may have lost the first tries.
     const place = isRedirected && {
-      attempt: getWindow(trace)
+      note: getWindow(trace)
         ? `${times} tries in view`
         : `try ${series.indexOf(message, first) + 1} of ${first + times}`,
     };
-    counts.set(span.sent, { times, to: to ?? null, ...place });
+    const lost = sends.filter((one) => one.span.fate === 'lost').length;
+    const share = span.fate === 'lost' &&
+      lost < sends.length && { note: `${lost} of ${sends.length} lost` };
+    counts.set(span.sent, { times, to: to ?? null, ...share, ...place });
   }
   return counts;
 }
 
 /** Returns a message's labels with their count, from longest to shortest. */
-export function addCount(texts: readonly string[], { times, to, attempt }: Repeats): string[] {
-  if (attempt) return [`${texts.at(-1)}, ${attempt}`];
+export function addCount(texts: readonly string[], { times, to, note }: Repeats): string[] {
+  if (note) return [`${texts.at(-1)}, ${note}`];
   const receiver = to === null ? '' : ` to ${to}`;
   const text = texts.at(-1) ?? '';
   const brief = `${text}${receiver} ×${times}`;
