@@ -319,6 +319,30 @@ it('goes on from a dropped request to the success of its call', () => {
   expect(replies.map(({ sent }) => trace.event(sent).peer)).toContain('C');
 });
 
+it('shows all the work of a member whose results are folded', () => {
+  const { works, trace } = draw(openShrunk('ring/resize', 'first-only-lossy', 8792));
+  expect(works.filter(({ event }) => trace.event(event).node === 'A').length).toBeGreaterThan(4);
+});
+
+it('ends a wait for a lock before the thread’s next call of the same instant', () => {
+  const { bands, arrows, trace } = draw(open('locks/double-promote', 'release-first', 1932));
+  const read = arrows.findLast(({ sent }) => trace.type(sent) === 'read');
+  expect(bands.find(({ tone }) => tone === 'blocked').right).toBeLessThanOrEqual(read.points[0].x);
+});
+
+it('names no receiver among the folded kinds of a counterexample', () => {
+  expect(draw(openShrunk('store/one-copy', 'one-copy', 3099)).leftOut).toMatch(
+    /folded: check_predecessor$/,
+  );
+});
+
+it('keeps the round of a lost message in front of the later rounds', () => {
+  const { arrows, find } = draw(open('ring/resize', 'repaired-lossy', 8553));
+  const { broadcast } = find(arrows.find(({ end }) => end === 'lost').sent);
+  const round = arrows.filter(({ sent }) => broadcast.includes(find(sent)));
+  expect(round.map(({ isBackground }) => isBackground)).toEqual([false, false, false, false]);
+});
+
 /** Returns a run in which the user drops one message. */
 function openEdited(scenario, variant, seed, [from, to, type, n]) {
   const interventions = [{ do: 'drop', from, to, type, n, copy: 0 }];

@@ -17,8 +17,9 @@ export const FAMILY: Family = {
   faultModel: FAULT_MODEL,
   protocols: ['locks', 'lease', 'redis', 'program'],
   guide: {
-    lanes: { Redis: 'lock server' },
+    lanes: { Redis: 'lock server', Replica: 'lock server' },
     steps: {
+      facts: { 'believes number': 'gets token {value}' },
       calls: { move: 'transfer' },
       results: { read: ['returns the lines “{result}”'] },
     },

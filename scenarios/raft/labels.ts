@@ -29,6 +29,10 @@ export const LABELS: DiagramLabels = {
     ],
     release: ['{result.granted=yes}release: ok', '{result.granted=no}release → denied'],
     add: ['{outcome=ok}add {by} → x={result}', '{outcome=ok}x={result}'],
-    read: ['{outcome=ok}read → x={result}', '{outcome=ok}read {result}'],
+    read: [
+      '{outcome=ok}read → x={result}',
+      '{outcome=ok}read {result}',
+      '{outcome=ok}{result=}read → nothing',
+    ],
   },
 };

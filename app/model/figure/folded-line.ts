@@ -1,7 +1,7 @@
 /** The line that says what is folded: "38 messages folded (2 lost): heartbeat, fetch". */
 import { countLarge } from '../../../sim-core/base/format.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getLabelsOfMessage } from './message-labels.ts';
+import { computeLabels, getLabelsOfMessage } from './message-labels.ts';
 import { getList, type Message } from './fold/exchanges.ts';
 
 const MAX_NAMES = 3;
@@ -29,8 +29,7 @@ export function describeFolded(
     const first = request && !drawn.has(request.span.sent) ? request : message;
     // Heartbeats have the type of other messages, but a label of their own.
     const { series, kind } = first;
-    const label =
-      series.length < OFTEN ? kind : getLabelsOfMessage(trace, series[0]!.span.sent).texts.at(-1);
+    const label = series.length < OFTEN ? kind : listLabels(trace, series[0]!.span.sent).at(-1);
     getList(byKind, first.request ? -1 : label).push(first);
   }
   const kinds = [...byKind.values()].sort((a, b) => b.length - a.length);
@@ -49,11 +48,16 @@ function nameKind(trace: Trace, messages: readonly Message[]): string {
   const name = said?.type || type;
   const sends = [...new Set(messages.map(({ series }) => series[0]!.span.sent))];
   if (sends.length > MAX_COMPARED) return name;
-  const labels = sends.map((sent) => getLabelsOfMessage(trace, sent).texts);
+  const labels = sends.map((sent) => listLabels(trace, sent));
   const findShared = (lists: readonly (readonly string[])[]): string | undefined => {
     const shared = lists[0]!.filter((text) => lists.every((list) => list.includes(text)));
     return shared.includes(name) ? name : shared.findLast((text) => /^\p{L}[^,]*$/u.test(text));
   };
   const omitNumbers = (text: string): string => text.replace(/ \S*\d\S*/g, '');
   return findShared(labels) ?? findShared(labels.map((list) => list.map(omitNumbers))) ?? name;
+}
+
+/** The labels of a counterexample's arrows also name receivers, which are no part of a kind. */
+function listLabels(trace: Trace, sent: number): readonly string[] {
+  return (trace.data.isStepwise ? computeLabels : getLabelsOfMessage)(trace, sent).texts;
 }

@@ -84,7 +84,8 @@ export function getLiteralLabels(type: string, body: Json): string[] {
     const kept = ranked.slice(0, ranked.length - omitted);
     return fields.filter((one) => kept.includes(one)).map(({ brief }) => brief);
   });
-  const alone = fields.length === 1 && !/^(?:true|false|null)$/.test(fields[0]!.text);
+  // Without its name, a record's fields would seem to be the message's own.
+  const alone = fields.length === 1 && !/^(?:true|false|null|\{.*:.*)$/.test(fields[0]!.text);
   const forms = [fields.map(({ named }) => named), ...fewer, alone ? [fields[0]!.text] : [], []];
   return [
     ...new Set(forms.map((words) => shorten([type, ...words].join(' '), MAX_LITERAL_LENGTH))),

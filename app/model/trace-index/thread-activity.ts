@@ -35,6 +35,8 @@ export interface BusyInterval {
 /** An interval in which a thread accepted only the input that its state was waiting for. */
 export interface BlockedInterval {
   readonly event: number;
+  /** The event that ends the interval, or -1. */
+  readonly endEvent: number;
   readonly from: number;
   readonly until: number;
   /** The blocking state, or '' if the thread is waiting for capacity on a link. */
@@ -74,27 +76,27 @@ function listBlocks(trace: Trace, blocked: readonly StatusInterval[]): BlockedIn
   const names = trace.data.guide?.words?.states ?? {};
   const changes = blocked.length > 0 ? listMachineChanges(trace.data) : [];
   const steps = changes.map(({ step }) => step);
-  return blocked.flatMap((interval) => {
-    const { event, from, until } = getTimes(trace, interval);
-    const { data, part } = trace.event(event);
-    const later = changes
-      .slice(countUpTo(steps, event), countUpTo(steps, trace.lastBefore(until - 1)))
-      .filter((one) => one.lane === trace.lane(event) && one.part === part)
-      .flatMap(({ step, value }) =>
-        typeof value === 'string' ? { from: trace.at(step), state: value } : [],
-      );
-    return [{ from, state: getStateName(data) }, ...later].map(({ from, state }, index) => {
-      const name = names[state];
-      const times = { from, until: later[index]?.from ?? until };
-      return { event, ...times, state: name ?? state, isNamed: name !== undefined };
-    });
-  });
+  return blocked
+    .flatMap(({ from, until }) => {
+      const { data, part } = trace.event(from);
+      const later = changes
+        .slice(countUpTo(steps, from), until < 0 ? undefined : countUpTo(steps, until))
+        .filter((one) => one.lane === trace.lane(from) && one.part === part)
+        .flatMap(({ step, value }) => (typeof value === 'string' ? { step, state: value } : []));
+      return [{ step: from, state: getStateName(data) }, ...later].map(({ step, state }, index) => {
+        const name = names[state];
+        const endEvent = later[index]?.step ?? until;
+        const times = getTimes(trace, { from: step, until: endEvent });
+        return { ...times, endEvent, state: name ?? state, isNamed: name !== undefined };
+      });
+    })
+    .filter(({ from, until, endEvent }) => from < until || endEvent < 0);
 }
 
 function getTimes(
   trace: Trace,
-  { from, until }: StatusInterval,
-): Omit<BlockedInterval, 'state' | 'isNamed'> {
+  { from, until }: Pick<StatusInterval, 'from' | 'until'>,
+): Omit<BusyInterval, 'type'> {
   return { event: from, from: trace.at(from), until: until < 0 ? trace.ends : trace.at(until) };
 }
 

@@ -200,6 +200,9 @@ function placeLabel(
   const neighbours = findNeighbours(points, front, width);
   const faint =
     front.length > MAX_IMPROVED ? [] : findNeighbours(points, getArrowLayout(drawing).faint, width);
+  const passed = drawing.plot.rows.filter(
+    ({ y }) => (y - points[0]!.y) * (y - points.at(-1)!.y) < 0,
+  );
   const isHurried = front.length > (maxCost > MAX_COST.clear ? MAX_IMPROVED : MAX_IMPROVED / 2);
   for (const fraction of isHurried ? POSITIONS.slice(0, 5) : POSITIONS) {
     const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
@@ -209,6 +212,8 @@ function placeLabel(
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
       let cost = offMiddle + (isOnLine ? onOwnLine : 0);
       if (cost > limit || !placer.isFree(box)) continue;
+      // A label that touches a lane which its arrow only passes would seem to be that lane's.
+      if (passed.some(({ y, half }) => Math.abs(y - spot.y) < half + size)) cost += COST.neighbour;
       const covered = findCovered(drawing, box);
       cost += COVER_COST[covered === 'box' && findLeaderBehind(drawing, box) ? 'leader' : covered];
       if (cost > limit) continue;

@@ -52,7 +52,20 @@ export const drops = {
       .map((group) => ({ pile: group, mark: layOutTile(drawing, group) }));
     for (const { mark } of marks) drawing.placer.block(boxAround(mark, TILE_SIZE, TILE_SIZE));
     if (drawing.furniture === 'bare') return marks.map(({ mark }) => mark);
-    return marks.map(({ pile, mark }) => ({ ...mark, label: placeLabel(drawing, pile, mark) }));
+    const getKey = ({ row, drops }: DropGroup): string => `${row.row} ${drops[0]!.why}`;
+    const named = new Set<string>();
+    return marks.map(({ pile, mark }) => {
+      // One label stands for a lane's single drops with one reason.
+      const key = getKey(pile);
+      const mayCross =
+        pile.drops.length > 1 || pile === groups.findLast((one) => getKey(one) === key);
+      const label =
+        named.has(key) && pile.drops.length === 1
+          ? null
+          : placeLabel(drawing, pile, mark, mayCross);
+      if (label) named.add(key);
+      return { ...mark, label };
+    });
   },
 
   paint(brush: Brush, { drops }: Drops, palette: Palette): void {
@@ -125,11 +138,13 @@ function layOutTile(drawing: Drawing, { row, x, drops: groupDrops }: DropGroup):
 function placeLabel(
   drawing: Drawing,
   { drops: groupDrops }: DropGroup,
-  { x, y }: DropMark,
+  { x, y, hadArrived }: DropMark,
+  mayCross: boolean,
 ): Label | null {
   // An arrow that leaves from the same point is not the dropped message.
   const isBesideArrow = getArrowLayout(drawing).front.some(({ points }) => points[0]?.x === x);
-  const single = isBesideArrow ? 'another message dropped' : 'dropped';
+  const verb = hadArrived ? 'dropped' : 'not sent';
+  const single = isBesideArrow ? `another message ${verb}` : verb;
   const summary = groupDrops.length === 1 ? single : `${groupDrops.length} dropped`;
   const reasons = new Set(groupDrops.map(({ why }) => REASON_LABELS[why] ?? why));
   const spots: readonly LabelAnchor[] = [
@@ -139,7 +154,9 @@ function placeLabel(
   const texts = [`${summary}: ${[...reasons].join(', ')}`, summary];
   const labels = texts.flatMap((text) => spots.map((spot) => ({ ...spot, text })));
   const clear = labels.slice(0, spots.length).filter((one) => !isCrossed(drawing, one, 'words'));
-  return findFirst([...clear, ...labels], (one) => drawing.placer.place(one.text, 'words', one));
+  return findFirst(mayCross ? [...clear, ...labels] : clear, (one) =>
+    drawing.placer.place(one.text, 'words', one),
+  );
 }
 
 const REASON_LABELS: Readonly<Record<string, string>> = {

@@ -192,8 +192,9 @@ function listBlocks(drawing: Drawing): LaneBox<BlockedInterval>[] {
   const { blocks, blockIntervals } = getThreadActivity(drawing.traceIndex);
   return findVisibleIntervals(drawing, blockIntervals).flatMap((number) => {
     const interval = blocks[number]!;
-    const row = interval.from < interval.until && drawing.plot.rowOf(interval.event);
-    return row ? { row, interval, box: intervalBox(drawing, addRim(row), interval) } : [];
+    const row = drawing.plot.rowOf(interval.event);
+    const events = [interval.event, interval.endEvent] as const;
+    return row ? { row, interval, box: intervalBox(drawing, addRim(row), interval, events) } : [];
   });
 }
 

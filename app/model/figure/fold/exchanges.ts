@@ -242,10 +242,20 @@ function linkSeries(
     const link = getSource(sent) * places.length + peer[sent]!;
     const previous = equals.get(link)?.at(-1)?.span.sent ?? sent;
     const isNew = calls.has(handlings[sent]) || countCalls(previous) < countCalls(sent);
-    if (copy === 0 && isNew) equals.delete(link);
+    if (copy === 0 && (isNew || announcesFact(trace, message, handlings))) equals.delete(link);
     message.series = copy > 0 ? [] : getList(equals, link);
     message.series.push(message);
   }
+}
+
+/** A broadcast that follows a fact is about that fact, even if an earlier one reads the same. */
+function announcesFact(trace: Trace, message: Message, handlings: Int32Array): boolean {
+  const first = message.broadcast[0]!.span.sent;
+  return (
+    isBroadcast(message) &&
+    trace.kind(first - 1) === 'fact' &&
+    handlings[first - 1] === handlings[first]
+  );
 }
 
 /** Two tries may differ in a field that no label shows, such as the number of their socket. */

@@ -68,11 +68,11 @@ export function selectOverview(
   }
   const rounds = groupRounds(trace, folding, inside, draft.front);
   for (const retry of listRetries(trace, folding, pinned, inside)) draft.complete([retry]);
-  // The votes that win the last election come before the rest of any round.
-  const vote = inside.findLast((one) => isWinningVote(folding, one));
-  if (vote) draft.add([vote, ...listEarlierVotes(trace, vote)], BUDGETS.begun);
   const begun = rounds.filter((round) => round.some(draft.has));
   for (const round of begun.sort(bySize)) draft.complete(round);
+  // The votes that win the last election come before those that lose another.
+  const vote = inside.findLast((one) => isWinningVote(folding, one));
+  if (vote) draft.add([vote, ...listEarlierVotes(trace, vote)], BUDGETS.begun);
   const results = listResults(trace, folding, rounds, draft);
   for (const round of [...results, ...listElections(trace, folding, rounds)]) {
     if (draft.hasRoom()) draft.complete(round);

@@ -71,9 +71,9 @@ export function countRepeats(
 
 /** Returns a message's labels with their count, from longest to shortest. */
 export function addCount(texts: readonly string[], { times, to, note }: Repeats): string[] {
-  if (note) return [`${texts.at(-1)}, ${note}`];
   const receiver = to === null ? '' : ` to ${to}`;
   const text = texts.at(-1) ?? '';
+  if (note) return [`${text}${receiver}, ${note}`];
   const brief = `${text}${receiver} ×${times}`;
   return text.endsWith('?') ? [brief] : [`${text}, sent${receiver} ${formatTimes(times)}`, brief];
 }

@@ -44,6 +44,8 @@ const CONTEXT = [8, 4, 2] as const;
 const MAX_IN_CONTEXT = 60;
 /** More changes than this are a workload, whose messages the reader does not miss. */
 const MAX_EFFECTS = 8;
+/** A counterexample's frame folds some of its deliveries if it has more than this. */
+const MAX_DELIVERIES = 24;
 
 export function selectMessages(traceIndex: TraceIndex, subject: FrameSubject): MessageSelection {
   const { trace } = traceIndex;
@@ -168,7 +170,12 @@ function select(
   const votes = changing
     .filter(({ until }) => folding.hasNews(until, NEWS.role))
     .flatMap(({ until }) => findKeyMessages(traceIndex, until).filter(isInWindow));
+  // A counterexample needs each of its deliveries.
+  const needed = traceIndex.spans.messages.filter((one) => {
+    return trace.data.isStepwise && one.until >= 0 && isInWindow(one) && !isHandshake(one);
+  });
   const behind = [
+    ...(needed.length <= MAX_DELIVERIES ? needed : []),
     ...wanted,
     ...rest,
     ...changing,

@@ -67,7 +67,7 @@ const HEIGHT = 3;
 /** A box that only adjoins the bar does not push it off the lane. */
 const INSET = 2;
 
-/** Returns the work that handles a drawn message, leads to one, or keeps one waiting. */
+/** Returns the types of work that handle a drawn message, lead to one, or keep one waiting. */
 function selectDelaying(drawing: Drawing, busy: readonly BusyInterval[]): BusyInterval[] {
   const { plot, traceIndex } = drawing;
   const { handlings } = getExchanges(traceIndex);
@@ -77,13 +77,16 @@ function selectDelaying(drawing: Drawing, busy: readonly BusyInterval[]): BusyIn
   const waits = listVisibleWaits(drawing);
   // In a frame or beside a compared run, a lane without its work would seem idle.
   const keepsAll = Boolean(drawing.shown ?? getFigure(traceIndex.trace)?.frame);
-  return busy.filter(({ event, from, until }) => {
+  const delaying = busy.filter(({ event, from, until }) => {
     const isWide = plot.x(until) - plot.x(from) >= MIN_DELAY_WIDTH;
     if (isWide && (keepsAll || inputs.has(handlings[event]))) return true;
     return waits.some(
       ({ wait, row }) => row === plot.rowOf(event) && wait.from < until && from < wait.until,
     );
   });
+  // So would a lane that shows only some of its work of one type.
+  const types = new Set(delaying.map(({ type }) => type));
+  return busy.filter(({ type }) => types.has(type));
 }
 
 /** @param named the kinds of work that each row has labelled so far */
