@@ -128,6 +128,13 @@ const PUBSUB: readonly Correction[] = [
     claims: ['heartbeat-not-sent', 'shutdown-hangs'],
     sentence: 'A crash no longer hides a hung shutdown, and a stopped process owes no heartbeats.',
   },
+  {
+    after: '0.3.0',
+    lessons: ['pubsub/slow-subscriber'],
+    edit: 'steps',
+    claims: ['slow-reader-has-gaps', 'fast-reader-has-gaps'],
+    sentence: 'A message that is still in flight after the last step no longer counts as missed.',
+  },
 ];
 
 const PROXY: readonly Correction[] = [

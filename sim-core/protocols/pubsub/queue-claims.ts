@@ -26,32 +26,41 @@ import {
 
 /**
  * Violated if the subscriber misses a published number. That includes the last numbers, although no
- * later number reveals the gap. If the subscriber crashed, only the numbers up to the last one it
- * received count, and those that the publisher dropped.
+ * later number reveals the gap. If the subscriber crashed or the run was truncated, only the
+ * numbers up to the last one it received count, and those that the publisher dropped.
  */
 export function hasGaps(words: ClaimInfo, reader: NodeId): Claim {
   return checkedAtEnd(
-    createDeliveryClaim(words, [reader], ({ published: all, received, listening, dropped }) => {
-      const published = listDistinct(all);
-      const got = received.get(reader) ?? [];
-      const numbers = new Set(got.map(({ number }) => number));
-      const until = listening.has(reader) ? Infinity : Math.max(0, ...numbers);
-      const isDue = (number: number) => number <= until || dropped.get(reader)?.has(number);
-      const missing = published.filter(({ number }) => isDue(number) && !numbers.has(number));
-      const [first] = missing;
-      if (published.length === 0) return holds('Nothing was published.', 0);
-      if (!first) {
-        if (got.length === 0) return holds(`${reader} crashed before it got a number.`, 0);
-        return holds(
-          `${reader} got ${count(numbers.size, 'number')}, and missed none while it ran.`,
-          got.length,
-        );
-      }
-      const evidence = got.find(({ number }) => first.number < number) ?? got.at(-1);
-      const witness = toWitness([first.event, ...(evidence ? [evidence.event] : [])]);
-      const summary = `${reader} got ${numbers.size} of ${published.length}`;
-      return violated(`${summary}: ${describeMissing(missing)}.`, witness, published.length);
-    }),
+    createDeliveryClaim(
+      words,
+      [reader],
+      ({ published: all, received, listening, dropped }, run) => {
+        const published = listDistinct(all);
+        const got = received.get(reader) ?? [];
+        const numbers = new Set(got.map(({ number }) => number));
+        const until = listening.has(reader) && !run.cut ? Infinity : Math.max(0, ...numbers);
+        const isDue = (number: number) => number <= until || dropped.get(reader)?.has(number);
+        const missing = published.filter(({ number }) => isDue(number) && !numbers.has(number));
+        const [first] = missing;
+        if (published.length === 0) return holds('Nothing was published.', 0);
+        if (!first) {
+          if (listening.has(reader) && numbers.size < published.length)
+            return judgeMissingEvent(
+              `${reader} has got ${numbers.size} of ${published.length}.`,
+              run,
+            );
+          if (got.length === 0) return holds(`${reader} crashed before it got a number.`, 0);
+          return holds(
+            `${reader} got ${count(numbers.size, 'number')}, and missed none while it ran.`,
+            got.length,
+          );
+        }
+        const evidence = got.find(({ number }) => first.number < number) ?? got.at(-1);
+        const witness = toWitness([first.event, ...(evidence ? [evidence.event] : [])]);
+        const summary = `${reader} got ${numbers.size} of ${published.length}`;
+        return violated(`${summary}: ${describeMissing(missing)}.`, witness, published.length);
+      },
+    ),
   );
 }
 
