@@ -343,6 +343,16 @@ it('keeps the round of a lost message in front of the later rounds', () => {
   expect(round.map(({ isBackground }) => isBackground)).toEqual([false, false, false, false]);
 });
 
+it('draws a heartbeat to all of its receivers if it draws it to several', () => {
+  const { arrows, find } = draw(open('raft/replication', 'after-one', 566));
+  const { broadcast } = find(arrows[0].sent);
+  expect(arrows.filter(({ sent }) => broadcast.includes(find(sent)))).toHaveLength(4);
+});
+
+it('shrinks a missed message to one that is dropped, and not to one in flight', () => {
+  expect(draw(openShrunk('pubsub/slow-subscriber', 'drop', 423)).drops).not.toEqual([]);
+});
+
 /** Returns a run in which the user drops one message. */
 function openEdited(scenario, variant, seed, [from, to, type, n]) {
   const interventions = [{ do: 'drop', from, to, type, n, copy: 0 }];

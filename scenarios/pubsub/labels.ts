@@ -12,7 +12,7 @@ export const LABELS: DiagramLabels = {
     receive: [
       '{outcome=ok}receives {result}',
       '{outcome=ok}gets {result}',
-      `${STILL_OPEN}receive stays blocked`,
+      `${STILL_OPEN}receive has not returned`,
       `${STILL_OPEN}blocked`,
     ],
     stop: ['{outcome=ok}{key} stops', '{outcome=fail}{key} does not stop'],

@@ -8,7 +8,7 @@ import { EVENT_KINDS } from '../kernel/event.ts';
 import type { NodeSpec } from '../kernel/part.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import type { NodeInfo, TraceData } from './columns.ts';
-import { Details } from './details.ts';
+import { Details } from './record-details.ts';
 import type { HashCheckpoint } from './fingerprint.ts';
 import {
   bytes,

@@ -148,16 +148,18 @@ function listSources(data: TraceData, holds: readonly HeldValue[]): ValueSource[
       return [isField ? `${held.part}/${held.path[0]}/${held.name}` : String(index), held];
     }),
   );
-  for (const { node, part, field, name } of data.claimReads ?? []) {
+  const { claimReads = [], isStepwise } = data;
+  // A claim about one field may stop at the first node. Its peers would seem to lack the value.
+  const addsPeers = !isStepwise && new Set(claimReads.map(({ field }) => field)).size === 1;
+  for (const { node, part, field, name } of claimReads) {
     const key = `${part}/${field}/${name}`;
     const known = sources.get(key) ?? { name, part, path: [field], nodes: [] };
-    // A peer without the value would seem to be in another state. A counterexample stays minimal.
     const group = data.nodes.find((one) => one.name === node)?.group;
     const peers = data.nodes.filter((one) => one.group === group).map((one) => one.name);
     sources.set(key, {
       ...known,
       isRead: true,
-      ...(known.nodes && { nodes: [...known.nodes, ...(data.isStepwise ? [node] : peers)] }),
+      ...(known.nodes && { nodes: [...known.nodes, ...(addsPeers ? peers : [node])] }),
     });
   }
   return [...sources.values()];

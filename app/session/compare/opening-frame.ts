@@ -41,9 +41,10 @@ export function findOpeningFrame(pair: RunPair): number | null {
   const frames = getPairedFrames(pair);
   const differing = frames
     .slice(isDecisive ? deciding - 1 : 0)
-    .filter((frame) => frame.sentences.some(isOwn) && (isDecisive || hasDiverged(pair, frame)));
+    .filter(({ sentences }) => sentences.some(isOwn));
   // The first frame only sets the scene.
-  const isTelling = (frame: PairedFrame): boolean => frame !== frames[0] && drawsBoth(pair, frame);
+  const isTelling = (frame: PairedFrame): boolean =>
+    frame !== frames[0] && hasDiverged(pair, frame) && drawsBoth(pair, frame);
   const chosen = isDecisive ? differing[0] : (differing.find(isTelling) ?? differing.at(-1));
   return chosen ? frames.indexOf(chosen) + 1 : deciding;
 }

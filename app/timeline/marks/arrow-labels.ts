@@ -41,7 +41,7 @@ const COST = {
   onOwnLine: 6,
   offMiddle: 6,
   neighbour: 4,
-  onFaint: 12,
+  onFaint: 15,
   crossing: 20,
   onStub: 26,
 } as const;

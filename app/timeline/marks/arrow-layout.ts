@@ -77,7 +77,7 @@ export function getArrowLayout(drawing: Drawing): ArrowLayout {
     const { arrows: messages, total } = layOutMessages(drawing);
     const { isFigure } = getFocus(drawing);
     const straight = [...messages, ...layOutCalls(drawing)];
-    const arrows = noteFolded(drawing, isFigure ? addDetours(straight) : straight);
+    const arrows = noteFolded(drawing, isFigure ? addDetours(drawing, straight) : straight);
     const front = arrows.filter(isInFront);
     const isRecording = drawing.traceIndex.trace.data.annotations !== undefined;
     const isFew =
@@ -90,8 +90,12 @@ export function getArrowLayout(drawing: Drawing): ArrowLayout {
   });
 }
 
-function addDetours(arrows: readonly ArrowMark[]): ArrowMark[] {
+function addDetours({ plot, traceIndex }: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] {
   const ends = arrows.filter(isInFront).flatMap(({ points }) => points);
+  for (const event of traceIndex.outages.flatMap(({ events }) => events)) {
+    const row = event >= 0 && plot.rowOf(event);
+    if (row) ends.push({ x: plot.xOf(event), y: row.y });
+  }
   return arrows.map((arrow) => ({ ...arrow, points: avoidEnds(arrow.points, ends) }));
 }
 

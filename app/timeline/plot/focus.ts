@@ -30,6 +30,8 @@ export interface Focus {
 const MAX_UNFOLDED = { run: 30, recording: 200 } as const;
 /** A view is a close-up if the figure is this many times as wide. */
 const CLOSE_UP = 2;
+/** A view may reach this many pixels beyond a figure, and still be that figure. */
+const MARGIN = 50;
 /** A plot of fewer pixels has this share of a figure's room. */
 const NARROW = { width: 480, room: 0.5 } as const;
 
@@ -82,7 +84,10 @@ function computeFocus(drawing: Drawing): Focus {
   const chosen = [...lit, ...findAll([...near, ...faint]).flatMap(({ broadcast }) => broadcast)];
   const isFolded = (message: Message): boolean => getDepth(message) === 'folded';
   const [from, until] = [Math.max(0, plot.view.from), Math.min(trace.ends, plot.view.until)];
-  const isFigure = isFolding && !!window && window.from - 1 <= from && until <= window.until + 1;
+  const isFigure =
+    isFolding &&
+    !!window &&
+    Math.max(plot.x(window.from) - plot.x(from), plot.x(until) - plot.x(window.until)) <= MARGIN;
   return { folding, key, chosen, isFolding, isFigure, getDepth, isFolded };
 }
 

@@ -98,6 +98,15 @@ export function selectOverview(
     const causes = draft.listCauses().filter((one) => !one.request && !isTransport(trace, one));
     if (causes.some((cause) => round.includes(cause))) draft.complete(round);
   }
+  // A heartbeat to some of its receivers would seem to skip the others.
+  for (const { broadcast } of [...draft.front].filter((one) => !isTransport(trace, one))) {
+    const rest = broadcast.filter((one) => !draft.has(one));
+    if (broadcast.length - rest.length > 1)
+      draft.complete(
+        rest.flatMap((one) => [one, ...one.sequels]),
+        BUDGETS.whole,
+      );
+  }
   return { window, key, near: toSends(draft.front), faint: toSends(draft.faint) };
 }
 

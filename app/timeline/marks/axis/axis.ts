@@ -123,10 +123,11 @@ function addTick(plot: Plot, ticks: Tick[], tick: Tick): void {
   if (tick.x - before >= needed && tick.x + labelWidth / 2 <= plot.width) ticks.push(tick);
 }
 
-/** True if the tick's label would overlap a break's label. */
+/** True if the tick's label would overlap a break's label, or lie within the break. */
 function isUnderBreak(breaks: readonly BreakMark[], { x, text }: Tick): boolean {
   const reach = textWidth(text, 'words') / 2 + 10;
-  return breaks.some(({ label }) => {
+  return breaks.some(({ label, left, right }) => {
+    if (left + 1 < x && x < right - 1) return true;
     return label && Math.abs(label.x - x) < reach + textWidth(label.text, 'words') / 2;
   });
 }

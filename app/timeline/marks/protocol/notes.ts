@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { drawLabel, type Brush } from '../../../model/canvas/brush.ts';
 import { OPACITY, type Emphasis } from '../../../model/canvas/emphasis.ts';
-import type { Label } from '../../../model/canvas/geometry.ts';
+import type { Label, Point } from '../../../model/canvas/geometry.ts';
 import { findFirst } from '../../../model/canvas/label-placer.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
@@ -47,7 +47,9 @@ export const notes = {
       const [text, color] = describeNote(trace.event(event));
       const spots = OFFSETS.flatMap((offset) => {
         const place = { x: plot.xOf(event), y: row.y + Math.sign(offset) * row.half + offset };
-        return ALIGNS.map((align): Label => ({ text: shorten(text, MAX_LENGTH), ...place, align }));
+        const brief = shorten(text, MAX_LENGTH);
+        if (trace.type(event) === 'marked') return listMarkSpots(brief, place);
+        return ALIGNS.map((align): Label => ({ text: brief, ...place, align }));
       });
       const clear = spots.filter((spot) => !isCrossed(drawing, spot, 'words'));
       const label = findFirst([...clear, ...spots], (spot) =>
@@ -76,8 +78,18 @@ function isShown(drawing: Drawing, event: number): boolean {
   return trace.type(event) !== 'marked' || getDrawings(trace).items.length === 0;
 }
 
+const DIAMOND_HALF = 6;
+
+/** The diamond stands at the mark's moment, with the text on either side. */
+function listMarkSpots(text: string, { x, y }: Point): Label[] {
+  return [
+    { text: `◆ ${text}`, x: x - DIAMOND_HALF, y, align: 'left' },
+    { text: `${text} ◆`, x: x + DIAMOND_HALF, y, align: 'right' },
+  ];
+}
+
 function describeNote({ kind, type, data }: TraceEvent): readonly [string, NoteMark['color']] {
   const { label, error } = getFields(data);
   if (kind === 'note') return [String(data), 'soft'];
-  return type === 'failed' ? [String(error), 'bad'] : [`◆ ${String(label)}`, 'ink'];
+  return type === 'failed' ? [String(error), 'bad'] : [String(label), 'ink'];
 }
