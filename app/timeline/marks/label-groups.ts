@@ -34,13 +34,7 @@ export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): Labe
     ...witnesses,
     ...(getFigure(trace)?.frame?.evidence ?? []),
   ];
-  const evidence = new Set(
-    events.map((event) => {
-      const start = handlings[event] ?? 0;
-      // A server may finish its work on a message in a timer.
-      return find(event) ?? find(start) ?? find(handlings[trace.cause(start)] ?? -1);
-    }),
-  );
+  const evidence = new Set(events.map((event) => find(event) ?? find(handlings[event] ?? -1)));
   const getText = ({ span }: Message) => getLabelsOfMessage(trace, span.sent).texts[0];
   const findFirstOfGroup = (message: Message): Message => {
     const { cause, request, span } = message;

@@ -98,15 +98,7 @@ export function selectOverview(
     const causes = draft.listCauses().filter((one) => !one.request && !isTransport(trace, one));
     if (causes.some((cause) => round.includes(cause))) draft.complete(round);
   }
-  // A heartbeat to some of its receivers would seem to skip the others.
-  for (const { broadcast } of [...draft.front].filter((one) => !isTransport(trace, one))) {
-    const rest = broadcast.filter((one) => !draft.has(one));
-    if (broadcast.length - rest.length > 1)
-      draft.complete(
-        rest.flatMap((one) => [one, ...one.sequels]),
-        BUDGETS.whole,
-      );
-  }
+  completeBroadcasts(trace, draft);
   return { window, key, near: toSends(draft.front), faint: toSends(draft.faint) };
 }
 
@@ -284,6 +276,15 @@ function addLastRounds(
   for (const some of [effects, alike, onward, draft.front.size <= MIN_ARROWS ? rest : []]) {
     if (some.flat().length > MAX_LAST_MESSAGES || !draft.hasRoom()) continue;
     for (const round of some) draft.complete(round, BUDGETS.whole);
+  }
+}
+
+/** A heartbeat to some of its receivers would seem to skip the others. */
+function completeBroadcasts(trace: Trace, draft: Draft): void {
+  for (const { broadcast } of [...draft.front].filter((one) => !isTransport(trace, one))) {
+    if (broadcast.filter(draft.has).length < 2) continue;
+    const rest = broadcast.flatMap((one) => (draft.has(one) ? [] : [one, ...one.sequels]));
+    draft.complete(rest, BUDGETS.whole);
   }
 }
 

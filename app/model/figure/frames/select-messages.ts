@@ -138,9 +138,11 @@ function select(
   const listCauses = (messages: Iterable<MessageSpan>): MessageSpan[] =>
     listCausesIn(traceIndex, messages, isInWindow);
   const wanted = required.filter(isInWindow);
-  const key = wanted.filter((message) =>
-    add([message], trace.data.isStepwise && isHandshake(message) ? TRANSPORT_BUDGET : KEY_BUDGET),
-  );
+  const key = wanted.filter((message) => {
+    if (!trace.data.isStepwise || !isHandshake(message)) return add([message], KEY_BUDGET);
+    // The stubs of handshakes would cross the other arrows, so they stay faint.
+    return (message.until >= 0 || front.size === 0) && add([message], TRANSPORT_BUDGET);
+  });
   // A cause from before the window lacks its own cause, and stays faint unless it was delayed.
   const isRecent = (one: MessageSpan): boolean => !isPast(one) && trace.at(one.sent) >= from;
   add(listCauses(key).filter(({ delays }) => delays.length > 0));
