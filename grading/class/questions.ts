@@ -3,12 +3,12 @@ import { COURSES } from '../../scenarios/courses/all.ts';
 import { compareNames } from '../../sim-core/base/names.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
-import { findProtocolAnswer, findStepAnswer } from '../../sim-core/teaching/match-step.ts';
 import { asksQuestion, fullName, type Pack, type Step } from '../../sim-core/teaching/pack.ts';
 import { getQuestionId, type Student } from '../downloads/list-students.ts';
 import type { ClassAssignment } from './assignments.ts';
 import type { GradedQuestion } from './graded-class.ts';
 import type { GradingLibrary } from './request.ts';
+import { findProtocolAnswer, findStepAnswer } from '../../sim-core/teaching/step-answers.ts';
 
 export type Question = AnswerQuestion | ClassAssignment;
 

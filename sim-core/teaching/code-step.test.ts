@@ -6,11 +6,11 @@ import { joinSource } from '../spec/protocol-source.ts';
 import { parseLink } from '../spec/schema.ts';
 import { toLessonAnswer, type ProtocolAnswer } from './answer.ts';
 import { writeAssignmentLink, writeProtocolLink } from './code-step.ts';
-import { findCodeAnswer, findProtocolAnswer } from './match-step.ts';
 import { writePack, writePackForLink, writeStepLink, type Pack } from './pack.ts';
 import { readAnswers } from './read-answers.ts';
 import { readPack } from './read-pack.ts';
 import { writeAnswers } from './submission.ts';
+import { findCodeAnswer, findProtocolAnswer } from './step-answers.ts';
 
 const WHOLE = 'before();\n// BEGIN SOLUTION: add\nsecret();\n// END SOLUTION\n';
 const COPY = 'before();\n// Your code: add\n';

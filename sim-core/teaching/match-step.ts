@@ -1,19 +1,16 @@
 /**
- * Matching of runs and answers to course steps. A course may use a lesson several times with
- * different variants, seeds or parameters, and each such step is answered separately.
+ * Matching of runs to course steps. A course may use a lesson several times with
+ * different variants, seeds or parameters.
  */
-import { canonical } from '../base/json.ts';
 import type { LessonCard } from '../lesson/lesson.ts';
 import type { RunSpec } from '../spec/spec.ts';
-import type { CodeAnswer, LessonAnswer, ProtocolAnswer, StudentAnswer } from './answer.ts';
-import { fullName, isView, type AssignmentStep, type LessonStep, type Pack } from './pack.ts';
-import type { ProtocolStep, Step } from './pack.ts';
+import type { LessonStep } from './pack.ts';
 
 /** The run fields of a step. Omitted fields take the lesson's defaults. */
 export type StepRun = Pick<LessonStep, 'variant' | 'seed' | 'parameters'>;
 type RunIdentity = Pick<RunSpec, 'variant' | 'seed' | 'parameters'>;
 
-type LessonDefaults = Pick<LessonCard, 'variants' | 'seed' | 'parameters'>;
+export type LessonDefaults = Pick<LessonCard, 'variants' | 'seed' | 'parameters'>;
 
 /**
  * Lists the steps that best match a run. A run that was changed after it was opened still belongs
@@ -31,40 +28,6 @@ export function listNearestSteps<One>(
   return steps.filter((_, index) => fits[index] === best);
 }
 
-/** Returns the answer to this step, ignoring answers to other steps with the same lesson. */
-export function findStepAnswer(
-  step: LessonStep,
-  steps: readonly Step[],
-  lesson: LessonDefaults,
-  answers: readonly StudentAnswer[],
-): LessonAnswer | null {
-  const lessonSteps = steps.flatMap((one) =>
-    'lesson' in one && one.lesson === step.lesson && (one === step || !isView(one)) ? [one] : [],
-  );
-  const stepRun = resolveRun(step, lesson);
-  const candidates = answers.flatMap((answer) => {
-    if (!('lesson' in answer) || answer.lesson !== step.lesson) return [];
-    const matchingSteps = lessonSteps.filter((one) => matchesStep(answer, one, lesson));
-    const [nearest] = listNearestSteps(matchingSteps, (one) => one, answer, lesson);
-    // If a course has the same step twice, one answer counts for both.
-    const isForThisStep = nearest && canonical(resolveRun(nearest, lesson)) === canonical(stepRun);
-    return isForThisStep ? [{ answer, fit: scoreMatch(stepRun, answer) }] : [];
-  });
-  const best = Math.max(...candidates.map(({ fit }) => fit));
-  return candidates.findLast(({ fit }) => fit === best)?.answer ?? null;
-}
-
-/** Returns the first answer about a run with the variant, seed and parameters of the step. */
-export function findProtocolAnswer(
-  pack: Pick<Pack, 'id'>,
-  step: ProtocolStep,
-  answers: readonly StudentAnswer[],
-): ProtocolAnswer | null {
-  const name = fullName(pack, step);
-  const own = answers.filter((one) => 'protocol' in one);
-  return own.find((one) => one.protocol === name && matchesProtocolStep(one, step)) ?? null;
-}
-
 /** Only the code knows the defaults, and a run omits the parameters that have them. */
 export function matchesProtocolStep(run: RunIdentity, step: StepRun): boolean {
   const { variant = run.variant, seed = run.seed, parameters = {} } = step;
@@ -72,17 +35,7 @@ export function matchesProtocolStep(run: RunIdentity, step: StepRun): boolean {
   return variant === run.variant && seed === run.seed && !Object.entries(parameters).some(differs);
 }
 
-export function findCodeAnswer(
-  pack: Pick<Pack, 'id'>,
-  step: AssignmentStep,
-  answers: readonly StudentAnswer[],
-): CodeAnswer | null {
-  const name = fullName(pack, step);
-  const code = answers.filter((one) => 'assignment' in one);
-  return code.findLast((one) => one.assignment === name) ?? null;
-}
-
-function resolveRun(
+export function resolveRun(
   { variant, seed, parameters = {} }: StepRun,
   lesson: LessonDefaults,
 ): RunIdentity {
@@ -103,7 +56,7 @@ export function matchesStep(run: RunIdentity, step: StepRun, lesson: LessonDefau
 }
 
 /** Scores a match by variant first, then by seed, then by the number of matching parameters. */
-function scoreMatch(step: RunIdentity, run: RunIdentity): number {
+export function scoreMatch(step: RunIdentity, run: RunIdentity): number {
   const parameterScore = hasAll(run, step) ? 1 + Object.keys(step.parameters).length : 0;
   return (
     10_000 * Number(step.variant === run.variant) +

@@ -1,14 +1,14 @@
 /** Course progress. Matches stored answers to the steps of a course. */
 import { CARDS } from '../../../scenarios/cards.ts';
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import { fullName, isView, type Pack, type Step } from '../../../sim-core/teaching/pack.ts';
+import { toViewKey } from '../../session/courses/opened-views.ts';
+import { getStepTarget } from '../../session/courses/targets.ts';
 import {
   findCodeAnswer,
   findProtocolAnswer,
   findStepAnswer,
-} from '../../../sim-core/teaching/match-step.ts';
-import { fullName, isView, type Pack, type Step } from '../../../sim-core/teaching/pack.ts';
-import { toViewKey } from '../../session/courses/opened-views.ts';
-import { getStepTarget } from '../../session/courses/targets.ts';
+} from '../../../sim-core/teaching/step-answers.ts';
 
 export function isAnswered(step: Step, pack: Pack, answers: readonly StudentAnswer[]): boolean {
   return findAnswer(step, pack, answers) !== null;
