@@ -6,7 +6,7 @@ import timeline from './timeline.module.css';
 
 export interface CaptionProps {
   /** Says what the diagram leaves out. It follows the control that shows everything. */
-  readonly note: string | undefined;
+  readonly note?: string | undefined;
   readonly legend: ReactNode;
   readonly children: ReactNode;
 }
@@ -15,13 +15,18 @@ export function Caption({ note, legend, children }: CaptionProps) {
   return (
     <figcaption className={styles.caption}>
       {children}
-      {note && (
-        <p className={styles.note} title={note}>
-          {note}
-        </p>
-      )}
+      <Note text={note} />
       {legend}
     </figcaption>
+  );
+}
+
+export function Note({ text }: { readonly text: string | undefined }) {
+  if (!text) return null;
+  return (
+    <p className={styles.note} title={text}>
+      {text}
+    </p>
   );
 }
 

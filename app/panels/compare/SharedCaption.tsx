@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { HALVES, type HalfName } from '../../session/compare/pair.ts';
 import { arrange, player } from '../../session/player.ts';
 import { showAllLanes } from '../../timeline/arranging/arranging.ts';
-import { Caption, HiddenNote } from '../../timeline/Caption.tsx';
+import { Caption, HiddenNote, Note } from '../../timeline/Caption.tsx';
 import { useLegend, type DiagramLegendProps } from '../../timeline/DiagramLegend.tsx';
 import { Legend, type LegendProps } from '../../timeline/Legend.tsx';
 import { mergeLegends, type LegendItem } from '../../timeline/legend.ts';
@@ -57,25 +57,22 @@ export function SharedCaption({ looked, children }: SharedCaptionProps) {
     </>
   );
   return (
-    <Caption note={joinNotes(halves.map(({ scene }) => scene.leftOut))} legend={legend}>
+    <Caption legend={legend}>
       <HiddenNote
         lanes={Math.max(0, ...halves.map(({ scene }) => scene.plot.hidden.length))}
         onShow={() => lanes && player.setState(arrange(showAllLanes(lanes)))}
       />
       <ShowAllToggle />
+      {listNotes(halves.map(({ scene }) => scene.leftOut)).map((text) => (
+        <Note key={text} text={text} />
+      ))}
     </Caption>
   );
 }
 
-const MAX_NOTE_LENGTH = 110;
-
-/** "Above, 605 messages folded: heartbeat · Below, 12 messages folded: fetch" */
-function joinNotes(lines: readonly string[]): string {
-  const notes = lines.map((line) => line.charAt(0).toLowerCase() + line.slice(1));
-  if (notes.every((note) => note === notes[0])) return notes[0] ? `In each run, ${notes[0]}` : '';
-  const line = notes
-    .flatMap((note, half) => (note ? `${half === 0 ? 'Above' : 'Below'}, ${note}` : []))
-    .join(' · ');
-  // The first run's kinds of messages must not push the second run's count out of the line.
-  return line.length > MAX_NOTE_LENGTH ? line.replace(/(: [^,;·]+), [^;·]*[^;· ]/g, '$1, …') : line;
+/** Each run has its own note, so that a long one cannot push the other out of the line. */
+function listNotes(lines: readonly string[]): string[] {
+  const notes = [...new Set(lines)].map((line) => line.charAt(0).toLowerCase() + line.slice(1));
+  const places = notes.length === 1 ? ['In each run'] : ['Above', 'Below'];
+  return notes.flatMap((note, half) => (note ? `${places[half]}, ${note}` : []));
 }

@@ -12,7 +12,7 @@ import type { HalfName, RunPair } from '../../session/compare/pair.ts';
 import type { PairedFrame } from '../../session/compare/paired-frames.ts';
 import { createHalfScale } from '../../session/compare/shared-time-scale.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { addCounterparts, findCounterparts } from './counterparts.ts';
+import { addSharedMessages, findSharedMessages } from './shared-messages.ts';
 
 export interface OpenHalf {
   readonly frame: OpenFrame;
@@ -54,11 +54,11 @@ export function openPairedFrame(
 
 function shareMessages(from: OpenFrame, to: OpenFrame): void {
   const [source, own] = [getFigure(from.trace)!, getFigure(to.trace)!];
-  const near = new Set([...own.near, ...findCounterparts(to, from.trace, source.near)]);
-  const flying = findCounterparts(to, from.trace, source.frame!.inFlight);
+  const near = new Set([...own.near, ...findSharedMessages(to, from.trace, source.near)]);
+  const flying = findSharedMessages(to, from.trace, source.frame!.inFlight);
   const frame = { ...own.frame!, inFlight: new Set([...own.frame!.inFlight, ...flying]) };
   const selection = { ...own, frame, near };
-  const { faint } = addCounterparts({ ...to, selection }, { ...from, selection: source });
+  const { faint } = addSharedMessages({ ...to, selection }, { ...from, selection: source });
   setFigure(to.trace, () => ({ ...selection, faint }));
 }
 

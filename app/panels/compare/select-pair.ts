@@ -11,7 +11,7 @@ import { listNamedEvents } from './describe-divergence.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { listUnusedLanes } from '../../model/figure/unused-lanes.ts';
 import { alignLanes } from './arrange-pair.ts';
-import { addCounterparts } from './counterparts.ts';
+import { addSharedMessages } from './shared-messages.ts';
 
 /** A compared diagram's share of a full-size one. */
 const ROOM = 0.75;
@@ -25,8 +25,8 @@ export function getHalfSelection(pair: RunPair, half: HalfName): Selection {
     const upper = { ...pair.upper, selection: selectOwn(pair, 'upper') };
     const lower = { ...pair.lower, selection: selectOwn(pair, 'lower') };
     return addUnusedLanes(pair, {
-      upper: addCounterparts(upper, lower),
-      lower: addCounterparts(lower, upper),
+      upper: addSharedMessages(upper, lower),
+      lower: addSharedMessages(lower, upper),
     });
   })[half];
 }

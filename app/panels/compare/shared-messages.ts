@@ -13,7 +13,7 @@ interface DrawnRun extends Pick<FigureSource, 'trace' | 'spans'> {
 }
 
 /** Returns the sends of a run's messages that match those of the other run, with their requests. */
-export function findCounterparts(
+export function findSharedMessages(
   { trace, spans }: Pick<FigureSource, 'trace' | 'spans'>,
   other: Trace,
   sends: Iterable<number>,
@@ -26,10 +26,10 @@ export function findCounterparts(
 }
 
 /** Returns a run's selection, with the messages that the other run draws. */
-export function addCounterparts(own: DrawnRun, { trace, selection }: DrawnRun): Selection {
+export function addSharedMessages(own: DrawnRun, { trace, selection }: DrawnRun): Selection {
   const { near, faint } = own.selection;
-  const counterparts = findCounterparts(own, trace, [...selection.near, ...selection.faint]);
-  const all = [...faint, ...counterparts];
+  const shared = findSharedMessages(own, trace, [...selection.near, ...selection.faint]);
+  const all = [...faint, ...shared];
   return { ...own.selection, faint: new Set(all.filter((sent) => !near.has(sent))) };
 }
 
