@@ -139,7 +139,7 @@ function getCaption({ traceIndex: { trace } }: Drawing, step: Step): string | un
   const { frame, steps } = getFigure(trace)!;
   if (authored !== undefined || frame || isAboutClaim || isEdit) return label;
   const captioned = steps.filter((one) => {
-    return one.label && !/^Receives | …$/.test(one.label) && trace.type(one.event) !== 'drawn';
+    return one.label && !one.isLabelWeak && trace.type(one.event) !== 'drawn';
   });
   const isOnLane =
     trace.kind(event) === 'end'

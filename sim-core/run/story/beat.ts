@@ -11,6 +11,8 @@ export interface LocatedBeat {
   readonly event: number;
   /** Caption in the diagram. */
   readonly label?: string;
+  /** Set if a generated caption is cut off, or only repeats the label of an arrow. */
+  readonly isLabelWeak?: true;
   /** True if the beat states a verdict. */
   readonly isAboutClaim?: boolean;
   /** True if the beat tells one of the user's edits. */
@@ -36,14 +38,19 @@ export interface WatchedRun {
 export interface Wording {
   readonly sentence: string;
   readonly label: string;
+  /** True if the caption says no more than the label of the event's arrow. */
+  readonly repeatsArrow?: boolean;
 }
 
 export const WHOLE_RUN = -1;
 
 const MAX_LABEL_LENGTH = 40;
+const ELLIPSIS = ' …';
 
-export function toBeat(event: number, { sentence, label }: Wording): LocatedBeat {
-  return { event, text: `${sentence}.`, label: toLabel(label) };
+export function toBeat(event: number, wording: Wording): LocatedBeat {
+  const label = toLabel(wording.label);
+  const isWeak = wording.repeatsArrow || label.endsWith(ELLIPSIS);
+  return { event, text: `${wording.sentence}.`, label, ...(isWeak && { isLabelWeak: true }) };
 }
 
 export function fitsLabel(words: string): boolean {
@@ -57,7 +64,7 @@ export function toLabel(words: string): string {
   }, words);
   if (fitsLabel(brief)) return brief;
   const space = brief.lastIndexOf(' ', MAX_LABEL_LENGTH - 2);
-  return `${brief.slice(0, space > 0 ? space : MAX_LABEL_LENGTH - 2)} …`;
+  return `${brief.slice(0, space > 0 ? space : MAX_LABEL_LENGTH - 2)}${ELLIPSIS}`;
 }
 
 /** A lane names the actor, so the caption has only the action. */

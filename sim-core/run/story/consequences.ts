@@ -255,11 +255,9 @@ function tellInstead(runs: Comparison, now: Milestone, was: Milestone, remark = 
 
 function tell({ trace }: Comparison, pair: Pair, ending = ''): Consequence {
   const { index } = pair.now.event;
-  const { sentence = '', label = '' } = describeEvent(trace, index) ?? {};
-  return {
-    ...pair,
-    beat: toBeat(index, { sentence: `${describeCall(trace, pair) ?? sentence}${ending}`, label }),
-  };
+  const wording = describeEvent(trace, index) ?? { sentence: '', label: '' };
+  const sentence = `${describeCall(trace, pair) ?? wording.sentence}${ending}`;
+  return { ...pair, beat: toBeat(index, { ...wording, sentence }) };
 }
 
 /** The name must also identify the operation in the other run. */

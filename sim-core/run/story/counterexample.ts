@@ -5,7 +5,7 @@ import type { Trace } from '../../trace/trace.ts';
 import { describeStepUntil } from '../describe-steps.ts';
 import { extractSteps } from '../extract-steps.ts';
 import { isFaultStep } from '../witness-steps.ts';
-import { addClause, toLabel, WHOLE_RUN, type LocatedBeat } from './beat.ts';
+import { addClause, toBeat, WHOLE_RUN, type LocatedBeat } from './beat.ts';
 import { describeEvent } from './event-sentences.ts';
 import { labelVerdict, stateVerdict, type TonedVerdict } from './verdicts.ts';
 
@@ -32,14 +32,14 @@ export function tellSteps(
     const hasNews = own !== undefined && !lasso && !['step', 'deliver'].includes(trace.kind(own));
     const decisive = isFault ? step.event : hasNews ? own : undefined;
     const label = decisive === undefined ? undefined : describeEvent(trace, decisive)?.label;
-    return { event: step.event, text: `${describeStepUntil(trace, step, next)}.`, label, isFault };
+    return { event: step.event, sentence: describeStepUntil(trace, step, next), label, isFault };
   });
   const labelled = told.filter(({ label }) => label !== undefined);
   const captioned = [...labelled.filter((one) => !one.isFault), ...labelled.filter(isFaultBeat)];
   const beats = told.map((one): LocatedBeat => {
-    const { event, text, label } = one;
+    const { event, sentence, label } = one;
     const hasCaption = label !== undefined && captioned.slice(-MAX_CAPTIONS).includes(one);
-    return { event, text, ...(hasCaption && { label: toLabel(label) }) };
+    return hasCaption ? toBeat(event, { sentence, label }) : { event, text: `${sentence}.` };
   });
   if (!verdict) return beats;
   if (verdict.lasso) return markLoop(beats, verdict.lasso.from);

@@ -107,7 +107,11 @@ function describeTransfer(trace: Trace, event: DisplayEvent): Wording {
   const action = `${isSend ? 'sends' : 'receives'} ${message}`;
   const peer = event.threads?.other || event.peer;
   const route = peer === actor ? '' : ` ${isSend ? 'to' : 'from'} ${peer}`;
-  return { sentence: `${actor} ${action}${route}`, label: capitalise(action) };
+  return {
+    sentence: `${actor} ${action}${route}`,
+    label: capitalise(action),
+    repeatsArrow: !isSend,
+  };
 }
 
 function wordFate(trace: Trace, event: DisplayEvent): Wording {

@@ -119,5 +119,5 @@ export function fillOutline(telling: Telling, verdict?: TonedVerdict): void {
 }
 
 function tellStep(trace: Trace, event: number, sentence: string): LocatedBeat {
-  return toBeat(event, { sentence, label: describeEvent(trace, event)?.label ?? sentence });
+  return toBeat(event, { label: sentence, ...describeEvent(trace, event), sentence });
 }
