@@ -16,6 +16,7 @@ import { findDecidingStep } from '../model/run/opening-step.ts';
 import { layOutLaneLogs } from './logs/lane-logs.ts';
 import { listHighlighted } from '../model/trace-index/drawings.ts';
 import { findMarkedEvent } from '../../sim-core/run/story/marked-event.ts';
+import { computeSpans } from '../../sim-core/trace/spans.ts';
 
 const FIGURE_8 = { scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 12 };
 
@@ -211,7 +212,7 @@ it('draws the hops between a request and its reply', () => {
   const hops = arrows
     .map(({ sent }) => trace.event(sent))
     .filter(({ type }) => type === 'kvs.relaycommit');
-  expect(hops.map(({ node }) => node).sort()).toEqual(['rank1', 'rank3']);
+  expect(hops.map(({ node }) => node).sort()).toEqual(['rank1', 'rank2', 'rank3']);
 });
 
 it('draws the retry that has the effect of a dropped message', () => {
@@ -351,6 +352,36 @@ it('draws a heartbeat to all of its receivers if it draws it to several', () => 
 
 it('shrinks a missed message to one that is dropped, and not to one in flight', () => {
   expect(draw(openShrunk('pubsub/slow-subscriber', 'drop', 423)).drops).not.toEqual([]);
+});
+
+it('labels a periodic check that misses a reply, but not the clients’ pauses', () => {
+  const { timeouts } = draw(openShrunk('store/one-copy', 'one-copy', 3099));
+  const texts = timeouts.map(({ text }) => text);
+  expect(texts).toContain('timeout: no reply from N1');
+  for (const text of texts) expect(text).toMatch(/^timeout: no reply from N\d$/);
+});
+
+it('labels the timeout behind a bug, although its step has a caption', () => {
+  const { timeouts } = draw(open('ring/false-suspicion', 'drop', 3));
+  expect(timeouts.map(({ text }) => text)).toEqual(['timeout: no reply from A']);
+});
+
+it('does not count the stubs before a frame as folded', () => {
+  const { leftOut, trace, plot } = drawFrames(
+    openShrunk('raft/expired-session', 'a-new-session', 3896),
+  ).at(-1);
+  const stubs = computeSpans(trace).messages.filter(({ until }) => until < 0);
+  expect(trace.at(stubs[0].sent)).toBeLessThan(plot.visible.from);
+  expect(leftOut).toBe('');
+});
+
+it.each([
+  ['rpc/reconnect', 'correlated', 2, ['request 2', 'then request 3']],
+  ['proxy/rejoin', 'cache', 1, ['task 2', 'then task 3', 'then task 4']],
+])('orders the labels on one line in %s from the top down', (id, variant, seed, texts) => {
+  const labels = draw(open(id, variant, seed)).arrows.flatMap(({ label }) => label ?? []);
+  const fromTop = labels.sort((a, b) => a.y - b.y).map(({ text }) => text);
+  expect(fromTop.filter((text) => texts.includes(text))).toEqual(texts);
 });
 
 /** Returns a run in which the user drops one message. */

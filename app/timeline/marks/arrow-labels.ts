@@ -26,7 +26,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { getArrowLayout, isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 import { bars } from './bars.ts';
 import { isCrossed } from './clear-spots.ts';
-import { groupLabels } from './label-groups.ts';
+import { groupLabels, type LabelGroups, type Turn } from './label-groups.ts';
 import { findCovered, showsDetails } from './lane-boxes.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { addCount } from '../../model/figure/fold/repeats.ts';
@@ -62,12 +62,17 @@ const MAX_IMPROVED = 60;
 
 /** Returns the arrows with their labels, and with the reasons for their losses and delays. */
 export function labelArrows(drawing: Drawing, layout: ArrowLayout): readonly ArrowMark[] {
-  return improveLabels(drawing, placeShortLabels(drawing, layout), layout.front);
-}
-
-function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly ArrowMark[] {
   const { arrows, front, hasLabels } = layout;
   if (!hasLabels && !arrows.some(({ isKey }) => isKey)) return arrows;
+  const groups = groupLabels(drawing, front);
+  return improveLabels(drawing, placeShortLabels(drawing, layout, groups), front, groups);
+}
+
+function placeShortLabels(
+  drawing: Drawing,
+  { arrows, front, hasLabels }: ArrowLayout,
+  groups: LabelGroups,
+): readonly ArrowMark[] {
   const reasons = new Set<string>();
   const labelled = arrows.map((arrow) => ({ ...arrow }));
   const chosen = labelled.filter(({ isKey }) => hasLabels || isKey);
@@ -75,12 +80,12 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
     arrow.reason = placeReason(drawing, arrow, reasons);
   }
   const { trace } = drawing.traceIndex;
-  const groups = groupLabels(drawing, front);
   const shown = new Set<string | undefined>();
   const named = new Set<string>();
   const waiting = sortByPriority(chosen).filter((one) => needsLabel(drawing, one));
   const place = (arrow: (typeof labelled)[number], mustBeClear: boolean): void => {
-    const { texts, isError } = getArrowLabels(trace, arrow);
+    const turn = groups.getTurn(arrow);
+    const { texts, isError } = getArrowLabels(trace, arrow, turn);
     arrow.isError = isError;
     const group = `${groups.getKey(arrow)} ${texts[0]}`;
     if (named.has(group)) return;
@@ -95,7 +100,12 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
     const isRepeat = shown.has(texts[0]) && !arrow.repeats && !groups.isApart(arrow);
     if (isRepeat && !mustBeClear && front.length <= MAX_IMPROVED) return;
     const importance = mustBeClear || isRepeat ? 'clear' : isKey ? 'key' : 'ordinary';
-    const wanted = { text: texts.at(-1) ?? '', size: FONT_SIZE, maxCost: MAX_COST[importance] };
+    const wanted = {
+      text: texts.at(-1) ?? '',
+      size: FONT_SIZE,
+      maxCost: MAX_COST[importance],
+      turn,
+    };
     arrow.label = placeLabel(drawing, arrow, front, wanted);
     if (!arrow.label) return;
     named.add(group);
@@ -114,6 +124,7 @@ function improveLabels(
   drawing: Drawing,
   arrows: readonly ArrowMark[],
   front: readonly ArrowMark[],
+  groups: LabelGroups,
 ): readonly ArrowMark[] {
   // A moving diagram is laid out for every frame, and its labels should not keep changing.
   if (front.length > MAX_IMPROVED || drawing.plot.isLive) return arrows;
@@ -130,14 +141,15 @@ function improveLabels(
       ({ left, begun }) =>
         left === arrow.points[0]?.x && trace.lane(begun) === trace.lane(arrow.sent),
     );
-    const { texts } = getArrowLabels(trace, arrow);
+    const turn = groups.getTurn(arrow);
+    const { texts } = getArrowLabels(trace, arrow, turn);
     const isRepeated = texts.slice(0, 1).some((text) => call?.label?.text.startsWith(text));
     const choices = texts
       .filter(
         (text) =>
           text === label.text || (text.length <= MAX_LENGTH && !text.endsWith('…') && !isRepeated),
       )
-      .flatMap((text) => sizes.map((size) => ({ text, size, maxCost: MAX_COST.clear })));
+      .flatMap((text) => sizes.map((size) => ({ text, size, maxCost: MAX_COST.clear, turn })));
     placer.remove(label);
     arrow.label =
       findFirst(choices, (wanted) => placeLabel(drawing, arrow, front, wanted)) ??
@@ -146,9 +158,14 @@ function improveLabels(
   return improved;
 }
 
-function getArrowLabels(trace: Trace, { sent, repeats }: ArrowMark): MessageLabels {
+function getArrowLabels(
+  trace: Trace,
+  { sent, repeats }: ArrowMark,
+  { index }: Turn,
+): MessageLabels {
   const labels = getLabelsOfMessage(trace, sent);
-  return repeats ? { ...labels, texts: addCount(labels.texts, repeats) } : labels;
+  const texts = repeats ? addCount(labels.texts, repeats) : labels.texts;
+  return { ...labels, texts: index > 0 ? texts.map((text) => `then ${text}`) : texts };
 }
 
 function needsLabel({ traceIndex: { trace }, options }: Drawing, arrow: ArrowMark): boolean {
@@ -176,6 +193,7 @@ interface WantedLabel {
   readonly text: string;
   readonly size: number;
   readonly maxCost: number;
+  readonly turn: Turn;
 }
 
 /** Places a label at its cheapest free position, or returns null if all cost too much. */
@@ -183,7 +201,7 @@ function placeLabel(
   drawing: Drawing,
   { points, end }: ArrowMark,
   front: readonly ArrowMark[],
-  { text, size, maxCost }: WantedLabel,
+  { text, size, maxCost, turn }: WantedLabel,
 ): Label | null {
   const segment = longestSegment(points);
   if (!segment) return null;
@@ -204,10 +222,12 @@ function placeLabel(
     ({ y }) => (y - points[0]!.y) * (y - points.at(-1)!.y) < 0,
   );
   const isHurried = front.length > (maxCost > MAX_COST.clear ? MAX_IMPROVED : MAX_IMPROVED / 2);
+  // The labels on one line each have a section of it, and read from the top down.
+  const section = segment[0].y > segment[1].y ? turn.count - 1 - turn.index : turn.index;
   for (const fraction of isHurried ? POSITIONS.slice(0, 5) : POSITIONS) {
     const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
     if (offMiddle > limit) break;
-    for (const spot of listAnchors(segment, fraction, size)) {
+    for (const spot of listAnchors(segment, (section + fraction) / turn.count, size)) {
       const box = anchorBox(width, spot);
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
       let cost = offMiddle + (isOnLine ? onOwnLine : 0);

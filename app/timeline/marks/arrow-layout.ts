@@ -16,6 +16,7 @@ import { countRepeats, type Repeats } from '../../model/figure/fold/repeats.ts';
 import { isEditedByUser } from '../../model/figure/fold/rule.ts';
 import { describeFolded } from '../../model/figure/folded-line.ts';
 import { avoidEnds } from '../../model/canvas/detours.ts';
+import type { Message } from '../../model/figure/fold/exchanges.ts';
 
 export interface ArrowMark extends ArrowPath {
   /** Index of the message, or -1 for a call between threads. */
@@ -115,7 +116,10 @@ function noteFolded(drawing: Drawing, arrows: ArrowMark[]): ArrowMark[] {
   const calls = folding.messages
     .slice(spans.messages.length)
     .filter((call) => overlaps(trace, call, plot.visible) && joinsRows(drawing, call.span));
-  const folded = [...sample, ...calls].filter(isFolded);
+  // A message that never arrives is in flight to the end, but its stub may lie before the view.
+  const isInView = ({ span }: Message): boolean =>
+    span.until >= 0 || trace.at(span.sent) >= from || computeArrowPath(drawing, span) !== null;
+  const folded = [...sample, ...calls].filter(isFolded).filter(isInView);
   const kept = folding.intervals.count(from, until);
   const total =
     inView <= MAX_COUNTED ? folded.length : inView - (kept > MAX_ARROWS ? kept : arrows.length);

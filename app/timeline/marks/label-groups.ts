@@ -9,15 +9,25 @@ import { getLabelsOfMessage } from '../../model/figure/message-labels.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import type { ArrowMark } from './arrow-layout.ts';
 import { showsDetails } from './lane-boxes.ts';
+import { distance } from '../../model/canvas/geometry.ts';
 
 /** In a run of steps, an arrow of this width is far from the rest of its broadcast. */
 const LATE_WIDTH = 400;
+/** Two arrows from one point look like one if their ends are nearer than this. */
+const SAME_LINE = 6;
 
 export interface LabelGroups {
   /** Equal for the arrows of one group. */
   getKey(arrow: ArrowMark): string;
   /** True for evidence, which shares a label only with its own broadcast. */
   isApart(arrow: ArrowMark): boolean;
+  getTurn(arrow: ArrowMark): Turn;
+}
+
+/** The place of a message among the different ones on its line, in the order of arrival. */
+export interface Turn {
+  readonly index: number;
+  readonly count: number;
 }
 
 export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): LabelGroups {
@@ -35,10 +45,10 @@ export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): Labe
     ...(getFigure(trace)?.frame?.evidence ?? []),
   ];
   const evidence = new Set(events.map((event) => find(event) ?? find(handlings[event] ?? -1)));
-  const getText = ({ span }: Message) => getLabelsOfMessage(trace, span.sent).texts[0];
+  const getText = ({ sent }: Pick<ArrowMark, 'sent'>) => getLabelsOfMessage(trace, sent).texts[0];
   const findFirstOfGroup = (message: Message): Message => {
     const { cause, request, span } = message;
-    const isEqual = (other: Message): boolean => getText(other) === getText(message);
+    const isEqual = (other: Message): boolean => getText(other.span) === getText(span);
     const goesOn = cause && trace.lane(cause.span.sent) !== trace.peerLane(span.sent);
     if (goesOn && drawn.has(cause) && isEqual(cause)) return findFirstOfGroup(cause);
     const replies = (request?.broadcast ?? [])
@@ -47,23 +57,26 @@ export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): Labe
     return replies.every(isEqual) ? (replies[0] ?? message) : message;
   };
   // Two messages may share one line, and the label of either would hide the other.
-  const byEnd = group(front, ({ points }) => points[1]?.x);
-  const sharesLine = (arrow: ArrowMark): boolean => {
-    const [from, to] = arrow.points;
-    return (byEnd.get(to?.x) ?? []).some(
-      ({ sent, points: [a, b] }) => sent !== arrow.sent && a?.x === from?.x && b?.y === to?.y,
-    );
+  const byStart = group(front, ({ points }) => points[0]?.x);
+  const listOnLine = ({ points: [from, to] }: ArrowMark): ArrowMark[] =>
+    (byStart.get(from?.x) ?? []).filter(({ points: [a, b], copy }) => {
+      return !copy && a!.y === from!.y && distance(b!, to!) < SAME_LINE;
+    });
+  const getTurn = (arrow: ArrowMark): Turn => {
+    const line = (arrow.end === 'head' ? listOnLine(arrow) : []).sort((a, b) => a.until - b.until);
+    const texts = [...new Set(line.map(getText))];
+    return { index: Math.max(0, texts.indexOf(getText(arrow))), count: texts.length || 1 };
   };
   const isApart = (arrow: ArrowMark): boolean =>
     trace.data.isStepwise ||
     showsDetails(drawing) ||
     (find(arrow.sent)?.broadcast.some((one) => evidence.has(one)) ?? true) ||
-    sharesLine(arrow);
+    listOnLine(arrow).length > 1;
   const getKey = (arrow: ArrowMark): string => {
     const { sent, points } = arrow;
     if (!isApart(arrow)) return String(trace.cause(findFirstOfGroup(find(sent)!).span.sent));
     const isLate = trace.data.isStepwise && points.at(-1)!.x - points[0]!.x > LATE_WIDTH;
     return `${trace.cause(sent)} ${isLate ? 'late' : 'apart'}`;
   };
-  return { getKey, isApart };
+  return { getKey, isApart, getTurn };
 }

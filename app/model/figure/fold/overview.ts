@@ -267,16 +267,25 @@ function addLastRounds(
   const rest = left.filter(
     (round) => !round.every(folding.isRoutine) && !round[0]!.series.some(draft.has),
   );
-  // No waiting bar stands for a request that is passed on and gets no reply of its own.
-  const onward = rounds.filter((round) => {
-    const { cause } = round[0]!;
-    const isAwaited = cause?.sequels.some((one) => one.request && draft.front.has(one));
-    return isAwaited && round.every((one) => !one.request && !isTransport(trace, one));
-  });
+  const onward = listOnward(trace, rounds, [...draft.front]);
   for (const some of [effects, alike, onward, draft.front.size <= MIN_ARROWS ? rest : []]) {
     if (some.flat().length > MAX_LAST_MESSAGES || !draft.hasRoom()) continue;
     for (const round of some) draft.complete(round, BUDGETS.whole);
   }
+}
+
+/** No waiting bar stands for a request that is passed on and gets no reply of its own. */
+function listOnward(trace: Trace, rounds: readonly Round[], drawn: Round): Round[] {
+  const identify = ({ span: { sent } }: Message): number =>
+    trace.requestNumber(sent) && trace.requestNumber(sent) * trace.nodes.length + trace.lane(sent);
+  const replies = drawn.filter(({ request }) => request);
+  const answered = new Set(replies.map(({ request }) => request));
+  // If a request has had to wait, only its id connects it to the message that passes it on.
+  const ids = new Set(replies.map(identify).filter(Boolean));
+  return rounds.filter((round) => {
+    const isAwaited = answered.has(round[0]!.cause) || ids.has(identify(round[0]!));
+    return isAwaited && round.every((one) => !one.request && !isTransport(trace, one));
+  });
 }
 
 /** A heartbeat to some of its receivers would seem to skip the others. */

@@ -1,7 +1,5 @@
 /** Timeout labels: the name of each timer that matters, beside its glyph. */
 import { getExchanges } from '../../../model/figure/fold/exchanges.ts';
-import { formatTimerName } from '../../../model/text/format-data.ts';
-import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { drawLabel, type Brush } from '../../../model/canvas/brush.ts';
 import type { Label } from '../../../model/canvas/geometry.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
@@ -13,7 +11,7 @@ import { measureLane } from '../lane-boxes.ts';
 import { placeNear } from '../protocol/annotation.ts';
 
 export const timeouts = {
-  /** A lane names each of its timers once, and a step's caption speaks for its own. */
+  /** A lane names each of its timers once, and in a run without a bug a caption is enough. */
   layOut(drawing: Drawing): readonly Label[] {
     const { traceIndex, plot, furniture, showsSteps } = drawing;
     const { trace } = traceIndex;
@@ -22,14 +20,14 @@ export const timeouts = {
     const captioned = steps
       .filter(({ label }) => label)
       .map(({ event }) => getExchanges(traceIndex).handlings[event]);
+    const hasBug = steps.some(({ isViolation }) => isViolation);
     const named = new Set<string>();
-    return [...getTimeouts(traceIndex)].flatMap((event) => {
+    return [...getTimeouts(traceIndex)].flatMap(([event, text]) => {
       const row = plot.rowOf(event);
       const x = plot.xOf(event);
       if (!row || row.folded || x < plot.area.left || x > plot.area.right) return [];
-      const text = nameTimeout(trace, event);
       const key = `${row.row} ${text}`;
-      if (named.has(key) || captioned.includes(event)) return [];
+      if (named.has(key) || (!hasBug && captioned.includes(event))) return [];
       const half = measureLane(drawing, row, x);
       const label = placeNear(drawing, text, 'words', { x, y: row.y, half, side: -1 });
       if (!label) return [];
@@ -52,9 +50,3 @@ export const timeouts = {
       drawLabel(brush, label, { face: 'words', color: palette.unknown, halo: palette.paper });
   },
 };
-
-function nameTimeout(trace: Trace, event: number): string {
-  const { said, type } = trace.event(event);
-  const name = (said?.type ?? formatTimerName(type)).replace(/(?<=[a-z])Timeout/, ' timeout');
-  return /timeout|timer/i.test(name) ? name : `${name} timer`;
-}
