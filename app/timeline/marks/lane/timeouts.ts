@@ -10,6 +10,9 @@ import { isCrossed } from '../clear-spots.ts';
 import { measureLane } from '../lane-boxes.ts';
 import { placeNear } from '../protocol/annotation.ts';
 
+/** Further from its lane, a label has other text between it and its glyph. */
+const MAX_OFFSET = 20;
+
 export const timeouts = {
   /** A lane names each of its timers once, and in a run without a bug a caption is enough. */
   layOut(drawing: Drawing): readonly Label[] {
@@ -22,6 +25,7 @@ export const timeouts = {
       .map(({ event }) => getExchanges(traceIndex).handlings[event]);
     const hasBug = steps.some(({ isViolation }) => isViolation);
     const named = new Set<string>();
+    const rows = new Set<number>();
     return [...getTimeouts(traceIndex)].flatMap(([event, text]) => {
       const row = plot.rowOf(event);
       const x = plot.xOf(event);
@@ -31,12 +35,15 @@ export const timeouts = {
       const half = measureLane(drawing, row, x);
       const label = placeNear(drawing, text, 'words', { x, y: row.y, half, side: -1 });
       if (!label) return [];
-      // A lesson's story also tells of the timeout, so its label gives way to the arrows.
-      if (captioned.length > 0 && isCrossed(drawing, label, 'words')) {
+      // A label gives way if the story or an earlier label of its lane tells of timeouts too.
+      const isSpare = captioned.length > 0 || rows.has(row.row);
+      const isAstray = captioned.includes(event) && Math.abs(label.y - row.y) > half + MAX_OFFSET;
+      if (isAstray || (isSpare && isCrossed(drawing, label, 'words'))) {
         drawing.placer.remove(label);
         return [];
       }
       named.add(key);
+      rows.add(row.row);
       return label;
     });
   },
