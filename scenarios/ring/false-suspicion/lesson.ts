@@ -36,7 +36,7 @@ const dropped: Beat = {
   when: suspected,
   text: prose`The Master has not heard from A for a second, so it drops A and starts a new round
     without it.`,
-  label: 'Master declares A dead',
+  label: 'Timeout: A declared dead',
   messages: syncsTo(OTHERS, 1, suspected),
 };
 
