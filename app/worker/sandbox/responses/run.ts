@@ -60,6 +60,7 @@ export function readRun(value: unknown, requested: Partial<RunSpec>): RunPayload
         claim: z.exactOptional(text),
         isAboutClaim: mark,
         isEdit: mark,
+        isLabelWeak: mark,
         label: z.exactOptional(text),
         text,
         event: integer('it', -1, trace.length - 1),
