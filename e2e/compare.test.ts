@@ -180,6 +180,7 @@ test.describe('by touch', () => {
     const summary = sentence(page);
     await expect(summary).toContainText(/^Only in “lease without fencing”: An update was lost/);
     await expect.poll(() => summary.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+    await expect(page.getByText(/messages? folded/).first()).toBeInViewport();
     const lower = half(page, 'Below');
     await lower.evaluate((one) => one.scrollIntoView({ block: 'end' }));
     await expect(lower).toBeInViewport({ ratio: 0.99 });
