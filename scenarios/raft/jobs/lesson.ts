@@ -29,7 +29,7 @@ const silence: readonly Beat[] = [
     when: { kind: 'fact', node: 'Master', type: 'noticed', data: { about: 'W1' } },
     text: prose`The Master has not heard from W1 for 150 ms, so it records in the log that it
       suspects a crash, which reopens the job.`,
-    label: 'W1 presumed dead',
+    label: 'Timeout: W1 presumed dead',
     looksBeyond: true,
   },
 ];

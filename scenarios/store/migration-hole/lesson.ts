@@ -43,9 +43,9 @@ const copies: readonly Beat[] = [
 
 const retries: Beat = {
   when: { kind: 'deliver', type: 'reply', data: { error: 'try_again' } },
-  text: prose`{peer} cannot yet know whether \`car\` exists, so it replies \`try_again\`, and {node}
-    has to retry a little later.`,
-  label: 'N3 cannot answer yet',
+  text: prose`{peer} replied \`try_again\` because it was still migrating, so {node} has to retry a
+    little later.`,
+  label: 'N3 could not answer yet',
 };
 
 const complete: Beat = {

@@ -116,6 +116,7 @@ export function allWaitForTheSlowest(): Claim {
 }
 
 function describeWait({ node, why }: TraceEvent, took: Micros): string {
+  if (why === 'info') return `${node} had to wait to publish, and the call did not return.`;
   const end = why === 'ok' ? 'before it could publish its next number' : 'to publish, and failed';
   return `${node} waited ${formatRoundedTime(took)} ${end}.`;
 }
