@@ -17,6 +17,7 @@ import { layOutLaneLogs } from './logs/lane-logs.ts';
 import { listHighlighted } from '../model/trace-index/drawings.ts';
 import { findMarkedEvent } from '../../sim-core/run/story/marked-event.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
+import { getTimeouts } from './plot/timeouts.ts';
 
 const FIGURE_8 = { scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 12 };
 
@@ -357,13 +358,19 @@ it('shrinks a missed message to one that is dropped, and not to one in flight', 
 it('labels a periodic check that misses a reply, but not the clients’ pauses', () => {
   const { timeouts } = draw(openShrunk('store/one-copy', 'one-copy', 3099));
   const texts = timeouts.map(({ text }) => text);
-  expect(texts).toContain('timeout: no reply from N1');
-  for (const text of texts) expect(text).toMatch(/^timeout: no reply from N\d$/);
+  expect(texts).toContainEqual(expect.stringContaining('no reply from N1'));
+  for (const text of texts) expect(text).toMatch(/^timeout/);
 });
 
-it('labels the timeout behind a bug, although its step has a caption', () => {
-  const { timeouts } = draw(open('ring/false-suspicion', 'drop', 3));
-  expect(timeouts.map(({ text }) => text)).toEqual(['timeout: no reply from A']);
+it('labels the timeout behind a bug, unless its caption names it', () => {
+  const listTexts = (...run) => draw(open(...run)).timeouts.map(({ text }) => text);
+  expect(listTexts('ring/master-dies', 'standby-behind-a-wall', 412)).toEqual(['timeout']);
+  expect(listTexts('locks/lease', 'lease', 412)).toEqual([]);
+});
+
+it('does not take a periodic write for a timeout', () => {
+  const { trace, spans } = open('kvs/replacement-updates', 'counter-by-one', 977);
+  expect([...getTimeouts(getTraceIndex(trace, spans))]).toEqual([]);
 });
 
 it('does not count the stubs before a frame as folded', () => {
@@ -376,12 +383,23 @@ it('does not count the stubs before a frame as folded', () => {
 });
 
 it.each([
-  ['rpc/reconnect', 'correlated', 2, ['request 2', 'then request 3']],
-  ['proxy/rejoin', 'cache', 1, ['task 2', 'then task 3', 'then task 4']],
-])('orders the labels on one line in %s from the top down', (id, variant, seed, texts) => {
-  const labels = draw(open(id, variant, seed)).arrows.flatMap(({ label }) => label ?? []);
-  const fromTop = labels.sort((a, b) => a.y - b.y).map(({ text }) => text);
-  expect(fromTop.filter((text) => texts.includes(text))).toEqual(texts);
+  ['rpc/reconnect', 'correlated', 2, 'request 2, then 3'],
+  ['proxy/rejoin', 'cache', 1, 'task 2, 3, then 4'],
+])('gives the order of the messages on one line in %s', (id, variant, seed, text) => {
+  expect(draw(open(id, variant, seed)).arrows.map(({ label }) => label?.text)).toContain(text);
+});
+
+it('labels a timeout in a counterexample that has no reply to any check', () => {
+  const { timeouts, arrows } = draw(openShrunk('store/split-ring', 'rejoin', 9713));
+  expect(timeouts.map(({ text }) => text)).toEqual([expect.stringMatching(/^timeout/)]);
+  expect(arrows.filter(({ repeats }) => repeats?.to)).toEqual([]);
+});
+
+it('stops a frame’s messages in flight at the partition that blocks them', () => {
+  const { arrows, plot } = drawFrames(open('raft/partial-partition', 'votes-refused', 6948)).at(-1);
+  const ends = arrows.filter(({ end }) => end === 'underway').map(({ points }) => points.at(-1).y);
+  expect(ends).toHaveLength(2);
+  expect(Math.min(...ends)).toBeGreaterThan(plot.rows.find(({ name }) => name === 'S2').y);
 });
 
 /** Returns a run in which the user drops one message. */

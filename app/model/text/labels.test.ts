@@ -30,6 +30,7 @@ it('labels a call and its outcome, from longest to shortest', () => {
 it('labels reads, rejections and unknown outcomes', () => {
   const get = { ...put, name: 'get', args: { alias: 'car' } };
   expect(getOperationLabels({ ...get, value: 'sedan' })[0]).toBe('get car → sedan');
+  expect(getOperationLabels({ ...get, value: null })[0]).toBe('get car → nothing');
   const write = { ...put, name: 'write', key: 'state machine', args: { value: 3 }, value: 3 };
   expect(getOperationLabels(write)).toEqual(['write 3: ok', 'write 3: ok', 'write: ok', 'ok']);
   const asked = { ...put, name: 'acquire', key: '', args: { owner: 'A' } };

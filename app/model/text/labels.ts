@@ -224,6 +224,8 @@ function formatOutcome({ name, outcome, error, value, args, ended }: Operation):
   if (outcome === 'info' && error === LEFT_OPEN) return 'unfinished';
   if (outcome === 'info') return error === '' ? 'unknown' : `unknown: ${error}`;
   if (outcome === 'fail') return error === '' ? 'failed' : error;
+  const isRead = ['read', 'get'].includes(name) && !isPlainWrite(args);
+  if (value === null && isRead) return '→ nothing';
   const isEcho = name === 'write' && value === args['value'];
   if (value === null || isSwap(args) || isEcho) return 'ok';
   // For numbered requests, show which request the reply belongs to.

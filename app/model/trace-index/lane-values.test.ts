@@ -90,7 +90,7 @@ describe('a lane value', () => {
       holds: [CAR, OWNER],
     });
     expect(stays.map(({ text, brief }) => [text, brief])).toEqual([
-      ['car = van · A', 'car = van'],
+      ['car = van · A', 'car = van · …'],
       ['car = van · B', 'B'],
       ['B', 'B'],
     ]);

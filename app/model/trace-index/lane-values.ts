@@ -245,7 +245,8 @@ function toIntervals(changes: readonly Change[]): StepInterval[] {
       .map((one) => one.text)
       .join(' · ');
     // With several values, the short form keeps the name to tell them apart.
-    const changed = present.find((one) => one.step === step)?.text ?? '';
+    const [first, second] = present.filter((one) => one.step === step);
+    const changed = `${first?.text ?? ''}${second ? ' · …' : ''}`;
     const brief = present.length === 1 ? (present[0]?.value ?? '') : changed;
     const details = { fields: present, changes: differences.get(step) ?? [] };
     intervals.push({ lane, strand: null, step, endStep, text, brief, ...details });

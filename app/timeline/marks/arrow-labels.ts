@@ -26,7 +26,7 @@ import type { Drawing } from '../plot/drawing.ts';
 import { getArrowLayout, isInFront, type ArrowLayout, type ArrowMark } from './arrow-layout.ts';
 import { bars } from './bars.ts';
 import { isCrossed } from './clear-spots.ts';
-import { groupLabels, type LabelGroups, type Turn } from './label-groups.ts';
+import { groupLabels, joinLabels } from './label-groups.ts';
 import { findCovered, showsDetails } from './lane-boxes.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { addCount } from '../../model/figure/fold/repeats.ts';
@@ -62,17 +62,12 @@ const MAX_IMPROVED = 60;
 
 /** Returns the arrows with their labels, and with the reasons for their losses and delays. */
 export function labelArrows(drawing: Drawing, layout: ArrowLayout): readonly ArrowMark[] {
-  const { arrows, front, hasLabels } = layout;
-  if (!hasLabels && !arrows.some(({ isKey }) => isKey)) return arrows;
-  const groups = groupLabels(drawing, front);
-  return improveLabels(drawing, placeShortLabels(drawing, layout, groups), front, groups);
+  return improveLabels(drawing, placeShortLabels(drawing, layout), layout.front);
 }
 
-function placeShortLabels(
-  drawing: Drawing,
-  { arrows, front, hasLabels }: ArrowLayout,
-  groups: LabelGroups,
-): readonly ArrowMark[] {
+function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly ArrowMark[] {
+  const { arrows, front, hasLabels } = layout;
+  if (!hasLabels && !arrows.some(({ isKey }) => isKey)) return arrows;
   const reasons = new Set<string>();
   const labelled = arrows.map((arrow) => ({ ...arrow }));
   const chosen = labelled.filter(({ isKey }) => hasLabels || isKey);
@@ -80,14 +75,17 @@ function placeShortLabels(
     arrow.reason = placeReason(drawing, arrow, reasons);
   }
   const { trace } = drawing.traceIndex;
+  const groups = groupLabels(drawing, front);
   const shown = new Set<string | undefined>();
   const named = new Set<string>();
   const waiting = sortByPriority(chosen).filter((one) => needsLabel(drawing, one));
   const place = (arrow: (typeof labelled)[number], mustBeClear: boolean): void => {
-    const turn = groups.getTurn(arrow);
-    const { texts, isError } = getArrowLabels(trace, arrow, turn);
+    const { texts: own, isError } = getArrowLabels(trace, arrow);
     arrow.isError = isError;
-    const group = `${groups.getKey(arrow)} ${texts[0]}`;
+    const line = groups.listJoined(arrow);
+    const parts = line.map((one) => getArrowLabels(trace, one).texts.at(-1) ?? '');
+    const texts = line.length > 0 ? [joinLabels(parts)] : own;
+    const group = `${groups.getKey(line[0] ?? arrow)} ${texts[0]}`;
     if (named.has(group)) return;
     const isKey =
       arrow.isKey ||
@@ -100,14 +98,10 @@ function placeShortLabels(
     const isRepeat = shown.has(texts[0]) && !arrow.repeats && !groups.isApart(arrow);
     if (isRepeat && !mustBeClear && front.length <= MAX_IMPROVED) return;
     const importance = mustBeClear || isRepeat ? 'clear' : isKey ? 'key' : 'ordinary';
-    const wanted = {
-      text: texts.at(-1) ?? '',
-      size: FONT_SIZE,
-      maxCost: MAX_COST[importance],
-      turn,
-    };
+    const wanted = { text: texts.at(-1) ?? '', size: FONT_SIZE, maxCost: MAX_COST[importance] };
     arrow.label = placeLabel(drawing, arrow, front, wanted);
     if (!arrow.label) return;
+    for (const other of line) labelled[arrows.indexOf(other)]!.label = arrow.label;
     named.add(group);
     shown.add(texts[0]);
   };
@@ -124,7 +118,6 @@ function improveLabels(
   drawing: Drawing,
   arrows: readonly ArrowMark[],
   front: readonly ArrowMark[],
-  groups: LabelGroups,
 ): readonly ArrowMark[] {
   // A moving diagram is laid out for every frame, and its labels should not keep changing.
   if (front.length > MAX_IMPROVED || drawing.plot.isLive) return arrows;
@@ -141,15 +134,16 @@ function improveLabels(
       ({ left, begun }) =>
         left === arrow.points[0]?.x && trace.lane(begun) === trace.lane(arrow.sent),
     );
-    const turn = groups.getTurn(arrow);
-    const { texts } = getArrowLabels(trace, arrow, turn);
+    const { texts } = getArrowLabels(trace, arrow);
+    // A joined label belongs to several arrows.
+    if (!texts.includes(label.text)) continue;
     const isRepeated = texts.slice(0, 1).some((text) => call?.label?.text.startsWith(text));
     const choices = texts
       .filter(
         (text) =>
           text === label.text || (text.length <= MAX_LENGTH && !text.endsWith('…') && !isRepeated),
       )
-      .flatMap((text) => sizes.map((size) => ({ text, size, maxCost: MAX_COST.clear, turn })));
+      .flatMap((text) => sizes.map((size) => ({ text, size, maxCost: MAX_COST.clear })));
     placer.remove(label);
     arrow.label =
       findFirst(choices, (wanted) => placeLabel(drawing, arrow, front, wanted)) ??
@@ -158,14 +152,9 @@ function improveLabels(
   return improved;
 }
 
-function getArrowLabels(
-  trace: Trace,
-  { sent, repeats }: ArrowMark,
-  { index }: Turn,
-): MessageLabels {
+function getArrowLabels(trace: Trace, { sent, repeats }: ArrowMark): MessageLabels {
   const labels = getLabelsOfMessage(trace, sent);
-  const texts = repeats ? addCount(labels.texts, repeats) : labels.texts;
-  return { ...labels, texts: index > 0 ? texts.map((text) => `then ${text}`) : texts };
+  return repeats ? { ...labels, texts: addCount(labels.texts, repeats) } : labels;
 }
 
 function needsLabel({ traceIndex: { trace }, options }: Drawing, arrow: ArrowMark): boolean {
@@ -193,7 +182,6 @@ interface WantedLabel {
   readonly text: string;
   readonly size: number;
   readonly maxCost: number;
-  readonly turn: Turn;
 }
 
 /** Places a label at its cheapest free position, or returns null if all cost too much. */
@@ -201,7 +189,7 @@ function placeLabel(
   drawing: Drawing,
   { points, end }: ArrowMark,
   front: readonly ArrowMark[],
-  { text, size, maxCost, turn }: WantedLabel,
+  { text, size, maxCost }: WantedLabel,
 ): Label | null {
   const segment = longestSegment(points);
   if (!segment) return null;
@@ -222,12 +210,10 @@ function placeLabel(
     ({ y }) => (y - points[0]!.y) * (y - points.at(-1)!.y) < 0,
   );
   const isHurried = front.length > (maxCost > MAX_COST.clear ? MAX_IMPROVED : MAX_IMPROVED / 2);
-  // The labels on one line each have a section of it, and read from the top down.
-  const section = segment[0].y > segment[1].y ? turn.count - 1 - turn.index : turn.index;
   for (const fraction of isHurried ? POSITIONS.slice(0, 5) : POSITIONS) {
     const offMiddle = COST.offMiddle * Math.abs(fraction - 0.5);
     if (offMiddle > limit) break;
-    for (const spot of listAnchors(segment, (section + fraction) / turn.count, size)) {
+    for (const spot of listAnchors(segment, fraction, size)) {
       const box = anchorBox(width, spot);
       const isOnLine = spot.align === 'center' && crossesBox(points, box);
       let cost = offMiddle + (isOnLine ? onOwnLine : 0);
@@ -303,7 +289,7 @@ const REASON_OFFSETS = [0, -12, 12, -22, 22].flatMap((dy) =>
 
 /**
  * Places the reason for a loss or delay beside its ✕ or kink.
- * @param given the reasons placed so far; a broadcast gives each reason once
+ * @param given the reasons placed so far; a broadcast or a crashed node gives each reason once
  */
 function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): Label | null {
   const { traceIndex, placer, plot } = drawing;
@@ -318,8 +304,9 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
   if (plot.isLive && end === 'lost' && ['down', 'partition'].includes(why)) return null;
   const delayed = delays.length > 0 ? getDelayLabel(why) : 'duplicated by you';
   const text = end === 'lost' ? getLossLabel(why) : delayed;
-  const broadcast = `${trace.cause(arrow.sent)} ${text}`;
-  if (given.has(broadcast) && !arrow.isEdited) return null;
+  const source = why === 'down' ? trace.peerLane(arrow.sent) : trace.cause(arrow.sent);
+  const subject = `${source} ${text}`;
+  if (given.has(subject) && !arrow.isEdited) return null;
   const listSpots = (words: string): Label[] =>
     REASON_OFFSETS.map(([dx, dy]) => {
       return { text: words, x: spot.x + dx, y: spot.y + dy, align: dx > 0 ? 'left' : 'right' };
@@ -340,7 +327,7 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
   const label =
     findFirst([...listSpots(text), ...brief], placeClear) ??
     findFirst(brief, (one) => placer.place(one.text, 'words', one));
-  if (label) given.add(broadcast);
+  if (label) given.add(subject);
   return label;
 }
 

@@ -228,7 +228,7 @@ function placeCross({ drawing, start }: Endpoints, sent: number, y: number): num
 /** The most that a message in flight extends beyond a frame's last event, and its right margin. */
 const FLIGHT = { width: 240, margin: 16 } as const;
 
-/** In a frame that only sends messages, each goes most of the way to its receiver. */
+/** In a frame that only sends messages, each goes almost to its receiver, or to a partition. */
 function findFlightEnd(
   { drawing, row, peer, start, target }: Endpoints,
   sent: number,
@@ -237,7 +237,11 @@ function findFlightEnd(
   const { trace } = traceIndex;
   if (!getFigure(trace)?.frame?.inFlight.has(sent) || peer < 0 || peer === row) return null;
   const x = Math.min(plot.xOf(trace.length - 1) + FLIGHT.width, plot.area.right - FLIGHT.margin);
-  return x > start.x + UNDELIVERED.width ? { x, y: justShort(drawing, start.y, target) } : null;
+  const strip = findStripBetween(drawing, trace.ends, row, peer);
+  const { node, peer: receiver } = trace.event(sent);
+  const isBlocked = strip && separates(asPartition(strip.partition.wall), node, receiver);
+  const y = isBlocked ? nearSide(strip, start.y) : justShort(drawing, start.y, target);
+  return x > start.x + UNDELIVERED.width ? { x, y } : null;
 }
 
 /** The stub of an undelivered message: its size, and its share of the gap to the next lane. */

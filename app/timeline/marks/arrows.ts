@@ -39,7 +39,9 @@ export const arrows = {
   },
 
   paintWords(brush: Brush, { arrows }: Arrows, palette: Palette): void {
-    for (const arrow of arrows) paintArrowLabel(brush, arrow, palette);
+    // The arrows on one line share their label.
+    const byLabel = new Map(arrows.map((arrow) => [arrow.label, arrow]));
+    for (const arrow of byLabel.values()) paintArrowLabel(brush, arrow, palette);
   },
 
   /** Returns the event at the nearer end of the arrow. */

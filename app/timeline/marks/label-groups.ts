@@ -1,6 +1,6 @@
 /**
  * Label groups: the arrows that share one label. They are a broadcast, the replies to it if all are
- * equal, or a message and the relays that pass it on unchanged.
+ * equal, a message and the relays that pass it on unchanged, or the messages on one line.
  */
 import { group } from 'd3-array';
 import { getExchanges, type Message } from '../../model/figure/fold/exchanges.ts';
@@ -21,13 +21,8 @@ export interface LabelGroups {
   getKey(arrow: ArrowMark): string;
   /** True for evidence, which shares a label only with its own broadcast. */
   isApart(arrow: ArrowMark): boolean;
-  getTurn(arrow: ArrowMark): Turn;
-}
-
-/** The place of a message among the different ones on its line, in the order of arrival. */
-export interface Turn {
-  readonly index: number;
-  readonly count: number;
+  /** Returns the arrows on this one's line in the order of arrival, if their labels differ. */
+  listJoined(arrow: ArrowMark): readonly ArrowMark[];
 }
 
 export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): LabelGroups {
@@ -62,10 +57,10 @@ export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): Labe
     (byStart.get(from?.x) ?? []).filter(({ points: [a, b], copy }) => {
       return !copy && a!.y === from!.y && distance(b!, to!) < SAME_LINE;
     });
-  const getTurn = (arrow: ArrowMark): Turn => {
-    const line = (arrow.end === 'head' ? listOnLine(arrow) : []).sort((a, b) => a.until - b.until);
-    const texts = [...new Set(line.map(getText))];
-    return { index: Math.max(0, texts.indexOf(getText(arrow))), count: texts.length || 1 };
+  const listJoined = (arrow: ArrowMark): ArrowMark[] => {
+    const line = arrow.end === 'head' ? listOnLine(arrow) : [];
+    const differs = line.length > 1 && line.some((one) => getText(one) !== getText(arrow));
+    return differs ? line.sort((a, b) => a.until - b.until) : [];
   };
   const isApart = (arrow: ArrowMark): boolean =>
     trace.data.isStepwise ||
@@ -78,5 +73,18 @@ export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): Labe
     const isLate = trace.data.isStepwise && points.at(-1)!.x - points[0]!.x > LATE_WIDTH;
     return `${trace.cause(sent)} ${isLate ? 'late' : 'apart'}`;
   };
-  return { getKey, isApart, getTurn };
+  return { getKey, isApart, listJoined };
+}
+
+/** A longer list is shortened to its ends. */
+const MAX_JOINED = 3;
+
+/** "request 2, then 3" */
+export function joinLabels([first = '', ...others]: readonly string[]): string {
+  if (others.every((text) => text === first)) return `${first} ×${others.length + 1}`;
+  const word = first.slice(0, first.indexOf(' ') + 1);
+  const isShared = others.every((text) => text.startsWith(word));
+  const rest = others.map((text) => (isShared ? text.slice(word.length) : text));
+  const middle = others.length < MAX_JOINED ? rest.slice(0, -1) : ['…'];
+  return [first, ...middle, `then ${rest.at(-1)}`].join(', ');
 }

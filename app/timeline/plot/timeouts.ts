@@ -59,7 +59,7 @@ function nameTimeout(traceIndex: TraceIndex, fired: number): string {
 
 /**
  * Whatever its name, a timer is a timeout if it was set along with a request, fires before the
- * reply arrives, and is periodic or makes its node ask again. Returns who has not replied.
+ * reply arrives, and makes its node ask again or give up. Returns who has not replied.
  */
 function listSilentPeers(traceIndex: TraceIndex, fired: number): string[] {
   const { trace } = traceIndex;
@@ -69,9 +69,15 @@ function listSilentPeers(traceIndex: TraceIndex, fired: number): string[] {
   const isPeriodic = trace.type(setter) === trace.type(fired);
   const isInTime = ({ span }: Message): boolean => span.fate === 'delivered' && span.until < fired;
   const isResent = ({ span }: Message): boolean => handlings[span.sent] === fired;
-  const open = messages
-    .filter(({ span, sequels }) => handlings[span.sent] === setter && !sequels.some(isInTime))
-    .filter(({ request, series }) => !request && (isPeriodic || series.some(isResent)))
-    .filter(({ kind }) => messages.some(({ request }) => request?.kind === kind));
+  const unanswered = messages.filter(({ span, request, sequels }) => {
+    return handlings[span.sent] === setter && !request && !sequels.some(isInTime);
+  });
+  const givesUp = isPeriodic && hasNews(fired, NEWS.state | NEWS.other);
+  if (!givesUp && !unanswered.some(({ series }) => series.some(isResent))) return [];
+  // A counterexample may have no reply that shows a message to be a request.
+  const isRequest = ({ kind }: Message): boolean =>
+    messages.some(({ request }) => request?.kind === kind);
+  const open =
+    trace.data.isStepwise && hasNews(fired, NEWS.state) ? unanswered : unanswered.filter(isRequest);
   return [...new Set(open.map(({ span }) => trace.event(span.sent).peer))];
 }

@@ -46,6 +46,8 @@ export function countRepeats(
     const sends = listInView(message);
     if (times < 2 || !sends.some(isFolded)) continue;
     const isOwn = isBroadcast(message) && broadcast.some((one) => findInView(one).times !== times);
+    // The label of a broadcast's stubs already names all of their receivers.
+    if (isOwn && span.until < 0) continue;
     // A count for each receiver would crowd a broadcast.
     const shown = isOwn
       ? broadcast.filter((one) => drawn.includes(one) && listInView(one).some(isFolded))

@@ -81,7 +81,9 @@ describe('the election', () => {
   });
 
   it('names its timeouts', () => {
-    expect(new Set(scene.timeouts.map(({ text }) => text))).toEqual(new Set(['election timeout']));
+    expect(new Set(scene.timeouts.map(({ text }) => text))).toEqual(
+      new Set(['election timeout', 'timeout']),
+    );
   });
 });
 

@@ -1,5 +1,5 @@
 /** Timeout labels: the name of each timer that matters, beside its glyph. */
-import { getExchanges } from '../../../model/figure/fold/exchanges.ts';
+import { getExchanges, getList } from '../../../model/figure/fold/exchanges.ts';
 import { drawLabel, type Brush } from '../../../model/canvas/brush.ts';
 import type { Label } from '../../../model/canvas/geometry.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
@@ -9,42 +9,42 @@ import type { Drawing } from '../../plot/drawing.ts';
 import { isCrossed } from '../clear-spots.ts';
 import { measureLane } from '../lane-boxes.ts';
 import { placeNear } from '../protocol/annotation.ts';
+import { findFirst } from '../../../model/canvas/label-placer.ts';
 
 /** Further from its lane, a label has other text between it and its glyph. */
 const MAX_OFFSET = 20;
+/** A label may stand beside a step's disc. */
+const SHIFTS = [0, -14, 14];
+/** An author's caption with these words already names its timeout. */
+const TIMEOUT_WORDS = /time(s |d )?out|expire/i;
 
 export const timeouts = {
-  /** A lane names each of its timers once, and in a run without a bug a caption is enough. */
+  /** A lane names each of its timers once, and in a run without a bug any caption is enough. */
   layOut(drawing: Drawing): readonly Label[] {
     const { traceIndex, plot, furniture, showsSteps } = drawing;
     const { trace } = traceIndex;
     if (furniture === 'bare') return [];
     const steps = showsSteps && !trace.data.isStepwise ? (getFigure(trace)?.steps ?? []) : [];
-    const captioned = steps
-      .filter(({ label }) => label)
-      .map(({ event }) => getExchanges(traceIndex).handlings[event]);
     const hasBug = steps.some(({ isViolation }) => isViolation);
-    const named = new Set<string>();
-    const rows = new Set<number>();
+    const told = steps
+      .filter(({ label }) => label && (!hasBug || TIMEOUT_WORDS.test(label)))
+      .map(({ event }) => getExchanges(traceIndex).handlings[event]);
+    const namesByRow = new Map<number, string[]>();
     return [...getTimeouts(traceIndex)].flatMap(([event, text]) => {
       const row = plot.rowOf(event);
       const x = plot.xOf(event);
       if (!row || row.folded || x < plot.area.left || x > plot.area.right) return [];
-      const key = `${row.row} ${text}`;
-      if (named.has(key) || (!hasBug && captioned.includes(event))) return [];
-      const half = measureLane(drawing, row, x);
-      const label = placeNear(drawing, text, 'words', { x, y: row.y, half, side: -1 });
-      if (!label) return [];
-      // A label gives way if the story or an earlier label of its lane tells of timeouts too.
-      const isSpare = captioned.length > 0 || rows.has(row.row);
-      const isAstray = captioned.includes(event) && Math.abs(label.y - row.y) > half + MAX_OFFSET;
-      if (isAstray || (isSpare && isCrossed(drawing, label, 'words'))) {
-        drawing.placer.remove(label);
-        return [];
-      }
-      named.add(key);
-      rows.add(row.row);
-      return label;
+      const names = getList(namesByRow, row.row);
+      if (names.includes(text) || told.includes(event)) return [];
+      const at = { x, y: row.y, half: measureLane(drawing, row, x), side: -1 };
+      // A label gives way to the arrows if a story or an earlier label tells of timeouts too.
+      const isNeeded = steps.length === 0 && names.length === 0;
+      const label =
+        findFirst(text.includes('timeout') ? [text, 'timeout'] : [text], (one) =>
+          placeClear(drawing, one, at),
+        ) ?? (isNeeded ? placeNear(drawing, text, 'words', at) : null);
+      if (label) names.push(text);
+      return label ?? [];
     });
   },
 
@@ -57,3 +57,18 @@ export const timeouts = {
       drawLabel(brush, label, { face: 'words', color: palette.unknown, halo: palette.paper });
   },
 };
+
+function placeClear(
+  drawing: Drawing,
+  text: string,
+  at: Parameters<typeof placeNear>[3],
+): Label | null {
+  return findFirst(SHIFTS, (shift) => {
+    const label = placeNear(drawing, text, 'words', { ...at, x: at.x + shift });
+    if (!label) return null;
+    const isNear = Math.abs(label.y - at.y) <= at.half + MAX_OFFSET;
+    if (isNear && !isCrossed(drawing, label, 'words')) return label;
+    drawing.placer.remove(label);
+    return null;
+  });
+}
