@@ -27,6 +27,7 @@ import { isMessageHidden } from './arrow-layout.ts';
 import { listHandlerSends } from '../../model/figure/frames/frames.ts';
 import { hasCommands } from '../../model/trace-index/logs/log-parts.ts';
 import { showsDetails } from './lane-boxes.ts';
+import { isCrossed } from './clear-spots.ts';
 
 export interface ExecutionMark extends Point {
   readonly event: number;
@@ -50,8 +51,9 @@ export const executions = {
     const evidence = getFigure(traceIndex.trace)?.frame?.evidence ?? [];
     const marks = getExecutions(traceIndex.trace).flatMap((execution) => {
       const { event, kind, nth } = execution;
-      if (kind === 'first' && !request.has(event) && !evidence.includes(event)) return [];
-      if (kind === 'first' && isRepeatedOnlyElsewhere(traceIndex.trace, execution)) return [];
+      const isMinor = kind === 'first' && !evidence.includes(event);
+      if (isMinor && (!request.has(event) || isRepeatedOnlyElsewhere(traceIndex.trace, execution)))
+        return [];
       if (kind === 'recalled' && !request.has(event) && hasHiddenCause(drawing, event)) return [];
       if (kind === 'recalled' && !showsDetails(drawing) && isSilentSkip(traceIndex.trace, event))
         return [];
@@ -124,7 +126,7 @@ export function getTagSide({ row, bars, y, half }: Row, { rows, axis, height }: 
   return bars > 1 === isLast ? -1 : 1;
 }
 
-/** A tag counts on one node, so "1×" would seem to deny that another node ran the request too. */
+/** A tag counts on one node, so a bare "1×" would seem to deny that another ran the request too. */
 function isRepeatedOnlyElsewhere(trace: Trace, { event, request }: Execution): boolean {
   const others = getExecutions(trace).filter(
     (one) => one.request === request && one.event !== event,
@@ -151,18 +153,28 @@ function getTagCore(tag: Point): Box {
   return boxAround(tag, TAG_SIZE.width, TAG_SIZE.height - 2);
 }
 
-function placeLabel({ placer }: Drawing, { x, y, kind, nth }: ExecutionMark): Label | null {
+function placeLabel(drawing: Drawing, { x, y, event }: ExecutionMark): Label | null {
+  const { placer, traceIndex } = drawing;
   const offset = TAG_SIZE.width / 2 + 4;
   const spots: LabelAnchor[] = [
     { x: x + offset, y, align: 'left' },
     { x: x - offset, y, align: 'right' },
   ];
-  if (kind === 'first') return null;
-  const texts = kind === 'recalled' ? ['cached reply', 'cached'] : repeatLabels(nth);
-  return findFirst(texts, (text) => findFirst(spots, (spot) => placer.place(text, 'words', spot)));
+  const texts = listLabels(traceIndex.trace, event);
+  return findFirst(texts, (text) => {
+    const clear = spots.filter((spot) => !isCrossed(drawing, { ...spot, text }, 'words'));
+    return findFirst([...clear, ...spots], (spot) => placer.place(text, 'words', spot));
+  });
 }
 
-function repeatLabels(nth: number): readonly string[] {
+function listLabels(trace: Trace, event: number): readonly string[] {
+  const execution = getExecutions(trace).find((one) => one.event === event)!;
+  const { kind, nth, request } = execution;
+  if (kind === 'recalled') return ['cached reply', 'cached'];
+  if (kind === 'first') {
+    const place = `on ${trace.event(event).node}`;
+    return isRepeatedOnlyElsewhere(trace, execution) ? [`${request} ${place}`, place] : [];
+  }
   return nth === 2 ? ['executed twice', 'twice'] : [`executed ${nth} times`];
 }
 
