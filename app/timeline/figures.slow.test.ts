@@ -1,6 +1,6 @@
 /** Figures that could suggest something false, as the page lays them out. */
 import { expect, it } from 'vitest';
-import { getFigure } from '../model/figure/figure.ts';
+import { getFigure, setFigure } from '../model/figure/figure.ts';
 import { getExchanges } from '../model/figure/fold/exchanges.ts';
 import { getFrames } from '../model/figure/frames/frames.ts';
 import { openFrame } from '../model/figure/frames/open-frame.ts';
@@ -197,10 +197,11 @@ it('draws both requests of a repeated execution', () => {
   expect(requests).toHaveLength(2);
 });
 
-it('does not write “1×” beside a job that two nodes ran', () => {
+it('does not write a bare “1×” beside a job that two nodes ran', () => {
   const frames = drawFrames(openShrunk('ring/jobs', 'at-the-least', 5254));
-  expect(frames.flatMap(({ executions }) => executions)).toMatchObject([{ kind: 'first' }]);
-  expect(frames.at(-1).executions).toEqual([]);
+  expect(frames.at(-1).executions.map(({ label }) => label.text)).toEqual([
+    expect.stringMatching(/on [A-D]$/),
+  ]);
 });
 
 it('draws each of a few messages that are lost for good', () => {
@@ -396,10 +397,33 @@ it('labels a timeout in a counterexample that has no reply to any check', () => 
 });
 
 it('stops a frame’s messages in flight at the partition that blocks them', () => {
-  const { arrows, plot } = drawFrames(open('raft/partial-partition', 'votes-refused', 6948)).at(-1);
+  const run = open('raft/partial-partition', 'votes-refused', 6948);
+  const frame = openFrame(run, getFrames(run).at(-1));
+  const figure = getFigure(frame.trace);
+  setFigure(frame.trace, () => ({ ...figure, frame: { ...figure.frame, inFlight: figure.near } }));
+  const { arrows, plot } = draw(run, frame);
   const ends = arrows.filter(({ end }) => end === 'underway').map(({ points }) => points.at(-1).y);
   expect(ends).toHaveLength(2);
   expect(Math.min(...ends)).toBeGreaterThan(plot.rows.find(({ name }) => name === 'S2').y);
+});
+
+it('names both executions of a step that two nodes ran', () => {
+  const { executions } = drawFrames(open('raft/jobs', 'fenced', 713))[4];
+  expect(executions.map(({ label }) => label.text)).toEqual([
+    'step 5 of J1 on W2',
+    'step 5 of J1 on W1',
+  ]);
+});
+
+it('draws the requests of an earlier candidate as stubs while they are in flight', () => {
+  const frames = drawFrames(open('raft/election', 'nearly-equal', 399)).slice(1, 3);
+  for (const { arrows, trace } of frames) {
+    const requests = arrows.filter(({ sent }) => trace.event(sent).node === 'S2');
+    expect(requests).toHaveLength(4);
+    for (const { points } of requests.filter(({ until }) => until < 0)) {
+      expect(points[1].x - points[0].x).toBeLessThan(40);
+    }
+  }
 });
 
 /** Returns a run in which the user drops one message. */

@@ -13,6 +13,9 @@ import type { PairedFrame } from '../../session/compare/paired-frames.ts';
 import { createHalfScale } from '../../session/compare/shared-time-scale.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { addSharedMessages, findSharedMessages } from './shared-messages.ts';
+import { fitsBudget } from '../../model/figure/fold/budget.ts';
+import { KEY_BUDGET } from '../../model/figure/frames/select-messages.ts';
+import { listSpans } from '../../model/figure/selection-demands.ts';
 
 export interface OpenHalf {
   readonly frame: OpenFrame;
@@ -54,7 +57,10 @@ export function openPairedFrame(
 
 function shareMessages(from: OpenFrame, to: OpenFrame): void {
   const [source, own] = [getFigure(from.trace)!, getFigure(to.trace)!];
-  const near = new Set([...own.near, ...findSharedMessages(to, from.trace, source.near)]);
+  const traceIndex = getTraceIndex(to.trace, to.spans);
+  const both = new Set([...own.near, ...findSharedMessages(to, from.trace, source.near)]);
+  // If the other run's messages would crowd this one, they stay faint.
+  const near = fitsBudget(traceIndex, listSpans(traceIndex, both), KEY_BUDGET) ? both : own.near;
   const flying = findSharedMessages(to, from.trace, source.frame!.inFlight);
   const frame = { ...own.frame!, inFlight: new Set([...own.frame!.inFlight, ...flying]) };
   const selection = { ...own, frame, near };

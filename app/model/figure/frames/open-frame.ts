@@ -38,6 +38,8 @@ const MARGIN_WIDTH = { before: 24, after: 70, afterSend: 170 } as const;
 const MARGIN = { before: 0.75, after: 1 } as const;
 /** A frame with more messages than this besides those in flight draws the latter as stubs. */
 const MAX_BESIDE_FLIGHT = 3;
+/** More messages in flight would cross each other, so all but the key ones are stubs. */
+const MAX_FLIGHTS = 4;
 const FAINT_WIDTH = 10;
 const EXCHANGE_WIDTH = { perArrow: 60, max: 260 } as const;
 
@@ -98,8 +100,9 @@ function planFrame(
   const flying = front.filter(({ until }) => until < 0);
   const isSending = flying.length > 0 && front.length - flying.length <= MAX_BESIDE_FLIGHT;
   const after = isSending ? MARGIN_WIDTH.afterSend : MARGIN_WIDTH.after;
+  const long = flying.filter((one) => flying.length <= MAX_FLIGHTS || key.includes(one));
   // The final values need the margin, and their stubs name the receivers.
-  const inFlight = toSends(isSending && final === undefined ? flying : []);
+  const inFlight = toSends(isSending && final === undefined ? long : []);
   const demands: Demand[] = [
     ...demandForArrows(
       trace,

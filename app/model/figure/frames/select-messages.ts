@@ -35,7 +35,7 @@ export interface MessageSelection {
 const BUDGET = { arrows: 14, crossings: 5, passes: 18 } as const;
 /** A frame that shares its axis with another run's has half the room. */
 const SHARED_BUDGET = { arrows: 10, crossings: 4, passes: 12 } as const;
-const KEY_BUDGET = { arrows: 28, crossings: 7, passes: Infinity } as const;
+export const KEY_BUDGET = { arrows: 28, crossings: 7, passes: Infinity } as const;
 /** A counterexample may need many handshakes. The others are drawn faintly. */
 const TRANSPORT_BUDGET = { arrows: 5, crossings: 2, passes: Infinity } as const;
 /** Numbers of earlier messages to try as context, if those since the previous step do not fit. */
@@ -176,12 +176,17 @@ function select(
   const needed = traceIndex.spans.messages.filter((one) => {
     return trace.data.isStepwise && one.until >= 0 && isInWindow(one) && !isHandshake(one);
   });
+  // A new candidate must not seem to ask nobody.
+  const campaigns = traceIndex.spans.messages.filter(({ sent, until }) => {
+    return until < 0 && trace.at(sent) >= from && folding.hasNews(sent, NEWS.role);
+  });
   const behind = [
     ...(needed.length <= MAX_DELIVERIES ? needed : []),
     ...wanted,
     ...rest,
     ...changing,
     ...votes,
+    ...(campaigns.length <= MAX_EFFECTS ? campaigns : []),
     ...(earlier.length <= BUDGET.arrows ? earlier : []),
   ];
   const faint = [...behind, ...listCauses([...front, ...behind])].filter((one) => !front.has(one));
