@@ -3,10 +3,11 @@ import type { OpenRun } from '../../model/run/open-run.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { Edit } from './offers/edit.ts';
 import { getShortcut } from './edit-keys.ts';
-import { pointBelow, applyEdit } from './apply-edit.ts';
+import { applyEdit } from './apply-edit.ts';
 import { editorStore, openMenu } from './editor-state.ts';
 import { getLocalEditGroups } from './offers/offers.ts';
 import styles from './edit-actions.module.css';
+import type { ClientPoint } from '../../timeline/props.ts';
 
 export interface EditActionsProps {
   readonly run: OpenRun;
@@ -50,4 +51,10 @@ function EditButton({ edit, of }: { readonly edit: Edit; readonly of: string }) 
       {of === '' ? short : `${short} ${of}`}
     </Button>
   );
+}
+
+/** Returns the point below a button at which its menu opens. */
+function pointBelow({ currentTarget }: { readonly currentTarget: Element }): ClientPoint {
+  const { left, bottom } = currentTarget.getBoundingClientRect();
+  return { x: left, y: bottom };
 }

@@ -5,10 +5,10 @@ import { useMagnifiedStyle } from '../../ui/page/magnified.ts';
 import { PHONE, useMedia } from '../../ui/page/use-media.ts';
 import { defaultArrangement, isDefaultArrangement } from '../../model/run/arrangement.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { arrange, player } from '../../session/player.ts';
+import { arrange, player, releaseClick } from '../../session/player.ts';
 import { focusLaneHead, LaneItems } from '../../timeline/LaneMenu.tsx';
 import type { Edit, EditGroup } from './offers/edit.ts';
-import { applyMenuEdit, inspectedTarget, laneOrder, withPlayhead } from './apply-edit.ts';
+import { applyAndShowEdit, inspectedTarget } from './apply-edit.ts';
 import { closeMenu, editorStore, type OpenMenu } from './editor-state.ts';
 import { getShortcut } from './edit-keys.ts';
 import { getMenuEdits } from './offers/menu-edits.ts';
@@ -202,4 +202,26 @@ function Item({ edit, shortcut }: ItemProps) {
 function isInspected(run: OpenRun, target: EditTarget): boolean {
   const inspected = inspectedTarget(run);
   return target.on === 'event' && inspected.on === 'event' && target.event === inspected.event;
+}
+
+/** Applies an edit of the open menu. A selection made only to open it would hide the new story. */
+function applyMenuEdit(edit: Edit): void {
+  const { menu } = editorStore.getState();
+  if (menu?.ownsSelection) player.setState(releaseClick(menu.run.trace));
+  applyAndShowEdit(edit);
+}
+
+/**
+ * Adds the playhead's time to an event target, so that a message in flight can be delivered at that
+ * time.
+ */
+function withPlayhead(target: EditTarget): EditTarget {
+  return target.on === 'event' ? { ...target, now: Math.floor(player.getState().at) } : target;
+}
+
+/** Returns the lanes in drawing order, from the top. */
+function laneOrder({ trace }: OpenRun): readonly number[] {
+  const { lanes } = player.getState().lanes ?? defaultArrangement(trace);
+  const pinned = lanes.filter((one) => one.pinned);
+  return [...pinned, ...lanes.filter((one) => !one.pinned)].map(({ lane }) => lane);
 }

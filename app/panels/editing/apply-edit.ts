@@ -2,8 +2,7 @@
 import { current } from '../../session/current.ts';
 import { type OpenRecording, isEditable } from '../../model/run/open-run.ts';
 import { intervene } from '../../session/change-run.ts';
-import { inspectedEvent, player, releaseClick, stopInspecting } from '../../session/player.ts';
-import { defaultArrangement } from '../../model/run/arrangement.ts';
+import { inspectedEvent, player, stopInspecting } from '../../session/player.ts';
 import type { Edit } from './offers/edit.ts';
 import { editorStore, openMenu } from './editor-state.ts';
 import { withIntervention } from './offers/interventions.ts';
@@ -34,13 +33,6 @@ export function applyEdit({ interventions }: Edit): void {
 export function applyAndShowEdit(edit: Edit): void {
   player.setState(stopInspecting);
   applyEdit(edit);
-}
-
-/** Applies an edit of the open menu. A selection made only to open it would hide the new story. */
-export function applyMenuEdit(edit: Edit): void {
-  const { menu } = editorStore.getState();
-  if (menu?.ownsSelection) player.setState(releaseClick(menu.run.trace));
-  applyAndShowEdit(edit);
 }
 
 /** Opens the menu of a target's edits. */
@@ -81,14 +73,6 @@ export function inspectedTarget(run: OpenRecording): EditTarget {
   return lane < 0 ? { on: 'network', at } : { on: 'lane', lane, at };
 }
 
-/**
- * Adds the playhead's time to an event target, so that a message in flight can be delivered at that
- * time.
- */
-export function withPlayhead(target: EditTarget): EditTarget {
-  return target.on === 'event' ? { ...target, now: Math.floor(player.getState().at) } : target;
-}
-
 /** Returns the whole network at the playhead as a target. */
 export function networkTarget(): EditTarget {
   return { on: 'network', at: Math.floor(player.getState().at) };
@@ -104,19 +88,6 @@ export function openInspectedMenu(at?: MenuPlace): void {
 /** Opens the most useful actions on the inspected target, as a click on it would. */
 export function openInspectedActions(): void {
   openInspectedMenu({ ...pointNearFocus(), opener: 'point' });
-}
-
-/** Returns the point below a button at which its menu opens. */
-export function pointBelow({ currentTarget }: { readonly currentTarget: Element }): ClientPoint {
-  const { left, bottom } = currentTarget.getBoundingClientRect();
-  return { x: left, y: bottom };
-}
-
-/** Returns the lanes in drawing order, from the top. */
-export function laneOrder({ trace }: OpenRecording): readonly number[] {
-  const { lanes } = player.getState().lanes ?? defaultArrangement(trace);
-  const pinned = lanes.filter((one) => one.pinned);
-  return [...pinned, ...lanes.filter((one) => !one.pinned)].map(({ lane }) => lane);
 }
 
 /** Returns a point in the focused element: at a table's active row, or a diagram's selection. */
