@@ -53,9 +53,11 @@ export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): Labe
   };
   // Two messages may share one line, and the label of either would hide the other.
   const byStart = group(front, ({ points }) => points[0]?.x);
-  const listOnLine = ({ points: [from, to] }: ArrowMark): ArrowMark[] =>
-    (byStart.get(from?.x) ?? []).filter(({ points: [a, b], copy }) => {
-      return !copy && a!.y === from!.y && distance(b!, to!) < SAME_LINE;
+  const listOnLine = ({ points: own }: ArrowMark): ArrowMark[] =>
+    (byStart.get(own[0]!.x) ?? []).filter(({ points, copy }) => {
+      return (
+        !copy && points[0]!.y === own[0]!.y && distance(points.at(-1)!, own.at(-1)!) < SAME_LINE
+      );
     });
   const listJoined = (arrow: ArrowMark): ArrowMark[] => {
     const line = arrow.end === 'head' ? listOnLine(arrow) : [];
@@ -79,12 +81,13 @@ export function groupLabels(drawing: Drawing, front: readonly ArrowMark[]): Labe
 /** A longer list is shortened to its ends. */
 const MAX_JOINED = 3;
 
-/** "request 2, then 3" */
+/** Labels that differ only in a last value have their name once: "request 2, then 3". */
 export function joinLabels([first = '', ...others]: readonly string[]): string {
   if (others.every((text) => text === first)) return `${first} ×${others.length + 1}`;
-  const word = first.slice(0, first.indexOf(' ') + 1);
-  const isShared = others.every((text) => text.startsWith(word));
-  const rest = others.map((text) => (isShared ? text.slice(word.length) : text));
+  const getName = (text: string): string => text.replace(/ \S*\d$/, ' ');
+  const name = getName(first);
+  const isShared = others.every((text) => getName(text) === name);
+  const rest = isShared ? others.map((text) => text.slice(name.length)) : others;
   const middle = others.length < MAX_JOINED ? rest.slice(0, -1) : ['…'];
   return [first, ...middle, `then ${rest.at(-1)}`].join(', ');
 }

@@ -176,7 +176,7 @@ function select(
   const needed = traceIndex.spans.messages.filter((one) => {
     return trace.data.isStepwise && one.until >= 0 && isInWindow(one) && !isHandshake(one);
   });
-  // A new candidate must not seem to ask nobody.
+  // A new candidate has its requests, even while they are in flight.
   const campaigns = traceIndex.spans.messages.filter(({ sent, until }) => {
     return until < 0 && trace.at(sent) >= from && folding.hasNews(sent, NEWS.role);
   });
