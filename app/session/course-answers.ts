@@ -1,7 +1,7 @@
 /** The step of the open course to which an answer belongs. */
 import { CARDS } from '../../scenarios/cards.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
-import { startsWithQuestion } from '../../sim-core/spec/link.ts';
+import { startsWithQuestion } from '../../sim-core/spec/link-fields.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import { matchesProtocolStep, matchesStep } from '../../sim-core/teaching/match-step.ts';

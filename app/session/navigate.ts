@@ -3,30 +3,19 @@ import type { ComponentProps } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { leaveFocus } from '../ui/page/leave-focus.ts';
 import { load } from '../ui/page/loads.ts';
-import { currentSpan, findFigureView } from './span.ts';
+import { currentSpan } from './span.ts';
+import { currentEvent, goTo, inspectedEvent, player, playOrPause, showWitness } from './player.ts';
 import {
-  currentEvent,
-  goTo,
-  inspectedEvent,
-  setView,
-  player,
-  playOrPause,
-  showWitness,
-} from './player.ts';
-import {
-  findOtherEnd,
   findNeighbour,
   findNeighbourOnLane,
   listVisibleEvents,
   type Direction,
 } from '../model/axis/steps.ts';
 import { current } from './current.ts';
-import { type OpenRecording, hasSpec } from '../model/run/open-run.ts';
-import { isMarked, type DisplayVerdict } from '../model/text/tone.ts';
+import type { OpenRecording } from '../model/run/open-run.ts';
+import type { DisplayVerdict } from '../model/text/tone.ts';
 import { seedAfter } from './seeds.ts';
 import { vary } from './change-run.ts';
-import { getTimeScale } from '../model/axis/time-scale.ts';
-import { fit, fitTo, isWhole, pan, zoom } from '../model/axis/view.ts';
 
 /**
  * Opens the next seed. Checks run the seeds in the same order, so the user sees the same races that
@@ -34,17 +23,6 @@ import { fit, fitTo, isWhole, pan, zoom } from '../model/axis/view.ts';
  */
 export function newSeed(): void {
   withRun(() => void vary(({ seed }) => ({ seed: seedAfter(seed) })));
-}
-
-export function nextVariant(): void {
-  withRun((run) => {
-    if (!hasSpec(run)) return;
-    const { variants } = run.lesson;
-    void vary(({ variant }) => {
-      const next = (variants.findIndex(({ id }) => id === variant) + 1) % variants.length;
-      return { variant: variants[next]?.id ?? variant };
-    });
-  });
 }
 
 export function togglePlay(): void {
@@ -86,15 +64,6 @@ function listSteps(trace: Trace): readonly number[] {
   return excerpt ? visible.filter((event) => excerpt.has(event)) : visible;
 }
 
-/** Moves to the other end of the inspected event's message. */
-export function followMessage(by: Direction): void {
-  withRun(({ trace, spans }) => {
-    const from = inspectedEvent(player.getState(), trace);
-    const other = findOtherEnd(trace, spans.messages, from, by);
-    if (other !== null) player.setState(goTo(other, trace));
-  });
-}
-
 type JumpProps = Pick<ComponentProps<'button'>, 'onMouseDown' | 'onClick'>;
 
 /**
@@ -111,45 +80,6 @@ export function jumpTo(trace: Trace, target: number | (() => number | null)): Ju
   };
 }
 
-/** Scales the visible time range by a factor, around the playhead. */
-export function zoomBy(factor: number): void {
-  withRun((run) => {
-    const { view, at, axis } = player.getState();
-    const scale = getTimeScale(currentSpan(run), axis);
-    const next = zoom(view ?? fit(scale), at, factor, scale);
-    player.setState(setView(isWhole(next, scale) ? null : next));
-  });
-}
-
-/** Pans by a fraction of the visible range. */
-export function panBy(fraction: number): void {
-  withRun((run) => {
-    const { view, axis } = player.getState();
-    if (!view) return;
-    player.setState(setView(pan(view, fraction, getTimeScale(currentSpan(run), axis))));
-  });
-}
-
-/**
- * Zooms from the whole run to the selected event and its message or, without a selection, to the
- * run's figure. From any other view, shows the whole run.
- */
-export function fitSelection(): void {
-  withRun((run) => {
-    const { trace, spans } = run;
-    const { view, selected, axis } = player.getState();
-    if (view !== null || selected === null) {
-      player.setState(setView(view === null ? findFigureView(run) : null));
-      return;
-    }
-    const ends = ([-1, 1] as const).map((by) => findOtherEnd(trace, spans.messages, selected, by));
-    const times = [selected, ...ends].filter((event) => event !== null).map((it) => trace.at(it));
-    player.setState(
-      setView(fitTo(times, getTimeScale(player.getState().excerpt?.trace ?? trace, axis))),
-    );
-  });
-}
-
 export function showVerdict(verdict: DisplayVerdict): void {
   const { claim, witness, culprit } = verdict;
   withRun((run) => {
@@ -160,17 +90,6 @@ export function showVerdict(verdict: DisplayVerdict): void {
 }
 
 const loadArrival = load(() => import('../model/run/recording-view.ts'));
-
-/** Cycles through the verdicts that are marked on the axis, most severe first. */
-export function nextVerdict(): void {
-  withRun(({ verdicts }) => {
-    const shown = verdicts.filter(isMarked);
-    const candidates = shown.length > 0 ? shown : verdicts;
-    const index = candidates.findIndex(({ claim }) => claim === player.getState().claim);
-    const next = candidates[(index + 1) % candidates.length];
-    if (next) showVerdict(next);
-  });
-}
 
 /** Runs an action only if the lab shows a run. */
 export function withRun(act: (run: OpenRecording) => void): void {

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { opensLive } from '../../sim-core/lesson/live.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
-import { STORY_FIELDS } from '../../sim-core/spec/link.ts';
+import { STORY_FIELDS } from '../../sim-core/spec/link-fields.ts';
 
 /** The fields of `window.lightcone.state()` that the fixtures read. */
 interface PageState {

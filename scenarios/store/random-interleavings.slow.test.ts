@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { uniformBelow } from '../../sim-core/base/integers.ts';
 import { keyedRng } from '../../sim-core/base/rng.ts';
 import { isSafe } from '../../sim-core/explore/check-interleavings.ts';
-import { matchTimers } from '../../sim-core/kernel/enumerate-interleavings.ts';
+import { matchTimers } from '../../sim-core/kernel/match-names.ts';
 import { createScheduler } from '../../sim-core/kernel/enumerate-interleavings.ts';
 import { standardStepper } from '../../sim-core/kernel/stepper.ts';
 import { runCluster } from '../../sim-core/run/run.ts';

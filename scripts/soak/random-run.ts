@@ -1,6 +1,7 @@
 /** Checks of one random run: its guarantees, and its replay from a link. */
 import { canonical, type LooseJson } from '../../sim-core/base/json.ts';
-import { MAX_LINK_LENGTH, writeLink } from '../../sim-core/spec/link.ts';
+import { writeLink } from '../../sim-core/spec/link.ts';
+import { MAX_LINK_LENGTH } from '../../sim-core/spec/link-fields.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';

@@ -1,7 +1,7 @@
 /**
  * Scheduling limits of a minimal model: which steps are disabled, eager, or taken only when idle.
  */
-import { matchNames, type NameTest } from '../kernel/enumerate-interleavings.ts';
+import { matchNames, type NameTest } from '../kernel/match-names.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
 
 export interface Limits {

@@ -17,7 +17,7 @@ import {
 import { isViolationFinal } from '../checkers/memory.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
-import { matchNames } from '../kernel/enumerate-interleavings.ts';
+import { matchNames } from '../kernel/match-names.ts';
 import { combineRecorders, type Recorder } from '../kernel/recorder.ts';
 import { standardStepper, type Stepper } from '../kernel/stepper.ts';
 import { isBound, runWorld } from '../kernel/run-world.ts';

@@ -11,7 +11,7 @@ import {
   isReserved,
   RUN_FIELDS,
   STORY_FIELDS,
-} from './link.ts';
+} from './link-fields.ts';
 import type { Link, LinkView, ParsedLink } from './link.ts';
 import { unpackInterventions } from './pack-interventions.ts';
 import { PROTOCOL_ID } from './protocol-code.ts';

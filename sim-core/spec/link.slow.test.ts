@@ -5,7 +5,8 @@ import type { Intervention } from '../kernel/interventions.ts';
 import { crash, heal, partition, restart } from '../network/faults.ts';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import { anyText } from '../testing/any-text.ts';
-import { MAX_LINK_LENGTH, RESERVED, writeLink, type Link } from './link.ts';
+import { writeLink, type Link } from './link.ts';
+import { MAX_LINK_LENGTH, RESERVED } from './link-fields.ts';
 import { packInterventions, unpackInterventions } from './pack-interventions.ts';
 import { parseInterventions, parseLink } from './schema.ts';
 

@@ -8,17 +8,17 @@
  * `typed-text.ts`).
  *
  * `writeLink` produces one canonical spelling, using only characters that email and chat programs
- * leave unchanged. `decode-link.ts` reads every spelling.
+ * leave unchanged. `decode-link.ts` reads every spelling. `link-fields.ts` reserves the names.
  */
 import { assert } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 import { packInterventions } from './pack-interventions.ts';
-import { getMaxCodeLength, PROTOCOL_ID } from './protocol-code.ts';
 import { PARAMETER, type RunSpec, type PartialSpec } from './spec.ts';
 import { CURRENT_STAMP, packStamp, type Stamp } from './stamp.ts';
 import { writeText } from './typed-text.ts';
+import { RUN_FIELDS, STORY_FIELDS, isReserved } from './link-fields.ts';
 
 export interface Link extends Stamp {
   readonly spec: RunSpec;
@@ -90,9 +90,6 @@ export interface LinkView {
   readonly screen?: 'live' | 'lab';
 }
 
-/** Like `STORY_FIELDS`, these names have a dot so that no parameter can have them. */
-export const RUN_FIELDS = { ends: 'run.until', open: 'run.open', screen: 'run.screen' } as const;
-
 /** The run that a presented fix follows. It has the fix's scenario and parameters. */
 interface OriginalRun {
   readonly variant: string;
@@ -101,19 +98,6 @@ interface OriginalRun {
   /** Defaults to none. */
   readonly interventions?: readonly Intervention[];
 }
-
-/** The names have a dot, because a released link may have a parameter named `step` or `stage`. */
-export const STORY_FIELDS = {
-  stage: 'story.stage',
-  step: 'story.step',
-  shownVariant: 'story.variant',
-  shownSeed: 'story.seed',
-  shownOutcome: 'story.outcome',
-  slide: 'story.slide',
-  fixesVariant: 'story.fixes',
-  fixesSeed: 'story.fixes-seed',
-  fixesInterventions: 'story.fixes-x',
-} as const;
 
 /** A second run of the same scenario, given by its differences from the link's main run. */
 export interface ComparedRun {
@@ -133,17 +117,6 @@ export interface ComparedRun {
 /** Texts by field name. A name is a section, a dot and the section's own name: `check.crashes`. */
 export type ExploreFields = { readonly [name: string]: string };
 
-export const EXPLORE_SECTIONS = [
-  'shortest',
-  'races',
-  'seeds',
-  'coverage',
-  'check',
-  'liveness',
-] as const;
-
-export type ExploreSection = (typeof EXPLORE_SECTIONS)[number];
-
 /** Returns the text to append to a link that has a query. */
 export function writeExploreFields(fields: ExploreFields): string {
   const encode = (text: string): string => text.split('/').map(encodeText).join('/');
@@ -154,93 +127,6 @@ export function writeExploreFields(fields: ExploreFields): string {
 
 /** A link as written. The variant and seed may be omitted, and then default to the lesson's. */
 export type ParsedLink = Omit<Link, 'spec'> & { readonly spec: PartialSpec };
-
-/**
- * True if the lesson asks its question before showing the outcome. That is the case if the link
- * sets `ask`, or names only the lesson. A more specific link shows its run directly. A link to a
- * stage needs the question too.
- */
-export function startsWithQuestion({ spec, view, fingerprint, format }: ParsedLink): boolean {
-  if (view.stage !== undefined) return true;
-  if (view.ask !== undefined) return view.ask;
-  const { variant, seed, parameters, interventions } = spec;
-  const fields = [
-    variant,
-    seed,
-    spec.ends,
-    spec.open,
-    fingerprint,
-    format,
-    ...Object.values(parameters),
-  ];
-  const isSpecific =
-    spec.code !== undefined || fields.some((one) => one !== undefined) || interventions.length > 0;
-  return !isSpecific && Object.keys(view).length === 0;
-}
-
-/**
- * Longer links are rejected. `writeLink` can exceed this length, and such links must not be shared.
- */
-export const MAX_LINK_LENGTH = 8192;
-
-/** A link that carries a protocol's source may be longer. */
-export function getMaxLinkLength(link: string): number {
-  return MAX_LINK_LENGTH + (link.includes(PROTOCOL_ID) ? getMaxCodeLength(link) : 0);
-}
-
-/** Query field names that cannot be used as parameter names. */
-export const RESERVED = [
-  'variant',
-  'seed',
-  'at',
-  'time',
-  'selected',
-  'from',
-  'until',
-  'tab',
-  'cone',
-  'all',
-  'claim',
-  'speed',
-  'embed',
-  'fp',
-  'v',
-  'x',
-  'fbclid',
-  'gclid',
-  'dclid',
-  'msclkid',
-  'yclid',
-  'igshid',
-  'axis',
-  'lanes',
-  'show',
-  'find',
-  'order',
-  'theme',
-  'with-variant',
-  'with-seed',
-  'with-x',
-  'apart',
-  'with-from',
-  'with-until',
-  'under',
-  'ask',
-  'present',
-  'challenge',
-  STORY_FIELDS.stage,
-  STORY_FIELDS.step,
-  STORY_FIELDS.shownVariant,
-  STORY_FIELDS.shownSeed,
-  STORY_FIELDS.shownOutcome,
-  STORY_FIELDS.slide,
-  STORY_FIELDS.fixesVariant,
-  STORY_FIELDS.fixesSeed,
-  STORY_FIELDS.fixesInterventions,
-  RUN_FIELDS.ends,
-  RUN_FIELDS.open,
-  RUN_FIELDS.screen,
-] as const;
 
 /** Returns the URL fragment, including the `#`. */
 export function writeLink({ spec, view, fingerprint, ...stamp }: ParsedLink): string {
@@ -354,9 +240,4 @@ function encodeText(text: string): string {
     /[!'()*~.]|[-_]$/g,
     (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
   );
-}
-
-/** True if links use this name for something other than a parameter. */
-export function isReserved(name: string): boolean {
-  return (RESERVED as readonly string[]).includes(name);
 }

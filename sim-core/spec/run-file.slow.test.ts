@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import { anyText } from '../testing/any-text.ts';
-import { MAX_LINK_LENGTH, RESERVED, writeLink, type Link } from './link.ts';
+import { writeLink, type Link } from './link.ts';
+import { MAX_LINK_LENGTH, RESERVED } from './link-fields.ts';
 import { MAX_RUN_FILE_SIZE, readRunFile, writeRunFile } from './run-file.ts';
 
 const word = fc.stringMatching(/^[a-z0-9]{1,8}(-[a-z0-9]{1,8}){0,2}$/);

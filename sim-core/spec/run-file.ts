@@ -13,7 +13,8 @@ import {
 import { readJson } from '../base/json-text.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { repairFor } from './lenient.ts';
-import { getMaxLinkLength, isReserved, writeLink, type Link, type ParsedLink } from './link.ts';
+import { writeLink, type Link, type ParsedLink } from './link.ts';
+import { getMaxLinkLength, isReserved } from './link-fields.ts';
 import { parseSpec, parseView, quoted, specSchema, viewSchema } from './schema.ts';
 import { unpackStamp } from './stamp.ts';
 import {

@@ -4,7 +4,8 @@
 import fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { anyText } from '../testing/any-text.ts';
-import { MAX_LINK_LENGTH, writeLink, type ParsedLink } from './link.ts';
+import { writeLink, type ParsedLink } from './link.ts';
+import { MAX_LINK_LENGTH } from './link-fields.ts';
 import { parseLink } from './schema.ts';
 import { MAX_TEXT_LENGTH, readText, validateText, writeText } from './typed-text.ts';
 

@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import { MAX_LINK_LENGTH } from '../spec/link.ts';
+import { MAX_LINK_LENGTH } from '../spec/link-fields.ts';
 import type { ChallengeAnswer } from './answer.ts';
 import type {
   Attempt,

@@ -1,6 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { CARDS } from '../../../scenarios/cards.ts';
-import { RESERVED, writeLink } from '../../../sim-core/spec/link.ts';
+import { writeLink } from '../../../sim-core/spec/link.ts';
+import { RESERVED } from '../../../sim-core/spec/link-fields.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
 
 let parser: typeof import('./link-parser.ts');

@@ -5,7 +5,8 @@
  */
 import type { Result } from '../../../sim-core/base/result.ts';
 import { decodeLink } from '../../../sim-core/spec/decode-link.ts';
-import { isReserved, type ParsedLink } from '../../../sim-core/spec/link.ts';
+import type { ParsedLink } from '../../../sim-core/spec/link.ts';
+import { isReserved } from '../../../sim-core/spec/link-fields.ts';
 import type { parseLink } from '../../../sim-core/spec/schema.ts';
 import { load } from '../../ui/page/loads.ts';
 import { onReset } from '../../ui/page/state.ts';

@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../../scenarios/catalogue.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { hasRaceOccurred, findSafeVariant, explainNoRace } from './race.ts';
+import { hasRaceOccurred, explainNoRace } from './race.ts';
+import { findSafeVariant } from './safe-variant.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, place) => place + 1);
 

@@ -8,7 +8,6 @@ import { isLiveId } from '../../../sim-core/lesson/live.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
-import { findMainClaim } from './race-rates.ts';
 import type { OpenRun } from './open-run.ts';
 
 interface CheckedRun {
@@ -98,15 +97,4 @@ export function findFix({ lesson, variant, spec }: OpenRun): OfferedFix | null {
     text: fix.text,
     seed,
   };
-}
-
-/**
- * Returns a variant without this race for comparison, or null if this variant has no race. Prefers
- * a variant that violates no other safety claim either.
- */
-export function findSafeVariant({ lesson, variant }: Pick<CheckedRun, 'lesson' | 'variant'>) {
-  const mainClaim = findMainClaim(lesson, variant);
-  if (mainClaim === null) return null;
-  const safe = lesson.variants.filter(({ expect }) => expect[mainClaim]?.is === 'holds');
-  return safe.find((one) => findMainClaim(lesson, one) === null) ?? safe[0] ?? null;
 }

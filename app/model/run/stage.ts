@@ -2,7 +2,8 @@
 import { INTRODUCTIONS } from '../../../scenarios/cards.ts';
 import type { PosedQuestion, Possibility } from '../../../sim-core/lesson/question.ts';
 import { findIntroduction } from '../../../sim-core/lesson/introduction.ts';
-import { startsWithQuestion, type LinkView, type ParsedLink } from '../../../sim-core/spec/link.ts';
+import type { LinkView, ParsedLink } from '../../../sim-core/spec/link.ts';
+import { startsWithQuestion } from '../../../sim-core/spec/link-fields.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { isSameData } from '../../ui/page/merge.ts';
 import type { OpenRun } from './open-run.ts';

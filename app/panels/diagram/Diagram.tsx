@@ -4,7 +4,7 @@
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { handlePointer } from '../editing/apply-edit.ts';
+import { handlePointer } from '../editing/handle-pointer.ts';
 import type { EditTarget } from '../editing/offers/edit-context.ts';
 import { arrange, clearSelection, setView, player, seek } from '../../session/player.ts';
 import { selectInFrame } from '../../session/story-steps.ts';

@@ -35,13 +35,6 @@ export function applyAndShowEdit(edit: Edit): void {
   applyEdit(edit);
 }
 
-/** Opens the menu of a target's edits. */
-export function handlePointer(run: OpenRecording, target: EditTarget, at: MenuPlace): void {
-  if (!isEditable(run)) return;
-  const ownsSelection = at.opener === 'point' || at.opener === 'node';
-  editorStore.setState(openMenu(run, target, at, ownsSelection));
-}
-
 /**
  * Applies the first of these edits that the inspected target allows.
  * @param otherwise called if there is none

@@ -1,7 +1,8 @@
 /** Tabs of the Share dialog: link, image, embed and export. */
 import { Tabs } from 'radix-ui';
 import { lazy, Suspense, type ReactNode } from 'react';
-import { getMaxLinkLength, writeLink, writeRunLink } from '../../../sim-core/spec/link.ts';
+import { writeLink, writeRunLink } from '../../../sim-core/spec/link.ts';
+import { getMaxLinkLength } from '../../../sim-core/spec/link-fields.ts';
 import { current } from '../../session/current.ts';
 import { player } from '../../session/player.ts';
 import { hasSpec, type OpenRun, type OpenRecording } from '../../model/run/open-run.ts';

@@ -3,7 +3,8 @@
  * other tools' files go to the worker that reads them.
  */
 import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
-import { startsWithQuestion, writeLink, type ParsedLink } from '../../../sim-core/spec/link.ts';
+import { writeLink, type ParsedLink } from '../../../sim-core/spec/link.ts';
+import { startsWithQuestion } from '../../../sim-core/spec/link-fields.ts';
 import { MAX_RUN_FILE_SIZE } from '../../../sim-core/spec/write-run-file.ts';
 import { err, type Result } from '../../../sim-core/base/result.ts';
 import type { ImportOptions } from '../../../sim-core/formats/imports/source.ts';

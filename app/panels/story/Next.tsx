@@ -9,12 +9,8 @@ import { FaultModel } from './FaultModel.tsx';
 import { describeNextStop } from './next-stop.ts';
 import { Prose } from './Prose.tsx';
 import { scrollToStart } from './scroll-to-step.ts';
-import {
-  hasRaceOccurred,
-  findFix,
-  findSafeVariant,
-  type OfferedFix,
-} from '../../model/run/race.ts';
+import { hasRaceOccurred, findFix, type OfferedFix } from '../../model/run/race.ts';
+import { findSafeVariant } from '../../model/run/safe-variant.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './story.module.css';
 import controls from '../../ui/style/controls.module.css';

@@ -2,7 +2,7 @@
  * Focusable list of in-flight messages. The canvas draws them, and this list makes them accessible.
  */
 import { use, type CSSProperties } from 'react';
-import { handlePointer } from '../editing/apply-edit.ts';
+import { handlePointer } from '../editing/handle-pointer.ts';
 import { describeEvent } from '../../model/text/sentences.ts';
 import { count as counted } from '../../../sim-core/base/format.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';

@@ -1,6 +1,6 @@
 /** Topology nodes. The user can select a node, drag it, or open its menu of edits. */
 import { memo, use, useMemo, useRef, type CSSProperties, type KeyboardEvent } from 'react';
-import { handlePointer } from '../editing/apply-edit.ts';
+import { handlePointer } from '../editing/handle-pointer.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { unmagnify } from '../../ui/page/magnified.ts';

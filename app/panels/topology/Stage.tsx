@@ -4,7 +4,7 @@
  */
 import { use, useCallback, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import { handlePointer } from '../editing/apply-edit.ts';
+import { handlePointer } from '../editing/handle-pointer.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';

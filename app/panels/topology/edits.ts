@@ -1,6 +1,6 @@
 /** User actions in the topology panel. Selecting an event here does not move the playhead. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { handlePointer } from '../editing/apply-edit.ts';
+import { handlePointer } from '../editing/handle-pointer.ts';
 import { clearSelection, pause, player } from '../../session/player.ts';
 import { isShown } from '../../model/axis/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';

@@ -3,7 +3,7 @@ import { formatKey } from '../../base/packed.ts';
 import type { ClaimInfo } from '../../checkers/claim.ts';
 import type { Family } from '../../lesson/family.ts';
 import type { Expectation, HeldValue, Lesson, Parameter, Variant } from '../../lesson/lesson.ts';
-import { isReserved } from '../../spec/link.ts';
+import { isReserved } from '../../spec/link-fields.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
 import type { DisplayNames, Guide } from '../../trace/guide.ts';
 import { CALLS_RETURN } from '../../base/calls-return.ts';

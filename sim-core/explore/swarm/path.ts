@@ -4,7 +4,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { Claim } from '../../checkers/claim.ts';
-import { matchNames, type NameTest } from '../../kernel/enumerate-interleavings.ts';
+import { matchNames, type NameTest } from '../../kernel/match-names.ts';
 import type { Stepper } from '../../kernel/stepper.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { SearchPlan } from '../../reports/swarm.ts';

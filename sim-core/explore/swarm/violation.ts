@@ -1,6 +1,6 @@
 /** Confirmation of a counterexample in a real run, and its relation to the model's limits. */
 import { formatTimes } from '../../base/format.ts';
-import { matchNames } from '../../kernel/enumerate-interleavings.ts';
+import { matchNames } from '../../kernel/match-names.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import { isMessage, type Budgets, type FaultBudget } from '../../lesson/budgets.ts';

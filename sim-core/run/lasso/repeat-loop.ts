@@ -7,7 +7,7 @@ import { getFields } from '../../base/fields.ts';
 import { canonical } from '../../base/json.ts';
 import { isOwnKey } from '../../base/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import { matchNames } from '../../kernel/enumerate-interleavings.ts';
+import { matchNames } from '../../kernel/match-names.ts';
 import { followSteps, takeStep, withoutRandomFaults } from '../../kernel/follow-steps.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import { listInFlight, listLinks } from '../../kernel/links.ts';

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { getOwn } from '../../../../sim-core/base/fields.ts';
 import { suggest } from '../../../../sim-core/base/nearest.ts';
 import { quoted } from '../../../../sim-core/base/quoted.ts';
-import type { ExploreSection } from '../../../../sim-core/spec/link.ts';
+import type { ExploreSection } from '../../../../sim-core/spec/link-fields.ts';
 import { current } from '../../../session/current.ts';
 
 export interface Field<Value> {

@@ -28,7 +28,7 @@ import {
 } from '../../../../sim-core/reports/fields.ts';
 import { MAX_SEED } from '../../../../sim-core/base/rng.ts';
 import { integer } from '../../../../sim-core/spec/field-schemas.ts';
-import { isReserved } from '../../../../sim-core/spec/link.ts';
+import { isReserved } from '../../../../sim-core/spec/link-fields.ts';
 import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-code.ts';
 import { PARAMETER } from '../../../../sim-core/spec/schema.ts';
 import { absent, emptyList, json } from './parse.ts';
