@@ -19,6 +19,12 @@ it('keeps the anchor time fixed while zooming', () => {
   });
 });
 
+it('zooms around the nearer edge if the anchor is out of view', () => {
+  const view = { from: 40_000, until: 50_000 };
+  expect(zoom(view, 80_000, 2, RUN)).toEqual({ from: 30_000, until: 50_000 });
+  expect(zoom(view, 0, 0.5, RUN)).toEqual({ from: 40_000, until: 45_000 });
+});
+
 it('zooms out to the whole run and no farther', () => {
   expect(isWhole(zoom({ from: 0, until: 80_000 }, 20_000, 100, RUN), RUN)).toBe(true);
 });

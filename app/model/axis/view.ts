@@ -53,7 +53,8 @@ export function zoom(
   const longest = whole.until - whole.from;
   const by =
     Math.max(timeScale.minSpan, Math.min(longest, (until - from) * factor)) / (until - from);
-  const anchor = timeScale.toAxis(anchorTime);
+  // An anchor out of view, such as the playhead after a pan, would move the view away.
+  const anchor = Math.max(from, Math.min(until, timeScale.toAxis(anchorTime)));
   const zoomed = { from: anchor + (from - anchor) * by, until: anchor + (until - anchor) * by };
   return toTimeView(clampRange(zoomed, timeScale), timeScale);
 }
