@@ -29,7 +29,7 @@ export const FAMILY: Family = {
     words: {
       nothing: 'nil',
       says: { EVAL: '{script}' },
-      values: { 'number too low': 'stale token', 'take with number': 'acquire with token' },
+      values: { 'number too low': 'stale token', 'take with number': 'get lock and token' },
       timers: {
         rest: 'idle',
         again: 'retry',

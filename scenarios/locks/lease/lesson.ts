@@ -63,7 +63,7 @@ export const lesson: Lesson = {
       late write fails.`,
   },
   question:
-    'Process A is paused, and its lock expires during the pause. Which process may write now?',
+    'A process is paused, and its lock expires during the pause. Which process may write now?',
   source: { document: DECISION, where: 'Decision' },
   text: [
     prose`Processes that share no memory can use a key in Redis, a small database, as a lock: \`SET
@@ -112,8 +112,7 @@ export const lesson: Lesson = {
       messages: {
         SET: ['SET lock {value} NX PX {PX}', 'SET lock {value} NX', 'SET NX'],
         EVAL: [
-          '{script=acquire with token}acquire with token',
-          '{script=acquire with token}acquire',
+          '{script=get lock and token}acquire',
           '{script=delete if mine}release if mine',
           '{script=delete if mine}release',
         ],
@@ -130,8 +129,8 @@ export const lesson: Lesson = {
           '{error}',
           '{request.type=SET}{value=OK}granted',
           '{sender=Redis}{value=nil}busy',
-          '{request.script=acquire with token}granted, token {payload.value}',
-          '{request.script=acquire with token}token {payload.value}',
+          '{request.script=get lock and token}granted, token {payload.value}',
+          '{request.script=get lock and token}token {payload.value}',
           '{request.type=INCR}token {value}',
           '{request.script=delete if mine}{value=1}released',
           '{request.script=delete if mine}{value=0}not yours',

@@ -38,7 +38,7 @@ export const lesson: Lesson = {
       Until then, both processes may write the rules, which is harmless because they write the same
       values.`,
   },
-  question: prose`Process A is still writing a new query’s registry entry. Process B finds the entry
+  question: prose`One process is still writing a new query’s registry entry. Another finds the entry
     and tries to start the query. What happens?`,
   source: { document: FLOWKIT, where: 'query_state.py and Finist' },
   text: [
