@@ -1,23 +1,19 @@
 /** Figures that could suggest something false, as the page lays them out. */
 import { expect, it } from 'vitest';
 import { getFigure, setFigure } from '../model/figure/figure.ts';
-import { getExchanges } from '../model/figure/fold/exchanges.ts';
 import { getFrames } from '../model/figure/frames/frames.ts';
 import { openFrame } from '../model/figure/frames/open-frame.ts';
-import { getDiagramSettings } from '../model/run/diagram-settings.ts';
 import { getTraceIndex } from '../model/trace-index/trace-index.ts';
 import { crossesBox } from '../model/canvas/geometry.ts';
-import { SAMPLE, sampleRun } from '../testing/sample-run.ts';
-import { computeLayout } from './layout.ts';
-import { DEFAULT_DISPLAY } from './plot/drawing.ts';
-import { SCENARIOS } from '../../scenarios/all.ts';
-import { shrink } from '../../sim-core/explore/shrink.ts';
+import { sampleRun } from '../testing/sample-run.ts';
 import { findDecidingStep } from '../model/run/opening-step.ts';
 import { layOutLaneLogs } from './logs/lane-logs.ts';
 import { listHighlighted } from '../model/trace-index/drawings.ts';
 import { findMarkedEvent } from '../../sim-core/run/story/marked-event.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { getTimeouts } from './plot/timeouts.ts';
+import { layOutPlayhead } from './marks/playhead.ts';
+import { openEdited, open, openShrunk, draw, drawFrames } from './testing/draw-run.ts';
 
 const FIGURE_8 = { scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 12 };
 
@@ -426,33 +422,24 @@ it('draws the requests of an earlier candidate as stubs while they are in flight
   }
 });
 
-/** Returns a run in which the user drops one message. */
-function openEdited(scenario, variant, seed, [from, to, type, n]) {
-  const interventions = [{ do: 'drop', from, to, type, n, copy: 0 }];
-  return sampleRun({ scenario, variant, seed, interventions });
-}
+it('marks a reset that fails a query, and not the one that a drop explains', () => {
+  const run = openEdited('queries/error-is-for-ever', 'as-built', 758, [
+    'A',
+    'FlowAPI',
+    'reply',
+    0,
+  ]);
+  const resets = draw(run).dots.filter(({ isDrawn, shape }) => isDrawn && shape === 'linkDown');
+  expect(resets.map(({ events }) => run.trace.event(events[0]).node)).toEqual(['A', 'FlowDB']);
+});
 
-function open(scenario, variant, seed) {
-  return sampleRun({ scenario, variant, seed });
-}
+it('says that a count includes the repeats that are drawn', () => {
+  const texts = draw(open('locks/lease', 'all-checked', 7877)).arrows.map((one) => one.label?.text);
+  expect(texts).toContain('acquire, 4 in all');
+});
 
-function openShrunk(id, variant, seed) {
-  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id);
-  return sampleRun(shrink(scenario, { ...SAMPLE, scenario: id, variant, seed }).value.spec);
-}
-
-function draw(run, { trace, spans } = run, width = 1024) {
-  const view = getFigure(trace).window;
-  const plot = { width, height: 530, gutter: 80, furniture: 'whole', axis: 'story', view };
-  const display = { ...DEFAULT_DISPLAY, options: getDiagramSettings(run), showsSteps: true };
-  const traceIndex = getTraceIndex(trace, spans);
-  return {
-    ...computeLayout(traceIndex, plot, display),
-    trace,
-    find: getExchanges(traceIndex).find,
-  };
-}
-
-function drawFrames(run) {
-  return getFrames(run).map((frame) => draw(run, openFrame(run, frame)));
-}
+it('names the receiver of an arrow that the edge cuts off, and puts no dot there', () => {
+  const scene = draw(open('store/migration-hole', 'try-again', 32));
+  expect(scene.arrows.map(({ label }) => label?.text)).toContain('get car, to N3');
+  expect(layOutPlayhead(scene, scene.plot.view.until).inFlight).toEqual([]);
+});

@@ -91,7 +91,7 @@ describe('a lane value', () => {
     });
     expect(stays.map(({ text, brief }) => [text, brief])).toEqual([
       ['car = van · A', 'car = van · …'],
-      ['car = van · B', 'B'],
+      ['car = van · B', 'B · …'],
       ['B', 'B'],
     ]);
   });

@@ -36,7 +36,8 @@ export interface ValueInterval {
   /** `car = roadster`. Lists all values if there are several. */
   readonly text: string;
   /**
-   * Short form: `roadster`. If there are several values, only the one that has just changed, or ''.
+   * Short form: `roadster`. If there are several values, it is '' or the one that has just changed,
+   * with an ellipsis so that the others do not seem to be gone.
    */
   readonly brief: string;
   /**
@@ -245,8 +246,8 @@ function toIntervals(changes: readonly Change[]): StepInterval[] {
       .map((one) => one.text)
       .join(' · ');
     // With several values, the short form keeps the name to tell them apart.
-    const [first, second] = present.filter((one) => one.step === step);
-    const changed = `${first?.text ?? ''}${second ? ' · …' : ''}`;
+    const first = present.find((one) => one.step === step);
+    const changed = first ? `${first.text} · …` : '';
     const brief = present.length === 1 ? (present[0]?.value ?? '') : changed;
     const details = { fields: present, changes: differences.get(step) ?? [] };
     intervals.push({ lane, strand: null, step, endStep, text, brief, ...details });

@@ -10,6 +10,7 @@ import {
   crossesBox,
   distance,
   longestSegment,
+  pointAtX,
 } from '../../model/canvas/geometry.ts';
 import type { Label, Point, Polyline } from '../../model/canvas/geometry.ts';
 import {
@@ -28,10 +29,11 @@ import { bars } from './bars.ts';
 import { isCrossed } from './clear-spots.ts';
 import { groupLabels, joinLabels } from './label-groups.ts';
 import { findCovered, showsDetails } from './lane-boxes.ts';
-import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { addCount } from '../../model/figure/fold/repeats.ts';
 import { findLeaderBehind } from './box-labels.ts';
 import { steps } from './steps.ts';
+import { getFocus } from '../plot/focus.ts';
+import { isBroadcast } from '../../model/figure/fold/exchanges.ts';
 
 /** A longer label would reach other arrows, and be mistaken for theirs. */
 const MAX_LENGTH = 30;
@@ -80,10 +82,10 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
   const named = new Set<string>();
   const waiting = sortByPriority(chosen).filter((one) => needsLabel(drawing, one));
   const place = (arrow: (typeof labelled)[number], mustBeClear: boolean): void => {
-    const { texts: own, isError } = getArrowLabels(trace, arrow);
+    const { texts: own, isError } = getArrowLabels(drawing, arrow);
     arrow.isError = isError;
     const line = groups.listJoined(arrow);
-    const parts = line.map((one) => getArrowLabels(trace, one).texts.at(-1) ?? '');
+    const parts = line.map((one) => getArrowLabels(drawing, one).texts.at(-1) ?? '');
     const texts = line.length > 0 ? [joinLabels(parts)] : own;
     const group = `${groups.getKey(line[0] ?? arrow)} ${texts[0]}`;
     if (named.has(group)) return;
@@ -134,7 +136,7 @@ function improveLabels(
       ({ left, begun }) =>
         left === arrow.points[0]?.x && trace.lane(begun) === trace.lane(arrow.sent),
     );
-    const { texts } = getArrowLabels(trace, arrow);
+    const { texts } = getArrowLabels(drawing, arrow);
     // A joined label belongs to several arrows.
     if (!texts.includes(label.text)) continue;
     const isRepeated = texts.slice(0, 1).some((text) => call?.label?.text.startsWith(text));
@@ -152,9 +154,28 @@ function improveLabels(
   return improved;
 }
 
-function getArrowLabels(trace: Trace, { sent, repeats }: ArrowMark): MessageLabels {
-  const labels = getLabelsOfMessage(trace, sent);
-  return repeats ? { ...labels, texts: addCount(labels.texts, repeats) } : labels;
+function getArrowLabels(drawing: Drawing, arrow: ArrowMark): MessageLabels {
+  const { trace } = drawing.traceIndex;
+  const labels = getLabelsOfMessage(trace, arrow.sent);
+  if (arrow.repeats) return { ...labels, texts: addCount(labels.texts, arrow.repeats) };
+  if (!hidesReceiver(drawing, arrow)) return labels;
+  const { peer } = trace.event(arrow.sent);
+  return { ...labels, texts: labels.texts.map((text) => `${text}, to ${peer}`) };
+}
+
+/** True if a figure's edge cuts an arrow off where it seems to go to a lane that it only passes. */
+function hidesReceiver(drawing: Drawing, { sent, until, message, points }: ArrowMark): boolean {
+  const { plot } = drawing;
+  const { isFigure, folding } = getFocus(drawing);
+  if (!isFigure || until < 0 || message < 0 || isBroadcast(folding.messages[message]!))
+    return false;
+  const [end, from, to] = [
+    pointAtX(points, plot.area.right),
+    plot.rowOf(sent),
+    plot.peerRowOf(sent),
+  ];
+  if (!end || !from || !to || Math.abs(from.row - to.row) < 2) return false;
+  return plot.rows.some(({ y }) => Math.abs(y - end.y) < Math.abs(to.y - end.y));
 }
 
 function needsLabel({ traceIndex: { trace }, options }: Drawing, arrow: ArrowMark): boolean {

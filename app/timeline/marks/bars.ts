@@ -26,7 +26,7 @@ import { order, getOccupiedRange } from './order.ts';
 import { isCrossed, isDense, listClearSpots, listSpots } from './clear-spots.ts';
 import { getDotBoxes } from './dots.ts';
 import { getFigure } from '../../model/figure/figure.ts';
-import { getLaneBoxes, locateCallEnd, findCovered } from './lane-boxes.ts';
+import { getLaneBoxes, locateCallEnd, findCovered, showsDetails } from './lane-boxes.ts';
 import { getRoute, type Route } from './order-route.ts';
 import { BAR, type LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
@@ -280,9 +280,12 @@ function placeBestLabel(drawing: Drawing, bar: BarMark, occupied: OccupiedRange)
   if (!operation) return null;
   const labels = getBarLabels(drawing.traceIndex, operation, measureRoom(drawing, bar, occupied));
   const telling = labels.length > 1 ? labels.slice(0, -1) : labels;
+  // A detailed drawing has dots all along a call.
+  const glyphs = showsDetails(drawing) ? [] : getDotBoxes(drawing);
   const placeClear = (text: string): Label | null => {
     const label = placeInside(drawing, text, bar, occupied);
-    return label && !isCrossed(drawing, label, 'value') ? label : null;
+    const isClear = label && !isCrossed(drawing, label, 'value') && !covers(label, glyphs);
+    return isClear ? label : null;
   };
   return (
     findFirst(telling, placeClear) ??
@@ -339,14 +342,17 @@ function placeInside(
   const label = { text, x: start + PADDING, y: centreY(bar), align: 'left', size } as const;
   const glyphs = getDotBoxes(drawing).filter((box) => overlaps(box, bar));
   const findBare = (spots: Iterable<Label>): Label | null =>
-    findFirst(spots, (spot) => {
-      return glyphs.some((box) => overlaps(box, labelBox(text, 'value', spot))) ? null : spot;
-    });
+    findFirst(spots, (spot) => (covers(spot, glyphs) ? null : spot));
   return (
     findBare(listClearSpots(drawing, label, 'value', end)) ??
     findBare(listSpots(label, 'value', end)) ??
     label
   );
+}
+
+function covers(label: Label, glyphs: readonly Box[]): boolean {
+  const box = labelBox(label.text, 'value', label);
+  return glyphs.some((glyph) => overlaps(glyph, box));
 }
 
 /** Tries the side without messages first, then after the bar, then before it. */

@@ -10,7 +10,7 @@ import type { ArrowMark } from './arrow-layout.ts';
 
 /** Opacity of messages between servers, and of heartbeats. */
 const QUIET_OPACITY = 0.62;
-const IDLE_OPACITY = 0.33;
+const IDLE_OPACITY = 0.45;
 
 export function paintArrow(brush: Brush, arrow: ArrowMark, palette: Palette): void {
   const { points, shape, copy, quiet, end, delays, weight } = arrow;

@@ -75,16 +75,18 @@ export function layOutPlayhead(
   const left = Math.max(area.left, isFinal ? column.right : x);
   // A lasso's arrow and label extend above the area, and the veil's edge must not cut them.
   const top = scene.lasso ? 0 : area.top;
+  const isAtEdge = x >= area.right - 1;
   const isPlain = at < scene.ends && cones.length === 0 && order === null;
   return {
     x: Math.floor(x) + 0.5,
     segments: subtractGaps({ top: area.top, bottom }, findCrossedLabels(scene, x)),
     veil: isPlain && !scene.isImported ? { ...area, left, top } : null,
     reached: findReachedSteps(scene, x),
-    inFlight: arrows
+    // At the edge, a dot would look like its arrow's end.
+    inFlight: (isAtEdge ? [] : arrows)
       .flatMap(({ points, isBackground }) => (isBackground ? [] : (inFlightPoint(points, x) ?? [])))
       .filter(({ y }) => plot.overflow === 0 || y <= area.bottom),
-    batch: at < scene.ends && x < area.right - 1 ? findBatchAt(scene, x) : null,
+    batch: at < scene.ends && !isAtEdge ? findBatchAt(scene, x) : null,
   };
 }
 

@@ -12,7 +12,7 @@ export interface Repeats {
   readonly times: number;
   /** The receiver, if the rest of the message's broadcast has another count. */
   readonly to: string | null;
-  /** Replaces the count if the other sends went to other nodes, or arrived while this is lost. */
+  /** Replaces the count if other sends are drawn, went elsewhere, or arrived while this is lost. */
   readonly note?: string;
 }
 
@@ -66,7 +66,11 @@ export function countRepeats(
     const lost = sends.filter((one) => one.span.fate === 'lost').length;
     const share = span.fate === 'lost' &&
       lost < sends.length && { note: `${lost} of ${sends.length} lost` };
-    counts.set(span.sent, { times, to: to ?? null, ...share, ...place });
+    // A second arrow must not seem to come on top of the count.
+    const part = sends.some((one) => one !== message && !isFolded(one)) && {
+      note: `${times} in all`,
+    };
+    counts.set(span.sent, { times, to: to ?? null, ...part, ...share, ...place });
   }
   return counts;
 }
