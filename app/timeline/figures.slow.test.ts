@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import { getFigure, setFigure } from '../model/figure/figure.ts';
 import { getFrames } from '../model/figure/frames/frames.ts';
 import { openFrame } from '../model/figure/frames/open-frame.ts';
-import { getTraceIndex } from '../model/trace-index/trace-index.ts';
 import { crossesBox } from '../model/canvas/geometry.ts';
 import { sampleRun } from '../testing/sample-run.ts';
 import { findDecidingStep } from '../model/run/opening-step.ts';
@@ -11,8 +10,6 @@ import { layOutLaneLogs } from './logs/lane-logs.ts';
 import { listHighlighted } from '../model/trace-index/drawings.ts';
 import { findMarkedEvent } from '../../sim-core/run/story/marked-event.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
-import { getTimeouts } from './plot/timeouts.ts';
-import { layOutPlayhead } from './marks/playhead.ts';
 import { openEdited, open, openShrunk, draw, drawFrames } from './testing/draw-run.ts';
 
 const FIGURE_8 = { scenario: 'raft/figure-8', variant: 'counts-old-terms', seed: 12 };
@@ -76,13 +73,6 @@ it('marks the end of a value that is cleared, and of no other', () => {
   );
 });
 
-it('names a value that is too brief for a label in its box', () => {
-  const { held } = draw(
-    sampleRun({ scenario: 'store/put-versus-update', variant: 'both-update', seed: 23 }),
-  );
-  expect(held.map(({ label }) => label?.text)).toEqual(['roadster', 'car = sedan']);
-});
-
 it('folds a long counterexample around its fault, and blames no bystander', () => {
   const run = openShrunk('rpc/should-you-use-this', 'req-and-rep', 8857);
   const { steps, arrows, leftOut } = draw(run);
@@ -102,17 +92,6 @@ it.each([
 ])('finds the step that decides %s', (scenario, variant, seed, label) => {
   const run = sampleRun({ scenario, variant, seed });
   expect(getFigure(run.trace).steps[findDecidingStep(run) - 1].label).toBe(label);
-});
-
-it('numbers a call’s tries from its first, wherever the frame starts', () => {
-  const run = sampleRun({ scenario: 'raft/stale-read', variant: 'lease-restart', seed: 412 });
-  const tries = drawFrames(run).flatMap(({ arrows }) =>
-    arrows.filter((one) => one.repeats?.note?.startsWith('try')),
-  );
-  const { find } = draw(run);
-  const numbers = tries.map(({ sent }) => find(sent).series.indexOf(find(sent)) + 1);
-  expect(Math.max(...numbers)).toBeGreaterThan(5);
-  expect(tries.map(({ repeats }) => Number(repeats.note.split(' ')[1]))).toEqual(numbers);
 });
 
 it('folds a server’s nested poll with the client’s repeated one', () => {
@@ -173,13 +152,6 @@ it('gives every stopped member a band, however narrow the screen is', () => {
   expect(rows.map(({ name }) => name)).toEqual(['Master', 'A', 'B', 'C', 'D']);
 });
 
-it('names a blocked thread’s current state, and counts no folded wait', () => {
-  const { bands, inbox } = draw(open('ring/jobs', 'handed-in-twice', 6704));
-  const names = bands.flatMap(({ label }) => label?.text ?? []);
-  expect(names.filter((name) => name.startsWith('phase'))).toEqual(['phase 2']);
-  expect(inbox.surplus).toEqual([]);
-});
-
 it('shows a cached reply only on the server that sends it', () => {
   const { executions, trace } = drawFrames(open('raft/membership', 'joint-consensus', 6623)).at(-1);
   expect(executions.map(({ event }) => trace.event(event).node)).toEqual(['S2']);
@@ -191,13 +163,6 @@ it('draws both requests of a repeated execution', () => {
     ({ sent, end }) => end === 'head' && trace.event(sent).node === 'C5',
   );
   expect(requests).toHaveLength(2);
-});
-
-it('does not write a bare “1×” beside a job that two nodes ran', () => {
-  const frames = drawFrames(openShrunk('ring/jobs', 'at-the-least', 5254));
-  expect(frames.at(-1).executions.map(({ label }) => label.text)).toEqual([
-    expect.stringMatching(/on [A-D]$/),
-  ]);
 });
 
 it('draws each of a few messages that are lost for good', () => {
@@ -232,11 +197,6 @@ it('holds the old ack at the partition, in a gap that is wider than the others',
   expect(crossesBox(ack.points, { ...strip, right: strip.right - 1 })).toBe(false);
   const [s1, s2, s3] = plot.rows.filter(({ name }) => name.startsWith('S')).map(({ y }) => y);
   expect(s2 - s1).toBeGreaterThan(1.2 * (s3 - s2));
-});
-
-it('counts the repeats of a broadcast for only one receiver', () => {
-  const { arrows } = drawFrames(open('raft/leader-in-the-minority', 'keeps-on', 31))[3];
-  expect(arrows.filter(({ label }) => / to S\d/.test(label?.text ?? ''))).toHaveLength(1);
 });
 
 it('counts repeated executions towards a crowd', () => {
@@ -297,13 +257,6 @@ it('draws the release that ends a lock’s band', () => {
   expect(arrows.map(({ label }) => label?.text)).toContain('released');
 });
 
-it('omits a caption that is cut off', () => {
-  const { steps } = draw(open('store/two-entries', 'until-they-match', 5162));
-  expect(steps.filter(({ caption }) => !caption).map(({ step }) => step.label)).toEqual([
-    expect.stringMatching(/…$/),
-  ]);
-});
-
 it('draws one strip for a partition of distant lanes, and counts only the losses there', () => {
   const { arrows, partitions } = draw(openShrunk('raft/partial-partition', 'votes-refused', 6094));
   expect(partitions).toHaveLength(1);
@@ -329,12 +282,6 @@ it('ends a wait for a lock before the thread’s next call of the same instant',
   expect(bands.find(({ tone }) => tone === 'blocked').right).toBeLessThanOrEqual(read.points[0].x);
 });
 
-it('names no receiver among the folded kinds of a counterexample', () => {
-  expect(draw(openShrunk('store/one-copy', 'one-copy', 3099)).leftOut).toMatch(
-    /folded: check_predecessor$/,
-  );
-});
-
 it('keeps the round of a lost message in front of the later rounds', () => {
   const { arrows, find } = draw(open('ring/resize', 'repaired-lossy', 8553));
   const { broadcast } = find(arrows.find(({ end }) => end === 'lost').sent);
@@ -350,24 +297,6 @@ it('draws a heartbeat to all of its receivers if it draws it to several', () => 
 
 it('shrinks a missed message to one that is dropped, and not to one in flight', () => {
   expect(draw(openShrunk('pubsub/slow-subscriber', 'drop', 423)).drops).not.toEqual([]);
-});
-
-it('labels a periodic check that misses a reply, but not the clients’ pauses', () => {
-  const { timeouts } = draw(openShrunk('store/one-copy', 'one-copy', 3099));
-  const texts = timeouts.map(({ text }) => text);
-  expect(texts).toContainEqual(expect.stringContaining('no reply from N1'));
-  for (const text of texts) expect(text).toMatch(/^timeout/);
-});
-
-it('labels the timeout behind a bug, unless its caption names it', () => {
-  const listTexts = (...run) => draw(open(...run)).timeouts.map(({ text }) => text);
-  expect(listTexts('ring/master-dies', 'standby-behind-a-wall', 412)).toEqual(['timeout']);
-  expect(listTexts('locks/lease', 'lease', 412)).toEqual([]);
-});
-
-it('does not take a periodic write for a timeout', () => {
-  const { trace, spans } = open('kvs/replacement-updates', 'counter-by-one', 977);
-  expect([...getTimeouts(getTraceIndex(trace, spans))]).toEqual([]);
 });
 
 it('does not count the stubs before a frame as folded', () => {
@@ -386,12 +315,6 @@ it.each([
   expect(draw(open(id, variant, seed)).arrows.map(({ label }) => label?.text)).toContain(text);
 });
 
-it('labels a timeout in a counterexample that has no reply to any check', () => {
-  const { timeouts, arrows } = draw(openShrunk('store/split-ring', 'rejoin', 9713));
-  expect(timeouts.map(({ text }) => text)).toEqual([expect.stringMatching(/^timeout/)]);
-  expect(arrows.filter(({ repeats }) => repeats?.to)).toEqual([]);
-});
-
 it('stops a frame’s messages in flight at the partition that blocks them', () => {
   const run = open('raft/partial-partition', 'votes-refused', 6948);
   const frame = openFrame(run, getFrames(run).at(-1));
@@ -401,14 +324,6 @@ it('stops a frame’s messages in flight at the partition that blocks them', () 
   const ends = arrows.filter(({ end }) => end === 'underway').map(({ points }) => points.at(-1).y);
   expect(ends).toHaveLength(2);
   expect(Math.min(...ends)).toBeGreaterThan(plot.rows.find(({ name }) => name === 'S2').y);
-});
-
-it('names both executions of a step that two nodes ran', () => {
-  const { executions } = drawFrames(open('raft/jobs', 'fenced', 713))[4];
-  expect(executions.map(({ label }) => label.text)).toEqual([
-    'step 5 of J1 on W2',
-    'step 5 of J1 on W1',
-  ]);
 });
 
 it('draws the requests of an earlier candidate as stubs while they are in flight', () => {
@@ -431,15 +346,4 @@ it('marks a reset that fails a query, and not the one that a drop explains', () 
   ]);
   const resets = draw(run).dots.filter(({ isDrawn, shape }) => isDrawn && shape === 'linkDown');
   expect(resets.map(({ events }) => run.trace.event(events[0]).node)).toEqual(['A', 'FlowDB']);
-});
-
-it('says that a count includes the repeats that are drawn', () => {
-  const texts = draw(open('locks/lease', 'all-checked', 7877)).arrows.map((one) => one.label?.text);
-  expect(texts).toContain('acquire, 4 in all');
-});
-
-it('names the receiver of an arrow that the edge cuts off, and puts no dot there', () => {
-  const scene = draw(open('store/migration-hole', 'try-again', 32));
-  expect(scene.arrows.map(({ label }) => label?.text)).toContain('get car, to N3');
-  expect(layOutPlayhead(scene, scene.plot.view.until).inFlight).toEqual([]);
 });

@@ -50,6 +50,9 @@ const COST = {
 const COVER_COST = { nothing: 0, line: 9, box: 60, leader: 150 } as const;
 const MAX_COST = { clear: 14, ordinary: 32, key: 180 } as const;
 
+/** Once this many of a figure's labels lie on other arrows, an ordinary one needs a clear place. */
+const MAX_CROSSED = 3;
+
 /** Another arrow within this distance of a label is a neighbour. */
 const CLEARANCE = 14;
 
@@ -81,6 +84,7 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
   const shown = new Set<string | undefined>();
   const named = new Set<string>();
   const waiting = sortByPriority(chosen).filter((one) => needsLabel(drawing, one));
+  let crossed = 0;
   const place = (arrow: (typeof labelled)[number], mustBeClear: boolean): void => {
     const { texts: own, isError } = getArrowLabels(drawing, arrow);
     arrow.isError = isError;
@@ -99,10 +103,12 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
     // A text that the figure already has is not worth a crossing, except on the evidence.
     const isRepeat = shown.has(texts[0]) && !arrow.repeats && !groups.isApart(arrow);
     if (isRepeat && !mustBeClear && front.length <= MAX_IMPROVED) return;
-    const importance = mustBeClear || isRepeat ? 'clear' : isKey ? 'key' : 'ordinary';
+    const usual = crossed < MAX_CROSSED ? 'ordinary' : 'clear';
+    const importance = mustBeClear || isRepeat ? 'clear' : isKey ? 'key' : usual;
     const wanted = { text: texts.at(-1) ?? '', size: FONT_SIZE, maxCost: MAX_COST[importance] };
     arrow.label = placeLabel(drawing, arrow, front, wanted);
     if (!arrow.label) return;
+    if (getFocus(drawing).isFigure && isOnOtherArrow(arrow.label, arrow, front)) crossed++;
     for (const other of line) labelled[arrows.indexOf(other)]!.label = arrow.label;
     named.add(group);
     shown.add(texts[0]);
@@ -113,6 +119,11 @@ function placeShortLabels(drawing: Drawing, layout: ArrowLayout): readonly Arrow
   if (front.length <= most) for (const arrow of waiting) place(arrow, true);
   for (const arrow of waiting) place(arrow, false);
   return labelled;
+}
+
+function isOnOtherArrow(label: Label, own: ArrowMark, front: readonly ArrowMark[]): boolean {
+  const box = labelBox(label.text, 'words', label);
+  return front.some(({ points }) => points !== own.points && crossesBox(points, box));
 }
 
 /** Replaces each label with a longer or larger one, where that has a clear place. */

@@ -67,7 +67,7 @@ export function countRepeats(
     const share = span.fate === 'lost' &&
       lost < sends.length && { note: `${lost} of ${sends.length} lost` };
     // A second arrow must not seem to come on top of the count.
-    const part = sends.some((one) => one !== message && !isFolded(one)) && {
+    const part = drawn.some((one) => one !== message && one.series === series) && {
       note: `${times} in all`,
     };
     counts.set(span.sent, { times, to: to ?? null, ...part, ...share, ...place });

@@ -139,7 +139,9 @@ function select(
     listCausesIn(traceIndex, messages, isInWindow);
   const wanted = required.filter(isInWindow);
   const key = wanted.filter((message) => {
-    if (!trace.data.isStepwise || !isHandshake(message)) return add([message], KEY_BUDGET);
+    const isEvidence = subject.evidence.includes(message.sent);
+    if (!trace.data.isStepwise || !isHandshake(message) || isEvidence)
+      return add([message], KEY_BUDGET);
     // The stubs of handshakes would cross the other arrows, so they stay faint.
     return (message.until >= 0 || front.size === 0) && add([message], TRANSPORT_BUDGET);
   });
@@ -176,21 +178,29 @@ function select(
   const needed = traceIndex.spans.messages.filter((one) => {
     return trace.data.isStepwise && one.until >= 0 && isInWindow(one) && !isHandshake(one);
   });
-  // A new candidate has its requests, even while they are in flight.
-  const campaigns = traceIndex.spans.messages.filter(({ sent, until }) => {
-    return until < 0 && trace.at(sent) >= from && folding.hasNews(sent, NEWS.role);
-  });
   const behind = [
     ...(needed.length <= MAX_DELIVERIES ? needed : []),
     ...wanted,
     ...rest,
     ...changing,
     ...votes,
-    ...(campaigns.length <= MAX_EFFECTS ? campaigns : []),
+    ...listCampaigns(traceIndex, folding, from),
     ...(earlier.length <= BUDGET.arrows ? earlier : []),
   ];
   const faint = [...behind, ...listCauses([...front, ...behind])].filter((one) => !front.has(one));
   return { from, key, front: [...front], faint, isComplete };
+}
+
+/** A new candidate has its requests, even while they are in flight. */
+function listCampaigns(
+  { trace, spans }: TraceIndex,
+  folding: Folding,
+  from: number,
+): MessageSpan[] {
+  const requests = spans.messages.filter(({ sent, until }) => {
+    return until < 0 && trace.at(sent) >= from && folding.hasNews(sent, NEWS.role);
+  });
+  return requests.length <= MAX_EFFECTS ? requests : [];
 }
 
 /** A vote, a value or a result must not appear for no reason. */
