@@ -21,7 +21,7 @@ export function ModelNotes({ run }: { readonly run: OpenRun }) {
       <h3 className={controls['heading']}>The model</h3>
       <p>{describeSetting(lesson, variant)}</p>
       <p>
-        One run proves little, and a random run may leave the model’s limits. The model checker
+        One run proves little, and a random run may exceed the model’s bounds. The model checker
         tries every order of events within them.
       </p>
       <p className={styles['another']}>

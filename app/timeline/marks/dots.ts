@@ -189,12 +189,12 @@ function isNotable(drawing: Drawing, { shape, events }: EventSpot): boolean {
   if (events.some((event) => marked.has(event) || getTimeouts(traceIndex).has(event))) return true;
   // In a figure, the label of a loss or a crash already says that the connection broke.
   if (plot.timeScale.axis === 'story' && (shape === 'linkDown' || shape === 'linkUp'))
-    return events.some((event) => isOwnReset(traceIndex.trace, event));
+    return events.some((event) => isUnexplainedReset(traceIndex.trace, event));
   return BY_SEVERITY.includes(shape);
 }
 
 /** True if a connection breaks between two running nodes, and not because a message is dropped. */
-function isOwnReset(trace: Trace, event: number): boolean {
+function isUnexplainedReset(trace: Trace, event: number): boolean {
   const isReset = (one: number): boolean => one < trace.length && trace.kind(one) === 'linkDown';
   const cause = trace.cause(event);
   if (!isReset(event) || (cause >= 0 && trace.kind(cause) === 'lose')) return false;
