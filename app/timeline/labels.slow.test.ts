@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { getTraceIndex } from '../model/trace-index/trace-index.ts';
 import { labelBox } from '../model/canvas/label-placer.ts';
-import { crossesBox } from '../model/canvas/geometry.ts';
+import { boxAround, crossesBox, overlaps } from '../model/canvas/geometry.ts';
 import { sampleRun } from '../testing/sample-run.ts';
 import { getTimeouts } from './plot/timeouts.ts';
 import { layOutPlayhead } from './marks/playhead.ts';
@@ -116,4 +116,17 @@ it('lets few labels of a dense exchange lie on other arrows', () => {
   const labelled = arrows.filter(({ label }) => label);
   expect(labelled.length).toBeGreaterThan(9);
   expect(labelled.filter(isCrossed).length).toBeLessThanOrEqual(3);
+});
+
+it('does not call a broadcast’s count per receiver a total', () => {
+  const { arrows } = draw(open('raft/disruptive-server', 'pre-vote', 911));
+  expect(arrows.map(({ label }) => label?.text).join()).toMatch(/heartbeat( ×14|, sent 14 times)/);
+});
+
+it('keeps the labels of calls off the glyphs of dropped messages', () => {
+  const { bars, drops } = drawFrames(open('pubsub/slow-subscriber', 'drop', 881)).at(-1);
+  const boxes = bars.flatMap(({ label }) => (label ? labelBox(label.text, 'value', label) : []));
+  const isCovered = (drop) => boxes.some((box) => overlaps(box, boxAround(drop, 10, 10)));
+  expect(drops).not.toEqual([]);
+  expect(drops.filter(isCovered)).toEqual([]);
 });

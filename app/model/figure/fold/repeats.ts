@@ -66,11 +66,10 @@ export function countRepeats(
     const lost = sends.filter((one) => one.span.fate === 'lost').length;
     const share = span.fate === 'lost' &&
       lost < sends.length && { note: `${lost} of ${sends.length} lost` };
-    // A second arrow must not seem to come on top of the count.
-    const part = drawn.some((one) => one !== message && one.series === series) && {
-      note: `${times} in all`,
-    };
-    counts.set(span.sent, { times, to: to ?? null, ...part, ...share, ...place });
+    // The count includes the drawn repeats. A broadcast's count is per receiver, and is no total.
+    const isDrawnAgain = drawn.some((one) => one !== message && one.series === series);
+    const total = isDrawnAgain && !isBroadcast(message) && { note: `${times} in all` };
+    counts.set(span.sent, { times, to: to ?? null, ...total, ...share, ...place });
   }
   return counts;
 }
