@@ -7,7 +7,6 @@ import { register as registerModel } from '../../sim-core/checkers/models/regist
 import type { Payload } from '../../sim-core/kernel/effects.ts';
 import { defineNode, type Part } from '../../sim-core/kernel/part.ts';
 import type { FaultModel } from '../../sim-core/lesson/fault-model.ts';
-import type { Suggestion } from '../../sim-core/lesson/live.ts';
 import { consoleProgram } from '../../sim-core/protocols/program/console.ts';
 import { safety } from '../../sim-core/protocols/raft/claims/claims.ts';
 import { appliedTwice } from '../../sim-core/protocols/raft/claims/client-claims.ts';
@@ -23,6 +22,7 @@ import { prose, within } from '../vocabulary.ts';
 import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
 import { CLIENTS, readRaft, refuseChange } from './raft-members.ts';
 import type { LiveSystem, SystemBug } from './system.ts';
+import { SUGGESTIONS } from './suggestions/raft.ts';
 
 const PAPER = 'Ongaro and Ousterhout, Raft (extended version, 2014)';
 const LINEARIZABLE = 'register-is-linearizable';
@@ -55,64 +55,6 @@ const BUGS: readonly SystemBug[] = [
     about: 'A server votes without writing its vote to disk, so a restart lets it vote again.',
     lesson: 'raft/forgotten-vote',
     violates: ['election-safety', 'log-matching', 'leader-completeness', 'state-machine-safety'],
-  },
-];
-
-const FIRST_WRITE = {
-  lines: ['A write 1'],
-  watch: 'The leader replies to A once a majority has the entry.',
-  takes: ms(200),
-};
-
-const SUGGESTIONS: readonly Suggestion[] = [
-  {
-    title: 'Crash the leader',
-    steps: [
-      FIRST_WRITE,
-      {
-        lines: ['crash leader', 'A write 2'],
-        watch: 'The others elect a new leader, and A retries until it finds that leader.',
-        takes: ms(550),
-      },
-      {
-        lines: ['restart crashed'],
-        watch: 'The old leader returns as a follower, and receives the entries that it missed.',
-        takes: ms(200),
-      },
-    ],
-  },
-  {
-    title: 'Write on both sides of a partition',
-    steps: [
-      FIRST_WRITE,
-      {
-        lines: ['partition leader follower A', 'A write 2', 'B write 3'],
-        watch: 'The old leader cannot commit A’s write. Wait until a new leader commits B’s.',
-        takes: ms(600),
-      },
-      {
-        lines: ['heal'],
-        watch: 'The old leader steps down and deletes A’s entry. A’s retry then commits.',
-        takes: ms(320),
-      },
-    ],
-  },
-  {
-    title: 'Read a stale value',
-    bugs: ['local-reads'],
-    steps: [
-      FIRST_WRITE,
-      {
-        lines: ['partition leader A', 'B write 2'],
-        watch: 'The others elect a new leader. Wait until B’s write of 2 returns.',
-        takes: ms(600),
-      },
-      {
-        lines: ['A read'],
-        watch: 'The old leader still believes that it leads, so A reads the stale value 1.',
-        takes: ms(60),
-      },
-    ],
   },
 ];
 

@@ -15,6 +15,7 @@ import { LABELS } from '../rpc/labels.ts';
 import { prose, within } from '../vocabulary.ts';
 import { withQueuedCommands } from './commands-end.ts';
 import type { LiveSystem } from './system.ts';
+import { SUGGESTIONS } from './suggestions/rpc.ts';
 
 const CLIENTS = ['A', 'B', 'C', 'D', 'E'];
 
@@ -108,46 +109,6 @@ const BUGS: LiveSystem['bugs'] = [
       a call that follows an audit can get the audit’s reply.`,
     lesson: 'rpc/reconnect',
     violates: ['late-reply-taken-for-the-new-one', 'executed-if-acknowledged'],
-  },
-];
-
-const SUGGESTIONS: LiveSystem['suggestions'] = [
-  {
-    title: 'Deposit twice with one call',
-    bugs: ['no-keys'],
-    steps: [
-      { lines: ['A deposit 10'], watch: 'S deposits 10, and sends its reply.', takes: ms(730) },
-      {
-        lines: ['drop S A reply'],
-        watch: 'A cannot tell that its call was executed. It retries, and S deposits 10 again.',
-        takes: seconds(4),
-      },
-    ],
-  },
-  {
-    title: 'Give up on a call that still happens',
-    steps: [
-      {
-        lines: ['A deposit 10', 'hold A S request'],
-        watch: 'A gets no reply, times out three times and gives up.',
-        takes: seconds(7.6),
-      },
-      {
-        lines: ['release A S'],
-        watch: 'S executes the deposit after all, because giving up cancels nothing.',
-        takes: seconds(2),
-      },
-    ],
-  },
-  {
-    title: 'Wait behind a slow call',
-    steps: [
-      {
-        lines: ['A audit', 'B deposit 10', 'B deposit 5'],
-        watch: 'S has one thread, so B times out behind the audit. No retry is executed again.',
-        takes: seconds(6.5),
-      },
-    ],
   },
 ];
 

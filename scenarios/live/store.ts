@@ -7,7 +7,6 @@ import { onOperationEnd } from '../../sim-core/checkers/progress/eventually.ts';
 import type { Fact } from '../../sim-core/kernel/facts.ts';
 import { defineNode, type Part } from '../../sim-core/kernel/part.ts';
 import { TCP_NEVER_DUPLICATES } from '../../sim-core/lesson/fault-model.ts';
-import type { Suggestion } from '../../sim-core/lesson/live.ts';
 import { consoleProgram } from '../../sim-core/protocols/program/console.ts';
 import * as words from '../../sim-core/protocols/store/claim-words.ts';
 import * as claims from '../../sim-core/protocols/store/claims.ts';
@@ -21,6 +20,7 @@ import { KEEPS_ITS_DISK } from '../store/fault-model.ts';
 import { prose, within } from '../vocabulary.ts';
 import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
 import type { LiveSystem, SystemBug } from './system.ts';
+import { SUGGESTIONS } from './suggestions/store.ts';
 
 /** The clients, with the values that their buttons write. */
 const COLOURS = { A: 'red', B: 'blue', C: 'green', D: 'black', E: 'white' };
@@ -54,63 +54,6 @@ const BUGS: readonly SystemBug[] = [
     about: 'After a timeout, a client sends its write again, and the server executes every copy.',
     lesson: 'store/lost-reply',
     violates: [AT_MOST_ONCE, words.STORE_IS_LINEARIZABLE.name],
-  },
-];
-
-const ROUND_TRIP = ms(35);
-
-const SUGGESTIONS: readonly Suggestion[] = [
-  {
-    title: 'Race a put against an update',
-    steps: [
-      {
-        lines: ['A put car roadster', 'B update car sedan'],
-        watch: 'B’s update arrives first and creates the entry, so the server rejects A’s put.',
-        takes: ROUND_TRIP,
-      },
-      {
-        lines: ['A get car'],
-        watch:
-          'A reads sedan. In the other order, its put succeeds and its value is silently lost.',
-        takes: ROUND_TRIP,
-      },
-    ],
-  },
-  {
-    title: 'Hold the put, so that the update wins',
-    steps: [
-      {
-        lines: ['A put bike tandem', 'B update bike racer', 'hold A server put'],
-        watch: 'A’s put is held, so B’s update creates the entry.',
-        takes: ROUND_TRIP,
-      },
-      {
-        lines: ['release A server put'],
-        watch: 'The entry exists, so the server rejects the put and keeps B’s value.',
-        takes: ROUND_TRIP,
-      },
-    ],
-  },
-  {
-    title: 'Lose an acknowledged write',
-    bugs: ['no-disk'],
-    steps: [
-      {
-        lines: ['A update boat canoe'],
-        watch: 'The server acknowledges the write, but has it only in memory.',
-        takes: ROUND_TRIP,
-      },
-      {
-        lines: ['crash server', 'restart server'],
-        watch: 'The server restarts without its entries.',
-        takes: ROUND_TRIP,
-      },
-      {
-        lines: ['B get boat'],
-        watch: 'B does not find the entry, although A’s write was acknowledged.',
-        takes: ROUND_TRIP,
-      },
-    ],
   },
 ];
 

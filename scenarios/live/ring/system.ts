@@ -22,7 +22,7 @@ import type { LiveSystem } from '../system.ts';
 import { FAULT_MODEL } from './fault-model.ts';
 import { GUIDE } from './guide.ts';
 import { CLIENTS, CLOCK, DEPUTY, MEMBERS, read, refuse } from './nodes.ts';
-import { SUGGESTIONS } from './suggestions.ts';
+import { SUGGESTIONS } from '../suggestions/ring.ts';
 
 const LATENCY = within(40, 46);
 const JOB = within(90, 110);

@@ -1,0 +1,41 @@
+/** Captions of a live run. They are plain data, and the page may import this file. */
+import type { Micros } from '../../../base/time.ts';
+
+export interface CaptionText {
+  /** What happened: "A’s put was rejected, because “car” already exists." */
+  readonly text: string;
+  /** Why it happened, or ''. */
+  readonly reason: string;
+}
+
+export interface Caption extends CaptionText {
+  /** Identifies the caption in its run, also after a rewind. */
+  readonly id: number;
+  readonly at: Micros;
+  /** An action is the user's own, and progress is the least important. */
+  readonly kind: 'action' | 'progress' | 'result' | 'finding';
+  /** A finding's colour. */
+  readonly tone?: 'violated' | 'observed' | 'refused';
+  /** The claim that explains a finding in the lab. */
+  readonly claim?: string;
+  /** The caption's disc in the timeline: an index in the whole run, and a few words or ''. */
+  readonly mark?: { readonly event: number; readonly label: string };
+  readonly race?: Race;
+  /** True if only time has to pass until the next caption, as before a timeout. */
+  readonly isWait?: true;
+}
+
+/** Two overlapping calls on one key: their request ids, in the order of their execution. */
+export interface Race {
+  readonly first: string;
+  readonly second: string;
+}
+
+export interface Narration {
+  /** What the system is, and what to click. */
+  readonly intro: CaptionText;
+  /** The latest captions up to the view's time, oldest first. Each is worded as at its own time. */
+  readonly history: readonly Caption[];
+  /** One of the history's captions, worded for the view's time. Null until something happens. */
+  readonly current: Caption | null;
+}
