@@ -7,8 +7,9 @@ test('the home page offers live clusters, the tour, six lessons and topics', asy
   await open(page);
   await expect(page.getByRole('main').getByRole('link').first()).toHaveAttribute(
     'href',
-    '#/live/raft',
+    /^#\/live\/raft\?x=/,
   );
+  await expect(page.getByRole('list', { name: 'Three races' }).getByRole('link')).toHaveCount(6);
   await expect(
     page.getByRole('navigation', { name: 'Live clusters' }).getByRole('link'),
   ).toHaveCount(5);

@@ -29,6 +29,8 @@ import { Topic } from './Topic.tsx';
 import { rememberScroll, useArrivalScroll } from './use-arrival-scroll.ts';
 import styles from './gallery.module.css';
 import controls from '../../ui/style/controls.module.css';
+import { RACES, SYSTEM_LINKS } from './live-links.ts';
+import { linkToLesson } from '../../session/next-lesson.ts';
 
 export function Gallery() {
   useEffect(() => listenForSearchKey('find-scenario'), []);
@@ -51,6 +53,7 @@ export function Gallery() {
       <main>
         <SiteCourse />
         <Opening />
+        <Races />
         <Starters />
         <Catalogue />
       </main>
@@ -68,7 +71,7 @@ function Opening() {
           message. Send a request, crash the leader, and see why the protocol holds or breaks.
         </p>
         <p className={styles['begin']}>
-          <a className={controls['primary']} href="#/live/raft">
+          <a className={controls['primary']} href={SYSTEM_LINKS.Raft}>
             <PlayIcon /> Play with a live cluster
           </a>
           <a className={controls['button']} href="#/tour">
@@ -82,13 +85,13 @@ function Opening() {
         <SaveOffline />
       </div>
       <nav className={styles['live']} aria-label="Live clusters">
-        <a href="#/live/raft" tabIndex={-1} aria-hidden>
+        <a href={SYSTEM_LINKS.Raft} tabIndex={-1} aria-hidden>
           <HeroFigure />
         </a>
         <p>
           Live:
-          {Object.entries(LIVE_TITLES).map(([id, title]) => (
-            <a key={id} className={controls['button']} href={`#/live/${id}`}>
+          {Object.entries(SYSTEM_LINKS).map(([title, link]) => (
+            <a key={title} className={controls['button']} href={link}>
               {title}
             </a>
           ))}
@@ -98,7 +101,28 @@ function Opening() {
   );
 }
 
-const LIVE_TITLES = { raft: 'Raft', store: 'Store', kvs: 'KVS', rpc: 'RPC', ring: 'Ring' };
+function Races() {
+  return (
+    <ul className={styles['races']} aria-label="Three races">
+      {RACES.map(({ title, about, lesson, live }) => (
+        <li key={title}>
+          <h2>{title}</h2>
+          <p>{about}</p>
+          <a
+            className={controls['button']}
+            href={linkToLesson(lesson)}
+            aria-label={`${title}: lesson`}
+          >
+            Lesson
+          </a>
+          <a className={controls['button']} href={live} aria-label={`${title}: live`}>
+            <PlayIcon /> Live
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
 
 function Starters() {
   const lessons = STARTERS.flatMap((starter) => CARDS.filter(({ id }) => id === starter));
