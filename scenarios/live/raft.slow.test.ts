@@ -11,7 +11,7 @@ const start = (variant = 'correct', size = 3) =>
 const getStatus = ({ player }: Session) => player.view.status;
 
 test.each([
-  [0, [['A write 1'], ['A write 2'], []], []],
+  [0, [[], ['A write 1'], []], []],
   [1, [['A write 1'], ['B write 3'], ['A write 2']], []],
   [2, [['A write 1'], ['B write 2'], ['A read 1']], ['register-is-linearizable']],
 ])('suggestion %i has its promised outcome', (index, promised, violated) => {

@@ -92,6 +92,8 @@ export interface Suggestion {
 }
 
 export interface SuggestedStep {
+  /** For the button “Next: heal the partition”. The default is the lines. */
+  readonly title?: string;
   /** Console lines, which are given together. */
   readonly lines: readonly string[];
   /** What to watch for afterwards, in one sentence. */

@@ -12,6 +12,7 @@ export const SUGGESTIONS: LiveSystem['suggestions'] = [
         takes: ms(220),
       },
       {
+        title: 'follow the log instead',
         lines: ['A follow'],
         watch: 'The log was appended to and never overwritten, so A now sees every state.',
         takes: ms(120),
@@ -27,11 +28,13 @@ export const SUGGESTIONS: LiveSystem['suggestions'] = [
         takes: ms(70),
       },
       {
+        title: 'read behind the partition',
         lines: ['A get cpu', 'A watch cpu'],
         watch: 'rank1 answers from its cache, so A reads the old value.',
         takes: ms(50),
       },
       {
+        title: 'heal the partition',
         lines: ['heal'],
         watch: 'rank1 gets the announcement, fetches the new value and notifies A.',
         takes: ms(80),
@@ -43,6 +46,7 @@ export const SUGGESTIONS: LiveSystem['suggestions'] = [
     steps: [
       { lines: ['A watch cpu'], watch: 'A’s watch reports the current value.', takes: ms(70) },
       {
+        title: 'crash rank1, and write',
         lines: ['crash rank1', 'B put cpu 1', 'B put cpu 2'],
         watch: 'A loses its connection, and B commits two values meanwhile.',
         takes: ms(130),

@@ -32,6 +32,7 @@ export const SUGGESTIONS: readonly Suggestion[] = [
         takes: ms(2400),
       },
       {
+        title: 'restart the Master, and add C',
         lines: ['restart Master', 'Y add C'],
         watch: 'The old Master returns as a standby, and Deputy adds C again.',
         takes: ms(1000),
@@ -48,11 +49,13 @@ export const SUGGESTIONS: readonly Suggestion[] = [
         takes: ms(600),
       },
       {
+        title: 'cut A off from the Master',
         lines: ['partition A | Master Deputy'],
         watch: 'The Master drops A. B runs the job again, while A still uses the old list.',
         takes: ms(2000),
       },
       {
+        title: 'heal the partition',
         lines: ['heal'],
         watch: 'The record accepts A’s late result, so the job has two results.',
         takes: ms(400),

@@ -9,6 +9,7 @@ export const SUGGESTIONS: LiveSystem['suggestions'] = [
     steps: [
       { lines: ['A deposit 10'], watch: 'S deposits 10, and sends its reply.', takes: ms(730) },
       {
+        title: 'drop the reply',
         lines: ['drop S A reply'],
         watch: 'A cannot tell that its call was executed. It retries, and S deposits 10 again.',
         takes: seconds(4),
@@ -24,6 +25,7 @@ export const SUGGESTIONS: LiveSystem['suggestions'] = [
         takes: seconds(7.6),
       },
       {
+        title: 'release the request',
         lines: ['release A S'],
         watch: 'S executes the deposit after all, because giving up cancels nothing.',
         takes: seconds(2),

@@ -14,6 +14,7 @@ export const SUGGESTIONS: readonly Suggestion[] = [
         takes: ROUND_TRIP,
       },
       {
+        title: 'read the key',
         lines: ['A get car'],
         watch:
           'A reads sedan. In the other order, its put succeeds and its value is silently lost.',
@@ -30,6 +31,7 @@ export const SUGGESTIONS: readonly Suggestion[] = [
         takes: ROUND_TRIP,
       },
       {
+        title: 'release the put',
         lines: ['release A server put'],
         watch: 'The entry exists, so the server rejects the put and keeps B’s value.',
         takes: ROUND_TRIP,
@@ -46,11 +48,13 @@ export const SUGGESTIONS: readonly Suggestion[] = [
         takes: ROUND_TRIP,
       },
       {
+        title: 'restart the server',
         lines: ['crash server', 'restart server'],
         watch: 'The server restarts without its entries.',
         takes: ROUND_TRIP,
       },
       {
+        title: 'read the key',
         lines: ['B get boat'],
         watch: 'B does not find the entry, although A’s write was acknowledged.',
         takes: ROUND_TRIP,
