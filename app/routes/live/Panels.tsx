@@ -25,7 +25,7 @@ import type { Scene } from '../../timeline/scene.ts';
 import { Timeline } from '../../timeline/Timeline.tsx';
 import { useSize } from '../../ui/page/use-size.ts';
 import { openInLab } from './lab-links.ts';
-import { useMoment } from './use-moment.ts';
+import { useMoment } from '../../panels/live/rows/use-moment.ts';
 import { isAlarm } from './verdicts.ts';
 import styles from './live.module.css';
 import { ShowAllButton } from '../../panels/diagram/ShowAllToggle.tsx';

@@ -1,10 +1,10 @@
 /** The live run for the panels that need not follow every frame of the topology. */
 import { useState, useSyncExternalStore } from 'react';
-import type { LiveView } from '../../../sim-core/run/live/view.ts';
-import type { OpenRecording } from '../../model/run/open-run.ts';
-import { live } from '../../session/live/live.ts';
-import { hasTasks } from '../../session/live/requests.ts';
-import { player } from '../../session/player.ts';
+import type { LiveView } from '../../../../sim-core/run/live/view.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
+import { live } from '../../../session/live/live.ts';
+import { hasTasks } from '../../../session/live/requests.ts';
+import { player } from '../../../session/player.ts';
 
 interface Moment {
   readonly run: OpenRecording | null;

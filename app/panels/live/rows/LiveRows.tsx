@@ -1,0 +1,32 @@
+/** One row per node: its past, and then its state. It fills its cell. */
+import { useRef } from 'react';
+import { placeLiveRows } from '../../../model/run/row-places.ts';
+import { useSize } from '../../../ui/page/use-size.ts';
+import { StateColumn } from '../state/StateColumn.tsx';
+import { LiveTimeline } from './LiveTimeline.tsx';
+import { useMoment } from './use-moment.ts';
+import styles from './rows.module.css';
+
+interface LiveRowsProps {
+  readonly shows: 'both' | 'timeline' | 'state';
+  /** True to fold no message. */
+  readonly showsAll: boolean;
+}
+
+export function LiveRows({ shows, showsAll }: LiveRowsProps) {
+  const cell = useRef<HTMLDivElement>(null);
+  const size = useSize(cell);
+  const { run } = useMoment(100, false);
+  return (
+    <div ref={cell} className={styles['rows']} data-shows={shows}>
+      {shows !== 'state' && <LiveTimeline showsAll={showsAll} />}
+      {run && size && shows !== 'timeline' && (
+        <StateColumn
+          run={run}
+          places={placeLiveRows(run, size.height)}
+          hasNames={shows === 'state'}
+        />
+      )}
+    </div>
+  );
+}
