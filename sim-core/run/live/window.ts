@@ -16,6 +16,7 @@ import type { NarrowArray, StateTable, TraceData } from '../../trace/columns.ts'
 import { EVENT_KINDS, type EventKind } from '../../trace/event.ts';
 import { computeSpans } from '../../trace/spans.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
+import { findHighestApplied } from './applied.ts';
 
 interface Excerpt {
   readonly trace: TraceData;
@@ -165,6 +166,7 @@ function listKeptEvents(trace: Trace): number[] {
     ...executions.slice(-MAX_OUTPUTS),
     ...listWatchEvents(trace),
     ...listLeaderFacts(trace),
+    findHighestApplied(trace).event,
     ...messages
       .filter(({ sent }) => sends.has(sent))
       .flatMap(({ from, until, delays }) => [from, until, ...delays.slice(-2)]),
@@ -183,7 +185,7 @@ function listWatchEvents(trace: Trace): number[] {
   for (let event = 0; event < trace.length; event++) {
     const kind = trace.kind(event);
     const fact = kind === 'fact' ? trace.type(event) : '';
-    if (fact === 'committed' || fact === 'observed') changes.push(event);
+    if (fact === 'committed' || fact === 'observed' || fact === 'believes') changes.push(event);
     if (kind !== 'open' && kind !== 'close' && kind !== 'crash' && fact !== 'watches') continue;
     const { node, part, peerPart } = trace.event(event);
     if (kind === 'open') instances.set(`${node}/${peerPart}`, [event]);
