@@ -10,6 +10,7 @@ import type { DiagramOptions, Lesson, Source, Variant } from '../../sim-core/les
 import { LIVE_ID, listVariantBugs, toBugVariant } from '../../sim-core/lesson/live.ts';
 import type { LiveBug, LiveOptions, LiveSettings } from '../../sim-core/lesson/live.ts';
 import type { Cluster, Scenario } from '../../sim-core/lesson/scenario.ts';
+import type { Narrator } from '../../sim-core/run/live/captions/narrator.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
 import { holds, observed, TOO_RARE_FOR_SEEDS } from '../vocabulary.ts';
 
@@ -35,6 +36,8 @@ export interface LiveSystem
   /** Claims that only report what a user's commands did, and that no variant guarantees. */
   readonly observations?: readonly string[];
   build(bugs: readonly string[], size: number): Omit<Cluster, 'script'>;
+  /** Creates the narrator of one run. */
+  narrate?(bugs: readonly string[], size: number): Narrator;
   /** Returns the cluster's `wiring`. */
   connect?(size: number): (readonly [string, string])[];
 }
@@ -62,7 +65,8 @@ export function toScenario(system: LiveSystem): Scenario {
     build(variant, { size = system.size.usual }) {
       const cluster = system.build(listVariantBugs(variant), size);
       const wiring = system.connect?.(size) ?? [];
-      return { ...cluster, script: [], ends: starts + settles, live: { ...live, wiring } };
+      const narrate = (): Narrator => system.narrate?.(listVariantBugs(variant), size) ?? {};
+      return { ...cluster, script: [], ends: starts + settles, live: { ...live, wiring, narrate } };
     },
     whyNoSmallest:
       'A live cluster does nothing until it gets commands, which a search never gives.',

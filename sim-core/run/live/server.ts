@@ -26,6 +26,7 @@ import { checkEdits, prepareRun, type PreparedRun } from '../prepare.ts';
 import { runCluster, type RunResult } from '../run.ts';
 import { findSteps } from '../steps.ts';
 import { readNetwork, resolveAction, type LiveAction } from './actions.ts';
+import type { NarratedOptions } from './captions/narrator.ts';
 import { parseLine } from './console.ts';
 import { LiveRun } from './live-run.ts';
 import { readLastMoment, readStatus } from './status.ts';
@@ -55,7 +56,7 @@ export function createLiveServer(): LiveServer {
 }
 
 function getLiveSettings({ live = {} }: Cluster): LiveSettings {
-  const { read: _, refuse: __, ...settings } = live;
+  const { read: _, refuse: __, narrate: ___, ...settings }: NarratedOptions = live;
   return { ...DEFAULT_SETTINGS, ...settings };
 }
 

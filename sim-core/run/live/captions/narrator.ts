@@ -1,0 +1,98 @@
+/**
+ * Narrators: the wording of one system's captions. A narrator lives as long as its run, sees each
+ * event once and in order, and may remember what it needs. It is never asked about the past,
+ * because a rewind shows what it said then.
+ */
+import type { Fields } from '../../../base/fields.ts';
+import type { NodeId } from '../../../base/names.ts';
+import type { Micros } from '../../../base/time.ts';
+import type { Verdict } from '../../../checkers/claim.ts';
+import type { PartReading } from '../../../kernel/recorder.ts';
+import type { LiveOptions } from '../../../lesson/live.ts';
+import type { Command } from '../../../spec/spec.ts';
+import type { EventKind, TraceEvent } from '../../../trace/event.ts';
+import type { Caption, CaptionText } from './caption.ts';
+
+export interface NarratedOptions extends LiveOptions {
+  readonly narrate?: () => Narrator;
+}
+
+export interface Narrator {
+  /**
+   * The frequent events that the narrator needs, such as `deliver`. It always gets faults, actions,
+   * commands, operations, facts, notes, and the messages that carry the id of an open call.
+   */
+  readonly eventKinds?: readonly EventKind[];
+  introduce?(scene: Scene): CaptionText;
+  /** Returns the event's captions: the generic one, others, or none. */
+  tell?(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | readonly Draft[] | null;
+  /** Words a new violation or observation. It follows `tell` for the events of that instant. */
+  tellFinding?(verdict: Verdict, scene: Scene, generic: Draft): Draft | null;
+  /** "A’s write of 2" */
+  nameCall?(call: Call): string;
+  /** Returns the present obstacle of an open call as a sentence, or null if it has none. */
+  explainWait?(call: Call, scene: Scene, generic: string | null): string | null;
+  /** Has the last word on the current caption, which already mentions a call that waits. */
+  reword?(current: Draft, scene: Scene): Wording;
+}
+
+export type Wording = Pick<Caption, 'text' | 'reason' | 'isWait'>;
+
+/**
+ * A caption before it has a place in the history. Of the drafts since the latest action, the
+ * current one is the latest violation, or else finding, or else result, or else the latest of all.
+ */
+export interface Draft extends Omit<Caption, 'id' | 'at'> {
+  /** Until the next action, later drafts of a topic share the first one's entry in the history. */
+  readonly topic?: string;
+  /** The call that the caption is about. The caption then does not add that this call waits. */
+  readonly call?: Call;
+  /** Rewords the caption for a later scene. Null means that it is out of date then. */
+  readonly update?: (scene: Scene) => Partial<Wording> | null;
+}
+
+/** The system at the end of the present instant. It changes as the run goes on. */
+export interface Scene {
+  readonly now: Micros;
+  readonly nodes: readonly NodeId[];
+  /** The operations that have begun and not ended, oldest first. */
+  readonly calls: readonly Call[];
+  /** The commands that wait for their turn, oldest first. */
+  readonly queued: readonly Command[];
+  /** The `send` events of the messages that the user holds. */
+  readonly held: readonly TraceEvent[];
+  getStatus(node: NodeId): 'up' | 'down' | 'paused';
+  /** A part of a node that is down has only its `durable` fields. */
+  listParts(node: NodeId): readonly PartReading[];
+  /** True if a partition blocks the messages in this direction. */
+  isCut(from: NodeId, to: NodeId): boolean;
+  /** True if both nodes are up, and no partition blocks either direction. */
+  canReach(from: NodeId, to: NodeId): boolean;
+  /** Returns one of the last few thousand events, or the send of a message that was delayed. */
+  findEvent(index: number): TraceEvent | undefined;
+  /** Returns the nearest event of a kind in the chain of an event's causes. */
+  findCause(event: TraceEvent, kind: EventKind): TraceEvent | undefined;
+  /** Returns the call of a `command`, a `begin` or an `end`, or of an event with its request id. */
+  findCall(event: TraceEvent): Call | undefined;
+}
+
+/** A client's operation. */
+export interface Call {
+  readonly node: NodeId;
+  readonly name: string;
+  readonly key: string;
+  readonly args: Fields;
+  readonly begin: TraceEvent;
+  readonly end: TraceEvent | null;
+  /** The user's command that began the call. */
+  readonly command: Command | null;
+  /** The client's latest request, and how many it has sent. */
+  readonly sent: TraceEvent | null;
+  readonly attempts: number;
+  /** The loss of that request or of its reply. */
+  readonly lost: TraceEvent | null;
+  /** The first `executed` fact. */
+  readonly executed: TraceEvent | null;
+  /** The latest overlapping call of another client that was executed earlier on the same key. */
+  readonly rival: Call | null;
+}
