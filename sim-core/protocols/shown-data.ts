@@ -3,6 +3,7 @@
  * other file of a protocol, and this one holds only types, so no state machine reaches the page.
  */
 export type { Respond as FluxResponse } from './flux/handle.ts';
+export type { Watches as ClientWatches } from './kvs/programs/console-watches.ts';
 export type { Kvs } from './kvs/rules.ts';
 export type { TreeObj } from './kvs/treeobj.ts';
 export type { Watcher } from './kvs/watcher.ts';
@@ -16,6 +17,7 @@ export type { Member } from './ring/member-rules.ts';
 export type { RingRecord } from './ring/record.ts';
 export type { RepairedMember } from './ring/repaired-member-rules.ts';
 export type { RepairedMaster } from './ring/repaired-master-state.ts';
+export type { Server as RpcServer } from './rpc/server.machine.ts';
 export type { Ring as StoreRing } from './store/ring-rules.ts';
 export type { Shard } from './store/shard.ts';
 export type { Message as ZmqMessage } from './zeromq/messages.ts';

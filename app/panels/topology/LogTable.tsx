@@ -1,6 +1,5 @@
 /** Log table. Shows each server's entries with their terms and commit status. */
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
-import { getWindow } from '../../model/axis/window.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import {
   logTableAt,
@@ -19,22 +18,13 @@ export interface LogTableProps {
   readonly event: number;
 }
 
-/** The browser lays out every column in each frame that changes a live run's table. */
-const LIVE_COLUMNS = 16;
-
 export function LogTable({ run: { trace }, event }: LogTableProps) {
   const [open, setOpen] = useState(true);
-  const window = getWindow(trace);
-  const maxColumns = window ? LIVE_COLUMNS : undefined;
-  const table = useMemo(() => logTableAt(trace, event, maxColumns), [trace, event, maxColumns]);
-  const { columns, packed, leader, focus, omitted } = table;
-  // A live run's table follows the end of the logs, and omits the spares that have no entry.
-  const scroller = useScrollTo(window ? (columns.at(-1) ?? focus) : focus, columns[0]);
-  const rows = table.rows.filter(({ lane, cells, snapshot }) => {
-    return !window?.spares.includes(lane) || snapshot !== null || cells.some(Boolean);
-  });
+  const table = useMemo(() => logTableAt(trace, event), [trace, event]);
+  const { columns, rows, packed, leader, focus, omitted } = table;
+  const scroller = useScrollTo(focus, columns[0]);
   return (
-    <section className={styles.logs} aria-label="Logs" data-live={window ? true : undefined}>
+    <section className={styles.logs} aria-label="Logs">
       <button
         type="button"
         className={styles.fold}

@@ -1,12 +1,6 @@
 /** The full tables of a live run's state. They load when the user first opens them. */
-import { lazy, Suspense } from 'react';
+import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
 
-const StateTables = lazy(() => import('./StateTables.tsx'));
-
-export function StateDetails() {
-  return (
-    <Suspense>
-      <StateTables />
-    </Suspense>
-  );
-}
+export const StateDetails = lazyComponent<object>(
+  async () => (await import('./StateTables.tsx')).StateTables,
+);

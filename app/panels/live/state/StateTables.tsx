@@ -12,7 +12,7 @@ import { listShownRows } from '../../systems/stored-rows.ts';
 import Stores from '../../systems/Stores.tsx';
 import { LogTable } from '../../topology/LogTable.tsx';
 
-export default function StateTables() {
+export function StateTables() {
   const run = useDeferredValue(useStore(live, (state) => state.run));
   return run && <Tables run={run} />;
 }

@@ -1,0 +1,122 @@
+/** Layout of the state column: which sheet a run has, how much of it fits, and its rows' heights. */
+import type { Moment } from '../../../../sim-core/trace/moment.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
+import type { RowPlaces } from '../../../model/run/row-places.ts';
+import { countLogs } from '../../../model/trace-index/logs/log-parts.ts';
+import { findStoredData } from '../../../session/tabs.ts';
+import type { Size } from '../../../ui/page/use-size.ts';
+import { computeJobRing } from '../../systems/ring/job-ring.ts';
+import { describeEntries, describeFields } from './fields.ts';
+import { describeJobs } from './jobs.ts';
+import { describeLogs } from './logs.ts';
+import type { StateRow, StateSheet } from './sheet.ts';
+import { describeValues } from './values.ts';
+
+export interface StateLayout extends StateSheet {
+  /** From the top. */
+  readonly rows: readonly PlacedRow[];
+  readonly walls: readonly number[];
+  /** The height that each row may fill. */
+  readonly pitch: number;
+  /** Number of cells that fit side by side. */
+  readonly columns: number;
+  /** 0 if the rows have no visible names. */
+  readonly nameWidth: number;
+}
+
+export interface PlacedRow extends StateRow {
+  readonly name: string;
+  readonly isDown: boolean;
+  /** The row's centre. */
+  readonly y: number;
+}
+
+/** Sizes in CSS pixels, as in the style sheet. A cell's width includes its gap. */
+const CELL_WIDTHS = { logs: 60, values: 80, jobs: 40 };
+const [PADDING, LETTER, LINE, NOTE, WALL] = [24, 10, 32, 20, 12];
+export const TITLE_HEIGHT = 26;
+/** A lower column is below the cluster, so its walls need not meet the cluster's. */
+const MIN_ALIGNED_HEIGHT = 260;
+
+export function layOutState(
+  run: OpenRecording,
+  places: RowPlaces,
+  { width, height }: Size,
+  hasNames: boolean,
+): StateLayout {
+  const moment = run.momentAt(run.trace.length - 1);
+  const lanes = [...places.rows.keys()];
+  const letters = Math.max(0, ...lanes.map((lane) => moment.nodes[lane]?.name.length ?? 0));
+  const nameWidth = hasNames ? Math.min(width / 3, (letters + 1.5) * LETTER) : 0;
+  const room = { width: width - PADDING - nameWidth, height: findPitch(places, height) };
+  const sheet = describeState(run, moment, lanes, room);
+  // A client's row appears with its first call, which must not move the others.
+  const keepsPlaces = !hasNames || (sheet.shape === 'fields' && height >= MIN_ALIGNED_HEIGHT);
+  const own = keepsPlaces ? places : spreadRows(sheet, places, height);
+  const rows = sheet.rows.flatMap((row) => {
+    const [y, node] = [own.rows.get(row.lane), moment.nodes[row.lane]];
+    return y === undefined || !node ? [] : { ...row, y, name: node.name, isDown: node.down };
+  });
+  return {
+    ...sheet,
+    rows: rows.sort((a, b) => a.y - b.y),
+    walls: own.walls,
+    pitch: findPitch(own, height),
+    columns: countColumns(sheet.shape, room),
+    nameWidth,
+  };
+}
+
+function describeState(
+  run: OpenRecording,
+  moment: Moment,
+  lanes: readonly number[],
+  room: Size,
+): StateSheet {
+  const { trace } = run;
+  const table = findStoredData(trace);
+  const lines = Math.max(1, Math.floor((room.height - NOTE) / LINE));
+  const ring = table?.shape === 'ring' && computeJobRing(trace, moment, table);
+  if (ring) return describeJobs(ring, countColumns('jobs', room));
+  if (table?.shape === 'entries') return describeEntries(run, table.part, lines);
+  if (table?.shape === 'tree')
+    return describeValues(run, moment, table.part, countColumns('values', room));
+  if (!table && countLogs(trace) > 0)
+    return describeLogs(trace, moment, lanes, countColumns('logs', room));
+  return describeFields(run, moment, lines);
+}
+
+function countColumns(shape: StateSheet['shape'], { width }: Size): number {
+  return shape === 'fields' ? 1 : Math.max(2, Math.floor(width / CELL_WIDTHS[shape]));
+}
+
+/** Returns the greatest height at which no row touches another row, a wall or an edge. */
+function findPitch({ rows, walls }: RowPlaces, height: number): number {
+  const centres = [...rows.values()].sort((a, b) => a - b);
+  const limits = centres.flatMap((y, index) => [
+    (centres[index + 1] ?? Infinity) - y,
+    2 * Math.min(y, height - y),
+    ...walls.map((wall) => 2 * Math.abs(wall - y) - WALL),
+  ]);
+  return Math.floor(Math.min(height, ...limits));
+}
+
+/** Shares the height among the nodes that have a state. Each stays on its side of the walls. */
+function spreadRows(sheet: StateSheet, places: RowPlaces, height: number): RowPlaces {
+  const shown = [...places.rows]
+    .filter(([lane]) => sheet.rows.some((row) => row.lane === lane))
+    .sort(([, a], [, b]) => a - b);
+  const isAligned = height >= MIN_ALIGNED_HEIGHT;
+  let top = (sheet.title === '' ? 0 : TITLE_HEIGHT) + (isAligned && sheet.heads ? NOTE : 0);
+  const pitch = (height - top - places.walls.length * WALL) / Math.max(1, shown.length);
+  const rows = new Map<number, number>();
+  const walls = [...places.walls, height].map((wall, side) => {
+    const members = shown.filter(([, y]) => places.walls.filter((one) => one < y).length === side);
+    const room = isAligned ? wall - WALL / 2 - top : members.length * pitch;
+    for (const [index, [lane]] of members.entries())
+      rows.set(lane, Math.round(top + ((index + 0.5) * room) / members.length));
+    top += room + WALL;
+    return Math.round(top - WALL / 2);
+  });
+  return { rows, walls: walls.slice(0, -1) };
+}
