@@ -4,6 +4,7 @@ import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
 import { judgeMissingEvent } from '../../checkers/progress/eventually.ts';
 import { readFact, toWitness } from '../../checkers/stated.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import { STATES_MISSED } from './claim-words.ts';
 import { ABOUT, JOB_STATES } from './programs/console-watches.ts';
 import { LATEST_KNOWN } from './stream-claim-words.ts';
@@ -13,7 +14,9 @@ export function chainMissesStates(): Claim {
   const claim = firstBreach(STATES_MISSED, 'A chained watch reported the next state', () => {
     /** Commit events by key and value, and each watch's number of states so far. */
     const [commits, seen] = [new Map<string, number>(), new Map<string, number>()];
+    const arrivals = new WatchArrivals();
     return (event) => {
+      arrivals.see(event);
       const committed = readFact(event, 'committed');
       if (committed) commits.set(`${committed.key} ${String(committed.value)}`, event.index);
       const belief = readFact(event, 'believes');
@@ -28,10 +31,34 @@ export function chainMissesStates(): Claim {
       if (missed.length === 0) return 'fine';
       const writes = [...missed, belief.value].flatMap((one) => commits.get(`${key} ${one}`) ?? []);
       const sentence = `${event.node}’s chained watch never saw that ${key} was`;
-      return violated(`${sentence} ${formatList(missed)}.`, toWitness([...writes, event.index]));
+      const witness = toWitness([...writes, ...arrivals.find(event.node, key), event.index]);
+      return violated(`${sentence} ${formatList(missed)}.`, witness);
     };
   });
   return { ...claim, isFinal: true };
+}
+
+/** The deliveries with which watches reached their brokers. */
+class WatchArrivals {
+  private readonly byRequest = new Map<string, TraceEvent>();
+  private readonly byWatch = new Map<string, number>();
+  private lastRead = '';
+
+  see(event: TraceEvent): void {
+    const { kind, request, peer } = event;
+    if (kind === 'deliver' && request.startsWith(`${peer}#`)) this.byRequest.set(request, event);
+    // A watch starts directly after a read for its request.
+    if (readFact(event, 'read')) this.lastRead = request;
+    const keys = readFact(event, 'watches')?.keys;
+    if (!keys || !('key' in keys)) return;
+    const arrival = this.byRequest.get(this.lastRead);
+    if (arrival) this.byWatch.set(`${arrival.peer} ${keys.key}`, arrival.index);
+  }
+
+  find(client: string, key: string): number[] {
+    const arrival = this.byWatch.get(`${client} ${key}`);
+    return arrival === undefined ? [] : [arrival];
+  }
 }
 
 interface KeyValue {

@@ -31,7 +31,10 @@ export function tellLiveRun(telling: Telling): void {
   const actions = locateEdits(trace, telling.edits, null);
   const earlier = actions.filter(({ event }) => event <= end);
   const start = findStart(earlier);
-  const witness = (worst?.witness ?? []).filter((event) => !isMinor(trace.event(event)));
+  const witness = (worst?.witness ?? []).filter((event) => {
+    // In a race, the moment of a delivery is the evidence.
+    return trace.kind(event) === 'deliver' || !isMinor(trace.event(event));
+  });
   const evidence = witness
     .slice(0, -1)
     .filter((event) => event >= start)
