@@ -1,4 +1,5 @@
 /** A live Flux instance with its key-value store, and two clients at different brokers. */
+import { ERRNO } from '../../sim-core/base/errno.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import type { Claim } from '../../sim-core/checkers/claim.ts';
 import { TCP_NEVER_DUPLICATES, type FaultModel } from '../../sim-core/lesson/fault-model.ts';
@@ -13,9 +14,10 @@ import type { ConsoleClient } from '../../sim-core/protocols/kvs/programs/consol
 import { normalizeKey, splitKey } from '../../sim-core/protocols/kvs/treeobj.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
 import type { NodeMoment } from '../../sim-core/trace/moment.ts';
+import { findMeaning } from '../../sim-core/trace/words/errors.ts';
 import { findMissedVersion } from '../kvs/evidence.ts';
 import { FAMILY } from '../kvs/family.ts';
-import { LABELS } from '../kvs/labels.ts';
+import { labelCommits, LABELS } from '../kvs/labels.ts';
 import { prose, within } from '../vocabulary.ts';
 import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
 import type { LiveSystem } from './system.ts';
@@ -57,7 +59,11 @@ const FAULT_MODEL: FaultModel = {
   progressClaims: ['each-commit-name-answered-once'],
 };
 
-const COMMITTED = ['{outcome=ok}{key}={value}', '{outcome=ok}{value}'];
+const ERRORS = [
+  '{error=ENODATA}watch ended',
+  ...Object.keys(ERRNO).map((error) => `{error=${error}}${findMeaning(error)}`),
+];
+const JOB_COMMIT = ['commit {value}', '{value}'];
 
 const GUIDE: Guide = {
   ...FAMILY.guide,
@@ -66,14 +72,43 @@ const GUIDE: Guide = {
   words: {
     ...FAMILY.guide?.words,
     fields: { ...FAMILY.guide?.words?.fields, rootseq: 'version', matchtag: '' },
+    messages: {
+      ...FAMILY.guide?.words?.messages,
+      'kvs.commit': 'commit',
+      'kvs.relaycommit': 'commit',
+      'kvs.commit response': 'commit response',
+      'kvs.namespace-primary-setroot': 'announcement',
+      'kvs.lookup': 'get',
+      'kvs.lookup response': 'get response',
+      'kvs.load': 'fetch',
+      'kvs.load response': 'fetch response',
+      'kvs-watch.lookup': 'watch',
+      'kvs-watch.lookup response': 'watch response',
+      'kvs-watch.cancel': 'cancel',
+    },
   },
   labels: {
-    messages: { ...LABELS.messages, 'kvs-watch.cancel': ['cancel watch', 'cancel'] },
+    messages: {
+      ...LABELS.messages,
+      // A job's commit ends with its state and a line of the log.
+      ...labelCommits(['commit {key}={value}', 'commit {ops.-2.dirent.data}', 'commit']),
+      'kvs.commit response': [...ERRORS, '{error=}ack'],
+      'kvs.namespace-primary-setroot': ['announce v{rootseq}', 'announce'],
+      'kvs.lookup': ['get {key}', 'get'],
+      'kvs.lookup response': [...ERRORS, '{request.key} = {value}', '{value}'],
+      'kvs-watch.lookup response': [
+        ...ERRORS,
+        '{request.key=job.latest}{value=none}no job yet',
+        '{request.key=job.latest}latest job: {value}',
+        '{value}',
+      ],
+      'kvs-watch.cancel': ['cancel watch', 'cancel'],
+    },
     operations: {
-      put: COMMITTED,
-      launch: COMMITTED,
-      commit: COMMITTED,
-      get: ['{outcome=ok}get {key} → {result}', '{outcome=ok}get → {result}'],
+      put: ['put {key} {value}', 'put {value}', 'put'],
+      launch: JOB_COMMIT,
+      commit: JOB_COMMIT,
+      get: ['get {key} → {result}', 'get {key}', 'get'],
     },
   },
 };

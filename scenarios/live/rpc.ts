@@ -74,7 +74,14 @@ const GUIDE: Guide = {
     operations: Object.fromEntries(
       Object.keys(COMMANDS).map((name) => [
         name,
-        [`${name} → {result.result}`, `{error=no reply}${name}: no reply`],
+        [
+          `${name} {amount} → {result.result}`,
+          `{amount=}${name} → {result.result}`,
+          `{error=no reply}${name} {amount}: no reply`,
+          `{error=no reply}${name}: no reply`,
+          `${name} {amount}`,
+          name,
+        ],
       ]),
     ),
   },

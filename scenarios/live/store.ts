@@ -14,7 +14,6 @@ import { acknowledgedWriteLost } from '../../sim-core/protocols/store/durability
 import { library, storeServer } from '../../sim-core/protocols/store/index.ts';
 import { invoke } from '../../sim-core/protocols/store/programs/calls.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
-import { nameError } from '../../sim-core/trace/words/errors.ts';
 import { FAMILY } from '../store/family.ts';
 import { KEEPS_ITS_DISK } from '../store/fault-model.ts';
 import { prose, within } from '../vocabulary.ts';
@@ -59,13 +58,49 @@ const BUGS: readonly SystemBug[] = [
 
 const GUIDE: Guide = {
   ...FAMILY.guide,
-  words: { ...FAMILY.guide?.words, states: { ...FAMILY.guide?.words?.states, waiting: 'waiting' } },
+  words: {
+    ...FAMILY.guide?.words,
+    states: { ...FAMILY.guide?.words?.states, waiting: 'waiting' },
+    messages: { compare_and_swap: 'cas' },
+    values: {
+      alias_already_exists: 'already exists',
+      alias_not_found: 'not found',
+      unmatched_content: 'no match',
+    },
+  },
+  steps: { ...FAMILY.guide?.steps, calls: { compare_and_swap: 'cas' } },
+  // A call's bar has the command, so its arrows need only a word.
+  labels: {
+    messages: {
+      put: ['put'],
+      update: ['update'],
+      get: ['get'],
+      compare_and_swap: ['cas'],
+      remove: ['remove'],
+      reply: [
+        '{error}',
+        '{error=already exists}exists',
+        '{request.type=compare_and_swap}{error=}ok',
+      ],
+    },
+    operations: {
+      put: ['put {key} {content}', 'put {content}', 'put'],
+      update: ['update {key} {content}', 'update {content}', 'update'],
+      get: ['get {key} → {result}', 'get {key}', 'get'],
+      compare_and_swap: ['cas {key} {comparand}→{content}', 'cas {comparand}→{content}', 'cas'],
+      remove: ['remove {key}', 'remove'],
+    },
+  },
   claims: {
     ...FAMILY.guide?.claims,
     [AT_MOST_ONCE]: 'no call is executed twice',
     [EVERY_COMMAND_ENDS]: 'every call gets a reply or times out',
   },
-  happened: { ...FAMILY.guide?.happened, [REFUSED]: 'a conflicting call was rejected' },
+  happened: {
+    ...FAMILY.guide?.happened,
+    [REFUSED]: 'A write was rejected',
+    [`${REFUSED} put`]: 'A put was rejected',
+  },
   didNotHappen: { ...FAMILY.guide?.didNotHappen, [REFUSED]: 'no call was rejected' },
 };
 
@@ -172,8 +207,12 @@ function conflictRefused(): Claim {
     conflict: { is: 'refused', when: 'violated' },
   } as const;
   const check = onOperationEnd<EventCheck>(({ error, node, name, key, ended }) => {
-    if (error === 'alias_already_exists' || error === 'unmatched_content')
-      return violated(`${node}’s ${name} of ${key} was rejected: ${nameError(error)}.`, [ended]);
+    if (error === 'alias_already_exists' || error === 'unmatched_content') {
+      const call = name === 'put' ? 'put' : 'cas';
+      const found = name === 'put' ? 'already exists' : 'has another value';
+      const sentence = `${node}’s ${call} was rejected, because ${key} ${found}.`;
+      return { ...violated(sentence, [ended]), subjects: [call] };
+    }
     return name === 'put' || name === 'compare_and_swap' ? 'fine' : null;
   });
   return { ...firstBreach(info, () => 'No put or swap was rejected.', check), isFinal: true };

@@ -20,7 +20,8 @@ export interface Guide {
   readonly unfolds?: readonly string[];
   /**
    * Description of a violation, by claim name. Either a sentence without a full stop (`The seat was
-   * booked twice`), or a phrase that can follow "Observed:" (`a deadlock`).
+   * booked twice`), or a phrase that can follow "Observed:" (`a deadlock`). The name may be
+   * followed by a space and a verdict's first subject, for a more specific headline.
    */
   readonly happened?: Names;
   /**

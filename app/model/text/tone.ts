@@ -48,7 +48,9 @@ export function annotateVerdicts(
       ...(verdict.lasso && { title: verdict.lasso.title }),
       isObservation: isObservationIn(lesson, variant, verdict.claim, verdict.code),
       refines: lesson.claims.find(({ name }) => name === verdict.claim)?.refines,
-      happened: guide.happened?.[verdict.claim],
+      happened:
+        guide.happened?.[`${verdict.claim} ${verdict.subjects?.[0]}`] ??
+        guide.happened?.[verdict.claim],
       didNotHappen: guide.didNotHappen?.[verdict.claim],
       words: guide.claims?.[verdict.claim],
     })),

@@ -12,6 +12,18 @@ export const GUIDE: Guide = {
   labels: {
     messages: {
       ...LABELS.messages,
+      // Only a member's reply has a serial number.
+      SYNC: [
+        '{phase=0}{said=}health check',
+        '{phase=0}{said=}check',
+        '{phase=0}{data.jobs=}alive',
+        '{phase=1}{said=}stop',
+        '{phase=1}stopped',
+        '{phase=2}{said=}catch up',
+        '{phase=2}caught up',
+        '{phase=3}{said=}resume',
+        '{phase=3}resumed',
+      ],
       ClientRequest: [
         '{command.op=submit}{command.count=1}submit job',
         '{command.op=submit}submit {command.count} jobs',
@@ -27,6 +39,11 @@ export const GUIDE: Guide = {
         ...ClientReply,
       ],
     },
+    operations: {
+      batch: ['batch {count} → {result}', 'batch {count}'],
+      add: ['add {key}'],
+      remove: ['remove {key}'],
+    },
   },
   words: {
     ...words,
@@ -38,7 +55,10 @@ export const GUIDE: Guide = {
       waiting: '',
       normal: 'in charge',
       working: 'working',
-      resuming: 'phase 3',
+      stopping: 'phase 1: stop',
+      cutting: 'phase 2: catch up',
+      releasing: 'phase 3: resume',
+      resuming: 'phase 3: resume',
       stopped: 'has stopped',
       synchronised: 'has caught up',
       suspended: 'lease expired',

@@ -320,15 +320,15 @@ export function resigns({ term }: RepairedMaster): Fact {
 export function describeRound({ next, members, taking }: RepairedMaster): string {
   const silent = members.filter((name) => !taking.includes(name));
   const without = silent.length === 0 ? '' : `It drops ${formatList(silent)} for not replying.`;
-  return `The Master starts a resize to ${formatMembers(next ?? [])}. ${without}`.trimEnd();
+  return `A resize to ${formatMembers(next ?? [])} starts. ${without}`.trimEnd();
 }
 
 export function describeResumed({ members }: RepairedMaster): string {
   return `The ring has resumed with ${formatMembers(members)}.`;
 }
 
-export function describeTakeOver({ self }: RepairedMaster): string {
-  return `${self} takes over the ring.`;
+export function describeTakeOver({ term }: RepairedMaster): string {
+  return `Term ${term} starts with a takeover.`;
 }
 
 function formatMembers(members: readonly NodeId[]): string {
