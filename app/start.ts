@@ -16,16 +16,20 @@ const ROUTES = {
 
 /** True if the URL names a run: `#/raft/election?seed=7`. */
 const isLink = /^#\/(?!docs\/)[\w-]+\/[\w-]+/.test(location.hash);
-/** True if the link most likely opens the live screen, which requests its own views. */
+/** True if the link most likely opens the live screen. */
 const isLive = /^#\/live\/(?!.*run\.screen=lab)/.test(location.hash);
 
 startWorker(
-  isLink && !isLive && !location.hash.includes('/playground/')
+  isLink && !location.hash.includes('/playground/')
     ? location.hash.replace('#/explore/', '#/')
     : '',
 );
 // Preloads the route before the router has started.
 void ROUTES[isLive ? 'live' : isLink ? 'lab' : 'gallery']();
+if (isLive) {
+  void import('./session/live/follow-live.ts');
+  void import('../scenarios/live/live-cards.ts?data');
+}
 // A bare lesson link starts with its question.
 if (isLink && !isLive && /^[^?]*$|[?&](?:ask|story\.stage)\b/.test(location.hash))
   void import('./routes/ask/PredictionView.tsx');

@@ -1,5 +1,5 @@
 /**
- * Lazy loading of scenarios, one family at a time. Only this file and the challenge loader are
+ * Lazy loading of scenarios, one family at a time. Only the files named `load.ts` are
  * asynchronous. All code is loaded before a run starts, never during it.
  */
 import { isLiveId } from '../sim-core/lesson/live.ts';
@@ -13,7 +13,7 @@ import { LOADERS } from './loaders.ts';
  */
 export async function loadScenariosFor(id: string): Promise<readonly Scenario[]> {
   if (isModelId(id)) return loadModelScenarios();
-  if (isLiveId(id)) return loadLiveScenarios();
+  if (isLiveId(id)) return (await import('./live/load.ts')).loadLiveScenariosFor(id);
   const family = id.slice(0, Math.max(0, id.indexOf('/')));
   const load = Object.entries(LOADERS).find(([name]) => name === family)?.[1];
   const { SCENARIOS = [] } = (await load?.()) ?? {};

@@ -8,8 +8,10 @@ import { ok, type Result } from '../../sim-core/base/result.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import { startsWithQuestion } from '../../sim-core/spec/link-fields.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
+import { opensLive } from '../../sim-core/lesson/live.ts';
 import { findLesson, resolveSpec } from '../../sim-core/lesson/resolve.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
+import { withLatestBuild } from './latest-build.ts';
 import { buildRunPayload } from './run-payload.ts';
 
 let prefetched: PrefetchedRun | null = null;
@@ -25,7 +27,10 @@ export async function prefetchRun(link: string): Promise<void> {
   const parsed = parseLink(link);
   if (!parsed.ok) return;
   const { spec: linkSpec } = parsed.value;
-  const scenarios = await loadScenariosFor(linkSpec.scenario);
+  const [scenarios, live] = await Promise.all([
+    loadScenariosFor(linkSpec.scenario),
+    opensLive(parsed.value) && import('./serve-live.ts'),
+  ]);
   const lesson = findLesson(
     linkSpec.scenario,
     scenarios.map((scenario) => scenario.lesson),
@@ -33,6 +38,7 @@ export async function prefetchRun(link: string): Promise<void> {
   const spec = lesson.ok ? resolveSpec(linkSpec, lesson.value) : lesson;
   const asks = startsWithQuestion(parsed.value);
   if (!spec.ok) return;
+  if (live) return live.prefetchLive(scenarios.map(withLatestBuild), spec.value);
   prefetched = {
     spec: specKey(spec.value),
     asks,

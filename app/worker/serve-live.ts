@@ -2,9 +2,15 @@
 import { toProblem } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { createLiveServer } from '../../sim-core/run/live/server.ts';
+import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
 
 const server = createLiveServer();
+
+/** Simulates a run before the page asks for it. The server then only has to continue it. */
+export function prefetchLive(scenarios: readonly Scenario[], spec: RunSpec): void {
+  server(scenarios, { spec });
+}
 
 export function serveLive(
   scenarios: readonly Scenario[],

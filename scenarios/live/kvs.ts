@@ -16,7 +16,7 @@ import type { Guide } from '../../sim-core/trace/guide.ts';
 import type { NodeMoment } from '../../sim-core/trace/moment.ts';
 import { findMeaning } from '../../sim-core/trace/words/errors.ts';
 import { findMissedVersion } from '../kvs/evidence.ts';
-import { FAMILY } from '../kvs/family.ts';
+import { FAMILY } from '../kvs/family-info.ts';
 import { labelCommits, LABELS } from '../kvs/labels.ts';
 import { prose, within } from '../vocabulary.ts';
 import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';

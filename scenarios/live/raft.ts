@@ -15,7 +15,7 @@ import type { RaftOptions } from '../../sim-core/protocols/raft/index.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
 import { datagrams, DEFAULT_TIMES, serverNames } from '../raft/cluster.ts';
 import { hasUndisturbedMajority } from '../raft/evidence.ts';
-import { FAMILY } from '../raft/family.ts';
+import { FAMILY } from '../raft/family-info.ts';
 import { KEEPS_ITS_DISK, MAJORITY, UNIQUE_NUMBERS } from '../raft/fault-model.ts';
 import { LABELS } from '../raft/labels.ts';
 import { prose, within } from '../vocabulary.ts';

@@ -10,7 +10,7 @@ import {
   noneExecutedTwice,
 } from '../../sim-core/protocols/rpc/retry-claims.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
-import { FAMILY } from '../rpc/family.ts';
+import { FAMILY } from '../rpc/family-info.ts';
 import { LABELS } from '../rpc/labels.ts';
 import { prose, within } from '../vocabulary.ts';
 import { withQueuedCommands } from './commands-end.ts';

@@ -14,7 +14,7 @@ import { acknowledgedWriteLost } from '../../sim-core/protocols/store/durability
 import { library, storeServer } from '../../sim-core/protocols/store/index.ts';
 import { invoke } from '../../sim-core/protocols/store/programs/calls.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
-import { FAMILY } from '../store/family.ts';
+import { FAMILY } from '../store/family-info.ts';
 import { KEEPS_ITS_DISK } from '../store/fault-model.ts';
 import { prose, within } from '../vocabulary.ts';
 import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';

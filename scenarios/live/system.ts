@@ -4,7 +4,7 @@
  * bugs, and the parameter `size` is the number of servers or clients.
  */
 import { toClaimInfo } from '../../sim-core/checkers/claim.ts';
-import type { Family } from '../../sim-core/lesson/family.ts';
+import type { FamilyInfo } from '../../sim-core/lesson/family.ts';
 import type { FaultModel } from '../../sim-core/lesson/fault-model.ts';
 import type { DiagramOptions, Lesson, Source, Variant } from '../../sim-core/lesson/lesson.ts';
 import { LIVE_ID, listVariantBugs, toBugVariant } from '../../sim-core/lesson/live.ts';
@@ -23,7 +23,7 @@ export interface LiveSystem
   readonly about: string;
   readonly source: Source;
   /** The family of its lessons, which has its display names. */
-  readonly family: Family;
+  readonly family: FamilyInfo;
   /** Replaces the family's display names. */
   readonly guide?: Guide;
   readonly picture?: DiagramOptions;

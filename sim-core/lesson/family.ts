@@ -41,3 +41,6 @@ export interface Family {
   /** True if `check` fails when a binomial test rejects a stated rate. By default it only warns. */
   readonly hasStrictRates?: true;
 }
+
+/** A family without its lessons, which are most of its size. */
+export type FamilyInfo = Omit<Family, 'lessons' | 'introductions'>;

@@ -3,7 +3,7 @@
  * user gave them. A response becomes the store's view, and moves the playhead.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
-import { err, ok, type Result } from '../../../sim-core/base/result.ts';
+import { err, type Result } from '../../../sim-core/base/result.ts';
 import { applyView } from '../../../sim-core/run/live/view.ts';
 import type { LiveRequest, LiveView } from '../../../sim-core/run/live/view.ts';
 import { WINDOW_SECONDS } from '../../model/axis/window.ts';
@@ -59,8 +59,7 @@ export function cancelTasks(): void {
 }
 
 export function fetchView(request: LiveRequest): Promise<Result<LiveView>> {
-  const pace = live.getState().setup?.pace;
-  const pending = requestLiveView({ ...(pace && { span: pace * WINDOW_SECONDS }), ...request });
+  const pending = requestLiveView({ span: { seconds: WINDOW_SECONDS }, ...request });
   queue.cancel = pending.stop;
   return pending.answer;
 }
@@ -104,18 +103,6 @@ export async function moveTo(request: LiveRequest): Promise<Result<LiveView>> {
 }
 
 /** Shows a run that does not continue the present one. */
-export async function replaceRun(request: LiveRequest): Promise<Result<LiveView>> {
-  const known = live.getState().setup?.pace;
-  const first = await fetchView({ ...request, needsSetup: true });
-  if (!first.ok) return first;
-  const { setup, notApplied = [] } = first.value;
-  assert(setup !== undefined, 'a view has the setup that was requested');
-  // The length of a window depends on the pace, which only the setup has.
-  const span = setup.pace * WINDOW_SECONDS;
-  const next = { ...request, spec: applyView(request.spec, first.value), span };
-  const second = setup.pace === known ? first : await fetchView(next);
-  if (!second.ok) return second;
-  const view = { ...second.value, setup, notApplied };
-  showView(next, view);
-  return ok(view);
+export function replaceRun(request: LiveRequest): Promise<Result<LiveView>> {
+  return moveTo({ ...request, needsSetup: true });
 }

@@ -1,6 +1,6 @@
 /** Display names of the live ring: the family's, and those of the clients' commands. */
 import type { Guide } from '../../../sim-core/trace/guide.ts';
-import { FAMILY } from '../../ring/family.ts';
+import { FAMILY } from '../../ring/family-info.ts';
 import { LABELS } from '../../ring/labels.ts';
 
 const { words = {}, claims = {} } = FAMILY.guide ?? {};

@@ -15,7 +15,7 @@ import { executedTwice } from '../../../sim-core/protocols/ring/progress-claims.
 import type { Repairs } from '../../../sim-core/protocols/ring/repaired.ts';
 import { datagrams } from '../../raft/cluster.ts';
 import { masterServer } from '../../ring/document.ts';
-import { FAMILY } from '../../ring/family.ts';
+import { FAMILY } from '../../ring/family-info.ts';
 import { within } from '../../vocabulary.ts';
 import { withQueuedCommands } from '../commands-end.ts';
 import type { LiveSystem } from '../system.ts';

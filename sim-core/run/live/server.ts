@@ -93,16 +93,17 @@ class Session {
   }
 
   canContinue(scenarios: readonly Scenario[], spec: RunSpec): boolean {
-    const isLater = spec.ends !== undefined && spec.ends >= this.run.now;
+    const isLater = this.findEnd(spec) >= this.run.now;
     return isLater && scenarios.includes(this.prepared.scenario) && identify(spec) === this.key;
   }
 
-  serve({ spec, actions = [], at, span = 0, needsSetup, settles }: LiveRequest): Result<LiveView> {
+  serve(request: LiveRequest): Result<LiveView> {
+    const { spec, actions = [], at, span: length = 0, needsSetup, settles } = request;
     const { run, prepared } = this;
-    const times = spec.interventions.map((one) => ('at' in one ? one.at : 0));
-    const ends = spec.ends ?? Math.max(getLiveSettings(this.prepared.cluster).starts, ...times);
+    const { pace } = getLiveSettings(prepared.cluster);
+    const span = typeof length === 'number' ? length : length.seconds * pace;
     const isFinished = spec.ends !== undefined && !spec.open && actions.length === 0;
-    run.advance(ends, !isFinished);
+    run.advance(this.findEnd(spec), !isFinished);
     if (settles && isFinished) run.settle(getLiveSettings(prepared.cluster).settles);
     const added = this.performAll(actions);
     if (!added.ok) return added;
@@ -137,6 +138,11 @@ class Session {
         notApplied: run.listNotApplied().map(toNotApplied),
       }),
     });
+  }
+
+  private findEnd({ ends, interventions }: RunSpec): Micros {
+    const times = interventions.map((one) => ('at' in one ? one.at : 0));
+    return ends ?? Math.max(getLiveSettings(this.prepared.cluster).starts, ...times);
   }
 
   /** Returns the ordinary run that ends now. */

@@ -18,8 +18,8 @@ export interface LiveRequest {
   readonly actions?: readonly (LiveAction | string)[];
   /** An earlier time to look at. It does not change the run, and excludes `actions`. */
   readonly at?: Micros;
-  /** How much of the past the view's trace should have. */
-  readonly span?: Micros;
+  /** How much of the past the view's trace should have: simulated time, or seconds of playback. */
+  readonly span?: Micros | { readonly seconds: number };
   readonly needsSetup?: boolean;
   /** Lets the cluster settle before the run ends. The view has the end (`toFinishRequest`). */
   readonly settles?: boolean;

@@ -100,7 +100,7 @@ function logSteps({ states }: TraceData): Uint32Array {
 }
 
 /** Returns the table after the node has fully handled the event. */
-export function logTableAt(trace: Trace, event: number, maxColumns = MAX_COLUMNS): LogTable {
+export function logTableAt(trace: Trace, event: number): LogTable {
   const { first, last } = findInputRange(trace, event);
   const replicas = trace.nodes.flatMap(({ name }, lane): Replica[] => {
     const part = findLogPart(trace.stateAt(lane, last));
@@ -109,7 +109,7 @@ export function logTableAt(trace: Trace, event: number, maxColumns = MAX_COLUMNS
     return [{ lane, name, part, fields: readServer(part), before: old && readServer(old) }];
   });
   const leader = findLeader(replicas);
-  const { columns, packed } = computeColumns(replicas, leader, maxColumns);
+  const { columns, packed } = computeColumns(replicas, leader);
   const rows = replicas.map((replica) => buildRow(replica, leader, columns));
   return {
     columns,
@@ -125,13 +125,12 @@ export function logTableAt(trace: Trace, event: number, maxColumns = MAX_COLUMNS
 function computeColumns(
   replicas: readonly Replica[],
   leader: Replica | null,
-  maxColumns: number,
 ): Pick<LogTable, 'columns' | 'packed'> {
   const first = findFirstIndex(replicas);
   const ends = replicas.map(({ fields }) => getFirstIndex(fields) + fields.log.length - 1);
   const next = Object.values(leader?.fields.nextIndex ?? {});
   const until = Math.max(first, ...ends, ...next);
-  const from = Math.max(first, until - maxColumns + 1);
+  const from = Math.max(first, until - MAX_COLUMNS + 1);
   const columns = Array.from({ length: until - from + 1 }, (_, offset) => from + offset);
   const packed = from === first ? first - 1 : 0;
   return { columns: packed > 0 ? [packed, ...columns] : columns, packed };

@@ -1,4 +1,4 @@
-/** Layout of the state column: which sheet a run has, how much of it fits, and its rows' heights. */
+/** Layout of the state column: the sheet of a run, how much of it fits, and its rows. */
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import type { RowPlaces } from '../../../model/run/row-places.ts';
