@@ -5,21 +5,22 @@
  */
 import { assert } from '../../base/assert.ts';
 import { formatNumber } from '../../base/format.ts';
+import { flatMap } from '../../base/lists.ts';
 import { at, formatTime, type Micros } from '../../base/time.ts';
-import { createMonitors, type Claim, type RunEnd, type Verdict } from '../../checkers/claim.ts';
-import { isObserved } from '../../checkers/memory.ts';
+import type { RunEnd, Verdict } from '../../checkers/claim.ts';
 import { addIntervention } from '../../kernel/fault-schedule.ts';
 import { listInFlight, listLinks } from '../../kernel/links.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import { isBound, loop, newWorld } from '../../kernel/run-world.ts';
 import type { World } from '../../kernel/world.ts';
-import type { Cluster } from '../../lesson/scenario.ts';
-import type { Intervention, RunSpec, TimedAction } from '../../spec/spec.ts';
+import type { Intervention, TimedAction } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import { recordFingerprint } from '../../trace/fingerprint.ts';
 import { nodeInfo, recordTrace, type TraceRecorder } from '../../trace/record.ts';
+import type { PreparedRun } from '../prepare.ts';
 import { createWorldSpec } from '../run.ts';
-import { markPending } from './pending.ts';
+import { Captioner } from './captions/captioner.ts';
+import { pollClaim, type PolledClaim } from './poll-claim.ts';
 
 /** A live run stops at this share of the kernel's bounds, which leaves room to finish it. */
 const SHARE_OF_BOUNDS = 0.5;
@@ -33,6 +34,7 @@ const MAX_IDLE_ROUNDS = 3;
 export class LiveRun {
   /** Everything up to and including this time has happened. */
   now: Micros = 0;
+  readonly captions: Captioner;
   private readonly world: World;
   private readonly tracer: TraceRecorder;
   private readonly hash = recordFingerprint();
@@ -41,12 +43,18 @@ export class LiveRun {
   private isCutOff = false;
   private readonly commands = new CommandCounter();
 
-  constructor(cluster: Cluster, spec: RunSpec) {
+  constructor(prepared: PreparedRun) {
+    const { cluster, spec } = prepared;
+    this.captions = new Captioner(prepared, () => this.viewTrace());
     this.tracer = recordTrace(cluster.nodes.map(nodeInfo));
     this.claims = cluster.claims.map(pollClaim);
     const monitors = this.claims.map(({ recorder }) => recorder);
-    const recorders = [this.hash, ...monitors, this.tracer, this.commands.recorder];
-    const afterStep = () => !this.stopsAtLimit || this.findFullBound() === null;
+    const { hash, tracer, commands, captions } = this;
+    const recorders = [hash, ...monitors, tracer, commands.recorder, captions.recorder];
+    const afterStep = (): boolean => {
+      if (this.findNextTime() !== this.world.now) this.endInstant();
+      return !this.stopsAtLimit || this.findFullBound() === null;
+    };
     // Any planned end turns off the detection of repeats.
     this.world = newWorld(createWorldSpec({ ...cluster, ends: 0 }, spec, { afterStep }, recorders));
   }
@@ -63,6 +71,16 @@ export class LiveRun {
     this.stopsAtLimit = false;
     this.isCutOff = isBound(ended === 'order' ? loop(world, world.now) : ended);
     this.now = ended === 'order' || this.isCutOff ? world.now : target;
+  }
+
+  /** Advances to the next caption, but no further than a time or the last event. */
+  advanceToCaption(longest: Micros): void {
+    const from = this.now;
+    while (this.captions.log.findNext(from) === null && this.findLimit() === null) {
+      const next = this.findNextTime();
+      if (next === null || this.now === from + longest) return;
+      this.advance(Math.min(next, from + longest), true);
+    }
   }
 
   /**
@@ -84,6 +102,7 @@ export class LiveRun {
 
   /** Performs an action that is later than the present. Returns false if it did not apply. */
   act(action: TimedAction): boolean {
+    this.captions.expect(action);
     addIntervention(this.world, action);
     this.advance(action.at, false);
     return this.world.faultSchedule.acted.has(action);
@@ -134,10 +153,17 @@ export class LiveRun {
   }
 
   listVerdicts(): Verdict[] {
+    return this.claims.flatMap(({ judge }) => judge(this.describeEnd()));
+  }
+
+  private describeEnd(): RunEnd {
     const { events, lastEventAt } = this.world;
-    return this.claims.flatMap(({ judge }) =>
-      judge({ events, cut: true, isOpen: true, lastEventAt }),
-    );
+    return { events, cut: true, isOpen: true, lastEventAt };
+  }
+
+  private endInstant(): void {
+    const end = this.describeEnd();
+    this.captions.endInstant(flatMap(this.claims, ({ listBreaches }) => listBreaches(end)));
   }
 
   private getTimeLimit(): Micros {
@@ -166,26 +192,5 @@ class CommandCounter {
       this.given++;
       this.clients.add(node);
     },
-  };
-}
-
-interface PolledClaim {
-  readonly recorder: Recorder;
-  readonly judge: (run: RunEnd) => readonly Verdict[];
-}
-
-/** Judges a claim again only after an event that it observes, because a search can be slow. */
-function pollClaim(claim: Claim): PolledClaim {
-  const monitors = createMonitors([claim]);
-  const { memory } = claim;
-  const isSelective = typeof memory === 'object' && !monitors.recorder.changed;
-  let known: readonly Verdict[] | null = null;
-  const event: Recorder['event'] = (one) => {
-    monitors.see(one);
-    if (known && (!isSelective || isObserved(memory, one))) known = null;
-  };
-  return {
-    recorder: { ...monitors.recorder, event },
-    judge: (run) => (known ??= markPending(monitors.verdicts(run), [claim])),
   };
 }

@@ -14,8 +14,12 @@ export function markPending(verdicts: readonly Verdict[], claims: readonly Claim
   });
 }
 
+/** True if no continuation of a run can undo a violation of the claim. */
+export function canFailEarly(claim: Claim): boolean {
+  return claim.kind !== 'eventually' && (claim.isFinal ?? isViolationFinal(claim));
+}
+
 function isFinal(claim: Claim, { outcome, code }: Verdict): boolean {
   if (code === 'handler-error' || code === 'claim-error') return true;
-  if (outcome !== 'violated' || claim.kind === 'eventually') return false;
-  return claim.isFinal ?? isViolationFinal(claim);
+  return outcome === 'violated' && canFailEarly(claim);
 }

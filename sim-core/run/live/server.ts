@@ -26,6 +26,7 @@ import { checkEdits, prepareRun, type PreparedRun } from '../prepare.ts';
 import { runCluster, type RunResult } from '../run.ts';
 import { findSteps } from '../steps.ts';
 import { readNetwork, resolveAction, type LiveAction } from './actions.ts';
+import type { Narration } from './captions/caption.ts';
 import type { NarratedOptions } from './captions/narrator.ts';
 import { parseLine } from './console.ts';
 import { LiveRun } from './live-run.ts';
@@ -81,13 +82,14 @@ class Session {
   /** The requested spec with all actions so far. Its end is not kept up to date. */
   private spec: RunSpec;
   private finished: RunResult | null = null;
+  private readonly endings = new WeakMap<RunResult, Narration>();
 
   constructor(
     private readonly prepared: PreparedRun,
     requested: RunSpec,
   ) {
     this.laneOrder = findLaneOrder(prepared);
-    this.run = new LiveRun(prepared.cluster, prepared.spec);
+    this.run = new LiveRun(prepared);
     this.spec = requested;
     this.key = identify(requested);
   }
@@ -107,7 +109,8 @@ class Session {
     if (settles && isFinished) run.settle(getLiveSettings(prepared.cluster).settles);
     const added = this.performAll(actions);
     if (!added.ok) return added;
-    const now = Math.max(0, Math.min(Math.floor(at ?? run.now), run.now));
+    const asked = Math.max(0, Math.min(Math.floor(at ?? run.now), run.now));
+    const now = request.toNextCaption ? this.moveToCaption(asked, isFinished) : asked;
     const { whole, window, status } = this.look(now, span);
     const result = isFinished ? this.finish() : null;
     const next = bisect(whole.length, (event) => getUint(whole.at, event) <= now);
@@ -129,6 +132,7 @@ class Session {
       nextAt: whole.at[next] ?? run.findNextTime(),
       ...window,
       status,
+      narration: result && now === run.now ? this.tellEnd(result) : run.captions.log.read(now),
       verdicts,
       fingerprint: result?.fingerprint ?? run.getFingerprint(),
       events: result?.events ?? whole.length,
@@ -143,6 +147,20 @@ class Session {
   private findEnd({ ends, interventions }: RunSpec): Micros {
     const times = interventions.map((one) => ('at' in one ? one.at : 0));
     return ends ?? Math.max(getLiveSettings(this.prepared.cluster).starts, ...times);
+  }
+
+  private moveToCaption(from: Micros, isFinished: boolean): Micros {
+    const { run, prepared } = this;
+    const known = run.captions.log.findNext(from);
+    if (known === null && !isFinished)
+      run.advanceToCaption(getLiveSettings(prepared.cluster).settles);
+    return known ?? run.now;
+  }
+
+  private tellEnd(result: RunResult): Narration {
+    const narration = this.endings.get(result) ?? this.run.captions.finish(result, this.run.now);
+    this.endings.set(result, narration);
+    return narration;
   }
 
   /** Returns the ordinary run that ends now. */

@@ -10,6 +10,7 @@ import type { NotApplied } from '../../spec/intervention-key.ts';
 import type { LinkKind, MessageName, RunSpec, TimedAction, TimerName } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import type { LiveAction } from './actions.ts';
+import type { Narration } from './captions/caption.ts';
 
 export interface LiveRequest {
   /** Its `ends` is the present. Without `ends`, the run is open and has just started. */
@@ -23,6 +24,8 @@ export interface LiveRequest {
   readonly needsSetup?: boolean;
   /** Lets the cluster settle before the run ends. The view has the end (`toFinishRequest`). */
   readonly settles?: boolean;
+  /** Moves on to the next caption. An open run grows by at most its time to settle. */
+  readonly toNextCaption?: boolean;
 }
 
 export interface LiveView {
@@ -41,6 +44,7 @@ export interface LiveView {
   /** The time of the last message, command or fault up to `at`. */
   readonly activeAt: Micros;
   readonly status: LiveStatus;
+  readonly narration: Narration;
   /** These three describe the whole run, up to `ends`. Witnesses are indexes in the whole run. */
   readonly verdicts: readonly LiveVerdict[];
   readonly fingerprint: string;

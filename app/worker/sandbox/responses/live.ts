@@ -5,6 +5,7 @@ import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
 import type { ArgumentSpec, NodeCommand } from '../../../../sim-core/lesson/commands.ts';
 import { flag, listOf, mark, MAX_ITEMS, objectOf } from '../../../../sim-core/reports/fields.ts';
 import { text, texts, whole } from '../../../../sim-core/reports/fields.ts';
+import type { Caption, Narration } from '../../../../sim-core/run/live/captions/caption.ts';
 import type * as Live from '../../../../sim-core/run/live/view.ts';
 import { integer } from '../../../../sim-core/spec/field-schemas.ts';
 import { parseInterventions } from '../../../../sim-core/spec/schema.ts';
@@ -41,6 +42,25 @@ const node = objectOf<Live.LiveNode>({
   ),
 });
 
+const caption = objectOf<Caption>({
+  id: whole,
+  at: time,
+  kind: z.enum(['action', 'progress', 'result', 'finding']),
+  text,
+  reason: text,
+  tone: z.optional(z.enum(['violated', 'observed', 'refused'])),
+  claim: z.optional(text),
+  mark: z.optional(z.object({ event: whole, label: text })),
+  race: z.optional(z.object({ first: text, second: text })),
+  isWait: mark,
+});
+
+const narration = objectOf<Narration>({
+  intro: z.object({ text, reason: text }),
+  history: listOf(caption, MAX_ITEMS),
+  current: z.nullable(caption),
+});
+
 /** The page puts these into its link, so they have a link's rules. */
 const added = z.custom<readonly TimedAction[]>((given) => {
   const parsed = parseInterventions(given);
@@ -61,6 +81,7 @@ export function readLiveView(value: unknown, request: Live.LiveRequest): Live.Li
     indexes: z.instanceof(Uint32Array),
     activeAt: time,
     status: createStatusSchema(trace.length),
+    narration,
     verdicts: listOf(verdict, MAX_ITEMS),
     fingerprint,
     events: whole,

@@ -26,7 +26,7 @@ export interface Narrator {
   introduce?(scene: Scene): CaptionText;
   /** Returns the event's captions: the generic one, others, or none. */
   tell?(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | readonly Draft[] | null;
-  /** Words a new violation or observation. It follows `tell` for the events of that instant. */
+  /** Words a new violation or observation. It is skipped if `tell` has just named the claim. */
   tellFinding?(verdict: Verdict, scene: Scene, generic: Draft): Draft | null;
   /** "A’s write of 2" */
   nameCall?(call: Call): string;
@@ -68,7 +68,7 @@ export interface Scene {
   isCut(from: NodeId, to: NodeId): boolean;
   /** True if both nodes are up, and no partition blocks either direction. */
   canReach(from: NodeId, to: NodeId): boolean;
-  /** Returns one of the last few thousand events, or the send of a message that was delayed. */
+  /** Returns an earlier event. All but the last few thousand are slow to read. */
   findEvent(index: number): TraceEvent | undefined;
   /** Returns the nearest event of a kind in the chain of an event's causes. */
   findCause(event: TraceEvent, kind: EventKind): TraceEvent | undefined;
@@ -89,6 +89,8 @@ export interface Call {
   /** The client's latest request, and how many it has sent. */
   readonly sent: TraceEvent | null;
   readonly attempts: number;
+  /** True if a reply has been sent since that request. */
+  readonly isAnswered: boolean;
   /** The loss of that request or of its reply. */
   readonly lost: TraceEvent | null;
   /** The first `executed` fact. */

@@ -1,0 +1,168 @@
+/** The open calls of a live run, and the commands that have not begun theirs. */
+import { getFields } from '../../../base/fields.ts';
+import type { NodeId } from '../../../base/names.ts';
+import type { Command } from '../../../spec/spec.ts';
+import type { EventKind, TraceEvent } from '../../../trace/event.ts';
+import type { Call } from './narrator.ts';
+
+type OpenCall = { -readonly [Field in keyof Call]: Call[Field] };
+
+interface GivenCommand extends Command {
+  readonly event: TraceEvent;
+  /** False once the node has acted on it. It may still begin a call, as after connecting. */
+  isQueued: boolean;
+}
+
+/** Number of ended calls that are kept for late replies and for races. */
+const MAX_ENDED = 32;
+const SIGNS_OF_WORK: readonly EventKind[] = ['send', 'open', 'close', 'note'];
+
+export class CallTracker {
+  open: OpenCall[] = [];
+  /** The queued commands that each node's latest crash discarded. */
+  readonly discarded = new Map<NodeId, readonly Command[]>();
+  private ended: OpenCall[] = [];
+  private given: GivenCommand[] = [];
+  private readonly byEvent = new WeakMap<TraceEvent, OpenCall>();
+
+  listQueued(): GivenCommand[] {
+    return this.given.filter(({ isQueued }) => isQueued);
+  }
+
+  find(event: TraceEvent): OpenCall | undefined {
+    const known = this.byEvent.get(event) ?? this.findOpen(event);
+    if (known || event.request === '') return known;
+    return this.ended.findLast(({ begin }) => begin.request === event.request);
+  }
+
+  findOpen(event: TraceEvent): OpenCall | undefined {
+    return this.open.find((call) => isPartOf(call, event));
+  }
+
+  /** Returns the call whose rival this one is. */
+  findOvertaken(call: Call): Call | undefined {
+    return [...this.ended, ...this.open].find(({ rival }) => rival === call);
+  }
+
+  see(event: TraceEvent): void {
+    const { kind, node } = event;
+    const latest = this.given.at(-1);
+    if (latest?.event.at === event.at && latest.node === node && SIGNS_OF_WORK.includes(kind))
+      latest.isQueued = false;
+    if (kind === 'command') this.give(event);
+    else if (kind === 'begin') this.begin(event);
+    else if (kind === 'end') this.end(event);
+    else if (kind === 'crash') this.discard(node);
+    else if (kind === 'send' || kind === 'lose') this.followMessage(event);
+    else if (kind === 'fact' && event.type === 'executed') this.execute(event);
+  }
+
+  /** A command waits only while its node is paused or busy. */
+  endInstant(isPaused: (node: NodeId) => boolean): void {
+    for (const one of this.given)
+      one.isQueued &&= isPaused(one.node) || this.open.some(({ node }) => node === one.node);
+  }
+
+  private give(event: TraceEvent): void {
+    this.given = this.given.filter(({ node, isQueued }) => isQueued || node !== event.node);
+    this.given.push({ ...readCommand(event), event, isQueued: true });
+  }
+
+  private begin(begin: TraceEvent): void {
+    const { node, type: name } = begin;
+    const { key = '', args = null } = getFields(begin.data);
+    const command = this.findCommand(begin) ?? null;
+    const call: OpenCall = {
+      node,
+      name,
+      key: String(key),
+      args: getFields(args),
+      begin,
+      command,
+      end: null,
+      sent: null,
+      attempts: 0,
+      isAnswered: false,
+      lost: null,
+      executed: null,
+      rival: null,
+    };
+    this.open = [...this.open, call];
+    this.given = this.given.filter((one) => one !== command);
+    this.byEvent.set(begin, call);
+    if (command) this.byEvent.set(command.event, call);
+  }
+
+  /** The chain of causes does not help, because the end of one call begins the next in a queue. */
+  private findCommand({ node, at, type, data }: TraceEvent): GivenCommand | undefined {
+    const own = this.given.filter((one) => one.node === node);
+    const text = JSON.stringify(data);
+    const hasName = ({ name }: Command) => type.toLowerCase().startsWith(name.toLowerCase());
+    const fitting = own.filter(({ args }) => {
+      return args.every((word) => text.includes(JSON.stringify(word).slice(1, -1)));
+    });
+    return (
+      own.find(({ event }) => event.at === at) ??
+      // A command such as `get` may begin an operation of another name, such as `lookup`.
+      fitting.find((one) => hasName(one) || (one.isQueued && one.args.length > 0))
+    );
+  }
+
+  private end(end: TraceEvent): void {
+    const call = this.open.find(({ node, begin }) => node === end.node && begin.n === end.n);
+    if (!call) return;
+    call.end = end;
+    this.byEvent.set(end, call);
+    this.open = this.open.filter((one) => one !== call);
+    this.ended = [...this.ended, call].slice(-MAX_ENDED);
+  }
+
+  private discard(node: NodeId): void {
+    const lost = this.listQueued().filter((one) => one.node === node);
+    this.discarded.set(node, lost);
+    this.given = this.given.filter((one) => one.node !== node);
+  }
+
+  private followMessage(event: TraceEvent): void {
+    const call = this.findOpen(event);
+    if (!call) return;
+    if (event.kind === 'lose') {
+      if (call.sent && event.cause >= call.sent.index) call.lost = event;
+    } else if (event.node === call.node && event.type === (call.sent ?? event).type) {
+      // A broadcast is one attempt.
+      if (call.sent?.at !== event.at) call.attempts++;
+      call.sent = event;
+      call.lost = null;
+      call.isAnswered = false;
+    } else if (event.peer === call.node) call.isAnswered = true;
+  }
+
+  private execute(event: TraceEvent): void {
+    const call = this.find(event);
+    if (!call || call.executed) return;
+    const rivals = [...this.ended, ...this.open].filter((one) => isRival(one, call));
+    rivals.sort((a, b) => (a.executed?.index ?? 0) - (b.executed?.index ?? 0));
+    call.rival = rivals.at(-1) ?? null;
+    call.executed = event;
+  }
+}
+
+export function readCommand({ node, data }: TraceEvent): Command {
+  // The kernel recorded this data.
+  return { node, ...(data as Pick<Command, 'name' | 'args'>) };
+}
+
+/** A call without a request id has what its part sends as it begins, and the answers to that. */
+function isPartOf({ begin, sent }: Call, event: TraceEvent): boolean {
+  if (begin.request !== '') return begin.request === event.request;
+  const { kind, node, part, peer, at, cause } = event;
+  if (kind !== 'send') return cause === sent?.index;
+  if (node === begin.node) return at === begin.at && part === begin.part;
+  return node === sent?.peer && peer === begin.node;
+}
+
+function isRival(first: Call, second: Call): boolean {
+  const isOpenAt = ({ end }: Call, { begin }: Call) => end === null || end.index > begin.index;
+  if (!first.executed || first.key === '' || first.key !== second.key) return false;
+  return first.node !== second.node && isOpenAt(first, second) && isOpenAt(second, first);
+}

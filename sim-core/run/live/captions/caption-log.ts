@@ -1,0 +1,107 @@
+/** The captions of a run, and each change of the current one, so that a rewind is a lookup. */
+import { getItem } from '../../../base/checked.ts';
+import { bisect } from '../../../base/lists.ts';
+import type { Micros } from '../../../base/time.ts';
+import type { Caption, CaptionText, Narration } from './caption.ts';
+import type { Draft, Scene, Wording } from './narrator.ts';
+
+const MAX_HISTORY = 60;
+
+/** A draft with its entry in the history. */
+interface Candidate {
+  readonly draft: Draft;
+  readonly entry: Caption;
+}
+
+interface Change extends Omit<Narration, 'history'> {
+  readonly at: Micros;
+}
+
+export class CaptionLog {
+  private readonly history: Caption[] = [];
+  private readonly changes: Change[];
+  /** The drafts that can be current. The last has priority. */
+  private candidates: Candidate[] = [];
+  private readonly topics = new Map<string, Caption>();
+
+  constructor(intro: CaptionText) {
+    this.changes = [{ at: 0, intro, current: null }];
+  }
+
+  /** Lets the next caption replace the current one, and lets every topic be told again. */
+  startEpisode(keepsFindings: boolean): void {
+    this.topics.clear();
+    this.candidates = this.candidates.filter(({ draft }) => {
+      return keepsFindings && draft.kind === 'finding';
+    });
+  }
+
+  add(draft: Draft, at: Micros): void {
+    const { topic } = draft;
+    const known = topic === undefined ? undefined : this.topics.get(topic);
+    const entry = known ?? toCaption(draft, this.history.length, at);
+    if (!known) this.history.push(entry);
+    if (topic !== undefined) this.topics.set(topic, entry);
+    const others = this.candidates.filter((one) => one.entry !== entry);
+    this.candidates = [...others, { draft, entry }]
+      .sort((a, b) => getRank(a.draft) - getRank(b.draft))
+      .slice(-MAX_HISTORY);
+  }
+
+  /** Returns the most important draft that is not out of date, worded for the scene. */
+  choose(scene: Scene): Candidate | null {
+    for (let index = this.candidates.length - 1; index >= 0; index--) {
+      const { draft, entry } = getItem(this.candidates, index);
+      const wording = draft.update ? draft.update(scene) : {};
+      if (wording) return { draft: { ...draft, ...wording }, entry };
+    }
+    // An action has still happened, even if its consequences are over.
+    const entry = this.candidates[0]?.entry ?? this.history.at(-1);
+    return entry ? { draft: { kind: entry.kind, text: entry.text, reason: '' }, entry } : null;
+  }
+
+  show(at: Micros, intro: CaptionText, current: Caption | null): void {
+    const last = getItem(this.changes, this.changes.length - 1);
+    const isSame = last.current?.id === current?.id && isWordedAlike(last.current, current);
+    if (!isSame || !isWordedAlike(last.intro, intro)) this.changes.push({ at, intro, current });
+  }
+
+  read(at: Micros): Narration {
+    const { intro, current } = getItem(this.changes, countUntil(this.changes, at) - 1);
+    const end = countUntil(this.history, at);
+    const start = Math.max(0, end - MAX_HISTORY);
+    const older = current && current.id < start ? [getItem(this.history, current.id)] : [];
+    return { intro, current, history: [...older, ...this.history.slice(start, end)] };
+  }
+
+  /** Returns the first later time at which the current caption says something else, or null. */
+  findNext(after: Micros): Micros | null {
+    const first = countUntil(this.changes, after);
+    const shown = getItem(this.changes, first - 1).current;
+    for (let index = first; index < this.changes.length; index++) {
+      const { at, current } = getItem(this.changes, index);
+      if (current?.id !== shown?.id || current?.text !== shown?.text) return at;
+    }
+    return null;
+  }
+}
+
+export function toCaption(draft: Draft, id: number, at: Micros): Caption {
+  const { kind, text, reason, tone, claim, mark, race, isWait } = draft;
+  const finding = { ...(tone && { tone }), ...(claim !== undefined && { claim }) };
+  const extras = { ...(mark && { mark }), ...(race && { race }), ...(isWait && { isWait }) };
+  return { id, at, kind, text, reason, ...finding, ...extras };
+}
+
+function getRank({ kind, tone }: Draft): number {
+  if (kind === 'finding') return tone === 'violated' ? 3 : 2;
+  return kind === 'result' ? 1 : 0;
+}
+
+function isWordedAlike(a: Wording | null, b: Wording | null): boolean {
+  return a?.text === b?.text && a?.reason === b?.reason && a?.isWait === b?.isWait;
+}
+
+function countUntil(items: readonly { readonly at: Micros }[], at: Micros): number {
+  return bisect(items.length, (index) => getItem(items, index).at <= at);
+}

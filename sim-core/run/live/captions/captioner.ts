@@ -1,0 +1,224 @@
+/**
+ * The caption engine (docs/internals/captions.md). It records a live run, and words each instant
+ * when that instant ends. Captions therefore do not depend on how the run was played.
+ */
+import { count } from '../../../base/format.ts';
+import type { Micros } from '../../../base/time.ts';
+import type { Verdict } from '../../../checkers/claim.ts';
+import type { Recorder } from '../../../kernel/recorder.ts';
+import { buildGuide } from '../../../lesson/build-guide.ts';
+import { listCommands } from '../../../lesson/commands.ts';
+import { isLiveId } from '../../../lesson/live.ts';
+import { findTolerance } from '../../../lesson/tolerance.ts';
+import type { Intervention, TimedAction } from '../../../spec/spec.ts';
+import { EVENT_KINDS, type EventKind, type TraceEvent } from '../../../trace/event.ts';
+import { isFaultEvent } from '../../../trace/faults/event-kinds.ts';
+import type { Guide } from '../../../trace/guide.ts';
+import type { TraceData } from '../../../trace/columns.ts';
+import { openTrace, type Trace } from '../../../trace/trace.ts';
+import type { PreparedRun } from '../../prepare.ts';
+import { runCluster, type RunResult } from '../../run.ts';
+import type { CaptionText, Narration } from './caption.ts';
+import { CaptionLog, toCaption } from './caption-log.ts';
+import { blameAssumption, tellCleanEnd, tellVerdict } from './findings.ts';
+import type { Call, Draft, NarratedOptions, Narrator } from './narrator.ts';
+import { RunScene } from './scene.ts';
+import { nameCall, tellBegin, tellCommand, tellResult, tellRetry } from './tell-calls.ts';
+import { isEffectOf, tellAction, tellFault } from './tell-faults.ts';
+import { tellFact, tellNote } from './tell-nodes.ts';
+import type { Telling } from './telling.ts';
+import { findWaits, mentionWait, type Waits } from './waits.ts';
+
+const ALWAYS_TOLD: readonly EventKind[] = [
+  ...(['start', 'command', 'begin', 'end', 'fact', 'note'] as const),
+  ...EVENT_KINDS.filter(isFaultEvent),
+];
+const MESSAGE_KINDS: readonly EventKind[] = ['send', 'deliver', 'lose', 'delay'];
+
+export class Captioner implements Telling {
+  readonly scene: RunScene;
+  readonly narrator: Narrator;
+  readonly guide: Guide;
+  readonly log: CaptionLog;
+  readonly recorder: Recorder = {
+    event: (event) => this.see(event),
+    settled: (_, { name, parts }) => this.scene.parts.set(name, parts),
+  };
+  private readonly intro: CaptionText;
+  private readonly kinds: ReadonlySet<EventKind>;
+  private readonly interventions: Intervention[] = [];
+  private readonly actions = new Map<Micros, TimedAction[]>();
+  /** The events of this instant that may have a caption, each with the action that caused it. */
+  private readonly pending = new Map<TraceEvent, TimedAction | undefined>();
+  /** The commands among the latest actions that were given together. */
+  private burst: readonly TraceEvent[] = [];
+  private actedAt: Micros | null = null;
+  private waits: Waits = new Map();
+  private readonly waited = new WeakSet<Call>();
+  private violation: Draft | null = null;
+  private trace: Trace | null = null;
+
+  constructor(
+    private readonly prepared: PreparedRun,
+    private readonly viewTrace: () => TraceData,
+  ) {
+    const { cluster, scenario, spec } = prepared;
+    const options: NarratedOptions = cluster.live ?? {};
+    const names = cluster.nodes.map(({ name }) => name);
+    this.narrator = options.narrate?.() ?? {};
+    this.guide = (scenario.family ? buildGuide(scenario) : cluster.guide) ?? {};
+    this.scene = new RunScene(names, (index) => this.openTrace().event(index));
+    this.kinds = new Set([...ALWAYS_TOLD, ...(this.narrator.eventKinds ?? [])]);
+    this.intro = introduce(prepared);
+    this.log = new CaptionLog(this.intro);
+    for (const one of spec.interventions) this.expect(one);
+  }
+
+  /** Announces an intervention before its time. */
+  expect(one: Intervention): void {
+    this.interventions.push(one);
+    if ('at' in one) this.actions.set(one.at, [...(this.actions.get(one.at) ?? []), one]);
+  }
+
+  openTrace(): Trace {
+    if (this.trace) return this.trace;
+    const data = this.viewTrace();
+    // Indexing the states would take as long as the run is.
+    const states = { ...data.states, fields: [], slot: new Uint8Array() };
+    return (this.trace = openTrace({ ...data, states, guide: this.guide }));
+  }
+
+  /** @param breaches the verdicts that have become violated in this instant */
+  endInstant(breaches: readonly Verdict[]): void {
+    const { scene, log, pending } = this;
+    if (pending.size === 0 && breaches.length === 0) return;
+    scene.tracker.endInstant((node) => scene.getStatus(node) === 'paused');
+    const drafts: Draft[] = [];
+    for (const [event, action] of pending) drafts.push(...this.tell(event, action));
+    for (const verdict of breaches) drafts.push(...this.tellBreach(verdict, drafts));
+    pending.clear();
+    this.waits = findWaits(this);
+    // A live system starts up before the user sees it.
+    if (this.actedAt !== null || !isLiveId(this.prepared.spec.scenario)) {
+      for (const draft of [...drafts, ...this.tellWaits(drafts)]) log.add(draft, scene.now);
+      this.violation = drafts.findLast(({ tone }) => tone === 'violated') ?? this.violation;
+    }
+    this.showCurrent();
+  }
+
+  /** Returns the narration of the run if it is finished now. */
+  finish(result: RunResult, ends: Micros): Narration {
+    const { intro, history } = this.log.read(ends);
+    const current = toCaption(this.tellEnd(result), (history.at(-1)?.id ?? -1) + 1, ends);
+    return { intro, history: [...history, current], current };
+  }
+
+  private see(event: TraceEvent): void {
+    const { scene } = this;
+    this.trace = null;
+    scene.see(event);
+    const due = this.actions.get(event.at);
+    const action = due?.find((one) => isEffectOf(one, event));
+    if (action) due?.splice(due.indexOf(action), 1);
+    const isOfCall = MESSAGE_KINDS.includes(event.kind) && scene.tracker.findOpen(event);
+    if (action || isOfCall || this.kinds.has(event.kind)) this.pending.set(event, action);
+  }
+
+  private tell(event: TraceEvent, action: TimedAction | undefined): readonly Draft[] {
+    const { narrator, scene } = this;
+    const generic = action ? this.startAction(event, action) : this.tellEvent(event);
+    const told = narrator.tell ? narrator.tell(event, scene, generic) : generic;
+    if (told === null) return [];
+    return 'kind' in told ? [told] : told;
+  }
+
+  private startAction(event: TraceEvent, action: TimedAction): Draft {
+    this.log.startEpisode(false);
+    // Each action takes a microsecond.
+    if (this.actedAt === null || event.at > this.actedAt + 1) this.burst = [];
+    this.actedAt = event.at;
+    if (action.do !== 'command') return tellAction(action, event, this);
+    this.burst = [...this.burst, event];
+    return tellCommand(event, this.burst, this);
+  }
+
+  private tellEvent(event: TraceEvent): Draft | null {
+    const { kind, at } = event;
+    if (kind === 'fact') return tellFact(event, this.guide);
+    if (kind === 'note') return tellNote(event);
+    if (isFaultEvent(kind)) {
+      const draft = tellFault(event, this);
+      if (draft && kind !== 'linkDown') this.log.startEpisode(true);
+      return draft;
+    }
+    const call = this.scene.findCall(event);
+    if (!call) return null;
+    if (kind === 'begin') return at === this.burst.at(-1)?.at ? null : tellBegin(call, this);
+    return kind === 'end' ? tellResult(event, call, this) : tellRetry(event, call, this);
+  }
+
+  private tellBreach(verdict: Verdict, told: readonly Draft[]): Draft[] {
+    const { narrator, scene, prepared } = this;
+    const generic = tellVerdict(verdict, prepared, this.guide);
+    if (!generic || told.some(({ claim }) => claim === verdict.claim)) return [];
+    const draft = narrator.tellFinding ? narrator.tellFinding(verdict, scene, generic) : generic;
+    if (draft !== generic) return draft ? [draft] : [];
+    const interventions = this.interventions.filter((one) => !('at' in one) || one.at <= scene.now);
+    const isGuaranteed = findTolerance(prepared.scenario, prepared.spec.variant) !== null;
+    if (draft.tone !== 'violated' || !isGuaranteed || interventions.length === 0) return [draft];
+    const spec = { ...prepared.spec, interventions, ends: scene.now, open: true } as const;
+    return [blameAssumption(draft, prepared, runCluster(prepared.cluster, spec))];
+  }
+
+  /** A wait gets no caption of its own if another caption of its instant will mention it. */
+  private tellWaits(told: readonly Draft[]): Draft[] {
+    return [...this.waits].flatMap(([call, reason]): Draft[] => {
+      const topic = `wait ${call.begin.index}`;
+      const isOwn = told.at(-1)?.call === call;
+      const isNew = told.length === 0 && !this.waited.has(call);
+      this.waited.add(call);
+      if (!isOwn && !isNew) return [];
+      const update = () => {
+        const present = this.waits.get(call);
+        return present === undefined ? null : { reason: present };
+      };
+      const text = `${nameCall(call, this)} waits.`;
+      return [{ kind: 'progress', text, reason, topic, call, update }];
+    });
+  }
+
+  private showCurrent(): void {
+    const { narrator, scene, log } = this;
+    const intro = narrator.introduce?.(scene) ?? this.intro;
+    const chosen = log.choose(scene);
+    if (!chosen) return log.show(scene.now, intro, null);
+    const { id, at, mark } = chosen.entry;
+    const mentioning = mentionWait(chosen.draft, this.waits, this);
+    const { text, reason, isWait } = narrator.reword?.(mentioning, scene) ?? mentioning;
+    const { isWait: _, mark: __, ...draft } = mentioning;
+    const worded = { ...draft, text, reason, ...(isWait && { isWait }), ...(mark && { mark }) };
+    log.show(scene.now, intro, toCaption(worded, id, at));
+  }
+
+  /** Changes nothing, because the run can be opened again. */
+  private tellEnd(result: RunResult): Draft {
+    const { prepared, guide, violation } = this;
+    const found = result.verdicts
+      .flatMap((verdict) => tellVerdict(verdict, prepared, guide) ?? [])
+      .filter(({ tone }) => tone === 'violated');
+    const [first] = found;
+    if (!first) return tellCleanEnd(result, guide);
+    const isTold = violation !== null && found.some(({ claim }) => claim === violation.claim);
+    const { mark: _, ...draft } = isTold ? violation : blameAssumption(first, prepared, result);
+    return { ...draft, text: `Finished. ${draft.text}` };
+  }
+}
+
+function introduce({ scenario, cluster }: PreparedRun): CaptionText {
+  const faults = 'Click a node to crash it, or a message to drop it.';
+  const [command] = listCommands(cluster.nodes);
+  return {
+    text: `“${scenario.lesson.title}” runs live on ${count(cluster.nodes.length, 'node')}.`,
+    reason: command ? `Give ${command.node} a command. ${faults}` : faults,
+  };
+}

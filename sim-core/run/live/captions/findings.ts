@@ -1,0 +1,63 @@
+/** Generic captions of verdicts: violations, observations, and the outcome of a finished run. */
+import { getOwn } from '../../../base/fields.ts';
+import { capitalise, count } from '../../../base/format.ts';
+import { isExercised, type Verdict } from '../../../checkers/claim.ts';
+import { getTone } from '../../../lesson/verdict-tone.ts';
+import type { Guide } from '../../../trace/guide.ts';
+import { diagnose } from '../../assumptions/diagnose.ts';
+import type { PreparedRun } from '../../prepare.ts';
+import type { RunResult } from '../../run.ts';
+import type { Draft } from './narrator.ts';
+
+/** Returns null if the verdict reports nothing that happened. */
+export function tellVerdict(verdict: Verdict, prepared: PreparedRun, guide: Guide): Draft | null {
+  const { lesson } = prepared.scenario;
+  const variant = lesson.variants.find(({ id }) => id === prepared.spec.variant);
+  if (!variant || verdict.outcome !== 'violated') return null;
+  const shown = getTone(verdict, lesson, variant, guide.words?.isLiteral);
+  if (shown === 'absent') return null;
+  const tone = shown === 'violated' || shown === 'refused' ? shown : 'observed';
+  const event = verdict.witness.at(-1);
+  return {
+    kind: 'finding',
+    tone,
+    claim: verdict.claim,
+    text: `${describeVerdict(verdict, tone === 'violated', guide)}.`,
+    reason: verdict.sentence,
+    ...(event !== undefined && { mark: { event, label: '' } }),
+  };
+}
+
+/** Names the assumption that a violation broke, if there is one. This repeats the run. */
+export function blameAssumption(draft: Draft, prepared: PreparedRun, result: RunResult): Draft {
+  const verdicts = result.verdicts.filter(({ claim }) => claim === draft.claim);
+  const [diagnosis] = diagnose({ ...prepared, spec: result.spec }, { ...result, verdicts });
+  const sentence = diagnosis?.assumption?.sentence;
+  return sentence ? { ...draft, reason: `Outside the fault model. ${sentence}` } : draft;
+}
+
+/** Tells the end of a run that has no violation. */
+export function tellCleanEnd({ verdicts }: RunResult, guide: Guide): Draft {
+  const text = 'The run is finished, with no violation.';
+  const undecided = verdicts.find(({ outcome }) => outcome === 'unknown');
+  if (undecided)
+    return { kind: 'result', text, reason: `“${nameClaim(undecided, guide)}” is undecided.` };
+  const { length } = verdicts.filter((one) => one.outcome === 'holds' && isExercised(one));
+  const reason = length === 0 ? '' : `${count(length, 'claim')} held in this run.`;
+  return { kind: 'result', text, reason };
+}
+
+function describeVerdict(verdict: Verdict, isViolation: boolean, guide: Guide): string {
+  const { claim, kind, code } = verdict;
+  if (code === 'handler-error') return 'The protocol’s code failed';
+  if (code === 'claim-error') return `The code of “${claim}” failed`;
+  const happened = getOwn(guide.happened ?? {}, claim);
+  if (happened && happened === capitalise(happened)) return happened;
+  const name = happened ?? nameClaim(verdict, guide);
+  if (happened || kind === 'never') return `${isViolation ? 'Violation' : 'Observed'}: ${name}`;
+  return `The claim “${name}” ${isViolation ? 'is violated' : 'does not hold here'}`;
+}
+
+function nameClaim({ claim }: Verdict, { claims = {}, words }: Guide): string {
+  return getOwn(claims, claim) ?? (words?.isLiteral ? claim : claim.replaceAll('-', ' '));
+}

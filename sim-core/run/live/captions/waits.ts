@@ -1,0 +1,53 @@
+/** Calls that cannot end for now: their obstacles, and their place in the current caption. */
+import type { TraceEvent } from '../../../trace/event.ts';
+import type { Call, Draft, Scene } from './narrator.ts';
+import { nameCall } from './tell-calls.ts';
+import type { Telling } from './telling.ts';
+
+/** The obstacle of each call that has one, oldest call first. */
+export type Waits = ReadonlyMap<Call, string>;
+
+const MAX_TEXT_LENGTH = 76;
+
+export function findWaits({ scene, narrator }: Telling): Waits {
+  const waits = new Map<Call, string>();
+  for (const call of scene.calls) {
+    const generic = findObstacle(call, scene);
+    const reason = narrator.explainWait ? narrator.explainWait(call, scene, generic) : generic;
+    if (reason !== null) waits.set(call, reason);
+  }
+  return waits;
+}
+
+/** A finding keeps its reason. Any other caption gives the reason of the wait. */
+export function mentionWait(draft: Draft, waits: Waits, telling: Telling): Draft {
+  const [call, reason = ''] = [...waits].find(([one]) => one !== draft.call) ?? [];
+  if (!call) return draft;
+  const isWaiting = draft.call !== undefined && waits.has(draft.call);
+  const mention = `${nameCall(call, telling)} ${isWaiting ? 'waits too' : 'still waits'}.`;
+  const text = `${draft.text} ${mention}`;
+  const fits = text.length <= MAX_TEXT_LENGTH;
+  if (isWaiting || draft.kind === 'finding') return fits ? { ...draft, text } : draft;
+  return fits ? { ...draft, text, reason } : { ...draft, reason: `${mention} ${reason}` };
+}
+
+function findObstacle({ node, begin, sent, lost, isAnswered }: Call, scene: Scene): string | null {
+  if (scene.getStatus(node) === 'paused') return `${node} is paused.`;
+  const describe = (from: string, to: string): string => {
+    if (from === node) return `${node}’s request to ${to}`;
+    return `${from}’s ${to === node ? 'reply' : 'message'} to ${to}`;
+  };
+  const isOwn = (one: TraceEvent): boolean =>
+    one.index === sent?.index || (one.request !== '' && one.request === begin.request);
+  const held = scene.held.find(isOwn);
+  if (held) return `You are holding ${describe(held.node, held.peer)}.`;
+  if (!sent) return null;
+  const { peer } = sent;
+  const status = scene.getStatus(peer);
+  if (status !== 'up' && !isAnswered) return `${node} sent it to ${peer}, which is ${status}.`;
+  if (scene.isCut(node, peer) || scene.isCut(peer, node))
+    return `A partition separates ${node} from ${peer}.`;
+  if (!lost) return null;
+  const message = describe(lost.peer, lost.node);
+  return lost.why === 'you' ? `You dropped ${message}.` : `${message} was lost.`;
+}
