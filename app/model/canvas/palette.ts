@@ -6,6 +6,8 @@ import { onReset } from '../../ui/page/state.ts';
 /** Colour tokens, with the fallback values used when no theme is loaded. */
 const TOKENS = {
   paper: '#fbfaf7',
+  raised: '#ffffff',
+  edge: '#8b8578',
   ink: '#1d2126',
   soft: '#5d646d',
   faint: '#6f757d',

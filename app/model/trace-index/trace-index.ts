@@ -261,7 +261,7 @@ const REPLY = /(?:^r|R)eply$/;
  * Flags the replies. The first sender of a request id is the requester, and a message to the
  * requester with that id is a reply.
  */
-function flagReplies(trace: Trace, { messages }: Spans): Uint8Array {
+export function flagReplies(trace: Trace, { messages }: Spans): Uint8Array {
   const { types, type } = trace.data;
   const named = types.map((name) => REPLY.test(name));
   const requesters = new Map<number, number>();

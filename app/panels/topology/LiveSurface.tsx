@@ -8,7 +8,8 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
 import { hitTest } from './hit.ts';
 import type { LiveHandlers } from './live-handlers.ts';
-import type { Ground, Traffic } from './scene.ts';
+import { player } from '../../session/player.ts';
+import { computeTraffic, type Ground, type Stage } from './scene.ts';
 import { getPoint } from './use-long-press.ts';
 import { toLocalPoint } from '../../ui/page/magnified.ts';
 import styles from './live-surface.module.css';
@@ -17,7 +18,7 @@ export interface LiveSurfaceProps {
   readonly handlers: LiveHandlers;
   readonly run: OpenRecording;
   readonly ground: Ground;
-  readonly traffic: Traffic;
+  readonly world: Stage;
 }
 
 /** In CSS pixels: the reach of a press, and the length from which a drag is a line. */
@@ -46,7 +47,6 @@ export function LiveSurface(props: LiveSurfaceProps) {
   const [near = [], far = []] = line ? listSides(props, line) : [];
   return (
     <div className={styles['surface']} aria-hidden {...gestures}>
-      <Sides {...props} />
       {line && (
         <>
           <svg>
@@ -63,21 +63,8 @@ export function LiveSurface(props: LiveSurfaceProps) {
   );
 }
 
-/** Each node names its side, so that the sides do not rely on colour. */
-function Sides({ ground: { layout, sides } }: LiveSurfaceProps) {
-  return sides.map((side, lane) => {
-    const { x = 0, y = 0 } = layout.at[lane] ?? {};
-    const style = { left: x, top: Math.max(0, y - layout.size.radius - 17) };
-    return (
-      <span key={lane} data-even={side % 2 === 0 || undefined} style={style}>
-        side {side}
-      </span>
-    );
-  });
-}
-
 function useGestures(props: LiveSurfaceProps, setLine: (line: Line | null) => void) {
-  const { handlers, run, ground, traffic } = props;
+  const { handlers, run, ground, world } = props;
   const ref = useRef<HTMLDivElement>(null);
   const press = useRef<Press | null>(null);
   const end = (): void => {
@@ -106,6 +93,7 @@ function useGestures(props: LiveSurfaceProps, setLine: (line: Line | null) => vo
       if (!pointer.isPrimary) return;
       capturePointer(pointer.currentTarget, pointer.pointerId);
       const from = locate(pointer);
+      const traffic = computeTraffic(world, player.getState().at);
       const event = hitTest({ ...ground, queues: [] }, { ...traffic, losses: [] }, from, REACH);
       const release = handlers.hold();
       press.current = { from, time: pointer.timeStamp, event, run, release, isDrag: false };
@@ -141,9 +129,15 @@ function listenToTouches(surface: HTMLElement | null, press: { current: Press | 
   };
 }
 
-/** Returns the nodes on each side of the extended line. The first node's side comes first. */
+/**
+ * Returns the nodes on each side of the extended line. The first node's side comes first. A spare
+ * that is not drawn stays with the larger side.
+ */
 function listSides({ run, ground }: LiveSurfaceProps, [from, to]: Line): string[][] {
-  const sides = ground.layout.at.map((point) => turnsRight(from, to, point));
+  const { at } = ground.layout;
+  const drawn = at.filter(({ radius }) => radius > 0);
+  const larger = 2 * drawn.filter((body) => turnsRight(from, to, body)).length > drawn.length;
+  const sides = at.map((body) => (body.radius > 0 ? turnsRight(from, to, body) : larger));
   return [sides[0], !sides[0]].map((side) =>
     run.trace.nodes.filter((_, lane) => sides[lane] === side).map(({ name }) => name),
   );

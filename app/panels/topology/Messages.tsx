@@ -10,6 +10,8 @@ import { handleClick } from './edits.ts';
 import { LiveHandlersContext } from './live-handlers.ts';
 import { describeProgress } from './node-text.ts';
 import type { MessageMark, Traffic } from './scene.ts';
+import { contains } from '../../model/canvas/geometry.ts';
+import { getBodyBox, listControls, type Layout } from './seats/seats.ts';
 import { getPoint, useLongPress } from './use-long-press.ts';
 import styles from './topology.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -17,6 +19,7 @@ import controls from '../../ui/style/controls.module.css';
 export interface MessagesProps {
   readonly run: OpenRecording;
   readonly traffic: Traffic;
+  readonly layout: Layout;
   /** During playback, messages move too fast to focus and are only counted. */
   readonly playing: boolean;
 }
@@ -24,8 +27,9 @@ export interface MessagesProps {
 /** The events table lists the rest. */
 const MAX_MESSAGES = 60;
 
-export function Messages({ run, traffic: { messages }, playing }: MessagesProps) {
+export function Messages({ run, traffic: { messages }, layout, playing }: MessagesProps) {
   const shown = playing ? [] : messages.slice(0, MAX_MESSAGES);
+  const covers = [...listControls(layout), ...layout.at.map((body) => getBodyBox(body))];
   const words = messages.length === 0 ? 'No messages' : counted(messages.length, 'message');
   return (
     <>
@@ -33,7 +37,7 @@ export function Messages({ run, traffic: { messages }, playing }: MessagesProps)
       {shown.length > 0 && (
         <ol className={styles.messages} aria-label="In flight">
           {shown.map((mark) => (
-            <Message key={mark.event} run={run} mark={mark} />
+            <Message key={mark.event} run={run} mark={mark} isOverButton={covers.some((box) => contains(box, mark.at))} />
           ))}
         </ol>
       )}
@@ -41,10 +45,17 @@ export function Messages({ run, traffic: { messages }, playing }: MessagesProps)
   );
 }
 
+interface MessageProps {
+  readonly run: OpenRecording;
+  readonly mark: MessageMark;
+  readonly isOverButton: boolean;
+}
+
 /**
- * A button for keyboards and screen readers. The pointer uses hit testing on the canvas instead.
+ * A button for keyboards and screen readers. The pointer uses hit testing on the canvas instead,
+ * unless another button would take its click.
  */
-function Message({ run, mark }: { readonly run: OpenRecording; readonly mark: MessageMark }) {
+function Message({ run, mark, isOverButton }: MessageProps) {
   const { event, at, fraction, left, held } = mark;
   const live = use(LiveHandlersContext);
   const open = live?.open ?? handlePointer;
@@ -52,7 +63,7 @@ function Message({ run, mark }: { readonly run: OpenRecording; readonly mark: Me
   const place: CSSProperties = { left: at.x, top: at.y };
   const words = [describeEvent(run.trace, event), held, describeProgress(fraction, left)];
   return (
-    <li style={place}>
+    <li style={place} data-over={isOverButton || undefined}>
       <button
         type="button"
         aria-label={words.filter((part) => part !== '').join(', ')}

@@ -1,5 +1,9 @@
-/** Topology nodes. The user can select a node, drag it, or open its menu of edits. */
-import { memo, use, useMemo, useRef, type CSSProperties, type KeyboardEvent } from 'react';
+/**
+ * The buttons over the painted nodes. The user can select a node, drag it, or open its menu. A
+ * button renders again only if its place or its description changes.
+ */
+import { memo, use, useCallback, useLayoutEffect, useRef, type KeyboardEvent } from 'react';
+import { useStore } from 'zustand';
 import { handlePointer } from '../editing/handle-pointer.ts';
 import { player } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
@@ -7,23 +11,13 @@ import { unmagnify } from '../../ui/page/magnified.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
 import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
-import { getCommunication } from './communication.ts';
 import { findLastEvent, nodeTarget, handleClick } from './edits.ts';
-import type { Layout } from './layout.ts';
+import { MIN_RADIUS, type Layout } from './seats/seats.ts';
 import { LiveHandlersContext } from './live-handlers.ts';
-import {
-  describeInbox,
-  describeNode,
-  listNodeCaptions,
-  describeTimer,
-  type NodeCaption,
-  getBadgeSize,
-  getNodeBadge,
-  getNodeNote,
-} from './node-text.ts';
+import { describeInbox, describeNode, describeTimer, type NodeCaption } from './node-text.ts';
 import { moveNode, getArrangementKey } from './arrangement.ts';
 import { getQueueMarks } from './queues.ts';
-import type { Stage, TimerMark } from './scene.ts';
+import { listTimers, type Stage } from './scene.ts';
 import { getPoint, useLongPress } from './use-long-press.ts';
 import styles from './topology.module.css';
 import type { ClientPoint } from '../../timeline/props.ts';
@@ -31,27 +25,30 @@ import type { ClientPoint } from '../../timeline/props.ts';
 export interface NodesProps {
   readonly run: OpenRecording;
   readonly world: Stage;
-  readonly timers: readonly TimerMark[];
-  readonly selected: number | null;
 }
 
-export function Nodes({ run, world, timers, selected }: NodesProps) {
-  const { moment, talk, layout } = world;
-  const { trace } = run;
-  const words = useMemo(() => listNodeCaptions(trace, moment), [trace, moment]);
+export function Nodes({ run, world }: NodesProps) {
+  const { trace, layout, looks } = world;
+  const at = useStore(player, (state) => (state.playing ? null : state.at));
+  const selected = useStore(player, (state) => state.selected);
   const selectedLane = selected !== null && selected < trace.length ? trace.lane(selected) : -1;
+  const latest = useRef(run);
+  useLayoutEffect(() => void (latest.current = run), [run]);
+  const getRun = useCallback(() => latest.current, []);
+  const sentences = describeNodes(world, at);
+  const size = layout.at.every(({ radius }) => radius < MIN_RADIUS) ? 'small' : 'large';
   return (
-    <ol className={styles.nodes} aria-label="Nodes" data-size={layout.size.name}>
-      {trace.nodes.map(({ name }, lane) => (
+    <ol className={styles.nodes} aria-label="Nodes" data-size={size}>
+      {looks.map(({ name, caption }, lane) => layout.at[lane]!.radius > 0 && (
         <Node
           key={name}
-          run={run}
+          getRun={getRun}
+          name={name}
           lane={lane}
           layout={layout}
-          words={words[lane]!}
-          waiting={talk.waiting(lane, moment.event)}
-          queued={describeQueues(world, lane)}
-          timers={describeTimers(timers, lane, world)}
+          sentence={sentences[lane]!}
+          group={trace.nodes[lane]!.group}
+          condition={caption.condition}
           isSelected={lane === selectedLane}
         />
       ))}
@@ -59,82 +56,58 @@ export function Nodes({ run, world, timers, selected }: NodesProps) {
   );
 }
 
-function describeQueues(world: Stage, lane: number): string {
-  const nodeQueues = getQueueMarks(world).filter((queue) => queue.lane === lane);
-  return nodeQueues.map(({ words }) => words).join('; ');
+/** @param at null during playback, when a description has no times */
+function describeNodes(world: Stage, at: number | null): string[] {
+  const { trace, talk, moment, looks } = world;
+  const timers = listTimers(world, at ?? 0);
+  return looks.map(({ name, caption }, lane) =>
+    describeNode(name, caption, [
+      describeInbox(talk.waiting(lane, moment.event)),
+      ...getQueueMarks(world).flatMap((queue) => (queue.lane === lane ? queue.words : [])),
+      ...timers
+        .filter((timer) => timer.lane === lane)
+        .map((timer) => describeTimer(timer.name, at === null ? null : timer.left, trace.data.guide?.words)),
+    ]),
+  );
 }
 
-/** Returns one string, so that a memoized node does not re-render while its timers count down. */
-function describeTimers(timers: readonly TimerMark[], lane: number, { trace }: Stage): string {
-  const words = trace.data.guide?.words;
-  return timers
-    .filter((timer) => timer.lane === lane)
-    .map(({ name, left }) => describeTimer(name, player.getState().playing ? null : left, words))
-    .join('; ');
-}
-
-/** Maximum width of a node together with its tooltip. */
-const TOOLTIP_WIDTH = 310;
+/** Maximum width of a tooltip. */
+const TOOLTIP_WIDTH = 260;
 
 interface NodeProps {
-  readonly run: OpenRecording;
+  /** A live run has a new window many times a second. */
+  readonly getRun: () => OpenRecording;
+  readonly name: string;
   readonly lane: number;
   readonly layout: Layout;
-  readonly words: NodeCaption;
-  readonly waiting: number;
-  /** Description of the messages in its socket queues. */
-  readonly queued: string;
-  readonly timers: string;
+  readonly sentence: string;
+  readonly group: string;
+  readonly condition: NodeCaption['condition'];
   readonly isSelected: boolean;
 }
 
 const Node = memo(function Node(props: NodeProps) {
-  const { run, lane, layout, words, waiting, queued, timers, isSelected } = props;
-  const { name = '', group = '' } = run.trace.nodes[lane] ?? {};
-  const { x, y } = layout.at[lane] ?? { x: 0, y: 0 };
-  const sentence = describeNode(name, words, [describeInbox(waiting), queued, timers]);
-  const isSmall = layout.size.name === 'small';
-  const { isLive } = getCommunication(run.trace, run.spans);
-  const inside = isSmall ? '' : getNodeBadge(name, words, layout.size.radius, isLive);
-  const style = { '--radius': `${layout.size.radius}px`, left: x, top: y } as CSSProperties;
+  const { lane, layout, sentence, group, condition, isSelected } = props;
+  const { x, y, radius, stretch } = layout.at[lane]!;
+  const [width, height] = [2 * (radius + stretch) + 4, 2 * radius + 4];
+  const isRight = x > layout.room.width / 2;
+  const maxWidth = Math.min(TOOLTIP_WIDTH, (isRight ? x : layout.room.width - x) + width / 2 - 4);
   return (
-    <li style={style} data-standing={words.condition} data-role={words.role ?? undefined}>
-      <button
-        type="button"
-        aria-label={sentence}
-        aria-pressed={isSelected}
-        {...useNodeHandlers(props)}
-      >
-        <span
-          className={styles.body}
-          style={{ fontSize: getBadgeSize(inside, layout.size.radius) }}
-          data-term={words.term === null ? undefined : words.term % 6}
-          data-client={words.term === null && isCaller(props) ? '' : undefined}
-        >
-          {inside}
-        </span>
-        <span className={styles.words} data-note={getNodeNote(words)}>
-          {inside !== name && <b>{name}</b>}
-          <span>{words.state}</span>
-          {words.holds !== '' && <code>{words.holds}</code>}
-        </span>
+    <li style={{ left: x - width / 2, top: y - height / 2, width, height }} data-standing={condition}>
+      <button type="button" aria-label={sentence} aria-pressed={isSelected} {...useNodeHandlers(props)}>
         <span
           className={styles.about}
-          data-side={x + TOOLTIP_WIDTH > layout.room.width ? 'left' : 'right'}
+          style={{ maxWidth }}
+          data-left={isRight || undefined}
           data-above={y > layout.room.height / 2 || undefined}
           aria-hidden
         >
           {group === '' ? sentence : `${group} · ${sentence}`}
         </span>
-        {waiting > 0 && <span className={styles.inbox}>{waiting}</span>}
       </button>
     </li>
   );
 });
-
-function isCaller({ run, lane }: NodeProps): boolean {
-  return getCommunication(run.trace, run.spans).callers.has(lane);
-}
 
 /** A shorter movement counts as a click, not a drag. */
 const DRAG_THRESHOLD = 4;
@@ -153,17 +126,16 @@ const LIVE_ATTRIBUTES = {
 } as const;
 
 /** Returns a node's handlers for drag, click, long press and keys. */
-function useNodeHandlers({ run, lane, layout }: NodeProps) {
+function useNodeHandlers({ getRun, name, lane, layout }: NodeProps) {
   const drag = useRef<Drag | null>(null);
   const dragged = useRef(false);
   const live = use(LiveHandlersContext);
   const at = layout.at[lane] ?? { x: 0, y: 0 };
-  const name = run.trace.nodes[lane]?.name ?? '';
-  const move = (to: Point) => moveNode(getArrangementKey(run), name, to, layout.room);
+  const move = (to: Point) => moveNode(getArrangementKey(getRun()), name, to, layout);
   const tools = useLongPress((point) => {
     drag.current = null;
     dragged.current = true;
-    (live?.open ?? handlePointer)(run, nodeTarget(lane), point);
+    (live?.open ?? handlePointer)(getRun(), nodeTarget(lane), point);
   });
   return {
     ...tools,
@@ -189,6 +161,7 @@ function useNodeHandlers({ run, lane, layout }: NodeProps) {
     onClick: (event: React.MouseEvent<HTMLElement>) => {
       event.stopPropagation();
       if (dragged.current) return void (dragged.current = false);
+      const run = getRun();
       if (live) return live.open(run, nodeTarget(lane), getPoint(event));
       const { trace } = run;
       const until = trace.lastBefore(player.getState().at);
@@ -197,8 +170,10 @@ function useNodeHandlers({ run, lane, layout }: NodeProps) {
     onKeyDown: (event: KeyboardEvent) => {
       const by = STEPS.get(event.key);
       if (!by || event.ctrlKey || event.metaKey || event.altKey) return;
+      // On the live screen, the bare arrows step through the run.
+      if (live && !event.shiftKey) return;
       event.preventDefault();
-      const step = event.shiftKey ? 48 : 12;
+      const step = event.shiftKey && !live ? 48 : 12;
       move({ x: at.x + by.x * step, y: at.y + by.y * step });
     },
   };

@@ -1,8 +1,9 @@
 /**
- * Topology drawing at the playhead. A static and a moving canvas layer lie under the focusable
- * nodes and messages. This component only connects the layout, the scene and the gestures.
+ * Topology drawing at the playhead. A static and a moving canvas layer go with the focusable
+ * nodes and messages. Only `Moving` renders on every frame.
  */
 import { use, useCallback, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { handlePointer } from '../editing/handle-pointer.ts';
 import { describeTimedEvent } from '../../model/text/sentences.ts';
@@ -15,14 +16,15 @@ import { onPalette, palette } from '../../model/canvas/palette.ts';
 import { findSpanByEvent } from '../../model/trace-index/trace-index.ts';
 import { inspectNothing, handleClick } from './edits.ts';
 import { hitTest } from './hit.ts';
-import { placeLabels } from './labels.ts';
-import type { Layout } from './layout.ts';
+import { followLabels, placeLabels, type PlayingLabels } from './labels.ts';
+import type { Layout } from './seats/seats.ts';
+import { useStable } from './use-stable.ts';
 import { LiveHandlersContext } from './live-handlers.ts';
 import { LiveSurface } from './LiveSurface.tsx';
 import { Messages } from './Messages.tsx';
 import { Nodes } from './Nodes.tsx';
 import { paintGround, paintTraffic } from './paint.ts';
-import { computeGround, computeTraffic, type Stage as World } from './scene.ts';
+import { computeGround, computeTraffic, type Ground, type Stage as World } from './scene.ts';
 import { useLongPress } from './use-long-press.ts';
 import { toLocalPoint } from '../../ui/page/magnified.ts';
 import styles from './topology.module.css';
@@ -30,62 +32,89 @@ import styles from './topology.module.css';
 export interface StageProps {
   readonly run: OpenRecording;
   readonly world: World;
-  readonly layout: Layout;
+  /** Controls, which lie under the messages. */
+  readonly children?: ReactNode;
 }
 
-export function Stage({ run, world, layout }: StageProps) {
+export function Stage({ run, world, children }: StageProps) {
   const container = useRef<HTMLDivElement>(null);
   const [pointer, setPointer] = useState<Point | null>(null);
-  const at = useStore(player, (state) => state.at);
-  const playing = useStore(player, (state) => state.playing);
-  const selected = useStore(player, (state) => state.selected);
   const colors = useSyncExternalStore(onPalette, palette);
-  const ground = useMemo(() => computeGround(world), [world]);
-  const traffic = useMemo(() => computeTraffic(world, at), [world, at]);
-  const labels = useMemo(
-    () => (playing ? [] : placeLabels(traffic, layout)),
-    [playing, traffic, layout],
-  );
-  const marked = findMarked(run, selected);
+  // Most events change nothing on the ground, and cause no repaint.
+  const ground = useStable(useMemo(() => computeGround(world), [world]));
   const drawGround = useCallback(
     (brush: Brush) => paintGround(brush, ground, colors),
     [ground, colors],
   );
-  const drawTraffic = useCallback(
-    (brush: Brush) =>
-      paintTraffic(brush, traffic, layout, { palette: colors, playing, marked, labels }),
-    [traffic, layout, colors, playing, marked, labels],
-  );
   const handlers = use(LiveHandlersContext);
-  const hit = pointer && hitTest(ground, traffic, pointer);
+  const findEvent = (point: Point): number | null => {
+    const traffic = computeTraffic(world, player.getState().at);
+    return hitTest(ground, traffic, toLocalPoint(container.current, point));
+  };
   const tools = useLongPress((point) => {
-    const event = hitTest(ground, traffic, toLocalPoint(container.current, point));
+    const event = findEvent(point);
     if (event !== null) handlePointer(run, { on: 'event', event }, point);
   });
+  const select = (point: Point): void => {
+    const event = findEvent(point);
+    if (event === null) inspectNothing();
+    else handleClick(run, event, { on: 'event', event }, point);
+  };
   return (
     <div
       ref={container}
       className={styles.stage}
-      data-over={hit === null ? undefined : 'event'}
-      {...tools}
+      {...(!handlers && tools)}
       onPointerMove={(event) => setPointer(toLocalPoint(container.current, getPoint(event)))}
       onPointerLeave={() => setPointer(null)}
-      onClick={(event) => {
-        const point = getPoint(event);
-        const found = hitTest(ground, traffic, toLocalPoint(container.current, point));
-        if (found === null) inspectNothing();
-        else handleClick(run, found, { on: 'event', event: found }, point);
-      }}
+      onClick={(event) => !handlers && select(getPoint(event))}
     >
-      <Layer {...layout.room} draw={drawGround} />
-      <Layer {...layout.room} draw={drawTraffic} />
-      {handlers && <LiveSurface handlers={handlers} run={run} ground={ground} traffic={traffic} />}
-      <Nodes run={run} world={world} timers={traffic.timers} selected={selected} />
-      <Messages run={run} traffic={traffic} playing={playing} />
+      <Layer {...world.layout.room} draw={drawGround} />
+      {handlers && <LiveSurface handlers={handlers} run={run} world={world} ground={ground} />}
+      <Nodes run={run} world={world} />
+      {children}
+      <Moving run={run} world={world} ground={ground} pointer={pointer} />
+    </div>
+  );
+}
+
+interface MovingProps extends StageProps {
+  readonly ground: Ground;
+  readonly pointer: Point | null;
+}
+
+const NO_LABELS: PlayingLabels = new Map();
+
+function Moving({ run, world, ground, pointer }: MovingProps) {
+  const { layout } = world;
+  const at = useStore(player, (state) => state.at);
+  const playing = useStore(player, (state) => state.playing);
+  const selected = useStore(player, (state) => state.selected);
+  const colors = useSyncExternalStore(onPalette, palette);
+  const traffic = useMemo(() => computeTraffic(world, at), [world, at]);
+  const marked = findMarked(run, selected);
+  const painted = useRef({ layout, labels: NO_LABELS });
+  const draw = useCallback(
+    (brush: Brush) => {
+      const before = painted.current.layout === layout ? painted.current.labels : NO_LABELS;
+      const followed = playing ? followLabels(world, ground, traffic, before) : NO_LABELS;
+      painted.current = { layout, labels: followed };
+      const labels = playing
+        ? [...followed.values()].filter((label) => label !== null)
+        : placeLabels(world, ground, traffic);
+      paintTraffic(brush, traffic, layout, { palette: colors, playing, marked, labels });
+    },
+    [world, ground, traffic, layout, colors, playing, marked],
+  );
+  const hit = pointer && hitTest(ground, traffic, pointer);
+  return (
+    <>
+      <Layer {...layout.room} draw={draw} />
+      <Messages run={run} traffic={traffic} layout={layout} playing={playing} />
       {pointer && hit !== null && (
         <Hint at={pointer} layout={layout} words={describeTimedEvent(run.trace, hit)} />
       )}
-    </div>
+    </>
   );
 }
 
@@ -95,13 +124,10 @@ interface HintProps {
   readonly words: string;
 }
 
-/** Maximum tooltip width. The tooltip opens to the left if it would leave the diagram. */
-const MAX_HINT_WIDTH = 260;
-
 /** Tooltip for the item under the pointer. `Messages` gives the same text without a pointer. */
 function Hint({ at: { x, y }, layout: { room }, words }: HintProps) {
   const across =
-    x + MAX_HINT_WIDTH > room.width ? { right: room.width - x + 12 } : { left: x + 14 };
+    x > room.width / 2 ? { right: room.width - x + 12 } : { left: x + 14 };
   const down = y > room.height - 80 ? { bottom: room.height - y + 12 } : { top: y + 16 };
   return (
     <div className={styles.hint} style={{ ...across, ...down }} aria-hidden>

@@ -26,11 +26,11 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   const room = useRef<HTMLDivElement>(null);
   const frame = useRef<HTMLElement>(null);
   const foot = useRef<HTMLDivElement>(null);
-  const layout = useLayout(run, useSize(room));
   // The footer never shrinks, which prevents a layout loop: a larger diagram has more marks, and
   // their longer legend would shrink the diagram again.
   const minHeight = useMaxHeight(foot, run, useSize(frame)?.height ?? 0);
   const event = useStore(player, (state) => currentEvent(state, run.trace));
+  const layout = useLayout(run, useSize(room), event);
   const world = useMemo(() => layout && createStage(run, layout, event), [run, layout, event]);
   const withLogs = useMemo(() => hasLogs(run.trace), [run]);
   const stored = findStoredData(run.trace);
@@ -44,7 +44,7 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
       >
         <div className={styles.picture}>
           <div ref={room} className={styles.room}>
-            {layout && world && <Stage run={run} world={world} layout={layout} />}
+            {world && <Stage run={run} world={world} />}
           </div>
           <div style={{ minHeight }}>
             <div ref={foot} className={styles.foot}>

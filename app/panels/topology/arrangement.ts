@@ -2,14 +2,17 @@
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
 import { getCommunication } from './communication.ts';
-import { chooseShape, layOutNodes } from './layout.ts';
-import type { Layout, StageSize, LayoutShape } from './layout.ts';
+import type { Sides } from '../../model/run/sides.ts';
+import { chooseShape, findPeers, layOutNodes, type StageSize, type LayoutShape } from './layout.ts';
+import { seatInBands } from './seats/bands.ts';
+import { buildLayout, findBand, HALO, limit, listBands, moveSeat } from './seats/seats.ts';
+import type { Layout, Seat, Seating } from './seats/seats.ts';
 import { createStore } from '../../ui/page/state.ts';
 
 export interface NodeArrangement {
   /** Null selects the default shape for the run. */
   readonly shape: LayoutShape | null;
-  /** Positions by node, as fractions of the area, so that they survive a window resize. */
+  /** Positions by sides and node, as fractions of the area, so that they survive a window resize. */
   readonly moved: Readonly<Record<string, Point>>;
 }
 
@@ -34,57 +37,69 @@ export function setShape(key: string, shape: LayoutShape | null): void {
   arrangements.setState({ [key]: { shape, moved: {} } });
 }
 
-export function moveNode(key: string, node: string, to: Point, { width, height }: StageSize): void {
+export function moveNode(key: string, node: string, to: Point, { room, sides }: Pick<Layout, 'room' | 'sides'>): void {
+  const { width, height } = room;
   const toFraction = (value: number, whole: number) => Math.max(0, Math.min(1, value / whole));
   arrangements.setState((all) => {
     const { shape, moved } = getArrangement(all, key);
     const at = { x: toFraction(to.x, width), y: toFraction(to.y, height) };
-    return { [key]: { shape, moved: { ...moved, [node]: at } } };
+    return { [key]: { shape, moved: { ...moved, [getSeatKey(sides, node)]: at } } };
   });
 }
 
-/** Lays a run's nodes out in the user's shape and at the user's positions. */
+/** Lays a whole run's nodes out in the user's shape, or on their sides of a partition. */
 export function arrangeNodes(
-  { trace, spans }: OpenRecording,
-  arrangement: NodeArrangement,
+  run: Pick<OpenRecording, 'trace' | 'spans'>,
+  { shape, moved }: NodeArrangement,
   room: StageSize,
+  sides: Sides,
 ): Layout {
-  const { nodes } = trace;
-  const communication = getCommunication(trace, spans);
-  const known = layouts.get(communication.pairs);
-  if (known?.arrangement === arrangement && known.layout.room === room) return known.layout;
-  const { shape, moved } = arrangement;
-  const chosen = shape ?? chooseShape(nodes, communication);
+  const { nodes } = run.trace;
+  const talk = getCommunication(run.trace, run.spans);
+  const chosen = shape ?? chooseShape(nodes, talk);
   const names = nodes.map(({ name }) => name);
-  const layout = withMoved(layOutNodes(nodes, communication, chosen, room), names, moved);
-  layouts.set(communication.pairs, { arrangement, layout });
-  return layout;
+  const complete = (at: readonly Seat[], walls: readonly number[]): Layout =>
+    buildLayout(withMoved({ shape: chosen, room, at, sides, walls }, names, moved), names);
+  if (sides.length === 0) {
+    const { at, size } = layOutNodes(nodes, talk, chosen, room);
+    const top = chosen === 'ring' ? Math.min(...at.map(({ y }) => y)) : null;
+    return complete(at.map(({ x, y }) => ({ x, y, radius: size.radius, facing: y === top ? 'right' : 'below' })), []);
+  }
+  const peers = findPeers(nodes, talk.pairs);
+  const clients = [...talk.callers].filter((lane) => !peers.includes(lane));
+  // A side's height grows with its nodes, and has room for one more.
+  const unit = room.height / (nodes.length + sides.length);
+  const walls = sides.slice(1).map((_, index) => {
+    return Math.round(unit * (sides.slice(0, index + 1).flat().length + index + 1));
+  });
+  const bands = listBands({ room, walls }).map((box, side) => ({ box, lanes: sides[side]! }));
+  const seats = new Map(seatInBands(bands, { room, clients, commanded: [] }));
+  return complete(names.map((_, lane) => seats.get(lane)!), walls);
 }
 
-/** The latest layout of each run. All windows of a live run share it, with its cached curves. */
-const layouts = new WeakMap<object, { arrangement: NodeArrangement; layout: Layout }>();
-
-/**
- * Applies the user's positions, and keeps the nodes fully visible.
- * @internal
- */
+/** Applies the user's positions. A node stays fully visible, and on its side of the walls. */
 export function withMoved(
-  layout: Layout,
+  seating: Seating,
   names: readonly string[],
   moved: NodeArrangement['moved'],
-): Layout {
-  if (Object.keys(moved).length === 0) return layout;
-  const { size, room } = layout;
-  const clamp = (value: number, low: number, high: number) =>
-    Math.max(low, Math.min(Math.max(low, high), value));
-  const at = layout.at.map((before, lane) => {
-    const put = moved[names[lane] ?? ''];
-    if (!put) return before;
-    const { radius } = size;
-    return {
-      x: clamp(put.x * room.width, radius + 8, room.width - radius - 8),
-      y: clamp(put.y * room.height, size.above, room.height - size.below),
-    };
+): Seating {
+  const { room, sides } = seating;
+  const at = seating.at.map((seat, lane) => {
+    const put = moved[getSeatKey(sides, names[lane] ?? '')];
+    if (!put || seat.radius === 0) return seat;
+    const { top, bottom, right } = findBand(seating, seat);
+    const { x, y, commands } = seat;
+    const reach = (extent: number): number => Math.max(seat.radius + HALO, extent);
+    const [before, behind] = [reach(x - (commands?.left ?? x)), reach((commands?.right ?? x) - x)];
+    return moveSeat(seat, {
+      x: limit(put.x * room.width, before, right - behind),
+      y: limit(put.y * room.height, top + reach(0), bottom - reach((commands?.bottom ?? y) - y)),
+    });
   });
-  return { ...layout, at };
+  return { ...seating, at };
+}
+
+/** A position holds only for the sides under which the user chose it. */
+function getSeatKey(sides: Sides, node: string): string {
+  return `${sides.join('|')} ${node}`;
 }

@@ -5,19 +5,17 @@
 import type { MessageSpan, Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
-import { getWindow, type RunWindow } from '../../model/axis/window.ts';
+import { getWindow } from '../../model/axis/window.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { getTimerLength } from '../../model/shapes/timers.ts';
 
 export interface Communication {
-  /** The pairs that decide the layout. They are the links, except in a live run. */
+  /** Every pair of lanes that exchanged a message, the lower lane first. None in a live run. */
   readonly pairs: readonly LanePair[];
-  /** Every pair of lanes that exchanged a message, the lower lane first. */
-  readonly links: readonly LanePair[];
   /** Lanes that call operations. */
   readonly callers: ReadonlySet<number>;
   /** True for a window on a live run. */
-  readonly isLive?: boolean;
+  readonly isLive: boolean;
   /** Lost messages, in order of loss. */
   readonly lost: readonly MessageSpan[];
   /** The loss events, in the same order. */
@@ -36,80 +34,27 @@ export interface LanePair {
 const cache = new WeakMap<Spans, Communication>();
 
 export function getCommunication(trace: Trace, spans: Spans): Communication {
-  return memoize(cache, spans, () => {
-    const own = computeCommunication(trace, spans);
-    const window = getWindow(trace);
-    return window ? addEarlierWindows(own, trace, window) : own;
-  });
+  return memoize(cache, spans, () => computeCommunication(trace, spans));
 }
 
-/** What the windows of each live run have shown so far. */
-const memories = new WeakMap<Trace['nodes'], LiveMemory>();
-
-interface LiveMemory {
-  readonly links: Map<string, LanePair>;
-  readonly longest: Map<string, number>;
-  readonly pairs: readonly LanePair[];
-}
-
-/**
- * The nodes, links and timer rings of a live run must not change as its window moves. The layout
- * therefore ignores the traffic, which can only add links.
- */
-function addEarlierWindows(own: Communication, { nodes }: Trace, window: RunWindow): Communication {
-  const { links, longest, pairs } = memoize(memories, nodes, (): LiveMemory => {
-    const wired = listWiredPairs(nodes, window);
-    const known = new Map(wired.map((pair) => [pair.lanes.join(), pair]));
-    return { links: known, longest: new Map(), pairs: wired };
-  });
-  for (const link of own.links)
-    if (!pairs.includes(links.get(link.lanes.join()) ?? link)) links.set(link.lanes.join(), link);
-  for (const [name, length] of own.longest)
-    longest.set(name, Math.max(length, longest.get(name) ?? 0));
-  const shown = [...links.values()].filter((link, _, all) => {
-    const caller = link.lanes.find((lane) => window.callers.includes(lane));
-    const isSearching = all.filter(({ lanes }) => lanes.includes(caller ?? -1)).length > MAX_KEPT;
-    return !isSearching || own.links.includes(link) || pairs.includes(link);
-  });
-  // The first timer gets the solid ring, wherever the first window began.
-  const sorted = new Map([...longest].sort(([, a], [, b]) => b - a));
-  const callers = new Set(window.callers);
-  return { ...own, pairs, longest: sorted, links: shown, callers, isLive: true };
-}
-
-/**
- * Returns the declared pairs. Without any, three or more servers of a group are peers. Without
- * peers, each node is linked to the nodes of the other groups.
- */
-function listWiredPairs(nodes: Trace['nodes'], { wiring, callers }: RunWindow): LanePair[] {
-  const all = nodes
-    .flatMap((_, high) => nodes.slice(0, high).map((__, low) => [low, high] as const))
-    .map((lanes) => ({ lanes, messages: 1 }));
-  if (wiring.length > 0)
-    return all.filter(({ lanes }) => wiring.some((wired) => wired.join() === lanes.join()));
-  const isWithin = ({ lanes: [a, b] }: LanePair) => nodes[a]?.group === nodes[b]?.group;
-  const isPeer = (lane: number) =>
-    (!callers.includes(lane) || callers.length === nodes.length) &&
-    nodes.filter(({ group }) => group === nodes[lane]?.group).length >= 3;
-  const peers = all.filter((pair) => isWithin(pair) && pair.lanes.every(isPeer));
-  const across = all.filter((pair) => !isWithin(pair));
-  return [peers, across].find((some) => some.length > 0) ?? all;
-}
-
-/** A client that has tried more servers than this keeps only the links of the window. */
-const MAX_KEPT = 2;
+/** The timers' durations in all windows of each live run, so that an arc keeps its scale. */
+const durations = new WeakMap<Trace['nodes'], Map<string, number>>();
 
 function computeCommunication(trace: Trace, spans: Spans): Communication {
   const lost = spans.messages.filter(({ fate }) => fate === 'lost');
   lost.sort((a, b) => a.until - b.until);
-  const pairs = countPairs(trace, spans);
+  const window = getWindow(trace);
+  const known = window ? durations.get(trace.nodes) : undefined;
+  const timers = known ? spans.timers.filter(({ ended }) => ended < 0) : spans.timers;
+  const longest = findLongestTimers(trace, timers, known);
+  if (window) durations.set(trace.nodes, longest);
   return {
-    pairs,
-    links: pairs,
-    callers: new Set(spans.operations.map(({ lane }) => lane)),
+    pairs: window ? [] : countPairs(trace, spans),
+    callers: new Set(window?.callers ?? spans.operations.map(({ lane }) => lane)),
+    isLive: window !== null,
     lost,
     lostBy: lost.map(({ until }) => until),
-    longest: findLongestTimers(trace, spans),
+    longest,
     waiting: indexInboxes(trace),
   };
 }
@@ -128,8 +73,8 @@ function countPairs(trace: Trace, { messages: spans }: Spans): LanePair[] {
     .map(([key, sent]) => ({ lanes: [Math.floor(key / count), key % count], messages: sent }));
 }
 
-function findLongestTimers(trace: Trace, { timers }: Spans): Map<string, number> {
-  const longest = new Map<string, number>();
+function findLongestTimers(trace: Trace, timers: Spans['timers'], known?: ReadonlyMap<string, number>): Map<string, number> {
+  const longest = new Map(known);
   for (const { set, name } of timers) {
     const length = getTimerLength(trace, set);
     if (length !== null) longest.set(name, Math.max(longest.get(name) ?? 0, length));

@@ -1,11 +1,12 @@
 /**
  * Message curves between nodes, and a message's progress along its curve. Messages keep to the
- * right, so that opposite directions do not collide. A curve bends around any node in between.
+ * right, so that opposite directions do not collide.
  */
 import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { getWindow } from '../../model/axis/window.ts';
 import { between, distance, type Point } from '../../model/canvas/geometry.ts';
+import type { Body } from './seats/seats.ts';
 
 /** A quadratic curve from rim to rim, with the control point `over`. */
 export interface LinkCurve {
@@ -23,15 +24,17 @@ const RIM = 12;
 /**
  * @param bend the curve's offset to the left, seen from a to b, as a fraction of the distance
  */
-export function curveBetween(a: Point, b: Point, radius: number, bend: number): LinkCurve {
+export function curveBetween(a: Body, b: Body, bend: number): LinkCurve {
   const whole = Math.max(1, distance(a, b));
   const ahead = { x: (b.x - a.x) / whole, y: (b.y - a.y) / whole };
   const right = { x: -ahead.y, y: ahead.x };
   const middle = between(a, b, 0.5);
   const over = shift(middle, right, KEEP_RIGHT - bend * whole);
-  const rim = Math.min(radius + RIM, whole / 2);
-  const leave = moveTowards(a, over, rim);
-  const arrive = moveTowards(b, over, rim);
+  const toRim = (body: Body): Point => {
+    const rim = body.radius + body.stretch * Math.abs(ahead.x) + RIM;
+    return moveTowards(body, over, Math.min(rim, (whole + 2 * body.radius - a.radius - b.radius) / 2));
+  };
+  const [leave, arrive] = [toRim(a), toRim(b)];
   const side = bend === 0 ? KEEP_RIGHT : 0;
   return { start: shift(leave, right, side), over, end: shift(arrive, right, side) };
 }
@@ -47,6 +50,12 @@ export function linkBetween(a: Point, b: Point, bend: number): LinkCurve {
 
 export function pointOn({ start, over, end }: LinkCurve, fraction: number): Point {
   return between(between(start, over, fraction), between(over, end, fraction), fraction);
+}
+
+/** Returns the part of a curve up to a fraction. */
+export function trimCurve(curve: LinkCurve, fraction: number): LinkCurve {
+  const [start, end] = [pointOn(curve, 0), pointOn(curve, fraction)];
+  return { start, over: between(start, curve.over, fraction), end };
 }
 
 /** Returns the direction of travel, in radians. */
@@ -92,37 +101,6 @@ type Interval = readonly [from: number, until: number];
 function interpolate([from, until]: Interval, at: number, [a, b]: Interval): number {
   if (until <= from) return at < until ? a : b;
   return a + (b - a) * Math.max(0, Math.min(1, (at - from) / (until - from)));
-}
-
-/** Bends to try, smallest first. */
-const BENDS = [0, 0.16, -0.16, 0.3, -0.3, 0.45, -0.45] as const;
-
-/** With more nodes, all links are straight. */
-const MAX_NODES_WITH_BENDS = 16;
-
-/**
- * Returns the smallest bend that avoids all other nodes, or else the one with the most clearance.
- */
-export function chooseBend(at: readonly Point[], a: number, b: number, radius: number): number {
-  const [from, to] = [at[a], at[b]];
-  if (!from || !to || at.length > MAX_NODES_WITH_BENDS) return 0;
-  const others = at.filter((_, lane) => lane !== a && lane !== b);
-  let [best, bestClearance] = [0, -Infinity];
-  for (const bend of BENDS) {
-    const clear = getClearance(curveBetween(from, to, radius, bend), others);
-    if (clear > radius + RIM) return bend;
-    if (clear > bestClearance) [best, bestClearance] = [bend, clear];
-  }
-  return best;
-}
-
-function getClearance(curve: LinkCurve, others: readonly Point[]): number {
-  let minDistance = Infinity;
-  for (let fraction = 0.1; fraction < 1; fraction += 0.1) {
-    const point = pointOn(curve, fraction);
-    for (const other of others) minDistance = Math.min(minDistance, distance(point, other));
-  }
-  return minDistance;
 }
 
 function shift({ x, y }: Point, { x: dx, y: dy }: Point, by: number): Point {

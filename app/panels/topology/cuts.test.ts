@@ -1,12 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Partition } from '../../../sim-core/spec/spec.ts';
+import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import {
   crosses,
   computeCuts,
-  isBlocked,
-  getCutFraction,
-  numberSides,
   type Cut,
   type CutContext,
 } from './cuts.ts';
@@ -67,12 +64,6 @@ describe('a partition', () => {
     const cuts = computeCuts(json(partition), createContext(names));
     expect(findWrongCuts(partition, cuts, names)).toEqual([]);
   });
-
-  it('stops a message early if the cut is closer to the sender', () => {
-    const cut = { from: { x: 30, y: -50 }, to: { x: 30, y: 50 }, blocks: null };
-    expect(getCutFraction(cut, { x: 0, y: 0 }, { x: 100, y: 0 })).toBeCloseTo(0.3);
-    expect(getCutFraction(cut, { x: 100, y: 0 }, { x: 0, y: 0 })).toBeCloseTo(0.7);
-  });
 });
 
 function getCuts(partition: Partition): readonly Cut[] {
@@ -100,7 +91,7 @@ function findWrongCuts(
   const { layout, pairs } = createContext(names);
   return pairs.filter(({ lanes: [a, b] }) => {
     const closed =
-      isBlocked(json(partition), names, a, b) || isBlocked(json(partition), names, b, a);
+      separates(partition, names[a]!, names[b]!) || separates(partition, names[b]!, names[a]!);
     const cut = cuts.some((one) => crosses(one, layout.at[a]!, layout.at[b]!));
     return closed !== cut;
   });
@@ -113,17 +104,3 @@ function pairOf(a: number, b: number): LanePair {
 function json(partition: Partition): Json {
   return partition as unknown as Json;
 }
-
-it('numbers the sides that several partitions leave', () => {
-  const partitions = [
-    {
-      type: 'groups',
-      groups: [
-        ['A', 'C'],
-        ['B', 'D', 'E'],
-      ],
-    },
-    { type: 'isolate', node: 'D' },
-  ];
-  expect(numberSides(partitions, ['A', 'B', 'C', 'D', 'E'])).toEqual([1, 2, 1, 3, 2]);
-});

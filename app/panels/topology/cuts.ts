@@ -1,5 +1,5 @@
 /**
- * Partition geometry for any node layout. A partition is one straight cut if a line can separate
+ * Partition geometry for nodes that stay in place. A partition is one straight cut if a line can separate
  * its two sides. Otherwise it is a short cut across each blocked link.
  *
  *        S1   ╱╱   S3
@@ -11,26 +11,21 @@ import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
 import { turnsRight, between, distance, type Point } from '../../model/canvas/geometry.ts';
-import type { Layout } from './layout.ts';
+import type { Placement } from './layout.ts';
 import type { LanePair } from './communication.ts';
-import { listBorders, type Border } from './territories.ts';
+import { asPartition } from '../../model/run/sides.ts';
 
-export type Cut = Border;
-
-/** True if a partition blocks messages from one lane to another. */
-export function isBlocked(
-  partition: Json,
-  names: readonly NodeId[],
-  from: number,
-  to: number,
-): boolean {
-  return separates(asPartition(partition), names[from] ?? '', names[to] ?? '');
+export interface Cut {
+  readonly from: Point;
+  readonly to: Point;
+  /** The blocked direction of a one-way cut, as a unit vector. */
+  readonly blocks: Point | null;
 }
 
 export interface CutContext {
   /** Node names, indexed by lane. */
   readonly names: readonly NodeId[];
-  readonly layout: Layout;
+  readonly layout: Placement;
   /** Every pair of lanes that exchange messages. */
   readonly pairs: readonly LanePair[];
   /**
@@ -38,14 +33,10 @@ export interface CutContext {
    * these nodes.
    */
   readonly peers: readonly number[];
-  /** True if the sides are tinted, so that the partition follows their borders. */
-  readonly hasAreas?: boolean;
 }
 
 export function computeCuts(partition: Json, context: CutContext): readonly Cut[] {
-  const { names, layout, peers, hasAreas } = context;
-  const borders = hasAreas ? listBorders(layout, (a, b) => isBlocked(partition, names, a, b)) : [];
-  if (borders.length > 0) return borders;
+  const { names, layout, peers } = context;
   return listSides(asPartition(partition), names).flatMap((sides) => {
     const whole = lineCut(sides, layout);
     if (whole) return [whole];
@@ -72,23 +63,12 @@ function linkCuts(
   });
 }
 
-/** True if a cut lies between two points. */
+/** True if a cut lies between two points. @internal */
 export function crosses({ from, to }: Cut, a: Point, b: Point): boolean {
   return (
     turnsRight(from, to, a) !== turnsRight(from, to, b) &&
     turnsRight(a, b, from) !== turnsRight(a, b, to)
   );
-}
-
-/** Returns the fraction of the distance between two points at which a cut lies. */
-export function getCutFraction(cut: Cut, from: Point, to: Point): number {
-  const along = { x: cut.to.x - cut.from.x, y: cut.to.y - cut.from.y };
-  const direction = { x: to.x - from.x, y: to.y - from.y };
-  const turn = direction.x * along.y - direction.y * along.x;
-  if (turn === 0) return 0.5;
-  const gap = { x: cut.from.x - from.x, y: cut.from.y - from.y };
-  const fraction = (gap.x * along.y - gap.y * along.x) / turn;
-  return Math.max(0.2, Math.min(0.8, fraction));
 }
 
 interface Sides {
@@ -142,7 +122,7 @@ interface Line {
 const ANGLES = 72;
 
 /** Returns the separating line with the widest margin, or null if the margin is too narrow. */
-function lineCut(sides: Sides, layout: Layout): Cut | null {
+function lineCut(sides: Sides, layout: Placement): Cut | null {
   const { near, far } = sides;
   const { at, size } = layout;
   if (near.length === 0 || far.length === 0) return null;
@@ -164,7 +144,7 @@ function lineCut(sides: Sides, layout: Layout): Cut | null {
 const OVERHANG = 14;
 
 /** Clips a line to a segment that extends just past every link that it cuts. */
-function clipLine({ normal, offset }: Line, { near, far, oneWay }: Sides, layout: Layout): Cut {
+function clipLine({ normal, offset }: Line, { near, far, oneWay }: Sides, layout: Placement): Cut {
   const { at } = layout;
   const ahead = { x: -normal.y, y: normal.x };
   const places = near.flatMap((a) =>
@@ -188,7 +168,7 @@ function clipLine({ normal, offset }: Line, { near, far, oneWay }: Sides, layout
 const SHORT = 13;
 
 /** Returns a cut across the middle of one link. */
-function cutAcross(from: Point, to: Point, oneWay: boolean): Cut {
+export function cutAcross(from: Point, to: Point, oneWay: boolean): Cut {
   const whole = Math.max(1, distance(from, to));
   const ahead = { x: (to.x - from.x) / whole, y: (to.y - from.y) / whole };
   const middle = between(from, to, 0.5);
@@ -201,18 +181,4 @@ function cutAcross(from: Point, to: Point, oneWay: boolean): Cut {
 
 function dot(point: Point | undefined, { x, y }: Point): number {
   return (point?.x ?? 0) * x + (point?.y ?? 0) * y;
-}
-
-/** The cast is safe because the network recorded the partition. */
-export function asPartition(partition: Json): Partition {
-  return partition as unknown as Partition;
-}
-
-/** Numbers each node's side from 1. Nodes are on one side if they reach the same nodes. */
-export function numberSides(partitions: readonly Json[], names: readonly NodeId[]): number[] {
-  const reaches = names.map((_, from) =>
-    names.map((__, to) => partitions.some((one) => isBlocked(one, names, from, to))).join(),
-  );
-  const sides = [...new Set(reaches)];
-  return reaches.map((reach) => sides.indexOf(reach) + 1);
 }

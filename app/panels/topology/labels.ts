@@ -1,40 +1,92 @@
 /**
- * Message labels, shown while playback is paused: the content, and the reason for a delay or a
- * loss.
+ * Message labels: the content, and the reason for a delay or a loss. While the run plays, a label
+ * stands still beside the middle of its link for as long as its message is in flight.
  */
 import { boxAround, type Point, type Label } from '../../model/canvas/geometry.ts';
-import {
-  findFirst,
-  LabelPlacer,
-  type FontFace,
-  type LabelAnchor,
-} from '../../model/canvas/label-placer.ts';
-import type { Layout } from './layout.ts';
-import type { MessageMark, Traffic } from './scene.ts';
+import { findFirst, type LabelAnchor, type LabelPlacer } from '../../model/canvas/label-placer.ts';
+import { pointOn } from './curve.ts';
+import { findWallFraction } from './marks/links.ts';
+import { createPlacer, NOTE_SIZE } from './marks/notes.ts';
+import { isRoutine } from './marks/routine.ts';
+import type { Ground, MessageMark, Stage, Traffic } from './scene.ts';
 
 export interface TrafficLabel {
   readonly label: Label;
-  readonly of: 'message' | 'held' | 'loss';
+  readonly of: 'request' | 'reply' | 'held' | 'loss';
 }
+
+/** The label of each message in flight, or null if it has none. */
+export type PlayingLabels = ReadonlyMap<string, TrafficLabel | null>;
 
 /** With more messages, labels would be unreadable. */
 const MAX_LABELLED = 40;
 
-export function placeLabels(
-  { messages, losses }: Traffic,
-  layout: Layout,
-): readonly TrafficLabel[] {
+/** Places the labels of a paused run. A live run labels only its news, and a broadcast once. */
+export function placeLabels(stage: Stage, ground: Ground, traffic: Traffic): TrafficLabel[] {
+  const { messages, losses } = traffic;
+  const { isLive } = stage.talk;
   if (messages.length + losses.length > MAX_LABELLED) return [];
-  const room = createRoom(layout);
+  const room = createRoom(ground);
   for (const { at } of [...messages, ...losses]) room.block(boxAround(at, 16, 16));
-  const lost = latestByReason(losses).flatMap(({ at, words }) =>
-    tagLabel('loss', place(room, at, [words], 'words')),
+  // A live cluster shows the wall or the crashed node that explains a loss.
+  const unexplained = losses.filter(({ event }) => {
+    return !isLive || !['partition', 'down'].includes(stage.trace.why(event));
+  });
+  const lost = latestByReason(unexplained).flatMap(({ at, words }): TrafficLabel[] => {
+    const label = place(room, at, [words]);
+    return label ? [{ label, of: 'loss' }] : [];
+  });
+  const told = new Set<string>();
+  const contents = messages.flatMap((mark) => {
+    const isOmitted = isLive ? told.has(getSubject(mark)) || !isNews(stage, mark) : mark.copy;
+    const label = isOmitted ? null : placeMessage(room, mark, mark.at);
+    if (label) told.add(getSubject(mark));
+    return label ?? [];
+  });
+  return [...lost, ...contents];
+}
+
+/** Keeps each label of the previous frame, and decides once about each new message. */
+export function followLabels(
+  stage: Stage,
+  ground: Ground,
+  { messages }: Traffic,
+  before: PlayingLabels,
+): PlayingLabels {
+  if (stage.layout.isSliding || messages.length > MAX_LABELLED) return new Map();
+  // Events are numbered anew in each window of a live run.
+  const marks = new Map(
+    messages.map((mark) => [`${stage.trace.at(mark.event)} ${mark.lane} ${mark.peer} ${getSubject(mark)}`, mark]),
   );
-  const held = messages.flatMap((mark) =>
-    mark.held === '' ? [] : tagLabel('held', place(room, mark.at, [mark.held], 'words')),
-  );
-  const contents = messages.flatMap((mark) => tagLabel('message', placeBeside(room, mark)));
-  return [...lost, ...held, ...contents];
+  const labels = new Map([...before].filter(([key]) => marks.has(key)));
+  if (labels.size === marks.size) return labels;
+  const room = createRoom(ground);
+  const told = new Set<string>();
+  for (const [key, kept] of labels) {
+    if (!kept) continue;
+    room.restore(kept.label, 'words');
+    told.add(getSubject(marks.get(key)!));
+  }
+  for (const [key, mark] of marks) {
+    if (labels.has(key)) continue;
+    const { curve, lane, peer, held } = mark;
+    const reach = findWallFraction(stage.layout, curve, [lane, peer]) ?? 1;
+    const at = held === '' ? pointOn(curve, reach / 2) : mark.at;
+    const isDue = !told.has(getSubject(mark)) && isNews(stage, mark);
+    const label = isDue ? placeMessage(room, mark, at) : null;
+    if (label) told.add(getSubject(mark));
+    labels.set(key, label);
+  }
+  return labels;
+}
+
+function isNews(stage: Stage, { event, held, copy }: MessageMark): boolean {
+  return held !== '' || (!copy && !isRoutine(stage, event));
+}
+
+/** The messages of a broadcast have one subject, and so have equal replies to it. */
+function getSubject({ shape, lane, peer, words, held }: MessageMark): string {
+  return `${shape === 'reply' ? peer : lane} ${words[0]} ${held}`;
 }
 
 /** Labels each reason once, at its latest ✕. */
@@ -42,24 +94,17 @@ function latestByReason(losses: Traffic['losses']): Traffic['losses'] {
   return [...new Map(losses.map((loss) => [loss.words, loss])).values()];
 }
 
-/** Keeps labels clear of nodes and their captions. */
-function createRoom({ at, size, room: { width, height } }: Layout): LabelPlacer {
-  const room = new LabelPlacer({ left: 4, right: width - 4, top: 4, bottom: height - 4 });
-  const { radius, aside, above, below } = size;
-  for (const { x, y } of at) {
-    room.block(boxAround({ x, y }, 2 * Math.max(radius, above), 2 * Math.max(radius, above)));
-    room.block({ left: x - aside, right: x + aside, top: y, bottom: y + below });
-  }
+function createRoom({ layout, notes }: Ground): LabelPlacer {
+  const room = createPlacer(layout);
+  for (const { box } of notes) room.block(box);
   return room;
 }
 
-function tagLabel(of: TrafficLabel['of'], label: Label | null): TrafficLabel[] {
-  return label ? [{ label, of }] : [];
-}
-
-/** Places a label next to a message. Duplicates get no label. */
-function placeBeside(room: LabelPlacer, { words, at, copy }: MessageMark): Label | null {
-  return copy ? null : place(room, at, words, 'words');
+function placeMessage(room: LabelPlacer, mark: MessageMark, at: Point): TrafficLabel | null {
+  const { words, held, shape } = mark;
+  const texts = held === '' ? words : [...words.map((text) => `${text} (${held})`), held];
+  const label = place(room, at, texts);
+  return label && { label, of: held === '' ? shape : 'held' };
 }
 
 /** Offset that clears a message's arrowhead. */
@@ -69,7 +114,6 @@ function place(
   room: LabelPlacer,
   at: Point,
   words: readonly string[],
-  face: FontFace,
 ): Label | null {
   const { x, y } = at;
   const spots: readonly LabelAnchor[] = [
@@ -84,5 +128,5 @@ function place(
     { x: x + 8, y: y + 20, align: 'right' },
     { x: x - 8, y: y + 20, align: 'left' },
   ];
-  return findFirst(words, (text) => findFirst(spots, (spot) => room.place(text, face, spot)));
+  return findFirst(words, (text) => findFirst(spots, (spot) => room.place(text, 'words', { ...spot, size: NOTE_SIZE })));
 }

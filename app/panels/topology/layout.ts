@@ -28,7 +28,7 @@ interface NodeSize {
   readonly below: number;
 }
 
-export interface Layout {
+export interface Placement {
   readonly shape: LayoutShape;
   readonly size: NodeSize;
   readonly room: StageSize;
@@ -38,7 +38,7 @@ export interface Layout {
 
 /**
  * Largest first. The last is the fallback for many nodes. `below` is the radius, a gap of 12 pixels
- * and the lines of the caption (`.words` in `topology.module.css`).
+ * and the lines of the note.
  */
 const SIZES: readonly NodeSize[] = [
   { name: 'large', radius: 30, aside: 58, above: 46, below: 86 },
@@ -48,7 +48,7 @@ const SIZES: readonly NodeSize[] = [
 ];
 
 export type NodeGroups = readonly Pick<NodeInfo, 'group'>[];
-export type Connectivity = Pick<Communication, 'pairs' | 'callers' | 'isLive'>;
+export type Connectivity = Pick<Communication, 'pairs' | 'callers'>;
 
 /** Chooses a ring if peers talk to each other, and columns otherwise. */
 export function chooseShape(nodes: NodeGroups, connectivity: Connectivity): LayoutShape {
@@ -60,13 +60,9 @@ export function layOutNodes(
   connectivity: Connectivity,
   shape: LayoutShape,
   room: StageSize,
-): Layout {
+): Placement {
   let at: readonly Point[] = [];
-  // A group's second column would look like a proxy, so a live run prefers smaller nodes.
-  const isUnsplit = (size: NodeSize) =>
-    listGroups(nodes).every(({ length }) => countRanks(length, size, room, true) === 1);
-  const first = connectivity.isLive && shape === 'columns' ? SIZES.findIndex(isUnsplit) : 0;
-  for (const size of SIZES.slice(SIZES[first]?.name === 'small' ? 0 : Math.max(0, first))) {
+  for (const size of SIZES) {
     at =
       shape === 'ring'
         ? layOutOnRing(nodes, connectivity, size, room)

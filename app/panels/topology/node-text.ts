@@ -18,16 +18,16 @@ import {
   formatTimerName,
 } from '../../model/text/format-data.ts';
 import type { Names, DisplayNames } from '../../../sim-core/trace/guide.ts';
+import { readVotes } from './marks/voters.ts';
 
 export interface NodeCaption {
-  /** The node's term, if any. Shown inside the node. */
+  /** The node's term, if any. */
   readonly term: number | null;
-  /** Shown below the name: `leader`, `down`, `waiting`. */
+  /** `leader`, `down`, `waiting`. */
   readonly state: string;
   /** The stored value or the pending call. Shown below the state if there is room. */
   readonly holds: string;
   readonly condition: NodeCondition;
-  /** Determines the outline of a leader or candidate. */
   readonly role: 'leader' | 'candidate' | null;
 }
 
@@ -74,35 +74,9 @@ export function listNodeCaptions(trace: Trace, moment: Moment): NodeCaption[] {
     // A live client's console stays ready while its call is under way.
     const isCalling = callers.includes(lane) && moment.operations.some((one) => one.lane === lane);
     if (isCalling && caption.state === 'idle') return { ...caption, state: 'waiting' };
-    const isSpare = spares.includes(lane) && caption.condition === 'up';
+    const isSpare = spares.includes(lane) && caption.condition === 'up' && caption.role === null;
     return isSpare ? { ...caption, state: 'not a member', condition: 'spare' } : caption;
   });
-}
-
-/** Maximum length of a name that fits inside the node. */
-const SHORT = 2;
-
-/**
- * Returns the text inside a node: its term, or else its name if that is short. A live node is never
- * blank: it has its whole name in smaller letters, or its initial and its number.
- */
-export function getNodeBadge(name: string, { term }: NodeCaption, radius: number, isLive = false) {
-  if (term !== null || name.length <= SHORT) return String(term ?? name);
-  if (!isLive) return '';
-  const initials = `${Array.from(name)[0]}${/\d{1,2}$/.exec(name)?.[0] ?? ''}`;
-  return getBadgeSize(name, radius) >= MIN_BADGE_SIZE ? name : initials;
-}
-
-const MIN_BADGE_SIZE = 9.5;
-
-/** Returns the font size at which a text fits inside a node. */
-export function getBadgeSize(text: string, radius: number): number {
-  return radius * Math.min(0.72, 2.8 / text.length);
-}
-
-/** Returns the one word that a node without room for its state still shows, if any. */
-export function getNodeNote({ condition, role }: NodeCaption): string | undefined {
-  return condition === 'down' || condition === 'paused' ? condition : (role ?? undefined);
 }
 
 /** Formats a pending call: "put car=roadster". */
@@ -161,21 +135,15 @@ function describeNodeState(
   if (condition === 'down') return 'down';
   const [first] = machines.filter(({ value }) => !isResting(value));
   const activePart = first ?? machines[0];
-  const words = activePart ? `${formatState(activePart.value)}${formatVotes(activePart)}` : 'up';
+  const votes = readVotes(node);
+  const tally = votes ? ` ${votes.granted.length}/${votes.voters}` : '';
+  const words = activePart ? `${formatState(activePart.value)}${tally}` : 'up';
   return condition === 'up' ? words : `${words} · ${condition}`;
-}
-
-/** Returns the vote count in "candidate 2/5". Only voters count. */
-function formatVotes({ value, context }: PartSnapshot): string {
-  const { votesGranted, configuration, servers } = context;
-  const { voters = servers } = getFields(configuration ?? null);
-  if (value !== 'candidate' || !Array.isArray(votesGranted) || !Array.isArray(voters)) return '';
-  return ` ${voters.filter((voter) => votesGranted.includes(voter)).length}/${voters.length}`;
 }
 
 const RESTING = new Set<Json>(['idle', 'ready', 'done', 'over', 'finished', 'stopped']);
 
-function isResting(value: Json): boolean {
+export function isResting(value: Json): boolean {
   return RESTING.has(value);
 }
 

@@ -2,28 +2,22 @@
  * Topology painter. The scene supplies the shapes and positions, and the theme supplies the
  * colours.
  */
-import { fillBox, fillPath, strokeBox, strokePath, drawLabel } from '../../model/canvas/brush.ts';
+import { fillBox, strokeBox, strokePath, drawLabel } from '../../model/canvas/brush.ts';
 import type { Brush, Pen } from '../../model/canvas/brush.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { boxAround, line, type Point } from '../../model/canvas/geometry.ts';
 import type { TrafficLabel } from './labels.ts';
-import type { Layout } from './layout.ts';
+import type { LinkMark, PartitionMark } from './marks/links.ts';
+import { paintDial } from './marks/paint-dial.ts';
+import { paintNode, paintNote, paintTimer } from './marks/paint-nodes.ts';
+import { MIN_RADIUS, WALL, type Layout } from './seats/seats.ts';
 import type { QueueMark } from './queues.ts';
-import type {
-  Ground,
-  LinkMark,
-  LossMark,
-  MessageMark,
-  TimerMark,
-  Traffic,
-  PartitionMark,
-} from './scene.ts';
-import type { LinkCurve } from './curve.ts';
-import { getTerritories } from './territories.ts';
+import type { Ground, LossMark, MessageMark, Traffic } from './scene.ts';
+import { headingOn, pointOn, trimCurve, type LinkCurve } from './curve.ts';
 
 export interface PaintOptions {
   readonly palette: Palette;
-  /** Arrowheads and labels are hidden during playback. */
+  /** Arrowheads are hidden during playback. */
   readonly playing: boolean;
   /** The selected event, whose message is highlighted. */
   readonly marked: number | null;
@@ -31,23 +25,19 @@ export interface PaintOptions {
 }
 
 export function paintGround(brush: Brush, ground: Ground, palette: Palette): void {
-  const { links, partitions, queues } = ground;
-  paintSides(brush, ground, palette);
+  const { layout, links, partitions, queues, votes, nodes, notes, hours } = ground;
   for (const link of links) paintLink(brush, link, palette);
+  if (layout.dial) paintDial(brush, hours, layout.dial, palette);
+  for (const vote of votes) paintVote(brush, vote, palette.reply);
   for (const partition of partitions) paintPartition(brush, partition, palette);
+  nodes.forEach((node, lane) => paintNode(brush, node, layout.at[lane]!, palette));
   for (const queue of queues) paintQueue(brush, queue, palette);
+  for (const note of notes) paintNote(brush, note, palette);
 }
 
-const SIDE_TINTS = ['unknownSoft', 'okSoft', 'failSoft', 'lane', 'paper'] as const;
-
-function paintSides(brush: Brush, { layout, sides }: Ground, palette: Palette): void {
-  sides.forEach((side, lane) => {
-    const color = palette[SIDE_TINTS[(side - 1) % SIDE_TINTS.length] ?? 'paper'];
-    const area = getTerritories(layout)[lane] ?? [];
-    fillPath(brush, area, color);
-    // The outline covers the seam between two areas of one side.
-    strokePath(brush, [...area, ...area.slice(0, 1)], { color, width: 1 });
-  });
+function paintVote(brush: Brush, curve: LinkCurve, color: string): void {
+  strokeCurve(brush, trimCurve(curve, 0.97), { color, width: 2.2 });
+  fillHead(brush, curve.end, headingOn(curve, 1), { color, length: 11 });
 }
 
 export function paintTraffic(
@@ -56,43 +46,40 @@ export function paintTraffic(
   layout: Layout,
   options: PaintOptions,
 ): void {
-  for (const timer of traffic.timers) paintTimer(brush, timer, layout, options.palette);
+  for (const timer of traffic.timers) paintTimer(brush, timer, layout.at[timer.lane]!, options.palette);
   for (const loss of traffic.losses) paintLoss(brush, loss, options.palette);
   const radius = getRadius(traffic.messages.length, layout);
   for (const message of traffic.messages) paintMessage(brush, message, radius, options);
   brush.globalAlpha = 1;
   for (const { label, of } of options.labels) {
     const { palette } = options;
-    const color = { message: palette.soft, held: palette.unknown, loss: palette.bad }[of];
+    const color = { request: palette.message, reply: palette.reply, held: palette.unknown, loss: palette.bad }[of];
     drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
   }
 }
 
 const LINKS: Readonly<Record<LinkMark['state'], { width: number; dash: readonly number[] }>> = {
-  open: { width: 1, dash: [] },
-  closed: { width: 1, dash: [2, 5] },
+  open: { width: 1.5, dash: [] },
+  walled: { width: 1.5, dash: [] },
+  closed: { width: 1.5, dash: [2, 5] },
   clogged: { width: 2, dash: [7, 4] },
   broken: { width: 1.5, dash: [3, 7] },
 };
 
 function paintLink(brush: Brush, { curve, state }: LinkMark, palette: Palette): void {
-  const colors = { open: palette.rule, closed: palette.rule, clogged: palette.wall };
-  const color = state === 'broken' ? palette.bad : colors[state];
+  const { rule, wall, bad } = palette;
+  const color = { open: rule, walled: rule, closed: wall, clogged: wall, broken: bad }[state];
   strokeCurve(brush, curve, { color, ...LINKS[state] });
 }
 
 /** Approximates a curve with segments, because a `Brush` draws only straight lines. */
-function strokeCurve(brush: Brush, { start, over, end }: LinkCurve, pen: Pen): void {
+function strokeCurve(brush: Brush, curve: LinkCurve, pen: Pen): void {
+  const { start, over, end } = curve;
   const isStraight = Math.hypot(start.x + end.x - 2 * over.x, start.y + end.y - 2 * over.y) < 24;
   const path = isStraight
     ? [start, end]
-    : Array.from({ length: 13 }, (_, i) => onCurve(start, over, end, i / 12));
+    : Array.from({ length: 13 }, (_, i) => pointOn(curve, i / 12));
   strokePath(brush, path, pen);
-}
-
-function onCurve(a: Point, b: Point, c: Point, t: number): Point {
-  const [p, q, r] = [(1 - t) ** 2, 2 * t * (1 - t), t ** 2];
-  return { x: p * a.x + q * b.x + r * c.x, y: p * a.y + q * b.y + r * c.y };
 }
 
 /**
@@ -107,9 +94,8 @@ function paintQueue(brush: Brush, { at, stage, label }: QueueMark, palette: Pale
   drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
 }
 
-/** Half the thickness of a partition, and the spacing of its hatching. */
-const HALF = 5;
-const HATCH = 6;
+/** The spacing of a partition's hatching. */
+const HATCH = 8;
 
 function paintPartition(brush: Brush, { from, to, blocks }: PartitionMark, palette: Palette): void {
   const whole = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
@@ -119,10 +105,10 @@ function paintPartition(brush: Brush, { from, to, blocks }: PartitionMark, palet
     y: from.y + ahead.y * along + ahead.x * aside,
   });
   const pen = { color: palette.wall, width: 1.2 };
-  strokePath(brush, [on(0, -HALF), on(whole, -HALF)], { color: palette.paper, width: 4 });
-  for (const side of [-HALF, HALF]) strokePath(brush, [on(0, side), on(whole, side)], pen);
+  strokePath(brush, [from, to], { color: palette.unknownSoft, width: 2 * WALL });
+  for (const side of [-WALL, WALL]) strokePath(brush, [on(0, side), on(whole, side)], pen);
   for (let along = 0; along + HATCH <= whole; along += HATCH) {
-    strokePath(brush, [on(along, -HALF), on(along + HATCH, HALF)], pen);
+    strokePath(brush, [on(along, WALL), on(along + HATCH, -WALL)], pen);
   }
   if (blocks) paintDirection(brush, { at: on(whole / 2, 0), blocks, color: palette.wall });
 }
@@ -135,7 +121,7 @@ interface Direction {
 
 /** Draws an arrow into a one-way partition from the blocked side. */
 function paintDirection(brush: Brush, { at, blocks, color }: Direction): void {
-  const tip = { x: at.x - blocks.x * (HALF + 2), y: at.y - blocks.y * (HALF + 2) };
+  const tip = { x: at.x - blocks.x * (WALL + 2), y: at.y - blocks.y * (WALL + 2) };
   const tail = { x: tip.x - blocks.x * 20, y: tip.y - blocks.y * 20 };
   strokePath(brush, [tail, tip], { color, width: 2 });
   fillHead(brush, tip, Math.atan2(blocks.y, blocks.x), { color, length: 9 });
@@ -158,9 +144,8 @@ function fillHead(
 }
 
 /** Messages are smaller when there are many. */
-function getRadius(messages: number, { size }: Layout): number {
-  if (messages > 80 || size.name === 'small') return 4;
-  return size.name === 'large' ? 7 : 6;
+function getRadius(messages: number, { at }: Layout): number {
+  return messages > 80 || at.every(({ radius }) => radius < MIN_RADIUS) ? 4 : 6;
 }
 
 function paintMessage(brush: Brush, mark: MessageMark, whole: number, options: PaintOptions): void {
@@ -215,23 +200,4 @@ function paintLoss(brush: Brush, { at: { x, y }, ink }: LossMark, palette: Palet
     }
   }
   brush.globalAlpha = 1;
-}
-
-/** Offset of the first timer ring, and the spacing between rings. */
-const RING = 6;
-const RINGS_APART = 5;
-
-/** Draws an arc that shrinks until the timer fires. Each timer of a node has its own ring. */
-function paintTimer(brush: Brush, mark: TimerMark, { at, size }: Layout, palette: Palette): void {
-  const middle = at[mark.lane];
-  if (!middle) return;
-  const radius = size.radius + RING + RINGS_APART * mark.ring;
-  brush.beginPath();
-  const top = -Math.PI / 2;
-  brush.arc(middle.x, middle.y, radius, top, top + 2 * Math.PI * Math.min(1, mark.fraction));
-  brush.strokeStyle = mark.ring === 0 ? palette.accent : palette.soft;
-  brush.lineWidth = mark.ring === 0 ? 3 : 2;
-  brush.setLineDash(mark.ring === 0 ? [] : [3, 3]);
-  brush.stroke();
-  brush.setLineDash([]);
 }

@@ -2,6 +2,8 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRecording } from '../../model/run/open-run.ts';
+import { listSides } from '../../model/run/sides.ts';
+import { useStable } from './use-stable.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { Size } from '../../ui/page/use-size.ts';
 import {
@@ -10,20 +12,29 @@ import {
   getArrangement,
   getArrangementKey,
   setShape,
+  type NodeArrangement,
 } from './arrangement.ts';
-import type { Layout } from './layout.ts';
+import { getMoment } from './scene.ts';
+import type { Layout } from './seats/seats.ts';
+import { useSlide } from './seats/use-slide.ts';
 
-export function useLayout(run: OpenRecording, size: Size | null): Layout | null {
-  const arrangement = useStore(arrangements, (all) => getArrangement(all, getArrangementKey(run)));
-  return useMemo(() => {
+export function useArrangement(run: OpenRecording): NodeArrangement {
+  return useStore(arrangements, (all) => getArrangement(all, getArrangementKey(run)));
+}
+
+export function useLayout(run: OpenRecording, size: Size | null, event: number): Layout | null {
+  const arrangement = useArrangement(run);
+  const sides = useStable(listSides(run.trace, getMoment(run, event)));
+  const layout = useMemo(() => {
     const hasRoom = size !== null && size.width > 0 && size.height > 0;
-    return hasRoom ? arrangeNodes(run, arrangement, size) : null;
-  }, [run, arrangement, size]);
+    return hasRoom ? arrangeNodes(run, arrangement, size, sides) : null;
+  }, [run, arrangement, size, sides]);
+  return useSlide(layout, arrangement);
 }
 
 export function ResetPositions({ run }: { readonly run: OpenRecording }) {
   const key = getArrangementKey(run);
-  const { shape, moved } = useStore(arrangements, (all) => getArrangement(all, key));
+  const { shape, moved } = useArrangement(run);
   if (Object.keys(moved).length === 0) return null;
   return <Button onClick={() => setShape(key, shape)}>Reset positions</Button>;
 }

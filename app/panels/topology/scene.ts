@@ -2,58 +2,49 @@
  * Topology scene: every mark and its position at one moment. The scene is a function of the run,
  * the moment and the layout. `paint.ts` only draws it.
  */
-import type { Json } from '../../../sim-core/base/json.ts';
-import type { NodeId } from '../../../sim-core/base/names.ts';
+import { bisect } from '../../../sim-core/base/lists.ts';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
 import type { MessageSpan, Spans, TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { findInputRange } from '../../model/trace-index/changes.ts';
-import { getFields } from '../../model/text/format-data.ts';
+import { isCut } from '../../model/run/sides.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
 import { getDelayLabel, getLossLabel } from '../../model/text/reasons.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import type { Point } from '../../model/canvas/geometry.ts';
+import { distance, type Point } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { getWindow } from '../../model/axis/window.ts';
-import { findSpanByEvent, getTraceIndex } from '../../model/trace-index/trace-index.ts';
+import { findSpanByEvent, flagReplies } from '../../model/trace-index/trace-index.ts';
 import { computeLabels } from '../../model/figure/message-labels.ts';
 import { getTimerLength } from '../../model/shapes/timers.ts';
-import {
-  crosses,
-  computeCuts,
-  isBlocked,
-  getCutFraction,
-  numberSides,
-  type Cut,
-  type CutContext,
-} from './cuts.ts';
-import { findPeers, type Layout } from './layout.ts';
-import { getBend, getCurve } from './link-curves.ts';
+import { getCurve } from './link-curves.ts';
+import { findWallFraction, listLinks, listPartitions } from './marks/links.ts';
+import type { LinkMark, PartitionMark } from './marks/links.ts';
+import { listLooks, type NodeLook } from './marks/looks.ts';
+import { placeNotes, type NoteMark } from './marks/notes.ts';
+import type { HourMark } from './marks/paint-dial.ts';
+import { findBand, limit, MIN_RADIUS, type Layout } from './seats/seats.ts';
 import { getQueueMarks, type QueueMark } from './queues.ts';
 import { getCommunication, type Communication } from './communication.ts';
-import { headingOn, linkBetween, NEARLY, pointOn, getProgress, type LinkCurve } from './curve.ts';
+import { headingOn, NEARLY, pointOn, getProgress, type LinkCurve } from './curve.ts';
 
 /** Marks that change only at events. */
 export interface Ground {
   readonly layout: Layout;
   readonly links: readonly LinkMark[];
   readonly partitions: readonly PartitionMark[];
-  /** Each lane's side of a live run's partitions, from 1. Empty if there is no partition. */
-  readonly sides: readonly number[];
   readonly queues: readonly QueueMark[];
+  readonly nodes: readonly NodeMark[];
+  /** Arrows from the voters to their candidates. */
+  readonly votes: readonly LinkCurve[];
+  readonly notes: readonly NoteMark[];
+  readonly hours: readonly HourMark[];
 }
 
-export interface LinkMark {
-  readonly lanes: readonly [number, number];
-  readonly curve: LinkCurve;
-  /** `closed`: partitioned. `clogged`: messages are held. `broken`: the connection is down. */
-  readonly state: 'open' | 'closed' | 'clogged' | 'broken';
-}
-
-export interface PartitionMark extends Cut {
-  /** The event that started the partition. */
-  readonly event: number;
+export interface NodeMark extends NodeLook {
+  /** The number of inputs in its inbox. */
+  readonly waiting: number;
 }
 
 /** Marks that move with time. */
@@ -96,6 +87,7 @@ export interface TimerMark {
   readonly name: string;
   /** Index of the timer's ring around the node. */
   readonly ring: number;
+  readonly isSquare: boolean;
   /** Remaining time as a fraction of the longest timer with this name. */
   readonly fraction: number;
   readonly left: number;
@@ -107,6 +99,9 @@ export interface Stage {
   readonly talk: Communication;
   readonly layout: Layout;
   readonly moment: Moment;
+  readonly looks: readonly NodeLook[];
+  /** The positions of a job ring, for a layout that has a dial. */
+  readonly hours?: readonly HourMark[];
   /** The event at the playhead. `moment` is the state after its immediate consequences. */
   readonly event: number;
 }
@@ -116,37 +111,81 @@ export interface Stage {
  * the inspector.
  */
 export function createStage(run: OpenRecording, layout: Layout, event: number): Stage {
-  const { trace, spans, momentAt } = run;
-  const moment = momentAt(findInputRange(trace, event).last);
-  return { trace, spans, talk: getCommunication(trace, spans), layout, moment, event };
+  const { trace, spans } = run;
+  const [moment, talk] = [getMoment(run, event), getCommunication(trace, spans)];
+  return { trace, spans, talk, layout, moment, event, looks: listLooks(trace, moment, talk.callers) };
+}
+
+export function getMoment({ trace, momentAt }: OpenRecording, event: number): Moment {
+  return momentAt(findInputRange(trace, event).last);
 }
 
 export function computeGround(stage: Stage): Ground {
-  const { trace, talk, layout, moment } = stage;
-  const names = trace.nodes.map(({ name }) => name);
-  const partitions = moment.partitions.flatMap(({ started, wall: partition }) =>
-    computeCuts(partition, getCutContext(stage)).map((cut) => ({ ...cut, event: started })),
+  const { trace, talk, layout, moment, looks, hours = [] } = stage;
+  const links = layout.isSliding ? [] : listLinks(stage);
+  const votes = looks.flatMap((look, candidate) =>
+    looks.flatMap(({ name }, voter) =>
+      look.votes?.granted.includes(name) ? (getCurve(layout, voter, candidate) ?? []) : [],
+    ),
   );
-  const links = talk.links.flatMap(({ lanes }): LinkMark[] => {
-    const [a, b] = [layout.at[lanes[0]], layout.at[lanes[1]]];
-    if (!a || !b) return [];
-    const curve = linkBetween(a, b, getBend(layout, ...lanes));
-    return [{ lanes, curve, state: linkState(stage, names, lanes) }];
-  });
-  const walls = moment.partitions.map(({ wall }) => wall);
-  const sides = talk.isLive && walls.length > 0 ? numberSides(walls, names) : [];
-  return { layout, links, partitions, sides, queues: getQueueMarks(stage) };
+  // The lab names its timers in a legend.
+  const namesTimer = talk.isLive && layout.walls.length === 0 && !looks.some((one) => one.votes);
+  const timers = namesTimer ? listTimers(stage, trace.ends).sort((a, b) => a.lane - b.lane) : [];
+  return {
+    layout,
+    links,
+    votes,
+    hours,
+    partitions: listPartitions(stage, links),
+    queues: getQueueMarks(stage),
+    nodes: looks.map((look, lane) => ({ ...look, waiting: talk.waiting(lane, moment.event) })),
+    notes: placeNotes(stage, votes, timers),
+  };
 }
 
 /** @param at in microseconds. During playback, it can lie between two events. */
 export function computeTraffic(stage: Stage, at: number): Traffic {
+  const spans = [...stage.moment.inFlight, ...findJustArrived(stage, at)];
+  const messages = spans.flatMap((span) => createMessageMark(stage, span, at));
   return {
-    messages: [...stage.moment.inFlight, ...findJustArrived(stage, at)].flatMap((span) =>
-      createMessageMark(stage, span, at),
-    ),
+    messages: messages.length > MAX_SPREAD ? messages : spreadOut(messages, stage.layout),
     losses: listLosses(stage, at),
-    timers: stage.moment.timers.flatMap((timer) => createTimerMark(stage, timer, at)),
+    timers: listTimers(stage, at),
   };
+}
+
+const MAX_SPREAD = 80;
+/** The distance between messages that would cover each other, and their number in a row. */
+const [SPREAD, ABREAST] = [14, 5];
+
+/** Puts messages side by side if they travel or wait at one place of a link. */
+function spreadOut(messages: readonly MessageMark[], layout: Layout): MessageMark[] {
+  return messages.map((mark, index) => {
+    const { at, curve, heading } = mark;
+    const rank = messages.filter((other, place) => {
+      return place < index && other.curve === curve && distance(other.at, at) < 4;
+    }).length;
+    if (rank === 0) return mark;
+    const column = rank % ABREAST;
+    const aside = SPREAD * Math.ceil(column / 2) * (column % 2 === 1 ? 1 : -1);
+    const back = SPREAD * Math.floor(rank / ABREAST);
+    const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
+    const { right, top, bottom } = findBand(layout, at);
+    const x = limit(at.x - aside * sin - back * cos, 6, right - 6);
+    return { ...mark, at: { x, y: limit(at.y + aside * cos - back * sin, top + 6, bottom - 6) } };
+  });
+}
+
+/** A live node shows one timer: its longest that does more than keep a connection alive. */
+export function listTimers(stage: Stage, at: number): TimerMark[] {
+  const { trace, talk, moment } = stage;
+  const all = moment.timers.flatMap((timer) => createTimerMark(stage, timer, at));
+  if (!talk.isLive) return all;
+  const routine = trace.data.guide?.transport ?? [];
+  const shown = all
+    .filter(({ name }) => !routine.includes(name.slice(name.lastIndexOf('/') + 1)))
+    .sort((a, b) => (talk.longest.get(a.name) ?? 0) - (talk.longest.get(b.name) ?? 0));
+  return [...new Map(shown.map((timer) => [timer.lane, { ...timer, ring: 0 }])).values()];
 }
 
 /** Returns the message that is delivered at the playhead, if any, so that it stays visible. */
@@ -168,38 +207,24 @@ function getStopFraction(stage: Stage, span: MessageSpan, event: number): number
   const why = event < 0 ? '' : trace.why(event);
   const planned = why === 'you' ? getWindow(trace)?.planned.get(span.from) : undefined;
   const sent = trace.at(span.from);
-  if (planned !== undefined && planned > sent)
-    return Math.min(0.9, (trace.at(event) - sent) / (planned - sent));
-  if (event >= 0 && why !== 'partition') return NEARLY;
   const cache = memoize(stops, stage, () => new Map<number, number>());
-  return event < 0
-    ? memoize(cache, span.from, () => stopAtPartition(stage, span, trace.length) ?? 1)
-    : memoize(cache, event, () => stopAtPartition(stage, span, event) ?? 0.5);
+  const reach = memoize(cache, span.from, () => measureReach(stage, span));
+  if (planned !== undefined && planned > sent)
+    return reach * Math.min(0.9, (trace.at(event) - sent) / (planned - sent));
+  if (event < 0) return reach;
+  if (why !== 'partition') return Math.min(reach, NEARLY);
+  return reach < 1 ? reach : BEFORE_CUT;
 }
 
-/** Returns null if no partition is in the message's way at this event. */
-function stopAtPartition(stage: Stage, { sent }: MessageSpan, event: number): number | null {
-  const { trace, spans, layout } = stage;
-  if (spans.partitions.length === 0) return null;
-  const context = getCutContext(stage);
-  const [lane, peer] = [trace.lane(sent), trace.peerLane(sent)];
-  const partition = spans.partitions.find(
-    ({ started, healed, wall: one }) =>
-      started < event &&
-      (healed < 0 || event < healed) &&
-      isBlocked(one, context.names, lane, peer),
-  );
-  const [from, to] = [layout.at[lane], layout.at[peer]];
-  if (!partition || !from || !to) return null;
-  const met = computeCuts(partition.wall, context).filter((cut) => crosses(cut, from, to));
-  const fractions = met.map((cut) => getCutFraction(cut, from, to));
-  return fractions.length === 0 ? 0.5 : Math.max(0.1, Math.min(...fractions) - 0.05);
-}
+/** The cut of a single link is at its middle. */
+const BEFORE_CUT = 0.4;
 
-function getCutContext({ trace, talk, layout }: Stage): CutContext {
-  const names = trace.nodes.map(({ name }) => name);
-  const peers = findPeers(trace.nodes, talk.pairs);
-  return { names, layout, pairs: talk.links, peers, hasAreas: talk.isLive === true };
+/** Returns how far the standing partitions let a message travel. */
+function measureReach({ trace, moment, layout }: Stage, { sent }: MessageSpan): number {
+  const lanes = [trace.lane(sent), trace.peerLane(sent)] as const;
+  const curve = getCurve(layout, ...lanes);
+  if (!curve || !isCut(trace, moment, ...lanes)) return 1;
+  return findWallFraction(layout, curve, lanes) ?? BEFORE_CUT;
 }
 
 function createMessageMark(stage: Stage, span: MessageSpan, at: number): MessageMark[] {
@@ -223,10 +248,16 @@ function createMessageMark(stage: Stage, span: MessageSpan, at: number): Message
       at: pointOn(curve, fraction),
       heading: headingOn(curve, fraction),
       copy: span.copy > 0,
-      held: held === undefined ? '' : getDelayLabel(trace.why(held)),
+      held: held === undefined ? '' : describeDelay(stage, span, trace.why(held)),
       left: arrives === undefined ? null : arrives - at,
     },
   ];
+}
+
+/** A live message that has an arrival time again is no longer held. */
+function describeDelay({ talk }: Stage, { due }: MessageSpan, why: string): string {
+  if (!talk.isLive || why === 'retransmission') return getDelayLabel(why);
+  return due === undefined ? 'held' : '';
 }
 
 interface MessageLabels {
@@ -235,15 +266,16 @@ interface MessageLabels {
   readonly words: readonly string[];
 }
 
+const replies = new WeakMap<Spans, Uint8Array>();
 const labelCache = new WeakMap<MessageSpan, MessageLabels>();
 
 /** A message's labels do not change in flight, so they are cached. */
 function getLabels(trace: Trace, spans: Spans, span: MessageSpan): MessageLabels {
   return memoize(labelCache, span, () => {
-    const traceIndex = getTraceIndex(trace, spans);
-    const number = traceIndex.spanByEvent[span.from] ?? -1;
+    const flags = memoize(replies, spans, () => flagReplies(trace, spans));
+    const number = bisect(spans.messages.length, (n) => spans.messages[n]!.from < span.from);
     const words = computeLabels(trace, span.sent).texts;
-    const shape = traceIndex.replies[number] === 1 ? 'reply' : 'request';
+    const shape = flags[number] === 1 ? 'reply' : 'request';
     return { event: span.from, shape, words };
   });
 }
@@ -292,20 +324,21 @@ const ENDLESS = 4;
 const ENDLESS_LIVE = 600;
 
 function createTimerMark(
-  { trace, talk, layout }: Stage,
+  { trace, talk, layout, looks }: Stage,
   timer: TimerSpan,
   at: number,
 ): TimerMark[] {
   const { set, lane, name } = timer;
   const length = getDuration(trace, timer);
-  const { pace, spares } = getWindow(trace) ?? {};
-  if (spares?.includes(lane)) return [];
+  const [look, pace] = [looks[lane], getWindow(trace)?.pace];
+  if (!look?.hasTimers || (layout.at[lane]?.radius ?? 0) < MIN_RADIUS) return [];
   const most = pace ? ENDLESS_LIVE * pace : ENDLESS * trace.ends;
-  if (length === null || length > most || layout.size.name === 'small') return [];
+  if (length === null || length > most) return [];
   const left = Math.max(0, trace.at(set) + length - at);
   const longest = talk.longest.get(name) ?? length;
   const ring = getRingIndex(talk, name);
-  return [{ event: set, lane, name, ring, fraction: longest === 0 ? 0 : left / longest, left }];
+  const fraction = longest === 0 ? 0 : left / longest;
+  return [{ event: set, lane, name, ring, fraction, left, isSquare: look.isClient }];
 }
 
 const lengths = new WeakMap<TimerSpan, number | null>();
@@ -319,32 +352,4 @@ function getDuration(trace: Trace, timer: TimerSpan): number | null {
 function getRingIndex({ longest }: Communication, name: string): number {
   const part = name.slice(0, name.lastIndexOf('/') + 1);
   return Math.max(0, [...longest.keys()].filter((other) => other.startsWith(part)).indexOf(name));
-}
-
-function linkState(
-  { trace, moment }: Stage,
-  names: readonly NodeId[],
-  [a, b]: readonly [number, number],
-): LinkMark['state'] {
-  const isShut = moment.partitions.some(
-    ({ wall: partition }) => isBlocked(partition, names, a, b) || isBlocked(partition, names, b, a),
-  );
-  if (isShut) return 'closed';
-  for (const { kind, from } of moment.intervals) {
-    if (kind === 'broken') {
-      const ends = [trace.lane(from), trace.peerLane(from)];
-      if (ends.includes(a) && ends.includes(b)) return 'broken';
-    }
-    const isHeld = kind === 'clogged' && isClogged(trace.event(from).data, names[a], names[b]);
-    if (isHeld) return 'clogged';
-  }
-  return 'open';
-}
-
-/** True if a clog holds messages between two nodes, in either direction. */
-function isClogged(data: Json, a: string | undefined, b: string | undefined): boolean {
-  const { from, to } = getFields(data);
-  const fits = (named: Json | undefined, name: string | undefined) =>
-    named === undefined || named === '' || named === name;
-  return (fits(from, a) && fits(to, b)) || (fits(from, b) && fits(to, a));
 }

@@ -17,8 +17,8 @@ const SWATCHES: Readonly<Record<LegendMark, SwatchPath>> = {
   wall: { path: 'M3 4h20M3 10h20M4 10l5-6M10 10l5-6M16 10l5-6', color: 'wall', width: 1.2 },
   clogged: { path: 'M2 7h22', color: 'wall', dash: '5 3' },
   broken: { path: 'M2 7h22', color: 'bad', dash: '5 3' },
-  timer: { path: ARC, color: 'accent', width: 3 },
-  second: { path: ARC, color: 'soft', dash: '3 3' },
+  timer: { path: ARC, color: 'edge', width: 3 },
+  second: { path: ARC, color: 'edge', width: 1.2 },
 };
 
 export function listLegendItems(stage: Stage, at: number): ImageLegendItem[] {

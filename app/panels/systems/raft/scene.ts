@@ -4,7 +4,8 @@ import { separates, type Partition } from '../../../../sim-core/spec/spec.ts';
 import type { Spans } from '../../../../sim-core/trace/spans.ts';
 import type { Point } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { asPartition, computeCuts, type Cut } from '../../topology/cuts.ts';
+import { asPartition } from '../../../model/run/sides.ts';
+import { computeCuts, type Cut } from '../../topology/cuts.ts';
 import {
   outlinePath,
   chooseOrder,

@@ -97,7 +97,7 @@ export function layOutDial(ring: JobRing): Dial {
  * A live ring has any number of jobs, so each hour shows one: the running job, or else the next to
  * run, or else the latest.
  */
-function pickCurrentJobs({ hours, jobs }: JobRing): { job: Job; behind: number }[] {
+export function pickCurrentJobs({ hours, jobs }: JobRing): { job: Job; behind: number }[] {
   return Array.from({ length: hours }, (_, place) => place + 1).flatMap((hour) => {
     const here = jobs.filter((job) => job.hour === hour);
     const waiting = here.filter((job) => getJobState(job) === 'waits');
