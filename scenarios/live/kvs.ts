@@ -151,6 +151,10 @@ export const kvs: LiveSystem = {
   seed: 1,
   size: { of: 'brokers', least: 2, usual: 3, most: 7 },
   pace: ms(20),
+  featured: [
+    { node: 'A', command: 'chain', label: 'chain watches' },
+    { node: 'B', command: 'launch', label: 'launch a job' },
+  ],
   starts: ms(20),
   settles: ms(3000),
   bugs: BUGS,

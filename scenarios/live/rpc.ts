@@ -134,6 +134,11 @@ export const rpc: LiveSystem = {
   seed: 1,
   size: { of: 'clients', least: 2, usual: 3, most: CLIENTS.length },
   pace: ms(600),
+  featured: [
+    { node: 'B', command: 'audit' },
+    { node: 'C', command: 'balance' },
+  ],
+  connect: (size) => CLIENTS.slice(0, size).map((name) => [name, 'S']),
   starts: ms(900),
   settles: seconds(20),
   bugs: BUGS,

@@ -117,6 +117,11 @@ export const store: LiveSystem = {
   seed: 2,
   size: { of: 'clients', least: 2, usual: 2, most: 5 },
   pace: ms(20),
+  featured: [{ node: 'B', command: 'update' }],
+  connect: (size) =>
+    Object.keys(COLOURS)
+      .slice(0, size)
+      .map((name) => [name, 'server']),
   starts: ms(10),
   settles: ms(500),
   bugs: BUGS,

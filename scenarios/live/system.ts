@@ -51,7 +51,15 @@ export function toScenario(system: LiveSystem): Scenario {
   const { pace, starts, settles, suggestions, read, refuse, family, guide } = system;
   const bugs = system.bugs.map(({ violates: _, ...bug }) => bug);
   const hooks = { ...(read && { read }), ...(refuse && { refuse }) };
-  const live = { pace, starts, settles, bugs, suggestions, ...hooks };
+  const live = {
+    pace,
+    starts,
+    settles,
+    bugs,
+    suggestions,
+    featured: system.featured ?? [],
+    ...hooks,
+  };
   const lesson = toLesson(system);
   return {
     lesson,

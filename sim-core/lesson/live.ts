@@ -61,8 +61,17 @@ export interface LiveSettings {
   readonly settles: Micros;
   readonly bugs: readonly LiveBug[];
   readonly suggestions: readonly Suggestion[];
-  /** The pairs of nodes that talk to each other. By default, the topology goes by the groups. */
+  /** The pairs of nodes that talk to each other. By default, only links in use are drawn. */
   readonly wiring?: readonly (readonly [NodeId, NodeId])[];
+  /** The command on a client's first button. By default, it is the client's first command. */
+  readonly featured?: readonly FeaturedCommand[];
+}
+
+interface FeaturedCommand {
+  readonly node: NodeId;
+  readonly command: string;
+  /** Replaces the command's line on the button. */
+  readonly label?: string;
 }
 
 export const DEFAULT_SETTINGS: LiveSettings = {

@@ -37,7 +37,12 @@ export function Messages({ run, traffic: { messages }, layout, playing }: Messag
       {shown.length > 0 && (
         <ol className={styles.messages} aria-label="In flight">
           {shown.map((mark) => (
-            <Message key={mark.event} run={run} mark={mark} isOverButton={covers.some((box) => contains(box, mark.at))} />
+            <Message
+              key={mark.event}
+              run={run}
+              mark={mark}
+              isOverButton={covers.some((box) => contains(box, mark.at))}
+            />
           ))}
         </ol>
       )}

@@ -39,19 +39,22 @@ export function Nodes({ run, world }: NodesProps) {
   const size = layout.at.every(({ radius }) => radius < MIN_RADIUS) ? 'small' : 'large';
   return (
     <ol className={styles.nodes} aria-label="Nodes" data-size={size}>
-      {looks.map(({ name, caption }, lane) => layout.at[lane]!.radius > 0 && (
-        <Node
-          key={name}
-          getRun={getRun}
-          name={name}
-          lane={lane}
-          layout={layout}
-          sentence={sentences[lane]!}
-          group={trace.nodes[lane]!.group}
-          condition={caption.condition}
-          isSelected={lane === selectedLane}
-        />
-      ))}
+      {looks.map(
+        ({ name, caption }, lane) =>
+          layout.at[lane]!.radius > 0 && (
+            <Node
+              key={name}
+              getRun={getRun}
+              name={name}
+              lane={lane}
+              layout={layout}
+              sentence={sentences[lane]!}
+              group={trace.nodes[lane]!.group}
+              condition={caption.condition}
+              isSelected={lane === selectedLane}
+            />
+          ),
+      )}
     </ol>
   );
 }
@@ -66,7 +69,9 @@ function describeNodes(world: Stage, at: number | null): string[] {
       ...getQueueMarks(world).flatMap((queue) => (queue.lane === lane ? queue.words : [])),
       ...timers
         .filter((timer) => timer.lane === lane)
-        .map((timer) => describeTimer(timer.name, at === null ? null : timer.left, trace.data.guide?.words)),
+        .map((timer) =>
+          describeTimer(timer.name, at === null ? null : timer.left, trace.data.guide?.words),
+        ),
     ]),
   );
 }
@@ -93,8 +98,16 @@ const Node = memo(function Node(props: NodeProps) {
   const isRight = x > layout.room.width / 2;
   const maxWidth = Math.min(TOOLTIP_WIDTH, (isRight ? x : layout.room.width - x) + width / 2 - 4);
   return (
-    <li style={{ left: x - width / 2, top: y - height / 2, width, height }} data-standing={condition}>
-      <button type="button" aria-label={sentence} aria-pressed={isSelected} {...useNodeHandlers(props)}>
+    <li
+      style={{ left: x - width / 2, top: y - height / 2, width, height }}
+      data-standing={condition}
+    >
+      <button
+        type="button"
+        aria-label={sentence}
+        aria-pressed={isSelected}
+        {...useNodeHandlers(props)}
+      >
         <span
           className={styles.about}
           style={{ maxWidth }}

@@ -126,8 +126,7 @@ interface HintProps {
 
 /** Tooltip for the item under the pointer. `Messages` gives the same text without a pointer. */
 function Hint({ at: { x, y }, layout: { room }, words }: HintProps) {
-  const across =
-    x > room.width / 2 ? { right: room.width - x + 12 } : { left: x + 14 };
+  const across = x > room.width / 2 ? { right: room.width - x + 12 } : { left: x + 14 };
   const down = y > room.height - 80 ? { bottom: room.height - y + 12 } : { top: y + 16 };
   return (
     <div className={styles.hint} style={{ ...across, ...down }} aria-hidden>

@@ -37,7 +37,12 @@ export function setShape(key: string, shape: LayoutShape | null): void {
   arrangements.setState({ [key]: { shape, moved: {} } });
 }
 
-export function moveNode(key: string, node: string, to: Point, { room, sides }: Pick<Layout, 'room' | 'sides'>): void {
+export function moveNode(
+  key: string,
+  node: string,
+  to: Point,
+  { room, sides }: Pick<Layout, 'room' | 'sides'>,
+): void {
   const { width, height } = room;
   const toFraction = (value: number, whole: number) => Math.max(0, Math.min(1, value / whole));
   arrangements.setState((all) => {
@@ -63,7 +68,10 @@ export function arrangeNodes(
   if (sides.length === 0) {
     const { at, size } = layOutNodes(nodes, talk, chosen, room);
     const top = chosen === 'ring' ? Math.min(...at.map(({ y }) => y)) : null;
-    return complete(at.map(({ x, y }) => ({ x, y, radius: size.radius, facing: y === top ? 'right' : 'below' })), []);
+    return complete(
+      at.map(({ x, y }) => ({ x, y, radius: size.radius, facing: y === top ? 'right' : 'below' })),
+      [],
+    );
   }
   const peers = findPeers(nodes, talk.pairs);
   const clients = [...talk.callers].filter((lane) => !peers.includes(lane));
@@ -74,7 +82,10 @@ export function arrangeNodes(
   });
   const bands = listBands({ room, walls }).map((box, side) => ({ box, lanes: sides[side]! }));
   const seats = new Map(seatInBands(bands, { room, clients, commanded: [] }));
-  return complete(names.map((_, lane) => seats.get(lane)!), walls);
+  return complete(
+    names.map((_, lane) => seats.get(lane)!),
+    walls,
+  );
 }
 
 /** Applies the user's positions. A node stays fully visible, and on its side of the walls. */

@@ -73,7 +73,11 @@ function countPairs(trace: Trace, { messages: spans }: Spans): LanePair[] {
     .map(([key, sent]) => ({ lanes: [Math.floor(key / count), key % count], messages: sent }));
 }
 
-function findLongestTimers(trace: Trace, timers: Spans['timers'], known?: ReadonlyMap<string, number>): Map<string, number> {
+function findLongestTimers(
+  trace: Trace,
+  timers: Spans['timers'],
+  known?: ReadonlyMap<string, number>,
+): Map<string, number> {
   const longest = new Map(known);
   for (const { set, name } of timers) {
     const length = getTimerLength(trace, set);

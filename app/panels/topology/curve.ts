@@ -32,7 +32,11 @@ export function curveBetween(a: Body, b: Body, bend: number): LinkCurve {
   const over = shift(middle, right, KEEP_RIGHT - bend * whole);
   const toRim = (body: Body): Point => {
     const rim = body.radius + body.stretch * Math.abs(ahead.x) + RIM;
-    return moveTowards(body, over, Math.min(rim, (whole + 2 * body.radius - a.radius - b.radius) / 2));
+    return moveTowards(
+      body,
+      over,
+      Math.min(rim, (whole + 2 * body.radius - a.radius - b.radius) / 2),
+    );
   };
   const [leave, arrive] = [toRim(a), toRim(b)];
   const side = bend === 0 ? KEEP_RIGHT : 0;

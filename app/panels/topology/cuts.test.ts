@@ -1,12 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import {
-  crosses,
-  computeCuts,
-  type Cut,
-  type CutContext,
-} from './cuts.ts';
+import { crosses, computeCuts, type Cut, type CutContext } from './cuts.ts';
 import { layOutNodes } from './layout.ts';
 import type { LanePair } from './communication.ts';
 

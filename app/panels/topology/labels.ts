@@ -56,7 +56,10 @@ export function followLabels(
   if (stage.layout.isSliding || messages.length > MAX_LABELLED) return new Map();
   // Events are numbered anew in each window of a live run.
   const marks = new Map(
-    messages.map((mark) => [`${stage.trace.at(mark.event)} ${mark.lane} ${mark.peer} ${getSubject(mark)}`, mark]),
+    messages.map((mark) => [
+      `${stage.trace.at(mark.event)} ${mark.lane} ${mark.peer} ${getSubject(mark)}`,
+      mark,
+    ]),
   );
   const labels = new Map([...before].filter(([key]) => marks.has(key)));
   if (labels.size === marks.size) return labels;
@@ -110,11 +113,7 @@ function placeMessage(room: LabelPlacer, mark: MessageMark, at: Point): TrafficL
 /** Offset that clears a message's arrowhead. */
 const ASIDE = 17;
 
-function place(
-  room: LabelPlacer,
-  at: Point,
-  words: readonly string[],
-): Label | null {
+function place(room: LabelPlacer, at: Point, words: readonly string[]): Label | null {
   const { x, y } = at;
   const spots: readonly LabelAnchor[] = [
     { x: x + ASIDE, y, align: 'left' },
@@ -128,5 +127,7 @@ function place(
     { x: x + 8, y: y + 20, align: 'right' },
     { x: x - 8, y: y + 20, align: 'left' },
   ];
-  return findFirst(words, (text) => findFirst(spots, (spot) => room.place(text, 'words', { ...spot, size: NOTE_SIZE })));
+  return findFirst(words, (text) =>
+    findFirst(spots, (spot) => room.place(text, 'words', { ...spot, size: NOTE_SIZE })),
+  );
 }

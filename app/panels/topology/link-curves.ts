@@ -42,7 +42,11 @@ function chooseBend(layout: Layout, from: Body, to: Body): number {
   const others = layout.at.filter((body) => body !== from && body !== to && body.radius > 0);
   const controls = listControls(layout);
   const [near, far] = [findBand(layout, from), findBand(layout, to)];
-  const area = { ...near, top: Math.min(near.top, far.top), bottom: Math.max(near.bottom, far.bottom) };
+  const area = {
+    ...near,
+    top: Math.min(near.top, far.top),
+    bottom: Math.max(near.bottom, far.bottom),
+  };
   const isTouching = (point: Point): boolean =>
     controls.some((box) => measureGap(box, point) < CLEARANCE) ||
     others.some(({ x, y, radius, stretch }) => {

@@ -46,14 +46,20 @@ export function paintTraffic(
   layout: Layout,
   options: PaintOptions,
 ): void {
-  for (const timer of traffic.timers) paintTimer(brush, timer, layout.at[timer.lane]!, options.palette);
+  for (const timer of traffic.timers)
+    paintTimer(brush, timer, layout.at[timer.lane]!, options.palette);
   for (const loss of traffic.losses) paintLoss(brush, loss, options.palette);
   const radius = getRadius(traffic.messages.length, layout);
   for (const message of traffic.messages) paintMessage(brush, message, radius, options);
   brush.globalAlpha = 1;
   for (const { label, of } of options.labels) {
     const { palette } = options;
-    const color = { request: palette.message, reply: palette.reply, held: palette.unknown, loss: palette.bad }[of];
+    const color = {
+      request: palette.message,
+      reply: palette.reply,
+      held: palette.unknown,
+      loss: palette.bad,
+    }[of];
     drawLabel(brush, label, { face: 'words', color, halo: palette.paper });
   }
 }

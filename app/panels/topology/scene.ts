@@ -113,7 +113,15 @@ export interface Stage {
 export function createStage(run: OpenRecording, layout: Layout, event: number): Stage {
   const { trace, spans } = run;
   const [moment, talk] = [getMoment(run, event), getCommunication(trace, spans)];
-  return { trace, spans, talk, layout, moment, event, looks: listLooks(trace, moment, talk.callers) };
+  return {
+    trace,
+    spans,
+    talk,
+    layout,
+    moment,
+    event,
+    looks: listLooks(trace, moment, talk.callers),
+  };
 }
 
 export function getMoment({ trace, momentAt }: OpenRecording, event: number): Moment {

@@ -16,7 +16,7 @@ import { listShownRows } from '../../panels/systems/stored-rows.ts';
 import Stores from '../../panels/systems/Stores.tsx';
 import { LiveHandlersContext } from '../../panels/topology/live-handlers.ts';
 import { LogTable } from '../../panels/topology/LogTable.tsx';
-import { BareTopology } from '../../panels/topology/BareTopology.tsx';
+import { LiveCluster } from '../../panels/live/cluster/LiveCluster.tsx';
 import { live } from '../../session/live/live.ts';
 import { extendWindow } from '../../session/live/open-view.ts';
 import { findStoredData } from '../../session/tabs.ts';
@@ -36,7 +36,7 @@ const TABLE_INTERVAL = 100;
 
 export function LiveTopology() {
   const run = useStore(live, (state) => state.run);
-  return run && <BareTopology run={run} />;
+  return run && <LiveCluster />;
 }
 
 /** Shows the logs, the keys or the ring, or else the fields that the lanes show. */

@@ -46,6 +46,7 @@ export const ring: LiveSystem = {
   seed: 1,
   size: { of: 'members', least: 2, usual: 3, most: MEMBERS.length - 1 },
   pace: ms(100),
+  featured: [{ node: 'X', command: 'batch' }],
   starts: ms(200),
   settles: ms(10_000),
   bugs: [

@@ -1,6 +1,6 @@
 /**
  * Exported image of the topology at the playhead, with the stored state beside it. It uses the
- * panel's layout, scene and painter. The panel's HTML parts have painters in this folder.
+ * panel's layout, scene and painter. The stored state has painters in this folder.
  */
 import { withOffset } from './offset.ts';
 import { followPresent, getWindow } from '../../../model/axis/window.ts';
@@ -18,7 +18,13 @@ import {
 } from '../../topology/arrangement.ts';
 import { placeLabels } from '../../topology/labels.ts';
 import { paintGround, paintTraffic } from '../../topology/paint.ts';
-import { computeGround, computeTraffic, createStage } from '../../topology/scene.ts';
+import { computeGround, computeTraffic, createStage, getMoment } from '../../topology/scene.ts';
+import type { Stage } from '../../topology/scene.ts';
+import type { StageSize } from '../../topology/layout.ts';
+import { listSides } from '../../../model/run/sides.ts';
+import { layOutCluster } from '../../live/cluster/layout.ts';
+import { planCluster, readPresent } from '../../live/cluster/plan.ts';
+import { createLiveStage } from '../../live/cluster/stage.ts';
 import type { ImageExtras } from './image-extras.ts';
 import {
   layOutLegend,
@@ -32,7 +38,6 @@ import {
 import type { ImageOptions, RunImage } from './image.ts';
 import { listLegendItems } from './topology-legend.ts';
 import { layOutLogs } from './topology-logs.ts';
-import { paintNodes } from './topology-nodes.ts';
 import { layOutRing } from './topology-ring.ts';
 import { layOutRows } from './topology-rows.ts';
 
@@ -87,7 +92,8 @@ function layOutTopology(run: OpenRecording, state: Player, width: number) {
   const isWide = width >= WIDTHS.slide;
   const sideWidth = isWide ? SIDE_WIDTH : width;
   const sides = [
-    layOutRing(run, event, sideWidth),
+    // A live ring is drawn as the cluster.
+    getWindow(run.trace) && readPresent(run).ring ? null : layOutRing(run, event, sideWidth),
     layOutLogs(run, event, sideWidth),
     ...layOutRows(run, event, sideWidth),
   ];
@@ -96,17 +102,15 @@ function layOutTopology(run: OpenRecording, state: Player, width: number) {
   const room = isBeside
     ? { width: width - SIDE_WIDTH, height: Math.max(MIN_HEIGHT, side.height) }
     : { width, height: MIN_HEIGHT };
-  const arrangement = getArrangement(arrangements.getState(), getArrangementKey(run));
-  const layout = arrangeNodes(run, arrangement, room);
-  const stage = createStage(run, layout, event);
+  const stage = buildStage(run, room, event);
+  const ground = computeGround(stage);
   const traffic = computeTraffic(stage, state.at);
-  const shown = { playing: false, marked: null, labels: placeLabels(traffic, layout) };
+  const shown = { playing: false, marked: null, labels: placeLabels(stage, ground, traffic) };
   const part: ImageExtras = {
     height: room.height,
     paint(brush, palette) {
-      paintGround(brush, computeGround(stage), palette);
-      paintTraffic(brush, traffic, layout, { ...shown, palette });
-      paintNodes(brush, stage, palette);
+      paintGround(brush, ground, palette);
+      paintTraffic(brush, traffic, stage.layout, { ...shown, palette });
       if (!isBeside) return;
       const pen = { color: palette.rule, width: 1 };
       strokePath(brush, line(room.width, 8, room.width, room.height - 8), pen);
@@ -118,4 +122,15 @@ function layOutTopology(run: OpenRecording, state: Player, width: number) {
     event,
     items: listLegendItems(stage, state.at),
   };
+}
+
+function buildStage(run: OpenRecording, room: StageSize, event: number): Stage {
+  const arrangement = getArrangement(arrangements.getState(), getArrangementKey(run));
+  if (getWindow(run.trace)) {
+    const present = readPresent(run);
+    const plan = planCluster(present, room.height, []);
+    return createLiveStage(present, layOutCluster(plan, room, arrangement.moved));
+  }
+  const sides = listSides(run.trace, getMoment(run, event));
+  return createStage(run, arrangeNodes(run, arrangement, room, sides), event);
 }

@@ -57,8 +57,13 @@ export function listPartitions(stage: Stage, links: readonly LinkMark[]): Partit
     .filter(({ state }) => state === 'closed')
     .map(({ lanes: [a, b], curve }) => {
       const [ahead, back] = [isCut(trace, moment, a, b), isCut(trace, moment, b, a)];
-      const [near, far] = [pointOn(curve, ahead ? 0.45 : 0.55), pointOn(curve, ahead ? 0.55 : 0.45)];
-      const own = moment.partitions.find((one) => isCut(trace, { partitions: [one] }, ahead ? a : b, ahead ? b : a));
+      const [near, far] = [
+        pointOn(curve, ahead ? 0.45 : 0.55),
+        pointOn(curve, ahead ? 0.55 : 0.45),
+      ];
+      const own = moment.partitions.find((one) =>
+        isCut(trace, { partitions: [one] }, ahead ? a : b, ahead ? b : a),
+      );
       return { ...cutAcross(near, far, ahead !== back), event: own?.started ?? event };
     });
   return [...walls, ...cuts];
@@ -99,13 +104,19 @@ function listStandingPairs(stage: Stage): readonly Pair[] {
 function listPairsInUse({ trace, spans, moment, layout, looks }: Stage): Pair[] {
   const pace = getWindow(trace)?.pace;
   const recent = pace
-    ? spans.messages.filter(({ until }) => until >= 0 && trace.ends - trace.at(until) < LINGERS * pace)
+    ? spans.messages.filter(
+        ({ until }) => until >= 0 && trace.ends - trace.at(until) < LINGERS * pace,
+      )
     : [];
-  const toPair = ({ sent }: { readonly sent: number }): Pair => [trace.lane(sent), trace.peerLane(sent)];
+  const toPair = ({ sent }: { readonly sent: number }): Pair => [
+    trace.lane(sent),
+    trace.peerLane(sent),
+  ];
   // A job ring keeps only its spokes, because the other links cross it.
   const isKept = (pair: Pair): boolean =>
     !layout.dial ||
-    (pair.some((lane) => looks[lane]?.isFilled) && pair.some((lane) => looks[lane]?.color !== null));
+    (pair.some((lane) => looks[lane]?.isFilled) &&
+      pair.some((lane) => looks[lane]?.color !== null));
   return [...moment.inFlight.map(toPair), ...recent.map(toPair).filter(isKept)].filter(
     ([a, b]) => a >= 0 && b >= 0 && a !== b,
   );

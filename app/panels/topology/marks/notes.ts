@@ -9,7 +9,15 @@ import { formatTimerName } from '../../../model/text/format-data.ts';
 import { onCircle } from '../../systems/shared/circle.ts';
 import { pointOn, type LinkCurve } from '../curve.ts';
 import type { Stage, TimerMark } from '../scene.ts';
-import { findWall, getBodyBox, HALO, limit, listBands, listControls, WALL } from '../seats/seats.ts';
+import {
+  findWall,
+  getBodyBox,
+  HALO,
+  limit,
+  listBands,
+  listControls,
+  WALL,
+} from '../seats/seats.ts';
 import type { Body, Direction, Layout } from '../seats/seats.ts';
 import type { Ink, NodeLook, Note } from './looks.ts';
 import { fitName } from './fit-name.ts';
@@ -80,7 +88,9 @@ function place(placer: LabelPlacer, content: Content, listCentres: ListCentres):
   const widths = texts.map((text) => textWidth(text, 'value', NOTE_SIZE));
   const width = Math.max(...widths, (votes?.voters ?? 0) * VOTE_PITCH) + 6;
   const height = (texts.length + Number(votes !== null)) * NOTE_LINE;
-  const centre = listCentres(width, height).find((one) => placer.isFree(boxAround(one, width, height)));
+  const centre = listCentres(width, height).find((one) =>
+    placer.isFree(boxAround(one, width, height)),
+  );
   if (!centre) return null;
   const box = boxAround(centre, width, height);
   placer.block(box);
@@ -115,7 +125,10 @@ function placeNodeNote(placer: LabelPlacer, layout: Layout, body: Body, look: No
   const directions = new Set<Direction>([body.facing, 'right', 'left', 'below', 'above']);
   const box = getBodyBox(body, hasTimers ? HALO + 1 : 4);
   const choices = listLines(note, fitName(name, body).text === name ? [] : [name]);
-  const contents = [...(votes ? [...choices, []] : []).map((texts) => ({ texts, votes })), ...choices.map((texts) => ({ texts, votes: null }))];
+  const contents = [
+    ...(votes ? [...choices, []] : []).map((texts) => ({ texts, votes })),
+    ...choices.map((texts) => ({ texts, votes: null })),
+  ];
   return findFirst(contents, (content) =>
     place(placer, { ...content, ink: note.ink }, (width, height) =>
       [...directions]
@@ -131,7 +144,9 @@ const MAX_NOTE_WIDTH = 190;
 function listLines({ texts, detail = '' }: Note, title: readonly string[]): string[][] {
   const choices = [...texts.map((text) => [text, detail]), ...texts.map((text) => [text]), []];
   return choices
-    .filter((lines) => lines.every((text) => text !== '' && textWidth(text, 'words') < MAX_NOTE_WIDTH))
+    .filter((lines) =>
+      lines.every((text) => text !== '' && textWidth(text, 'words') < MAX_NOTE_WIDTH),
+    )
     .map((lines) => [...title, ...lines])
     .filter(({ length }) => length > 0);
 }
@@ -167,7 +182,10 @@ function placeVote(placer: LabelPlacer, curve: LinkCurve): NoteMark | null {
 function placeTimerName(placer: LabelPlacer, { layout, trace }: Stage, timer: TimerMark) {
   const box = getBodyBox(layout.at[timer.lane]!, HALO - 1);
   const name = formatTimerName(timer.name, trace.data.guide?.words);
-  const choices = [['right', `– ${name}`], ['left', `${name} –`]] as const;
+  const choices = [
+    ['right', `– ${name}`],
+    ['left', `${name} –`],
+  ] as const;
   return findFirst(choices, ([direction, text]) =>
     place(placer, { texts: [text], ink: 'soft', votes: null }, (width, height) =>
       listBeside(box, direction, { width, height }, layout),

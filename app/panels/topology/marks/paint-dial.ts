@@ -18,7 +18,12 @@ export interface HourMark {
 
 type Band = NonNullable<Layout['dial']>;
 
-export function paintDial(brush: Brush, hours: readonly HourMark[], band: Band, palette: Palette): void {
+export function paintDial(
+  brush: Brush,
+  hours: readonly HourMark[],
+  band: Band,
+  palette: Palette,
+): void {
   const { centre, radius, width } = band;
   const step = (2 * Math.PI) / hours.length;
   brush.setLineDash([]);
@@ -38,7 +43,12 @@ export function paintDial(brush: Brush, hours: readonly HourMark[], band: Band, 
   });
 }
 
-function paintJob(brush: Brush, { job, hasMore }: HourMark, { centre, width }: Band, palette: Palette): void {
+function paintJob(
+  brush: Brush,
+  { job, hasMore }: HourMark,
+  { centre, width }: Band,
+  palette: Palette,
+): void {
   if (!job) return;
   const { raised, soft, accent, bad, ink, paper } = palette;
   const fill = { waits: raised, runs: accent, done: soft, twice: bad }[job.state];
@@ -49,6 +59,12 @@ function paintJob(brush: Brush, { job, hasMore }: HourMark, { centre, width }: B
     fillBox(brush, box, shift === 0 ? fill : raised, side / 2);
     strokeBox(brush, box, { color: soft, width: 1.2 }, side / 2);
   }
-  const label = { x: centre.x, y: centre.y + 1, text, align: 'center', size: side < 26 ? 14 : 15 } as const;
+  const label = {
+    x: centre.x,
+    y: centre.y + 1,
+    text,
+    align: 'center',
+    size: side < 26 ? 14 : 15,
+  } as const;
   drawLabel(brush, label, { face: 'value', color: job.state === 'waits' ? ink : paper });
 }

@@ -1,5 +1,11 @@
 /** Painter of the nodes, their timers and their notes. No role or condition relies on colour. */
-import { drawLabel, fillBox, strokeBox, type Brush, type Pen } from '../../../model/canvas/brush.ts';
+import {
+  drawLabel,
+  fillBox,
+  strokeBox,
+  type Brush,
+  type Pen,
+} from '../../../model/canvas/brush.ts';
 import { boxAround } from '../../../model/canvas/geometry.ts';
 import { termColors, type Palette } from '../../../model/canvas/palette.ts';
 import type { NodeMark, TimerMark } from '../scene.ts';
@@ -20,7 +26,12 @@ export function paintNode(brush: Brush, node: NodeMark, body: Body, palette: Pal
   const name = { ...fitName(node.name, body), x: body.x, y: body.y + 1, align: 'center' } as const;
   drawLabel(brush, name, { face: 'value', color: text });
   if (node.waiting === 0) return;
-  const inbox = { x: box.right - 4, y: box.top + 6, text: `${node.waiting}`, align: 'center' } as const;
+  const inbox = {
+    x: box.right - 4,
+    y: box.top + 6,
+    text: `${node.waiting}`,
+    align: 'center',
+  } as const;
   fillBox(brush, boxAround(inbox, 10 + 9 * inbox.text.length, 18), palette.message, 5);
   drawLabel(brush, inbox, { face: 'value', color: palette.paper });
 }

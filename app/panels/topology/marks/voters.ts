@@ -54,14 +54,16 @@ interface VotingServer {
 }
 
 function findQuorums(nodes: readonly NodeMoment[]): VotingServer['quorums'] | undefined {
-  return nodes.flatMap(readServer).sort((a, b) => b.term - a.term || b.entries - a.entries)[0]?.quorums;
+  return nodes.flatMap(readServer).sort((a, b) => b.term - a.term || b.entries - a.entries)[0]
+    ?.quorums;
 }
 
 function readServer({ state }: NodeMoment): VotingServer[] {
   const context = state?.parts.find((part) => 'votesGranted' in part.context)?.context;
   if (!context) return [];
   const { currentTerm, votesGranted, log, configuration } = read(SERVER, context);
-  const voters = 'configuration' in context ? configuration.voters : read(['string'], context['servers']);
+  const voters =
+    'configuration' in context ? configuration.voters : read(['string'], context['servers']);
   const quorums = [voters, configuration.outgoing].filter(({ length }) => length > 0);
   if (quorums.length === 0) return [];
   return [{ term: currentTerm, entries: log.length, granted: votesGranted, quorums }];

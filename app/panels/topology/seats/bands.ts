@@ -142,7 +142,8 @@ function seatClients({ lanes, box }: Band, { room, commanded }: SeatingRules): S
 function seatClient(top: number, height: number, right: number): Required<Seat> {
   const [left, bottom] = [8, top + height - 2];
   const commands = { left, right, top: bottom - BUTTON_HEIGHT, bottom };
-  if (height === TALL) return { x: (left + right) / 2, y: top + 28, radius: 27, facing: 'below', commands };
+  if (height === TALL)
+    return { x: (left + right) / 2, y: top + 28, radius: 27, facing: 'below', commands };
   if (height === LOW) return { x: left + 21, y: top + 22, radius: 21, facing: 'right', commands };
   const radius = height / 2 - 2;
   const beside = { ...commands, left: left + 2 * radius + 6, top: top + 2 };

@@ -55,7 +55,10 @@ const MAX_HALF_WIDTH = 58;
 export function buildLayout(seating: Seating, names: readonly string[]): Layout {
   const controls = listControls(seating);
   const at = seating.at.map((seat, lane): Body => {
-    const wanted = Math.min(MAX_HALF_WIDTH, textWidth(names[lane] ?? '', 'value', FONT_SIZE) / 2 + 6);
+    const wanted = Math.min(
+      MAX_HALF_WIDTH,
+      textWidth(names[lane] ?? '', 'value', FONT_SIZE) / 2 + 6,
+    );
     if (seat.radius === 0 || wanted <= seat.radius) return { ...seat, stretch: 0 };
     const half = Math.min(wanted, measureHalfWidth(seat, seating, controls));
     return { ...seat, stretch: Math.max(0, half - seat.radius) };

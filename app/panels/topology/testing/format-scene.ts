@@ -9,12 +9,14 @@ export function formatScene(world: Stage, at: number): string {
   const ground = computeGround(world);
   const { messages, losses, timers } = computeTraffic(world, at);
   const lines = [
-    `${layout.shape}, ${layout.size.name} nodes`,
+    layout.shape,
     ...trace.nodes.map(
       (node, lane) =>
         `  ${formatPoint(layout.at[lane])} ` +
         describeNode(node.name, getNodeCaption(moment, lane), []),
     ),
+    'notes',
+    ...ground.notes.flatMap((note) => note.lines.map((one) => `  ${formatPoint(one)} ${one.text}`)),
     'links',
     ...ground.links.map(({ lanes: [a, b], state }) => `  ${name(a)} - ${name(b)} ${state}`),
     ...ground.partitions.map(({ from, to, blocks }) => {

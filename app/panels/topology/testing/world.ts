@@ -2,16 +2,28 @@
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import type { OpenRun } from '../../../model/run/open-run.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
-import { layOutNodes, chooseShape, type StageSize } from '../layout.ts';
-import type { Stage } from '../scene.ts';
+import { listSides } from '../../../model/run/sides.ts';
+import { arrangeNodes } from '../arrangement.ts';
 import { getCommunication } from '../communication.ts';
+import type { StageSize } from '../layout.ts';
+import { listLooks } from '../marks/looks.ts';
+import type { Stage } from '../scene.ts';
 
 const ROOM: StageSize = { width: 600, height: 480 };
 
-export function worldAt({ trace, spans, momentAt }: OpenRun, event: number): Stage {
-  const talk = getCommunication(trace, spans);
-  const layout = layOutNodes(trace.nodes, talk, chooseShape(trace.nodes, talk), ROOM);
-  return { trace, spans, talk, layout, moment: momentAt(event), event };
+export function worldAt(run: Pick<OpenRun, 'trace' | 'spans' | 'momentAt'>, event: number): Stage {
+  const { trace, spans } = run;
+  const [talk, moment] = [getCommunication(trace, spans), run.momentAt(event)];
+  const layout = arrangeNodes(run, { shape: null, moved: {} }, ROOM, listSides(trace, moment));
+  return {
+    trace,
+    spans,
+    talk,
+    layout,
+    moment,
+    event,
+    looks: listLooks(trace, moment, talk.callers),
+  };
 }
 
 const runs = new Map<string, OpenRun>();

@@ -125,6 +125,7 @@ function createSetupSchema(code: string | undefined): z.ZodMiniType<Live.LiveSet
     bugs: emptyList,
     suggestions: emptyList,
     wiring: z.optional(emptyList),
+    featured: z.optional(emptyList),
     lesson: createLessonSchema(code),
     links,
     protocols: emptyList,

@@ -1,0 +1,49 @@
+/** The cluster's buttons, as plain data: at most four for commands, and one for the cluster. */
+import type { LiveSetup, LiveStatus } from '../../../../sim-core/run/live/view.ts';
+import type { Command } from '../../../../sim-core/spec/spec.ts';
+import { listOwnCommands, toCommandItem, type Item } from '../menus.ts';
+
+export interface ClientButtons {
+  readonly name: string;
+  readonly lane: number;
+  /** All of its commands, the featured one first. */
+  readonly items: readonly Item[];
+  /** The number of controls that the client may have. */
+  readonly share: number;
+}
+
+/** A node's own menu has all of its commands. */
+const MAX_BUTTONS = 4;
+
+export function listClientButtons(
+  status: LiveStatus,
+  { featured = [] }: Pick<LiveSetup, 'featured'>,
+  earlier: readonly Command[],
+): ClientButtons[] {
+  const clients = status.nodes.flatMap(({ name }, lane) => {
+    const all = listOwnCommands(name, status).map((command) => toCommandItem(command, earlier));
+    const { command, label } = featured.find(({ node }) => node === name) ?? {};
+    const first = all.find((item) => item.command === command) ?? all[0];
+    if (!first) return [];
+    const items = [
+      { ...first, label: label ?? first.label },
+      ...all.filter((item) => item !== first),
+    ];
+    return { name, lane, items };
+  });
+  const share = 2 * clients.length <= MAX_BUTTONS ? 2 : 1;
+  return clients.slice(0, MAX_BUTTONS).map((client) => ({ ...client, share }));
+}
+
+/** Heal comes before adding a spare. */
+export function chooseClusterItem({ isPartitioned, spares, offers }: LiveStatus): Item | null {
+  if (isPartitioned)
+    return { label: 'Heal', title: 'Ends every partition', action: { type: 'heal' } };
+  const offer = offers.find(({ on }) => spares.includes(on));
+  if (!offer) return null;
+  return {
+    label: `+ Add ${offer.on}`,
+    title: offer.label,
+    action: { type: 'command', ...offer.command },
+  };
+}

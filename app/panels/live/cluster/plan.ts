@@ -1,0 +1,132 @@
+/**
+ * The plan of a live cluster: everything that decides where its nodes stand. A plan is small, plain
+ * data, so the layout is computed again only when the plan's content changes.
+ */
+import type { Moment } from '../../../../sim-core/trace/moment.ts';
+import { getWindow } from '../../../model/axis/window.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
+import { placeLiveRows } from '../../../model/run/row-places.ts';
+import { isCut, listSides, type Sides } from '../../../model/run/sides.ts';
+import { findStorageLanes, findStoredData } from '../../../session/tabs.ts';
+import { computeJobRing, type JobRing } from '../../systems/ring/job-ring.ts';
+
+export interface Present {
+  readonly run: OpenRecording;
+  readonly moment: Moment;
+  readonly ring: JobRing | null;
+}
+
+export interface ClusterPlan {
+  readonly names: readonly string[];
+  /** The lanes of each band, including the spares. A connected cluster has one band. */
+  readonly bands: Sides;
+  readonly walls: readonly number[];
+  /** The spares that are not drawn. */
+  readonly hidden: readonly number[];
+  readonly clients: readonly number[];
+  /** The lanes that have buttons. */
+  readonly commanded: readonly number[];
+  /** By lane, if the nodes stand at the heights of their rows. */
+  readonly rows: readonly RowPlan[] | null;
+  readonly dial: DialPlan | null;
+}
+
+export interface RowPlan {
+  readonly y: number;
+  /** From 0 for a client to 1 for the root of the servers. */
+  readonly depth: number;
+}
+
+export interface DialPlan {
+  /** The lanes that can be the Master, the acting one first. */
+  readonly masters: readonly number[];
+  readonly members: readonly { readonly lane: number; readonly angle: number }[];
+}
+
+export function readPresent(run: OpenRecording): Present {
+  const moment = run.momentAt(run.trace.length - 1);
+  const table = findStoredData(run.trace);
+  const ring = table?.shape === 'ring' ? computeJobRing(run.trace, moment, table) : null;
+  return { run, moment, ring: ring?.live ? ring : null };
+}
+
+export function planCluster(
+  present: Present,
+  height: number,
+  commanded: readonly number[],
+): ClusterPlan {
+  const { run, moment, ring } = present;
+  const { trace } = run;
+  const { spares = [], callers = [] } = getWindow(trace) ?? {};
+  const lanes = [...trace.nodes.keys()];
+  const sides = listSides(trace, moment);
+  const findSide = (lane: number): number =>
+    Math.max(
+      0,
+      sides.findIndex(([first = lane]) => !isCut(trace, moment, first, lane)),
+    );
+  const { rows, walls } = placeLiveRows(run, height);
+  const clients = lanes.filter((lane) => callers.includes(lane) || commanded.includes(lane));
+  return {
+    names: trace.nodes.map(({ name }) => name),
+    bands: Array.from({ length: walls.length + 1 }, (_, side) =>
+      lanes.filter((lane) => findSide(lane) === side),
+    ),
+    walls,
+    hidden: spares.filter((lane) => !isInvolved(present, lane)),
+    clients,
+    commanded,
+    rows: ring || rows.size < lanes.length ? null : planRows(run, rows, clients),
+    dial: ring && planDial(run, ring),
+  };
+}
+
+/** A spare stays for this many seconds at normal speed after its last message with a server. */
+const LINGERS = 7;
+
+/** True if a spare is catching up, is still leaving, or has a fault. */
+function isInvolved({ run: { trace, spans }, moment, ring }: Present, lane: number): boolean {
+  const { pace = 0, callers = [] } = getWindow(trace) ?? {};
+  if (moment.nodes[lane]?.down || moment.nodes[lane]?.paused) return true;
+  if (ring) return ring.members.some((one) => one.lane === lane && one.status !== 'out');
+  return spans.messages.some(({ sent, until }) => {
+    if (until >= 0 && trace.ends - trace.at(until) > LINGERS * pace) return false;
+    const ends = [trace.lane(sent), trace.peerLane(sent)];
+    return ends.includes(lane) && !ends.some((end) => callers.includes(end));
+  });
+}
+
+/** Returns null for three or more servers without declared links, which stand on an ellipse. */
+function planRows(
+  { trace }: OpenRecording,
+  rows: ReadonlyMap<number, number>,
+  clients: readonly number[],
+): RowPlan[] | null {
+  const wiring = getWindow(trace)?.wiring ?? [];
+  const lanes = [...trace.nodes.keys()];
+  const servers = lanes.filter((lane) => !clients.includes(lane));
+  if (wiring.length === 0 && servers.length > 2) return null;
+  const hops = new Map(servers.slice(0, 1).map((root) => [root, 0]));
+  for (const [lane, count] of hops) {
+    const neighbours = wiring.filter((pair) => pair.includes(lane)).flat();
+    for (const next of neighbours)
+      if (servers.includes(next) && !hops.has(next)) hops.set(next, count + 1);
+  }
+  const levels = Math.max(0, ...hops.values()) + 1;
+  const order = [...rows.keys()];
+  const getDepth = (lane: number): number => {
+    // Equal peers zigzag, so that their links do not coincide.
+    if (servers.length === 0) return order.indexOf(lane) % 2;
+    return clients.includes(lane) ? 0 : 1 - (hops.get(lane) ?? 0) / levels;
+  };
+  return lanes.map((lane) => ({ y: rows.get(lane)!, depth: getDepth(lane) }));
+}
+
+function planDial({ trace }: OpenRecording, { master, members, hours }: JobRing): DialPlan {
+  const table = findStoredData(trace);
+  const masters = table?.shape === 'ring' ? findStorageLanes(trace, table.master) : [];
+  return {
+    masters: [...new Set([...(master ? [master.lane] : []), ...masters])],
+    members: members.map(({ lane, hour }) => ({ lane, angle: (hour / hours) * 2 * Math.PI })),
+  };
+}

@@ -1,0 +1,48 @@
+/** The looks of a live job ring: a colour for each member, and what the Master waits for. */
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { getMemberColor } from '../../../model/run/member-colors.ts';
+import { getJobState, pickCurrentJobs } from '../../systems/ring/dial.ts';
+import type { JobRing, MemberView } from '../../systems/ring/job-ring.ts';
+import { formatSilence, formatStatus } from '../../systems/ring/ring-text.ts';
+import type { NodeLook, Note } from '../../topology/marks/looks.ts';
+import type { HourMark } from '../../topology/marks/paint-dial.ts';
+
+export function adaptToRing(look: NodeLook, lane: number, ring: JobRing, trace: Trace): NodeLook {
+  const plain = { ...look, color: null, hasTimers: false };
+  if (lane === ring.master?.lane) return { ...plain, isFilled: true, note: describeMaster(ring) };
+  const member = ring.members.find((one) => one.lane === lane);
+  // Without a Master, the standby's timer shows when it will take over.
+  if (!member) return { ...plain, hasTimers: !ring.master, note: { texts: [], ink: 'soft' } };
+  const color = getMemberColor(trace, lane);
+  const note: Note = { texts: describeMember(member, ring), ink: member.job > 0 ? color : 'soft' };
+  return { ...plain, color, note };
+}
+
+/** During a resize, the hours have the owners of the new list. */
+export function listHours(ring: JobRing, trace: Trace): HourMark[] {
+  const jobs = pickCurrentJobs(ring);
+  return (ring.lists.at(-1)?.owners ?? []).slice(1).map((owner, index) => {
+    const member = ring.members.find(({ name }) => name === owner);
+    const { job, behind = 0 } = jobs.find((one) => one.job.hour === index + 1) ?? {};
+    return {
+      color: member ? getMemberColor(trace, member.lane) : null,
+      job: job ? { number: job.number, state: getJobState(job) } : null,
+      hasMore: behind > 0,
+    };
+  });
+}
+
+function describeMaster({ master, live }: JobRing): Note {
+  if (!master?.next || master.phase === 0) return { texts: [], ink: 'ink' };
+  const awaited = live?.taking.filter((name) => !master.heard.includes(name)) ?? [];
+  const wait = awaited.length > 0 ? [`waits for ${awaited.join(', ')}`] : [];
+  return { texts: [...wait, `phase ${master.phase}`], ink: 'ink' };
+}
+
+function describeMember(member: MemberView, ring: JobRing): string[] {
+  const { name, job, status, state } = member;
+  const { members = [], next } = ring.master ?? {};
+  if (job === 0 && state !== 'suspended' && next && next.includes(name) !== members.includes(name))
+    return [next.includes(name) ? 'joins' : 'leaves'];
+  return [(status === 'out' && formatSilence(member, ring)) || formatStatus(member, ring)];
+}

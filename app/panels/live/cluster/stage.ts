@@ -1,0 +1,68 @@
+/** The stage of a live cluster. A client shows its last call, and a server its declared role. */
+import type { Operation } from '../../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { getOperationLabels } from '../../../model/text/labels.ts';
+import { getCommunication } from '../../topology/communication.ts';
+import { listLooks, type NodeLook, type Note } from '../../topology/marks/looks.ts';
+import { isResting } from '../../topology/node-text.ts';
+import type { Stage } from '../../topology/scene.ts';
+import type { Layout } from '../../topology/seats/seats.ts';
+import type { Present } from './plan.ts';
+import { adaptToRing, listHours } from './ring-looks.ts';
+
+export function createLiveStage({ run, moment, ring }: Present, layout: Layout): Stage {
+  const { trace, spans } = run;
+  const talk = getCommunication(trace, spans);
+  const looks = listLooks(trace, moment, talk.callers).map((look, lane) => {
+    const calls = spans.operations.filter((one) => one.lane === lane);
+    const call = calls.find(({ ended }) => ended < 0) ?? calls.sort((a, b) => b.ended - a.ended)[0];
+    const own = look.isClient
+      ? {
+          hasTimers: layout.shape === 'rows',
+          note: call ? describeCall(call, trace) : describeRest(look),
+        }
+      : ring
+        ? adaptToRing(look, lane, ring, trace)
+        : adaptServer(look, lane, trace);
+    const isHalted = ['down', 'paused'].includes(look.caption.condition);
+    // The state column shows what a node holds.
+    return { ...look, ...own, note: { ...(isHalted ? look : own).note, detail: '' } };
+  });
+  const hours = ring && layout.dial ? listHours(ring, trace) : [];
+  return { trace, spans, talk, layout, moment, event: moment.event, looks, hours };
+}
+
+function describeRest({ caption, note }: NodeLook): Note {
+  return isResting(caption.state) ? { texts: [], ink: 'soft' } : note;
+}
+
+function adaptServer(look: NodeLook, lane: number, { nodes, data }: Trace): NodeLook {
+  const roles = new Map(Object.entries(data.guide?.lanes ?? {}));
+  const role = roles.get(look.name) ?? roles.get(nodes[lane]?.group ?? '');
+  if (!role || look.caption.term !== null) return { ...look, note: describeRest(look) };
+  const isFilled = role === 'leader';
+  return { ...look, isFilled, note: { texts: [role], ink: isFilled ? 'ink' : 'soft' } };
+}
+
+const INKS = { ok: 'ok', fail: 'fail', info: 'unknown' } as const;
+const OUTCOMES = { ok: 'succeeded', fail: 'failed', info: 'no result' } as const;
+/** A longer result would reach far into the cluster. */
+const MAX_LENGTH = 20;
+
+function describeCall(call: Operation, { data }: Trace): Note {
+  const { name, args, ended, outcome } = call;
+  const labels = getOperationLabels(call, data.guide);
+  const shorten = (texts: readonly string[]): string[] =>
+    texts.filter(({ length }) => 0 < length && length <= MAX_LENGTH);
+  if (ended < 0) {
+    const waits = shorten(labels).map((label) => `${label} waits`);
+    return { texts: [...shorten(waits), 'waits'], ink: 'unknown' };
+  }
+  const isWrite = name === 'write' && outcome === 'ok' && typeof args['value'] === 'string';
+  const texts = isWrite
+    ? [`wrote ${args['value']}`]
+    : outcome === 'ok'
+      ? labels
+      : [`${name}: ${OUTCOMES[outcome]}`];
+  return { texts: [...shorten(texts), OUTCOMES[outcome]], ink: INKS[outcome] };
+}
