@@ -48,7 +48,7 @@ export interface SystemBug extends LiveBug {
 }
 
 export function toScenario(system: LiveSystem): Scenario {
-  const { pace, starts, settles, suggestions, read, refuse, family, guide } = system;
+  const { pace, starts, settles, suggestions, folds, read, refuse, family, guide } = system;
   const bugs = system.bugs.map(({ violates: _, ...bug }) => bug);
   const hooks = { ...(read && { read }), ...(refuse && { refuse }) };
   const live = {

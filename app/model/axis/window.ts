@@ -4,10 +4,13 @@
  */
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
+import type { LiveSetup, LiveView } from '../../../sim-core/run/live/view.ts';
 import type { TimedRun } from './axis.ts';
 import type { TimeView } from './view.ts';
 
 export interface RunWindow {
+  readonly view: LiveView;
+  readonly folds: LiveSetup['folds'];
   /** Simulated time per real second, at normal speed. */
   readonly pace: Micros;
   readonly picture: DiagramOptions | undefined;

@@ -2,10 +2,12 @@
  * The heights of the live screen's rows and partition walls. The cluster, the timeline and the
  * state all read them here, so that a wall is one straight line through the three.
  */
-import { sum } from 'd3-array';
+import { pairs, sum } from 'd3-array';
+import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
+import { memoize } from '../../ui/page/memoize.ts';
 import { getWindow } from '../axis/window.ts';
 import type { OpenRecording } from './open-run.ts';
-import { listSides, type Sides } from './sides.ts';
+import { isCut, listSides, type Sides } from './sides.ts';
 
 export interface RowPlaces {
   /** The centre of each lane's row, from the top. A spare or folded lane has none. */
@@ -21,7 +23,14 @@ const SIDE_MARGIN = 0.6;
 
 /** Places the rows of a live run's present in a cell of this height. */
 export function placeLiveRows(run: OpenRecording, height: number): RowPlaces {
-  return placeRows(orderRows(run), height);
+  return placeRows(listLiveRows(run), height);
+}
+
+const orders = new WeakMap<Trace, Sides>();
+
+/** Returns the lanes that have a row, by side and from the top. */
+export function listLiveRows(run: OpenRecording): Sides {
+  return memoize(orders, run.trace, () => orderRows(run));
 }
 
 /** @param sides the lanes of each side, from the top; a connected cluster has one side */
@@ -30,28 +39,37 @@ export function placeRows(sides: Sides, height: number): RowPlaces {
   const measure = (lanes: readonly number[]): number => Math.max(1, lanes.length) + margin;
   const pitch = (height - TOP - BOTTOM) / sum(sides, measure);
   const rows = new Map<number, number>();
-  const walls: number[] = [];
   let top = TOP;
   for (const lanes of sides) {
     const room = measure(lanes) * pitch;
     for (const [index, lane] of lanes.entries())
       rows.set(lane, Math.round(top + ((index + 0.5) * room) / lanes.length));
     top += room;
-    walls.push(Math.round(top));
   }
-  return { rows, walls: walls.slice(0, -1) };
+  // The timeline's painter puts a partition halfway between two rows.
+  const locate = (lane = -1): number => rows.get(lane) ?? height / 2;
+  const walls = pairs(sides, (above, below) => (locate(above.at(-1)) + locate(below[0])) / 2);
+  return { rows, walls };
 }
 
 /** Rows follow the wiring. Clients that can call any server are outermost, away from a wall. */
 function orderRows({ trace, momentAt }: OpenRecording): Sides {
+  const moment = momentAt(trace.length - 1);
   const { spares = [], callers = [], wiring = [] } = getWindow(trace) ?? {};
   const lanes = (trace.data.laneOrder ?? [...trace.nodes.keys()]).filter(
     (lane) => !spares.includes(lane),
   );
-  const found = listSides(trace, momentAt(trace.length - 1));
+  const found = listSides(trace, moment);
   const sides = found.length > 0 ? found : [lanes];
+  const minor = listMinorLanes(trace);
   return sides.map((side, index) => {
-    const own = lanes.filter((lane) => side.includes(lane));
+    const all = lanes.filter((lane) => side.includes(lane));
+    const major = all.filter((lane) => !minor.includes(lane));
+    // A node that is cut off matters.
+    const own = all.filter((lane) => {
+      const isApart = index > 0 || all.some((other) => isCut(trace, moment, lane, other));
+      return major.length === 0 || major.includes(lane) || isApart;
+    });
     if (wiring.length > 0) return own;
     const clients = own.filter((lane) => callers.includes(lane));
     const servers = own.filter((lane) => !callers.includes(lane));
@@ -59,4 +77,21 @@ function orderRows({ trace, momentAt }: OpenRecording): Sides {
     const above = sides.length > 1 && servers.length > 1 ? Infinity : Math.ceil(clients.length / 2);
     return [...clients.slice(0, above), ...servers, ...clients.slice(above)];
   });
+}
+
+/** Lists the lanes that the system folds, unless they fail or lead in the episode. */
+function listMinorLanes(present: Trace): number[] {
+  const window = getWindow(present);
+  const names = window?.folds?.nodes;
+  if (!names) return [];
+  const trace = openTrace(window.view.episode.trace);
+  const lanes = new Set(names.map((one) => trace.nodes.findIndex(({ name }) => name === one)));
+  for (let event = 0; event < trace.length; event++) {
+    const kind = trace.kind(event);
+    const isEdit = (kind === 'lose' || kind === 'delay') && trace.why(event) === 'you';
+    if (isEdit) lanes.delete(trace.peerLane(event));
+    if (isEdit || kind === 'crash' || kind === 'pause' || trace.type(event) === 'leads')
+      lanes.delete(trace.lane(event));
+  }
+  return [...lanes];
 }

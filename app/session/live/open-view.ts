@@ -35,6 +35,8 @@ export function openView(
     nodes.flatMap(({ name }, lane) => (names.includes(name) ? lane : []));
   const clients = nodes.flatMap(({ group }, lane) => (group === 'clients' ? lane : []));
   attachWindow(trace, {
+    view,
+    folds: setup.folds,
     pace,
     picture: lesson.picture,
     spares: findLanes(status.spares),
@@ -98,7 +100,7 @@ function listPlannedArrivals(view: LiveView, before: ShownView | null): Map<numb
 }
 
 /** @param event an index in the whole run */
-function findInWindow({ indexes }: LiveView, event: number): number | null {
+export function findInWindow({ indexes }: Pick<LiveView, 'indexes'>, event: number): number | null {
   const position = countUpTo(indexes, event) - 1;
   return indexes[position] === event ? position : null;
 }

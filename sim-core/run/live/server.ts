@@ -10,7 +10,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
 import { describeNotApplied, toNotApplied } from '../../lesson/describe-fault.ts';
 import { omitFaultModel } from '../../lesson/fault-model.ts';
-import { DEFAULT_SETTINGS, type LiveSettings } from '../../lesson/live.ts';
+import { DEFAULT_SETTINGS, isLiveId, type LiveSettings } from '../../lesson/live.ts';
 import { isObservation } from '../../lesson/observation.ts';
 import type { Cluster, Scenario } from '../../lesson/scenario.ts';
 import { writeLink } from '../../spec/link.ts';
@@ -29,6 +29,7 @@ import { readNetwork, resolveAction, type LiveAction } from './actions.ts';
 import type { Narration } from './captions/caption.ts';
 import type { NarratedOptions } from './captions/narrator.ts';
 import { parseLine } from './console.ts';
+import { Episodes } from './episode.ts';
 import { LiveRun } from './live-run.ts';
 import { readLastMoment, readStatus } from './status.ts';
 import type { LiveRequest, LiveSetup, LiveView } from './view.ts';
@@ -77,6 +78,7 @@ const LOOKAHEAD = 5000;
 class Session {
   private readonly run: LiveRun;
   private readonly windows = new Windows();
+  private readonly episodes: Episodes;
   private readonly laneOrder: readonly number[];
   private key: string;
   /** The requested spec with all actions so far. Its end is not kept up to date. */
@@ -90,6 +92,8 @@ class Session {
   ) {
     this.laneOrder = findLaneOrder(prepared);
     this.run = new LiveRun(prepared);
+    const hasFacts = isLiveId(requested.scenario);
+    this.episodes = new Episodes(this.windows, getLiveSettings(prepared.cluster).pace, hasFacts);
     this.spec = requested;
     this.key = identify(requested);
   }
@@ -131,6 +135,7 @@ class Session {
       at: now,
       nextAt: whole.at[next] ?? run.findNextTime(),
       ...window,
+      episode: this.episodes.cut(whole, listActionTimes(this.spec), now),
       status,
       narration: result && now === run.now ? this.tellEnd(result) : run.captions.log.read(now),
       verdicts,
@@ -226,6 +231,10 @@ class Session {
     [this.spec, this.key] = [spec, identify(spec)];
     return run.act(one) ? ok(one) : err(describeNotApplied(one));
   }
+}
+
+function listActionTimes({ interventions }: RunSpec): Micros[] {
+  return interventions.flatMap((one) => ('at' in one ? one.at : [])).sort((a, b) => a - b);
 }
 
 function identify({ scenario, variant, seed, parameters, interventions }: RunSpec): string {

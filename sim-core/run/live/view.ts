@@ -43,6 +43,7 @@ export interface LiveView {
   readonly indexes: Uint32Array;
   /** The time of the last message, command or fault up to `at`. */
   readonly activeAt: Micros;
+  readonly episode: LiveEpisode;
   readonly status: LiveStatus;
   readonly narration: Narration;
   /** These three describe the whole run, up to `ends`. Witnesses are indexes in the whole run. */
@@ -54,6 +55,19 @@ export interface LiveView {
   readonly setup?: LiveSetup;
   /** Comes with the setup. Describes each action so far that had no effect. */
   readonly notApplied?: readonly NotApplied[];
+}
+
+/** A second window, on the latest action and its effects (`episode.ts`). */
+export interface LiveEpisode extends Pick<LiveView, 'trace' | 'indexes'> {
+  /** The window has every event from this time on. */
+  readonly starts: Micros;
+  readonly from: Micros;
+  /** The episode ends then, unless something changes. The window ends then at the latest. */
+  readonly until: Micros;
+  /** The window's later events only repeat messages. */
+  readonly revisedAt: Micros;
+  /** The times of the episode's actions. */
+  readonly actions: readonly Micros[];
 }
 
 interface LiveVerdict extends Verdict {

@@ -59,21 +59,33 @@ export class Windows {
    * @param whole the trace so far; its tables of texts and values become the window's
    */
   cut(whole: TraceData, from: Micros, until: Micros): TraceWindow {
-    const findFirst = (at: Micros) => bisect(whole.length, (e) => getUint(whole.at, e) < at);
-    const end = findFirst(until + 1);
+    const end = countBefore(whole, until + 1);
     const earliest = end > MAX_EVENTS ? getUint(whole.at, end - MAX_EVENTS) : 0;
     const activeAt = findLastActivity(whole, end) ?? until;
-    const start = findFirst(Math.max(from - (until - activeAt), earliest));
+    const start = countBefore(whole, Math.max(from - (until - activeAt), earliest));
+    return { ...this.build(whole, start, until, SLACK), activeAt };
+  }
+
+  /** Every window that starts at one time gives an event the same index. */
+  cutExactly(whole: TraceData, from: Micros, until: Micros): Excerpt {
+    return this.build(whole, countBefore(whole, from), until, 0);
+  }
+
+  private build(whole: TraceData, start: number, until: Micros, slack: number): Excerpt {
     const index = bisect(this.anchors.length, (n) => getItem(this.anchors, n).from <= start) - 1;
     let anchor = getItem(this.anchors, index);
-    if (start - anchor.from > SLACK) {
+    if (start - anchor.from > slack) {
       anchor = createAnchor(buildWindow(whole, anchor, start), start);
       this.anchors.splice(index + 1, 0, anchor);
     }
-    const { trace, indexes } = buildWindow(whole, anchor, end);
+    const { trace, indexes } = buildWindow(whole, anchor, countBefore(whole, until + 1));
     // The caller's time is whole.
-    return { trace: { ...trace, ends: until as Instant }, indexes, activeAt };
+    return { trace: { ...trace, ends: until as Instant }, indexes };
   }
+}
+
+export function countBefore({ length, at }: TraceData, time: Micros): number {
+  return bisect(length, (event) => getUint(at, event) < time);
 }
 
 const ACTIVITY = new Set<EventKind | undefined>([

@@ -73,7 +73,7 @@ export function readLiveView(value: unknown, request: Live.LiveRequest): Live.Li
     createVerdictSchema(whole) satisfies z.ZodMiniType<Verdict>,
     z.object({ at: z.nullable(time), isObservation: z.exactOptional(z.literal(true)) }),
   );
-  const schema = objectOf<Omit<Live.LiveView, 'trace'>>({
+  const schema = objectOf<Omit<Live.LiveView, 'trace' | 'episode'>>({
     ends: time,
     added,
     at: time,
@@ -89,11 +89,29 @@ export function readLiveView(value: unknown, request: Live.LiveRequest): Live.Li
     notApplied: z.optional(notAppliedSchema),
     setup: request.needsSetup ? createSetupSchema(request.spec.code) : z.optional(z.never()),
   });
-  const view = { ...parse(schema, value), trace };
+  const view = { ...parse(schema, value), trace, episode: readEpisode(value) };
+  check(view.episode.trace.nodes.length === trace.nodes.length, 'the same nodes in both windows');
   check(view.indexes.length === trace.length, 'an index for each event');
   check(view.at <= view.ends && (view.nextAt ?? Infinity) > view.at, 'times in order');
   check(view.added.length === 0 || request.actions !== undefined, 'only the requested actions');
   return view;
+}
+
+function readEpisode(view: unknown): Live.LiveEpisode {
+  const schema = z.object({
+    trace: z.unknown(),
+    indexes: z.instanceof(Uint32Array),
+    starts: time,
+    from: time,
+    until: whole,
+    revisedAt: time,
+    actions: listOf(time),
+  });
+  const { episode } = parse(z.object({ episode: schema }), view);
+  const trace = readTrace(episode.trace);
+  check(episode.indexes.length === trace.length, 'an index for each event');
+  check(episode.starts <= episode.from && episode.from <= episode.until, 'times in order');
+  return { ...episode, trace };
 }
 
 /** A protocol has no aliases, offers or spares. */
@@ -124,6 +142,7 @@ function createSetupSchema(code: string | undefined): z.ZodMiniType<Live.LiveSet
     settles: whole,
     bugs: emptyList,
     suggestions: emptyList,
+    folds: z.optional(z.never()),
     wiring: z.optional(emptyList),
     featured: z.optional(emptyList),
     lesson: createLessonSchema(code),

@@ -1,0 +1,161 @@
+/**
+ * Episodes: the part of a live run that its timeline shows. An episode is an action, or a burst of
+ * actions, with its effects. Heartbeats do not prolong it, so it stays while the cluster idles.
+ *
+ * Each event is read once. An episode depends only on earlier events, so a rewind finds the same.
+ */
+import { getItem, getUint } from '../../base/checked.ts';
+import { bisect } from '../../base/lists.ts';
+import type { Micros } from '../../base/time.ts';
+import type { TraceData } from '../../trace/columns.ts';
+import type { EventKind } from '../../trace/event.ts';
+import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
+import { openTrace, type Trace } from '../../trace/trace.ts';
+import type { LiveEpisode } from './view.ts';
+import { countBefore, type Windows } from './window.ts';
+
+/** Durations in real seconds at normal speed. */
+const SECONDS = {
+  /** The window starts this much earlier, so that it has the causes of the first messages. */
+  lead: 4,
+  /** An action joins the episode if it comes this soon after an action, or after a change. */
+  burst: 3,
+  busy: 1,
+  /** An episode goes on after a change, and for longer after a fault or during a call. */
+  coast: 1.2,
+  wait: 8,
+  /** A change after such a silence starts an episode. */
+  silence: 14,
+  longest: 36,
+} as const;
+/** A long episode coasts for this share of its length more. */
+const COAST_SHARE = 0.35;
+/** An episode that has more events, or lasts too long, gives way to its last third. */
+const MAX_EVENTS = 2400;
+
+/** The episode after a change. */
+interface Change extends Pick<LiveEpisode, 'from' | 'until'> {
+  readonly at: Micros;
+}
+
+export class Episodes {
+  private readonly changes: Change[] = [];
+  /** The times of all events but the repeats of messages. */
+  private readonly revisions: Micros[] = [0];
+  /** The content of the last message on each link. */
+  private readonly contents = new Map<string, number>();
+  /** The sends of the messages in flight that repeat nothing. */
+  private readonly fresh = new Set<number>();
+  /** The time at which each lane began its pending call. */
+  private readonly calls = new Map<number, Micros>();
+  private readonly read = { events: 0, actions: 0 };
+  private actedAt = -Infinity;
+  private faultAt = -Infinity;
+
+  /** @param hasFacts false if the protocol may make progress without recording a fact */
+  constructor(
+    private readonly windows: Windows,
+    private readonly pace: Micros,
+    private readonly hasFacts: boolean,
+  ) {
+    this.changes.push({ at: 0, from: 0, until: SECONDS.wait * pace });
+  }
+
+  /** @param actions the times of all actions, in order */
+  cut(whole: TraceData, actions: readonly Micros[], at: Micros): LiveEpisode {
+    const { changes, revisions } = this;
+    this.readOn(openTrace(whole), actions);
+    const known = bisect(changes.length, (n) => getItem(changes, n).at <= at);
+    const { from, until: planned } = getItem(changes, known - 1);
+    const first = countBefore(whole, from);
+    const until = Math.min(planned, whole.at[first + 2 * MAX_EVENTS] ?? Infinity);
+    const end = Math.min(at, until);
+    const starts = Math.max(from - SECONDS.lead * this.pace, whole.at[first - MAX_EVENTS] ?? 0);
+    const revised = bisect(revisions.length, (n) => getItem(revisions, n) <= end);
+    return {
+      ...this.windows.cutExactly(whole, starts, end),
+      starts,
+      from,
+      until,
+      revisedAt: getItem(revisions, revised - 1),
+      actions: actions.filter((time) => from <= time && time <= at),
+    };
+  }
+
+  private readOn(trace: Trace, actions: readonly Micros[]): void {
+    const { read, revisions } = this;
+    const readActions = (until: Micros): void => {
+      while ((actions[read.actions] ?? Infinity) <= until)
+        this.addAction(trace, getItem(actions, read.actions++));
+    };
+    for (; read.events < trace.length; read.events++) {
+      const event = read.events;
+      const [at, kind] = [trace.at(event), trace.kind(event)];
+      readActions(at);
+      if (kind === 'begin') this.calls.set(trace.lane(event), at);
+      if (kind === 'end' || kind === 'crash') this.calls.delete(trace.lane(event));
+      if (isFaultEvent(kind) && kind !== 'command') this.faultAt = at;
+      const isFresh = this.isFresh(trace, event);
+      if (isFresh && revisions.at(-1) !== at) revisions.push(at);
+      if (this.hasFacts ? isChange(trace, event) : isFresh || changesState(trace.data, event))
+        this.addChange(trace, at, false);
+    }
+    readActions(trace.ends);
+  }
+
+  private addAction(trace: Trace, at: Micros): void {
+    const { pace } = this;
+    const last = getItem(this.changes, this.changes.length - 1);
+    const isAwaited = [...this.calls.values()].some((begun) => at - begun < SECONDS.wait * pace);
+    const joins =
+      isAwaited || at - this.actedAt < SECONDS.burst * pace || at - last.at < SECONDS.busy * pace;
+    this.addChange(trace, at, !joins || this.actedAt < 0);
+    this.actedAt = at;
+  }
+
+  private addChange({ data }: Trace, at: Micros, isFirst: boolean): void {
+    const { changes, revisions, pace } = this;
+    const last = getItem(changes, changes.length - 1);
+    let from = isFirst || at - last.at > SECONDS.silence * pace ? at : last.from;
+    while (
+      at - from > SECONDS.longest * pace ||
+      countBefore(data, at) - countBefore(data, from) > MAX_EVENTS
+    )
+      from = at - Math.floor((at - from) / 3);
+    const awaited = Math.max(this.faultAt, ...this.calls.values()) + SECONDS.wait * pace;
+    const coasts = at + SECONDS.coast * pace + COAST_SHARE * (at - from);
+    if (last.at === at) changes.pop();
+    changes.push({ at, from, until: Math.ceil(Math.max(awaited, coasts)) });
+    if (revisions.at(-1) !== at) revisions.push(at);
+  }
+
+  /** False for bookkeeping, and for a message that only repeats the last one on its link. */
+  private isFresh(trace: Trace, event: number): boolean {
+    const kind = trace.kind(event);
+    if (kind === 'deliver' || kind === 'lose') return this.fresh.delete(trace.cause(event));
+    if (kind !== 'send') return !BOOKKEEPING.includes(kind);
+    const { place, peer, type, detail } = trace.data;
+    const link = `${place[event]} ${peer[event]} ${type[event]}`;
+    const isFresh =
+      this.contents.get(link) !== detail[event] ||
+      trace.requestNumber(event) > 0 ||
+      this.revisions.at(-1) === trace.at(event);
+    this.contents.set(link, getUint(detail, event));
+    if (isFresh) this.fresh.add(event);
+    return isFresh;
+  }
+}
+
+const BOOKKEEPING: readonly EventKind[] = ['step', 'timerSet', 'timerCancelled', 'timerFired'];
+const OUTPUTS: readonly EventKind[] = ['begin', 'end', 'note'];
+
+/** An appended entry is no progress: a leader without a majority appends every retry. */
+function isChange(trace: Trace, event: number): boolean {
+  const kind = trace.kind(event);
+  if (kind === 'fact') return trace.type(event) !== 'appended';
+  return OUTPUTS.includes(kind) || isFaultEvent(kind);
+}
+
+function changesState({ states: { step } }: TraceData, event: number): boolean {
+  return step[bisect(step.length, (row) => getUint(step, row) < event)] === event;
+}
