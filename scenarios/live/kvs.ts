@@ -19,6 +19,7 @@ import { findMissedVersion } from '../kvs/evidence.ts';
 import { FAMILY } from '../kvs/family-info.ts';
 import { labelCommits, LABELS } from '../kvs/labels.ts';
 import { prose, within } from '../vocabulary.ts';
+import { KvsNarrator } from './captions/kvs.ts';
 import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
 import type { LiveSystem } from './system.ts';
 import { SUGGESTIONS } from './suggestions/kvs.ts';
@@ -161,6 +162,7 @@ export const kvs: LiveSystem = {
   bugs: BUGS,
   observations: ['states-missed'],
   suggestions: SUGGESTIONS,
+  narrate: (bugs, size) => new KvsNarrator(bugs, size),
   build(bugs, size) {
     const program = kvsConsole(!bugs.includes('no-sync'));
     const lag = { watchesOwnRoot: true, watchBehind: within(100, 100) };

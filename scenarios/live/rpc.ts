@@ -13,6 +13,7 @@ import type { Guide } from '../../sim-core/trace/guide.ts';
 import { FAMILY } from '../rpc/family-info.ts';
 import { LABELS } from '../rpc/labels.ts';
 import { prose, within } from '../vocabulary.ts';
+import { RpcNarrator } from './captions/rpc.ts';
 import { withQueuedCommands } from './commands-end.ts';
 import type { LiveSystem } from './system.ts';
 import { SUGGESTIONS } from './suggestions/rpc.ts';
@@ -144,6 +145,7 @@ export const rpc: LiveSystem = {
   settles: seconds(20),
   bugs: BUGS,
   suggestions: SUGGESTIONS,
+  narrate: (bugs, size) => new RpcNarrator(bugs, size),
   build(bugs, size) {
     const relaxed = { renews: false, compares: false, socket: { relaxed: true } };
     const client: ClientOptions = {

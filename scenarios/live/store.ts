@@ -17,6 +17,7 @@ import type { Guide } from '../../sim-core/trace/guide.ts';
 import { FAMILY } from '../store/family-info.ts';
 import { KEEPS_ITS_DISK } from '../store/fault-model.ts';
 import { prose, within } from '../vocabulary.ts';
+import { StoreNarrator } from './captions/store.ts';
 import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
 import type { LiveSystem, SystemBug } from './system.ts';
 import { SUGGESTIONS } from './suggestions/store.ts';
@@ -127,6 +128,7 @@ export const store: LiveSystem = {
   bugs: BUGS,
   observations: [words.SILENT_CONFLICT.name, REFUSED],
   suggestions: SUGGESTIONS,
+  narrate: (bugs, size) => new StoreNarrator(bugs, size),
   build(bugs, size) {
     const [isTransient, isCached] = [bugs.includes('no-disk'), bugs.includes('write-cache')];
     const disk = isTransient ? 'transient' : isCached ? 'write cache' : 'sync';

@@ -17,6 +17,7 @@ import { datagrams } from '../../raft/cluster.ts';
 import { masterServer } from '../../ring/document.ts';
 import { FAMILY } from '../../ring/family-info.ts';
 import { within } from '../../vocabulary.ts';
+import { RingNarrator } from '../captions/ring.ts';
 import { withQueuedCommands } from '../commands-end.ts';
 import type { LiveSystem } from '../system.ts';
 import { FAULT_MODEL } from './fault-model.ts';
@@ -82,6 +83,10 @@ export const ring: LiveSystem = {
     },
   ],
   suggestions: SUGGESTIONS,
+  narrate(bugs, size) {
+    const { checks = TIMES.checks, resends = true, lease } = chooseRepairs(bugs);
+    return new RingNarrator({ checks, resends, hasLeases: lease !== null }, size);
+  },
   build(bugs, size) {
     const all = MEMBERS.slice(0, size + 1);
     const members = all.slice(0, size);

@@ -1,0 +1,89 @@
+/** The commits of the live KVS, and when each broker heard of them. */
+import type { NodeId } from '../../../sim-core/base/names.ts';
+import { readFact } from '../../../sim-core/checkers/stated.ts';
+import { parentOf } from '../../../sim-core/protocols/flux/tree.ts';
+import type { Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
+import { describeAbsence } from './phrases.ts';
+
+export const LEADER = 'rank0';
+
+/** One key of a commit. */
+export interface Commit {
+  readonly key: string;
+  readonly value: string;
+  readonly version: number;
+  readonly client: NodeId;
+  readonly event: TraceEvent;
+  /** By broker: the event at which it adopted this version. */
+  readonly adoptions: Map<NodeId, TraceEvent>;
+}
+
+export class CommitLog {
+  /** The commits that restarts of rank0 have lost. */
+  readonly lost: Commit[] = [];
+  private readonly byKey = new Map<string, Commit[]>();
+  private readonly adoptions = new Map<number, Commit['adoptions']>();
+
+  constructor(private readonly size: number) {}
+
+  /** Returns the commit that the event reports, if any. */
+  see(event: TraceEvent): Commit | null {
+    const adopted = this.adoptions.get(readFact(event, 'adopted')?.version ?? -1);
+    if (adopted && !adopted.has(event.node)) adopted.set(event.node, event);
+    const fact = readFact(event, 'committed');
+    if (!fact) return null;
+    const { key, version } = fact;
+    const [client = ''] = event.request.split('#');
+    const adoptions = this.adoptions.get(version) ?? new Map<NodeId, TraceEvent>();
+    const commit = { key, version, value: String(fact.value), client, event, adoptions };
+    this.adoptions.set(version, adoptions);
+    this.byKey.set(key, [...this.list(key), commit]);
+    return commit;
+  }
+
+  /** Returns the number of versions that are lost. */
+  loseAll(): number {
+    const versions = this.adoptions.size;
+    this.lost.push(...[...this.byKey.values()].flat());
+    this.byKey.clear();
+    this.adoptions.clear();
+    return versions;
+  }
+
+  /** Oldest first. */
+  list(key: string): readonly Commit[] {
+    return this.byKey.get(key) ?? [];
+  }
+
+  /** Lists the brokers from a client's own up to rank0. */
+  listPath(client: NodeId): NodeId[] {
+    const tree = { size: this.size, fanout: 2 };
+    const climb = (rank: number | null): NodeId[] =>
+      rank === null ? [] : [`rank${rank}`, ...climb(parentOf(tree, rank))];
+    return climb(client === 'A' ? 1 : this.size - 1);
+  }
+
+  getBroker(client: NodeId): NodeId {
+    return this.listPath(client)[0] ?? LEADER;
+  }
+
+  /** Returns a clause for the first fault between a client and rank0, or ''. */
+  findObstacle(client: NodeId, scene: Scene, verb: 'is' | 'was'): string {
+    let below = client;
+    for (const broker of this.listPath(client)) {
+      const absence = describeAbsence(scene, broker, below);
+      if (absence !== '') return `${broker} ${verb} ${absence}`;
+      const link = [below, broker];
+      const held = scene.held.find(({ node, peer }) => link.includes(node) && link.includes(peer));
+      if (held) return `a message from ${held.node} to ${held.peer} ${verb} held`;
+      below = broker;
+    }
+    return '';
+  }
+}
+
+/** Returns the job whose state a key holds, or null. */
+export function findJob(key: string): string | null {
+  return /^job\.([^.]+)\.state$/.exec(key)?.[1] ?? null;
+}

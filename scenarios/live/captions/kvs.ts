@@ -1,0 +1,263 @@
+/** Captions of the live KVS: commits, lookups and faults. Watches are in `kvs-watches.ts`. */
+import { getFields } from '../../../sim-core/base/fields.ts';
+import { count } from '../../../sim-core/base/format.ts';
+import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import { readFact } from '../../../sim-core/checkers/stated.ts';
+import { COMMS_ERROR } from '../../../sim-core/protocols/flux/index.ts';
+import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts';
+import type { Call, Draft, Narrator, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+import { readCrash, type TraceEvent } from '../../../sim-core/trace/event.ts';
+import type { Names } from '../../../sim-core/trace/guide.ts';
+import { findMeaning } from '../../../sim-core/trace/words/errors.ts';
+import { CommitLog, findJob, LEADER, type Commit } from './kvs-commits.ts';
+import { WatchNarrator } from './kvs-watches.ts';
+import { explainCommand, keepAction, quote, toSentences } from './phrases.ts';
+import { MESSAGE_EVENTS, RequestLog } from './request-log.ts';
+
+const EXIT_CAUSE =
+  'Its connection to its parent had broken, so it may have missed an announcement.';
+const READ_CLAIMS = ['read-your-writes', 'monotonic-reads'];
+
+/** By command. */
+const RULES: Names = {
+  put: 'The brokers pass each commit up to rank0.',
+  get: 'A get reads from the client’s own broker, whose cache can be behind rank0.',
+  watch: 'A watch reports the key’s value, and then each new one.',
+  unwatch: 'The client ignores any further value of that watch.',
+  chain: 'A chain is two watches: the first waits for a new job, and the second follows its state.',
+  launch: 'A job commits three states in a row: “reserved”, “running” and “complete”.',
+  follow: 'The client watches the log, to which every job appends its states.',
+};
+
+export class KvsNarrator implements Narrator {
+  readonly eventKinds = [...MESSAGE_EVENTS, 'call'] as const;
+  readonly nameCall = nameCall;
+  private readonly log = new RequestLog();
+  private readonly commits: CommitLog;
+  private readonly watches: WatchNarrator;
+  /** By request id. A restarted client uses its ids again. */
+  private readonly calls = new Map<string, Call>();
+  private readonly committed = new Map<Call, Commit>();
+  /** The version that served each lookup. */
+  private readonly served = new Map<Call, number>();
+  /** The latest message that was lost between two brokers. */
+  private lost: TraceEvent | undefined;
+
+  constructor(
+    private readonly bugs: readonly string[],
+    private readonly size: number,
+  ) {
+    this.commits = new CommitLog(size);
+    this.watches = new WatchNarrator(this.commits);
+  }
+
+  introduce(): CaptionText {
+    const caches = this.size === 2 ? 'rank1 caches' : `${this.size - 1} other brokers cache`;
+    return {
+      text: `rank0 stores keys, and ${caches} them for A and B.`,
+      reason:
+        'A watch reports each new value of a key. Click a client’s command, or a broker to crash it.',
+    };
+  }
+
+  tell(event: TraceEvent, scene: Scene, generic: Draft | null): Draft[] {
+    this.log.see(event, scene);
+    return keepAction(
+      generic,
+      this.watches.tell(event, scene) ?? this.tellEvent(event, scene, generic),
+    );
+  }
+
+  tellFinding({ claim, kind, witness }: Verdict, scene: Scene, generic: Draft): Draft | null {
+    const { bugs, lost, commits } = this;
+    const noCheckpoint =
+      'rank0 lost its commits in a crash, because with this bug it writes no checkpoint.';
+    if (READ_CLAIMS.includes(claim)) {
+      const [client] = scene.findEvent(witness.at(-1) ?? -1)?.request.split('#') ?? [];
+      const earlier = claim === 'read-your-writes' ? 'its own write' : 'it had read before';
+      const text = `${client || 'A client'} was served an older version than ${earlier}.`;
+      if (commits.lost.length > 0) return { ...generic, text, reason: noCheckpoint };
+      const reason =
+        'With this bug, a new watch starts from a second cache, which is 100 ms behind.';
+      return bugs.includes('two-caches') ? { ...generic, text, reason } : generic;
+    }
+    const isHealthy = ['A', 'B'].every((client) => {
+      return scene.getStatus(client) === 'up' && commits.findObstacle(client, scene, 'is') === '';
+    });
+    if (!isHealthy && kind === 'eventually') return generic;
+    const isAboutValues = ['latest-known', 'append-stream-is-a-prefix'].includes(claim);
+    if (isAboutValues && commits.lost.length > 0) return { ...generic, reason: noCheckpoint };
+    if (!isHealthy || !lost || !bugs.includes('lost-setroot')) return generic;
+    const reason = `A message from ${lost.peer} to ${lost.node} was lost, and with this bug no broker notices.`;
+    return { ...generic, reason };
+  }
+
+  private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
+    const { kind, node, peer, type } = event;
+    if (kind === 'fact') return this.tellFact(event, scene);
+    if (kind === 'note') return null;
+    if (kind === 'command')
+      return explainCommand(generic, RULES[String(getFields(event.data)['name'])]);
+    if (kind === 'lose' && isBroker(node) && isBroker(peer)) this.lost = event;
+    if (kind === 'call' && type === COMMS_ERROR) return this.tellDisconnection(event, scene);
+    if (kind === 'crash' && readCrash(event.data).exit !== undefined) return tellExit(event);
+    if (kind === 'restart' && node === LEADER) return this.tellRestart(generic);
+    if (kind === 'restart' && generic?.kind === 'progress')
+      return {
+        kind: 'progress',
+        text: `${node} restarted itself with an empty cache.`,
+        reason: EXIT_CAUSE,
+      };
+    const call = scene.findCall(event);
+    if (call && kind === 'begin') this.calls.set(event.request, call);
+    if (!call || kind !== 'end') return generic;
+    const { error } = getFields(event.data);
+    if (call.name === 'get' && (event.why === 'ok' || error === 'ENOENT'))
+      return this.tellRead(event, call, scene);
+    if (event.why === 'ok') return this.tellAcknowledgement(call, scene);
+    return findMeaning(String(error)) ? this.tellError(event, call, scene) : generic;
+  }
+
+  private tellFact(event: TraceEvent, scene: Scene): Draft | null {
+    const [commit, read] = [this.commits.see(event), readFact(event, 'read')];
+    const call = this.calls.get(event.request);
+    if (call && read) this.served.set(call, read.version);
+    if (!call || commit?.key !== call.key || commit.value !== call.args['value']) return null;
+    this.committed.set(call, commit);
+    const { key, value, version, client } = commit;
+    const old = this.commits.list(key).at(-2);
+    const mark = (label: string) => ({ mark: { event: event.index, label } });
+    const text = `rank0 committed ${nameCall(call)}`;
+    if (call.end?.why === 'info') {
+      return {
+        kind: 'finding',
+        tone: 'observed',
+        text: `rank0 applied ${nameCall(call)} after all.`,
+        reason: `${client} had stopped waiting, but nothing cancels a request that has been sent.`,
+        ...mark('committed late'),
+      };
+    }
+    const draft = { kind: 'result', call, ...this.explainCommit(commit, scene) } as const;
+    if (call.name === 'put')
+      return { ...draft, text: `${text} as version ${version}.`, ...mark('committed') };
+    const job = `job ${findJob(key)}`;
+    if (call.name === 'launch')
+      return {
+        ...draft,
+        text: `${client} created ${job} in the state ${quote(value)}.`,
+        ...mark('job created'),
+      };
+    return {
+      ...draft,
+      text: `${client} moved ${job} ${old ? `from ${quote(old.value)} ` : ''}to ${quote(value)}.`,
+      ...(old && value === 'running' && mark('overwritten')),
+    };
+  }
+
+  /** Names a watcher from which a fault keeps the commit, for as long as it does. */
+  private explainCommit(commit: Commit, scene: Scene): Pick<Draft, 'reason' | 'update'> {
+    const usual = findJob(commit.key)
+      ? 'The job’s key holds only its latest state. The log keeps all of them.'
+      : 'rank0 orders all commits, and announces each new version to the caches.';
+    const update = (later: Scene): Pick<Draft, 'reason'> => {
+      const isLatest = this.commits.list(commit.key).at(-1) === commit;
+      const reasons = this.watches.listUnaware(commit, later).flatMap((client) => {
+        const obstacle = isLatest && this.commits.findObstacle(client, later, 'is');
+        return obstacle ? toSentences(`${client}’s watch has not reported it`, obstacle) : [];
+      });
+      return { reason: reasons[0] ?? usual };
+    };
+    return { ...update(scene), update };
+  }
+
+  /** The acknowledgements of a job's commits would only interrupt its watcher's story. */
+  private tellAcknowledgement(call: Call, scene: Scene): Draft | null {
+    const commit = this.committed.get(call);
+    if (call.name !== 'put') return null;
+    const text = `${nameCall(call)} succeeded.`;
+    return { kind: 'result', text, reason: '', ...(commit && this.explainCommit(commit, scene)) };
+  }
+
+  private tellRead({ why, data, index }: TraceEvent, call: Call, scene: Scene): Draft {
+    const { node, key, begin } = call;
+    const { value } = getFields(data);
+    const shown = quote(String(value).trim().replaceAll('\n', ', '));
+    const text = `${node} ${why === 'ok' ? `read ${shown} from` : 'did not find'} ${quote(key)}`;
+    const [broker, version] = [this.commits.getBroker(node), this.served.get(call)];
+    if (version === undefined) return { kind: 'result', text: `${text}.`, reason: '' };
+    const source = `${broker} answered from its copy of version ${version}`;
+    const newest = this.commits.list(key).findLast(({ event }) => event.index < begin.index);
+    if (!newest || newest.version <= version || newest.value === value)
+      return { kind: 'result', text: `${text}.`, reason: toSentences(source) };
+    const obstacle = this.commits.findObstacle(node, scene, 'was');
+    return {
+      kind: 'finding',
+      tone: 'observed',
+      text: `${text}, although ${newest.client} had committed ${quote(newest.value)}.`,
+      reason: toSentences(`${source}, not ${newest.version}`, obstacle),
+      mark: { event: index, label: 'stale' },
+    };
+  }
+
+  private tellError({ why, data, index }: TraceEvent, call: Call, scene: Scene): Draft {
+    const error = String(getFields(data)['error']);
+    const name = nameCall(call);
+    if (why === 'fail')
+      return { kind: 'result', text: `${name} failed: ${findMeaning(error)}.`, reason: '' };
+    const { node, begin } = call;
+    const isTimeout = error === 'ETIMEDOUT';
+    const cause = this.log.explainSilence(begin.request, scene);
+    const truth = `${node} could not know that rank0 had ${this.committed.has(call) ? '' : 'not '}committed it`;
+    return {
+      kind: 'result',
+      text: `${name} ${isTimeout ? 'timed out' : 'was cut off by a broken connection'}.`,
+      reason: toSentences(
+        cause || this.commits.findObstacle(node, scene, 'was'),
+        call.name === 'get' ? '' : truth,
+      ),
+      mark: { event: index, label: isTimeout ? 'times out' : 'cut off' },
+    };
+  }
+
+  private tellDisconnection({ node }: TraceEvent, scene: Scene): Draft {
+    const broker = this.commits.getBroker(node);
+    const cause = scene.getStatus(broker) === 'down' ? `${broker} went down` : '';
+    return {
+      kind: 'progress',
+      text: `${node} lost its connection to ${broker}.`,
+      reason: toSentences(cause, 'a client reconnects when it can, and starts its watches again'),
+    };
+  }
+
+  private tellRestart(generic: Draft | null): Draft | null {
+    const lost = this.bugs.includes('no-sync') ? this.commits.loseAll() : 0;
+    if (lost === 0) return generic;
+    const text = `rank0 restarted, and has lost ${count(lost, 'commit')}.`;
+    return {
+      kind: 'finding',
+      tone: 'observed',
+      text,
+      reason: 'With this bug, it writes no checkpoint.',
+    };
+  }
+}
+
+function nameCall({ node, name, key, args: { value } }: Call): string {
+  if (name === 'get') return `${node}’s get of ${quote(key)}`;
+  if (name === 'put') return `${node}’s put of ${quote(`${key} = ${String(value)}`)}`;
+  if (name === 'launch') return `${node}’s launch of job ${findJob(key)}`;
+  return `${node}’s commit of ${quote(value)}`;
+}
+
+function isBroker(node: string): boolean {
+  return node.startsWith('rank');
+}
+
+function tellExit({ node, index }: TraceEvent): Draft {
+  return {
+    kind: 'progress',
+    text: `${node} shut itself down, to rejoin with an empty cache.`,
+    reason: EXIT_CAUSE,
+    mark: { event: index, label: 'exits' },
+  };
+}

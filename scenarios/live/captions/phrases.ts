@@ -1,0 +1,60 @@
+/** Phrases that the captions of several systems share. */
+import { formatList } from '../../../sim-core/base/format.ts';
+import type { Json } from '../../../sim-core/base/json.ts';
+import type { NodeId } from '../../../sim-core/base/names.ts';
+import { shorten } from '../../../sim-core/base/packed.ts';
+import { formatRoundedTime, ms, type Micros } from '../../../sim-core/base/time.ts';
+import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+
+const MAX_WORD_LENGTH = 24;
+
+/** Quotes a user's key or value, which can be long. */
+export function quote(word: Json | undefined): string {
+  return `“${shorten(String(word), MAX_WORD_LENGTH)}”`;
+}
+
+/** Rounds to whole milliseconds, unless the gap is shorter than one. */
+export function formatGap(gap: Micros): string {
+  if (gap < ms(1)) return formatRoundedTime(Number(gap.toPrecision(1)));
+  return formatRoundedTime(ms(Math.round(gap / ms(1))));
+}
+
+export function nameNode(node: NodeId): string {
+  return node === 'server' || node === 'Master' ? `the ${node}` : node;
+}
+
+/** Capitalises an article or a pronoun, but not a name such as rank0. */
+export function toSentence(clause: string): string {
+  return clause && `${clause.replace(/^(?!rank\d)[a-z]/, (letter) => letter.toUpperCase())}.`;
+}
+
+/** Makes a sentence of each clause that is not empty. */
+export function toSentences(...clauses: readonly string[]): string {
+  return clauses.filter(Boolean).map(toSentence).join(' ');
+}
+
+/** "B is", "B and C are" */
+export function withVerb(names: readonly string[], singular: string, plural: string): string {
+  return `${formatList(names)} ${names.length === 1 ? singular : plural}`;
+}
+
+/** Returns "down", "paused" or "cut off from A", or '' if the node can answer its peer. */
+export function describeAbsence(scene: Scene, node: NodeId, peer: NodeId): string {
+  const status = scene.getStatus(node);
+  if (status !== 'up') return status;
+  const isCut = scene.isCut(node, peer) || scene.isCut(peer, node);
+  return isCut ? `cut off from ${nameNode(peer)}` : '';
+}
+
+/** Gives a command's caption a reason, unless it has one because the command is queued. */
+export function explainCommand(generic: Draft | null, reason = ''): Draft | null {
+  if (!generic || generic.reason !== '') return generic;
+  const { update: _, ...draft } = generic;
+  return { ...draft, reason };
+}
+
+/** Keeps the caption of a user's action before the caption of its effect in the same event. */
+export function keepAction(generic: Draft | null, draft: Draft | null): Draft[] {
+  const action = generic?.kind === 'action' && draft?.kind !== 'action' ? generic : null;
+  return [action, draft].filter((one) => one !== null);
+}

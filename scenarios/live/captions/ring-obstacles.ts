@@ -1,0 +1,152 @@
+/** Obstacles of the live ring: what keeps it from working now, and what will end the wait. */
+import { formatList } from '../../../sim-core/base/format.ts';
+import type { NodeId } from '../../../sim-core/base/names.ts';
+import type { RepairedMaster } from '../../../sim-core/protocols/ring/repaired-master-state.ts';
+import type { Scene, Wording } from '../../../sim-core/run/live/captions/narrator.ts';
+import { MASTERS } from '../ring/nodes.ts';
+import { describeAbsence, nameNode, toSentence, toSentences, withVerb } from './phrases.ts';
+import { readMaster, readMember, readRecord, RECORD } from './ring-state.ts';
+
+export interface Obstacle extends Wording {
+  /** Stays the same while only the counts in the wording change. */
+  readonly topic: string;
+  /** True if the correct ring would overcome it. */
+  readonly isBug?: true;
+}
+
+export interface RingSettings {
+  /** The number of missed checks after which a member is dropped, or infinity. */
+  readonly checks: number;
+  readonly resends: boolean;
+  readonly hasLeases: boolean;
+}
+
+/** The states in which a member needs a message from the Master before it runs another job. */
+const HALTED = ['stopped', 'synchronised', 'settling', 'out'];
+
+/**
+ * Returns the most fundamental obstacle, or null.
+ * @param lostSteps the steps of resizes that were lost, as `nameStep` gives them
+ */
+export function findObstacle(
+  scene: Scene,
+  settings: RingSettings,
+  lostSteps: ReadonlySet<string>,
+): Obstacle | null {
+  const [record, status] = [readRecord(scene), scene.getStatus(RECORD)];
+  if (!record || status !== 'up') {
+    return {
+      topic: 'record',
+      text: `Record is ${status}, so the ring cannot accept or finish a job.`,
+      reason: 'Every job, result and step of a resize must be recorded, and Record has no standby.',
+    };
+  }
+  const master = readMaster(scene, record.master);
+  const absence = describeAbsence(scene, record.master, RECORD);
+  if (absence !== '') return describeNoLeader(scene, record.master, absence);
+  if (!master) return null;
+  return (
+    (settings.resends ? null : findLostStep(master, lostSteps)) ??
+    findSilentMembers(scene, master, settings) ??
+    findUnrecordedResult(scene, master)
+  );
+}
+
+export function nameStep(member: NodeId, epoch: number, phase: number): string {
+  return `${member} ${epoch} ${phase}`;
+}
+
+function describeNoLeader(scene: Scene, leader: NodeId, absence: string): Obstacle {
+  const standby = MASTERS.find((one) => one !== leader) ?? '';
+  const text = toSentence(`${nameNode(leader)} is ${absence}, so no one leads the ring`);
+  const [name, excuse] = [nameNode(standby), describeAbsence(scene, standby, RECORD)];
+  if (excuse !== '') {
+    const reason = toSentence(`${name} cannot take over, because it is ${excuse}`);
+    return { topic: 'no standby', text, reason };
+  }
+  const reason = toSentence(
+    `${name} asks Record to let it take over when its failover timer runs out`,
+  );
+  return { topic: 'failover', text, reason, isWait: true };
+}
+
+/** Lists the members whose reply the present phase still needs. */
+function listAwaited({ phase, decides, taking, heard, lost }: RepairedMaster): NodeId[] {
+  if (phase === 0 || decides !== null) return [];
+  return taking.filter((member) => !heard.includes(member) && !lost.includes(member));
+}
+
+function findLostStep(master: RepairedMaster, lostSteps: ReadonlySet<string>): Obstacle | null {
+  const { epoch, phase, missed } = master;
+  const member = listAwaited(master).find((one) => {
+    return lostSteps.has(nameStep(one, epoch, phase)) && (missed[one] ?? 0) < 2;
+  });
+  if (member === undefined) return null;
+  return {
+    topic: 'lost step',
+    isBug: true,
+    text: `The resize is stuck in phase ${phase}, and waits for ${member}.`,
+    reason: `A message of this phase was lost. With this bug, ${nameNode(master.self)} never sends it again.`,
+  };
+}
+
+function findSilentMembers(
+  scene: Scene,
+  master: RepairedMaster,
+  settings: RingSettings,
+): Obstacle | null {
+  const { self, phase, decides, members, missed } = master;
+  const isResizing = phase !== 0 || decides !== null;
+  const describe = (member: NodeId): string => {
+    // One check is usually on its way.
+    return describeAbsence(scene, member, self) || ((missed[member] ?? 0) > 2 ? 'silent' : '');
+  };
+  const silent = (isResizing ? listAwaited(master) : members).filter(describe);
+  if (silent.length === 0) return null;
+  const absences = [...new Set(silent.map(describe))].join(' or ');
+  const verb = silent.length === 1 ? 'is' : 'are';
+  const brief = absences.replace(` from ${nameNode(self)}`, '');
+  const isHalted = scene.nodes.every((one) =>
+    HALTED.includes(readMember(scene, one)?.state ?? 'out'),
+  );
+  const text = isResizing
+    ? toSentences(
+        `the resize waits for ${formatList(silent)}, which ${verb} ${brief}`,
+        isHalted && phase !== 3 ? 'no job can run' : '',
+      )
+    : `${formatList(silent)} ${verb} ${absences}, but still in the ring.`;
+  const outlook = explainDetector(master, silent, settings);
+  return { topic: `silent ${master.epoch} ${phase} ${outlook.isWait}`, text, ...outlook };
+}
+
+function explainDetector(
+  { self, missed, wanted }: RepairedMaster,
+  silent: readonly NodeId[],
+  { checks }: RingSettings,
+): Omit<Obstacle, 'text' | 'topic'> {
+  const name = nameNode(self);
+  if (checks === Infinity)
+    return { reason: `With this bug, ${name} never drops a silent member.`, isBug: true };
+  const countMissed = (member: NodeId): number => missed[member] ?? 0;
+  if (wanted.every((member) => countMissed(member) >= checks))
+    return { reason: `No member answers, so ${name} cannot form a new ring.` };
+  const most = Math.max(...silent.map(countMissed));
+  const worst = silent.filter((member) => countMissed(member) === most);
+  const reason = toSentences(
+    `${name} drops a member after ${checks} missed checks`,
+    most < 2 ? '' : `${withVerb(worst, 'has', 'have')} missed ${most}`,
+  );
+  return { reason, isWait: true };
+}
+
+function findUnrecordedResult(scene: Scene, { taking }: RepairedMaster): Obstacle | null {
+  const stuck = taking.filter((member) => {
+    return (readMember(scene, member)?.unconfirmed ?? 0) > 0 && scene.isCut(RECORD, member);
+  });
+  if (stuck.length === 0) return null;
+  return {
+    topic: 'unrecorded',
+    text: `${withVerb(stuck, 'has run a job, but is', 'have run jobs, but are')} cut off from Record.`,
+    reason: 'A member goes on only when Record has confirmed its result.',
+  };
+}

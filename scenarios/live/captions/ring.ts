@@ -1,0 +1,179 @@
+/** Captions of the live ring. An obstacle stays on screen for as long as it lasts. */
+import { getFields } from '../../../sim-core/base/fields.ts';
+import { formatList } from '../../../sim-core/base/format.ts';
+import type { NodeId } from '../../../sim-core/base/names.ts';
+import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts';
+import type {
+  Call,
+  Draft,
+  Narrator,
+  Scene,
+  Wording,
+} from '../../../sim-core/run/live/captions/narrator.ts';
+import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
+import { MASTERS, MEMBERS } from '../ring/nodes.ts';
+import { describeAbsence, explainCommand, toSentences, withVerb } from './phrases.ts';
+import { JobNarrator } from './ring-jobs.ts';
+import { findObstacle, nameStep, type RingSettings } from './ring-obstacles.ts';
+import { ResizeNarrator } from './ring-resizes.ts';
+import { readMember, readRecord, RECORD } from './ring-state.ts';
+
+export class RingNarrator implements Narrator {
+  readonly eventKinds = ['send', 'lose', 'timerFired'] as const;
+  readonly nameCall = nameCall;
+  private readonly jobs: JobNarrator;
+  private readonly resizes: ResizeNarrator;
+  private readonly lostSteps = new Set<string>();
+  /** The topic of the obstacle that the latest captions tell, or ''. */
+  private toldObstacle = '';
+  private suspended: readonly NodeId[] = [];
+
+  constructor(
+    private readonly settings: RingSettings,
+    private readonly size: number,
+  ) {
+    this.jobs = new JobNarrator(settings.hasLeases);
+    this.resizes = new ResizeNarrator(this.jobs, settings.checks);
+  }
+
+  introduce(): CaptionText {
+    return {
+      text: `${formatList(MEMBERS.slice(0, this.size))} divide jobs on a ring. The Master resizes it.`,
+      reason: 'Click a command of X or Y to submit jobs, or a member to crash or remove it.',
+    };
+  }
+
+  tell(event: TraceEvent, scene: Scene, generic: Draft | null): Draft[] {
+    const draft =
+      this.jobs.tell(event, scene) ??
+      this.resizes.tell(event, scene) ??
+      this.tellEvent(event, scene, generic);
+    if (draft?.kind === 'action' || draft?.kind === 'result') this.toldObstacle = '';
+    // These timers keep firing in a ring that is stuck.
+    const isDue = event.kind === 'timerFired' && ['check', 'silence'].includes(event.type);
+    const isUnwatched = draft?.kind === 'action' && !hasRunningMaster(scene);
+    const obstacle = isDue || isUnwatched ? this.tellObstacle(event, scene) : null;
+    return [draft, obstacle].filter((one) => one !== null);
+  }
+
+  tellFinding({ claim, kind }: Verdict, scene: Scene, generic: Draft): Draft | null {
+    if (claim === 'handed-in-once-run-twice') {
+      const reason =
+        'Its client retried. With this bug, Record takes a retry for a new submission.';
+      return { ...generic, reason };
+    }
+    if (claim === 'two-member-lists-at-work' && !this.settings.hasLeases) {
+      const reason =
+        'With this bug, no lease stops a dropped member from working with its old list.';
+      return { ...generic, reason };
+    }
+    const obstacle = kind === 'eventually' && findObstacle(scene, this.settings, this.lostSteps);
+    if (!obstacle || !obstacle.isBug) return generic;
+    return { ...generic, text: obstacle.text, reason: obstacle.reason };
+  }
+
+  private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
+    const { kind, type, node, peer, data } = event;
+    if (kind === 'fact' || kind === 'note') return null;
+    if (kind === 'command')
+      return explainCommand(
+        generic,
+        'Clients send to Record, where the Master finds their requests.',
+      );
+    if (kind === 'timerFired' && type === 'lease') return generic ?? this.tellLeases(scene);
+    if (kind === 'lose' && type === 'SYNC') {
+      const { epoch, phase } = getFields(data);
+      const member = MEMBERS.includes(node) ? node : peer;
+      this.lostSteps.add(nameStep(member, Number(epoch), Number(phase)));
+    }
+    if (kind === 'send' && node === RECORD) return tellFencing(event) ?? generic;
+    const call = kind === 'end' && scene.findCall(event);
+    return call ? tellEnd(event, call, scene, generic) : generic;
+  }
+
+  private tellObstacle({ kind, index }: TraceEvent, scene: Scene): Draft | null {
+    const obstacle = findObstacle(scene, this.settings, this.lostSteps);
+    const isNew = obstacle?.topic !== this.toldObstacle;
+    this.toldObstacle = obstacle?.topic ?? '';
+    if (!obstacle || !isNew) return null;
+    return {
+      kind: 'result',
+      ...toWording(obstacle),
+      ...(kind === 'timerFired' && { mark: { event: index, label: '' } }),
+      update: (later) => {
+        const present = findObstacle(later, this.settings, this.lostSteps);
+        return present?.topic === obstacle.topic ? toWording(present) : null;
+      },
+    };
+  }
+
+  private tellLeases(scene: Scene): Draft | null {
+    const before = this.suspended;
+    this.suspended = scene.nodes.filter((node) => {
+      const member = readMember(scene, node);
+      return member?.state === 'suspended' && member.members.includes(node);
+    });
+    const { suspended } = this;
+    if (suspended.every((member) => before.includes(member))) return null;
+    return {
+      kind: 'progress',
+      topic: 'leases',
+      text: `${withVerb(suspended, 'stopped, because its lease', 'stopped, because their leases')} expired.`,
+      reason: 'A member works only while health checks confirm that it is still in the ring.',
+      update: (later) =>
+        suspended.every((one) => readMember(later, one)?.state === 'suspended') ? {} : null,
+    };
+  }
+}
+
+function toWording({ text, reason, isWait }: Wording): Wording {
+  return { text, reason, ...(isWait && { isWait }) };
+}
+
+function hasRunningMaster(scene: Scene): boolean {
+  return MASTERS.some((node) => scene.getStatus(node) === 'up');
+}
+
+function nameCall({ node, name, key, args }: Call): string {
+  if (name === 'batch') return `${node}’s batch of ${String(args['count'])}`;
+  return name === 'submit' ? `${node}’s submission` : `${node}’s request to ${name} ${key}`;
+}
+
+function tellFencing({ peer, data, request }: TraceEvent): Draft | null {
+  if (getFields(getFields(data)['response'] ?? null)['outcome'] !== 'refused') return null;
+  return {
+    kind: 'result',
+    topic: `fenced ${request}`,
+    text: `Record rejected a late result from ${peer}.`,
+    reason: `A resize had gone on without it, so the job no longer counted as ${peer}’s.`,
+  };
+}
+
+function tellEnd(event: TraceEvent, call: Call, scene: Scene, generic: Draft | null): Draft | null {
+  const { node, name, key } = call;
+  const { error } = getFields(event.data);
+  if (event.why === 'fail')
+    return { kind: 'result', text: `Record rejected ${nameCall(call)}.`, reason: String(error) };
+  if (event.why === 'info') {
+    if (isLeftOpen(event) || scene.getStatus(node) === 'down') return generic;
+    const absence = describeAbsence(scene, RECORD, node);
+    const doubt = `${node} does not know whether Record accepted it`;
+    const reason = toSentences(absence && `Record was ${absence}`, doubt);
+    return {
+      kind: 'result',
+      text: `${nameCall(call)} got no reply in time, so ${node} gave up.`,
+      reason,
+    };
+  }
+  // The jobs of a submission have their own captions.
+  if (name !== 'add' && name !== 'remove') return null;
+  const absence = name === 'add' && describeAbsence(scene, key, readRecord(scene)?.master ?? key);
+  return {
+    kind: 'progress',
+    text: `Record accepted ${nameCall(call)}.`,
+    reason: absence
+      ? `${key} was ${absence}, and can join only when it answers.`
+      : 'The acting Master reads the wanted members from Record before each health check.',
+  };
+}
