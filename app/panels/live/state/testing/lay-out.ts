@@ -1,0 +1,16 @@
+/** The state column of a live run, for tests. */
+import { unwrap } from '../../../../../scenarios/live/testing/play.ts';
+import type { LivePlayer } from '../../../../../sim-core/run/live/player.ts';
+import { placeLiveRows } from '../../../../model/run/row-places.ts';
+import { openView } from '../../../../session/live/open-view.ts';
+import { layOutState, type StateLayout } from '../layout.ts';
+
+export const BESIDE = { width: 272, height: 583, hasNames: false };
+export const PRESENT = { width: 415, height: 415, hasNames: true };
+export const PHONE = { width: 390, height: 190, hasNames: true };
+
+/** @param span the length of the window, which by default has as little of the past as possible */
+export function layOut(player: LivePlayer, cell = BESIDE, span = 0): StateLayout {
+  const run = openView(unwrap(player.look(player.view.ends, span)), player, null);
+  return layOutState(run, placeLiveRows(run, cell.height), cell, cell.hasNames);
+}
