@@ -2,8 +2,9 @@
 import { expect } from '@playwright/test';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import { measureDownloads } from '../scripts/bench/live/downloads.ts';
 import { listSolutionRegions } from '../sim-core/teaching/students-copy.ts';
-import { plainTest } from './fixtures.ts';
+import { freshTest, plainTest } from './fixtures.ts';
 
 /** In kB (1,000 bytes), gzipped. */
 const MAX_KB = 250;
@@ -11,12 +12,23 @@ const MAX_KB = 250;
 const MAX_CARDS_KB = 60;
 /** The worker, before it loads a family. */
 const MAX_WORKER_KB = 150;
+/** All files of a first visit to a live system, with its worker and fonts. */
+const MAX_LIVE_KB = 750;
 
 for (const route of ['gallery', 'lab']) {
   plainTest(`the ${route} first loads at most 250 kB of JavaScript`, () => {
     const size = getGzipSize(findInitialScripts(route).filter((file) => !isCards(file)));
     expect(size).toBeGreaterThan(100);
     expect(size).toBeLessThanOrEqual(MAX_KB);
+  });
+}
+
+for (const system of ['raft', 'store', 'kvs', 'rpc', 'ring']) {
+  freshTest(`a first visit to live ${system} fetches at most 750 kB`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const { gzipKilobytes } = await measureDownloads(page, `./#/live/${system}`, 'dist');
+    expect(gzipKilobytes).toBeGreaterThan(MAX_KB + MAX_WORKER_KB);
+    expect(gzipKilobytes).toBeLessThanOrEqual(MAX_LIVE_KB);
   });
 }
 

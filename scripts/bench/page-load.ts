@@ -14,6 +14,7 @@ import { measureBundleSizes } from './bundle-sizes.ts';
 import { pickSize } from './workload.ts';
 
 const LINK = '#/store/put-versus-update?seed=1';
+export const LESSON_PICTURE = '[role="img"][aria-label^="Space-time"] canvas';
 const VISITS = pickSize(7, 1);
 
 /** An empty page, which measures the browser's own overhead. */
@@ -41,7 +42,7 @@ function benchPage(browser: Browser, root: string, name: string): Promise<Figure
 /** Measures with a warm cache, as for a returning user. */
 async function timePageLoad(browser: Browser, home: string): Promise<Figures> {
   const context = await browser.newContext({ reducedMotion: 'reduce' });
-  await context.addInitScript(markFirstDiagram);
+  await context.addInitScript(markFirstPicture, LESSON_PICTURE);
   try {
     const visits: (VisitTiming & { readonly empty: number })[] = [];
     for (let visit = 0; visit <= VISITS; visit++) {
@@ -85,9 +86,9 @@ async function timeVisit(context: BrowserContext, address: string): Promise<Visi
  * Runs in the page and marks the first frame after the diagram has its canvas. This function must
  * contain no named functions, because tsx would wrap them in a helper that the page lacks.
  */
-function markFirstDiagram(): void {
+export function markFirstPicture(selector: string): void {
   new MutationObserver((_, watch) => {
-    if (!document.querySelector('[role="img"][aria-label^="Space-time"] canvas')) return;
+    if (!document.querySelector(selector)) return;
     watch.disconnect();
     requestAnimationFrame(() => performance.mark('picture'));
   }).observe(document, { childList: true, subtree: true });

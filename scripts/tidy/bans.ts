@@ -34,8 +34,8 @@ function isInScope({ scope }: Ban, path: string, source: string, index: number):
   return scope === 'code' && extractCode(path, source)[index] !== ' ';
 }
 
-/** The loaders of scenarios and challenges. */
-const LOADERS = /^scenarios\/(?:challenges\/)?load\.ts$/;
+/** The loaders of scenarios, challenges and live clusters. */
+const LOADERS = /^scenarios\/(?:challenges\/|live\/)?load\.ts$/;
 
 /** These files name the banned APIs in order to ban them in a user's protocol. */
 const GLOBALS_GUARD = 'sim-core/authoring/runtime/globals.ts';
