@@ -2,10 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { openMoments } from '../../../sim-core/trace/moment.ts';
 import { computeSpans } from '../../../sim-core/trace/spans.ts';
 import { buildTrace, type EventSpec } from '../../timeline/testing/build-trace.ts';
-import { layOutNodes } from './layout.ts';
 import { describeNode, getNodeCaption } from './node-text.ts';
 import { computeGround, type Stage } from './scene.ts';
-import { getCommunication } from './communication.ts';
+import { worldAt } from './testing/world.ts';
 
 const ASK = { kind: 'send', node: 'A', peer: 'S1', type: 'ask' } as const;
 const DELIVER = { kind: 'deliver', node: 'S1', peer: 'A', type: 'ask' } as const;
@@ -42,7 +41,7 @@ describe('a link', () => {
     ['clogged', [{ ms: 2, kind: 'clog', data: { from: 'A', to: 'S1' } }]],
     ['open', [{ ms: 2, kind: 'clog', data: { from: 'S2', to: 'S1' } }]],
     ['broken', [{ ms: 2, kind: 'linkDown', node: 'S1', peer: 'A' }]],
-    ['closed', [{ ms: 2, kind: 'partition', data: { type: 'isolate', node: 'A' } }]],
+    ['closed', [{ ms: 2, kind: 'partition', data: { type: 'groups', groups: [['A'], ['S1']] } }]],
     ['closed', [{ ms: 2, kind: 'partition', data: { type: 'oneWay', from: ['S1'], to: ['A'] } }]],
   ])('is %s after %j', (state, events) => {
     expect(
@@ -79,8 +78,5 @@ describe('a node’s description', () => {
 function createStage(events: readonly EventSpec[]): Stage {
   const trace = buildTrace(['A', 'S1', 'S2'], events);
   const spans = computeSpans(trace);
-  const talk = getCommunication(trace, spans);
-  const layout = layOutNodes(trace.nodes, talk, 'columns', { width: 600, height: 400 });
-  const event = trace.length - 1;
-  return { trace, spans, talk, layout, moment: openMoments(trace, spans)(event), event };
+  return worldAt({ trace, spans, momentAt: openMoments(trace, spans) }, trace.length - 1);
 }

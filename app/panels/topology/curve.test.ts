@@ -3,8 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { distance } from '../../model/canvas/geometry.ts';
 import { computeTraffic } from './scene.ts';
 import { getRun, worldAt } from './testing/world.ts';
-import { chooseBend, NEARLY, pointOn, getProgress, curveBetween } from './curve.ts';
+import { NEARLY, pointOn, getProgress, curveBetween } from './curve.ts';
+import { getBend, getCurve } from './link-curves.ts';
 
+const BODY = { radius: 20, stretch: 0, facing: 'below' } as const;
 const RUNS = [
   getRun('store/put-versus-update', 'both-update'),
   getRun('raft/leader-in-the-minority', 'keeps-on'),
@@ -45,24 +47,25 @@ describe('a message', () => {
 
 describe('a curve', () => {
   const [a, b] = [
-    { x: 100, y: 100 },
-    { x: 400, y: 100 },
+    { x: 100, y: 100, ...BODY },
+    { x: 400, y: 100, ...BODY },
   ];
 
   it('keeps opposite directions apart', () => {
-    const [there, back] = [curveBetween(a, b, 20, 0), curveBetween(b, a, 20, 0)];
+    const [there, back] = [curveBetween(a, b, 0), curveBetween(b, a, 0)];
     expect(distance(pointOn(there, 0.5), pointOn(back, 0.5))).toBeGreaterThanOrEqual(6);
   });
 
   it('starts and ends outside the nodes', () => {
-    const { start, end } = curveBetween(a, b, 20, 0.3);
+    const { start, end } = curveBetween(a, b, 0.3);
     expect(Math.min(distance(start, a), distance(end, b))).toBeGreaterThan(20);
   });
 
   it('is straight unless it has to bend around a third node', () => {
-    const third = { x: 250, y: 104 };
-    expect(chooseBend([a, b, { x: 250, y: 300 }], 0, 1, 20)).toBe(0);
-    const bend = chooseBend([a, b, third], 0, 1, 20);
-    expect(distance(pointOn(curveBetween(a, b, 20, bend), 0.5), third)).toBeGreaterThan(20);
+    const room = { width: 500, height: 400 };
+    const layOut = (y: number) => ({ room, walls: [], at: [a, b, { x: 250, y, ...BODY }] });
+    expect(getBend(layOut(300), 0, 1)).toBe(0);
+    const middle = pointOn(getCurve(layOut(104), 0, 1)!, 0.5);
+    expect(distance(middle, { x: 250, y: 104 })).toBeGreaterThan(20);
   });
 });

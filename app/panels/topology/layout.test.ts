@@ -6,7 +6,7 @@ import {
   findPeers,
   SHAPES,
   chooseShape,
-  type Layout,
+  type Placement,
   type NodeGroups,
 } from './layout.ts';
 import { moveNode, arrangements, getArrangement, withMoved } from './arrangement.ts';
@@ -98,15 +98,26 @@ describe('nodes', () => {
 });
 
 describe('a node that was moved', () => {
+  const seat = { x: 50, y: 50, radius: 20, facing: 'below' } as const;
+  const room = { width: 600, height: 400 };
+  const place = (sides: number[][], walls: number[]) => {
+    const seating = { shape: 'ring', room: WIDE, at: [seat, seat], sides, walls } as const;
+    return withMoved(seating, ['a', 'b'], getArrangement(arrangements.getState(), 'key').moved).at;
+  };
+
   it('keeps its relative position in another window, and stays fully visible', () => {
-    moveNode('key', 'b', { x: 300, y: 100 }, { width: 600, height: 400 });
-    moveNode('key', 'a', { x: -50, y: 900 }, { width: 600, height: 400 });
-    const { moved } = getArrangement(arrangements.getState(), 'key');
-    const nodes = groups('servers', 2);
-    const laidOut = layOutNodes(nodes, { pairs: [], callers: new Set() }, 'columns', WIDE);
-    const { at } = withMoved(laidOut, ['a', 'b'], moved);
-    expect(at[1]).toEqual({ x: WIDE.width / 2, y: WIDE.height / 4 });
-    expect(isWithin(at[0]!, laidOut)).toBe(true);
+    moveNode('key', 'b', { x: 300, y: 100 }, { room, sides: [] });
+    moveNode('key', 'a', { x: -50, y: 900 }, { room, sides: [] });
+    expect(place([], [])).toMatchObject([
+      { x: 27, y: 473 },
+      { x: 400, y: 125 },
+    ]);
+  });
+
+  it('stays on its side of a wall', () => {
+    const sides = [[0], [1]];
+    moveNode('key', 'a', { x: 300, y: 390 }, { room, sides });
+    expect(place(sides, [200])[0]).toMatchObject({ x: 400, y: 168 });
   });
 });
 
@@ -116,7 +127,7 @@ interface LayoutInput {
   readonly who: NodeGroups;
   readonly pairs: readonly LanePair[];
   readonly shape: (typeof SHAPES)[number];
-  readonly room: Layout['room'];
+  readonly room: Placement['room'];
 }
 
 function layoutInputs(): fc.Arbitrary<LayoutInput> {
@@ -142,7 +153,7 @@ function layoutInputs(): fc.Arbitrary<LayoutInput> {
   });
 }
 
-function findOverlaps({ at, size }: Layout): readonly (readonly [number, number])[] {
+function findOverlaps({ at, size }: Placement): readonly (readonly [number, number])[] {
   return at.flatMap((a, i) =>
     at.slice(i + 1).flatMap((b, j) => {
       return distance(a, b) < 2 * size.radius ? [[i, i + 1 + j] as const] : [];
@@ -150,7 +161,7 @@ function findOverlaps({ at, size }: Layout): readonly (readonly [number, number]
   );
 }
 
-function isWithin({ x, y }: Point, { size: { radius }, room }: Layout): boolean {
+function isWithin({ x, y }: Point, { size: { radius }, room }: Placement): boolean {
   const across = radius <= x && x <= room.width - radius;
   return across && radius <= y && y <= room.height - radius;
 }

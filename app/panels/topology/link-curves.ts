@@ -2,7 +2,7 @@
 import type { Box, Point } from '../../model/canvas/geometry.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { curveBetween, pointOn, type LinkCurve } from './curve.ts';
-import { findBand, listControls, type Body, type Layout } from './seats/seats.ts';
+import { findBand, limit, listControls, type Body, type Layout } from './seats/seats.ts';
 
 const bends = new WeakMap<Layout, Map<number, number>>();
 
@@ -14,7 +14,10 @@ export function getCurve(layout: Layout, lane: number, peer: number): LinkCurve 
   if (!from || !to || lane === peer) return null;
   const cache = memoize(curves, layout, () => new Map<number, LinkCurve>());
   return memoize(cache, lane * at.length + peer, () => {
-    return curveBetween(from, to, getBend(layout, lane, peer));
+    const curve = curveBetween(from, to, getBend(layout, lane, peer));
+    // In a low band, the usual gap to the sender would reach beyond the wall.
+    const { top, bottom } = findBand(layout, from);
+    return { ...curve, start: { ...curve.start, y: limit(curve.start.y, top + 2, bottom - 2) } };
   });
 }
 

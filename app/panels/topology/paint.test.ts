@@ -17,10 +17,9 @@ it('paints links, a partition, messages, losses, timers and labels', async () =>
   await expect(paint(few, { playing: false })).toMatchFileSnapshot('testdata/paint.txt');
 });
 
-it('omits arrowheads and labels during playback', () => {
+it('omits arrowheads during playback', () => {
   const [moving, still] = [true, false].map((playing) => paint(traffic, { playing }));
   expect(still!.split('\n').length).toBeGreaterThan(moving!.split('\n').length);
-  expect(moving).not.toContain('write');
 });
 
 it('distinguishes replies, duplicates and delayed messages without colour', () => {
@@ -38,9 +37,9 @@ it('distinguishes replies, duplicates and delayed messages without colour', () =
 
 function paint(shown: Traffic, { playing }: Pick<PaintOptions, 'playing'>): string {
   const { brush, lines } = createRecordingBrush(new Map());
-  const labels = playing ? [] : placeLabels(shown, world.layout);
+  const labels = placeLabels(world, computeGround(world), shown);
   const options: PaintOptions = { palette: PALETTE, playing, marked: null, labels };
-  if (!playing) paintGround(brush, computeGround(world), PALETTE);
+  paintGround(brush, computeGround(world), PALETTE);
   paintTraffic(brush, shown, world.layout, options);
   return `${lines.join('\n')}\n`;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { placeLabels } from './labels.ts';
 import { computeLegend } from './legend-items.ts';
-import { computeTraffic } from './scene.ts';
+import { computeGround, computeTraffic } from './scene.ts';
 import { formatScene } from './testing/format-scene.ts';
 import { getRun, worldAt } from './testing/world.ts';
 
@@ -109,14 +109,16 @@ it('labels each reason for a loss only once', () => {
   const world = worldAt(MINORITY, MINORITY.trace.lastBefore(at));
   const traffic = computeTraffic(world, at);
   expect(traffic.losses.length).toBeGreaterThan(2);
-  const labels = placeLabels(traffic, world.layout).filter(({ of }) => of === 'loss');
+  const labels = placeLabels(world, computeGround(world), traffic).filter(
+    ({ of }) => of === 'loss',
+  );
   expect(labels.map(({ label }) => label.text)).toEqual(['lost: partition']);
 });
 
 it('message labels never overlap', () => {
   const at = 771_800;
   const world = worldAt(ELECTION, ELECTION.trace.lastBefore(at));
-  const labels = placeLabels(computeTraffic(world, at), world.layout);
+  const labels = placeLabels(world, computeGround(world), computeTraffic(world, at));
   const boxes = labels.map(({ label }) => `${Math.round(label.x)},${Math.round(label.y)}`);
   expect(labels.length).toBeGreaterThan(0);
   expect(new Set(boxes).size).toBe(boxes.length);

@@ -243,7 +243,6 @@ function createMessageMark(stage: Stage, span: MessageSpan, at: number): Message
   const fraction = getProgress(trace, span, at, (event) => getStopFraction(stage, span, event));
   const { event, shape, words } = getLabels(trace, spans, span);
   const arrives = span.fate === 'delivered' ? trace.at(span.until) : span.due;
-  const held = span.delays.findLast((delay) => delay <= stage.moment.event);
   return [
     {
       event,
@@ -256,16 +255,19 @@ function createMessageMark(stage: Stage, span: MessageSpan, at: number): Message
       at: pointOn(curve, fraction),
       heading: headingOn(curve, fraction),
       copy: span.copy > 0,
-      held: held === undefined ? '' : describeDelay(stage, span, trace.why(held)),
+      held: describeDelay(stage, span),
       left: arrives === undefined ? null : arrives - at,
     },
   ];
 }
 
-/** A live message that has an arrival time again is no longer held. */
-function describeDelay({ talk }: Stage, { due }: MessageSpan, why: string): string {
-  if (!talk.isLive || why === 'retransmission') return getDelayLabel(why);
-  return due === undefined ? 'held' : '';
+/** A live message is held while it has no arrival time, which includes waiting behind another. */
+function describeDelay({ trace, talk, moment }: Stage, span: MessageSpan): string {
+  if (talk.isLive && span.until < 0 && span.due === undefined) return 'held';
+  const delay = span.delays.findLast((event) => event <= moment.event);
+  if (delay === undefined) return '';
+  const why = trace.why(delay);
+  return talk.isLive && why !== 'retransmission' ? '' : getDelayLabel(why);
 }
 
 interface MessageLabels {

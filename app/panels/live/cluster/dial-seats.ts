@@ -43,7 +43,7 @@ export function seatAroundDial(
   // Below a wall, the count and Heal come first.
   const start = box.top + (box.top > 0 && others.length > 0 ? 24 : 0);
   const top = start + (others.length === 0 ? 0 : isTall ? 78 : 46);
-  const half = Math.min((box.bottom - top) / 2 - 4, 0.55 * box.right - 12);
+  const half = Math.min((box.bottom - top) / 2 - 4, box.right / 2 - 2);
   const radius = limit(0.125 * half, 14, 29);
   const width = limit(0.18 * half, 22, 42);
   const orbit = { centre: { x: box.right / 2, y: (top + box.bottom) / 2 }, radius: half - radius };

@@ -127,6 +127,10 @@ function planDial({ trace }: OpenRecording, { master, members, hours }: JobRing)
   const masters = table?.shape === 'ring' ? findStorageLanes(trace, table.master) : [];
   return {
     masters: [...new Set([...(master ? [master.lane] : []), ...masters])],
-    members: members.map(({ lane, hour }) => ({ lane, angle: (hour / hours) * 2 * Math.PI })),
+    // A member stands just before its hour, so that its messages pass between two jobs.
+    members: members.map(({ lane, hour }) => ({
+      lane,
+      angle: ((hour - 0.5) / hours) * 2 * Math.PI,
+    })),
   };
 }

@@ -19,7 +19,9 @@ export function createLiveStage({ run, moment, ring }: Present, layout: Layout):
     const own = look.isClient
       ? {
           hasTimers: layout.shape === 'rows',
-          note: call ? describeCall(call, trace) : describeRest(look),
+          note: call
+            ? describeCall(call, trace)
+            : describeRest(look, layout.shape === 'ring' ? ['client'] : []),
         }
       : ring
         ? adaptToRing(look, lane, ring, trace)
@@ -32,14 +34,14 @@ export function createLiveStage({ run, moment, ring }: Present, layout: Layout):
   return { trace, spans, talk, layout, moment, event: moment.event, looks, hours };
 }
 
-function describeRest({ caption, note }: NodeLook): Note {
-  return isResting(caption.state) ? { texts: [], ink: 'soft' } : note;
+function describeRest({ caption, note }: NodeLook, texts: readonly string[]): Note {
+  return isResting(caption.state) ? { texts, ink: 'soft' } : note;
 }
 
 function adaptServer(look: NodeLook, lane: number, { nodes, data }: Trace): NodeLook {
   const roles = new Map(Object.entries(data.guide?.lanes ?? {}));
   const role = roles.get(look.name) ?? roles.get(nodes[lane]?.group ?? '');
-  if (!role || look.caption.term !== null) return { ...look, note: describeRest(look) };
+  if (!role || look.caption.term !== null) return { ...look, note: describeRest(look, []) };
   const isFilled = role === 'leader';
   return { ...look, isFilled, note: { texts: [role], ink: isFilled ? 'ink' : 'soft' } };
 }
@@ -49,20 +51,21 @@ const OUTCOMES = { ok: 'succeeded', fail: 'failed', info: 'no result' } as const
 /** A longer result would reach far into the cluster. */
 const MAX_LENGTH = 20;
 
-function describeCall(call: Operation, { data }: Trace): Note {
+function describeCall(call: Operation, trace: Trace): Note {
+  const { ended, outcome } = call;
+  const texts = listCallTexts(call, trace).filter(({ length }) => length <= MAX_LENGTH);
+  if (ended < 0) return { texts: [...texts, 'waits'], ink: 'unknown' };
+  return { texts: [...texts, OUTCOMES[outcome]], ink: INKS[outcome] };
+}
+
+function listCallTexts(call: Operation, { data: { guide } }: Trace): string[] {
   const { name, args, ended, outcome } = call;
-  const labels = getOperationLabels(call, data.guide);
-  const shorten = (texts: readonly string[]): string[] =>
-    texts.filter(({ length }) => 0 < length && length <= MAX_LENGTH);
-  if (ended < 0) {
-    const waits = shorten(labels).map((label) => `${label} waits`);
-    return { texts: [...shorten(waits), 'waits'], ink: 'unknown' };
-  }
-  const isWrite = name === 'write' && outcome === 'ok' && typeof args['value'] === 'string';
-  const texts = isWrite
-    ? [`wrote ${args['value']}`]
-    : outcome === 'ok'
-      ? labels
-      : [`${name}: ${OUTCOMES[outcome]}`];
-  return { texts: [...shorten(texts), OUTCOMES[outcome]], ink: INKS[outcome] };
+  const asked = getOperationLabels({ ...call, ended: -1 }, guide).filter((text) => text !== '');
+  if (ended < 0) return asked.map((text) => `${text} waits`);
+  if (outcome !== 'ok') return asked.map((text) => `${text}: ${OUTCOMES[outcome]}`);
+  if (name === 'write' && typeof args['value'] === 'string') return [`wrote ${args['value']}`];
+  // A bar in the timeline may show its success by colour alone.
+  return getOperationLabels(call, guide).map((text) =>
+    asked.includes(text) ? `${text}: ok` : text,
+  );
 }

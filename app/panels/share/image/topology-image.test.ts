@@ -17,7 +17,9 @@ function listTexts(run: typeof raft, at: number, timeline = false): string[] {
 it('draws the nodes, the partition and the logs at the playhead', () => {
   const start = raft.spans.partitions[0]!.started;
   const texts = listTexts(raft, raft.trace.at(start) + 1);
-  expect(texts).toEqual(expect.arrayContaining(['S1', 'leader', 'partition', 'Logs']));
+  expect(texts).toEqual(
+    expect.arrayContaining(['S1', 'leader, term 1', '3 of 5: a majority', 'partition', 'Logs']),
+  );
   expect(listTexts(raft, 0)).not.toContain('partition');
 });
 

@@ -11,7 +11,7 @@ export interface FittedName {
 export function fitName(name: string, { radius, stretch }: Body): FittedName {
   const least = radius < MIN_RADIUS ? radius : FONT_SIZE;
   const most = Math.max(FONT_SIZE, Math.min(radius, 8 + 0.48 * radius));
-  const width = 2 * (radius + stretch) - 0.3 * radius;
+  const width = 2 * (radius + stretch) - Math.max(0.3 * radius, 2 * radius - 54);
   const fit = (text: string): FittedName => {
     return { text, size: Math.min(most, 1.5 * radius, width / textWidth(text, 'value', 1)) };
   };

@@ -79,7 +79,11 @@ function seatOnEllipse({ lanes, box }: Band, radius: number): Seats | null {
   const angles = lanes.map((_, place) => ((place + start) / length) * 2 * Math.PI);
   const across = Math.min(width, length > 2 ? Math.max(2 * height, 80 * length) : 220);
   const xs = spread(angles.map(Math.sin), (box.left + box.right) / 2, across);
-  const down = Math.min(height, (length > 3 ? 1.35 : 0.9) * across);
+  const down = Math.min(
+    height,
+    Math.max(0.75 * height, height - 32),
+    (length > 3 ? 1.35 : 0.9) * across,
+  );
   const ys = spread(angles.map(Math.cos), (box.top + box.bottom) / 2, -down);
   const seats = angles.map((angle, place): Seat => {
     const facing = length > 2 && Math.cos(angle) > 0.1 ? 'above' : 'below';

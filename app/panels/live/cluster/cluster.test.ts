@@ -1,0 +1,116 @@
+/** What the live cluster shows of real runs. */
+import { describe, expect, it } from 'vitest';
+import { distance } from '../../../model/canvas/geometry.ts';
+import { placeLiveRows } from '../../../model/run/row-places.ts';
+import { hitTest } from '../../topology/hit.ts';
+import { followLabels, type PlayingLabels } from '../../topology/labels.ts';
+import { chooseClusterItem } from './buttons.ts';
+import { startCluster, type ClusterScene } from './testing/scenes.ts';
+
+const listLinks = ({ links, names }: ClusterScene): string[] =>
+  links.map(({ lanes }) => lanes.map((lane) => names[lane]).join('-'));
+const findBody = ({ layout, names }: ClusterScene, name: string) => layout.at[names.indexOf(name)]!;
+
+describe('a partition', () => {
+  it('is one wall, with the majority above it and each client on its side', () => {
+    const scene = startCluster('raft').play('partition S3 S4 A; A write 2; B write 3', 800);
+    expect(scene.partitions).toHaveLength(1);
+    const below = scene.names.filter((name) => findBody(scene, name).y > scene.walls[0]!);
+    expect(below).toEqual(['A', 'S3', 'S4']);
+    expect(scene.texts.slice(0, 4)).toEqual([
+      '3 of 5: a majority',
+      '2 of 5: no majority',
+      'write 2 waits',
+      'wrote 3',
+    ]);
+  });
+
+  it('counts only the voters that run', () => {
+    const { texts } = startCluster('raft').play('partition S3 S4; crash S1');
+    expect(texts[0]).toBe('2 of 5 running: no majority');
+  });
+
+  it('claims no majority in a system without voters', () => {
+    const { texts } = startCluster('rpc').play('isolate A; isolate B');
+    expect(texts.slice(0, 3)).toEqual(['2 nodes', '1 node', '1 node']);
+  });
+
+  it('of one link marks that link, moves no node, and offers Heal', () => {
+    const { play } = startCluster('raft');
+    const [before, scene] = [play(), play('partition S3 | S1', 10)];
+    const links = scene.links.filter(({ state }) => state === 'closed');
+    expect(listLinks({ ...scene, links })).toEqual(['S1-S3']);
+    expect(scene.layout).toEqual(before.layout);
+    expect(chooseClusterItem(scene.view.status)?.label).toBe('Heal');
+  });
+
+  it('leaves the ring with most of its members, and keeps the hours of the others', () => {
+    const scene = startCluster('ring').play('isolate B');
+    expect(scene.layout.dial!.centre.y).toBeLessThan(scene.walls[0]!);
+    expect(findBody(scene, 'B').y).toBeGreaterThan(scene.walls[0]!);
+    const { color } = scene.nodes.find(({ name }) => name === 'B')!;
+    expect(scene.hours.filter((hour) => hour.color === color)).toHaveLength(4);
+  });
+});
+
+it('links only the nodes that talk', () => {
+  expect(listLinks(startCluster('raft').play())).toEqual(['S1-S3', 'S2-S3', 'S3-S4', 'S3-S5']);
+});
+
+it('shows the votes of a split vote', () => {
+  const scene = startCluster('raft').play('crash leader; timeout S1; timeout S4', 60);
+  expect(scene.notes.flatMap(({ votes }) => votes ?? [])).toEqual([
+    { granted: ['S1', 'S2'], voters: 5 },
+    { granted: ['S4', 'S5'], voters: 5 },
+  ]);
+  expect(distance(scene.votes[0]!.end, findBody(scene, 'S1'))).toBeLessThan(50);
+});
+
+it('shows a spare as a button until it joins', () => {
+  const { play } = startCluster('raft');
+  expect(chooseClusterItem(play().view.status)?.label).toBe('+ Add S6');
+  expect(findBody(play(), 'S6').radius).toBe(0);
+  const joined = play('add S6', 600);
+  expect(findBody(joined, 'S6').radius).toBeGreaterThan(0);
+  expect(chooseClusterItem(joined.view.status)).toBeNull();
+});
+
+it.each([
+  ['store', ['put car red', 'update car blue']],
+  ['kvs', ['chain watches', 'launch a job']],
+  ['ring', ['batch 6', 'submit']],
+])('starts the race of the %s with the first buttons', (system, labels) => {
+  expect(
+    startCluster(system)
+      .play()
+      .clients.map(({ items }) => items[0]!.label),
+  ).toEqual(labels);
+});
+
+it.each(['store', 'kvs', 'rpc'])('puts the nodes of the %s at their rows', (system) => {
+  const { layout, run, links } = startCluster(system).play();
+  expect(new Map(layout.at.map(({ y }, lane) => [lane, y]))).toEqual(placeLiveRows(run, 583).rows);
+  expect(links).toHaveLength(layout.at.length - 1);
+});
+
+it('keeps the messages that wait at a wall apart, and marks them', () => {
+  const scene = startCluster('rpc').play('isolate A; A deposit 1', 6000);
+  const { messages } = scene.traffic;
+  expect(messages.filter(({ held }) => held === 'held').length).toBeGreaterThan(1);
+  for (const { at, event } of messages) expect(hitTest(scene, scene.traffic, at)).toBe(event);
+});
+
+it('labels news while it plays, and never moves a label', () => {
+  const { play } = startCluster('raft');
+  let labels: PlayingLabels = new Map();
+  const watch = (): string[] =>
+    Array.from({ length: 20 }).flatMap(() => {
+      const [scene, before] = [play(6), labels];
+      labels = followLabels(scene.stage, scene, scene.traffic, before);
+      for (const [key, label] of labels) if (before.has(key)) expect(label).toBe(before.get(key));
+      return [...labels.values()].flatMap((one) => one?.label.text ?? []);
+    });
+  expect(watch()).toEqual([]);
+  play('A write 1');
+  expect(watch()).toContain('write 1');
+});
