@@ -102,7 +102,7 @@ function Moving({ run, world, ground, pointer }: MovingProps) {
       const labels = playing
         ? [...followed.values()].filter((label) => label !== null)
         : placeLabels(world, ground, traffic);
-      paintTraffic(brush, traffic, layout, { palette: colors, playing, marked, labels });
+      paintTraffic(brush, traffic, ground, { palette: colors, playing, marked, labels });
     },
     [world, ground, traffic, layout, colors, playing, marked],
   );

@@ -88,8 +88,8 @@ function isNews(stage: Stage, { event, held, copy }: MessageMark): boolean {
 }
 
 /** The messages of a broadcast have one subject, and so have equal replies to it. */
-function getSubject({ shape, lane, peer, words, held }: MessageMark): string {
-  return `${shape === 'reply' ? peer : lane} ${words[0]} ${held}`;
+function getSubject({ words, held }: MessageMark): string {
+  return `${words[0]} ${held}`;
 }
 
 /** Labels each reason once, at its latest ✕. */

@@ -40,6 +40,6 @@ function paint(shown: Traffic, { playing }: Pick<PaintOptions, 'playing'>): stri
   const labels = placeLabels(world, computeGround(world), shown);
   const options: PaintOptions = { palette: PALETTE, playing, marked: null, labels };
   paintGround(brush, computeGround(world), PALETTE);
-  paintTraffic(brush, shown, world.layout, options);
+  paintTraffic(brush, shown, computeGround(world), options);
   return `${lines.join('\n')}\n`;
 }

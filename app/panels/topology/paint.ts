@@ -5,7 +5,7 @@
 import { fillBox, strokeBox, strokePath, drawLabel } from '../../model/canvas/brush.ts';
 import type { Brush, Pen } from '../../model/canvas/brush.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
-import { boxAround, line, type Point } from '../../model/canvas/geometry.ts';
+import { boxAround, contains, line, type Point } from '../../model/canvas/geometry.ts';
 import type { TrafficLabel } from './labels.ts';
 import type { LinkMark, PartitionMark } from './marks/links.ts';
 import { paintDial } from './marks/paint-dial.ts';
@@ -43,12 +43,14 @@ function paintVote(brush: Brush, curve: LinkCurve, color: string): void {
 export function paintTraffic(
   brush: Brush,
   traffic: Traffic,
-  layout: Layout,
+  { layout, notes }: Ground,
   options: PaintOptions,
 ): void {
   for (const timer of traffic.timers)
     paintTimer(brush, timer, layout.at[timer.lane]!, options.palette);
-  for (const loss of traffic.losses) paintLoss(brush, loss, options.palette);
+  // A cross would strike a note out.
+  const losses = traffic.losses.filter(({ at }) => !notes.some(({ box }) => contains(box, at)));
+  for (const loss of losses) paintLoss(brush, loss, options.palette);
   const radius = getRadius(traffic.messages.length, layout);
   for (const message of traffic.messages) paintMessage(brush, message, radius, options);
   brush.globalAlpha = 1;

@@ -137,8 +137,10 @@ export function computeGround(stage: Stage): Ground {
     ),
   );
   // The lab names its timers in a legend.
-  const namesTimer = talk.isLive && layout.walls.length === 0 && !looks.some((one) => one.votes);
-  const timers = namesTimer ? listTimers(stage, trace.ends).sort((a, b) => a.lane - b.lane) : [];
+  const namesTimer =
+    talk.isLive && moment.partitions.length === 0 && !looks.some((one) => one.votes);
+  const timers = namesTimer ? listTimers(stage, trace.ends) : [];
+  const [topmost] = timers.sort((a, b) => layout.at[a.lane]!.y - layout.at[b.lane]!.y);
   return {
     layout,
     links,
@@ -147,7 +149,7 @@ export function computeGround(stage: Stage): Ground {
     partitions: listPartitions(stage, links),
     queues: getQueueMarks(stage),
     nodes: looks.map((look, lane) => ({ ...look, waiting: talk.waiting(lane, moment.event) })),
-    notes: placeNotes(stage, votes, timers),
+    notes: placeNotes(stage, votes, topmost),
   };
 }
 

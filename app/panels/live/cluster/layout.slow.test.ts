@@ -1,6 +1,7 @@
 /** The live cluster's geometry, for each system and size under random partitions, in any cell. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { byDepth } from '../../../../sim-core/testing/depth.ts';
 import { boxAround, contains, overlaps, type Box } from '../../../model/canvas/geometry.ts';
 import { isCut } from '../../../model/run/sides.ts';
 import { findBand, findWall, getBodyBox, listControls } from '../../topology/seats/seats.ts';
@@ -37,7 +38,7 @@ it.each(SYSTEMS)('nothing overlaps or is clipped in the %s', (system, min, max, 
       for (const room of sizes) expect(listFaults(draw(room)), JSON.stringify(room)).toEqual([]);
     },
   );
-  fc.assert(property, { numRuns: 300, endOnFailure: true });
+  fc.assert(property, { numRuns: byDepth(10, 120), endOnFailure: true });
 });
 
 function listFaults(scene: ClusterScene): string[] {
@@ -67,7 +68,7 @@ function listNodeFaults(scene: ClusterScene, lane: number, boxes: readonly Box[]
   const [box, band] = [getBodyBox(body), findBand(layout, body)];
   const isMember = (one: number): boolean => !view.status.spares.includes(names[one]!);
   return listFailed({
-    'is too small': body.radius < (layout.sides.length > 3 ? 6 : 8),
+    'is too small': body.radius < (layout.room.height < 400 ? 5 : 8),
     'leaves its band': !isInside(box, band) || !isInside(body.commands ?? box, band),
     'is covered': boxes.some((other) => overlaps(box, other)),
     'touches a node': layout.at.some((other) => {

@@ -47,7 +47,7 @@ function adaptServer(look: NodeLook, lane: number, { nodes, data }: Trace): Node
 }
 
 const INKS = { ok: 'ok', fail: 'fail', info: 'unknown' } as const;
-const OUTCOMES = { ok: 'succeeded', fail: 'failed', info: 'no result' } as const;
+const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'no result' } as const;
 /** A longer result would reach far into the cluster. */
 const MAX_LENGTH = 20;
 
@@ -60,12 +60,14 @@ function describeCall(call: Operation, trace: Trace): Note {
 
 function listCallTexts(call: Operation, { data: { guide } }: Trace): string[] {
   const { name, args, ended, outcome } = call;
-  const asked = getOperationLabels({ ...call, ended: -1 }, guide).filter((text) => text !== '');
+  const asked = getOperationLabels({ ...call, ended: -1, value: null, error: '' }, guide).filter(
+    (text) => text !== '',
+  );
   if (ended < 0) return asked.map((text) => `${text} waits`);
-  if (outcome !== 'ok') return asked.map((text) => `${text}: ${OUTCOMES[outcome]}`);
-  if (name === 'write' && typeof args['value'] === 'string') return [`wrote ${args['value']}`];
-  // A bar in the timeline may show its success by colour alone.
+  if (name === 'write' && outcome === 'ok' && typeof args['value'] === 'string')
+    return [`wrote ${args['value']}`];
+  // A bar in the timeline may show its outcome by colour alone.
   return getOperationLabels(call, guide).map((text) =>
-    asked.includes(text) ? `${text}: ok` : text,
+    asked.includes(text) ? `${text}: ${OUTCOMES[outcome]}` : text,
   );
 }

@@ -110,7 +110,7 @@ function layOutTopology(run: OpenRecording, state: Player, width: number) {
     height: room.height,
     paint(brush, palette) {
       paintGround(brush, ground, palette);
-      paintTraffic(brush, traffic, stage.layout, { ...shown, palette });
+      paintTraffic(brush, traffic, ground, { ...shown, palette });
       if (!isBeside) return;
       const pen = { color: palette.rule, width: 1 };
       strokePath(brush, line(room.width, 8, room.width, room.height - 8), pen);

@@ -112,11 +112,14 @@ function listPairsInUse({ trace, spans, moment, layout, looks }: Stage): Pair[] 
     trace.lane(sent),
     trace.peerLane(sent),
   ];
-  // A job ring keeps only its spokes, because the other links cross it.
-  const isKept = (pair: Pair): boolean =>
-    !layout.dial ||
-    (pair.some((lane) => looks[lane]?.isFilled) &&
-      pair.some((lane) => looks[lane]?.color !== null));
+  const isKept = (pair: Pair): boolean => {
+    const ends = pair.flatMap((lane) => looks[lane] ?? []);
+    // A job ring keeps only its spokes, because the other links cross it.
+    if (layout.dial)
+      return ends.some((end) => end.isFilled) && ends.some((end) => end.color !== null);
+    // A candidate has the arrows of its votes instead.
+    return ends.every(({ votes, caption }) => votes === null && caption.condition !== 'spare');
+  };
   return [...moment.inFlight.map(toPair), ...recent.map(toPair).filter(isKept)].filter(
     ([a, b]) => a >= 0 && b >= 0 && a !== b,
   );

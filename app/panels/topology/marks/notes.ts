@@ -36,11 +36,11 @@ export const NOTE_LINE = 19;
 /** The distance between two dots. */
 export const VOTE_PITCH = 15;
 
-/** @param timers the first of them that has room is named */
+/** @param timer the timer to name */
 export function placeNotes(
   stage: Stage,
   votes: readonly LinkCurve[],
-  timers: readonly TimerMark[],
+  timer: TimerMark | undefined,
 ): NoteMark[] {
   const { layout, looks } = stage;
   if (layout.isSliding) return [];
@@ -56,7 +56,8 @@ export function placeNotes(
     ...placeAll(false),
     ...placeAll(true),
     ...votes.map((curve) => placeVote(placer, curve)),
-    findFirst(timers, (timer) => placeTimerName(placer, stage, timer)),
+    ...placeSpares(placer, stage),
+    timer ? placeTimerName(placer, stage, timer) : null,
   ].filter((mark) => mark !== null);
 }
 
@@ -124,6 +125,15 @@ function placeNodeNote(placer: LabelPlacer, layout: Layout, body: Body, look: No
   const { name, note, votes, hasTimers } = look;
   const directions = new Set<Direction>([body.facing, 'right', 'left', 'below', 'above']);
   const box = getBodyBox(body, hasTimers ? HALO + 1 : 4);
+  const besides = [...directions].map((direction): [Box, Direction] => [box, direction]);
+  // Between two rows, a note could belong to either client. It stays with the buttons instead.
+  const places: typeof besides =
+    layout.shape === 'rows' && body.commands
+      ? [
+          [body.commands, body.facing],
+          [box, 'right'],
+        ]
+      : besides;
   const choices = listLines(note, fitName(name, body).text === name ? [] : [name]);
   const contents = [
     ...(votes ? [...choices, []] : []).map((texts) => ({ texts, votes })),
@@ -131,8 +141,8 @@ function placeNodeNote(placer: LabelPlacer, layout: Layout, body: Body, look: No
   ];
   return findFirst(contents, (content) =>
     place(placer, { ...content, ink: note.ink }, (width, height) =>
-      [...directions]
-        .flatMap((direction) => listBeside(box, direction, { width, height }, layout))
+      places
+        .flatMap(([anchor, direction]) => listBeside(anchor, direction, { width, height }, layout))
         .filter((centre) => findWall(layout, body, centre) === undefined),
     ),
   );
@@ -161,9 +171,25 @@ function listBeside(
   const middle = { x: (left + right) / 2, y: (top + bottom) / 2 };
   if (direction === 'left') return [{ ...middle, x: left - width / 2 }];
   if (direction === 'right') return [{ ...middle, x: right + width / 2 }];
-  const y = direction === 'above' ? top - height / 2 : bottom + height / 2;
+  const y = direction === 'above' ? top - height / 2 - 1 : bottom + height / 2 + 1;
   return [0, 0.2, -0.2].map((shift) => {
     return { x: limit(middle.x + shift * width, width / 2 + 1, room.width - width / 2 - 1), y };
+  });
+}
+
+/** A spare that is neither drawn nor offered is named while a message travels to it or from it. */
+function placeSpares(
+  placer: LabelPlacer,
+  { trace, moment, layout, looks }: Stage,
+): (NoteMark | null)[] {
+  if (moment.partitions.length === 0) return [];
+  const ends = moment.inFlight.flatMap(({ sent }) => [trace.lane(sent), trace.peerLane(sent)]);
+  return layout.at.map((body, lane) => {
+    if (body.radius > 0 || !ends.includes(lane)) return null;
+    const content = { texts: [`spare ${looks[lane]?.name}`], ink: 'soft', votes: null } as const;
+    return place(placer, content, (width) =>
+      [0, NOTE_LINE].map((lift) => ({ x: body.x + 12 - width / 2, y: body.y - lift })),
+    );
   });
 }
 
@@ -185,6 +211,7 @@ function placeTimerName(placer: LabelPlacer, { layout, trace }: Stage, timer: Ti
   const choices = [
     ['right', `– ${name}`],
     ['left', `${name} –`],
+    ['right', '– timer'],
   ] as const;
   return findFirst(choices, ([direction, text]) =>
     place(placer, { texts: [text], ink: 'soft', votes: null }, (width, height) =>

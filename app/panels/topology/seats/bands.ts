@@ -31,7 +31,7 @@ export const MAX_RADIUS = 33;
 export const BUTTON_HEIGHT = 34;
 /** The height of a note, and of a side's count beside its wall. */
 export const NOTE = 22;
-const MIN_ELLIPSE_RADIUS = 16;
+const MIN_ELLIPSE_RADIUS = 13;
 /** The width of the clients' column, with and without buttons. */
 const [WIDE_COLUMN, COLUMN] = [152, 116];
 
@@ -71,7 +71,8 @@ function seatServers({ lanes, box }: Band, most: number, { button, room }: Seati
 /** Goes clockwise from the top. Returns null if the messages between two nodes would have no room. */
 function seatOnEllipse({ lanes, box }: Band, radius: number): Seats | null {
   const { length } = lanes;
-  const width = box.right - box.left - 2 * (radius + HALO + (length > 2 ? 5 : 22));
+  const width =
+    box.right - box.left - 2 * Math.max(32, radius + HALO + ([2, 4].includes(length) ? 22 : 5));
   const height = box.bottom - box.top - 2 * (radius + HALO + NOTE + 2);
   if (width < 0 || height < 0 || (length > 2 && height < 1.5 * radius)) return null;
   // An even number of nodes needs less height with two of them at the top.
@@ -82,7 +83,7 @@ function seatOnEllipse({ lanes, box }: Band, radius: number): Seats | null {
   const down = Math.min(
     height,
     Math.max(0.75 * height, height - 32),
-    (length > 3 ? 1.35 : 0.9) * across,
+    (length > 4 ? 1.3 : 1) * across,
   );
   const ys = spread(angles.map(Math.cos), (box.top + box.bottom) / 2, -down);
   const seats = angles.map((angle, place): Seat => {
@@ -90,7 +91,7 @@ function seatOnEllipse({ lanes, box }: Band, radius: number): Seats | null {
     return { x: xs[place]!, y: ys[place]!, radius, facing };
   });
   const isCrowded = seats.some((seat, place) =>
-    seats.slice(place + 1).some((other) => distance(seat, other) < 3.4 * radius + 2 * HALO),
+    seats.slice(place + 1).some((other) => distance(seat, other) < 3.8 * radius),
   );
   return isCrowded ? null : seats.map((seat, place) => [lanes[place]!, seat]);
 }
