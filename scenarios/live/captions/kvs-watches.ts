@@ -101,7 +101,12 @@ export class WatchNarrator {
     const gap = second && measureLateness(watch, second);
     const text = `${peer}’s second watch reached ${node}`;
     if (!first || !gap)
-      return { kind: 'result', text: `${text}.`, reason: '', mark: { event: index, label: '' } };
+      return {
+        kind: 'result',
+        text: `${text}.`,
+        reason: 'A watch starts from the version that its broker has.',
+        mark: { event: index, label: '' },
+      };
     return {
       kind: 'result',
       text: `${text} ${gap} too late.`,
@@ -225,7 +230,7 @@ function tellSeenState({ client, seen }: Watch, state: string, job: string, even
       : `${client} saw that ${job} was ${quote(state)}.`,
     reason: isInTime
       ? 'Its second watch won the race: it started while its broker still had “reserved”.'
-      : '',
+      : 'Its watch reports only the states since it started.',
     ...(isInTime && seen.length === 0 && { mark: { event, label: 'in time' } }),
   };
 }

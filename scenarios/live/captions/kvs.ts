@@ -7,27 +7,15 @@ import { COMMS_ERROR } from '../../../sim-core/protocols/flux/index.ts';
 import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts';
 import type { Call, Draft, Narrator, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 import { readCrash, type TraceEvent } from '../../../sim-core/trace/event.ts';
-import type { Names } from '../../../sim-core/trace/guide.ts';
 import { findMeaning } from '../../../sim-core/trace/words/errors.ts';
+import { explainFault, tellCommand } from './kvs-actions.ts';
 import { CommitLog, findJob, LEADER, type Commit } from './kvs-commits.ts';
 import { WatchNarrator } from './kvs-watches.ts';
-import { explainCommand, keepAction, quote, toSentences } from './phrases.ts';
+import { keepAction, quote, toSentences } from './phrases.ts';
 import { MESSAGE_EVENTS, RequestLog } from './request-log.ts';
 
-const EXIT_CAUSE =
-  'Its connection to its parent had broken, so it may have missed an announcement.';
+const EXIT_CAUSE = 'It had lost its parent broker, so it may have missed an announcement.';
 const READ_CLAIMS = ['read-your-writes', 'monotonic-reads'];
-
-/** By command. */
-const RULES: Names = {
-  put: 'The brokers pass each commit up to rank0.',
-  get: 'A get reads from the client’s own broker, whose cache can be behind rank0.',
-  watch: 'A watch reports the key’s value, and then each new one.',
-  unwatch: 'The client ignores any further value of that watch.',
-  chain: 'A chain is two watches: the first waits for a new job, and the second follows its state.',
-  launch: 'A job commits three states in a row: “reserved”, “running” and “complete”.',
-  follow: 'The client watches the log, to which every job appends its states.',
-};
 
 export class KvsNarrator implements Narrator {
   readonly eventKinds = [...MESSAGE_EVENTS, 'call'] as const;
@@ -92,12 +80,26 @@ export class KvsNarrator implements Narrator {
     return { ...generic, reason };
   }
 
+  /** Until rank0 has a commit, any fault on the path stops either it or its acknowledgement. */
+  explainWait(call: Call, scene: Scene, generic: string | null): string | null {
+    const isOnItsWay = call.name !== 'get' && !call.isAnswered && !this.committed.has(call);
+    const obstacle = isOnItsWay && this.commits.findObstacle(call.node, scene, 'is');
+    return obstacle ? `A commit needs a path to rank0 and back, but ${obstacle}.` : generic;
+  }
+
+  private explainAction(event: TraceEvent, scene: Scene, generic: Draft): Draft {
+    if (event !== this.lost) return explainFault(event, scene, generic, this.commits);
+    const reason = this.bugs.includes('lost-setroot')
+      ? 'With this bug, neither broker notices, and nothing sends the message again.'
+      : 'TCP never loses a single message, so the connection between the two brokers broke.';
+    return { ...generic, reason };
+  }
+
   private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
     const { kind, node, peer, type } = event;
     if (kind === 'fact') return this.tellFact(event, scene);
     if (kind === 'note') return null;
-    if (kind === 'command')
-      return explainCommand(generic, RULES[String(getFields(event.data)['name'])]);
+    if (kind === 'command') return tellCommand(event, scene, generic, this.commits);
     if (kind === 'lose' && isBroker(node) && isBroker(peer)) this.lost = event;
     if (kind === 'call' && type === COMMS_ERROR) return this.tellDisconnection(event, scene);
     if (kind === 'crash' && readCrash(event.data).exit !== undefined) return tellExit(event);
@@ -108,8 +110,10 @@ export class KvsNarrator implements Narrator {
         text: `${node} restarted itself with an empty cache.`,
         reason: EXIT_CAUSE,
       };
+    if (generic?.kind === 'action') return this.explainAction(event, scene, generic);
     const call = scene.findCall(event);
     if (call && kind === 'begin') this.calls.set(event.request, call);
+    if (kind === 'begin' && type === 'commit') return null;
     if (!call || kind !== 'end') return generic;
     const { error } = getFields(event.data);
     if (call.name === 'get' && (event.why === 'ok' || error === 'ENOENT'))

@@ -143,7 +143,7 @@ export class ResizeNarrator {
     return {
       kind: 'result',
       text: `Phase 3: ${nameNode(self)} told ${formatMembers(members)} to resume.`,
-      reason: 'Every member had caught up, so the new ring divides the remaining jobs.',
+      reason: 'All had caught up, so the new ring divides the remaining jobs.',
       mark: { event: index, label: 'resumes' },
     };
   }
@@ -174,8 +174,8 @@ function tellCatchUp(
     syncTo > 0 ? `finish its old jobs up to job ${syncTo}` : 'confirm the new member list';
   return {
     kind: 'result',
-    text: `Phase 2: ${nameNode(self)} told ${formatList(taking)} to catch up.`,
-    reason: `Each member had stopped, and must ${work} before any resumes.`,
+    text: `Phase 2: ${nameNode(self)} told ${formatList(taking.toSorted())} to catch up.`,
+    reason: `All had stopped. Each must ${work} before any resumes.`,
     mark: { event: index, label: `needs ${needed}` },
   };
 }

@@ -116,6 +116,8 @@ export class RingNarrator implements Narrator {
     });
     const { suspended } = this;
     if (suspended.every((member) => before.includes(member))) return null;
+    // A busy member of a healthy ring can also lose its lease for a moment.
+    if (!findObstacle(scene, this.settings, this.lostSteps)) return null;
     return {
       kind: 'progress',
       topic: 'leases',
@@ -143,7 +145,7 @@ function nameCall({ node, name, key, args }: Call): string {
 function tellFencing({ peer, data, request }: TraceEvent): Draft | null {
   if (getFields(getFields(data)['response'] ?? null)['outcome'] !== 'refused') return null;
   return {
-    kind: 'result',
+    kind: 'progress',
     topic: `fenced ${request}`,
     text: `Record rejected a late result from ${peer}.`,
     reason: `A resize had gone on without it, so the job no longer counted as ${peer}’s.`,
@@ -161,7 +163,7 @@ function tellEnd(event: TraceEvent, call: Call, scene: Scene, generic: Draft | n
     const doubt = `${node} does not know whether Record accepted it`;
     const reason = toSentences(absence && `Record was ${absence}`, doubt);
     return {
-      kind: 'result',
+      kind: 'progress',
       text: `${nameCall(call)} got no reply in time, so ${node} gave up.`,
       reason,
     };

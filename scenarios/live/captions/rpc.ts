@@ -81,7 +81,10 @@ export class RpcNarrator implements Narrator {
     const history = this.latest.get(node);
     // A client writes a note only when it retries.
     if (history && kind === 'note') return this.tellRetry(event, history, scene);
-    if (history && kind === 'end') return this.tellEnd(event, history, scene) ?? generic;
+    if (history && kind === 'end') {
+      const draft = this.tellEnd(event, history, scene);
+      if (draft) return { ...draft, ...(generic?.race && { race: generic.race }) };
+    }
     return generic;
   }
 
@@ -96,6 +99,12 @@ export class RpcNarrator implements Narrator {
     const bug = `with this bug, ${call.node} never retries or gives up`;
     const reason = toSentences(this.explainSilence(stuck, scene), bug);
     return { ...generic, call, text: `${nameCall(call)} got no reply.`, reason };
+  }
+
+  /** A socket sends nothing until it has connected. */
+  explainWait({ node, sent }: Call, scene: Scene, generic: string | null): string | null {
+    const absence = sent ? '' : describeAbsence(scene, SERVER, node);
+    return generic ?? (absence ? `S is ${absence}.` : null);
   }
 
   private tellServer(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
@@ -113,6 +122,7 @@ export class RpcNarrator implements Narrator {
     return {
       kind: 'result',
       call: taken.call,
+      topic: `duplicate ${taken.call.begin.request}`,
       text: `S recognised ${nameCall(taken.call)} as a duplicate.`,
       reason:
         'S had saved the result under the request’s id, so it did not execute the call again.',
@@ -140,7 +150,6 @@ export class RpcNarrator implements Narrator {
     return {
       kind: 'progress',
       call,
-      topic: `work ${call.begin.request} ${executions}`,
       text: `S started work on ${nameCall(call)}${executions > 0 ? ' again' : ''}.`,
       reason: `The work takes ${length}${isTooSlow ? ', but a client waits only 2.5 s' : ''}.`,
     };
@@ -149,7 +158,7 @@ export class RpcNarrator implements Narrator {
   private tellExecution({ index }: TraceEvent, history: CallHistory, scene: Scene): Draft {
     this.isWorking = false;
     const { call } = history;
-    const topic = `work ${call.begin.request} ${history.executions}`;
+
     history.executions++;
     const text = `S executed ${nameCall(call)}`;
     const balance = `the balance ${call.name === 'deposit' ? 'became' : 'was'} ${readBalance(scene)}`;
@@ -170,9 +179,8 @@ export class RpcNarrator implements Narrator {
     }
     if (!call.end || !hasGivenUp(call.end))
       return {
-        kind: 'progress',
+        kind: 'result',
         call,
-        topic,
         text: `${text}.`,
         reason: toSentences(balance),
         mark,
@@ -275,7 +283,7 @@ function describeTruth({ call: { node }, executions }: CallHistory): string {
 }
 
 function explainResult({ attempts, executions, silence, behind }: CallHistory): string {
-  const executed = `S had executed the call ${formatTimes(executions)}`;
+  const executed = `S had executed it ${attempts > 1 && executions === 1 ? 'only ' : ''}${formatTimes(executions)}`;
   if (attempts > 1) return toSentences(silence && `on attempt 1, ${silence}`, executed);
   return toSentences(behind ? `it had queued behind ${nameCall(behind)}` : '', executed);
 }

@@ -81,6 +81,12 @@ export class StoreNarrator implements Narrator {
   private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
     const { kind, node, request } = event;
     if (node === SERVER && kind === 'restart') return this.tellRestart(scene, generic);
+    if (node === SERVER && kind === 'crash' && generic)
+      return {
+        ...generic,
+        text: 'The server crashed.',
+        reason: 'It has no replica, so no new call succeeds until it restarts.',
+      };
     const call = this.calls.get(request) ?? scene.findCall(event);
     if (!call) return kind === 'fact' ? null : generic;
     if (kind === 'command') {
@@ -92,7 +98,10 @@ export class StoreNarrator implements Narrator {
     }
     if (kind === 'begin') this.calls.set(request, call);
     if (kind === 'fact') return this.tellFact(event, call, scene);
-    if (kind === 'end') return this.tellEnd(event, call, scene) ?? generic;
+    if (kind === 'end') {
+      const draft = this.tellEnd(event, call, scene);
+      if (draft) return { ...(generic?.race && { race: generic.race }), ...draft };
+    }
     if (kind !== 'send') return generic;
     if (node === SERVER && this.executing) this.replies.set(event.index, this.executing);
     if (node === SERVER || !this.log.findLatest(request)) return generic;
@@ -225,7 +234,8 @@ export class StoreNarrator implements Narrator {
     const [first] = lost;
     if (!first) {
       const hasWrites = Object.keys(versions).length > 0;
-      return generic && { ...generic, reason: hasWrites ? 'It read its keys from its disk.' : '' };
+      const reason = hasWrites ? 'It read its keys from its disk.' : 'It has no keys.';
+      return generic && { ...generic, text: 'The server restarted.', reason };
     }
     const one = `${nameCall(first.call)} of ${quote(first.call.key)}`;
     const text = `The server restarted without ${lost.length > 1 ? count(lost.length, 'write') : one}.`;

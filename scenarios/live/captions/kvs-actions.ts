@@ -1,0 +1,63 @@
+/** Captions of a user's commands and faults in the live KVS. */
+import { readCommand } from '../../../sim-core/run/live/captions/calls.ts';
+import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
+import type { Names } from '../../../sim-core/trace/guide.ts';
+import type { CommitLog } from './kvs-commits.ts';
+import { explainCommand, quote } from './phrases.ts';
+
+/** By command. */
+const RULES: Names = {
+  put: 'The brokers pass each commit up to rank0.',
+  get: 'A get reads from the client’s own broker, whose cache can be behind rank0.',
+  watch: 'A watch reports the key’s value as soon as the key exists, and then each new value.',
+  unwatch: 'The client ignores any further value of that watch.',
+  chain: 'A chain is two watches: the first waits for a new job, and the second follows its state.',
+  launch: 'A job commits three states in a row: “reserved”, “running” and “complete”.',
+  follow: 'Every job appends its states to the log, and nothing overwrites them.',
+};
+
+const PATH_EVENTS: readonly EventKind[] = ['crash', 'pause', 'partition'];
+
+export function tellCommand(
+  event: TraceEvent,
+  scene: Scene,
+  generic: Draft | null,
+  commits: CommitLog,
+): Draft | null {
+  const { node, name, args } = readCommand(event);
+  const draft = explainCommand(generic, RULES[name]);
+  if (!draft || draft === generic || scene.findCall(event)) return draft;
+  const texts: Names = {
+    watch: `${node} asked to watch ${quote(args[0])}.`,
+    unwatch: `${node} cancelled its watch of ${quote(args[0])}.`,
+    chain: `${node} asked to hear of each new job.`,
+    follow: `${node} asked to follow the log.`,
+  };
+  const update = (later: Scene): Pick<Draft, 'reason'> => {
+    const obstacle = name !== 'unwatch' && commits.findObstacle(node, later, 'is');
+    return {
+      reason: obstacle ? `${node} depends on its path to rank0, but ${obstacle}.` : draft.reason,
+    };
+  };
+  return { ...draft, text: texts[name] ?? draft.text, ...update(scene), update };
+}
+
+/** Says which client a fault keeps from rank0. */
+export function explainFault(
+  { kind, node }: TraceEvent,
+  scene: Scene,
+  generic: Draft,
+  commits: CommitLog,
+): Draft {
+  if (!PATH_EVENTS.includes(kind)) return generic;
+  const affected = ['A', 'B'].filter((one) => node === '' || commits.listPath(one).includes(node));
+  const update = (later: Scene): Pick<Draft, 'reason'> => {
+    const obstacles = affected.map((client) => commits.findObstacle(client, later, 'is'));
+    const obstacle = obstacles.find(Boolean);
+    const clients = affected.filter((_, index) => obstacles[index] === obstacle).join(' or ');
+    if (!obstacle) return { reason: generic.reason };
+    return { reason: `No new commit of ${clients} can complete while ${obstacle}.` };
+  };
+  return { ...generic, ...update(scene), update };
+}
