@@ -19,13 +19,14 @@ import { FAMILY } from '../raft/family-info.ts';
 import { KEEPS_ITS_DISK, MAJORITY, UNIQUE_NUMBERS } from '../raft/fault-model.ts';
 import { LABELS } from '../raft/labels.ts';
 import { prose, within } from '../vocabulary.ts';
+import { LINEARIZABLE } from './captions/raft/clients.ts';
+import { RaftNarrator } from './captions/raft/narrator.ts';
 import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
 import { CLIENTS, readRaft, refuseChange } from './raft-members.ts';
 import type { LiveSystem, SystemBug } from './system.ts';
 import { SUGGESTIONS } from './suggestions/raft.ts';
 
 const PAPER = 'Ongaro and Ousterhout, Raft (extended version, 2014)';
-const LINEARIZABLE = 'register-is-linearizable';
 
 const BUGS: readonly SystemBug[] = [
   {
@@ -60,6 +61,14 @@ const BUGS: readonly SystemBug[] = [
 
 const GUIDE: Guide = {
   ...FAMILY.guide,
+  words: {
+    ...FAMILY.guide?.words,
+    timers: {
+      electionTimeout: 'election timer',
+      patience: 'retry timer',
+      roundTimeout: 'catch-up timer',
+    },
+  },
   labels: {
     ...LABELS,
     operations: {
@@ -106,6 +115,7 @@ export const raft: LiveSystem = {
   suggestions: SUGGESTIONS,
   read: readRaft,
   refuse: refuseChange,
+  narrate: (bugs, size) => new RaftNarrator(bugs, size),
   build(bugs, size) {
     const servers = serverNames(size + 1);
     const options: RaftOptions = {

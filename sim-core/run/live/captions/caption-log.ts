@@ -11,6 +11,8 @@ const MAX_HISTORY = 60;
 interface Candidate {
   readonly draft: Draft;
   readonly entry: Caption;
+  /** True if the entry tells an earlier event of the same topic in other words. */
+  readonly isRepeat?: boolean;
 }
 
 interface Change extends Omit<Narration, 'history'> {
@@ -43,7 +45,7 @@ export class CaptionLog {
     if (!known) this.history.push(entry);
     if (topic !== undefined) this.topics.set(topic, entry);
     const others = this.candidates.filter((one) => one.entry !== entry);
-    this.candidates = [...others, { draft, entry }]
+    this.candidates = [...others, { draft, entry, isRepeat: draft.text !== entry.text }]
       .sort((a, b) => getRank(a.draft) - getRank(b.draft))
       .slice(-MAX_HISTORY);
   }
@@ -51,9 +53,10 @@ export class CaptionLog {
   /** Returns the most important draft that is not out of date, worded for the scene. */
   choose(scene: Scene): Candidate | null {
     for (let index = this.candidates.length - 1; index >= 0; index--) {
-      const { draft, entry } = getItem(this.candidates, index);
+      const candidate = getItem(this.candidates, index);
+      const { draft } = candidate;
       const wording = draft.update ? draft.update(scene) : {};
-      if (wording) return { draft: { ...draft, ...wording }, entry };
+      if (wording) return { ...candidate, draft: { ...draft, ...wording } };
     }
     // An action has still happened, even if its consequences are over.
     const entry = this.candidates[0]?.entry ?? this.history.at(-1);

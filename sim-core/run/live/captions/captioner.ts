@@ -41,7 +41,10 @@ export class Captioner implements Telling {
   readonly guide: Guide;
   readonly log: CaptionLog;
   readonly recorder: Recorder = {
-    event: (event) => this.see(event),
+    event: (event, entered) => {
+      this.hasEnteredState ||= entered !== undefined && entered.length > 0;
+      this.see(event);
+    },
     settled: (_, { name, parts }) => this.scene.parts.set(name, parts),
   };
   private readonly intro: CaptionText;
@@ -55,6 +58,7 @@ export class Captioner implements Telling {
   private actedAt: Micros | null = null;
   private waits: Waits = new Map();
   private readonly waited = new WeakSet<Call>();
+  private hasEnteredState = false;
   private violation: Draft | null = null;
   private trace: Trace | null = null;
 
@@ -91,7 +95,8 @@ export class Captioner implements Telling {
   /** @param breaches the verdicts that have become violated in this instant */
   endInstant(breaches: readonly Verdict[]): void {
     const { scene, log, pending } = this;
-    if (pending.size === 0 && breaches.length === 0) return;
+    if (pending.size === 0 && breaches.length === 0 && !this.hasEnteredState) return;
+    this.hasEnteredState = false;
     scene.tracker.endInstant((node) => scene.getStatus(node) === 'paused');
     const drafts: Draft[] = [];
     for (const [event, action] of pending) drafts.push(...this.tell(event, action));
@@ -120,8 +125,14 @@ export class Captioner implements Telling {
     const due = this.actions.get(event.at);
     const action = due?.find((one) => isEffectOf(one, event));
     if (action) due?.splice(due.indexOf(action), 1);
-    const isOfCall = MESSAGE_KINDS.includes(event.kind) && scene.tracker.findOpen(event);
-    if (action || isOfCall || this.kinds.has(event.kind)) this.pending.set(event, action);
+    if (action || this.isNeeded(event)) this.pending.set(event, action);
+  }
+
+  private isNeeded(event: TraceEvent): boolean {
+    if (this.kinds.has(event.kind)) return true;
+    if (!MESSAGE_KINDS.includes(event.kind)) return false;
+    const isOfCall = this.scene.tracker.findOpen(event) !== undefined;
+    return isOfCall || (this.narrator.messageTypes ?? []).includes(event.type);
   }
 
   private tell(event: TraceEvent, action: TimedAction | undefined): readonly Draft[] {
@@ -192,7 +203,8 @@ export class Captioner implements Telling {
     const intro = narrator.introduce?.(scene) ?? this.intro;
     const chosen = log.choose(scene);
     if (!chosen) return log.show(scene.now, intro, null);
-    const { id, at, mark } = chosen.entry;
+    const { id, at } = chosen.entry;
+    const mark = chosen.isRepeat ? undefined : chosen.entry.mark;
     const mentioning = mentionWait(chosen.draft, this.waits, this);
     const { text, reason, isWait } = narrator.reword?.(mentioning, scene) ?? mentioning;
     const { isWait: _, mark: __, ...draft } = mentioning;

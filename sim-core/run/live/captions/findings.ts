@@ -9,6 +9,9 @@ import type { PreparedRun } from '../../prepare.ts';
 import type { RunResult } from '../../run.ts';
 import type { Draft } from './narrator.ts';
 
+/** A verdict's sentence of this length can be the text of its caption. */
+const MAX_SENTENCE_LENGTH = 64;
+
 /** Returns null if the verdict reports nothing that happened. */
 export function tellVerdict(verdict: Verdict, prepared: PreparedRun, guide: Guide): Draft | null {
   const { lesson } = prepared.scenario;
@@ -33,7 +36,9 @@ export function blameAssumption(draft: Draft, prepared: PreparedRun, result: Run
   const verdicts = result.verdicts.filter(({ claim }) => claim === draft.claim);
   const [diagnosis] = diagnose({ ...prepared, spec: result.spec }, { ...result, verdicts });
   const sentence = diagnosis?.assumption?.sentence;
-  return sentence ? { ...draft, reason: `Outside the fault model. ${sentence}` } : draft;
+  if (!sentence) return draft;
+  const text = draft.reason.length <= MAX_SENTENCE_LENGTH ? draft.reason : draft.text;
+  return { ...draft, text, reason: `Outside the fault model. ${sentence}` };
 }
 
 /** Tells the end of a run that has no violation. */

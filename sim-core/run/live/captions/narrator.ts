@@ -23,6 +23,8 @@ export interface Narrator {
    * commands, operations, facts, notes, and the messages that carry the id of an open call.
    */
   readonly eventKinds?: readonly EventKind[];
+  /** The messages whose every event it needs. This costs less than all events of a kind. */
+  readonly messageTypes?: readonly string[];
   introduce?(scene: Scene): CaptionText;
   /** Returns the event's captions: the generic one, others, or none. */
   tell?(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | readonly Draft[] | null;
@@ -47,6 +49,8 @@ export interface Draft extends Omit<Caption, 'id' | 'at'> {
   readonly topic?: string;
   /** The call that the caption is about. The caption then does not add that this call waits. */
   readonly call?: Call;
+  /** True if the reason matters more than why another call waits, as a finding's always does. */
+  readonly keepsReason?: boolean;
   /** Rewords the caption for a later scene. Null means that it is out of date then. */
   readonly update?: (scene: Scene) => Partial<Wording> | null;
 }

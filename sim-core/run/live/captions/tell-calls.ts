@@ -47,7 +47,7 @@ export function tellCommand(
     return { text: `${names} start together.`, reason: '' };
   };
   const call = scene.findCall(event);
-  return { kind: 'action', ...describe(), update: describe, ...(call && { call }) };
+  return { kind: 'action', ...describe(), ...(call ? { call } : { update: describe }) };
 }
 
 function explainQueue({ node }: TraceEvent, telling: Telling): string {

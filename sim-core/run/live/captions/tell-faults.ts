@@ -38,7 +38,8 @@ export function tellAction(
   }
   if (action.do === 'hurry') {
     const timer = displayTimer(action.timer, telling.guide.words);
-    return { ...draft, text: `You fired ${action.node}’s “${timer}” timer early.` };
+    const name = /time(r|out)$/.test(timer) ? timer : `“${timer}” timer`;
+    return { ...draft, text: `You fired ${action.node}’s ${name} early.` };
   }
   const trace = telling.openTrace();
   const message = `${action.from}’s ${nameMessage(trace, trace.event(event.cause))}`;

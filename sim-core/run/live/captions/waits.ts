@@ -19,15 +19,19 @@ export function findWaits({ scene, narrator }: Telling): Waits {
   return waits;
 }
 
-/** A finding keeps its reason. Any other caption gives the reason of the wait. */
+/** Adds the oldest call that waits, and usually gives its obstacle as the reason. */
 export function mentionWait(draft: Draft, waits: Waits, telling: Telling): Draft {
+  const own = draft.call && waits.get(draft.call);
+  if (draft.call && own !== undefined && draft.kind === 'result')
+    return { ...draft, text: `${draft.text} ${draft.call.node} does not know yet.`, reason: own };
   const [call, reason = ''] = [...waits].find(([one]) => one !== draft.call) ?? [];
   if (!call) return draft;
-  const isWaiting = draft.call !== undefined && waits.has(draft.call);
+  const isWaiting = own !== undefined;
   const mention = `${nameCall(call, telling)} ${isWaiting ? 'waits too' : 'still waits'}.`;
   const text = `${draft.text} ${mention}`;
   const fits = text.length <= MAX_TEXT_LENGTH;
-  if (isWaiting || draft.kind === 'finding') return fits ? { ...draft, text } : draft;
+  if (isWaiting || draft.keepsReason || draft.kind === 'finding')
+    return fits ? { ...draft, text } : draft;
   return fits ? { ...draft, text, reason } : { ...draft, reason: `${mention} ${reason}` };
 }
 

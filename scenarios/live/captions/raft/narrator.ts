@@ -1,0 +1,133 @@
+/** The narrator of the live Raft cluster. */
+import { capitalise } from '../../../../sim-core/base/format.ts';
+import { majoritySize } from '../../../../sim-core/base/integers.ts';
+import type { Micros } from '../../../../sim-core/base/time.ts';
+import type { Verdict } from '../../../../sim-core/checkers/claim.ts';
+import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
+import type { Call, Draft, Narrator } from '../../../../sim-core/run/live/captions/narrator.ts';
+import type { Scene, Wording } from '../../../../sim-core/run/live/captions/narrator.ts';
+import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
+import { isFaultEvent } from '../../../../sim-core/trace/faults/event-kinds.ts';
+import { CLIENTS } from '../../raft-members.ts';
+import { Clients } from './clients.ts';
+import { awaitsTimeout, describeCluster, findWorkingLeader, listServers } from './cluster.ts';
+import { Elections } from './elections.ts';
+import { Logs } from './logs.ts';
+import { nameCall, spell } from './words.ts';
+
+type Told = Draft | readonly Draft[] | null;
+
+export class RaftNarrator implements Narrator {
+  /** A server persists each change of its term. */
+  readonly eventKinds = ['persist'] as const;
+  readonly messageTypes = ['RequestVoteReply'];
+  readonly nameCall = nameCall;
+  private readonly elections: Elections;
+  private readonly logs: Logs;
+  private readonly clients: Clients;
+  private hurriedAt: Micros | null = null;
+
+  constructor(
+    private readonly bugs: readonly string[],
+    private readonly size: number,
+  ) {
+    this.elections = new Elections(bugs);
+    this.logs = new Logs(bugs);
+    this.clients = new Clients(bugs, this.logs);
+  }
+
+  introduce(scene: Scene): CaptionText {
+    const [leader] = listServers(scene, 'leader');
+    const size = leader?.configuration.voters.length ?? this.size;
+    const role = leader ? `${leader.self} is their leader.` : 'They have no leader now.';
+    const holders = this.bugs.includes('early-ack')
+      ? 'the leader has'
+      : `${spell(majoritySize(size))} of them have`;
+    const hint = 'Click a server to crash it, or a message to drop it.';
+    return {
+      text: `${capitalise(spell(size))} servers keep one value, x. ${role}`,
+      reason: `A write counts once ${holders} it. ${hint}`,
+    };
+  }
+
+  tell(event: TraceEvent, scene: Scene, generic: Draft | null): Told {
+    const { kind, type } = event;
+    if (generic?.kind === 'action') return this.tellAction(event, scene, generic);
+    if (kind === 'fact') return this.tellFact(event, scene);
+    if (kind === 'send' && type === 'RequestVoteReply')
+      return this.elections.tellVote(event, scene);
+    const call = scene.findCall(event);
+    if (!call) return generic;
+    if (kind === 'send') return this.clients.tellSend(event, call, scene, generic);
+    if (kind === 'end' && generic) return this.clients.tellEnd(event, call, scene, generic);
+    if (kind === 'begin') this.clients.noteBegin(call);
+    return generic && { ...generic, reason: this.clients.describeNeed(call) };
+  }
+
+  tellFinding({ claim }: Verdict, scene: Scene, generic: Draft): Draft {
+    const lost = claim === 'leader-completeness' && this.logs.describeLostCommit(scene);
+    return lost ? { ...generic, ...lost } : generic;
+  }
+
+  explainWait(call: Call, scene: Scene, generic: string | null): string | null {
+    return this.clients.explainWait(call, scene, generic);
+  }
+
+  /** A result must not hide that the cluster has stopped working since. */
+  reword(current: Draft, scene: Scene): Wording {
+    if (current.kind === 'finding') return current;
+    const isOvertaken = current.call?.end && scene.calls.length === 0 && !findWorkingLeader(scene);
+    const hasReason = current.reason !== '' && !isOvertaken;
+    const reason = hasReason ? current.reason : describeCluster(scene, this.bugs);
+    return { ...current, reason, ...(awaitsTimeout(scene) && { isWait: true }) };
+  }
+
+  private tellFact(event: TraceEvent, scene: Scene): Told {
+    const { elections, logs } = this;
+    switch (event.type) {
+      case 'stands':
+        return elections.tellCandidate(event, scene, event.at === this.hurriedAt);
+      case 'leads':
+        return elections.tellWinner(event, scene);
+      case 'resigns':
+        return elections.tellResignation(event, scene);
+      case 'appended':
+        return logs.tellAppended(event, scene);
+      case 'truncated':
+        return logs.tellTruncated(event, scene);
+      case 'applied':
+        return logs.tellApplied(event, scene);
+      case 'recalled':
+        this.clients.noteRecall(event, scene);
+        return null;
+      default:
+        return null;
+    }
+  }
+
+  private tellAction(event: TraceEvent, scene: Scene, generic: Draft): Draft {
+    const { kind, node, type } = event;
+    this.elections.noteAction(isFaultEvent(kind) && !CLIENTS.includes(node));
+    if (kind === 'timerFired') this.hurriedAt = event.at;
+    if (kind === 'heal') this.logs.noteBehind(scene.nodes);
+    if (kind === 'restart' || kind === 'resume') this.logs.noteBehind([node]);
+    if (generic.call) return { ...generic, reason: this.clients.describeNeed(generic.call) };
+    if (kind === 'lose' && type.startsWith('AppendEntries'))
+      return { ...generic, reason: 'A leader’s next heartbeat repeats whatever is unconfirmed.' };
+    if (CLIENTS.includes(node) || kind === 'weather' || kind === 'delay') return generic;
+    const update = () => {
+      const voters = findWorkingLeader(scene)?.configuration.voters;
+      const spare =
+        node !== '' && voters?.includes(node) === false ? `${node} is not a member. ` : '';
+      return { reason: `${spare}${describeCluster(scene, this.bugs)}` };
+    };
+    return { ...generic, text: this.describeFault(event) ?? generic.text, ...update(), update };
+  }
+
+  private describeFault({ kind, node }: TraceEvent): string | null {
+    const { leaders } = this.elections;
+    if (kind === 'crash' && leaders.delete(node)) return `The leader ${node} crashed.`;
+    if (kind === 'pause' && leaders.has(node)) return `The leader ${node} is paused.`;
+    return kind === 'restart' ? `${node} restarted with the log on its disk.` : null;
+  }
+}
