@@ -65,7 +65,8 @@ export function getTone(
     return kind === 'eventually' ? 'absent' : 'observed';
   }
   // An event is optional only if some runs have it. If no run has it, its absence stays a
-  // violation.
-  const isOptional = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
+  // violation. So does an absence that needs rare faults, as with the bugs of a live system.
+  const expected = variant.expect[claim];
+  const isOptional = kind === 'eventually' && expected?.is === 'sometimes' && !expected.isOptional;
   return outcome === 'violated' && isOptional && !isLiteral ? 'absent' : outcome;
 }

@@ -73,11 +73,14 @@ export class KvsNarrator implements Narrator {
       return scene.getStatus(client) === 'up' && commits.findObstacle(client, scene, 'is') === '';
     });
     if (!isHealthy && kind === 'eventually') return generic;
+    // This verdict's sentence names the watcher and the value.
+    const headline = claim === 'latest-known' ? { text: generic.reason } : {};
     const isAboutValues = ['latest-known', 'append-stream-is-a-prefix'].includes(claim);
-    if (isAboutValues && commits.lost.length > 0) return { ...generic, reason: noCheckpoint };
+    if (isAboutValues && commits.lost.length > 0)
+      return { ...generic, ...headline, reason: noCheckpoint };
     if (!isHealthy || !lost || !bugs.includes('lost-setroot')) return generic;
     const reason = `A message from ${lost.peer} to ${lost.node} was lost, and with this bug no broker notices.`;
-    return { ...generic, reason };
+    return { ...generic, ...headline, reason };
   }
 
   /** Until rank0 has a commit, any fault on the path stops either it or its acknowledgement. */
@@ -216,7 +219,9 @@ export class KvsNarrator implements Narrator {
       kind: 'result',
       text: `${name} ${isTimeout ? 'timed out' : 'was cut off by a broken connection'}.`,
       reason: toSentences(
-        cause || this.commits.findObstacle(node, scene, 'was'),
+        cause ||
+          this.commits.findObstacle(node, scene, 'was') ||
+          (isTimeout ? `no reply had come from ${this.commits.getBroker(node)}` : ''),
         call.name === 'get' ? '' : truth,
       ),
       mark: { event: index, label: isTimeout ? 'times out' : 'cut off' },

@@ -23,6 +23,8 @@ const PAST = { drop: 'dropped', add: 'added', remove: 'removed', readmit: 'readm
 export class ResizeNarrator {
   /** The latest round that has begun. */
   private round = { epoch: 0, summary: '' };
+  /** The new list of that round. */
+  private planned: readonly NodeId[] = [];
   private releasedEpoch = 0;
   private leader: NodeId = '';
   /** True from a takeover until the next round begins. */
@@ -96,14 +98,17 @@ export class ResizeNarrator {
     };
   }
 
-  private listChanges({ members, next, taking, fresh }: RepairedMaster): Change[] {
+  private listChanges({ members, next, taking, fresh, missed }: RepairedMaster): Change[] {
     const staying = next ?? [];
     const leaving = members.filter((one) => !staying.includes(one));
     const returning = staying.filter((one) => {
       return members.includes(one) ? fresh.includes(one) : this.dropped.has(one);
     });
     const joining = staying.filter((one) => !members.includes(one) && !returning.includes(one));
-    const silent = leaving.filter((one) => !taking.includes(one));
+    // A member can also fall silent while it joins.
+    const abandoned = this.planned.filter((one) => (missed[one] ?? 0) >= this.checks);
+    const silent = [...new Set([...leaving, ...abandoned])].filter((one) => !taking.includes(one));
+    this.planned = staying;
     for (const member of silent) this.dropped.add(member);
     const changes: Change[] = [
       { verb: 'drop', members: silent },
@@ -158,7 +163,7 @@ export class ResizeNarrator {
     return {
       kind: 'result',
       text: describe(),
-      reason: this.isNewLeader ? takeover : summary,
+      reason: this.isNewLeader ? takeover : summary || 'The resize ended with the same members.',
       update: () => ({ text: describe() }),
     };
   }

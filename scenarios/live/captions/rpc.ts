@@ -138,7 +138,7 @@ export class RpcNarrator implements Narrator {
       kind: 'result',
       call: history.call,
       text: `${nameCall(history.call)} had to queue at S.`,
-      reason: `S executes one call at a time, and was busy with ${nameCall(running)}.`,
+      reason: `S executes one call at a time, and was busy with ${nameOther(running, history.call)}.`,
       mark: { event: index, label: 'queued' },
     };
   }
@@ -172,8 +172,14 @@ export class RpcNarrator implements Narrator {
         tone: 'violated',
         claim: 'executed-twice',
         call,
-        text: toSentences(`${text} ${formatTimes(history.executions)}`, balance),
-        reason: toSentences(history.silence, `${call.node} retried, and ${flaw}`),
+        text: toSentences(
+          `${text} ${history.executions === 3 ? 'three times' : formatTimes(history.executions)}`,
+          balance,
+        ),
+        reason: toSentences(
+          history.attempts === 2 ? history.silence : '',
+          `${call.node} timed out and retried, and ${flaw}`,
+        ),
         mark,
       };
     }
@@ -245,7 +251,7 @@ export class RpcNarrator implements Narrator {
     const latest = this.log.findLatest(begin.request);
     if (latest && latest.index > history.attempted) {
       const isQueued = running && latest.node === SERVER;
-      const queue = isQueued ? `S was busy with ${nameCall(running.call)}` : '';
+      const queue = isQueued ? `S was busy with ${nameOther(running.call, history.call)}` : '';
       return this.log.explainSilence(begin.request, scene) || queue;
     }
     // A socket sends its request only after a handshake.
@@ -267,6 +273,10 @@ export class RpcNarrator implements Narrator {
 
 function nameCall(call: Call): string {
   return `${call.node}’s ${nameProcedure(call)}`;
+}
+
+function nameOther(other: Call, { node }: Call): string {
+  return other.node === node ? `an earlier ${nameProcedure(other)}` : nameCall(other);
 }
 
 function nameProcedure({ name, args: { amount } }: Call): string {

@@ -221,8 +221,15 @@ export class Captioner implements Telling {
     const [first] = found;
     if (!first) return tellCleanEnd(result, guide);
     const isTold = violation !== null && found.some(({ claim }) => claim === violation.claim);
-    const { mark: _, ...draft } = isTold ? violation : blameAssumption(first, prepared, result);
+    const { mark: _, ...draft } = isTold ? violation : this.explainEnd(first, result);
     return { ...draft, text: `Finished. ${draft.text}` };
+  }
+
+  /** The narrator may know the bug behind a lack of progress. */
+  private explainEnd(generic: Draft, result: RunResult): Draft {
+    const verdict = result.verdicts.find(({ claim }) => claim === generic.claim);
+    const draft = verdict && this.narrator.tellFinding?.(verdict, this.scene, generic);
+    return draft && draft !== generic ? draft : blameAssumption(generic, this.prepared, result);
   }
 }
 
