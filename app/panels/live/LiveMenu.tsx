@@ -1,6 +1,6 @@
 /** The open menu of the live screen. */
 import { DropdownMenu } from 'radix-ui';
-import { useRef, useState, type FocusEvent } from 'react';
+import { useId, useRef, useState, type FocusEvent } from 'react';
 import { useStore } from 'zustand';
 import { live } from '../../session/live/live.ts';
 import { PointMenu } from '../editing/PointMenu.tsx';
@@ -9,6 +9,7 @@ import type { Item, Section } from './menus.ts';
 import { listGivenCommands } from './use-live.ts';
 import shared from '../editing/edit-menu.module.css';
 import styles from './menu.module.css';
+import { SafeText } from '../../ui/controls/SafeText.tsx';
 
 export function LiveMenu({ menu: { build, at } }: { readonly menu: OpenMenu }) {
   const { spec, view, run } = useStore(live);
@@ -55,9 +56,13 @@ interface ItemsProps extends ChoiceProps {
   readonly isFirst: boolean;
 }
 
-function Items({ section: { subject, items }, isFirst, onChoose }: ItemsProps) {
+function Items({ section: { subject, fields, items }, isFirst, onChoose }: ItemsProps) {
+  const id = useId();
   return (
-    <DropdownMenu.Group className={subject ? styles['row'] : undefined}>
+    <DropdownMenu.Group
+      className={subject ? styles['row'] : undefined}
+      aria-describedby={fields && id}
+    >
       {subject && <span aria-hidden>{subject}</span>}
       {!subject && !isFirst && <DropdownMenu.Separator className={shared['line'] ?? ''} />}
       {items.map((item) => (
@@ -72,6 +77,11 @@ function Items({ section: { subject, items }, isFirst, onChoose }: ItemsProps) {
           {item.detail && <code>{item.detail}</code>}
         </DropdownMenu.Item>
       ))}
+      {fields && (
+        <code id={id} className={styles['fields']}>
+          <SafeText text={fields.join(subject ? ', ' : '\n')} />
+        </code>
+      )}
     </DropdownMenu.Group>
   );
 }

@@ -7,6 +7,8 @@ import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
 import { createStore } from '../../ui/page/state.ts';
 import { buildHealMenu, buildMessageMenu, buildNodeMenu, buildPartitionMenu } from './menus.ts';
 import type { Item, Menu, MenuContext } from './menus.ts';
+import type { Result } from '../../../sim-core/base/result.ts';
+import { drawOnNextFrame } from '../../ui/page/frames.ts';
 
 export type BuildMenu = (context: MenuContext) => Menu;
 
@@ -24,9 +26,16 @@ interface ActingState {
   readonly hint: { readonly text: string; readonly at: ClientPoint } | null;
   /** The text in the console. */
   readonly draft: string;
+  /** True if the console is open on a screen that starts without it. */
+  readonly showsConsole: boolean;
 }
 
-export const acting = createStore<ActingState>(() => ({ menu: null, hint: null, draft: '' }));
+export const acting = createStore<ActingState>(() => ({
+  menu: null,
+  hint: null,
+  draft: '',
+  showsConsole: false,
+}));
 
 export const CONSOLE_ID = 'live-console';
 
@@ -65,14 +74,28 @@ function chooseMenu({ trace, spans }: OpenRecording, target: ToolTarget): BuildM
 /** Performs actions, or shows at a point why they are refused. Returns true if they were done. */
 export async function act(at: ClientPoint, ...actions: (LiveAction | string)[]): Promise<boolean> {
   const done = await perform(...actions);
-  acting.setState({ hint: done.ok ? null : { text: done.error, at } });
+  showRefusal(done, at);
   return done.ok;
+}
+
+export function showRefusal(done: Result<unknown>, at: ClientPoint): void {
+  acting.setState({ hint: done.ok ? null : { text: done.error, at } });
 }
 
 export function chooseItem({ action }: Item, at: ClientPoint): void {
   if (typeof action !== 'string') return void act(at, action);
-  acting.setState({ draft: action });
-  document.getElementById(CONSOLE_ID)?.focus();
+  acting.setState({ draft: action, showsConsole: true });
+  focusConsole();
+}
+
+export function toggleConsole(): void {
+  acting.setState(({ showsConsole }) => ({ showsConsole: !showsConsole }));
+  focusConsole();
+}
+
+/** Waits until the console is on the screen. */
+function focusConsole(): void {
+  drawOnNextFrame(() => document.getElementById(CONSOLE_ID)?.focus());
 }
 
 /** Returns the point below a button. */

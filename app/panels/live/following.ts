@@ -1,93 +1,119 @@
-/** The suggestion that the user follows. Its progress is read from the run, so Undo works. */
+/**
+ * The suggestion that a run follows. Its progress is read from the run's actions, so it is right
+ * after Undo, a reload or a change of seed, and in a shared link.
+ */
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { toBugVariant } from '../../../sim-core/lesson/live.ts';
 import type { SuggestedStep, Suggestion } from '../../../sim-core/lesson/live.ts';
-import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { current } from '../../session/current.ts';
-import { pauseLive, playLive, restartLive, skipLive } from '../../session/live/controls.ts';
-import { live, type LiveSnapshot, type LiveState } from '../../session/live/live.ts';
+import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
+import { parseLine } from '../../../sim-core/run/live/console.ts';
+import { splitActions, type SplitInterventions } from '../../../sim-core/run/live/split-actions.ts';
+import type { LiveSetup, LiveStatus } from '../../../sim-core/run/live/view.ts';
+import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
+import { performAt, playLive, restartLive } from '../../session/live/controls.ts';
+import { live, type LiveState } from '../../session/live/live.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
-import { createStore } from '../../ui/page/state.ts';
-import { act } from './acting.ts';
+import { memoize } from '../../ui/page/memoize.ts';
+import { showRefusal } from './acting.ts';
 
-/** A step that was taken. */
-interface Mark {
-  /** The end of the run just after the step. That is the time of its last action, if it has one. */
-  readonly at: Micros;
-  readonly hasActions: boolean;
-  /** The time of the next step. */
+export interface Progress {
+  readonly suggestion: Suggestion;
+  /** False if the run only happens to have the suggestion's actions. */
+  readonly isChosen: boolean;
+  /** Undefined after the last step. */
+  readonly next: SuggestedStep | undefined;
+  /** The time by which the latest step has had its effects. */
   readonly due: Micros;
 }
 
-interface Following extends Pick<RunSpec, 'variant'> {
-  /** The entry of Undo that the suggestion's run replaced. Only that run's history has it. */
-  readonly origin: LiveSnapshot | null;
-  readonly title: string;
-  readonly marks: readonly Mark[];
-  readonly isBusy: boolean;
-}
+type GivenActions = SplitInterventions['actions'];
 
-const NONE: Following = { origin: null, variant: '', title: '', marks: [], isBusy: false };
+/** One action is too little to recognise a suggestion that the user did not choose. */
+const MIN_ACTIONS = 2;
 
-export const following = createStore<Following>(() => NONE);
+/** By setup, which each new variant or seed replaces, and then by actions. */
+const known = new WeakMap<LiveSetup, WeakMap<object, Progress | null>>();
 
-// Navigation abandons a step that waits for the worker.
-current.subscribe(({ place, pending }) => {
-  const isLeaving = place !== 'live' || pending !== null;
-  if (isLeaving && following.getState().isBusy) following.setState({ isBusy: false });
-});
-
-/** Returns the chosen suggestion, if the run on the screen is the one that it started. */
-export function findFollowed(
-  { origin, variant, title }: Following,
-  { spec, setup, undo }: LiveState,
-): Suggestion | undefined {
-  if (!spec || !setup || !origin || !undo.includes(origin)) return undefined;
-  const isUsual = spec.seed === setup.lesson.seed && Object.keys(spec.parameters).length === 0;
-  if (!isUsual || spec.variant !== variant) return undefined;
-  return setup.suggestions.find((one) => one.title === title);
+export function findProgress({ spec, setup, view }: LiveState): Progress | null {
+  if (!spec || !setup || !view || Object.keys(spec.parameters).length > 0) return null;
+  const byActions = memoize(known, setup, () => new WeakMap<object, Progress | null>());
+  return memoize(byActions, spec.interventions, () => {
+    const { actions } = splitActions(spec.interventions, []);
+    const chosen = getChosenSuggestion(spec.scenario).get();
+    const found = setup.suggestions.flatMap((suggestion) => {
+      if (toVariant(suggestion, setup) !== spec.variant) return [];
+      const { done, due, matched } = matchSteps(suggestion, actions, view.status);
+      const isChosen = suggestion.title === chosen;
+      const isFollowed = isChosen ? done > 0 : matched === actions.length && matched >= MIN_ACTIONS;
+      return isFollowed ? [{ suggestion, isChosen, next: suggestion.steps[done], due }] : [];
+    });
+    return found.find(({ isChosen }) => isChosen) ?? found[0] ?? null;
+  });
 }
 
 /** A suggestion is written for a new run of the default size and seed, so it always starts over. */
-export async function startSuggestion({ title, bugs = [] }: Suggestion): Promise<void> {
-  const { setup, undo } = live.getState();
+export async function startSuggestion(suggestion: Suggestion): Promise<void> {
+  const { setup } = live.getState();
   if (!setup) return;
-  const variant = toBugVariant(setup.bugs.map(({ id }) => id).filter((id) => bugs.includes(id)));
-  await pauseLive();
-  await restartLive({ variant, seed: setup.lesson.seed, parameters: {} });
-  const origin = live.getState().undo.at(-1);
-  if (origin && !undo.includes(origin)) following.setState({ ...NONE, origin, variant, title });
-}
-
-export function endSuggestion(): void {
-  following.setState(NONE);
-}
-
-export function readProgress(marks: readonly Mark[], spec: RunSpec | null) {
-  const { interventions = [], ends = 0 } = spec ?? {};
-  const isUndone = ({ at, hasActions }: Mark): boolean =>
-    at > ends || (hasActions && !interventions.some((one) => 'at' in one && one.at === at));
-  const first = marks.findIndex(isUndone);
-  const done = first < 0 ? marks.length : first;
-  const due = marks[done - 1]?.due ?? 0;
-  return { done, due, isDue: ends >= due };
-}
-
-/** Gives a step's lines and plays. If the previous step still needs time, skips that time first. */
-export async function takeStep({ lines, takes }: SuggestedStep, at: ClientPoint): Promise<void> {
-  const { marks, isBusy } = following.getState();
-  if (isBusy) return;
-  const { done, due } = readProgress(marks, live.getState().spec);
-  following.setState({ isBusy: true });
-  const started = following.getState();
-  await skipLive(due);
-  if (following.getState() !== started) return;
-  const isDone = lines.length === 0 || (await act(at, ...lines));
-  if (following.getState() !== started) return;
-  following.setState({ isBusy: false });
-  if (!isDone) return;
-  const ends = live.getState().spec?.ends ?? 0;
-  const mark = { at: ends, hasActions: lines.length > 0, due: ends + takes };
-  following.setState({ marks: [...marks.slice(0, done), mark] });
+  const { id, seed } = setup.lesson;
+  getChosenSuggestion(id).set(suggestion.title);
+  const changes = { variant: toVariant(suggestion, setup), seed, parameters: {} };
+  await restartLive(changes, suggestion.steps[0]?.lines);
   playLive();
+}
+
+/** Gives the next step's lines and plays. If the latest step still needs time, skips that time. */
+export async function takeStep(at: ClientPoint): Promise<void> {
+  const progress = findProgress(live.getState());
+  const { spec } = live.getState();
+  if (!progress?.next || !spec) return;
+  getChosenSuggestion(spec.scenario).set(progress.suggestion.title);
+  const done = await performAt(progress.due, progress.next.lines);
+  showRefusal(done, at);
+  if (done.ok) playLive();
+}
+
+function toVariant({ bugs = [] }: Suggestion, setup: LiveSetup): string {
+  return toBugVariant(setup.bugs.map(({ id }) => id).filter((id) => bugs.includes(id)));
+}
+
+/** The first step must start the run. The user may act between the others. */
+function matchSteps({ steps }: Suggestion, given: GivenActions, status: LiveStatus) {
+  const match = { done: 0, due: 0, matched: 0 };
+  let rest = given;
+  for (const { lines, takes } of steps) {
+    const parsed = parseLine(lines.join(';'), status);
+    const wanted = parsed.ok ? parsed.value : [];
+    const start = rest.findIndex((_, first, all) =>
+      wanted.every((one, offset) => isInstance(all[first + offset]?.action, one, status)),
+    );
+    const last = rest[start + wanted.length - 1];
+    if (wanted.length > 0 && (start < 0 || (match.done === 0 && start > 0))) break;
+    match.done++;
+    match.due = (last?.at ?? match.due) + takes;
+    match.matched += wanted.length;
+    rest = rest.slice(start + wanted.length);
+  }
+  return match;
+}
+
+/** An alias, such as `leader`, matches any node. */
+function isInstance(
+  given: LiveAction | undefined,
+  wanted: LiveAction,
+  status: LiveStatus,
+): boolean {
+  if (given?.type !== wanted.type) return false;
+  const isNode = (word: string): boolean => status.nodes.some(({ name }) => name === word);
+  const words = listWords(given);
+  return listWords(wanted).every(
+    (word, index) => word === words[index] || (!isNode(word) && isNode(words[index] ?? '')),
+  );
+}
+
+function listWords(action: LiveAction): readonly string[] {
+  if (action.type === 'command') return [action.node ?? '', action.name, ...action.args];
+  if (action.type === 'partition') return action.groups.flatMap((group) => [...group, '|']);
+  if ('from' in action) return [action.from, action.to];
+  return 'node' in action ? [action.node] : [];
 }

@@ -1,7 +1,7 @@
 /** The content of the live screen's menus, as plain data. */
 import { formatUsage, type NodeCommand } from '../../../sim-core/lesson/commands.ts';
 import type { CommandOffer } from '../../../sim-core/lesson/live.ts';
-import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
+import type { LiveAction, MessageFilter } from '../../../sim-core/run/live/actions.ts';
 import { fillExample } from '../../../sim-core/run/live/completion.ts';
 import type { LiveMessage, LiveNode, LiveStatus } from '../../../sim-core/run/live/view.ts';
 import type { Command, MessageName } from '../../../sim-core/spec/spec.ts';
@@ -9,7 +9,8 @@ import { formatCommand, formatWord } from '../../../sim-core/trace/faults/phrase
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { formatTimer } from '../editing/offers/timers.ts';
 import { formatSides, listSplits } from './splits.ts';
-import { nameMessage } from '../../../sim-core/trace/words/messages.ts';
+import { findSend, nameMessage } from '../../../sim-core/trace/words/messages.ts';
+import { getFields, getFormatter } from '../../model/text/format-data.ts';
 
 export interface MenuContext {
   readonly status: LiveStatus;
@@ -29,6 +30,8 @@ export interface Menu {
 export interface Section {
   /** A section with a subject is one row: the subject, and then its items. */
   readonly subject?: string;
+  /** The fields of the message that the items act on. */
+  readonly fields?: readonly string[];
   readonly items: readonly Item[];
 }
 
@@ -134,7 +137,7 @@ export function buildMessageMenu(wanted: MessageName, { status, trace }: MenuCon
   if (message)
     return {
       name: describeRoute(message, trace),
-      sections: [{ items: listMessageItems(message) }],
+      sections: [{ fields: listFields(message, trace), items: listMessageItems(message) }],
     };
   const name = `${wanted.type} from ${wanted.from} to ${wanted.to}`;
   return { name, note: 'This message is no longer in flight. Rewind to act on it.', sections: [] };
@@ -149,6 +152,7 @@ export function buildMessagesMenu({ status: { messages }, trace }: MenuContext):
     .slice(0, MAX_MESSAGES)
     .map((message) => ({
       subject: describeRoute(message, trace),
+      fields: listFields(message, trace),
       items: listMessageItems(message),
     }));
   const note =
@@ -162,11 +166,22 @@ function describeRoute({ from, to, event }: LiveMessage, trace: Trace): string {
   return `${nameMessage(trace, trace.event(event))} from ${from} to ${to}`;
 }
 
-function listMessageItems({ from, to, type, n, copy, isHeld }: LiveMessage): Item[] {
-  const filter = { from, to, message: type, number: n + 1, copy };
+function listFields({ event }: LiveMessage, trace: Trace): string[] {
+  const { data, said } = trace.event(findSend(trace, event));
+  const format = getFormatter(trace);
+  const payload = said?.isLiteral ? said.data : data;
+  return Object.entries(getFields(payload)).map(([name, value]) => `${name}: ${format(value)}`);
+}
+
+export function toMessageFilter({ from, to, type, n, copy }: LiveMessage): MessageFilter {
+  return { from, to, message: type, number: n + 1, copy };
+}
+
+function listMessageItems(message: LiveMessage): Item[] {
+  const filter = toMessageFilter(message);
   return [
     { label: 'Drop', action: { type: 'drop', ...filter } },
-    isHeld
+    message.isHeld
       ? { label: 'Release', action: { type: 'release', ...filter } }
       : { label: 'Hold', action: { type: 'hold', ...filter } },
   ];

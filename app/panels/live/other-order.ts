@@ -1,17 +1,12 @@
 /** “Other order” searches the next seeds for one in which the same actions end differently. */
 import { count } from '../../../sim-core/base/format.ts';
 import { ok, type Result } from '../../../sim-core/base/result.ts';
-import type { LiveView } from '../../../sim-core/run/live/view.ts';
-import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { computeSpans } from '../../../sim-core/trace/spans.ts';
-import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { addNotices, current } from '../../session/current.ts';
 import { replayLive } from '../../session/live/controls.ts';
 import { getLiveSnapshot, live } from '../../session/live/live.ts';
 import { CLOSED, enqueue, fetchView, toRequest } from '../../session/live/requests.ts';
 import { seedAfter } from '../../session/seeds.ts';
-import { listOutput, type OutputLine } from './output.ts';
-import type { Race } from './races.ts';
+import type { Caption, Race } from '../../../sim-core/run/live/captions/caption.ts';
 
 const MAX_SEEDS = 30;
 /** Each seed repeats the whole run, so a long run gets fewer seeds. */
@@ -41,8 +36,8 @@ export async function showOtherOrder(race?: Race): Promise<void> {
 async function searchSeeds(chosen: Race | undefined): Promise<Result<Search>> {
   const [now, { view }] = [getLiveSnapshot(), live.getState()];
   if (!now || !view) return CLOSED;
-  const before = readOutput(view, now.spec);
-  const race = chosen ?? before.findLast((line) => line.race)?.race;
+  const before = view.narration.history;
+  const race = chosen ?? before.findLast((caption) => caption.race)?.race;
   const hasResults = listResults(before) !== '';
   const seeds = hasResults ? Math.min(MAX_SEEDS, Math.ceil(MAX_EVENTS / view.events)) : 0;
   let { seed } = now.spec;
@@ -50,7 +45,7 @@ async function searchSeeds(chosen: Race | undefined): Promise<Result<Search>> {
     seed = seedAfter(seed);
     const other = await fetchView(toRequest({ ...now, spec: { ...now.spec, seed } }));
     if (!other.ok) return other;
-    const after = readOutput(other.value, now.spec);
+    const after = other.value.narration.history;
     if (race ? isReversed(race, after) : listResults(after) !== listResults(before))
       return ok({ seed, notice: null });
   }
@@ -59,18 +54,14 @@ async function searchSeeds(chosen: Race | undefined): Promise<Result<Search>> {
   return ok({ seed: seedAfter(now.spec.seed), notice });
 }
 
-function readOutput({ trace: data, status }: LiveView, spec: RunSpec): OutputLine[] {
-  const trace = openTrace(data);
-  return listOutput({ trace, spans: computeSpans(trace) }, spec, status);
+function isReversed({ first, second }: Race, captions: readonly Caption[]): boolean {
+  return captions.some(({ race }) => race?.first === second && race.second === first);
 }
 
-function isReversed({ first, second }: Race, lines: readonly OutputLine[]): boolean {
-  return lines.some(({ race }) => race?.first === second && race.second === first);
-}
-
-function listResults(lines: readonly OutputLine[]): string {
-  return lines
-    .map(({ node, text, result }) => `${node} ${text} ${result}`)
+function listResults(captions: readonly Caption[]): string {
+  return captions
+    .filter(({ kind }) => kind === 'result' || kind === 'finding')
+    .map(({ text }) => text)
     .sort()
     .join('\n');
 }

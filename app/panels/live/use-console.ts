@@ -6,7 +6,7 @@ import { formatWord } from '../../../sim-core/trace/faults/phrases.ts';
 import { perform } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { createStore } from '../../ui/page/state.ts';
-import { acting, CONSOLE_ID } from './acting.ts';
+import { acting } from './acting.ts';
 import { toCommandItem } from './menus.ts';
 import { listGivenCommands, type LiveState } from './use-live.ts';
 
@@ -15,7 +15,7 @@ const history = createStore<{ readonly lines: readonly string[] }>(() => ({ line
 
 const MAX_HISTORY = 100;
 const HELP = /^\s*(?:help|\?)(?:\s+(.*))?$/i;
-const KEYS = 'Tab completes, ↑ recalls a line, and “;” joins commands.';
+const KEYS = 'Tab completes, and “help” lists the commands.';
 
 interface FieldState extends Completions {
   /** The active completion, and the recalled line of the history. Each may be -1. */
@@ -29,6 +29,7 @@ const CLOSED: FieldState = { items: [], usage: '', at: -1, recalled: -1, hint: '
 export function useConsole() {
   const draft = useStore(acting, (state) => state.draft);
   const example = useStore(live, findExample);
+  const isFirst = useStore(history, ({ lines }) => lines.length === 0);
   const [state, setState] = useState(CLOSED);
   const show = (line: string, changes: Partial<FieldState> = {}): void => {
     acting.setState({ draft: line });
@@ -39,10 +40,6 @@ export function useConsole() {
   const recall = (recalled: number): void => {
     const line = recalled < 0 ? '' : history.getState().lines[recalled];
     if (line !== undefined) show(line, { items: [], recalled });
-  };
-  const help = (): void => {
-    document.getElementById(CONSOLE_ID)?.focus();
-    setState({ ...CLOSED, ...complete('') });
   };
   const submit = (event: SyntheticEvent): void => {
     event.preventDefault();
@@ -75,8 +72,8 @@ export function useConsole() {
     else return;
     event.preventDefault();
   };
-  const usage = state.usage || KEYS;
-  return { ...state, usage, draft, example, write, close, help, submit, press };
+  const usage = state.usage || (isFirst ? `For example: ${example}. ${KEYS}` : '');
+  return { ...state, usage, draft, write, close, submit, press };
 }
 
 function complete(line: string): Completions {

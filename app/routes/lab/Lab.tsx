@@ -43,7 +43,11 @@ export function Lab({ run }: { readonly run: OpenRecording }) {
   );
   if (!large) return question ?? <FullLab run={run} />;
   const isTall = !isTopology && (isComparing || getInset(run) !== null);
-  return <Magnified hasInset={isTall}>{question ?? <Presented run={run} />}</Magnified>;
+  return (
+    <Magnified content={isTall ? 'tall' : 'figure'}>
+      {question ?? <Presented run={run} />}
+    </Magnified>
+  );
 }
 
 function FullLab({ run }: { readonly run: OpenRecording }) {

@@ -6,20 +6,21 @@ import { useLayoutEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { magnify } from '../../ui/page/magnified.ts';
 import styles from './presented.module.css';
 
-/** Screen height divided by the height of the smallest text. */
-const LINES = 45;
-/** The same for a figure with an inset and for a comparison, which need the height of two. */
-const LINES_WITH_INSET = 60;
+/**
+ * Screen height divided by the height of the smallest text. A figure with an inset and a comparison
+ * are tall, and the live screen's text is large already.
+ */
+const LINES = { figure: 45, tall: 60, live: 50 };
 /** The page's smallest font size, in pixels. */
 const MIN_FONT_SIZE = 11;
 
 export interface MagnifiedProps {
-  readonly hasInset: boolean;
+  readonly content: keyof typeof LINES;
   readonly children: ReactNode;
 }
 
-export function Magnified({ hasInset, children }: MagnifiedProps) {
-  const lines = hasInset ? LINES_WITH_INSET : LINES;
+export function Magnified({ content, children }: MagnifiedProps) {
+  const lines = LINES[content];
   // On an upright screen, a zoom by the height would leave the diagram no width.
   const height = useSyncExternalStore(onResize, () => Math.min(innerHeight, innerWidth));
   const zoom = Math.max(1, Math.round((100 * height) / (lines * MIN_FONT_SIZE)) / 100);

@@ -1,41 +1,46 @@
 /** The live screen's header: the choice of system, the verdict, the settings and sharing. */
 import type { SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
-import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { toFullUrl } from '../../session/build-link.ts';
-import { pauseLive } from '../../session/live/controls.ts';
 import { buildLiveHash, getLiveFields, live } from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
 import { Brand } from '../../ui/controls/Brand.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
-import { ScreenIcon, SlidersIcon } from '../../ui/controls/icons.tsx';
-import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
-import { PopupButton, WindowButton } from '../../ui/controls/OverlayButton.tsx';
-import { openPanel } from '../lab/keys/panels.ts';
-import { KeyList } from './KeyList.tsx';
-import { openInLab } from './lab-links.ts';
-import { formatLatency, Settings } from './Settings.tsx';
+import { editCode, openInLab } from './lab-links.ts';
 import { Verdicts } from './Verdicts.tsx';
+import { Systems } from './Systems.tsx';
+import { SettingsButton } from './SettingsButton.tsx';
+import { More } from './More.tsx';
+import { openShare } from './keys.ts';
+import type { ScreenProps } from './screen.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './header.module.css';
-import popups from './popups.module.css';
 
-export type ScreenMode = 'page' | 'present' | 'embed';
-
-const LiveShare = lazyComponent(async () => (await import('./LiveShare.tsx')).LiveShare);
-
-export function Header({ mode }: { readonly mode: ScreenMode }) {
+export function Header({ mode, layout }: ScreenProps) {
   const title = useStore(live, ({ setup }) => setup?.lesson.title);
   const hasTabs = useStore(live, ({ systems }) => systems.length > 0 && mode !== 'embed');
+  const isPhone = layout === 'phone';
+  if (mode === 'present' && !isPhone)
+    return (
+      <header className={controls['hidden']}>
+        <h1>{title}, live</h1>
+      </header>
+    );
   return (
     <header className={styles['header']}>
       {mode === 'page' && <Brand label="Lightcone: all lessons" />}
       <h1 className={hasTabs ? controls['hidden'] : styles['title']}>{title}, live</h1>
-      {hasTabs && <Systems isPresented={mode === 'present'} />}
+      {hasTabs && mode === 'page' && <Systems />}
       <div className={styles['tools']}>
-        <Verdicts />
-        <SettingsButton />
-        {mode === 'page' && <PageTools />}
+        {isPhone ? (
+          <More mode={mode} layout={layout} />
+        ) : (
+          <>
+            <Verdicts />
+            <SettingsButton />
+          </>
+        )}
+        {mode === 'page' && !isPhone && <PageTools isWide={layout === 'full'} />}
         {mode === 'present' && <Button onClick={() => present(false)}>End</Button>}
         {mode === 'embed' && <FullPageLink />}
       </div>
@@ -43,64 +48,7 @@ export function Header({ mode }: { readonly mode: ScreenMode }) {
   );
 }
 
-function Systems({ isPresented }: { readonly isPresented: boolean }) {
-  const systems = useStore(live, (state) => state.systems);
-  const shown = useStore(live, ({ spec }) => spec?.scenario);
-  return (
-    <nav className={styles['systems']} aria-label="Live systems">
-      {systems.map((system) => (
-        <a
-          key={system.id}
-          href={system.id === shown ? undefined : `#/${system.id}${isPresented ? '?present' : ''}`}
-          title={system.setting}
-          aria-current={system.id === shown ? 'page' : undefined}
-        >
-          {getShortName(system)}
-        </a>
-      ))}
-    </nav>
-  );
-}
-
-/** Returns the word of the title that the id names: "KVS" for `live/kvs`. */
-function getShortName({ id, title }: LessonCard): string {
-  const name = id.slice(id.indexOf('/') + 1);
-  const word = title.split(/\W+/).find((one) => one.toLowerCase() === name) ?? name;
-  return word.replace(/^./, (letter) => letter.toUpperCase());
-}
-
-function SettingsButton() {
-  const changes = useStore(live, ({ spec, setup, view }) => {
-    const bugs = setup?.bugs.filter(({ id }) => spec?.variant.split('.').includes(id)).length ?? 0;
-    const { loss = 0, latency = null } = view?.status.network ?? {};
-    const words = [bugs > 0 && (bugs > 1 ? `${bugs} bugs` : '1 bug'), loss > 0 && `${loss}% loss`];
-    return [...words, latency && `latency ${formatLatency(latency)}`].filter(Boolean).join(', ');
-  });
-  const children = (
-    <>
-      <SlidersIcon /> <span className={styles['label']}>{changes || 'Settings'}</span>
-    </>
-  );
-  return (
-    <PopupButton
-      button={{
-        className: controls['button'],
-        'aria-label': changes ? `Settings: ${changes}` : 'Settings',
-        title: 'Size, network, bugs and seed',
-        'data-on': changes !== '' || undefined,
-        children,
-      }}
-      className={popups['popup']}
-      aria-label="Settings"
-      align="end"
-    >
-      <Settings />
-    </PopupButton>
-  );
-}
-
-function PageTools() {
-  const help = { id: 'open-help', 'aria-label': 'Help', title: 'Help and keys (?)', children: '?' };
+function PageTools({ isWide }: { readonly isWide: boolean }) {
   const hasCode = useStore(live, ({ spec }) => spec?.code !== undefined);
   return (
     <>
@@ -109,34 +57,19 @@ function PageTools() {
           Edit the code
         </Button>
       )}
-      <span className={styles['wide']}>
+      {isWide && (
         <Button title="Open this run in the lab" onClick={() => void openInLab()}>
           Inspect
         </Button>
-      </span>
-      <WindowButton button={{ ...help, className: controls['icon'] }} title="The live screen">
-        <KeyList />
-      </WindowButton>
-      <Button aria-label="Present" title="Present (P)" onClick={() => present(true)}>
-        <ScreenIcon /> <span className={styles['label']}>Present</span>
+      )}
+      <Button title="Present (P)" onClick={() => present(true)}>
+        Present
       </Button>
-      <WindowButton
-        button={{
-          className: controls['primary'],
-          children: 'Share',
-          onClickCapture: () => void pauseLive(),
-        }}
-        title="Share this run"
-      >
-        <LiveShare />
-      </WindowButton>
+      <Button aria-haspopup="dialog" data-framed onClick={openShare}>
+        Share
+      </Button>
     </>
   );
-}
-
-function editCode(): void {
-  openPanel('editor');
-  void openInLab();
 }
 
 function buildFullPageUrl(): string {

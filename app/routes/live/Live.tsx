@@ -1,23 +1,27 @@
-/** The live screen: a running cluster, its state and its recent past, with the controls. */
-import { useEffect } from 'react';
+/** The live screen: a caption, the cluster, and each node's past and state, with the controls. */
+import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { ActionBar } from '../../panels/live/ActionBar.tsx';
-import { Console } from '../../panels/live/Console.tsx';
 import { LiveTargets } from '../../panels/live/LiveTargets.tsx';
-import { Suggestions } from '../../panels/live/Suggestions.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { current } from '../../session/current.ts';
 import { live } from '../../session/live/live.ts';
 import { presenting } from '../../session/presenting.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
+import { useSize } from '../../ui/page/use-size.ts';
 import { Busy } from '../lab/Busy.tsx';
 import { Magnified } from '../lab/Magnified.tsx';
-import { Alerts, Announcer } from './Alerts.tsx';
-import { Header, type ScreenMode } from './Header.tsx';
+import { Announcer } from './Announcer.tsx';
+import { CaptionBar } from './caption/CaptionBar.tsx';
+import { NextSteps } from './caption/NextSteps.tsx';
+import { Header } from './Header.tsx';
 import { startKeys } from './keys.ts';
-import { LiveTimeline, LiveTopology, StoredState } from './Panels.tsx';
+import { Pictures } from './Pictures.tsx';
+import { chooseLayout, screen, type ScreenMode, type ScreenProps } from './screen.ts';
 import { Transport } from './Transport.tsx';
 import styles from './live.module.css';
+
+const LiveDialog = lazyComponent(async () => (await import('./LiveDialog.tsx')).LiveDialog, null);
 
 export function Live() {
   const title = useStore(live, ({ setup }) => setup?.lesson.title);
@@ -26,82 +30,53 @@ export function Live() {
   useEffect(startKeys, []);
   useEffect(() => {
     if (title !== undefined) document.title = `${title}, live · Lightcone`;
+    return () => screen.setState(screen.getInitialState());
   }, [title]);
   if (title === undefined) return null;
   if (isEmbed || !isPresented) return <Screen mode={isEmbed ? 'embed' : 'page'} />;
   return (
-    <Magnified hasInset>
+    <Magnified content="live">
       <Screen mode="present" />
     </Magnified>
   );
 }
 
 function Screen({ mode }: { readonly mode: ScreenMode }) {
-  // A failed section tries again with the next run or action.
-  const about = useStore(live, ({ spec }) => spec?.interventions);
+  const frame = useRef<HTMLDivElement>(null);
+  const size = useSize(frame);
   return (
-    <div className={styles['screen']} data-mode={mode}>
-      <div>
-        {' '}
-        <Section name="The header" about={about}>
-          <Header mode={mode} />
-        </Section>
-      </div>
-      <LiveTargets>
-        <Main about={about} />
-      </LiveTargets>
-      <footer className={styles['foot']}>
-        <Transport />
-        <Announcer />
-      </footer>
+    <div ref={frame} className={styles['frame']} data-mode={mode}>
+      <LiveTargets>{size && <Parts mode={mode} layout={chooseLayout(mode, size)} />}</LiveTargets>
     </div>
   );
 }
 
-function Main({ about }: { readonly about: unknown }) {
+function Parts({ mode, layout }: ScreenProps) {
+  // A failed section tries again with the next run or action.
+  const about = useStore(live, ({ spec }) => spec?.interventions);
+  const dialog = useStore(screen, (state) => state.dialog);
   return (
-    <main className={styles['main']}>
-      <Busy />
-      <div className={styles['cluster']}>
-        <Section name="The topology" about={about}>
-          <LiveTopology />
+    <div className={styles['screen']} data-layout={layout}>
+      <Section name="The header" about={about}>
+        <Header mode={mode} layout={layout} />
+      </Section>
+      <main className={styles['main']}>
+        <Busy />
+        <Banners />
+        <Section name="The caption" about={about}>
+          <CaptionBar>{layout !== 'phone' && <NextSteps isBrief={layout !== 'full'} />}</CaptionBar>
         </Section>
-      </div>
-      <Actions about={about} />
-      <div className={styles['history']}>
-        <div className={styles['alerts']}>
-          <Banners />
-          <Alerts />
-        </div>
-        <Section name="The stored state" about={about}>
-          <StoredState />
-        </Section>
-        <Section name="The timeline" about={about}>
-          <LiveTimeline />
-        </Section>
-      </div>
-    </main>
-  );
-}
-
-function Actions({ about }: { readonly about: unknown }) {
-  return (
-    <div className={styles['controls']}>
-      <div className={styles['actions']}>
-        <Section name="The actions" about={about}>
-          <ActionBar />
-        </Section>
-      </div>
-      <div className={styles['console']}>
-        <Section name="The console" about={about}>
-          <Console />
-        </Section>
-      </div>
-      <div className={styles['suggestions']}>
-        <Section name="The suggestions" about={about}>
-          <Suggestions />
-        </Section>
-      </div>
+        <Pictures layout={layout} about={about} />
+      </main>
+      <footer className={styles['foot']}>
+        <Transport mode={mode} layout={layout} />
+        <Announcer />
+        {dialog && (
+          <Section name="The window" about={dialog}>
+            <LiveDialog name={dialog} />
+          </Section>
+        )}
+      </footer>
     </div>
   );
 }

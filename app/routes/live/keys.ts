@@ -1,12 +1,19 @@
 /** Keys of the live screen, and the commands that they share with its buttons. */
 import { finishLive, pauseLive, playLive, redoLive } from '../../session/live/controls.ts';
 import { restartLive, seekLive, stepBackLive } from '../../session/live/controls.ts';
-import { stepLive, undoLive } from '../../session/live/controls.ts';
+import {
+  rewindToCaption,
+  skipToNextCaption,
+  stepLive,
+  undoLive,
+} from '../../session/live/controls.ts';
 import { current } from '../../session/current.ts';
 import { live } from '../../session/live/live.ts';
 import { present, presenting } from '../../session/presenting.ts';
 import { keyName } from '../../ui/page/key-name.ts';
 import { prefersReducedMotion } from '../../ui/page/motion.ts';
+import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
+import { screen } from './screen.ts';
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 32] as const;
 
@@ -16,8 +23,15 @@ export function togglePlay(): void {
 }
 
 export async function startOver(): Promise<void> {
+  const { spec } = live.getState();
+  if (spec) getChosenSuggestion(spec.scenario).set(null);
   await restartLive();
   if (!prefersReducedMotion()) playLive();
+}
+
+export function openShare(): void {
+  void pauseLive();
+  screen.setState({ dialog: 'share' });
 }
 
 function changeSpeed(by: 1 | -1): void {
@@ -27,10 +41,10 @@ function changeSpeed(by: 1 | -1): void {
   });
 }
 
+const NODES = 'ol[aria-label=Nodes][data-size] button';
+
 function focusNextNode(): void {
-  const nodes = [
-    ...document.querySelectorAll<HTMLElement>('ol[aria-label=Nodes][data-size] button'),
-  ];
+  const nodes = [...document.querySelectorAll<HTMLElement>(NODES)];
   nodes[(nodes.findIndex((node) => node === document.activeElement) + 1) % nodes.length]?.focus();
 }
 
@@ -44,8 +58,10 @@ interface LiveKey {
 
 export const KEYS: readonly LiveKey[] = [
   { names: [' '], label: 'Space', does: 'Pause or play', act: togglePlay },
-  { names: ['arrowright', 'pagedown'], label: '→', does: 'Step', act: stepLive },
-  { names: ['arrowleft', 'pageup'], label: '←', does: 'Step back', act: stepBackLive },
+  { names: ['arrowright'], label: '→', does: 'Step', act: stepLive },
+  { names: ['arrowleft'], label: '←', does: 'Step back', act: stepBackLive },
+  { names: ['pagedown'], label: 'PgDn', does: 'Go to the next caption', act: skipToNextCaption },
+  { names: ['pageup'], label: 'PgUp', does: 'Go to the previous caption', act: rewindToCaption },
   { names: ['end'], label: 'End', does: 'Go to the latest moment', act: () => seekLive(Infinity) },
   { names: ['['], label: '[', does: 'Play more slowly', act: () => changeSpeed(-1) },
   { names: [']'], label: ']', does: 'Play faster', act: () => changeSpeed(1) },
@@ -69,7 +85,7 @@ export const KEYS: readonly LiveKey[] = [
     names: ['?'],
     label: '?',
     does: 'Show this help',
-    act: () => document.getElementById('open-help')?.click(),
+    act: () => screen.setState({ dialog: 'help' }),
   },
 ];
 
@@ -96,6 +112,7 @@ function isForTarget(name: string, target: EventTarget | null): boolean {
   const isEmpty = target instanceof HTMLInputElement && target.value === '';
   if (target.matches('input:not([type=range]), textarea'))
     return !(isEmpty && name.startsWith('ctrl+'));
-  if (name === ' ') return target.matches('button, select, summary');
+  // A node keeps the focus after its action, and Enter opens its menu.
+  if (name === ' ') return target.matches('button, select, summary') && !target.matches(NODES);
   return /^(?:arrow|page|end)/.test(name) && target.matches('input, select, [role=group]');
 }

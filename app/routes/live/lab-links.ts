@@ -6,6 +6,7 @@ import { pauseLive } from '../../session/live/controls.ts';
 import { buildLiveHash, getLiveFields } from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
 import { toExploreHash } from '../../session/routes.ts';
+import { openPanel } from '../lab/keys/panels.ts';
 
 /** The lab opens at the claim, or else at the time to which the user has rewound. */
 export function openInLab(view: LinkView = {}): Promise<void> {
@@ -14,6 +15,11 @@ export function openInLab(view: LinkView = {}): Promise<void> {
     const hasTime = time !== undefined && view.claim === undefined;
     return buildLiveHash({ ...(hasTime && { time }), ...view, screen: 'lab' });
   });
+}
+
+export function editCode(): void {
+  openPanel('editor');
+  void openInLab();
 }
 
 export function openInExplore(claim: string): Promise<void> {

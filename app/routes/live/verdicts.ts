@@ -16,7 +16,7 @@ export function isAlarm(verdict: DisplayVerdict): boolean {
 }
 
 /** Verdicts describe the whole run. Returns a verdict's time if it is after the playhead. */
-export function findLaterTime(view: LiveView, { claim }: DisplayVerdict): Micros | null {
+function findLaterTime(view: LiveView, { claim }: DisplayVerdict): Micros | null {
   const at = view.verdicts.find((one) => one.claim === claim)?.at ?? view.ends;
   return at > view.at ? at : null;
 }
@@ -38,6 +38,5 @@ export function summariseRun(run: OpenRecording, view: LiveView, isOpen: boolean
     return { tone: worst.tone, words: isLater ? `Later: ${words}` : words };
   }
   if (!isOpen) return { tone: 'holds', words: getChipText(run) };
-  const pending = run.verdicts.filter(isPending).length;
-  return { tone: 'holds', words: `holds so far${pending > 0 ? `, ${pending} pending` : ''}` };
+  return { tone: 'holds', words: 'No violation so far' };
 }

@@ -16,7 +16,7 @@ import { startClock } from './clock.ts';
 import { finishLive, holdLive, pauseLive, perform, playLive, redoLive } from './controls.ts';
 import { replayLive, restartLive, seekLive, stepBackLive, stepLive, undoLive } from './controls.ts';
 import { skipLive } from './controls.ts';
-import { recallHistory, rememberHistory } from './left-runs.ts';
+import { recallRun, rememberRun } from './left-runs.ts';
 import { buildLiveHash, getLiveFields, getLiveSnapshot, live } from './live.ts';
 import { enqueue, replaceRun } from './requests.ts';
 
@@ -196,10 +196,10 @@ it('keeps Undo for the run that was left, and for no other', async () => {
   await perform('A write 1');
   const spec = getLiveSnapshot()?.spec ?? NEW_RUN;
   await stepLive();
-  rememberHistory();
-  expect(recallHistory(spec).undo).toHaveLength(1);
+  rememberRun();
+  expect(recallRun(spec).undo).toHaveLength(1);
   for (const other of [NEW_RUN, { ...spec, seed: 2 }, { ...spec, interventions: [] }])
-    expect(recallHistory(other).undo).toEqual([]);
+    expect(recallRun(other).undo).toEqual([]);
 });
 
 it('applies each of two quick changes to the result of the one before', async () => {

@@ -21,8 +21,17 @@ import { CLOSED, enqueue, fetchView, moveTo, replaceRun, showView, toRequest } f
 
 /** Acts at the playhead, as one step of Undo. An error is a hint, and changes nothing. */
 export function perform(...actions: readonly (LiveAction | string)[]): Promise<Result<LiveView>> {
+  return performAt(0, actions);
+}
+
+/** Acts at a later time, unless the playhead has passed it. */
+export function performAt(
+  at: Micros,
+  actions: readonly (LiveAction | string)[],
+): Promise<Result<LiveView>> {
   return withRun(async (now) => {
-    const before = live.getState().isPlaying ? roundPlayhead(now) : now;
+    const present = live.getState().isPlaying ? roundPlayhead(now) : now;
+    const before = at > present.at ? { spec: toRequest({ ...now, at }).spec, at } : present;
     const spec = before.at < (before.spec.ends ?? 0) ? rewindSpec(before.spec, before.at) : null;
     const request = { spec: spec ?? before.spec, actions };
     const dropped = before.spec.interventions.length - request.spec.interventions.length;
@@ -87,10 +96,19 @@ export async function seekLive(at: Micros): Promise<void> {
   });
 }
 
-/** Pauses, and goes forward to a time unless the playhead has passed it. */
-export async function skipLive(to: Micros): Promise<void> {
+/** Pauses, and goes to the next caption. */
+export async function skipToNextCaption(): Promise<void> {
   live.setState({ isPlaying: false });
-  await control(({ spec, at }) => moveTo(toRequest({ spec, at: Math.max(at, to) })));
+  await control((now) => moveTo({ ...toRequest(now), toNextCaption: true }));
+}
+
+/** Pauses, and looks back at the previous caption. */
+export async function rewindToCaption(): Promise<void> {
+  live.setState({ isPlaying: false });
+  await control(({ spec, at }) => {
+    const earlier = live.getState().view?.narration.history.findLast((one) => one.at < at);
+    return moveTo(toRequest({ spec, at: earlier?.at ?? 0 }));
+  });
 }
 
 /** A step gives up after this many instants at which nothing can be seen. */
@@ -131,10 +149,16 @@ export async function stepBackLive(): Promise<void> {
  * Starts a new run of the same system, with the same settings except for `changes`. The old run
  * keeps its entry in the browser's history.
  */
-export function restartLive(changes: Partial<RunSpec> = {}): Promise<void> {
+export function restartLive(
+  changes: Partial<RunSpec> = {},
+  actions?: readonly string[],
+): Promise<void> {
   return control(async (now) => {
     replaceAddress();
-    const view = await replace(now, { spec: { ...withoutEdits(now.spec), ...changes } });
+    const view = await replace(now, {
+      spec: { ...withoutEdits(now.spec), ...changes },
+      ...(actions && { actions }),
+    });
     if (view.ok) notifyNavigated();
     return view;
   });

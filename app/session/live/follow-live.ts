@@ -14,10 +14,12 @@ import { present } from '../presenting.ts';
 import type { LiveLink } from '../visit.ts';
 import { startClock } from './clock.ts';
 import { describeNotApplied, pauseLive, seekLive } from './controls.ts';
-import { recallHistory, rememberHistory } from './left-runs.ts';
+import { recallRun, rememberRun } from './left-runs.ts';
 import { buildLiveHash, getLiveFields, live, NO_LIVE_RUN } from './live.ts';
 import { cancelTasks, enqueue, replaceRun } from './requests.ts';
 import { opening } from '../opening.ts';
+import { getChosenSuggestion } from './chosen-suggestion.ts';
+import { showIntro } from './shown-caption.ts';
 
 startClock();
 onLiveAddress(buildAddress);
@@ -49,13 +51,15 @@ function buildAddress(): string | null {
 }
 
 function stopRun(): void {
-  rememberHistory();
+  rememberRun();
   cancelTasks();
   if (live.getState().isPlaying) live.setState({ isPlaying: false });
 }
 
 export async function followLive({ link, systems }: LiveLink, visit: AbortSignal): Promise<void> {
   const { spec, view: fields } = link;
+  const isNew = spec.ends === undefined && fields.time === undefined;
+  if (isNew) getChosenSuggestion(spec.scenario).set(null);
   stopRun();
   const abandoned = new Promise<null>((done) => visit.addEventListener('abort', () => done(null)));
   let isLoading = true;
@@ -84,14 +88,15 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     embed: fields.embed === true,
   });
   const isStill = opening.getState().isScripted || prefersReducedMotion() || document.hidden;
-  const isPlaying = spec.ends === undefined && fields.time === undefined && !isStill;
+  const recalled = recallRun(spec);
   live.setState({
     systems,
-    isPlaying,
+    ...recalled,
+    isPlaying: (isNew || recalled.isPlaying) && !isStill,
     speed: fields.speed ?? 1,
     refusal: null,
-    ...recallHistory(spec),
   });
+  if (isNew) showIntro();
   if (replay.same !== null && spec.code === undefined && mayBeOutdated(link))
     addCorrection(outdated, replay);
 }

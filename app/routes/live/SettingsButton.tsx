@@ -1,0 +1,32 @@
+/** The button that opens the settings. It names those that differ from the defaults. */
+import { useStore } from 'zustand';
+import { live } from '../../session/live/live.ts';
+import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
+import { formatLatency, Settings } from './Settings.tsx';
+import controls from '../../ui/style/controls.module.css';
+import popups from './popups.module.css';
+
+export function SettingsButton() {
+  const changes = useStore(live, ({ spec, setup, view }) => {
+    const bugs = setup?.bugs.filter(({ id }) => spec?.variant.split('.').includes(id)).length ?? 0;
+    const { loss = 0, latency = null } = view?.status.network ?? {};
+    const words = [bugs > 0 && (bugs > 1 ? `${bugs} bugs` : '1 bug'), loss > 0 && `${loss}% loss`];
+    return [...words, latency && `latency ${formatLatency(latency)}`].filter(Boolean).join(', ');
+  });
+  return (
+    <PopupButton
+      button={{
+        className: controls['button'],
+        'aria-label': changes ? `Settings: ${changes}` : 'Settings',
+        title: 'Size, network, bugs and seed',
+        'data-on': changes !== '' || undefined,
+        children: <span>{changes || 'Settings'}</span>,
+      }}
+      className={popups['popup']}
+      aria-label="Settings"
+      align="end"
+    >
+      <Settings />
+    </PopupButton>
+  );
+}

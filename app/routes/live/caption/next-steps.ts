@@ -1,0 +1,79 @@
+/** The next steps that a caption offers, as plain data. */
+import { lowerFirst } from '../../../../sim-core/base/format.ts';
+import type { Suggestion } from '../../../../sim-core/lesson/live.ts';
+import type { LiveAction } from '../../../../sim-core/run/live/actions.ts';
+import type { Caption, Race } from '../../../../sim-core/run/live/captions/caption.ts';
+import type { LiveStatus } from '../../../../sim-core/run/live/view.ts';
+import { findProgress } from '../../../panels/live/following.ts';
+import { toMessageFilter } from '../../../panels/live/menus.ts';
+import type { LiveState } from '../../../session/live/live.ts';
+
+export type NextStep = { readonly label: string; readonly about?: string } & (
+  | { readonly type: 'now' | 'play' | 'skip' | 'step' | 'download' | 'more' }
+  | { readonly type: 'why'; readonly claim: string }
+  | { readonly type: 'reverse'; readonly race: Race }
+  | { readonly type: 'repair'; readonly action: LiveAction }
+  | { readonly type: 'try'; readonly suggestion: Suggestion }
+);
+
+/** Returns the main step, and at most one other. */
+export function listNextSteps(state: LiveState, caption: Caption | null): NextStep[] {
+  if (findLimit(state) !== null) return [{ type: 'download', label: 'Download the run file' }];
+  const steps = listContinuations(state, caption);
+  const [main, other] = steps.length > 0 ? steps : listSuggestions(state);
+  const why: NextStep | undefined =
+    caption?.claim === undefined ? undefined : { type: 'why', label: 'Why?', claim: caption.claim };
+  return [main, other?.type === 'reverse' ? other : (why ?? other)].filter((one) => !!one);
+}
+
+/** Returns the reason why the run cannot go on from the playhead, or null. */
+export function findLimit({ view, refusal }: LiveState): string | null {
+  return view && view.at === view.ends ? (refusal ?? view.limit) : null;
+}
+
+export const STARTS_OVER = 'Starts a new run. Undo returns to this one.';
+
+/** Lists the steps that continue this run, the most useful first. */
+function listContinuations(state: LiveState, caption: Caption | null): NextStep[] {
+  const { view, spec, isPlaying } = state;
+  if (!view || !spec) return [];
+  if (view.at < view.ends) return [{ type: 'now', label: 'Return to now' }];
+  const last = spec.interventions.at(-1);
+  if (!isPlaying && last && 'at' in last && last.at === view.ends)
+    return [{ type: 'play', label: 'Next: see what happens' }];
+  const steps: NextStep[] = [];
+  if (caption?.race) steps.push({ type: 'reverse', label: 'Other order', race: caption.race });
+  const progress = findProgress(state);
+  // A skip could pass the moment that the chosen suggestion's next step needs.
+  const isGuided = progress?.isChosen === true && progress.next !== undefined;
+  if (caption?.isWait && !isGuided) steps.push({ type: 'skip', label: 'Skip the wait' });
+  if (!progress?.next) return [...steps, ...listRepairs(view.status)];
+  const { lines, title = lines.join('; '), watch } = progress.next;
+  const step: NextStep = { type: 'step', label: `Next: ${title}`, about: watch };
+  return isGuided ? [step, ...steps] : [...steps, step];
+}
+
+/** Offers to end one of the faults. */
+function listRepairs({ isPartitioned, messages, nodes }: LiveStatus): NextStep[] {
+  const offer = (words: string, action: LiveAction): NextStep[] => [
+    { type: 'repair', label: `Next: ${words}`, action },
+  ];
+  if (isPartitioned) return offer('heal the partition', { type: 'heal' });
+  const stopped = nodes.find(({ is }) => is !== 'up');
+  const type = stopped?.is === 'down' ? 'restart' : 'resume';
+  if (stopped) return offer(`${type} ${stopped.name}`, { type, node: stopped.name });
+  const held = messages.find(({ isHeld }) => isHeld);
+  return held ? offer('release the message', { type: 'release', ...toMessageFilter(held) }) : [];
+}
+
+/** Offers the first suggestion, or the one after the suggestion that has just ended. */
+function listSuggestions(state: LiveState): NextStep[] {
+  const all = state.setup?.suggestions ?? [];
+  const ended = findProgress(state)?.suggestion;
+  const suggestion = all[(all.findIndex((one) => one === ended) + 1) % all.length];
+  if (!suggestion) return [];
+  return [
+    { type: 'try', label: `Try: ${lowerFirst(suggestion.title)}`, about: STARTS_OVER, suggestion },
+    { type: 'more', label: 'More to try' },
+  ];
+}

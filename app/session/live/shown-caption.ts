@@ -1,0 +1,58 @@
+/**
+ * The caption on the screen. While the run plays, a caption stays until it can have been read, and
+ * then gives way to the latest. A pause, a rewind and an action show the present caption at once.
+ */
+import type { Caption, CaptionText } from '../../../sim-core/run/live/captions/caption.ts';
+import { createStore, onReset } from '../../ui/page/state.ts';
+import { live } from './live.ts';
+
+interface ShownCaption {
+  /** Null stands for the system's introduction. */
+  readonly caption: Caption | null;
+}
+
+export const shownCaption = createStore<ShownCaption>(() => ({ caption: null }));
+
+/** In real milliseconds. */
+const READING = { perCharacter: 30, least: 2000, most: 4000, intro: 6000 };
+
+/** Runs while the user reads. */
+let timer: ReturnType<typeof setTimeout> | undefined;
+onReset(stopReading);
+
+live.subscribe(({ view, spec, setup, isPlaying }, before) => {
+  if (view === before.view && isPlaying === before.isPlaying) return;
+  const isSameRun = setup === before.setup && spec?.interventions === before.spec?.interventions;
+  if (!isPlaying || !isSameRun) stopReading();
+  if (timer === undefined) showLatest();
+});
+
+/** A new run starts with the introduction, even if its link has given commands. */
+export function showIntro(): void {
+  show(null, READING.intro);
+}
+
+function showLatest(): void {
+  const latest = live.getState().view?.narration.current ?? null;
+  const isNew = JSON.stringify(latest) !== JSON.stringify(shownCaption.getState().caption);
+  if (isNew) show(latest, latest ? getReadingTime(latest) : 0);
+}
+
+function show(caption: Caption | null, duration: number): void {
+  stopReading();
+  shownCaption.setState({ caption });
+  timer = setTimeout(() => {
+    stopReading();
+    if (live.getState().isPlaying) showLatest();
+  }, duration);
+}
+
+function stopReading(): void {
+  clearTimeout(timer);
+  timer = undefined;
+}
+
+function getReadingTime({ text, reason }: CaptionText): number {
+  const { perCharacter, least, most } = READING;
+  return Math.max(least, Math.min(most, (text.length + reason.length) * perCharacter));
+}
