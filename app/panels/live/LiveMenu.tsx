@@ -79,7 +79,11 @@ function Items({ section: { subject, fields, items }, isFirst, onChoose }: Items
       ))}
       {fields && (
         <code id={id} className={styles['fields']}>
-          <SafeText text={fields.join(subject ? ', ' : '\n')} />
+          {fields.map((field) => (
+            <span key={field}>
+              <SafeText text={field} />{' '}
+            </span>
+          ))}
         </code>
       )}
     </DropdownMenu.Group>

@@ -15,7 +15,7 @@ import { onNavigated } from '../visit.ts';
 import { startClock } from './clock.ts';
 import { finishLive, holdLive, pauseLive, perform, playLive, redoLive } from './controls.ts';
 import { replayLive, restartLive, seekLive, stepBackLive, stepLive, undoLive } from './controls.ts';
-import { skipLive } from './controls.ts';
+import { performAt, rewindToCaption, skipToNextCaption } from './controls.ts';
 import { recallRun, rememberRun } from './left-runs.ts';
 import { buildLiveHash, getLiveFields, getLiveSnapshot, live } from './live.ts';
 import { enqueue, replaceRun } from './requests.ts';
@@ -126,7 +126,7 @@ it('drops later actions when the user acts in the past, until Undo', async () =>
 });
 
 it('keeps the terms and the leader in a window that has no election', async () => {
-  await skipLive(raft.starts + 40 * raft.pace);
+  await performAt(raft.starts + 40 * raft.pace, ['pause A']);
   const { run, view } = live.getState();
   const states = run ? getTraceIndex(run.trace, run.spans).states : [];
   const leaders = states.filter(({ stance, strand }) => stance === 'leads' && strand === null);
@@ -200,6 +200,19 @@ it('keeps Undo for the run that was left, and for no other', async () => {
   expect(recallRun(spec).undo).toHaveLength(1);
   for (const other of [NEW_RUN, { ...spec, seed: 2 }, { ...spec, interventions: [] }])
     expect(recallRun(other).undo).toEqual([]);
+});
+
+it('goes from caption to caption, forwards and backwards', async () => {
+  await perform('crash leader');
+  const times = [];
+  for (const move of [skipToNextCaption, skipToNextCaption, rewindToCaption, skipToNextCaption]) {
+    await move();
+    const { at, narration } = live.getState().view;
+    expect(narration.history.at(-1).at).toBe(at);
+    times.push(at);
+  }
+  expect(times[1]).toBeGreaterThan(times[0]);
+  expect(times.slice(2)).toEqual(times.slice(0, 2));
 });
 
 it('applies each of two quick changes to the result of the one before', async () => {

@@ -1,0 +1,94 @@
+/** The next steps and the suggestions, against the real server. */
+import { beforeEach, expect, test, vi } from 'vitest';
+import { SCENARIOS } from '../../../../scenarios/live/scenarios.ts';
+import { ms } from '../../../../sim-core/base/time.ts';
+import { createLiveServer } from '../../../../sim-core/run/live/server.ts';
+import { findProgress, startSuggestion, takeStep } from '../../../panels/live/following.ts';
+import { getChosenSuggestion } from '../../../session/live/chosen-suggestion.ts';
+import { perform, replayLive, restartLive } from '../../../session/live/controls.ts';
+import { seekLive, undoLive } from '../../../session/live/controls.ts';
+import { live } from '../../../session/live/live.ts';
+import { moveTo, replaceRun, toRequest } from '../../../session/live/requests.ts';
+import { resetState } from '../../../ui/page/state.ts';
+import { listNextSteps } from './next-steps.ts';
+
+const server = createLiveServer();
+
+vi.mock('../../../session/client.ts', () => ({
+  requestLiveView: (request) => ({
+    answer: Promise.resolve(server(SCENARIOS, request)),
+    stop: () => undefined,
+  }),
+}));
+vi.mock('../../../session/address.ts', () => ({ replaceAddress: () => undefined }));
+
+beforeEach(resetState);
+
+async function open(scenario) {
+  const { seed } = SCENARIOS.find(({ lesson }) => lesson.id === scenario).lesson;
+  getChosenSuggestion(scenario).set(null);
+  await replaceRun({
+    spec: { scenario, variant: 'correct', seed, parameters: {}, interventions: [] },
+  });
+  return live.getState().setup.suggestions;
+}
+
+async function wait(milliseconds) {
+  const { spec } = live.getState();
+  await moveTo(toRequest({ spec, at: spec.ends + ms(milliseconds) }));
+}
+
+function listLabels() {
+  const state = live.getState();
+  return listNextSteps(state, state.view.narration.current).map(({ label }) => label);
+}
+
+const POINT = { x: 0, y: 0 };
+
+test.each(SCENARIOS)('one click takes each suggested step of $lesson.id', async ({ lesson }) => {
+  for (const suggestion of await open(lesson.id)) {
+    await startSuggestion(suggestion);
+    for (const next of [...suggestion.steps.slice(1), undefined]) {
+      expect(findProgress(live.getState())).toMatchObject({ suggestion, next, isChosen: true });
+      await takeStep(POINT);
+    }
+  }
+});
+
+test.each([
+  ['a new seed', () => replayLive(({ seed }) => ({ seed: seed + 1 }))],
+  ['another action', () => perform('B read')],
+  ['a step and its Undo', () => takeStep(POINT).then(undoLive)],
+])('a suggestion survives %s', async (_, change) => {
+  await startSuggestion((await open('live/raft'))[0]);
+  await change();
+  expect(listLabels()).toEqual(['Next: write to the new leader']);
+});
+
+test.each([
+  ['Undo', undoLive],
+  ['a new size', () => restartLive({ parameters: { size: 3 } }, ['crash leader'])],
+  ['a run that starts differently', () => restartLive({}, ['A read', 'crash leader'])],
+])('a suggestion ends with %s', async (_, change) => {
+  await startSuggestion((await open('live/raft'))[0]);
+  await change();
+  expect(findProgress(live.getState())).toBeNull();
+});
+
+test.each([
+  ['raft', 'A write 1', ['Try: crash the leader', 'More to try']],
+  ['raft', 'crash S1', ['Next: restart S1']],
+  ['raft', 'pause S1', ['Next: resume S1']],
+  ['raft', 'isolate B', ['Next: heal the partition']],
+  ['store', 'A get car; hold A server', ['Next: release the message']],
+  ['store', 'A put car roadster; B update car sedan', ['Other order', 'Why?']],
+  ['kvs', 'A chain; B launch', ['Next: follow the log instead', 'Why?']],
+])('%s after “%s” offers %j', async (system, line, labels) => {
+  await open(`live/${system}`);
+  await perform(line);
+  expect(listLabels()).toEqual(['Next: see what happens']);
+  await wait(220);
+  expect(listLabels()).toEqual(labels);
+  await seekLive(0);
+  expect(listLabels()).toEqual(['Return to now']);
+});

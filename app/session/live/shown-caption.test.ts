@@ -1,0 +1,51 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { resetState } from '../../ui/page/state.ts';
+import { live } from './live.ts';
+import { showIntro, shownCaption } from './shown-caption.ts';
+
+function receive(text, changes = {}) {
+  live.setState({ view: { narration: { current: { text, reason: '' } } }, ...changes });
+}
+
+function readAfter(milliseconds) {
+  vi.advanceTimersByTime(milliseconds);
+  return shownCaption.getState().caption?.text ?? 'intro';
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  resetState();
+  receive('first', { isPlaying: true });
+});
+afterEach(() => vi.useRealTimers());
+
+test('a caption stays to be read, and then gives way to the latest', () => {
+  receive('second');
+  receive('third');
+  expect(readAfter(1900)).toBe('first');
+  expect(readAfter(200)).toBe('third');
+});
+
+test('a long caption stays longer', () => {
+  const long = 'word '.repeat(30);
+  readAfter(5000);
+  receive(long);
+  receive('next');
+  expect(readAfter(3500)).toBe(long);
+});
+
+test.each([
+  ['a pause', { isPlaying: false }],
+  ['an action', { spec: { interventions: [] } }],
+  ['another run', { setup: {} }],
+])('%s shows its caption at once', (_, changes) => {
+  receive('second', changes);
+  expect(readAfter(0)).toBe('second');
+});
+
+test('the introduction outlasts the first commands of a link', () => {
+  showIntro();
+  receive('second');
+  expect(readAfter(5000)).toBe('intro');
+  expect(readAfter(2000)).toBe('second');
+});
