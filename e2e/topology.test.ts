@@ -119,6 +119,49 @@ test('a log that is too long for its table shows its end, in whole columns', asy
   await expect.poll(() => getHiddenWidth(table)).toBeLessThan(1);
 });
 
+test.describe('a live cluster', () => {
+  const PAUSED = '#/live/raft?variant=correct&seed=1&run.until=800000&run.open';
+  const heal = (page: Page): Locator =>
+    page.getByRole('region', { name: 'Topology' }).getByRole('button', { name: 'Heal' });
+  test.use({ viewport: { width: 1180, height: 820 }, hasTouch: true });
+
+  test('a vertical swipe partitions it, and Heal passes the focus on', async ({ page }) => {
+    await open(page, PAUSED);
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    const [before, neighbour] = [
+      await getCentre(node(page, 'S2')),
+      await getCentre(node(page, 'S1')),
+    ];
+    const session = await page.context().newCDPSession(page);
+    const x = neighbour.x + 45;
+    for (const y of [0, 30, 60, 120]) {
+      const type = y === 0 ? 'touchStart' : 'touchMove';
+      await session.send('Input.dispatchTouchEvent', {
+        type,
+        touchPoints: [{ x, y: before.y + y }],
+      });
+    }
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    const wall = await getCentre(heal(page));
+    await expect.poll(async () => (await getCentre(node(page, 'S2'))).y).toBeGreaterThan(wall.y);
+    await heal(page).press('Enter');
+    await expect(node(page, 'A')).toBeFocused();
+    await expect.poll(() => getCentre(node(page, 'S2'))).toEqual(before);
+  });
+
+  test('an arrow on a node steps, and moves the node only with Shift', async ({ page }) => {
+    await open(page, PAUSED);
+    const server = node(page, 'S1');
+    const before = await getCentre(server);
+    await server.press('ArrowRight');
+    await expect(page).not.toHaveURL(/until=800000/);
+    await server.press('Shift+ArrowDown');
+    expect(await getCentre(server)).toEqual({ x: before.x, y: before.y + 12 });
+    await page.getByRole('button', { name: 'Reset positions' }).click();
+    expect(await getCentre(server)).toEqual(before);
+  });
+});
+
 function node(page: Page, name: string): Locator {
   const nodes = page.getByRole('list', { name: 'Nodes' });
   return nodes.getByRole('button', { name: new RegExp(`^${name}:`) });

@@ -269,7 +269,12 @@ function describeDelay({ trace, talk, moment }: Stage, span: MessageSpan): strin
   const delay = span.delays.findLast((event) => event <= moment.event);
   if (delay === undefined) return '';
   const why = trace.why(delay);
-  return talk.isLive && why !== 'retransmission' ? '' : getDelayLabel(why);
+  if (!talk.isLive || why === 'retransmission') return getDelayLabel(why);
+  // After a rewind, a message at a wall already has the arrival time that the healing will give it.
+  return why === 'partition' &&
+    isCut(trace, moment, trace.lane(span.sent), trace.peerLane(span.sent))
+    ? 'held'
+    : '';
 }
 
 interface MessageLabels {

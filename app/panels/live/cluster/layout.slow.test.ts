@@ -68,7 +68,7 @@ function listNodeFaults(scene: ClusterScene, lane: number, boxes: readonly Box[]
   const [box, band] = [getBodyBox(body), findBand(layout, body)];
   const isMember = (one: number): boolean => !view.status.spares.includes(names[one]!);
   return listFailed({
-    'is too small': body.radius < (layout.room.height < 400 ? 5 : 8),
+    'is too small': body.radius < Math.min(9, layout.room.height / 70),
     'leaves its band': !isInside(box, band) || !isInside(body.commands ?? box, band),
     'is covered': boxes.some((other) => overlaps(box, other)),
     'touches a node': layout.at.some((other) => {

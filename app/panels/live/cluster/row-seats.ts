@@ -26,7 +26,11 @@ export function seatInRows(rows: readonly RowPlan[], plan: ClusterPlan, frame: F
     rows.some((other) => other.y < y) && rows.some((other) => other.y > y);
   const isMirrored = commanded.some((lane) => isInner(rows[lane]!) || rows[lane]!.depth > 0);
   const left = Math.max(0, width / 2 - 230) + (isMirrored ? NARROW + 44 : 44);
-  const reach = limit(width - left - (isMirrored ? 44 : 150), 40, 200);
+  const reach = limit(
+    width - left - (isMirrored ? 44 : 150),
+    40,
+    isMirrored || rows.length > 3 ? 200 : 120,
+  );
   const points = rows.map(({ y, depth }) => {
     const { top, bottom, left: edge } = frame.button;
     const isBesideHeal = frame.walls.length > 0 && top - 20 < y && y < bottom + 20;

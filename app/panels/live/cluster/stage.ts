@@ -1,6 +1,7 @@
 /** The stage of a live cluster. A client shows its last call, and a server its declared role. */
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { getWindow } from '../../../model/axis/window.ts';
 import { getOperationLabels } from '../../../model/text/labels.ts';
 import { getCommunication } from '../../topology/communication.ts';
 import { listLooks, type NodeLook, type Note } from '../../topology/marks/looks.ts';
@@ -38,10 +39,12 @@ function describeRest({ caption, note }: NodeLook, texts: readonly string[]): No
   return isResting(caption.state) ? { texts, ink: 'soft' } : note;
 }
 
-function adaptServer(look: NodeLook, lane: number, { nodes, data }: Trace): NodeLook {
+function adaptServer(look: NodeLook, lane: number, trace: Trace): NodeLook {
+  const { nodes, data } = trace;
   const roles = new Map(Object.entries(data.guide?.lanes ?? {}));
   const role = roles.get(look.name) ?? roles.get(nodes[lane]?.group ?? '');
-  if (!role || look.caption.term !== null) return { ...look, note: describeRest(look, []) };
+  // Only a system with fixed links has fixed roles. A lesson's “leader” may lose that role.
+  if (!role || !getWindow(trace)?.wiring.length) return { ...look, note: describeRest(look, []) };
   const isFilled = role === 'leader';
   return { ...look, isFilled, note: { texts: [role], ink: isFilled ? 'ink' : 'soft' } };
 }
@@ -63,7 +66,8 @@ function listCallTexts(call: Operation, { data: { guide } }: Trace): string[] {
   const asked = getOperationLabels({ ...call, ended: -1, value: null, error: '' }, guide).filter(
     (text) => text !== '',
   );
-  if (ended < 0) return asked.map((text) => `${text} waits`);
+  // A label of one word may be a bare value.
+  if (ended < 0) return asked.map((text) => `${text.includes(' ') ? text : name} waits`);
   if (name === 'write' && outcome === 'ok' && typeof args['value'] === 'string')
     return [`wrote ${args['value']}`];
   // A bar in the timeline may show its outcome by colour alone.

@@ -63,5 +63,9 @@ function writeNote(caption: NodeCaption, term: string): Note {
   const ink = role === null ? 'soft' : (caption.term ?? 'ink');
   const subject = role ?? state;
   if (term === '') return { texts: [subject], ink, detail };
-  return { texts: state === 'follower' ? [term] : [`${subject}, ${term}`, subject], ink, detail };
+  return {
+    texts: subject === 'follower' || subject === '' ? [term] : [`${subject}, ${term}`, subject],
+    ink,
+    detail,
+  };
 }

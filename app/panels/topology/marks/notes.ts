@@ -154,10 +154,8 @@ const MAX_NOTE_WIDTH = 190;
 function listLines({ texts, detail = '' }: Note, title: readonly string[]): string[][] {
   const choices = [...texts.map((text) => [text, detail]), ...texts.map((text) => [text]), []];
   return choices
-    .filter((lines) =>
-      lines.every((text) => text !== '' && textWidth(text, 'words') < MAX_NOTE_WIDTH),
-    )
-    .map((lines) => [...title, ...lines])
+    .filter((lines) => lines.every((text) => textWidth(text, 'words') < MAX_NOTE_WIDTH))
+    .map((lines) => [...title, ...lines.filter((text) => text !== '')])
     .filter(({ length }) => length > 0);
 }
 

@@ -27,10 +27,10 @@ export interface SeatingRules {
   readonly button?: Box;
 }
 
-export const MAX_RADIUS = 33;
+const MAX_RADIUS = 33;
 export const BUTTON_HEIGHT = 34;
 /** The height of a note, and of a side's count beside its wall. */
-export const NOTE = 22;
+const NOTE = 22;
 const MIN_ELLIPSE_RADIUS = 13;
 /** The width of the clients' column, with and without buttons. */
 const [WIDE_COLUMN, COLUMN] = [152, 116];
@@ -47,7 +47,7 @@ export function seatInBands(bands: readonly Band[], rules: SeatingRules): Seats 
     });
   const smallest = Math.min(...seatAllServers(MAX_RADIUS).map(([, { radius }]) => radius));
   return [
-    ...seatAllServers(Math.min(MAX_RADIUS, smallest + 6)),
+    ...seatAllServers(Math.min(MAX_RADIUS, smallest + 8)),
     ...bands.flatMap(({ box, lanes }) => {
       const own = lanes.filter((lane) => clients.includes(lane));
       return seatClients({ lanes: own, box: { ...box, right: column } }, rules);
@@ -61,7 +61,9 @@ function seatServers({ lanes, box }: Band, most: number, { button, room }: Seati
   // A button on a wall takes no more room than the notes. A button in the corner does.
   const isInCorner = isInWay && button.top > box.top && box.bottom === room.height;
   const free = isInCorner ? { ...box, bottom: button.top + 4 } : box;
-  for (let radius = most; radius >= MIN_ELLIPSE_RADIUS; radius--) {
+  // One or two nodes give up the room for their notes before they shrink much.
+  const least = lanes.length > 2 ? MIN_ELLIPSE_RADIUS : 0.8 * most;
+  for (let radius = most; radius >= least; radius--) {
     const seats = seatOnEllipse({ lanes, box: free }, radius);
     if (seats) return seats;
   }
@@ -78,7 +80,10 @@ function seatOnEllipse({ lanes, box }: Band, radius: number): Seats | null {
   // An even number of nodes needs less height with two of them at the top.
   const start = length === 2 || length === 4 || (length % 2 === 0 && height < width) ? -0.5 : 0;
   const angles = lanes.map((_, place) => ((place + start) / length) * 2 * Math.PI);
-  const across = Math.min(width, length > 2 ? Math.max(2 * height, 80 * length) : 220);
+  const across = Math.min(
+    width,
+    [2, 4].includes(length) ? Math.max(220, 0.8 * height) : Math.max(2 * height, 80 * length),
+  );
   const xs = spread(angles.map(Math.sin), (box.left + box.right) / 2, across);
   const down = Math.min(
     height,
