@@ -4,15 +4,13 @@ import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import type { Point } from './lab-actions.ts';
 import { open, waitForIdle } from './page-actions.ts';
+import { button, caption, press, results } from './live-page.ts';
 
 const node = (page: Page, name: string) =>
   page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name: new RegExp(`^${name}:`) });
 const message = (page: Page) =>
   page.getByRole('list', { name: 'In flight' }).getByRole('button', { name: /^A sent/ });
 const item = (page: Page, name: string | RegExp) => page.getByRole('menuitem', { name });
-const button = (page: Page, name: string | RegExp) =>
-  page.getByRole('button', { name, exact: true });
-const results = (page: Page) => page.getByRole('log', { name: 'Results' });
 const field = (page: Page) => page.getByRole('combobox', { name: 'Command' });
 
 async function findCentre(element: Locator): Promise<Point> {
@@ -25,8 +23,8 @@ async function findLine(page: Page): Promise<[Point, Point]> {
   const [a, s] = [await findCentre(node(page, 'A')), await findCentre(node(page, 'S'))];
   const [x, y] = [(a.x + s.x) / 2, (a.y + s.y) / 2];
   return [
-    { x: x - 40, y: y + 30 },
-    { x: x + 40, y: y - 30 },
+    { x: x - 40, y: y + 4 },
+    { x: x + 40, y: y - 4 },
   ];
 }
 
@@ -55,16 +53,17 @@ test('the mouse draws a partition and heals it, also in Present', async ({ page 
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 2 });
-  await expect(page.getByText(/^Partition A.* \| .*S$/)).toBeVisible();
+  await expect(page.getByText(/^Partition A.* \| .*S/)).toBeVisible();
   await page.mouse.up();
   await expect(button(page, 'Heal')).toBeEnabled();
   await button(page, 'Heal').click();
   await button(page, 'Partition').click();
   await item(page, /^The clients apart/).click();
   await expect(button(page, 'Heal')).toBeEnabled();
-  await page.mouse.click((from.x + to.x) / 2, (from.y + to.y) / 2);
+  const wall = await findCentre(button(page, 'Heal'));
+  await page.mouse.click(wall.x / 2, wall.y);
   await item(page, 'Heal').click();
-  await expect(button(page, 'Heal')).toBeDisabled();
+  await expect(button(page, 'Heal')).toBeHidden();
 });
 
 test('the keyboard reaches a node’s menu, and a refusal is announced', async ({ page }) => {
@@ -74,35 +73,51 @@ test('the keyboard reaches a node’s menu, and a refusal is announced', async (
   await expect(item(page, 'Crash')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(node(page, 'A')).toBeFocused();
-  await button(page, 'balance').first().press('Enter');
+  await button(page, 'deposit 10').first().press('Enter');
   await expect(page.getByRole('alert')).toHaveText('A is down. Restart it first.');
 });
 
-test('a suggestion switches its bug on, and its steps give their lines', async ({ page }) => {
+test('the keys step and play after a node’s action, and Finish keeps the focus', async ({
+  page,
+}) => {
+  await open(page, '#/live/raft');
+  await node(page, 'S1').press('Enter');
+  await item(page, 'Crash').press('Enter');
+  await expect(node(page, 'S1')).toBeFocused();
+  await waitForIdle(page);
+  const rewind = page.getByRole('slider', { name: 'Rewind' });
+  const before = await rewind.inputValue();
+  await page.keyboard.press('ArrowRight');
+  await expect(rewind).not.toHaveValue(before);
+  await page.keyboard.press('Space');
+  await expect(button(page, 'Pause')).toBeVisible();
+  await expect(page.getByRole('menu')).toBeHidden();
+  await button(page, 'More').press('Enter');
+  await button(page, 'Finish').press('Enter');
+  await waitForIdle(page);
+  await expect(button(page, 'More')).toBeFocused();
+});
+
+test('a suggestion starts with one click, and survives a reload', async ({ page }) => {
   await open(page, '#/live/rpc');
-  await button(page, 'Deposit twice with one call').click();
+  await button(page, 'Try: deposit twice with one call').click();
   await expect(page).toHaveURL(/variant=no-keys/);
-  await button(page, /^Step 1 of 2/).click();
-  await expect(button(page, /^Step 2 of 2/)).toBeVisible();
   // The run pauses by itself while the reply is in flight.
-  await expect(button(page, 'Play')).toBeVisible();
-  await button(page, /^Step 2 of 2/).click();
-  await expect(results(page)).toContainText(/A> deposit 10.*Drop S’s “A#1: balance 10” to A/);
-  await button(page, 'Pause').click();
-  await button(page, 'Undo').click();
-  await expect(button(page, /^Step 2 of 2/)).toBeVisible();
+  await expect(page).toHaveURL(/run\.until=1630001/);
+  await waitForIdle(page);
+  await page.reload();
+  await button(page, 'Next: drop the reply').click();
+  await expect(results(page)).toContainText(/drop/i);
+  await press(page, 'Pause', 'Undo');
+  await expect(button(page, 'Next: drop the reply')).toBeVisible();
 });
 
 test('a race in the store is announced, and Other order reverses it', async ({ page }) => {
   await open(page, '#/live/store');
-  await button(page, 'put car red').click();
-  await button(page, 'update car blue').click();
-  await expect(page.getByText('update: Creates or overwrites an entry')).toBeVisible();
-  await button(page, 'Finish').click();
-  await expect(results(page)).toContainText('B’s update arrived first');
-  await expect(page.getByRole('alert')).toContainText('Why?');
-  await button(page, 'Other order').click();
-  await expect(results(page)).toContainText(/put car red succeeded.*A’s put arrived first/);
+  await press(page, 'put car red', 'update car blue', 'More', 'Finish');
+  await expect(page.getByRole('alert')).toContainText('A’s put was rejected');
+  await press(page, 'Other order');
+  await expect(page.getByRole('alert')).toContainText('B’s update overwrote A’s value');
 });
 
 test.describe('on a phone', () => {
@@ -114,21 +129,22 @@ test.describe('on a phone', () => {
     const { x, y } = await findCentre(node(page, 'server'));
     await page.touchscreen.tap(x, y);
     await item(page, 'Crash').tap();
-    await expect(results(page).getByText('server crashes')).toBeInViewport();
+    await expect(caption(page).getByText(/server crashes/)).toBeInViewport();
     await expect(page.getByRole('navigation', { name: 'Live systems' })).toBeInViewport();
   });
 
   test('a finger holds and releases a message, and draws a partition', async ({ page }) => {
     await open(page, '#/live/rpc');
-    await button(page, 'balance').first().tap();
+    await button(page, 'deposit 10').first().tap();
     await expect(message(page)).toHaveCount(1);
     await page.getByRole('main').evaluate((main) => main.scrollIntoView());
     const { x, y } = await findCentre(message(page));
     await page.touchscreen.tap(x + 10, y);
     await item(page, 'Hold').tap();
+    await button(page, 'More').tap();
     await button(page, 'Messages (1 held)').tap();
     await item(page, /^Release .* from A to S/).tap();
-    await expect(button(page, 'Messages')).toBeVisible();
+    await expect(caption(page)).toContainText(/release/i);
     await waitForIdle(page);
 
     await node(page, 'A').scrollIntoViewIfNeeded();

@@ -10,14 +10,8 @@ import { packCode, PROTOCOL_ID } from '../sim-core/spec/protocol-code.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { runCli } from './node.ts';
-import { getFingerprint, open, verdict, waitForIdle, expectFingerprint } from './page-actions.ts';
-
-async function press(page: Page, ...names: readonly (string | RegExp)[]): Promise<void> {
-  for (const name of names) {
-    await page.getByRole('button', { name, exact: true }).click();
-    await waitForIdle(page);
-  }
-}
+import { getFingerprint, open, waitForIdle, expectFingerprint } from './page-actions.ts';
+import { button, caption, press, results } from './live-page.ts';
 
 async function choose(page: Page, button: string | RegExp, item: string | RegExp): Promise<void> {
   await page.getByRole('button', { name: button, exact: true }).click();
@@ -31,10 +25,6 @@ async function give(page: Page, client: string, command: RegExp): Promise<void> 
   await waitForIdle(page);
 }
 
-function findResult(page: Page, command: string) {
-  return page.getByRole('region', { name: 'Console' }).locator('p', { hasText: command });
-}
-
 const getState = (page: Page) => page.evaluate(() => window.lightcone.state());
 
 /** Waits until the playhead has passed a time. */
@@ -46,22 +36,23 @@ test('a lecture in Present replays in the terminal', async ({ page }) => {
   await open(page, '#/live/raft');
   await press(page, 'Present');
   await give(page, 'A', /^write/);
-  await press(page, 'Finish');
+  await press(page, 'More', 'Finish');
   await choose(page, /^S\d: leader/, 'Crash');
   await give(page, 'A', /^write/);
-  await press(page, 'Finish');
-  await expect(findResult(page, 'write 2')).toContainText(/returned|ok/);
+  await press(page, 'More', 'Finish');
+  await expect(results(page)).toContainText('write of 2 is committed');
   await choose(page, /^S\d: down/, 'Restart');
   await choose(page, 'Partition', /^The leader in the minority/);
   await give(page, 'A', /^write/);
   await give(page, 'B', /^write/);
-  await press(page, 'Finish');
+  await press(page, 'More', 'Finish');
   await expect(page.getByRole('button', { name: /^S\d: leader/ })).toHaveCount(2);
-  await expect(findResult(page, 'write 3')).not.toContainText(/returned|ok/);
-  await expect(findResult(page, 'write 4')).toContainText(/returned|ok/);
-  await press(page, 'Heal', 'Finish', 'Step back');
+  await expect(results(page)).not.toContainText('write of 3 is committed');
+  await expect(results(page)).toContainText('write of 4 is committed');
+  await press(page, 'Heal', 'More', 'Finish', 'More', 'Step back');
   await expect(page.getByRole('button', { name: /^S\d: leader/ })).toHaveCount(1);
-  await expect(verdict(page, 'holds')).toBeVisible();
+  await press(page, 'More');
+  await expect(button(page, /^Verdict: .*holds/)).toBeVisible();
   await expect(page).toHaveURL(/&present/);
   const fingerprint = await getFingerprint(page);
   expect(await runCli('replay', page.url())).toMatchObject({ fingerprint });
@@ -87,37 +78,37 @@ test('a bug switch repeats the actions, and a violation is announced', async ({ 
   await open(page, '#/live/raft');
   await choose(page, 'Partition', /^The leader in the minority/);
   await give(page, 'B', /^write/);
-  await press(page, 'Finish');
+  await press(page, 'More', 'Finish');
   await give(page, 'A', /^read/);
-  await press(page, 'Heal', 'Undo', 'Finish', 'Settings');
+  await press(page, 'Heal', 'Undo', 'More', 'Finish', 'Settings');
   await page.getByRole('switch', { name: 'local reads' }).click();
-  const alert = page.getByRole('alert').filter({ hasText: 'Why?' });
+  const alert = results(page).getByRole('alert');
   await expect(alert).toBeVisible();
   await waitForIdle(page);
   expect(await findAxeViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await page.getByRole('slider', { name: 'Rewind' }).press('Home');
-  await expect(alert).toContainText('Later in this run');
+  await expect(alert).toBeHidden();
   await expect(page.getByRole('button', { name: /^Verdict: Later/ })).toBeVisible();
   await press(page, 'Inspect');
   await expect.poll(() => getState(page)).toMatchObject({ place: 'lab', at: 0 });
   await page.goBack();
-  await press(page, 'Why?');
+  await press(page, 'Return to now', 'Why?');
   await expect(page).toHaveURL(/variant=local-reads.*run\.screen=lab.*claim=/);
 });
 
 test('Space plays after a click, and Back returns to a run that started over', async ({ page }) => {
   await open(page, '#/live/rpc');
-  await give(page, 'A', /^balance/);
+  await give(page, 'A', /^deposit/);
   const fingerprint = await getFingerprint(page);
-  await press(page, 'Start over', 'Inspect');
+  await press(page, 'More', 'Start over', 'Inspect');
   await page.goBack();
   await press(page, 'Undo');
   await expectFingerprint(page, fingerprint);
   await page.keyboard.press('Space');
-  await press(page, 'Pause', 'Start over');
+  await press(page, 'Pause', 'More', 'Start over');
   await page.goBack();
-  await expect(findResult(page, 'balance')).toBeVisible();
+  await expect(caption(page)).toContainText('deposit');
 });
 
 test.describe('with motion', () => {
@@ -190,5 +181,5 @@ test('a link to a protocol goes live after the consent', async ({ page }) => {
   await press(page, 'Edit the code');
   await expect(page.getByRole('region', { name: 'Editor' })).toBeVisible();
   await page.getByRole('link', { name: 'Go live' }).click();
-  await expect(findResult(page, 'B> write')).toBeVisible();
+  await expect(results(page)).toContainText(/B.* write/);
 });

@@ -95,9 +95,8 @@ test('a node, a button and the console act on a live cluster', async ({ page }) 
   await page.keyboard.type('fp');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('log', { name: 'Results' })).toContainText(
-    /A> write 1 waiting….*B> write fp waiting…/,
+    /A’s write of 1 and B’s write of .?fp.? start together/,
   );
-  await expect(page.getByText('2 commands start together when you play.')).toBeVisible();
 });
 
 test('the home page leads to the playground, whose starter shows its bug', async ({ page }) => {

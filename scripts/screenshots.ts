@@ -67,7 +67,7 @@ function playSplit(): string {
   const started = LivePlayer.start([scenario], { ...spec, parameters: {}, interventions: [] });
   assert(started.ok, 'live Raft starts');
   const player = started.value;
-  const steps = { 'A write 1': 200, 'partition S3 S4 A; A write 2': 380, 'B write 3': 175 };
+  const steps = { 'A write 1': 200, 'partition S3 S4 A; A write 2; B write 3': 600 };
   for (const [line, millis] of Object.entries(steps)) {
     assert(player.act(line).ok, `“${line}” applies`);
     player.advance(ms(millis));
