@@ -88,9 +88,9 @@ function getRowStyle({ y }: Row, rows: readonly Row[]): CSSProperties {
 
 /** The packed lanes of a comparison or a live run may leave no room for a name's second line. */
 function hasRoomBelow({ row, y, strand }: Row, plot: Scene['plot']): boolean {
-  const { rows, height, isPaired, isLive } = plot;
+  const { rows, height, isPaired } = plot;
   const next = rows[row + 1];
-  return !(isPaired || isLive) || strand !== null || (next ? next.y - y >= 28 : height - y >= 24);
+  return !isPaired || strand !== null || (next ? next.y - y >= 28 : height - y >= 24);
 }
 
 /** Says how many lanes are scrolled out below, because a scroll bar may be invisible. */
@@ -98,7 +98,7 @@ function MoreLanes({ scene: { plot }, onReveal }: LaneHeadsProps) {
   const { rows, area } = plot;
   const below = rows.filter(({ y }) => y > area.bottom);
   const next = below.findLast(({ y }) => y < 2 * area.bottom - 80) ?? below[0];
-  if (!next || plot.isLive) return null;
+  if (!next) return null;
   return (
     <button
       type="button"

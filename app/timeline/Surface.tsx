@@ -17,7 +17,7 @@ import { layOutCover, paintCover } from './marks/cover.ts';
 import { useReportError } from '../ui/failures/Section.tsx';
 import { load } from '../ui/page/loads.ts';
 import { paint } from './paint.ts';
-import { onPalette, palette } from '../model/canvas/palette.ts';
+import { onPalette, palette, type Palette } from '../model/canvas/palette.ts';
 import { paintPlayhead, layOutPlayhead } from './marks/playhead.ts';
 import type { Scene } from './scene.ts';
 import { ScrollHint } from './ScrollHint.tsx';
@@ -45,17 +45,25 @@ export interface SurfaceProps extends Pick<
   readonly scene: Scene;
   /** Accessible name of the diagram. */
   readonly title: string;
+  /** Paints over the scene, on its canvas. */
+  readonly paintOver?: (brush: Brush, colors: Palette) => void;
 }
 
 /** Gesture handling is loaded after the first paint. */
 export const fetchGestures = load(async () => (await import('./gestures.ts')).Gestures);
 
 export function Surface(props: SurfaceProps) {
-  const { scene, playhead, stepped = null, covered = false, title } = props;
+  const { scene, playhead, stepped = null, covered = false, title, paintOver } = props;
   const element = useRef<HTMLDivElement>(null);
   const [pointer, setPointer] = useState<Point | null>(null);
   const colors = useSyncExternalStore(onPalette, palette);
-  const drawScene = useCallback((brush: Brush) => paint(brush, scene, colors), [scene, colors]);
+  const drawScene = useCallback(
+    (brush: Brush) => {
+      paint(brush, scene, colors);
+      paintOver?.(brush, colors);
+    },
+    [scene, colors, paintOver],
+  );
   const drawPlayhead = useMemo(() => {
     if (covered) {
       const cover = layOutCover(scene, playhead);

@@ -19,7 +19,6 @@ import { logsWidth } from './logs/width.ts';
 import { FitButton } from './FitButton.tsx';
 import { LaneHeads } from './LaneHeads.tsx';
 import { getTimeScale } from '../model/axis/time-scale.ts';
-import { getWindow } from '../model/axis/window.ts';
 import type { Scene } from './scene.ts';
 import { computeMinHeight } from './plot/plot.ts';
 import { Surface } from './Surface.tsx';
@@ -47,9 +46,7 @@ export function Timeline(props: TimelineProps) {
   const isSticky = trace.data.annotations !== undefined && !props.inset;
   const scene = useScene(props, size, { logs, scrolled: hasPinned || isSticky ? scrolled : 0 });
   const minHeight =
-    isSticky || pairing || getWindow(trace)
-      ? 0
-      : computeMinHeight(getTraceIndex(trace, spans), arrangement);
+    isSticky || pairing ? 0 : computeMinHeight(getTraceIndex(trace, spans), arrangement);
   const scroller = useRef<HTMLDivElement>(null);
   const reveal = useLaneScroll(scroller, scene?.plot ?? null, { ...props, scrolled });
   return (
@@ -175,7 +172,6 @@ function describeDiagram({ trace, isFixed, verdicts }: TimelineProps): string {
     ? getNotes(trace).reduce((sum, notes) => sum + notes.length, 0)
     : trace.length;
   const names = nodes.map(({ name }) => name).join(', ');
-  if (getWindow(trace)) return `Space-time diagram of ${names}: the recent past.`;
   const duration = formatTraceDuration(trace, ends);
   const summary = `${length} events${duration === null ? '' : ` in ${duration}`}`;
   const lasso = verdicts.find((verdict) => verdict.lasso)?.lasso;

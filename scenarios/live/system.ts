@@ -58,6 +58,7 @@ export function toScenario(system: LiveSystem): Scenario {
     bugs,
     suggestions,
     featured: system.featured ?? [],
+    ...(folds && { folds }),
     ...hooks,
   };
   const lesson = toLesson(system);

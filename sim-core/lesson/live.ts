@@ -63,6 +63,8 @@ export interface LiveSettings {
   readonly suggestions: readonly Suggestion[];
   /** The pairs of nodes that talk to each other. By default, only links in use are drawn. */
   readonly wiring?: readonly (readonly [NodeId, NodeId])[];
+  /** What the timeline folds: plural nouns for the messages, and the nodes that rarely matter. */
+  readonly folds?: { readonly messages: readonly string[]; readonly nodes?: readonly NodeId[] };
   /** The command on a client's first button. By default, it is the client's first command. */
   readonly featured?: readonly FeaturedCommand[];
 }

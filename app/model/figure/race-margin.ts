@@ -70,7 +70,10 @@ interface Exchange {
   readonly answered: number;
 }
 
-function findRace(run: JudgedRun, witness: readonly number[]): Race | null {
+export function findRace(
+  run: Omit<JudgedRun, 'verdicts'>,
+  witness: readonly number[],
+): Race | null {
   const { trace } = run;
   const last = witness.at(-1) ?? -1;
   const exchange = findExchange(trace, last);
@@ -126,7 +129,7 @@ function findMissedValue(
 
 /** The call must have expected what the last write replaced: that value or version, or no entry. */
 function findRejection(
-  { trace, spans }: JudgedRun,
+  { trace, spans }: Omit<JudgedRun, 'verdicts'>,
   { asked }: Exchange,
   call: Operation,
 ): Race | null {

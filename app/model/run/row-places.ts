@@ -5,7 +5,7 @@
 import { pairs, sum } from 'd3-array';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { getWindow } from '../axis/window.ts';
+import { getWindow, type RunWindow } from '../axis/window.ts';
 import type { OpenRecording } from './open-run.ts';
 import { isCut, listSides, type Sides } from './sides.ts';
 
@@ -56,9 +56,10 @@ export function placeRows(sides: Sides, height: number): RowPlaces {
 function orderRows({ trace, momentAt }: OpenRecording): Sides {
   const moment = momentAt(trace.length - 1);
   const { spares = [], callers = [], wiring = [] } = getWindow(trace) ?? {};
-  const lanes = (trace.data.laneOrder ?? [...trace.nodes.keys()]).filter(
-    (lane) => !spares.includes(lane),
-  );
+  const lanes = (
+    walkTree(wiring, callers) ??
+    trace.data.laneOrder ?? [...trace.nodes.keys()]
+  ).filter((lane) => !spares.includes(lane));
   const found = listSides(trace, moment);
   const sides = found.length > 0 ? found : [lanes];
   const minor = listMinorLanes(trace);
@@ -70,13 +71,35 @@ function orderRows({ trace, momentAt }: OpenRecording): Sides {
       const isApart = index > 0 || all.some((other) => isCut(trace, moment, lane, other));
       return major.length === 0 || major.includes(lane) || isApart;
     });
-    if (wiring.length > 0) return own;
+    if (wiring.length > 0 && lanes.length - callers.length > 1) return own;
     const clients = own.filter((lane) => callers.includes(lane));
     const servers = own.filter((lane) => !callers.includes(lane));
     if (index > 0) return [...servers, ...clients];
     const above = sides.length > 1 && servers.length > 1 ? Infinity : Math.ceil(clients.length / 2);
     return [...clients.slice(0, above), ...servers, ...clients.slice(above)];
   });
+}
+
+/**
+ * Orders a tree of servers along the path between its two clients. A branch lies beside its node,
+ * towards the middle. Returns null for any other wiring.
+ */
+function walkTree(wiring: RunWindow['wiring'], callers: readonly number[]): number[] | null {
+  const lanes = [...new Set(wiring.flat())];
+  const [first, last, third] = lanes.filter((lane) => callers.includes(lane));
+  const isTree = wiring.length === lanes.length - 1;
+  if (!isTree || first === undefined || last === undefined || third !== undefined) return null;
+  const walk = (lane: number, passed: readonly number[]): number[] => {
+    const next = wiring
+      .filter((pair) => pair.includes(lane))
+      .flat()
+      .filter((one) => one !== lane && !passed.includes(one));
+    const branches = next.map((one) => walk(one, [...passed, lane]));
+    const onward = branches.find((branch) => branch.includes(last)) ?? [];
+    const aside = branches.filter((branch) => branch !== onward).flat();
+    return onward.length === 1 ? [...aside, lane, ...onward] : [lane, ...aside, ...onward];
+  };
+  return walk(first, []);
 }
 
 /** Lists the lanes that the system folds, unless they fail or lead in the episode. */

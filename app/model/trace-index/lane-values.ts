@@ -75,6 +75,11 @@ export function getLaneValues(traceIndex: TraceIndex, settings: DiagramOptions |
   return memoize(runCache, holds, () => computeLaneValues(traceIndex, holds));
 }
 
+/** Gives the lanes values that no settings describe, such as those of a live run's latest key. */
+export function setLaneValues(traceIndex: TraceIndex, values: LaneValues): void {
+  cache.set(traceIndex, new WeakMap([[NO_VALUES, values]]));
+}
+
 /** Returns a suffix for the event's description, such as `; now car = sedan`, or ''. */
 export function describeValueChange(
   traceIndex: TraceIndex,

@@ -73,7 +73,7 @@ export function computeStateIntervals(
 }
 
 /** Joins neighbours that have the same display names. */
-function joinEqual(intervals: readonly StateInterval[]): StateInterval[] {
+export function joinEqual(intervals: readonly StateInterval[]): StateInterval[] {
   const joined: StateInterval[] = [];
   for (const next of intervals) {
     const last = joined.at(-1);

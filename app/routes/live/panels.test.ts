@@ -6,14 +6,10 @@ import { toScenario, type LiveSystem } from '../../../scenarios/live/system.ts';
 import { unwrap } from '../../../scenarios/live/testing/play.ts';
 import { createLiveServer } from '../../../sim-core/run/live/server.ts';
 import { applyView } from '../../../sim-core/run/live/view.ts';
-import { followPresent, getWindow } from '../../model/axis/window.ts';
 import { renderSvg } from '../../panels/share/image/render.ts';
 import { createTopologyImage } from '../../panels/share/image/topology-image.ts';
 import { computeWatchers } from '../../panels/systems/kvs/watchers.ts';
 import { listShownRows } from '../../panels/systems/stored-rows.ts';
-import { arrangeNodes } from '../../panels/topology/arrangement.ts';
-import { crosses } from '../../panels/topology/cuts.ts';
-import { computeGround, createStage } from '../../panels/topology/scene.ts';
 import { colorNames } from '../../timeline/testing/color-names.ts';
 import { START } from '../../session/player.ts';
 import { openView } from '../../session/live/open-view.ts';
@@ -31,31 +27,8 @@ function openAfter(system: LiveSystem, ...lines: string[]) {
   }
   const view = ask({});
   const run = openView(view, { spec, setup: view.setup }, null);
-  const layout = arrangeNodes(run, { shape: null, moved: {} }, { width: 480, height: 380 });
-  return { run, layout, ground: computeGround(createStage(run, layout, run.trace.length - 1)) };
+  return { run };
 }
-
-it('keeps the last activity of a quiet cluster in view', () => {
-  const { trace, spans } = openAfter(kvs, 'chain; launch', 'A get cpu').run;
-  const { from, until } = followPresent(getWindow(trace), trace.ends, 600);
-  const shown = spans.messages.filter(({ sent }) => trace.at(sent) > from);
-  expect(shown.length).toBeGreaterThan(1);
-  expect(until).toBeLessThan(trace.ends);
-});
-
-it('has the same layout and links with and without traffic', () => {
-  const [fresh, used] = [openAfter(kvs), openAfter(kvs, 'A put cpu 1; B get cpu')];
-  expect(fresh.ground.links).toHaveLength(4);
-  expect([used.layout, used.ground.links]).toEqual([fresh.layout, fresh.ground.links]);
-  expect(new Set(openAfter(rpc).layout.at.map(({ x }) => x)).size).toBe(2);
-});
-
-it('draws a partition between any two nodes on different sides', () => {
-  const { layout, ground } = openAfter(rpc, 'partition A C | B S');
-  const isCut = (a, b) => ground.partitions.some((cut) => crosses(cut, layout.at[a], layout.at[b]));
-  expect(ground.sides).toEqual([1, 2, 1, 2]);
-  expect([isCut(0, 1), isCut(1, 2), isCut(1, 3)]).toEqual([true, true, false]);
-});
 
 it('keeps an ended watch, and draws the keys and the watchers in an image', () => {
   const { run } = openAfter(kvs, 'A chain; B launch', 'A follow', 'B put cpu 7');

@@ -6,7 +6,7 @@ import type { LiveSetup, LiveView } from '../../../sim-core/run/live/view.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { openMoments } from '../../../sim-core/trace/moment.ts';
 import { computeSpans, type Spans } from '../../../sim-core/trace/spans.ts';
-import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
+import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { attachWindow, getWindow } from '../../model/axis/window.ts';
@@ -42,7 +42,6 @@ export function openView(
     spares: findLanes(status.spares),
     callers: clients.length > 0 ? clients : findLanes(status.commands.map(({ node }) => node)),
     wiring: (setup.wiring ?? []).map(findLanes),
-    activeAt: status.messages.some(({ due }) => due !== null) ? Infinity : view.activeAt,
     planned: listPlannedArrivals(view, before),
   });
   const verdicts = view.verdicts.map((verdict) => ({
@@ -64,20 +63,6 @@ export function openView(
     solved: null,
     recorded: null,
   };
-}
-
-/** Returns the window at a later time before its next event, so that its open spans reach then. */
-export function extendWindow(
-  run: OpenRecording,
-  at: number,
-): Pick<OpenRecording, 'trace' | 'spans'> {
-  const window = getWindow(run.trace);
-  if (!window || at <= run.trace.ends) return run;
-  // The diagram only draws this time, so it may be fractional.
-  const ends = at as Trace['ends'];
-  const trace = { ...run.trace, ends, data: { ...run.trace.data, ends } };
-  attachWindow(trace, window);
-  return { trace, spans: { ...run.spans } };
 }
 
 function addArrivals(spans: Spans, { status }: LiveView): Spans {

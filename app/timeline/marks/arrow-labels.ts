@@ -48,7 +48,7 @@ const COST = {
   onStub: 26,
 } as const;
 const COVER_COST = { nothing: 0, line: 9, box: 60, leader: 150 } as const;
-const MAX_COST = { clear: 14, ordinary: 32, key: 180 } as const;
+export const MAX_COST = { clear: 14, ordinary: 32, key: 180 } as const;
 
 /** Once this many of a figure's labels lie on other arrows, an ordinary one needs a clear place. */
 const MAX_CROSSED = 3;
@@ -132,8 +132,7 @@ function improveLabels(
   arrows: readonly ArrowMark[],
   front: readonly ArrowMark[],
 ): readonly ArrowMark[] {
-  // A moving diagram is laid out for every frame, and its labels should not keep changing.
-  if (front.length > MAX_IMPROVED || drawing.plot.isLive) return arrows;
+  if (front.length > MAX_IMPROVED) return arrows;
   const { placer, fontSize, traceIndex } = drawing;
   const { trace } = traceIndex;
   const calls = bars.layOut(drawing);
@@ -217,7 +216,7 @@ interface WantedLabel {
 }
 
 /** Places a label at its cheapest free position, or returns null if all cost too much. */
-function placeLabel(
+export function placeLabel(
   drawing: Drawing,
   { points, end }: ArrowMark,
   front: readonly ArrowMark[],
@@ -323,7 +322,7 @@ const REASON_OFFSETS = [0, -12, 12, -22, 22].flatMap((dy) =>
  * Places the reason for a loss or delay beside its ✕ or kink.
  * @param given the reasons placed so far; a broadcast or a crashed node gives each reason once
  */
-function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): Label | null {
+export function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): Label | null {
   const { traceIndex, placer, plot } = drawing;
   const { trace, spans } = traceIndex;
   const { end, delays, until } = arrow;
@@ -332,8 +331,6 @@ function placeReason(drawing: Drawing, arrow: ArrowMark, given: Set<string>): La
   placer.block(boxAround(spot, 12, 12));
   const event = end === 'lost' ? until : (spans.messages[arrow.message]?.delays[0] ?? -1);
   const why = event < 0 ? '' : trace.why(event);
-  // On a live run these losses go on and on, and the gap or the partition explains them.
-  if (plot.isLive && end === 'lost' && ['down', 'partition'].includes(why)) return null;
   const delayed = delays.length > 0 ? getDelayLabel(why) : 'duplicated by you';
   const text = end === 'lost' ? getLossLabel(why) : delayed;
   const source = why === 'down' ? trace.peerLane(arrow.sent) : trace.cause(arrow.sent);

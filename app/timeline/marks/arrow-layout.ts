@@ -105,7 +105,7 @@ function noteFolded(drawing: Drawing, arrows: ArrowMark[]): ArrowMark[] {
   const { traceIndex, plot, omissions, furniture } = drawing;
   const { trace, messages, spans } = traceIndex;
   const { folding, isFolding, isFolded } = getFocus(drawing);
-  if (!isFolding || furniture === 'bare') return arrows;
+  if (!isFolding || furniture === 'bare' || plot.isLive) return arrows;
   const { from, until } = plot.visible;
   const inView = messages.count(from, until);
   const middle = before(messages.starts, from) + Math.floor(inView / 2);
@@ -154,9 +154,8 @@ function layOutMessages(drawing: Drawing): { arrows: ArrowMark[]; total: number 
   // The longest calls between spans would look like the only calls.
   const limit = total > most && getContent(traceIndex.trace.data) === 'spans' ? 0 : most;
   const { starts, ends } = traceIndex.messages;
-  const inFlight = plot.isLive ? traceIndex.spans.messages.filter((one) => one.until < 0) : [];
-  const required = [...own.map(({ span }) => span), ...inFlight]
-    .map((span) => traceIndex.spanByEvent[span.from] ?? -1)
+  const required = own
+    .map(({ span }) => traceIndex.spanByEvent[span.from] ?? -1)
     .filter((number) => number >= 0 && starts[number]! <= until && ends[number]! >= from);
   const longest = candidates.longest(plot.visible, limit);
   // Heartbeats must not displace the messages that matter.

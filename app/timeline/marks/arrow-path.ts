@@ -192,7 +192,8 @@ function findEndPoint(
   const { plot } = drawing;
   if (due !== undefined && plot.stop !== null) {
     const x = Math.max(start.x, plot.stop);
-    return pointAtX(line(start.x, start.y, Math.max(x, plot.x(due)), target), x) ?? start;
+    const y = plot.isLive ? findLiveTarget(endpoints, sent, due) : target;
+    return pointAtX(line(start.x, start.y, Math.max(x, plot.x(due)), y), x) ?? start;
   }
   if (outcome === 'lost') {
     const { x, y } = findStopPoint(endpoints, until, why);
@@ -206,6 +207,23 @@ function findEndPoint(
   // A message that is held up ends just after the place where it waits.
   if (before !== start) return { x: before.x + HELD_STUB, y: before.y };
   return findFlightEnd(endpoints, sent) ?? findStubEnd(endpoints);
+}
+
+/** A message heads for the place where it will be lost, unless the user repairs the fault. */
+function findLiveTarget(
+  { drawing, row, peer, start, target }: Endpoints,
+  sent: number,
+  due: number,
+): number {
+  const { trace, outages } = drawing.traceIndex;
+  const { node, peer: receiver } = trace.event(sent);
+  const strip = findStripBetween(drawing, due, row, peer);
+  if (strip && separates(asPartition(strip.partition.wall), node, receiver))
+    return nearSide(strip, start.y);
+  const isDown = outages.some(
+    ({ kind, lane, until }) => kind === 'down' && lane === trace.peerLane(sent) && due < until,
+  );
+  return isDown ? justShort(drawing, start.y, target) : target;
 }
 
 /** On the line of a delivered message, the cross would seem to be that message's. */

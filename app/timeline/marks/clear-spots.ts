@@ -47,5 +47,7 @@ export function listClearSpots(
 ): Iterable<Label> {
   const box = labelBox(label.text, face, label);
   if (box.right > right) return [];
+  // A text that avoided moving arrows would keep jumping along its box.
+  if (drawing.plot.isLive) return listSpots(label, face, right);
   return listSpots(label, face, right, listCrossingPaths(drawing, { ...box, right }));
 }

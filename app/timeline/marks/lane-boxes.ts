@@ -15,7 +15,7 @@ import {
 } from '../../model/trace-index/thread-activity.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Drawing } from '../plot/drawing.ts';
-import { barBox, getBarLevel, LANE, TEXT_HALF, type Row } from '../plot/row-layout.ts';
+import { barBox, getBarLevel, TEXT_HALF, type Row } from '../plot/row-layout.ts';
 import { getDrawings, type DrawnItem } from '../../model/trace-index/drawings.ts';
 import { isLeftOpen } from '../../../sim-core/trace/event.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
@@ -43,8 +43,6 @@ export const LINE_HALF = 1;
 export const PADDING = 6;
 /** A box behind calls shows this much of itself above and below them. */
 export const RIM = 3;
-/** Half the height of a follower's band where the arrows need the room. */
-const STRIPE_HALF = 3;
 const MAX_MARKS = 600;
 /** Minimum width in pixels. Narrower bands cannot be distinguished. */
 const MIN_WIDTH = 3;
@@ -236,8 +234,7 @@ export function isNameless({ stance, states }: StateInterval): boolean {
 /** A role is always drawn. Another state needs room for its name, beside boxes that say more. */
 function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateInterval>[] {
   const { traceIndex, options } = drawing;
-  const { area, rows } = drawing.plot;
-  const isTight = drawing.plot.isLive && area.bottom - area.top < rows.length * LANE.fair;
+  const { area, isLive } = drawing.plot;
   const { lanes } = getLaneValues(traceIndex, options);
   const all = findVisibleIntervals(drawing, traceIndex.stateIntervals).flatMap((number) => {
     const interval = traceIndex.states[number]!;
@@ -245,13 +242,15 @@ function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateI
     if (!row || (isNameless(interval) && !lanes.has(row.lane))) return [];
     const isSlim = interval.stance === 'follows' && !lanes.has(row.lane);
     const own = isSlim
-      ? { y: row.y, half: Math.min(row.half, isTight ? STRIPE_HALF : TEXT_HALF) }
+      ? { y: row.y, half: Math.min(row.half, isLive ? row.half / 2 : TEXT_HALF) }
       : showsDetails(drawing)
         ? addRim(row)
         : row;
     const box = intervalBox(drawing, own, interval, [interval.step, interval.endStep]);
     return { row, interval, box };
   });
+  // In a moving diagram, a band must not come and go with its width.
+  if (isLive) return all;
   const getName = ({ interval }: LaneBox<StateInterval>): string => interval.states.at(-1) ?? '';
   const hasRoom = ({ row, box }: LaneBox, needed: number): boolean =>
     box.right - box.left >= needed && measureUncovered(box, taken.get(row) ?? []) >= needed;

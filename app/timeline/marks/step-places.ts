@@ -91,7 +91,7 @@ function widen(box: Box, by: number): Box {
   return { left: box.left - by, right: box.right + by, top: box.top, bottom: box.bottom };
 }
 
-function listBoxes({ disc, caption }: StepPlace): Box[] {
+export function listBoxes({ disc, caption }: StepPlace): Box[] {
   const own = boxAround(disc, 2 * disc.radius + 2, 2 * STEP_RADIUS + 2);
   return caption ? [own, widen(caption, GAP)] : [own];
 }

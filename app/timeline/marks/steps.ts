@@ -5,7 +5,8 @@
 import { drawLabel, fillBox, fillDisc, strokePath, type Brush } from '../../model/canvas/brush.ts';
 import { boxAround, distance } from '../../model/canvas/geometry.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
-import type { Palette } from '../../model/canvas/palette.ts';
+import { toneColor, type Palette } from '../../model/canvas/palette.ts';
+import type { Tone } from '../../model/text/tone.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import type { Step } from '../../model/figure/steps.ts';
 import { memoize } from '../../ui/page/memoize.ts';
@@ -21,6 +22,8 @@ export { STEP_RADIUS };
 
 export interface StepMark extends Point {
   readonly step: Step;
+  /** Colours the disc of a live run's finding. */
+  readonly tone?: Tone | undefined;
   /** The event's position. */
   readonly anchor: Point;
   /** Where the line from the disc meets the event's mark. */
@@ -150,7 +153,7 @@ function getCaption({ traceIndex: { trace } }: Drawing, step: Step): string | un
 }
 
 /** A loss is at its ✕, a partition at its strip, and another network event above the lanes. */
-function locateStep(drawing: Drawing, event: number): Point | null {
+export function locateStep(drawing: Drawing, event: number): Point | null {
   const { plot, traceIndex } = drawing;
   const { trace, spans, spanByEvent } = traceIndex;
   const lost = trace.kind(event) === 'lose' && spans.messages[spanByEvent[event] ?? -1];
@@ -174,8 +177,8 @@ function measureDisc({ number }: Step): number {
 }
 
 function paintStep(brush: Brush, mark: StepMark, palette: Palette): void {
-  const { x, y, step } = mark;
-  const color = step.isViolation ? palette.bad : palette.ink;
+  const { x, y, step, tone } = mark;
+  const color = tone ? toneColor(tone, palette) : step.isViolation ? palette.bad : palette.ink;
   const box = boxAround(mark, measureDisc(step), 2 * STEP_RADIUS);
   brush.fillStyle = color;
   if (step.isViolation) fillBox(brush, box, color, 3);

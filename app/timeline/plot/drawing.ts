@@ -123,7 +123,7 @@ export function createDrawing(
   // Labels may extend slightly below the plot area, and fault labels go above it.
   const top = Math.min(plot.area.top, plot.strip);
   // A question's cover would cut a label that reached beyond the stop.
-  const right = Math.min(plot.area.right, plot.isLive ? Infinity : (plot.stop ?? Infinity));
+  const right = Math.min(plot.area.right, plot.stop ?? Infinity);
   const bottom = Math.min(plot.area.bottom + 5, plot.axis ?? Infinity);
   const bounds = { ...plot.area, top, right, bottom };
   const request = new Set(

@@ -43,6 +43,11 @@ export function getFocus(drawing: Drawing): Focus {
   return memoize(cache, drawing, () => computeFocus(drawing));
 }
 
+/** A live run selects its messages once for many drawings. */
+export function setFocus(drawing: Drawing, focus: Focus): void {
+  cache.set(drawing, focus);
+}
+
 function computeFocus(drawing: Drawing): Focus {
   const { traceIndex, plot, options, showsAll, marked, request, decided, furniture } = drawing;
   const { trace } = traceIndex;
@@ -63,7 +68,7 @@ function computeFocus(drawing: Drawing): Focus {
     isRecording || (!isFrame && isCloseUp(drawing, selection)) ? null : selection?.window;
   const inView = traceIndex.messages.count(plot.visible.from, plot.visible.until);
   const isFew = inView <= MAX_UNFOLDED[isRecording ? 'recording' : 'run'];
-  const isFolding = !showsAll && (plot.isLive || Boolean(window) || !isFew);
+  const isFolding = !showsAll && (Boolean(window) || !isFew);
   const isMinor = (message: Message): boolean =>
     folding.isRoutine(message) || !(showsAll || folding.isListed(message));
   // A reply that follows the figure is folded with its request.
@@ -76,9 +81,7 @@ function computeFocus(drawing: Drawing): Focus {
     if (!isFolding) return isFrame || isMinor(message) ? 'faint' : 'front';
     if (faint.has(span.sent)) return 'faint';
     if (isFrame || isDecided(message) || isDecided(message.request)) return 'folded';
-    if (folding.matters(message)) return 'front';
-    // Whether a message matters is often known only when it arrives.
-    return plot.isLive && span.until < 0 ? 'faint' : 'folded';
+    return folding.matters(message) ? 'front' : 'folded';
   };
   // A message's broadcast has its duplicates.
   const chosen = [...lit, ...findAll([...near, ...faint]).flatMap(({ broadcast }) => broadcast)];

@@ -20,8 +20,6 @@ export const PACKINGS = {
   thin: { pitch: LANE.fair, barScale: 0.4 },
   /** Any closer, and a step's disc would touch the next lane's. */
   closest: { pitch: 20, barScale: 0.3 },
-  /** A live run's lanes have no steps, and its bars hold their labels. */
-  live: { pitch: 26, barScale: 0.72 },
 } as const satisfies Record<string, Packing>;
 
 /** From the roomiest to the closest. */
@@ -29,13 +27,6 @@ const CANDIDATES: readonly Packing[] = [
   ...range(72, 39, -2).map((percent) => ({ pitch: LANE.fair, barScale: percent / 100 })),
   ...range(35, 27, -1).map((pitch) => ({ pitch, barScale: 0.4 })),
   ...range(28, 19, -1).map((pitch) => ({ pitch, barScale: 0.3 })),
-];
-
-/** In a live run the lanes come close before the bars lose their labels. */
-const LIVE_CANDIDATES: readonly Packing[] = [
-  ...range(100, 72, -7).map((percent) => ({ pitch: LANE.fair, barScale: percent / 100 })),
-  ...range(36, 12, -1).map((pitch) => ({ pitch, barScale: 0.72 })),
-  ...range(70, 9, -10).map((percent) => ({ pitch: 13, barScale: percent / 100 })),
 ];
 
 /** The least distance between the top level of bars and the lane above it. */
@@ -70,11 +61,9 @@ export function packRows(
   { top, bottom }: Box,
   specs: readonly RowSpec[],
   weights: readonly number[],
-  isLive = false,
 ): RowLayout {
-  const candidates = isLive ? LIVE_CANDIDATES : CANDIDATES;
   const packing =
-    candidates.find((one) => measurePackedRows(specs, one) <= bottom - top) ?? candidates.at(-1)!;
+    CANDIDATES.find((one) => measurePackedRows(specs, one) <= bottom - top) ?? CANDIDATES.at(-1)!;
   const { pitch, barScale } = packing;
   const distances = listDistances(specs, packing);
   const spare = Math.max(0, bottom - top - sum(distances));

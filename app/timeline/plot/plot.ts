@@ -13,7 +13,6 @@ import { findEntry } from '../../../sim-core/trace/relatives.ts';
 import type { Arrangement } from '../../model/run/arrangement.ts';
 import type { Box } from '../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
-import { getWindow } from '../../model/axis/window.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { foldUnusedLanes } from './folded-lanes.ts';
 import { weighGaps } from './gaps.ts';
@@ -147,13 +146,10 @@ export function createPlot(
   const figure = timeScale.axis === 'story' ? getFigure(traceIndex.trace) : null;
   const wanted = lanesHeight(traceIndex, assignment.specs, figure ? 'labelled' : 'fair');
   const isRecording = whole && traceIndex.trace.data.annotations !== undefined;
-  const isLive = getWindow(traceIndex.trace) !== null;
   // A recording's lanes scroll, so its footer does not depend on them.
   const footer = options.pairing
     ? layOutPairedFooter(height, options.pairing, measurePairedPlot(traceIndex, arrangement))
-    : isLive
-      ? layOutLiveFooter(height, measurePackedRows(assignment.specs, PACKINGS.live))
-      : layOutFooter(options, isRecording ? Infinity : wanted);
+    : layOutFooter(options, isRecording ? Infinity : wanted);
   const side = whole ? 16 : 0;
   const area = {
     left: gutter,
@@ -174,7 +170,7 @@ export function createPlot(
   const { rows, ...sizes } = isRecording
     ? stackRows(traceIndex, area, assignment.specs)
     : footer.isPacked
-      ? packRows(area, assignment.specs, weights, isLive)
+      ? packRows(area, assignment.specs, weights)
       : positionRows(lanesArea, assignment.specs, weights, maxScale);
   const shift = Math.min(scrolled, sizes.overflow);
   const visibleRows = keepPinned(rows, scrolled).map((row) => row && scrollRow(row, shift, area));
@@ -196,11 +192,11 @@ export function createPlot(
     unused: assignment.unused ?? [],
     dot: whole ? 3 : 2,
     strip: EDGE - shift,
-    stop: options.hasQuestion || isLive ? scale.x(traceIndex.trace.ends) : null,
+    stop: options.hasQuestion ? scale.x(traceIndex.trace.ends) : null,
     axis: whole ? axis : null,
     parting: parting === null ? null : placeParting(scale.x(parting), area, axis),
     isPaired: options.pairing !== undefined,
-    isLive,
+    isLive: false,
     hasAxis: options.pairing?.hasAxis ?? true,
     axisEnd: options.pairing ? timeScale.ends : traceIndex.trace.ends,
   };
@@ -233,7 +229,7 @@ function hasFairGaps({ rows }: RowLayout): boolean {
 
 type Scale = Pick<Plot, 'x' | 'at' | 'xOf' | 'entryOf' | 'visible' | 'pixel'>;
 
-function createScale(
+export function createScale(
   { trace }: TraceIndex,
   timeScale: TimeScale,
   view: TimeView,
@@ -260,7 +256,7 @@ function createScale(
 type RowLookup = Pick<Plot, 'rowOf' | 'peerRowOf' | 'rowsOf'>;
 
 /** @param rows by row spec, with null for rows that are not visible */
-function createRowLookup(
+export function createRowLookup(
   { trace, trackByPlace }: TraceIndex,
   { rowByTrack }: RowAssignment,
   rows: readonly (Row | null)[],
@@ -315,14 +311,8 @@ export function measurePairedPlot(
 interface Footer {
   readonly verdicts: number;
   readonly height: number;
-  /** True for a live run, and for a compared run that is short of height. */
+  /** True for a compared run that is short of height. */
   readonly isPacked?: boolean;
-}
-
-/** The verdicts lose their row before the lanes get too close. Their marks stay on the axis. */
-function layOutLiveFooter(height: number, lanes: number): Footer {
-  const verdicts = height - TICK_LABELS - VERDICT_ROW >= lanes ? VERDICT_ROW : 0;
-  return { verdicts, height: verdicts + TICK_LABELS, isPacked: true };
 }
 
 function layOutPairedFooter(

@@ -16,7 +16,6 @@ import {
   type ArrangedLane,
   type Arrangement,
 } from '../../model/run/arrangement.ts';
-import { getWindow } from '../../model/axis/window.ts';
 import { getStrands } from '../../model/trace-index/strands.ts';
 import type { TraceIndex, Track } from '../../model/trace-index/trace-index.ts';
 import type { SpanTree } from '../../model/trace-index/spans/span-tree.ts';
@@ -112,13 +111,11 @@ function createRowSpecs(traceIndex: TraceIndex, { lane, folded, pinned, unfolded
   const laneTracks = tracks.filter((track) => track.lane === lane);
   const isSplit = unfolded && !folded && getStrands(node).length > 0;
   const tracksByRow = isSplit ? laneTracks.map((track) => [track]) : [laneTracks];
-  // A live run's lanes must not move at a client's first call.
-  const reserved = getWindow(trace)?.callers.includes(lane) && !isSplit ? 1 : 0;
   return tracksByRow.map((rowTracks, number): RowSpec => {
     const needed = rowTracks.map((track) => (isSplit ? track.ownBars : track.bars));
     const bars = folded
       ? 0
-      : (spanTrees.get?.(traceIndex)?.lanes[lane]?.room ?? Math.max(reserved, ...needed));
+      : (spanTrees.get?.(traceIndex)?.lanes[lane]?.room ?? Math.max(0, ...needed));
     const strand = isSplit ? (rowTracks[0]?.strand ?? null) : null;
     const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
     return { ...fields, members: [lane], bars, tracks: rowTracks };

@@ -21,8 +21,9 @@ const SECONDS = {
   /** An action joins the episode if it comes this soon after an action, or after a change. */
   burst: 3,
   busy: 1,
-  /** An episode goes on after a change, and for longer after a fault or during a call. */
-  coast: 1.2,
+  /** An episode goes on after a change, and for longer after a repair, a fault or a call's start. */
+  coast: { least: 1.2, most: 4 },
+  repair: 4,
   wait: 8,
   /** A change after such a silence starts an episode. */
   silence: 14,
@@ -50,6 +51,7 @@ export class Episodes {
   private readonly calls = new Map<number, Micros>();
   private readonly read = { events: 0, actions: 0 };
   private actedAt = -Infinity;
+  private repairedAt = -Infinity;
   private faultAt = -Infinity;
 
   /** @param hasFacts false if the protocol may make progress without recording a fact */
@@ -94,7 +96,8 @@ export class Episodes {
       readActions(at);
       if (kind === 'begin') this.calls.set(trace.lane(event), at);
       if (kind === 'end' || kind === 'crash') this.calls.delete(trace.lane(event));
-      if (isFaultEvent(kind) && kind !== 'command') this.faultAt = at;
+      if (REPAIRS.includes(kind)) this.repairedAt = at;
+      else if (isFaultEvent(kind) && kind !== 'command') this.faultAt = at;
       const isFresh = this.isFresh(trace, event);
       if (isFresh && revisions.at(-1) !== at) revisions.push(at);
       if (this.hasFacts ? isChange(trace, event) : isFresh || changesState(trace.data, event))
@@ -123,9 +126,14 @@ export class Episodes {
     )
       from = at - Math.floor((at - from) / 3);
     const awaited = Math.max(this.faultAt, ...this.calls.values()) + SECONDS.wait * pace;
-    const coasts = at + SECONDS.coast * pace + COAST_SHARE * (at - from);
+    const { least, most } = SECONDS.coast;
+    const coasts = at + Math.min(most * pace, least * pace + COAST_SHARE * (at - from));
     if (last.at === at) changes.pop();
-    changes.push({ at, from, until: Math.ceil(Math.max(awaited, coasts)) });
+    changes.push({
+      at,
+      from,
+      until: Math.ceil(Math.max(awaited, coasts, this.repairedAt + SECONDS.repair * pace)),
+    });
     if (revisions.at(-1) !== at) revisions.push(at);
   }
 
@@ -147,6 +155,7 @@ export class Episodes {
 }
 
 const BOOKKEEPING: readonly EventKind[] = ['step', 'timerSet', 'timerCancelled', 'timerFired'];
+const REPAIRS: readonly EventKind[] = ['heal', 'restart', 'resume'];
 const OUTPUTS: readonly EventKind[] = ['begin', 'end', 'note'];
 
 /** An appended entry is no progress: a leader without a majority appends every retry. */

@@ -41,8 +41,6 @@ export interface LiveView {
   readonly trace: TraceData;
   /** The index in the whole run of each event of `trace`. */
   readonly indexes: Uint32Array;
-  /** The time of the last message, command or fault up to `at`. */
-  readonly activeAt: Micros;
   readonly episode: LiveEpisode;
   readonly status: LiveStatus;
   readonly narration: Narration;

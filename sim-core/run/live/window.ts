@@ -24,11 +24,6 @@ interface Excerpt {
   readonly indexes: Uint32Array;
 }
 
-export interface TraceWindow extends Excerpt {
-  /** The time of the last message, command or fault. */
-  readonly activeAt: Micros;
-}
-
 interface Anchor {
   /** The first event of an instant. */
   readonly from: number;
@@ -58,12 +53,12 @@ export class Windows {
    * A quiet cluster's window starts earlier, so that it has as much of the last activity.
    * @param whole the trace so far; its tables of texts and values become the window's
    */
-  cut(whole: TraceData, from: Micros, until: Micros): TraceWindow {
+  cut(whole: TraceData, from: Micros, until: Micros): Excerpt {
     const end = countBefore(whole, until + 1);
     const earliest = end > MAX_EVENTS ? getUint(whole.at, end - MAX_EVENTS) : 0;
     const activeAt = findLastActivity(whole, end) ?? until;
     const start = countBefore(whole, Math.max(from - (until - activeAt), earliest));
-    return { ...this.build(whole, start, until, SLACK), activeAt };
+    return this.build(whole, start, until, SLACK);
   }
 
   /** Every window that starts at one time gives an event the same index. */

@@ -5,7 +5,6 @@ import type { TimeView } from '../../axis/view.ts';
 import { isBroadcast, type Message } from './exchanges.ts';
 import { overlaps } from './overview.ts';
 import { formatTimes } from '../../../../sim-core/base/format.ts';
-import { getWindow } from '../../axis/window.ts';
 
 export interface Repeats {
   /** The number of sends in view, including those that are drawn. */
@@ -57,11 +56,8 @@ export function countRepeats(
     const isRedirected = sends.some(
       (one) => trace.peerLane(one.span.sent) !== trace.peerLane(span.sent),
     );
-    // A live run's window may have lost the first tries.
     const place = isRedirected && {
-      note: getWindow(trace)
-        ? `${times} tries in view`
-        : `try ${series.indexOf(message, first) + 1} of ${first + times}`,
+      note: `try ${series.indexOf(message, first) + 1} of ${first + times}`,
     };
     const lost = sends.filter((one) => one.span.fate === 'lost').length;
     const share = span.fate === 'lost' &&

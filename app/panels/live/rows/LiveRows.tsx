@@ -4,7 +4,7 @@ import { placeLiveRows } from '../../../model/run/row-places.ts';
 import { useSize } from '../../../ui/page/use-size.ts';
 import { StateColumn } from '../state/StateColumn.tsx';
 import { LiveTimeline } from './LiveTimeline.tsx';
-import { useMoment } from './use-moment.ts';
+import { useRun } from './use-run.ts';
 import styles from './rows.module.css';
 
 interface LiveRowsProps {
@@ -16,7 +16,7 @@ interface LiveRowsProps {
 export function LiveRows({ shows, showsAll }: LiveRowsProps) {
   const cell = useRef<HTMLDivElement>(null);
   const size = useSize(cell);
-  const { run } = useMoment(100, false);
+  const run = useRun();
   return (
     <div ref={cell} className={styles['rows']} data-shows={shows}>
       {shows !== 'state' && <LiveTimeline showsAll={showsAll} />}

@@ -1,87 +1,85 @@
-/** The live timeline. */
-import { memo, use, useMemo, useRef } from 'react';
-import { followPresent, getWindow } from '../../../model/axis/window.ts';
-import { defaultArrangement } from '../../../model/run/arrangement.ts';
-import { getDiagramSettings } from '../../../model/run/diagram-settings.ts';
-import type { OpenRecording } from '../../../model/run/open-run.ts';
+/** The live timeline: the latest action and its effects, up to the present at its right edge. */
+import { memo, use, useCallback, useRef, useState } from 'react';
+import { fillBox, type Brush } from '../../../model/canvas/brush.ts';
+import { Layer } from '../../../model/canvas/Layer.tsx';
+import { palette, type Palette } from '../../../model/canvas/palette.ts';
 import { describeTimedEvent } from '../../../model/text/sentences.ts';
-import { LiveHandlersContext } from '../../../panels/topology/live-handlers.ts';
-import { extendWindow } from '../../../session/live/open-view.ts';
+import { live } from '../../../session/live/live.ts';
 import { HasActions } from '../../../timeline/actions.ts';
-import type { Scene } from '../../../timeline/scene.ts';
-import { Timeline } from '../../../timeline/Timeline.tsx';
+import { paint } from '../../../timeline/paint.ts';
+import type { ClientPoint, ToolTarget } from '../../../timeline/props.ts';
+import { Surface } from '../../../timeline/Surface.tsx';
 import { useSize } from '../../../ui/page/use-size.ts';
-import { useMoment } from './use-moment.ts';
+import { LiveHandlersContext } from '../../topology/live-handlers.ts';
+import { paintMargins } from './paint-margins.ts';
+import type { LiveScene } from './scene.ts';
+import { useFrame } from './use-frame.ts';
 import styles from './rows.module.css';
 
-export function LiveTimeline({ showsAll }: { readonly showsAll: boolean }) {
-  const { run, at } = useMoment(28, true);
-  const frame = useRef<HTMLElement>(null);
-  const width = useSize(frame)?.width ?? 0;
-  const window = run && getWindow(run.trace);
-  // The diagram of a quiet cluster does not move, and is not laid out again.
-  const until = window ? Math.min(at, followPresent(window, at, width).until) : at;
+export const LiveTimeline = memo(function LiveTimeline({
+  showsAll,
+}: {
+  readonly showsAll: boolean;
+}) {
+  const cell = useRef<HTMLElement>(null);
+  const frame = useFrame(useSize(cell), showsAll);
   return (
-    <section ref={frame} className={styles['timeline']} aria-label="Timeline">
-      <HasActions value="messages">
-        {run && width > 0 && (
-          <MovingTimeline run={run} at={until} width={width} showsAll={showsAll} />
-        )}
-      </HasActions>
+    <section ref={cell} className={styles['timeline']} aria-label="Timeline">
+      <HasActions value="messages">{frame && <Diagram scene={frame.scene} />}</HasActions>
+      {frame?.faded && <Fading key={frame.faded.figure.key} scene={frame.faded} />}
     </section>
   );
-}
+});
 
-const NONE: readonly never[] = [];
 const ignore = (): void => undefined;
 
-interface MovingProps {
-  readonly run: OpenRecording;
-  readonly at: number;
-  readonly width: number;
-  readonly showsAll: boolean;
-}
-
-const MovingTimeline = memo(function MovingTimeline({ run, at, width, showsAll }: MovingProps) {
+function Diagram({ scene }: { readonly scene: LiveScene }) {
   const handlers = use(LiveHandlersContext);
-  const window = getWindow(run.trace);
-  const shown = useMemo(() => extendWindow(run, at), [run, at]);
-  const view = useMemo(() => window && followPresent(window, at, width), [window, at, width]);
-  const arrangement = useMemo(() => {
-    const { lanes } = defaultArrangement(run.trace);
-    const spares = getWindow(run.trace)?.spares ?? [];
-    return {
-      lanes: lanes.map((one) => ({ ...one, unfolded: false, folded: spares.includes(one.lane) })),
-    };
-  }, [run]);
-
+  const { traceIndex, notes } = scene.figure;
+  const { trace, spans } = traceIndex;
+  const paintOver = useCallback(
+    (brush: Brush, colors: Palette) => paintMargins(brush, scene, colors),
+    [scene],
+  );
+  const openMenu = (target: ToolTarget, place: ClientPoint): void => {
+    const { run } = live.getState();
+    if (run) handlers?.open({ ...run, trace, spans }, target, place);
+  };
+  const names = scene.plot.rows.map(({ name }) => name).join(', ');
   return (
-    <Timeline
-      trace={shown.trace}
-      spans={shown.spans}
-      view={view}
-      playhead={at}
-      axis="physical"
-      arrangement={arrangement}
-      verdicts={NONE}
-      options={getDiagramSettings(run)}
+    <Surface
+      scene={scene}
+      title={`Space-time diagram of ${names}: the recent past. ${notes[0] ?? ''}`}
+      paintOver={paintOver}
+      playhead={scene.ends}
       selection={null}
-      cone={null}
-      witness={NONE}
-      tone={null}
-      order={null}
-      previousRun={null}
-      differs={null}
-      showsAll={showsAll}
       isFixed
       isInset
-      describe={(event) => describeTimedEvent(run.trace, event)}
-      onTools={(target, place) => handlers?.open(run, target, place)}
+      describe={(event) => describeTimedEvent(trace, event)}
+      onTools={openMenu}
       onVerdict={ignore}
       onSelect={ignore}
       onView={ignore}
       onSeek={ignore}
-      onArrange={ignore}
-    ></Timeline>
+    />
   );
-});
+}
+
+function Fading({ scene }: { readonly scene: LiveScene }) {
+  const [isGone, setGone] = useState(false);
+  const draw = useCallback(
+    (brush: Brush) => {
+      const { width, height } = scene.plot;
+      fillBox(brush, { left: 0, top: 0, right: width, bottom: height }, palette().paper);
+      paint(brush, scene, palette());
+      paintMargins(brush, scene, palette());
+    },
+    [scene],
+  );
+  if (isGone) return null;
+  return (
+    <div className={styles['fading']} onAnimationEnd={() => setGone(true)}>
+      <Layer width={scene.plot.width} height={scene.plot.height} draw={draw} />
+    </div>
+  );
+}

@@ -3,7 +3,7 @@
  * panel's layout, scene and painter. The stored state has painters in this folder.
  */
 import { withOffset } from './offset.ts';
-import { followPresent, getWindow } from '../../../model/axis/window.ts';
+import { getWindow } from '../../../model/axis/window.ts';
 import { line } from '../../../model/canvas/geometry.ts';
 import { strokePath } from '../../../model/canvas/brush.ts';
 import { listSteps } from '../../../model/figure/steps.ts';
@@ -25,6 +25,7 @@ import { listSides } from '../../../model/run/sides.ts';
 import { layOutCluster } from '../../live/cluster/layout.ts';
 import { planCluster, readPresent } from '../../live/cluster/plan.ts';
 import { createLiveStage } from '../../live/cluster/stage.ts';
+import { layOutLiveTimeline } from '../../live/rows/image.ts';
 import type { ImageExtras } from './image-extras.ts';
 import {
   layOutLegend,
@@ -64,10 +65,9 @@ export function createTopologyImage(
   const time = `at ${formatTime(Math.floor(state.at))}`;
   const below = { of: 'screen', width, title: false, steps: false, legend: true } as const;
   const window = getWindow(run.trace);
-  const view = window ? followPresent(window, state.at, width) : state.view;
   const verdicts = run.verdicts.filter(({ code }) => code !== 'pending');
   const decided = window ? { ...run, verdicts } : run;
-  const timeline = options.timeline ? layOutRun(decided, { ...state, view }, below, null) : null;
+  const timeline = options.timeline && !window ? layOutRun(run, state, below, null) : null;
   const steps = listSteps(run).filter((step) => !step.isMinor && step.event <= event);
   const legend = [...items, ...(timeline?.legend ?? [])].filter(({ label }, index, all) => {
     return all.findIndex((item) => item.label === label) === index;
@@ -76,6 +76,7 @@ export function createTopologyImage(
     ...(options.title ? [layOutTitle(run, listKnownVerdicts(decided, event), width, time)] : []),
     part,
     ...(timeline ? [timeline.figure, timeline.notes] : []),
+    ...(options.timeline && window ? [layOutLiveTimeline(run, state.at, width)] : []),
     layOutNotes('', '', options.steps ? steps : [], width),
     layOutLegend(options.legend ? legend : [], width),
   ]);

@@ -19,7 +19,7 @@ const TICK_SPACING = 88;
 const TICKS_PER_VIEW = 10;
 
 /** Computes the ticks. There are none inside a break. */
-export function computeTicks(drawing: Drawing): Tick[] {
+export function computeTicks(drawing: Drawing, spacing = TICK_SPACING): Tick[] {
   const { plot } = drawing;
   const { area, view, timeScale } = plot;
   if (timeScale.axis === 'logical') return computeLogicalTicks(drawing);
@@ -33,7 +33,7 @@ export function computeTicks(drawing: Drawing): Tick[] {
     const compressed = compressions.layOut(drawing);
     return computeWarpedTicks(drawing).filter((tick) => !isUnderBreak(compressed, tick));
   }
-  const count = Math.max(2, Math.floor((area.right - area.left) / TICK_SPACING));
+  const count = Math.max(2, Math.floor((area.right - area.left) / spacing));
   const length = timeScale.elastic
     ? view.until - view.from
     : timeScale.toAxis(view.until) - timeScale.toAxis(view.from);

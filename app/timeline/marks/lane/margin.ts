@@ -11,7 +11,7 @@ import type { Box, Label, Polyline } from '../../../model/canvas/geometry.ts';
 import { labelBox, textWidth } from '../../../model/canvas/label-placer.ts';
 import { toneColor, type Palette } from '../../../model/canvas/palette.ts';
 import { getFigure } from '../../../model/figure/figure.ts';
-import { findRaceMargin, type RaceMargin } from '../../../model/figure/race-margin.ts';
+import type { RaceMargin } from '../../../model/figure/race-margin.ts';
 import type { Tone } from '../../../model/text/tone.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { listCrossingPaths } from '../clear-spots.ts';
@@ -66,10 +66,9 @@ const HEIGHT = 21;
 const LABEL_OFFSET = 12;
 const FONT_SIZE = 15;
 
-/** A live window has no figure. Explore draws its own brackets. */
+/** Explore draws its own brackets. */
 function getShownMargin(drawing: Drawing): RaceMargin | undefined {
-  const { traceIndex, plot, verdicts, showsSteps, races, furniture } = drawing;
-  if (plot.isLive) return findRaceMargin({ ...traceIndex, verdicts });
+  const { traceIndex, showsSteps, races, furniture } = drawing;
   const isShown = showsSteps && races.length === 0 && furniture === 'whole';
   return isShown ? getFigure(traceIndex.trace)?.race : undefined;
 }

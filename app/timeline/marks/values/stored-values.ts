@@ -113,7 +113,7 @@ export const held = {
 };
 
 /** The terms whose colours the values take in turn. */
-const TINTS = [1, 0, 2, 5, 4, 3] as const;
+export const TINTS: readonly number[] = [1, 0, 2, 5, 4, 3];
 
 function getColors(look: number | null, palette: Palette): TermColors {
   if (!look) return { tint: palette.lane, edge: palette.ink };

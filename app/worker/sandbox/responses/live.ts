@@ -79,7 +79,6 @@ export function readLiveView(value: unknown, request: Live.LiveRequest): Live.Li
     at: time,
     nextAt: z.nullable(whole),
     indexes: z.instanceof(Uint32Array),
-    activeAt: time,
     status: createStatusSchema(trace.length),
     narration,
     verdicts: listOf(verdict, MAX_ITEMS),

@@ -1,0 +1,151 @@
+/**
+ * Folding of a live run. Of the messages that matter, it also folds redirects, retries, routine
+ * messages and repeated losses. A message in flight is drawn only if its arrival cannot change
+ * that, so no arrow is taken back.
+ */
+import { getFields } from '../../../../sim-core/base/fields.ts';
+import { readFact } from '../../../../sim-core/checkers/stated.ts';
+import { separates } from '../../../../sim-core/spec/spec.ts';
+import { memoize } from '../../../ui/page/memoize.ts';
+import { asPartition } from '../../run/sides.ts';
+import type { TraceIndex } from '../../trace-index/trace-index.ts';
+import { addRequests, isBroadcast, isRelay, type Message } from './exchanges.ts';
+import { NEWS } from './news.ts';
+import { isEditedByUser, type Folding } from './rule.ts';
+
+/** Of the tries that change something on one receiver, this many are drawn. */
+const MAX_TRIES = 2;
+
+/** Returns the drawn messages in the order of their sending. */
+export function selectLiveMessages(traceIndex: TraceIndex, folding: Folding): Message[] {
+  const selection = new LiveSelection(traceIndex, folding);
+  for (const message of folding.messages) selection.decide(message);
+  return addRequests(selection.drawn).sort((a, b) => a.span.from - b.span.from);
+}
+
+class LiveSelection {
+  readonly drawn = new Set<Message>();
+  /** The later tries, and the messages that pass them on. */
+  private readonly repeats = new Set<Message | undefined>();
+  /** For each partition or crash, the first broadcast with news that runs into it. */
+  private readonly firstLosses = new Map<object, readonly Message[]>();
+
+  constructor(
+    private readonly traceIndex: TraceIndex,
+    private readonly folding: Folding,
+  ) {}
+
+  decide(message: Message): void {
+    if (this.isRepeat(message)) this.repeats.add(message);
+    if (this.isDrawn(message)) this.drawn.add(message);
+  }
+
+  private isDrawn(message: Message): boolean {
+    const { traceIndex, folding, drawn } = this;
+    const { trace } = traceIndex;
+    const { span, request, cause } = message;
+    if (isEditedByUser(trace, span)) return true;
+    if (!folding.isListed(message) || isHealthCheck(traceIndex, message)) return false;
+    if (this.brings(message, NEWS.result)) return true;
+    if (request)
+      return (
+        drawn.has(request) ||
+        (this.brings(message, NEWS.role | NEWS.state) && folding.matters(message))
+      );
+    if (this.repeats.has(message)) return false;
+    if (this.announcesLeader(message)) return this.brings(message, NEWS.state);
+    const obstacle = findObstacle(traceIndex, message);
+    const role = findServerRole(traceIndex, message);
+    if (role)
+      return (
+        this.brings(message, NEWS.any) || (role === 'leader' && this.isFirstTry(message, obstacle))
+      );
+    const isPassedOn = cause !== undefined && drawn.has(cause) && isRelay(trace, message);
+    const hasNews = folding.hasNews(span.sent, NEWS.any);
+    if (obstacle && isBroadcast(message) && (hasNews || isPassedOn)) {
+      const isFirst =
+        hasNews && memoize(this.firstLosses, obstacle, () => message.broadcast).includes(message);
+      return isFirst || span.fate === 'delivered';
+    }
+    const { guide } = trace.data;
+    const isPeriodic = !hasNews && trace.kind(folding.handlings[span.sent]!) === 'timerFired';
+    if (isPeriodic && guide && !guide.words?.isLiteral) return this.brings(message, NEWS.any);
+    return isPassedOn || folding.matters(message);
+  }
+
+  /** True if the message has arrived, and its handling has one of these kinds of `NEWS`. */
+  private brings({ span }: Message, kinds: number): boolean {
+    return span.fate === 'delivered' && this.folding.hasNews(span.until, kinds);
+  }
+
+  /** True for a call's first message, and for its first try that can reach a leader. */
+  private isFirstTry({ span, series }: Message, obstacle: object | undefined): boolean {
+    if (this.folding.hasNews(span.sent, NEWS.call)) return true;
+    const goesToLeader = (one: Message): boolean =>
+      findServerRole(this.traceIndex, one) === 'leader';
+    return !obstacle && series.find(goesToLeader)?.span === span;
+  }
+
+  private isRepeat(message: Message): boolean {
+    const { trace } = this.traceIndex;
+    const { span, series, cause } = message;
+    if (this.repeats.has(cause) && isRelay(trace, message)) return true;
+    if (this.folding.hasNews(span.sent, NEWS.any) || !this.brings(message, NEWS.any)) return false;
+    const earlier = series.filter((one) => {
+      const hasReceiver = trace.peerLane(one.span.sent) === trace.peerLane(span.sent);
+      return hasReceiver && one.span.until < span.sent && this.brings(one, NEWS.any);
+    });
+    return earlier.length >= MAX_TRIES;
+  }
+
+  /** True for a new leader's first heartbeat, which carries an entry without a command. */
+  private announcesLeader({ span: { sent } }: Message): boolean {
+    if (!this.folding.hasNews(sent, NEWS.role)) return false;
+    for (let event = this.folding.handlings[sent]!; event < sent; event++) {
+      if (readFact(this.traceIndex.trace.event(event), 'appended')?.command === null) return true;
+    }
+    return false;
+  }
+}
+
+/** Returns the partition or the crash that is in a message's way when it leaves. */
+function findObstacle(
+  { trace, spans, outages }: TraceIndex,
+  { span: { sent } }: Message,
+): object | undefined {
+  const receiver = trace.peerLane(sent);
+  const [from = '', to = ''] = [trace.lane(sent), receiver].map((lane) => trace.nodes[lane]?.name);
+  const lasts = (start: number, end: number): boolean => start < sent && (end < 0 || sent < end);
+  return (
+    outages.find(
+      ({ kind, lane, events }) => kind === 'down' && lane === receiver && lasts(...events),
+    ) ??
+    spans.partitions.find(
+      ({ started, healed, wall }) =>
+        lasts(started, healed) && separates(asPartition(wall), from, to),
+    )
+  );
+}
+
+/** A protocol that numbers its phases checks its nodes in phase 0. */
+function isHealthCheck({ trace }: TraceIndex, { span, kind }: Message): boolean {
+  const field = trace.data.guide?.words?.phase;
+  if (field === undefined || kind < trace.data.types.length) return false;
+  return getFields(trace.event(span.sent).data)[field] === 0;
+}
+
+/** Returns the role of the server that a client calls, if that server takes part in elections. */
+function findServerRole(
+  { trace, states }: TraceIndex,
+  { span: { sent } }: Message,
+): 'leader' | 'other' | null {
+  if (trace.nodes[trace.lane(sent)]?.group !== 'clients') return null;
+  const server = trace.peerLane(sent);
+  const roles = states.filter(({ lane, stance, step }) => {
+    return (
+      stance !== null && step <= sent && trace.nodes[lane]?.group === trace.nodes[server]?.group
+    );
+  });
+  if (roles.length === 0) return null;
+  return roles.findLast(({ lane }) => lane === server)?.stance === 'leads' ? 'leader' : 'other';
+}

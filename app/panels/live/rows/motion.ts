@@ -1,0 +1,144 @@
+/**
+ * The frames of the live timeline. The run and the time decide where the axis and the rows belong.
+ * If those places change suddenly, the difference fades away, so nothing jumps.
+ */
+import type { OpenRecording } from '../../../model/run/open-run.ts';
+import { placeRows } from '../../../model/run/row-places.ts';
+import type { Size } from '../../../ui/page/use-size.ts';
+import { planLiveFigure, type LiveFigure } from './figure.ts';
+import { glideTexts } from './glide.ts';
+import type { Pose } from './plot.ts';
+import { fitRange } from './range.ts';
+import { layOutLiveScene, type LiveScene } from './scene.ts';
+
+export interface FrameInput {
+  readonly run: OpenRecording;
+  /** The playhead. */
+  readonly at: number;
+  readonly size: Size;
+  readonly showsAll: boolean;
+  readonly isPlaying: boolean;
+  /** Real time in milliseconds, or null to take new places at once. */
+  readonly now: number | null;
+}
+
+export interface Frame {
+  readonly scene: LiveScene;
+  /** The scene once its texts have glided to their places. */
+  readonly layout: LiveScene;
+  /** True if another frame must follow, even if the run is paused. */
+  readonly isMoving: boolean;
+  readonly now: number | null;
+  readonly pose: Pose;
+  /** The pose in which the easing ends. */
+  readonly goal: Pose;
+  readonly easings: readonly Easing[];
+  /** The last scene of the episode before, which fades out. */
+  readonly faded: LiveScene | null;
+}
+
+/** A sudden change of the goal. */
+interface Easing {
+  readonly before: Pose;
+  readonly after: Pose;
+  readonly since: number;
+}
+
+/** In milliseconds. The cluster's nodes and the state's rows take as long. */
+const DURATION = 400;
+/** In pixels per millisecond, and in milliseconds. */
+const GLIDE = { speed: 0.3, longestFrame: 50 } as const;
+const CUT_WIDTH = 26;
+
+/** Returns `last` itself if nothing has changed. */
+export function computeFrame(input: FrameInput, last: Frame | null): Frame {
+  const { run, at, size, isPlaying, now } = input;
+  const figure = planLiveFigure(run, input, last?.scene.figure);
+  const goal = findGoal(figure, at, size);
+  if (!last || !continues(last, input, goal)) {
+    const scene = layOutLiveScene(figure, goal, size);
+    return {
+      scene,
+      layout: scene,
+      isMoving: false,
+      now,
+      pose: goal,
+      goal,
+      easings: [],
+      faded: null,
+    };
+  }
+  const old = last.scene.figure;
+  if (old === figure && !last.isMoving && isSame(goal, last.goal)) return last;
+  // The axis cannot glide from a time that the window no longer has.
+  const isReplaced = old.episode.starts !== figure.episode.starts;
+  const isFar = isReplaced && last.pose.from < figure.episode.starts;
+  const expected = { ...findGoal(old, at, size), cut: last.goal.cut };
+  const before = isFar ? { ...goal, rows: last.pose.rows } : expected;
+  const easings =
+    now === null || isFar ? [] : last.easings.filter(({ since }) => now - since < DURATION);
+  if (now !== null && !isSame(before, goal)) easings.push({ before, after: goal, since: now });
+  const pose = easings.reduce((sum, easing) => addRest(sum, easing, now ?? 0), goal);
+  const isStill = hasSameRows(pose, last.pose);
+  const isPinned = !isReplaced && (isStill || now !== null) && isNear(goal, last, easings);
+  // A picture at rest is exactly the one that its link opens.
+  const isAtRest = easings.length === 0 && (!isPlaying || goal.cut > 0);
+  const layout = layOutLiveScene(
+    figure,
+    pose,
+    size,
+    isPinned && !isAtRest ? last.layout : undefined,
+  );
+  const reach = GLIDE.speed * Math.min(GLIDE.longestFrame, (now ?? 0) - (last.now ?? 0));
+  const scene = isPinned && now !== null ? glideTexts(layout, last.scene, reach) : layout;
+  const isMoving = easings.length > 0 || scene !== layout || (isPinned && !isStill);
+  const faded = isReplaced && now !== null ? last.scene : last.faded;
+  return { scene, layout, isMoving, now, pose, goal, easings, faded };
+}
+
+function findGoal({ from, episode, pace, sides }: LiveFigure, at: number, size: Size): Pose {
+  const range = fitRange({ from, until: Math.min(at, episode.until) }, pace);
+  const { rows } = placeRows(sides, size.height);
+  return { ...range, cut: at > episode.until ? CUT_WIDTH : 0, rows };
+}
+
+/** False after a rewind, a change of size or a new run. */
+function continues(
+  { scene: { plot, figure }, goal }: Frame,
+  { run, size }: FrameInput,
+  next: Pose,
+): boolean {
+  const hasSize = plot.width === size.width && plot.height === size.height;
+  return (
+    hasSize && figure.traceIndex.trace.nodes === run.trace.nodes && next.until > goal.until - 1
+  );
+}
+
+/** After a skip, the old places of the texts are no better than any others. */
+function isNear({ until }: Pose, { goal, scene }: Frame, easings: readonly Easing[]): boolean {
+  return easings.length > 0 || until - goal.until < scene.figure.pace;
+}
+
+function isSame(a: Pose, b: Pose): boolean {
+  return a.from === b.from && a.until === b.until && a.cut === b.cut && hasSameRows(a, b);
+}
+
+function hasSameRows(a: Pose, b: Pose): boolean {
+  return a.rows.size === b.rows.size && [...a.rows].every(([lane, y]) => b.rows.get(lane) === y);
+}
+
+/** Adds the part of a change that is still to be made. */
+function addRest(pose: Pose, { before, after, since }: Easing, now: number): Pose {
+  const rest = (1 + Math.cos((Math.PI * (now - since)) / DURATION)) / 2;
+  const ease = (value: number, from?: number, to?: number): number =>
+    from === undefined || to === undefined ? value : value + rest * (from - to);
+  const rows = [...pose.rows].map(([lane, y]) => {
+    return [lane, ease(y, before.rows.get(lane), after.rows.get(lane))] as const;
+  });
+  return {
+    from: ease(pose.from, before.from, after.from),
+    until: ease(pose.until, before.until, after.until),
+    cut: ease(pose.cut, before.cut, after.cut),
+    rows: new Map(rows),
+  };
+}

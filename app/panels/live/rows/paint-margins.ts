@@ -1,0 +1,38 @@
+/** The margins of the live timeline: the lanes' names, the line above them, the times and "now". */
+import { drawLabel, strokePath, type Brush } from '../../../model/canvas/brush.ts';
+import { line } from '../../../model/canvas/geometry.ts';
+import { countFitting, FONT_SIZE, textWidth } from '../../../model/canvas/label-placer.ts';
+import type { Palette } from '../../../model/canvas/palette.ts';
+import { shorten } from '../../../model/text/shorten.ts';
+import { FONT, NAME_LEFT } from './plot.ts';
+import type { LiveScene } from './scene.ts';
+
+const CUT = 'quiet time cut';
+const NOW_WIDTH = 44;
+
+export function paintMargins(
+  brush: Brush,
+  { plot, figure, times, breaks }: LiveScene,
+  palette: Palette,
+): void {
+  const { left, right, bottom } = plot.area;
+  const soft = { face: 'words', color: palette.soft } as const;
+  const strong = { face: 'value', color: palette.ink } as const;
+  const size = FONT.text;
+  const room = ((left - NAME_LEFT) * FONT_SIZE) / FONT.name;
+  for (const { name, y } of plot.rows) {
+    const text = shorten(name, countFitting(name, 'value', room));
+    drawLabel(brush, { text, x: NAME_LEFT, y, align: 'left', size: FONT.name }, strong);
+  }
+  const note = figure.notes.find((text) => textWidth(text, 'words', size) < right - NAME_LEFT);
+  if (note) drawLabel(brush, { text: note, x: NAME_LEFT, y: 17, align: 'left', size }, soft);
+  strokePath(brush, line(right, 10, right, bottom + 4), { color: palette.soft, width: 1.5 });
+  const foot = { y: bottom + 15, align: 'right', size } as const;
+  drawLabel(brush, { ...foot, text: 'now', x: right - 1 }, strong);
+  if (breaks.length > 0) drawLabel(brush, { ...foot, text: CUT, x: right - NOW_WIDTH }, soft);
+  const end = right - NOW_WIDTH - (breaks.length > 0 ? textWidth(CUT, 'words', size) + 12 : 0);
+  for (const { x, text } of times) {
+    if (x + textWidth(text, 'words', size) / 2 < end)
+      drawLabel(brush, { ...foot, text, x, align: 'center' }, soft);
+  }
+}

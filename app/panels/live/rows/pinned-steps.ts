@@ -1,0 +1,125 @@
+/** The discs of the live timeline. A disc keeps its place beside its event while that is free. */
+import { boxAround, type Point } from '../../../model/canvas/geometry.ts';
+import { findCovered, measureLane } from '../../../timeline/marks/lane-boxes.ts';
+import {
+  listBoxes,
+  placeSteps,
+  type Caption,
+  type StepPlace,
+  type StepTarget,
+} from '../../../timeline/marks/step-places.ts';
+import {
+  locateStep,
+  STEP_RADIUS,
+  type CaptionMark,
+  type StepMark,
+} from '../../../timeline/marks/steps.ts';
+import type { Drawing } from '../../../timeline/plot/drawing.ts';
+import type { LiveStep } from './steps.ts';
+
+/** Only the latest steps have a label. */
+const MAX_LABELS = 6;
+
+/**
+ * @param before the discs of the previous frame
+ * @param isRiding true to keep every place, even if it is not free
+ */
+export function layOutSteps(
+  drawing: Drawing,
+  steps: readonly LiveStep[],
+  before: readonly StepMark[],
+  isRiding: boolean,
+): StepMark[] {
+  const { area, half } = drawing.plot;
+  const targets = steps.flatMap((step) => {
+    const own = locateStep(drawing, step.event);
+    // A step of a node without a row is above the lanes, and names its node.
+    const anchor = own ?? { x: drawing.plot.xOf(step.event), y: area.top };
+    const text = own
+      ? step.label
+      : [drawing.traceIndex.trace.event(step.event).node, step.label].filter(Boolean).join(': ');
+    if (anchor.x < area.left || anchor.x > area.right) return [];
+    const label = step.number > steps.length - MAX_LABELS ? text : '';
+    const earlier = before.find((mark) => mark.step.number === step.number);
+    const moved = earlier && movePlace(earlier, anchor, label);
+    const kept = moved && (isRiding || isFree(drawing, moved)) ? moved : null;
+    for (const box of kept ? listBoxes(kept) : []) drawing.placer.block(box);
+    return { step, anchor, label, kept };
+  });
+  return targets.map(
+    ({
+      step: {
+        number,
+        event,
+        caption: { tone },
+      },
+      anchor,
+      label,
+      kept,
+    }) => {
+      const target = {
+        ...anchor,
+        half: anchor.y === area.top ? 0 : half,
+        radius: STEP_RADIUS,
+        label,
+      };
+      const { disc, caption } = kept ?? placeStep(drawing, event, target);
+      const step = { number, event, label, text: label, isViolation: tone === 'violated' };
+      return {
+        x: disc.x,
+        y: disc.y,
+        step,
+        tone,
+        caption,
+        anchor,
+        foot: findFoot(drawing, anchor, disc),
+      };
+    },
+  );
+}
+
+/** A partition's disc lies on the end of its wall, which needs no label. */
+function placeStep(drawing: Drawing, event: number, target: StepTarget): StepPlace {
+  if (drawing.traceIndex.trace.kind(event) !== 'partition')
+    return placeSteps(drawing, [target])[0]!;
+  const place = { disc: { ...target, x: target.x - STEP_RADIUS }, caption: null };
+  for (const box of listBoxes(place)) drawing.placer.block(box);
+  return place;
+}
+
+export function listCaptions(drawing: Drawing, steps: readonly StepMark[]): CaptionMark[] {
+  return steps.flatMap(({ caption, step: { number, isViolation } }) => {
+    if (!caption) return [];
+    return { ...caption, number, isViolation, hasGround: findCovered(drawing, caption) === 'box' };
+  });
+}
+
+function findFoot(drawing: Drawing, { x, y }: Point, disc: Point): Point {
+  const row = drawing.plot.rows.find((one) => one.y === y);
+  return { x, y: y + Math.sign(disc.y - y) * (row ? measureLane(drawing, row, x) : 0) };
+}
+
+/** Returns null if the step has another label now. */
+function movePlace(mark: StepMark, anchor: Point, label: string): StepPlace | null {
+  if (label !== '' && label !== mark.step.label) return null;
+  const [dx, dy] = [anchor.x - mark.anchor.x, anchor.y - mark.anchor.y];
+  const disc = { x: mark.x + dx, y: mark.y + dy, radius: STEP_RADIUS };
+  return { disc, caption: label !== '' && mark.caption ? moveCaption(mark.caption, dx, dy) : null };
+}
+
+export function moveCaption(
+  { left, right, top, bottom, lines }: Caption,
+  dx: number,
+  dy: number,
+): Caption {
+  const moved = lines.map((line) => ({ ...line, x: line.x + dx, y: line.y + dy }));
+  return { left: left + dx, right: right + dx, top: top + dy, bottom: bottom + dy, lines: moved };
+}
+
+/** A kept disc may come this much closer to its neighbours than a new one. */
+const GIVE = 3;
+
+function isFree({ placer }: Drawing, { disc, caption }: StepPlace): boolean {
+  const size = 2 * (STEP_RADIUS - GIVE);
+  return placer.isFree(boxAround(disc, size, size)) && (!caption || placer.isFree(caption));
+}

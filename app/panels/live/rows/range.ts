@@ -1,0 +1,38 @@
+/** The time range of the live timeline. It fits the episode, as far as its arrows stay legible. */
+import type { LiveEpisode } from '../../../../sim-core/run/live/view.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import type { TimeView } from '../../../model/axis/view.ts';
+import type { Message } from '../../../model/figure/fold/exchanges.ts';
+
+/** Earlier actions leave the view above the first number, and the latest one above the second. */
+const MAX_ARROWS = { usual: 26, ofOneAction: 36 } as const;
+/** The axis shows at least this many seconds at normal speed. */
+const MIN_SECONDS = 2;
+/** Room before the first event, as a share of the rest. */
+const MARGIN = 0.05;
+
+/** Returns the time of the first event to show. Later events never move it back. */
+export function findStart(
+  trace: Trace,
+  drawn: readonly Message[],
+  { from, actions }: LiveEpisode,
+  pace: number,
+): number {
+  const countAfter = (at: number): number =>
+    drawn.filter(({ span: { sent, until } }) => trace.at(until < 0 ? sent : until) >= at).length;
+  const fits = (at: number): boolean => countAfter(at) <= MAX_ARROWS.usual;
+  const last = actions.at(-1) ?? from;
+  // Actions that were given together count as one.
+  const latest = actions.find((at) => last - at < pace / 100) ?? from;
+  const start = [from, ...actions].find(fits);
+  if (start !== undefined) return start;
+  if (actions.length > 0 && countAfter(latest) <= MAX_ARROWS.ofOneAction) return latest;
+  const rounds = drawn.filter(({ request }) => !request).map(({ span }) => trace.at(span.sent));
+  return Math.max(latest, rounds.find(fits) ?? rounds.at(-1) ?? from);
+}
+
+/** Returns the range from just before `from` to `until`. It never starts before the run. */
+export function fitRange({ from, until }: TimeView, pace: number): TimeView {
+  const length = Math.max(MIN_SECONDS * pace, (until - from) * (1 + MARGIN));
+  return { from: Math.min(until - 1, Math.max(0, until - length)), until };
+}

@@ -1,0 +1,89 @@
+/** Measurements of the live timeline in random runs: its arrows, and its changes between frames. */
+import { createDraw, playAtRandom, unwrap } from '../../../../../scenarios/live/testing/play.ts';
+import { distance, type Label, type Point } from '../../../../model/canvas/geometry.ts';
+import { labelBox } from '../../../../model/canvas/label-placer.ts';
+import type { Frame } from '../motion.ts';
+import type { LiveScene } from '../scene.ts';
+import { look, play, SYSTEMS } from './watch.ts';
+
+/** Plays random actions on a cluster of a random size, and then waits for ten seconds. */
+export function playRandomRun(id: keyof typeof SYSTEMS, seed: number, actions: number) {
+  const draw = createDraw(seed);
+  const { least, most } = SYSTEMS[id].size;
+  const player = play(id, [], { seed, parameters: { size: least + draw(most - least + 1) } });
+  playAtRandom(player, draw, actions);
+  unwrap(player.advance(10 * player.setup.pace));
+  return player;
+}
+
+/** Counts the arrows at a random time in the ten seconds after each action of a run. */
+export function countArrows(id: keyof typeof SYSTEMS, seed: number): number[] {
+  const [player, draw] = [playRandomRun(id, seed, 10), createDraw(seed + 1)];
+  return player.spec.interventions.map((action) => {
+    const at = ('at' in action ? action.at : 0) + draw(10 * player.setup.pace);
+    return look(player, unwrap(player.look(at))).arrows.length;
+  });
+}
+
+/** A text jumps if it moves this many pixels further than the diagram under it. */
+const JUMP = 12;
+
+/** Compares consecutive frames, except where one episode fades into the next. */
+export function measureMotion(frames: Iterable<Frame>) {
+  const sum = {
+    frames: 0,
+    layouts: 0,
+    figures: 0,
+    vanished: 0,
+    texts: 0,
+    jumps: 0,
+    glides: 0,
+    lost: 0,
+    rowStep: 0,
+    axisStep: 0,
+  };
+  let last: Frame | undefined;
+  for (const frame of frames) {
+    const [before, { scene }] = [last?.faded === frame.faded ? last.scene : null, frame];
+    if (frame.scene !== frame.layout && last?.scene === last?.layout) sum.glides++;
+    last = frame;
+    sum.frames++;
+    if (!before || before === scene) continue;
+    sum.layouts++;
+    if (before.figure !== scene.figure) sum.figures++;
+    const move = (x: number): number => scene.plot.x(before.plot.at(x));
+    const { left, right } = scene.plot.area;
+    const isInView = ({ x }: Point): boolean => move(x) > left + 60;
+    const rowStep = Math.max(
+      ...before.plot.rows.map(({ lane, y }) => Math.abs((scene.plot.rowsOf(lane)[0]?.y ?? y) - y)),
+    );
+    sum.rowStep = Math.max(sum.rowStep, rowStep);
+    sum.axisStep = Math.max(sum.axisStep, Math.abs(move((left + right) / 2) - (left + right) / 2));
+    sum.vanished += before.arrows.filter(({ message, points, sent }) => {
+      const hasRows = scene.plot.rowOf(sent) && scene.plot.peerRowOf(sent);
+      return (
+        hasRows && points.some(isInView) && !scene.arrows.some((one) => one.message === message)
+      );
+    }).length;
+    const [old, texts] = [listTexts(before), listTexts(scene)];
+    sum.texts += [...texts.keys()].filter((key) => !old.has(key)).length;
+    for (const [key, place] of old) {
+      const next = texts.get(key);
+      if (!isInView(place)) continue;
+      if (!next) sum.lost++;
+      else if (distance(next, { x: move(place.x), y: place.y }) > JUMP + rowStep) sum.jumps++;
+    }
+  }
+  return sum;
+}
+
+function listTexts({ steps, captions, arrows }: LiveScene): Map<string, Point> {
+  const texts = new Map<string, Point>(steps.map((disc) => [`step ${disc.step.number}`, disc]));
+  for (const { number, left, top } of captions) texts.set(`caption ${number}`, { x: left, y: top });
+  const locate = (one: Label): Point => ({ x: labelBox(one.text, 'words', one).left, y: one.y });
+  for (const { message, label, reason } of arrows) {
+    if (label) texts.set(`label ${message}`, locate(label));
+    if (reason) texts.set(`reason ${message}`, locate(reason));
+  }
+  return texts;
+}

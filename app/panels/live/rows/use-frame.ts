@@ -1,0 +1,43 @@
+/** The live timeline's latest frame. A view or a time that changes nothing causes no render. */
+import { useEffect, useState } from 'react';
+import { live } from '../../../session/live/live.ts';
+import { player } from '../../../session/player.ts';
+import { useReportError } from '../../../ui/failures/Section.tsx';
+import { cancelDraw, drawOnNextFrame } from '../../../ui/page/frames.ts';
+import { prefersReducedMotion } from '../../../ui/page/motion.ts';
+import type { Size } from '../../../ui/page/use-size.ts';
+import { computeFrame, type Frame } from './motion.ts';
+
+/** While the run plays, the timeline changes at most once in this many milliseconds. */
+const INTERVAL = 26;
+
+export function useFrame(size: Size | null, showsAll: boolean): Frame | null {
+  const [frame, setFrame] = useState<Frame | null>(null);
+  const fail = useReportError();
+  useEffect(() => {
+    if (!size || size.width === 0 || size.height === 0) return;
+    let last: Frame | null = null;
+    let shownAt = -Infinity;
+    const schedule = (): void => drawOnNextFrame(update);
+    const update = (): void => {
+      const [{ run, isPlaying }, { at, playing }] = [live.getState(), player.getState()];
+      const time = performance.now();
+      if (!run) return;
+      if (playing && time - shownAt < INTERVAL) return schedule();
+      try {
+        const now = prefersReducedMotion() ? null : time;
+        const next = computeFrame({ run, at, size, showsAll, isPlaying, now }, last);
+        if (next === last) return;
+        [last, shownAt] = [next, time];
+        setFrame(next);
+        if (next.isMoving) schedule();
+      } catch (thrown) {
+        fail(thrown);
+      }
+    };
+    const stops = [live.subscribe(schedule), player.subscribe(schedule), () => cancelDraw(update)];
+    update();
+    return () => stops.forEach((stop) => stop());
+  }, [size, showsAll, fail]);
+  return frame;
+}
