@@ -75,7 +75,12 @@ export function toScenario(system: LiveSystem): Scenario {
       const cluster = system.build(listVariantBugs(variant), size);
       const wiring = system.connect?.(size) ?? [];
       const narrate = (): Narrator => system.narrate?.(listVariantBugs(variant), size) ?? {};
-      return { ...cluster, script: [], ends: starts + settles, live: { ...live, wiring, narrate } };
+      return {
+        ...cluster,
+        script: [],
+        ends: starts + settles,
+        live: { ...live, ...cluster.live, wiring, narrate },
+      };
     },
     whyNoSmallest:
       'A live cluster does nothing until it gets commands, which a search never gives.',

@@ -65,6 +65,8 @@ export interface LiveSettings {
   readonly wiring?: readonly (readonly [NodeId, NodeId])[];
   /** What the timeline folds: plural nouns for the messages, and the nodes that rarely matter. */
   readonly folds?: { readonly messages: readonly string[]; readonly nodes?: readonly NodeId[] };
+  /** Number of missed health checks after which a member is dropped, if it ever is. */
+  readonly maxMissedChecks?: number;
   /** The command on a client's first button. By default, it is the client's first command. */
   readonly featured?: readonly FeaturedCommand[];
 }

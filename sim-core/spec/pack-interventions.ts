@@ -27,9 +27,15 @@ const MAX_BYTES = 3 * MAX_INTERVENTIONS_LENGTH;
 const DAMAGED = 'The interventions in this link are damaged or cut off. Copy the whole link again.';
 const LARGE = 'The interventions in this link exceed the size limit.';
 
+/** A live run writes its link every second, and its list rarely changes. */
+const packedLists = new WeakMap<readonly Intervention[], string>();
+
 export function packInterventions(interventions: readonly Intervention[]): string {
-  const bytes = encodeUtf8(canonical(interventions.map(toRow)));
-  return `${FORMAT}.${encodeBase64url(deflate(bytes))}`;
+  const packed =
+    packedLists.get(interventions) ??
+    encodeBase64url(deflate(encodeUtf8(canonical(interventions.map(toRow)))));
+  packedLists.set(interventions, packed);
+  return `${FORMAT}.${packed}`;
 }
 
 export function unpackInterventions(

@@ -32,8 +32,8 @@ export interface DetailReader {
   all(detail: number, kind: EventKind): Detail;
 }
 
-export function openDetails({ details }: TraceData, text: ReadText): DetailReader {
-  const word = (detail: number, offset: number) => getUint(details, 2 * detail + offset);
+export function openDetails(tables: Pick<TraceData, 'details'>, text: ReadText): DetailReader {
+  const word = (detail: number, offset: number) => getUint(tables.details, 2 * detail + offset);
   const rows = boundedCache(
     (detail): Detail => {
       const textValue = text(word(detail, 3));

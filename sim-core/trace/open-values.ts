@@ -20,8 +20,8 @@ export function openValues(
   { values }: Pick<TraceData, 'values'>,
   text: ReadText,
 ): (ref: number) => Json {
-  const { refs, starts } = values;
-  const inRow = (ref: number) => refs.subarray(starts[ref >> 2], starts[(ref >> 2) + 1]);
+  const inRow = (ref: number) =>
+    values.refs.subarray(values.starts[ref >> 2], values.starts[(ref >> 2) + 1]);
   const read = boundedCache(make, estimateSize);
   function make(ref: number): Json {
     if ((ref & 3) === SCALAR) return JSON.parse(text(ref >> 2)) as Json;

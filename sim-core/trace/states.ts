@@ -5,8 +5,7 @@
 import { getUint } from '../base/checked.ts';
 import type { Json } from '../base/json.ts';
 import { FIELD_SEPARATOR, type StateTable, type TraceData } from './columns.ts';
-import { openTexts } from './texts.ts';
-import { openValues } from './open-values.ts';
+import { openDecoders } from './decoders.ts';
 
 /** All state that a handler or a later delivery can depend on. It excludes times and counters. */
 export interface NodeSnapshot {
@@ -100,7 +99,7 @@ export function listMachineChanges(
   fields: ReadonlySet<string> = new Set(),
 ): MachineChange[] {
   const { states } = data;
-  const valueOf = openValues(data, openTexts(data.texts));
+  const { valueOf } = openDecoders(data);
   const names = states.fields.map(parseSlotName);
   const changes: MachineChange[] = [];
   states.slot.forEach((slot, row) => {

@@ -6,9 +6,10 @@ import { boundedCache } from './bounded-cache.ts';
 
 export type ReadText = (number: number) => string;
 
-export function openTexts({ bytes, starts }: TextTable): ReadText {
+export function openTexts(table: TextTable): ReadText {
   return boundedCache(
-    (number) => decodeUtf8(bytes, getUint(starts, number), getUint(starts, number + 1)),
+    (number) =>
+      decodeUtf8(table.bytes, getUint(table.starts, number), getUint(table.starts, number + 1)),
     (text) => text.length,
   );
 }

@@ -6,14 +6,13 @@ import { parseLocation } from './locations.ts';
 import type { Instant } from '../base/time.ts';
 import type { Annotations } from './annotations.ts';
 import type { NarrowArray, NodeInfo, TraceData } from './columns.ts';
-import { openDetails, type DetailReader } from './details.ts';
+import { openDecoders } from './decoders.ts';
+import type { DetailReader } from './details.ts';
 import { EVENT_KINDS, type EventKind, type TraceEvent } from './event.ts';
 import { displayEvent, toOwnData, type DisplayMessage } from './display-message.ts';
 import { openStates, type PartSnapshot, type StateAt } from './states.ts';
-import { openTexts } from './texts.ts';
 
 export type { NodeSnapshot, PartSnapshot } from './states.ts';
-import { openValues } from './open-values.ts';
 
 /** An event, with the display form of its message if the trace has a guide. */
 export interface DisplayEvent extends TraceEvent {
@@ -60,13 +59,12 @@ export function openTrace(data: TraceData): Trace {
     const { node, part } = parseLocation(place);
     return { node, part, lane: lanes.get(node) ?? -1 };
   });
-  const texts = openTexts(data.texts);
-  const details = openDetails(data, texts);
+  const { details, valueOf } = openDecoders(data);
   const getLocation = (column: NarrowArray, index: number) => places[column[index] ?? 0] ?? NOWHERE;
   const kind = (index: number): EventKind => EVENT_KINDS[data.kind[index] ?? 0] ?? 'note';
   const detail = (index: number) => data.detail[index] ?? 0;
   const words = data.guide?.words;
-  const stateAt = openStates(data, openValues(data, texts));
+  const stateAt = openStates(data, valueOf);
   const unfolded = data.nodes.map(({ group }) => data.guide?.unfolds?.includes(group) ?? false);
   /** The peer of a call between threads is the calling thread. */
   const getThreads = ({ node, part, peer, peerPart, cause }: TraceEvent, lane: number) => {

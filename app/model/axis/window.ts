@@ -10,6 +10,7 @@ import type { TimedRun } from './axis.ts';
 export interface RunWindow {
   readonly view: LiveView;
   readonly folds: LiveSetup['folds'];
+  readonly maxMissedChecks: LiveSetup['maxMissedChecks'];
   /** Simulated time per real second, at normal speed. */
   readonly pace: Micros;
   readonly picture: DiagramOptions | undefined;
@@ -24,7 +25,7 @@ export interface RunWindow {
 }
 
 /** A window has the events of this many seconds at normal speed. */
-export const WINDOW_SECONDS = 16;
+export const WINDOW_SECONDS = 7;
 
 const windows = new WeakMap<TimedRun, RunWindow>();
 

@@ -2,6 +2,7 @@
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { classifyConflict } from '../../../sim-core/checkers/claim.ts';
+import { GrowingTables } from '../../../sim-core/run/live/growing-tables.ts';
 import type { LiveSetup, LiveView } from '../../../sim-core/run/live/view.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { openMoments } from '../../../sim-core/trace/moment.ts';
@@ -27,6 +28,7 @@ export function openView(
   const { status, fingerprint } = view;
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
   assert(variant !== undefined, "the run's variant must exist in its lesson");
+  shareDecoding(view, before);
   // What does not change keeps its identity, so that it causes no new layout.
   const { nodes, guide } = before?.run.trace.data ?? view.trace;
   const trace = openTrace({ ...view.trace, nodes, ...(guide && { guide }) });
@@ -37,6 +39,7 @@ export function openView(
   attachWindow(trace, {
     view,
     folds: setup.folds,
+    maxMissedChecks: setup.maxMissedChecks,
     pace,
     picture: lesson.picture,
     spares: findLanes(status.spares),
@@ -48,12 +51,15 @@ export function openView(
     ...verdict,
     witness: verdict.witness.flatMap((event) => findInWindow(view, event) ?? []),
   }));
+  const momentAt = openMoments(trace, spans);
+  // Every panel reads the present.
+  const present = momentAt(trace.length - 1);
   return {
     title: lesson.title,
     links,
     trace,
     spans,
-    momentAt: openMoments(trace, spans),
+    momentAt: (event) => (event === present.event ? present : momentAt(event)),
     verdicts: annotateVerdicts(verdicts, lesson, variant, guide),
     claims: lesson.claims,
     conflict: classifyConflict(lesson.claims, view.verdicts),
@@ -63,6 +69,15 @@ export function openView(
     solved: null,
     recorded: null,
   };
+}
+
+const tablesByTrace = new WeakMap<LiveView['trace'], GrowingTables>();
+
+function shareDecoding({ trace }: LiveView, before: ShownView | null): void {
+  const known = before && tablesByTrace.get(before.view.trace);
+  const tables = known?.canGrowTo(trace) ? known : new GrowingTables(trace);
+  tables.growTo(trace);
+  tablesByTrace.set(trace, tables);
 }
 
 function addArrivals(spans: Spans, { status }: LiveView): Spans {

@@ -103,6 +103,7 @@ export const ring: LiveSystem = {
     return {
       // Record is last, but belongs next to the clients.
       nodes: [...clients, ...nodes.slice(-1), ...nodes.slice(0, -1)],
+      live: bugs.includes('no-detector') ? {} : { maxMissedChecks: TIMES.checks },
       network: datagrams([], LATENCY),
       claims: [
         executedTwice(),

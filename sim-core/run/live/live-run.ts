@@ -21,6 +21,7 @@ import type { PreparedRun } from '../prepare.ts';
 import { createWorldSpec } from '../run.ts';
 import { Captioner } from './captions/captioner.ts';
 import { pollClaim, type PolledClaim } from './poll-claim.ts';
+import { GrowingTables } from './growing-tables.ts';
 
 /** A live run stops at this share of the kernel's bounds, which leaves room to finish it. */
 const SHARE_OF_BOUNDS = 0.5;
@@ -40,6 +41,7 @@ export class LiveRun {
   private readonly hash = recordFingerprint();
   private readonly claims: readonly PolledClaim[];
   private stopsAtLimit = false;
+  private tables: GrowingTables | undefined;
   private isCutOff = false;
   private readonly commands = new CommandCounter();
 
@@ -149,7 +151,10 @@ export class LiveRun {
 
   /** The events and states share the recorder's buffers. */
   viewTrace(): TraceData {
-    return this.tracer.finish(at(this.now), [], 'view');
+    const trace = this.tracer.finish(at(this.now), [], 'view');
+    this.tables ??= new GrowingTables(trace);
+    this.tables.growTo(trace);
+    return trace;
   }
 
   listVerdicts(): Verdict[] {

@@ -76,16 +76,20 @@ interface RowProps {
   readonly hasName: boolean;
 }
 
-/** A low row has its texts beside its cells. */
+/** A low row has its texts beside its cells, and omits a text that does not fit. */
 function Row({ row, height, places, hasName }: RowProps) {
   const { name, isDown, y, heading, cells, note, isAlarming } = row;
   const room = height - (heading ? TEXT : 0) - (note ? TEXT : 0) - 2;
   const isLow = room < TEXT + 2;
-  const free = Array.from({ length: isLow && note ? 0 : places - cells.length }, () => FREE);
+  const free = Array.from(
+    { length: height < MIN_CELL || isLow ? 0 : places - cells.length },
+    () => FREE,
+  );
   return (
     <li
       className={styles['row']}
       style={{ top: y - height / 2, height }}
+      data-wraps={room > (cells.length > 0 ? MAX_CELL : 0) + TEXT || undefined}
       data-low={isLow || undefined}
     >
       <b className={hasName ? styles['name'] : controls['hidden']} data-bad={isDown || undefined}>

@@ -5,8 +5,9 @@ import type { Job, JobRing, MemberView } from '../../systems/ring/job-ring.ts';
 import { describeJob, formatSilence } from '../../systems/ring/ring-text.ts';
 import { limitCells, type StateCell, type StateRow, type StateSheet } from './sheet.ts';
 
-export function describeJobs(ring: JobRing, places: number): StateSheet {
-  const members = ring.members.map((member) => describeMember(ring, member, places));
+/** @param limit the number of missed checks at which the Master drops a member */
+export function describeJobs(ring: JobRing, places: number, limit?: number): StateSheet {
+  const members = ring.members.map((member) => describeMember(ring, member, places, limit));
   const hasRepeats = members.some(({ cells }) => cells.some(({ color }) => color === 'bad'));
   const title = `Jobs. Filled: done.${hasRepeats ? ' Red: run twice.' : ''}`;
   return { shape: 'jobs', title, rows: [...describeMaster(ring), ...members] };
@@ -23,13 +24,18 @@ function describeMaster({ master, live, jobs }: JobRing): StateRow[] {
 }
 
 /** A row without room for all jobs omits the oldest finished jobs first. */
-function describeMember(ring: JobRing, member: MemberView, places: number): StateRow {
+function describeMember(
+  ring: JobRing,
+  member: MemberView,
+  places: number,
+  limit?: number,
+): StateRow {
   const { name, lane } = member;
   const own = ring.jobs.filter((job) => listHolders(ring, job).includes(name));
   const finished = own.filter((job) => getJobState(job) === 'done');
   const omitted = finished.slice(0, Math.max(0, own.length - places));
   const cells = limitCells(own.filter((job) => !omitted.includes(job)).map(toCell), places);
-  const silence = formatSilence(member, ring);
+  const silence = formatSilence(member, ring, limit);
   if (silence !== '') return { lane, cells, note: silence, isAlarming: true };
   return { lane, cells, note: describeMoves(ring, name, own) };
 }

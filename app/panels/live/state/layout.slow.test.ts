@@ -136,7 +136,7 @@ it('shows a ring’s jobs, moves and missed checks', () => {
   session.do('crash B', 400);
   expect(read(session)).toMatchObject({
     Master: '3 of 12 done | A B C becomes A B C D',
-    B: '3 | 5 | 8 | 10 | missed 2 checks',
+    B: '3 | 5 | 8 | 10 | missed 2 of 5 checks',
     D: '9 | job 9 moves from A',
   });
 });

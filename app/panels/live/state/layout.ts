@@ -1,5 +1,6 @@
 /** Layout of the state column: the sheet of a run, how much of it fits, and its rows. */
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
+import { getWindow } from '../../../model/axis/window.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import type { RowPlaces } from '../../../model/run/row-places.ts';
 import { countLogs } from '../../../model/trace-index/logs/log-parts.ts';
@@ -77,7 +78,8 @@ function describeState(
   const table = findStoredData(trace);
   const lines = Math.max(1, Math.floor((room.height - NOTE) / LINE));
   const ring = table?.shape === 'ring' && computeJobRing(trace, moment, table);
-  if (ring) return describeJobs(ring, countColumns('jobs', room));
+  if (ring)
+    return describeJobs(ring, countColumns('jobs', room), getWindow(trace)?.maxMissedChecks);
   if (table?.shape === 'entries') return describeEntries(run, table.part, lines);
   if (table?.shape === 'tree')
     return describeValues(run, moment, table.part, countColumns('values', room));

@@ -113,7 +113,7 @@ function describeColumn(log: Log, column: LogColumn): StateCell {
   const isDashed = to > log.committed;
   const open = from > log.committed ? 'not committed' : `committed up to ${log.committed}`;
   const style = (content: string) => ({
-    color: term,
+    ...(getTerm(log, from) === term && { color: term }),
     isDashed,
     description: `${range}: ${content}, term ${term}, ${isDashed ? open : 'committed'}`,
   });

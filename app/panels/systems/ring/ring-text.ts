@@ -182,11 +182,11 @@ function formatLiveStatus({ name, job, status, state }: MemberView, live: LiveRi
 }
 
 /** Returns how long the Master has not heard from a member, or '' if that is as usual. */
-export function formatSilence({ name }: MemberView, { master, live }: JobRing): string {
+export function formatSilence({ name }: MemberView, { master, live }: JobRing, limit = 0): string {
   const missed = master?.missed[name] ?? 0;
   if (!live || missed < 2) return '';
   if (live.taking.includes(name) && (master?.next ?? master?.members)?.includes(name))
-    return `missed ${missed} checks`;
+    return `missed ${missed}${missed <= limit ? ` of ${limit}` : ''} checks`;
   return live.wanted.includes(name) ? 'dropped' : '';
 }
 

@@ -141,6 +141,7 @@ function createSetupSchema(code: string | undefined): z.ZodMiniType<Live.LiveSet
     settles: whole,
     bugs: emptyList,
     suggestions: emptyList,
+    maxMissedChecks: z.optional(z.never()),
     folds: z.optional(z.never()),
     wiring: z.optional(emptyList),
     featured: z.optional(emptyList),
