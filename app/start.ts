@@ -30,6 +30,8 @@ if (isLive) {
   void import('./session/live/follow-live.ts');
   void import('../scenarios/live/live-cards.ts?data');
 }
+// All screens but the live one start with the monospace font (`base.css`).
+document.documentElement.toggleAttribute('data-preloads-mono', !isLive);
 // A bare lesson link starts with its question.
 if (isLink && !isLive && /^[^?]*$|[?&](?:ask|story\.stage)\b/.test(location.hash))
   void import('./routes/ask/PredictionView.tsx');
