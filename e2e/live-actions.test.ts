@@ -129,7 +129,7 @@ test.describe('on a phone', () => {
     const { x, y } = await findCentre(node(page, 'server'));
     await page.touchscreen.tap(x, y);
     await item(page, 'Crash').tap();
-    await expect(caption(page).getByText(/server crashes/)).toBeInViewport();
+    await expect(caption(page).getByText(/server crashed/)).toBeInViewport();
     await expect(page.getByRole('navigation', { name: 'Live systems' })).toBeInViewport();
   });
 
@@ -144,7 +144,7 @@ test.describe('on a phone', () => {
     await button(page, 'More').tap();
     await button(page, 'Messages (1 held)').tap();
     await item(page, /^Release .* from A to S/).tap();
-    await expect(caption(page)).toContainText(/release/i);
+    await expect(results(page)).toContainText(/release/i);
     await waitForIdle(page);
 
     await node(page, 'A').scrollIntoViewIfNeeded();
