@@ -19,7 +19,7 @@ export interface RowPlaces {
 /** Room for the panels' titles, and for the axis. */
 const [TOP, BOTTOM] = [30, 30];
 /** Each side gets this many rows more, so that a single node has room in the cluster. */
-const SIDE_MARGIN = 0.6;
+const SIDE_MARGIN = 0.45;
 
 /** Places the rows of a live run's present in a cell of this height. */
 export function placeLiveRows(run: OpenRecording, height: number): RowPlaces {
@@ -43,7 +43,7 @@ export function placeRows(sides: Sides, height: number): RowPlaces {
   for (const lanes of sides) {
     const room = measure(lanes) * pitch;
     for (const [index, lane] of lanes.entries())
-      rows.set(lane, Math.round(top + ((index + 0.5) * room) / lanes.length));
+      rows.set(lane, Math.round(top + (index + 0.5 + margin / 2) * pitch));
     top += room;
   }
   // The timeline's painter puts a partition halfway between two rows.

@@ -48,9 +48,12 @@ function computeFullPath(drawing: Drawing, message: MessageSpan): ArrowPath | nu
     findStopPoint(endpoints, event, traceIndex.trace.why(event)),
   );
   const { left, right } = plot.area;
-  const points = clipX(throughDelays(endpoints, message, delays), left - 30, right + 30);
+  const edge = (plot.isLive && plot.stop) || right + 30;
+  const points = clipX(throughDelays(endpoints, message, delays), left - 30, edge);
   if (points.length < 2) return null;
-  return { points, end: message.fate === 'delivered' ? 'head' : message.fate, fades: null, delays };
+  const isCut = plot.isLive && message.until >= 0 && plot.xOf(message.until) > edge + 1;
+  const fate = isCut ? 'underway' : message.fate;
+  return { points, end: fate === 'delivered' ? 'head' : fate, fades: null, delays };
 }
 
 /** Height of a stub, and the assumed distance to the hidden row. */

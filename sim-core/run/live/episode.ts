@@ -5,11 +5,13 @@
  * Each event is read once. An episode depends only on earlier events, so a rewind finds the same.
  */
 import { getItem, getUint } from '../../base/checked.ts';
+import type { Json } from '../../base/json.ts';
 import { bisect } from '../../base/lists.ts';
 import type { Micros } from '../../base/time.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import type { EventKind } from '../../trace/event.ts';
 import { isFaultEvent } from '../../trace/faults/event-kinds.ts';
+import { listMachineChanges } from '../../trace/states.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
 import type { LiveEpisode } from './view.ts';
 import { countBefore, type Windows } from './window.ts';
@@ -18,10 +20,12 @@ import { countBefore, type Windows } from './window.ts';
 const SECONDS = {
   /** The window starts this much earlier, so that it has the causes of the first messages. */
   lead: 4,
+  /** It ends this much later, so that it has the arrivals of the last messages. */
+  tail: 2,
   /** An action joins the episode if it comes this soon after an action, or after a change. */
   burst: 3,
   busy: 1,
-  /** An episode goes on after a change, and for longer after a repair, a fault or a call's start. */
+  /** An episode goes on after a change, and longer after a repair, a fault or a new call. */
   coast: { least: 1.2, most: 4 },
   repair: 4,
   wait: 8,
@@ -49,6 +53,8 @@ export class Episodes {
   private readonly fresh = new Set<number>();
   /** The time at which each lane began its pending call. */
   private readonly calls = new Map<number, Micros>();
+  /** The term and the named state of each part. */
+  private readonly states = new Map<string, Json>();
   private readonly read = { events: 0, actions: 0 };
   private actedAt = -Infinity;
   private repairedAt = -Infinity;
@@ -70,8 +76,9 @@ export class Episodes {
     const known = bisect(changes.length, (n) => getItem(changes, n).at <= at);
     const { from, until: planned } = getItem(changes, known - 1);
     const first = countBefore(whole, from);
-    const until = Math.min(planned, whole.at[first + 2 * MAX_EVENTS] ?? Infinity);
-    const end = Math.min(at, until);
+    const limit = whole.at[first + 2 * MAX_EVENTS] ?? Infinity;
+    const until = Math.min(planned, limit);
+    const end = Math.min(at, limit, until + SECONDS.tail * this.pace);
     const starts = Math.max(from - SECONDS.lead * this.pace, whole.at[first - MAX_EVENTS] ?? 0);
     const revised = bisect(revisions.length, (n) => getItem(revisions, n) <= end);
     return {
@@ -90,6 +97,7 @@ export class Episodes {
       while ((actions[read.actions] ?? Infinity) <= until)
         this.addAction(trace, getItem(actions, read.actions++));
     };
+    const steps = findStateChanges(trace.data, read.events, this.states);
     for (; read.events < trace.length; read.events++) {
       const event = read.events;
       const [at, kind] = [trace.at(event), trace.kind(event)];
@@ -100,8 +108,8 @@ export class Episodes {
       else if (isFaultEvent(kind) && kind !== 'command') this.faultAt = at;
       const isFresh = this.isFresh(trace, event);
       if (isFresh && revisions.at(-1) !== at) revisions.push(at);
-      if (this.hasFacts ? isChange(trace, event) : isFresh || changesState(trace.data, event))
-        this.addChange(trace, at, false);
+      const mayMatter = !this.hasFacts && (isFresh || changesAnyField(trace.data, event));
+      if (mayMatter || steps.has(event) || isChange(trace, event)) this.addChange(trace, at, false);
     }
     readActions(trace.ends);
   }
@@ -156,6 +164,7 @@ export class Episodes {
 
 const BOOKKEEPING: readonly EventKind[] = ['step', 'timerSet', 'timerCancelled', 'timerFired'];
 const REPAIRS: readonly EventKind[] = ['heal', 'restart', 'resume'];
+const TERM: ReadonlySet<string> = new Set(['currentTerm']);
 const OUTPUTS: readonly EventKind[] = ['begin', 'end', 'note'];
 
 /** An appended entry is no progress: a leader without a majority appends every retry. */
@@ -165,6 +174,29 @@ function isChange(trace: Trace, event: number): boolean {
   return OUTPUTS.includes(kind) || isFaultEvent(kind);
 }
 
-function changesState({ states: { step } }: TraceData, event: number): boolean {
+/** Returns the steps from an event on that change a term, or a state that the guide names. */
+function findStateChanges(data: TraceData, from: number, shown: Map<string, Json>): Set<number> {
+  const { step, slot, value } = data.states;
+  const row = bisect(step.length, (one) => getUint(step, one) < from);
+  const steps = new Set<number>();
+  if (row === step.length) return steps;
+  const states = {
+    ...data.states,
+    step: step.subarray(row),
+    slot: slot.subarray(row),
+    value: value.subarray(row),
+  };
+  const names = data.guide?.words?.states ?? {};
+  for (const change of listMachineChanges({ ...data, states }, TERM)) {
+    const key = `${change.lane} ${change.part} ${change.field}`;
+    const text = change.field === '' ? (names[String(change.value)] ?? '') : change.value;
+    const isClient = data.nodes[change.lane]?.group === 'clients';
+    if (!isClient && text !== (shown.get(key) ?? '')) steps.add(change.step);
+    shown.set(key, text);
+  }
+  return steps;
+}
+
+function changesAnyField({ states: { step } }: TraceData, event: number): boolean {
   return step[bisect(step.length, (row) => getUint(step, row) < event)] === event;
 }

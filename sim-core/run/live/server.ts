@@ -150,7 +150,7 @@ class Session {
   }
 
   private findEnd({ ends, interventions }: RunSpec): Micros {
-    const times = interventions.map((one) => ('at' in one ? one.at : 0));
+    const times = listActionTimes({ interventions });
     return ends ?? Math.max(getLiveSettings(this.prepared.cluster).starts, ...times);
   }
 
@@ -233,7 +233,7 @@ class Session {
   }
 }
 
-function listActionTimes({ interventions }: RunSpec): Micros[] {
+function listActionTimes({ interventions }: Pick<RunSpec, 'interventions'>): Micros[] {
   return interventions.flatMap((one) => ('at' in one ? one.at : [])).sort((a, b) => a - b);
 }
 

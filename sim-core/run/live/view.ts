@@ -60,7 +60,7 @@ export interface LiveEpisode extends Pick<LiveView, 'trace' | 'indexes'> {
   /** The window has every event from this time on. */
   readonly starts: Micros;
   readonly from: Micros;
-  /** The episode ends then, unless something changes. The window ends then at the latest. */
+  /** The episode ends then, unless something changes. The window ends soon after. */
   readonly until: Micros;
   /** The window's later events only repeat messages. */
   readonly revisedAt: Micros;

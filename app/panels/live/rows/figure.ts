@@ -9,7 +9,6 @@ import { computeSpans } from '../../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../../sim-core/trace/trace.ts';
 import { attachWindow, getWindow, type RunWindow } from '../../../model/axis/window.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
-import { selectLiveMessages } from '../../../model/figure/fold/live.ts';
 import { getFolding, type Folding } from '../../../model/figure/fold/rule.ts';
 import { listFoldedWaits, type FoldedWait } from '../../../model/figure/fold/waits.ts';
 import type { RaceMargin } from '../../../model/figure/race-margin.ts';
@@ -22,6 +21,7 @@ import type { Focus } from '../../../timeline/plot/focus.ts';
 import { fillLanes } from './lane-contents.ts';
 import { findLiveRace } from './race.ts';
 import { findStart } from './range.ts';
+import { selectLiveMessages } from './selection.ts';
 import { listLiveSteps, type LiveStep } from './steps.ts';
 
 export interface LiveFigure {
@@ -54,7 +54,8 @@ export function planLiveFigure(
   const { view, pace, picture = null } = window;
   const { episode } = view;
   const [sides, steps] = [listLiveRows(run), listLiveSteps(view)];
-  const revision = showsAll || !isPlaying || view.at >= episode.until ? episode.trace.length : -1;
+  const revision =
+    showsAll || !isPlaying || view.at > episode.trace.ends ? episode.trace.length : -1;
   const marks = steps.map(({ event, label }) => [event, label]);
   const key = JSON.stringify([
     episode.from,
@@ -71,8 +72,10 @@ export function planLiveFigure(
   const whole = indexEpisode(run, window);
   const lanes = sides.flat();
   const folding = getFolding(whole, picture);
-  const front = selectLiveMessages(whole, folding).filter((one) => joinsLanes(whole, one, lanes));
-  const drawn = showsAll ? folding.messages.filter((one) => joinsLanes(whole, one, lanes)) : front;
+  const isShown = (one: Message): boolean =>
+    joinsLanes(whole, one, lanes) && whole.trace.at(one.span.sent) <= episode.until;
+  const front = selectLiveMessages(whole, folding).filter(isShown);
+  const drawn = showsAll ? folding.messages.filter(isShown) : front;
   const { traceIndex, bandKey, covered = [] } = fillLanes(whole, window);
   const folded = listFolded(window, lanes, showsAll, drawn.length < folding.messages.length);
   const focus = createFocus(folding, front, drawn);

@@ -83,11 +83,12 @@ function findLabel(drawing: Drawing, arrow: ArrowMark, maxCost: number): Label |
   );
 }
 
-/** A client's messages get a longer label, unless a call's box has their content. */
+/** Errors and a client's messages get a longer label, unless a call's box has their content. */
 function chooseTexts({ traceIndex, plot }: Drawing, { sent }: ArrowMark): readonly string[] {
-  const { texts } = getLabelsOfMessage(traceIndex.trace, sent);
+  const { texts, isError } = getLabelsOfMessage(traceIndex.trace, sent);
   const ends = [plot.rowOf(sent), plot.peerRowOf(sent)];
   const isLong =
+    isError ||
     ends.some((row) => row?.group === 'clients' && row.bars === 0) ||
     traceIndex.trace.data.guide?.words?.isLiteral;
   return texts.filter((text) => text === texts.at(-1) || (isLong && text.length <= MAX_LENGTH));
@@ -97,10 +98,11 @@ function chooseTexts({ traceIndex, plot }: Drawing, { sent }: ArrowMark): readon
 function placeCount(
   drawing: Drawing,
   { points }: ArrowMark,
-  { span, series }: Message,
+  { span, series, broadcast }: Message,
 ): Label | null {
   const { plot, placer } = drawing;
-  if (span.why !== 'down' || (plot.rowOf(span.sent)?.bars ?? 0) > 0) return null;
+  const isFirst = broadcast.find((one) => one.span.why === 'down')?.span === span;
+  if (!isFirst || (plot.rowOf(span.sent)?.bars ?? 0) > 0) return null;
   const { isFolded } = getFocus(drawing);
   const { length } = series.filter(
     (one) => isFolded(one) && one.span.why === 'down' && one.span.sent > span.sent,

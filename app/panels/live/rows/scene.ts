@@ -2,6 +2,7 @@
  * The live timeline's scene. It has the marks of every other diagram, but lays out those with a
  * text so that the text stays in place while the axis moves.
  */
+import { getWindow } from '../../../model/axis/window.ts';
 import { findStoredData } from '../../../session/tabs.ts';
 import { getArrowLayout } from '../../../timeline/marks/arrow-layout.ts';
 import { computeTicks } from '../../../timeline/marks/axis/axis.ts';
@@ -52,6 +53,7 @@ export function layOutLiveScene(
 /** The marks that cannot move take their room first. */
 function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene | undefined) {
   const { stop, area } = drawing.plot;
+  const isSystem = getWindow(drawing.traceIndex.trace)?.folds !== undefined;
   const fixed = {
     breaks:
       stop !== null && stop < area.right ? [{ left: stop, right: stop + 12, label: null }] : [],
@@ -70,8 +72,9 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
     partitions: layOutWalls(drawing, figure),
     waits: layOutWaits(drawing, figure),
     faults: MARKS.faults.layOut(drawing),
-    executions: MARKS.executions.layOut(drawing),
-    drops: MARKS.drops.layOut(drawing),
+    // The steps of a live system already tell these.
+    executions: isSystem ? [] : MARKS.executions.layOut(drawing),
+    drops: isSystem ? [] : MARKS.drops.layOut(drawing),
     annotations: MARKS.annotations.layOut(drawing),
     margin: figure.race ? layOutBracket(drawing, figure.race) : null,
   };

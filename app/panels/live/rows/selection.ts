@@ -7,11 +7,16 @@ import { getFields } from '../../../../sim-core/base/fields.ts';
 import { readFact } from '../../../../sim-core/checkers/stated.ts';
 import { separates } from '../../../../sim-core/spec/spec.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { asPartition } from '../../run/sides.ts';
-import type { TraceIndex } from '../../trace-index/trace-index.ts';
-import { addRequests, isBroadcast, isRelay, type Message } from './exchanges.ts';
-import { NEWS } from './news.ts';
-import { isEditedByUser, type Folding } from './rule.ts';
+import { asPartition } from '../../../model/run/sides.ts';
+import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
+import {
+  addRequests,
+  isBroadcast,
+  isRelay,
+  type Message,
+} from '../../../model/figure/fold/exchanges.ts';
+import { NEWS } from '../../../model/figure/fold/news.ts';
+import { isEditedByUser, type Folding } from '../../../model/figure/fold/rule.ts';
 
 /** Of the tries that change something on one receiver, this many are drawn. */
 const MAX_TRIES = 2;

@@ -1,0 +1,99 @@
+/** What the live timeline shows. */
+import { expect, it } from 'vitest';
+import { unwrap } from '../../../../scenarios/live/testing/play.ts';
+import { between } from '../../../model/canvas/geometry.ts';
+import { placeRows } from '../../../model/run/row-places.ts';
+import { findClickTarget } from '../../../timeline/aim.ts';
+import { findStepNumber } from './steps.ts';
+import { look, play } from './testing/watch.ts';
+
+const SPLIT = ['A write 1', 200, 'partition S3 S4 A; A write 2; B write 3', 600];
+
+const listTexts = (marks) => marks.flatMap(({ label }) => label?.text ?? []);
+const listNames = ({ plot }) => plot.rows.map(({ name }) => name).join(' ');
+
+it('orders the rows by side, with one wall at the shared height', () => {
+  const scene = look(play('raft', SPLIT));
+  expect(listNames(scene)).toBe('B S1 S2 S5 S3 S4 A');
+  const { walls } = placeRows(scene.figure.sides, scene.plot.height);
+  expect(scene.partitions.map(({ top, bottom }) => (top + bottom) / 2)).toEqual(walls);
+});
+
+it('names the nodes of a single cut', () => {
+  const { partitions } = look(play('raft', ['partition S3 | S1', 100]));
+  expect(listTexts(partitions)).toEqual(['partition S3 | S1']);
+});
+
+it('orders a tree from client to client, and puts a single server in the middle', () => {
+  const tree = look(play('kvs', [], { parameters: { size: 7 } }));
+  expect(listNames(tree)).toBe('B rank6 rank2 rank5 rank0 rank3 rank4 rank1 A');
+  expect(listNames(look(play('rpc', [])))).toBe('A B S C');
+});
+
+it('folds heartbeats and redirects, unless it shows all', () => {
+  const player = play('raft', ['A write 1', 150]);
+  expect(look(player).arrows).toHaveLength(10);
+  expect(look(player, player.view, true).arrows.length).toBeGreaterThan(30);
+});
+
+it('counts the tries of a call, and claims no exact count across a cut', () => {
+  expect(listTexts(look(play('raft', SPLIT)).bars)).toContain(
+    'write 2, sent 7 times, no result yet',
+  );
+  expect(listTexts(look(play('raft', [...SPLIT, 1000])).bars).join()).toMatch(
+    /write 2, sent at least/,
+  );
+});
+
+it('numbers the discs as the caption bar does', () => {
+  const player = play('raft', SPLIT);
+  const numbers = player.view.narration.history.flatMap(
+    (one) => findStepNumber(player.view, one) ?? [],
+  );
+  expect(numbers.slice(0, 3)).toEqual([1, 2, 3]);
+  expect(look(player).steps.map(({ step }) => step.number)).toEqual(numbers);
+});
+
+it('shows the values and the margin of the latest race', () => {
+  const race = (key) => [`A put ${key} roadster; B update ${key} sedan`, 200];
+  const { held, margin } = look(play('store', [...race('car'), ...race('van')]));
+  expect([held[0].text, held.at(-1).text]).toEqual(['no van', 'van = sedan']);
+  expect(margin).not.toBeNull();
+});
+
+it('shows which value a cache had when a watch arrived', () => {
+  const { held, margin } = look(play('kvs', ['A chain; B launch', 220]));
+  const own = held.filter(({ top }) => top === margin.path[0].y);
+  expect(listTexts(own)).toEqual(['reserved', 'running', 'complete']);
+  expect(own[1].left).toBeCloseTo(margin.path[0].x);
+});
+
+it('gives the Deputy a row once it leads', () => {
+  expect(listNames(look(play('ring', ['X submit', 500])))).toBe('Master A B C');
+  expect(listNames(look(play('ring', ['crash Master', 1500])))).toBe('Master Deputy A B C');
+});
+
+it('lets the user click a message in flight', () => {
+  const scene = look(play('store', ['A put car red', 6]));
+  const [{ points, sent, end }] = scene.arrows;
+  expect(end).toBe('underway');
+  expect(findClickTarget(scene, between(...points, 0.7))).toEqual({ on: 'event', event: sent });
+});
+
+it('stops a message in flight before a wall', () => {
+  const { arrows, partitions } = look(play('raft', [...SPLIT.slice(0, -1), 40]));
+  const ends = arrows.filter(({ end }) => end === 'underway').map(({ points }) => points.at(-1).y);
+  expect(ends.length).toBeGreaterThan(2);
+  expect(Math.min(...ends)).toBeGreaterThan(partitions[0].bottom);
+});
+
+it('shows after a rewind what it showed at the time', () => {
+  const [then, later] = [play('raft', SPLIT), play('raft', [...SPLIT, 'heal', 500])];
+  const { arrows, steps, bars, bands } = look(then);
+  expect(look(later, unwrap(later.look(then.view.at)))).toMatchObject({
+    arrows,
+    steps,
+    bars,
+    bands,
+  });
+});
