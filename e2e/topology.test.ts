@@ -123,7 +123,7 @@ test.describe('a live cluster', () => {
   const PAUSED = '#/live/raft?variant=correct&seed=1&run.until=800000&run.open';
   const heal = (page: Page): Locator =>
     page.getByRole('region', { name: 'Topology' }).getByRole('button', { name: 'Heal' });
-  test.use({ viewport: { width: 1180, height: 820 }, hasTouch: true });
+  test.use({ viewport: { width: 820, height: 1180 }, hasTouch: true });
 
   test('a vertical swipe partitions it, and Heal passes the focus on', async ({ page }) => {
     await open(page, PAUSED);
@@ -133,7 +133,7 @@ test.describe('a live cluster', () => {
       await getCentre(node(page, 'S1')),
     ];
     const session = await page.context().newCDPSession(page);
-    const x = neighbour.x + 45;
+    const x = Math.round((neighbour.x + before.x) / 2);
     for (const y of [0, 30, 60, 120]) {
       const type = y === 0 ? 'touchStart' : 'touchMove';
       await session.send('Input.dispatchTouchEvent', {

@@ -20,7 +20,7 @@ import { getLabelsOfMessage } from '../../model/figure/message-labels.ts';
 import { parseQuery } from '../tables/query.ts';
 import { startSearch, validateQuery } from '../tables/search.ts';
 import { getRecordedDetails } from './about/recorded-rows.ts';
-import { getNodeCaption } from '../topology/node-text.ts';
+import { getNodeCaption } from '../topology/scene/node-text.ts';
 import { shorten } from '../../model/text/shorten.ts';
 
 describe('a history with logical time', () => {

@@ -1,8 +1,8 @@
 /** Topology legend. Lists only the marks that are currently visible. */
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
-import { computeLegend, type LegendMark } from './legend-items.ts';
-import type { Stage } from './scene.ts';
+import { computeLegend, type LegendMark } from './scene/legend-items.ts';
+import type { Stage } from './scene/scene.ts';
 import styles from './topology.module.css';
 
 export function Legend({ world }: { readonly world: Stage }) {

@@ -6,10 +6,10 @@ import { useEffect, useRef, useState, type MouseEvent, type PointerEvent } from 
 import { distance, turnsRight, type Point } from '../../model/canvas/geometry.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { capturePointer } from '../../ui/page/capture-pointer.ts';
-import { hitTest } from './hit.ts';
+import { hitTest } from './scene/hit.ts';
 import type { LiveHandlers } from './live-handlers.ts';
 import { player } from '../../session/player.ts';
-import { computeTraffic, type Ground, type Stage } from './scene.ts';
+import { computeTraffic, type Ground, type Stage } from './scene/scene.ts';
 import { getPoint } from './use-long-press.ts';
 import { toLocalPoint } from '../../ui/page/magnified.ts';
 import styles from './live-surface.module.css';

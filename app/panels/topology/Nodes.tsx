@@ -12,12 +12,12 @@ import { capturePointer } from '../../ui/page/capture-pointer.ts';
 import { leaveFocus } from '../../ui/page/leave-focus.ts';
 import type { Point } from '../../model/canvas/geometry.ts';
 import { findLastEvent, nodeTarget, handleClick } from './edits.ts';
-import { MIN_RADIUS, type Layout } from './seats/seats.ts';
+import { MIN_RADIUS, type Layout } from './scene/seats.ts';
 import { LiveHandlersContext } from './live-handlers.ts';
-import { describeInbox, describeNode, describeTimer, type NodeCaption } from './node-text.ts';
-import { moveNode, getArrangementKey } from './arrangement.ts';
-import { getQueueMarks } from './queues.ts';
-import { listTimers, type Stage } from './scene.ts';
+import { describeInbox, describeNode, describeTimer, type NodeCaption } from './scene/node-text.ts';
+import { moveNode, getArrangementKey } from './scene/arrangement.ts';
+import { getQueueMarks } from './scene/queues.ts';
+import { listTimers, type Stage } from './scene/scene.ts';
 import { getPoint, useLongPress } from './use-long-press.ts';
 import styles from './topology.module.css';
 import type { ClientPoint } from '../../timeline/props.ts';
@@ -139,7 +139,7 @@ const LIVE_ATTRIBUTES = {
 } as const;
 
 /** Returns a node's handlers for drag, click, long press and keys. */
-function useNodeHandlers({ getRun, name, lane, layout }: NodeProps) {
+function useNodeHandlers({ getRun, name, lane, layout, sentence }: NodeProps) {
   const drag = useRef<Drag | null>(null);
   const dragged = useRef(false);
   const live = use(LiveHandlersContext);
@@ -152,7 +152,7 @@ function useNodeHandlers({ getRun, name, lane, layout }: NodeProps) {
   });
   return {
     ...tools,
-    ...(live && LIVE_ATTRIBUTES),
+    ...(live && { ...LIVE_ATTRIBUTES, title: sentence }),
     onPointerDown: (event: React.PointerEvent<HTMLElement>) => {
       dragged.current = false;
       if (event.button !== 0) return;

@@ -12,14 +12,14 @@ import { JobRingPanel } from '../systems/ring/JobRingPanel.tsx';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { Segments } from '../../ui/controls/Segments.tsx';
 import { useMaxHeight, useSize } from '../../ui/page/use-size.ts';
-import { chooseShape, type LayoutShape } from './layout.ts';
+import { chooseShape, type LayoutShape } from './scene/layout.ts';
 import { Legend } from './Legend.tsx';
 import { LogTable } from './LogTable.tsx';
-import { getArrangementKey, getArrangement, arrangements, setShape } from './arrangement.ts';
+import { getArrangementKey, getArrangement, arrangements, setShape } from './scene/arrangement.ts';
 import { ResetPositions, useLayout } from './positions.tsx';
-import { createStage } from './scene.ts';
+import { createStage } from './scene/scene.ts';
 import { Stage } from './Stage.tsx';
-import { getCommunication } from './communication.ts';
+import { getCommunication } from './scene/communication.ts';
 import styles from './topology.module.css';
 
 export default function Topology({ run }: { readonly run: OpenRecording }) {

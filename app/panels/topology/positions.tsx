@@ -13,10 +13,10 @@ import {
   getArrangementKey,
   setShape,
   type NodeArrangement,
-} from './arrangement.ts';
-import { getMoment } from './scene.ts';
-import type { Layout } from './seats/seats.ts';
-import { useSlide } from './seats/use-slide.ts';
+} from './scene/arrangement.ts';
+import { getMoment } from './scene/scene.ts';
+import type { Layout } from './scene/seats.ts';
+import { useSlide } from './use-slide.ts';
 
 export function useArrangement(run: OpenRecording): NodeArrangement {
   return useStore(arrangements, (all) => getArrangement(all, getArrangementKey(run)));

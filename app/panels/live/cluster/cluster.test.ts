@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { distance } from '../../../model/canvas/geometry.ts';
 import { placeLiveRows } from '../../../model/run/row-places.ts';
-import { hitTest } from '../../topology/hit.ts';
-import { followLabels, type PlayingLabels } from '../../topology/labels.ts';
+import { hitTest } from '../../topology/scene/hit.ts';
+import { followLabels, type PlayingLabels } from '../../topology/scene/labels.ts';
 import { chooseClusterItem } from './buttons.ts';
 import { startCluster, type ClusterScene } from './testing/scenes.ts';
 
@@ -55,6 +55,11 @@ describe('a partition', () => {
 
 it('links only the nodes that talk', () => {
   expect(listLinks(startCluster('raft').play())).toEqual(['S1-S3', 'S2-S3', 'S3-S4', 'S3-S5']);
+});
+
+it('says that a put was rejected', () => {
+  const { texts } = startCluster('store').play('B update car blue', 100, 'A put car red', 100);
+  expect(texts[0]).toMatch(/^put .*rejected$/);
 });
 
 it('shows the votes of a split vote', () => {

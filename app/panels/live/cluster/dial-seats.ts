@@ -10,8 +10,8 @@ import {
   type Band,
   type SeatingRules,
   type Seats,
-} from '../../topology/seats/bands.ts';
-import { limit, type Direction, type Seating } from '../../topology/seats/seats.ts';
+} from '../../topology/scene/bands.ts';
+import { limit, type Direction, type Seating } from '../../topology/scene/seats.ts';
 import type { DialPlan } from './plan.ts';
 
 interface DialSeats {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { byDepth } from '../../../../sim-core/testing/depth.ts';
 import { boxAround, contains, overlaps, type Box } from '../../../model/canvas/geometry.ts';
 import { isCut } from '../../../model/run/sides.ts';
-import { findBand, findWall, getBodyBox, listControls } from '../../topology/seats/seats.ts';
+import { findBand, findWall, getBodyBox, listControls } from '../../topology/scene/seats.ts';
 import { startCluster, type ClusterScene } from './testing/scenes.ts';
 
 const SYSTEMS = [

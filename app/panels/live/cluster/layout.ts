@@ -1,10 +1,10 @@
 /** Layout of a live cluster: at the heights of its rows, around a job ring, or in plain bands. */
 import { boxAround, type Box } from '../../../model/canvas/geometry.ts';
-import { withMoved, type NodeArrangement } from '../../topology/arrangement.ts';
-import type { StageSize } from '../../topology/layout.ts';
-import { seatInBands } from '../../topology/seats/bands.ts';
-import { buildLayout, listBands } from '../../topology/seats/seats.ts';
-import type { Layout, Seat, Seating } from '../../topology/seats/seats.ts';
+import { withMoved, type NodeArrangement } from '../../topology/scene/arrangement.ts';
+import type { StageSize } from '../../topology/scene/layout.ts';
+import { seatInBands } from '../../topology/scene/bands.ts';
+import { buildLayout, listBands } from '../../topology/scene/seats.ts';
+import type { Layout, Seat, Seating } from '../../topology/scene/seats.ts';
 import { seatAroundDial } from './dial-seats.ts';
 import type { ClusterPlan } from './plan.ts';
 import { seatInRows, type Frame } from './row-seats.ts';

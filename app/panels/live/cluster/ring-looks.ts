@@ -4,8 +4,8 @@ import { getMemberColor } from '../../../model/run/member-colors.ts';
 import { getJobState, pickCurrentJobs } from '../../systems/ring/dial.ts';
 import type { JobRing, MemberView } from '../../systems/ring/job-ring.ts';
 import { formatSilence, formatStatus } from '../../systems/ring/ring-text.ts';
-import type { NodeLook, Note } from '../../topology/marks/looks.ts';
-import type { HourMark } from '../../topology/marks/paint-dial.ts';
+import type { NodeLook, Note } from '../../topology/scene/looks.ts';
+import type { HourMark } from '../../topology/scene/paint-dial.ts';
 
 export function adaptToRing(look: NodeLook, lane: number, ring: JobRing, trace: Trace): NodeLook {
   const plain = { ...look, color: null, hasTimers: false };

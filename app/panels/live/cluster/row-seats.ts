@@ -7,8 +7,8 @@
  *      B [get]           [cas] C
  */
 import { distance, overlaps, type Box, type Point } from '../../../model/canvas/geometry.ts';
-import { BUTTON_HEIGHT } from '../../topology/seats/bands.ts';
-import { findBand, limit, type Seat, type Seating } from '../../topology/seats/seats.ts';
+import { BUTTON_HEIGHT } from '../../topology/scene/bands.ts';
+import { findBand, limit, type Seat, type Seating } from '../../topology/scene/seats.ts';
 import type { ClusterPlan, RowPlan } from './plan.ts';
 
 /** What is known of a seating before any node has a seat. */

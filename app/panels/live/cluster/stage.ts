@@ -3,11 +3,11 @@ import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { getWindow } from '../../../model/axis/window.ts';
 import { getOperationLabels } from '../../../model/text/labels.ts';
-import { getCommunication } from '../../topology/communication.ts';
-import { listLooks, type NodeLook, type Note } from '../../topology/marks/looks.ts';
-import { isResting } from '../../topology/node-text.ts';
-import type { Stage } from '../../topology/scene.ts';
-import type { Layout } from '../../topology/seats/seats.ts';
+import { getCommunication } from '../../topology/scene/communication.ts';
+import { listLooks, type NodeLook, type Note } from '../../topology/scene/looks.ts';
+import { isResting } from '../../topology/scene/node-text.ts';
+import type { Stage } from '../../topology/scene/scene.ts';
+import type { Layout } from '../../topology/scene/seats.ts';
 import type { Present } from './plan.ts';
 import { adaptToRing, listHours } from './ring-looks.ts';
 
@@ -52,16 +52,17 @@ function adaptServer(look: NodeLook, lane: number, trace: Trace): NodeLook {
 const INKS = { ok: 'ok', fail: 'fail', info: 'unknown' } as const;
 const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'no result' } as const;
 /** A longer result would reach far into the cluster. */
-const MAX_LENGTH = 20;
+const MAX_LENGTH = 23;
 
 function describeCall(call: Operation, trace: Trace): Note {
   const { ended, outcome } = call;
   const texts = listCallTexts(call, trace).filter(({ length }) => length <= MAX_LENGTH);
   if (ended < 0) return { texts: [...texts, 'waits'], ink: 'unknown' };
-  return { texts: [...texts, OUTCOMES[outcome]], ink: INKS[outcome] };
+  return { texts: [...texts, nameOutcome(call, trace)], ink: INKS[outcome] };
 }
 
-function listCallTexts(call: Operation, { data: { guide } }: Trace): string[] {
+function listCallTexts(call: Operation, trace: Trace): string[] {
+  const { guide } = trace.data;
   const { name, args, ended, outcome } = call;
   const asked = getOperationLabels({ ...call, ended: -1, value: null, error: '' }, guide).filter(
     (text) => text !== '',
@@ -72,6 +73,16 @@ function listCallTexts(call: Operation, { data: { guide } }: Trace): string[] {
     return [`wrote ${args['value']}`];
   // A bar in the timeline may show its outcome by colour alone.
   return getOperationLabels(call, guide).map((text) =>
-    asked.includes(text) ? `${text}: ${OUTCOMES[outcome]}` : text,
+    asked.includes(text) ? `${text}: ${nameOutcome(call, trace)}` : text,
   );
+}
+
+/** A call that fails because of a reply was rejected. */
+function nameOutcome({ outcome, ended, lane }: Operation, trace: Trace): string {
+  if (outcome !== 'fail') return OUTCOMES[outcome];
+  for (let event = ended; event >= 0 && trace.lane(event) === lane; event = trace.cause(event)) {
+    if (trace.kind(event) === 'deliver') return 'rejected';
+    if (trace.kind(event) === 'timerFired') break;
+  }
+  return OUTCOMES.fail;
 }

@@ -15,12 +15,17 @@ import {
   arrangeNodes,
   getArrangement,
   getArrangementKey,
-} from '../../topology/arrangement.ts';
-import { placeLabels } from '../../topology/labels.ts';
-import { paintGround, paintTraffic } from '../../topology/paint.ts';
-import { computeGround, computeTraffic, createStage, getMoment } from '../../topology/scene.ts';
-import type { Stage } from '../../topology/scene.ts';
-import type { StageSize } from '../../topology/layout.ts';
+} from '../../topology/scene/arrangement.ts';
+import { placeLabels } from '../../topology/scene/labels.ts';
+import { paintGround, paintTraffic } from '../../topology/scene/paint.ts';
+import {
+  computeGround,
+  computeTraffic,
+  createStage,
+  getMoment,
+} from '../../topology/scene/scene.ts';
+import type { Stage } from '../../topology/scene/scene.ts';
+import type { StageSize } from '../../topology/scene/layout.ts';
 import { listSides } from '../../../model/run/sides.ts';
 import { layOutCluster } from '../../live/cluster/layout.ts';
 import { planCluster, readPresent } from '../../live/cluster/plan.ts';

@@ -1,7 +1,7 @@
 /** Legend of the topology's image: the panel's items, with swatches for a brush. */
 import { boxPath, discPath, type SwatchPath } from '../../../timeline/plot/legend-entry.ts';
-import { computeLegend, type LegendMark } from '../../topology/legend-items.ts';
-import type { Stage } from '../../topology/scene.ts';
+import { computeLegend, type LegendMark } from '../../topology/scene/legend-items.ts';
+import type { Stage } from '../../topology/scene/scene.ts';
 import type { ImageLegendItem } from './swatches.ts';
 
 const TILE = boxPath(8, 1, [9, 12]);

@@ -5,7 +5,7 @@ import type { Spans } from '../../../../sim-core/trace/spans.ts';
 import type { Point } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { asPartition } from '../../../model/run/sides.ts';
-import { computeCuts, type Cut } from '../../topology/cuts.ts';
+import { computeCuts, type Cut } from '../../topology/scene/cuts.ts';
 import {
   outlinePath,
   chooseOrder,

@@ -2,8 +2,9 @@
  * Job ring panel. Draws members, member lists and jobs on a clock face, next to a table of members.
  * Colour is used only where two member lists assign different owners.
  */
-import { useMemo, type CSSProperties, type MouseEvent } from 'react';
+import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { getWindow } from '../../../model/axis/window.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
 import { findInputRange } from '../../../model/trace-index/changes.ts';
@@ -29,8 +30,6 @@ export interface JobRingPanelProps {
   readonly table: RingParts;
   /** True for a small picture beside a lesson's figure, without the table and the controls. */
   readonly isBrief?: boolean;
-  /** On the live screen, opens a node's actions. No click then moves the playhead. */
-  readonly onNode?: ((lane: number, click: MouseEvent) => void) | undefined;
 }
 
 export function JobRingPanel({
@@ -38,7 +37,6 @@ export function JobRingPanel({
   event,
   table,
   isBrief,
-  onNode,
 }: JobRingPanelProps) {
   const until = findInputRange(trace, event).last;
   const ring = useMemo(
@@ -46,7 +44,7 @@ export function JobRingPanel({
     [trace, momentAt, until, table],
   );
   if (ring === null) return <p className={styles['brief']}>No Master or member is running.</p>;
-  const context: RingContext = { trace, until, ring, table, onNode };
+  const context: RingContext = { trace, until, ring, table };
   const dial = layOutDial(ring);
   if (isBrief) {
     return (
@@ -71,7 +69,7 @@ export function JobRingPanel({
 }
 
 /** The playhead position and the ring's state there. */
-interface RingContext extends Pick<JobRingPanelProps, 'onNode'> {
+interface RingContext {
   readonly trace: Trace;
   readonly until: number;
   readonly ring: JobRing;
@@ -91,8 +89,8 @@ function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) 
           style={placeAt({ x, y })}
           data-state={getJobState(job)}
           aria-label={describeJob(job)}
-          disabled={at.onNode !== undefined || (job.event < 0 && job.runs === '')}
-          {...jumpTo(at.trace, () => findJobEvent(at, job.number))}
+          disabled={job.event < 0 && job.runs === ''}
+          {...jumpOnClick(at, () => findJobEvent(at, job.number))}
         >
           {job.number}
         </button>
@@ -107,7 +105,7 @@ function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) 
           data-dot={!dial.isNamed || undefined}
           title={dial.isNamed ? undefined : member.name}
           aria-label={describeMember(member, ring)}
-          {...handleNodeClick(at, member.lane, () => findMemberEvent(at, member))}
+          {...jumpOnClick(at, () => findMemberEvent(at, member))}
         >
           {dial.isNamed && member.name}
         </button>
@@ -159,7 +157,7 @@ function Master({ at }: { readonly at: RingContext }) {
     <button
       type="button"
       className={styles['master']}
-      {...handleNodeClick(at, master.lane, () => findLastChange(trace, place, 'phase', until))}
+      {...jumpOnClick(at, () => findLastChange(trace, place, 'phase', until))}
     >
       <b>{master.name}</b>
       <span>{formatMaster(master)}</span>
@@ -240,8 +238,9 @@ const STATE_LABELS: Readonly<Record<JobState, string>> = {
   twice: 'run twice',
 };
 
-function handleNodeClick({ trace, onNode }: RingContext, lane: number, find: () => number | null) {
-  return onNode ? { onClick: (click: MouseEvent) => onNode(lane, click) } : jumpTo(trace, find);
+/** No click moves the playhead of a live run. */
+function jumpOnClick({ trace }: RingContext, find: () => number | null) {
+  return getWindow(trace) ? { disabled: true } : jumpTo(trace, find);
 }
 
 /** Uses percentages, because the diagram scales to the available space. */

@@ -1,0 +1,122 @@
+/**
+ * Seats: the place and size of each node, and of its buttons. Every arrangement produces seats, and
+ * `buildLayout` completes them. A node with a long name grows sideways as far as there is room.
+ */
+import { boxAround, type Box, type Point } from '../../../model/canvas/geometry.ts';
+import { FONT_SIZE, textWidth } from '../../../model/canvas/label-placer.ts';
+import type { Sides } from '../../../model/run/sides.ts';
+import type { Circle } from '../../systems/shared/circle.ts';
+import type { LayoutShape, StageSize } from './layout.ts';
+
+export type Direction = 'above' | 'below' | 'left' | 'right';
+
+export interface Seat extends Point {
+  /** 0 for a spare that is not drawn. Messages can still travel to its place. */
+  readonly radius: number;
+  /** The best place for the node's note. */
+  readonly facing: Direction;
+  /** The room for a client's buttons. */
+  readonly commands?: Box;
+}
+
+export interface Body extends Seat {
+  /** Half the length of the straight part between the node's round ends. */
+  readonly stretch: number;
+}
+
+export interface Seating {
+  readonly shape: LayoutShape | 'rows' | 'dial';
+  readonly room: StageSize;
+  /** By lane. */
+  readonly at: readonly Seat[];
+  readonly sides: Sides;
+  /** The height of the wall below each side but the last. */
+  readonly walls: readonly number[];
+  /** The room for the live cluster's own button, such as Heal. */
+  readonly button?: Box;
+  /** The band of a job ring. */
+  readonly dial?: Circle & { readonly width: number };
+}
+
+export interface Layout extends Seating {
+  readonly at: readonly Body[];
+  /** True while the nodes are on their way to these seats. */
+  readonly isSliding?: boolean;
+}
+
+/** Half the thickness of a wall. */
+export const WALL = 5;
+/** The room around a node for its timer. */
+export const HALO = 7;
+/** A smaller node has no timer, and smaller letters. */
+export const MIN_RADIUS = 12;
+const MAX_HALF_WIDTH = 58;
+
+export function buildLayout(seating: Seating, names: readonly string[]): Layout {
+  const controls = listControls(seating);
+  const at = seating.at.map((seat, lane): Body => {
+    const wanted = Math.min(
+      MAX_HALF_WIDTH,
+      textWidth(names[lane] ?? '', 'value', FONT_SIZE) / 2 + 6,
+    );
+    if (seat.radius === 0 || wanted <= seat.radius) return { ...seat, stretch: 0 };
+    const half = Math.min(wanted, measureHalfWidth(seat, seating, controls));
+    return { ...seat, stretch: Math.max(0, half - seat.radius) };
+  });
+  return { ...seating, at };
+}
+
+export function getBodyBox(body: Body, margin = 0): Box {
+  const half = body.radius + margin;
+  return boxAround(body, 2 * (half + body.stretch), 2 * half);
+}
+
+export function listControls({ at, button }: Seating): Box[] {
+  return [...at.map(({ commands }) => commands), button].filter((box) => box !== undefined);
+}
+
+/** Returns the area of each side, from the top. Without a wall, there is one. */
+export function listBands({ room, walls }: Pick<Seating, 'room' | 'walls'>): Box[] {
+  return [...walls, room.height + WALL].map((wall, index) => ({
+    left: 0,
+    right: room.width,
+    top: (walls[index - 1] ?? -WALL) + WALL,
+    bottom: wall - WALL,
+  }));
+}
+
+/** Returns the area of the side that has this point. */
+export function findBand(seating: Pick<Seating, 'room' | 'walls'>, { y }: Point): Box {
+  return listBands(seating)[seating.walls.filter((wall) => wall < y).length]!;
+}
+
+/** Returns the first wall on the way between two points. */
+export function findWall({ walls }: Seating, from: Point, to: Point): number | undefined {
+  return walls.filter((wall) => from.y < wall !== to.y < wall).at(from.y < to.y ? 0 : -1);
+}
+
+/** Moves a seat together with its buttons. */
+export function moveSeat<Moved extends Seat>(seat: Moved, { x, y }: Point): Moved {
+  if (!seat.commands) return { ...seat, x, y };
+  const { left, right, top, bottom } = seat.commands;
+  const [dx, dy] = [x - seat.x, y - seat.y];
+  const commands = { left: left + dx, right: right + dx, top: top + dy, bottom: bottom + dy };
+  return { ...seat, x, y, commands };
+}
+
+export function limit(value: number, low: number, high: number): number {
+  return Math.max(low, Math.min(high, value));
+}
+
+/** Two neighbours share the gap between them. */
+function measureHalfWidth(seat: Seat, { at, room }: Seating, controls: readonly Box[]): number {
+  const { x, y, radius } = seat;
+  const toNodes = at
+    .filter((other) => other !== seat && other.radius > 0)
+    .filter((other) => Math.abs(other.y - y) < other.radius + radius)
+    .map((other) => (Math.abs(other.x - x) + radius - other.radius) / 2);
+  const toControls = controls
+    .filter(({ top, bottom }) => top < y + radius && y - radius < bottom)
+    .map(({ left, right }) => Math.max(left - x, x - right));
+  return Math.min(x, room.width - x, ...toNodes, ...toControls) - 2;
+}
