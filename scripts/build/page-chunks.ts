@@ -2,7 +2,7 @@
 import type { Rolldown } from 'vite';
 
 /** A chunk absorbs its modules' dependencies, so shared chunks must come first. */
-const CHUNKS = ['start', 'cards', 'page', 'radix', 'switch', 'gallery', 'lab', 'radix-overlays'];
+const CHUNKS = ['start', 'cards', 'page', 'radix', 'gallery', 'lab', 'radix-overlays'];
 
 export function listPageChunks(): Rolldown.CodeSplittingGroup[] {
   const names = new Map<string, string | null>();
@@ -23,7 +23,7 @@ const ENTRY_MODULES = {
   lab: /\/app\/routes\/lab\/Lab\.tsx$/,
 } as const;
 
-/** The live screen shares the lab's diagram, and must not load the rest of the lab. */
+/** The live screen has no chunk of its own, because lazy panels of the lab share much of it. */
 const LIVE_ENTRY = /\/app\/routes\/live\/Live\.tsx$/;
 
 /**
@@ -39,13 +39,13 @@ function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | nul
   if (isStartModule(id, graph)) return 'start';
   if (LAZY_MODULES.test(id)) return null;
   if (OVERLAY_MODULES.test(id)) return 'radix-overlays';
-  if (SWITCH_MODULES.test(id)) return 'switch';
+  if (GALLERY_MODULES.test(id)) return 'gallery';
   if (id.includes('/@radix-ui/')) return 'radix';
   const [route, another] = Object.entries(ENTRY_MODULES)
     .filter(([, entry]) => isNeededBy(entry, id, graph))
     .map(([name]) => name);
-  if (route === 'lab' && isNeededBy(LIVE_ENTRY, id, graph)) return 'page';
-  return another === undefined ? (route ?? null) : 'page';
+  if (route === undefined) return null;
+  return another !== undefined || isNeededBy(LIVE_ENTRY, id, graph) ? 'page' : route;
 }
 
 /** Puts each protocol's raw source text, which users can read in the page, into one chunk. */
@@ -71,12 +71,12 @@ function isNeededBy(entry: RegExp, id: string, graph: Rolldown.ChunkingContext):
 }
 
 /**
- * Modules that only lazy chunks use. They are listed by hand because radix-ui exports all its
- * components from one file, so every route appears to need them.
+ * Modules that only the gallery uses, or only lazy chunks use (`LAZY_MODULES`). They are listed by
+ * hand because radix-ui exports all its components from one file, so every route appears to need
+ * them.
  */
+const GALLERY_MODULES = /@radix-ui\/react-toggle(?:-group)?\//;
 const LAZY_MODULES = /@radix-ui\/(?:react-(?:menu|dropdown-menu|tabs|slider)|number)\//;
-/** The theme's switch, which the live screen loads without the gallery. */
-const SWITCH_MODULES = /@radix-ui\/react-toggle(?:-group)?\/|\/ThemeSwitch\.tsx$/;
 /** Dialogs and popovers, with the packages that only they use. They share one lazy chunk. */
 const OVERLAY_MODULES = new RegExp(
   `/node_modules/(?:${[

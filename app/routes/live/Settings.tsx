@@ -1,7 +1,6 @@
 /** Settings of a live run: its size, its network, the system's bugs and the seed. */
 import { useId } from 'react';
 import { useStore } from 'zustand';
-import type { Range } from '../../../sim-core/base/integers.ts';
 import { listVariantBugs, toBugVariant } from '../../../sim-core/lesson/live.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 import type { LiveSetup } from '../../../sim-core/run/live/view.ts';
@@ -11,6 +10,7 @@ import { perform, replayLive, restartLive } from '../../session/live/controls.ts
 import { live } from '../../session/live/live.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
+import { formatLatency } from './format-latency.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './popups.module.css';
 
@@ -109,10 +109,6 @@ const LATENCIES = [
   [0.25, 2.5],
   [2, 4],
 ] as const;
-
-export function formatLatency({ low, high }: Range): string {
-  return low === high ? `${low / 1000} ms` : `${low / 1000} to ${high / 1000} ms`;
-}
 
 function Network({ pace }: { readonly pace: number }) {
   const loss = useStore(live, ({ view }) => view?.status.network.loss ?? 0);

@@ -1,10 +1,13 @@
 /** The button that opens the settings. It names those that differ from the defaults. */
 import { useStore } from 'zustand';
 import { live } from '../../session/live/live.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
-import { formatLatency, Settings } from './Settings.tsx';
+import { formatLatency } from './format-latency.ts';
 import controls from '../../ui/style/controls.module.css';
 import popups from './popups.module.css';
+
+const Settings = lazyComponent(async () => (await import('./Settings.tsx')).Settings);
 
 export function SettingsButton() {
   const changes = useStore(live, ({ spec, setup, view }) => {
@@ -20,6 +23,8 @@ export function SettingsButton() {
         'aria-label': changes ? `Settings: ${changes}` : 'Settings',
         title: 'Size, network, bugs and seed',
         'data-on': changes !== '' || undefined,
+        onPointerEnter: Settings.preload,
+        onFocus: Settings.preload,
         children: <span>{changes || 'Settings'}</span>,
       }}
       className={popups['popup']}
