@@ -32,9 +32,16 @@ const SHARE_TO_SETTLE = 0.75;
 /** Settling gives up after this many rounds in a row in which no command ends. */
 const MAX_IDLE_ROUNDS = 3;
 
+/** The times up to `until` at which a claim became violated. */
+export interface BreachTimes {
+  readonly until: Micros;
+  readonly times: readonly Micros[];
+}
+
 export class LiveRun {
   /** Everything up to and including this time has happened. */
   now: Micros = 0;
+  readonly breachTimes: Micros[] = [];
   readonly captions: Captioner;
   private readonly world: World;
   private readonly tracer: TraceRecorder;
@@ -45,7 +52,11 @@ export class LiveRun {
   private isCutOff = false;
   private readonly commands = new CommandCounter();
 
-  constructor(prepared: PreparedRun) {
+  /** @param known from a run with the same start, so that an undo need not judge each instant */
+  constructor(
+    prepared: PreparedRun,
+    private readonly known: BreachTimes | null = null,
+  ) {
     const { cluster, spec } = prepared;
     this.captions = new Captioner(prepared, () => this.viewTrace());
     this.tracer = recordTrace(cluster.nodes.map(nodeInfo));
@@ -167,8 +178,13 @@ export class LiveRun {
   }
 
   private endInstant(): void {
+    const { known, world, captions } = this;
+    if (known && world.now <= known.until && !known.times.includes(world.now))
+      return captions.endInstant([]);
     const end = this.describeEnd();
-    this.captions.endInstant(flatMap(this.claims, ({ listBreaches }) => listBreaches(end)));
+    const breaches = flatMap(this.claims, ({ listBreaches }) => listBreaches(end));
+    if (breaches.length > 0) this.breachTimes.push(world.now);
+    captions.endInstant(breaches);
   }
 
   private getTimeLimit(): Micros {

@@ -17,8 +17,11 @@ export function pollClaim(claim: Claim): PolledClaim {
   const { memory } = claim;
   const isSelective = typeof memory === 'object' && !monitors.recorder.changed;
   let known: readonly Verdict[] | null = null;
+  // Only a result can make a history invalid.
+  let hasNewResult = false;
   const event: Recorder['event'] = (one) => {
     monitors.see(one);
+    hasNewResult ||= one.kind === 'end';
     if (known && (!isSelective || isObserved(memory, one))) known = null;
   };
   const judge = (run: RunEnd) => (known ??= markPending(monitors.verdicts(run), [claim]));
@@ -27,7 +30,9 @@ export function pollClaim(claim: Claim): PolledClaim {
     recorder: { ...monitors.recorder, event },
     judge,
     listBreaches(run) {
-      if (!isWatched || judge(run)[0]?.outcome !== 'violated') return [];
+      if (!isWatched || (claim.historyModel && !hasNewResult)) return [];
+      hasNewResult = false;
+      if (judge(run)[0]?.outcome !== 'violated') return [];
       isWatched = false;
       return judge(run);
     },

@@ -30,7 +30,7 @@ import type { Narration } from './captions/caption.ts';
 import type { NarratedOptions } from './captions/narrator.ts';
 import { parseLine } from './console.ts';
 import { Episodes } from './episode.ts';
-import { LiveRun } from './live-run.ts';
+import { LiveRun, type BreachTimes } from './live-run.ts';
 import { readLastMoment, readStatus } from './status.ts';
 import type { LiveRequest, LiveSetup, LiveView } from './view.ts';
 import { Windows } from './window.ts';
@@ -47,9 +47,10 @@ export function createLiveServer(): LiveServer {
     const parsed = parseSpec({ ...spec, interventions: [] });
     if (!parsed.ok) return parsed;
     if (!latest?.canContinue(scenarios, spec)) {
+      const known = latest?.findBreachTimes(scenarios, spec) ?? null;
       // The old run can then be collected while the new one grows.
       latest = null;
-      const started = startSession(scenarios, spec);
+      const started = startSession(scenarios, spec, known);
       if (!started.ok) return started;
       latest = started.value;
     }
@@ -62,12 +63,16 @@ function getLiveSettings({ live = {} }: Cluster): LiveSettings {
   return { ...DEFAULT_SETTINGS, ...settings };
 }
 
-function startSession(scenarios: readonly Scenario[], spec: RunSpec): Result<Session> {
+function startSession(
+  scenarios: readonly Scenario[],
+  spec: RunSpec,
+  known: BreachTimes | null,
+): Result<Session> {
   const parsed = parseSpec(spec);
   const prepared = parsed.ok ? prepareRun(scenarios, parsed.value) : parsed;
   if (!prepared.ok) return prepared;
   if (findSteps(spec)) return err('A run that follows a list of steps cannot go live.');
-  return ok(new Session(prepared.value, spec));
+  return ok(new Session(prepared.value, spec, known));
 }
 
 /** Room in a link for the end, the fingerprint and the view. */
@@ -89,9 +94,10 @@ class Session {
   constructor(
     private readonly prepared: PreparedRun,
     requested: RunSpec,
+    known: BreachTimes | null,
   ) {
     this.laneOrder = findLaneOrder(prepared);
-    this.run = new LiveRun(prepared);
+    this.run = new LiveRun(prepared, known);
     const hasFacts = isLiveId(requested.scenario);
     this.episodes = new Episodes(this.windows, getLiveSettings(prepared.cluster).pace, hasFacts);
     this.spec = requested;
@@ -101,6 +107,16 @@ class Session {
   canContinue(scenarios: readonly Scenario[], spec: RunSpec): boolean {
     const isLater = this.findEnd(spec) >= this.run.now;
     return isLater && scenarios.includes(this.prepared.scenario) && identify(spec) === this.key;
+  }
+
+  /** Returns null unless the spec is this run without its latest actions. */
+  findBreachTimes(scenarios: readonly Scenario[], spec: RunSpec): BreachTimes | null {
+    const { interventions } = this.spec;
+    const kept = interventions.slice(0, spec.interventions.length);
+    const isStart = identify({ ...this.spec, interventions: kept }) === identify(spec);
+    if (!isStart || !scenarios.includes(this.prepared.scenario)) return null;
+    const undone = interventions.slice(kept.length).map((one) => ('at' in one ? one.at - 1 : -1));
+    return { until: Math.min(this.run.now, ...undone), times: this.run.breachTimes };
   }
 
   serve(request: LiveRequest): Result<LiveView> {
