@@ -155,6 +155,8 @@ export class Elections {
   }
 
   private explainTimeout(scene: Scene, { self, currentTerm }: Server): string {
+    if (findWorkingLeader(scene)?.configuration.voters.includes(self) === false)
+      return 'It is not in the leader’s cluster, so it gets no heartbeats.';
     const leader = this.winners.get(currentTerm - 1);
     if (leader === undefined) return `Term ${currentTerm - 1} elected no leader in time.`;
     if (leader === self) return 'No leader contacted it in time.';

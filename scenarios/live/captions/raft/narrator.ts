@@ -113,7 +113,7 @@ export class RaftNarrator implements Narrator {
     if (kind === 'restart' || kind === 'resume') this.logs.noteBehind([node]);
     if (generic.call) return { ...generic, reason: this.clients.describeNeed(generic.call) };
     if (kind === 'lose' && type.startsWith('AppendEntries'))
-      return { ...generic, reason: 'A leader’s next heartbeat repeats whatever is unconfirmed.' };
+      return { ...generic, reason: 'Raft tolerates this: a leader keeps sending to every member.' };
     if (CLIENTS.includes(node) || kind === 'weather' || kind === 'delay') return generic;
     const update = () => {
       const voters = findWorkingLeader(scene)?.configuration.voters;

@@ -82,6 +82,7 @@ export class CallTracker {
       end: null,
       sent: null,
       attempts: 0,
+      receivers: [],
       isAnswered: false,
       lost: null,
       executed: null,
@@ -129,8 +130,9 @@ export class CallTracker {
     if (event.kind === 'lose') {
       if (call.sent && event.cause >= call.sent.index) call.lost = event;
     } else if (event.node === call.node && event.type === (call.sent ?? event).type) {
-      // A broadcast is one attempt.
-      if (call.sent?.at !== event.at) call.attempts++;
+      const isBroadcast = call.sent?.at === event.at;
+      if (!isBroadcast) call.attempts++;
+      call.receivers = [...new Set([...(isBroadcast ? call.receivers : []), event.peer])];
       call.sent = event;
       call.lost = null;
       call.isAnswered = false;

@@ -93,6 +93,8 @@ export interface Call {
   /** The client's latest request, and how many it has sent. */
   readonly sent: TraceEvent | null;
   readonly attempts: number;
+  /** The receivers of that request. A broadcast has several. */
+  readonly receivers: readonly NodeId[];
   /** True if a reply has been sent since that request. */
   readonly isAnswered: boolean;
   /** The loss of that request or of its reply. */

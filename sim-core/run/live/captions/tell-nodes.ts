@@ -23,6 +23,11 @@ export function tellFact({ index, node, type, data }: TraceEvent, guide: Guide):
     }
     case 'resigns':
       return tell('result', `stepped down as the leader of ${nameTerm()}`);
+    case 'marked': {
+      const details = formatWords(fields['data']);
+      const phrase = `reported “${formatWords(fields['label'])}”${details && ` (${details})`}`;
+      return { ...tell('progress', phrase), topic: `${node} ${phrase}` };
+    }
     default:
       return null;
   }

@@ -35,8 +35,10 @@ export function mentionWait(draft: Draft, waits: Waits, telling: Telling): Draft
   return fits ? { ...draft, text, reason } : { ...draft, reason: `${mention} ${reason}` };
 }
 
-function findObstacle({ node, begin, sent, lost, isAnswered }: Call, scene: Scene): string | null {
+function findObstacle(call: Call, scene: Scene): string | null {
+  const { node, begin, sent, lost, isAnswered, receivers } = call;
   if (scene.getStatus(node) === 'paused') return `${node} is paused.`;
+  if (receivers.length > 1) return findMissingReceivers(call, scene);
   const describe = (from: string, to: string): string => {
     if (from === node) return `${node}’s request to ${to}`;
     return `${from}’s ${to === node ? 'reply' : 'message'} to ${to}`;
@@ -54,4 +56,11 @@ function findObstacle({ node, begin, sent, lost, isAnswered }: Call, scene: Scen
   if (!lost) return null;
   const message = describe(lost.peer, lost.node);
   return lost.why === 'you' ? `You dropped ${message}.` : `${message} was lost.`;
+}
+
+/** A broadcast often needs only a majority, so the loss of a minority is no obstacle. */
+function findMissingReceivers({ node, receivers }: Call, scene: Scene): string | null {
+  const reached = receivers.filter((one) => scene.canReach(node, one)).length;
+  if (2 * reached > receivers.length) return null;
+  return `${node} reaches ${reached} of the ${receivers.length} nodes that it asked.`;
 }

@@ -1,0 +1,45 @@
+/** The caption engine without a narrator, as a lesson or a user's protocol has it. */
+import { expect, test } from 'vitest';
+import { ms } from '../../../sim-core/base/time.ts';
+import { createLiveServer } from '../../../sim-core/run/live/server.ts';
+import { store } from '../store.ts';
+import { toScenario } from '../system.ts';
+import { unwrap } from '../testing/play.ts';
+import { playScript } from '../testing/script.ts';
+
+const scenario = toScenario({ ...store, narrate: () => ({}) });
+
+test.each([
+  [['A put car red; B get bike'], 'A’s put of car and B’s get of bike start together.', ''],
+  [['A put car red; A get car'], 'A’s “get car” is queued.', 'A’s put of car has to end first.'],
+  [['pause A; A get car; crash A'], 'A crashed.', 'It lost its queued command “get car”.'],
+  [['pause server; A get car'], 'A’s get of car waits.', 'A sent it to server, which is paused.'],
+  [['A get car; hold A server'], 'still waits.', 'You are holding A’s request to server.'],
+  [['A put car red; A get car', ms(100)], 'A’s get of car returns red.', 'It took'],
+  [['A update car red; B update car blue', ms(100)], 'succeeds.', 'was executed first.'],
+])('%j is told as “%s”', (steps, text, reason) => {
+  const { current } = playScript(scenario, steps).player.view.narration;
+  expect(current?.text).toContain(text);
+  expect(current?.reason).toContain(reason);
+});
+
+test('a finding outlasts later results, and an undo keeps its time', () => {
+  const { player } = playScript(scenario, ['A put car red; A put car blue; A get car', ms(200)]);
+  const { spec, view } = player;
+  expect(view.narration.current?.tone).toBe('refused');
+  expect(view.narration.history.at(-1)?.kind).toBe('result');
+  unwrap(player.act('crash B'));
+  expect(player.view.narration.current?.text).toBe('B crashed.');
+  player.spec = spec;
+  expect(unwrap(player.look(view.at)).narration).toEqual(view.narration);
+});
+
+test('moving to the next caption stops exactly there, at the end and in the past', () => {
+  const { spec } = playScript(scenario, ['A get car']).player;
+  const server = createLiveServer();
+  const next = unwrap(server([scenario], { spec, toNextCaption: true }));
+  expect(next.narration.current).toMatchObject({ kind: 'result', at: next.ends });
+  const later = { ...spec, ends: ms(500) };
+  const past = unwrap(server([scenario], { spec: later, at: spec.ends, toNextCaption: true }));
+  expect([past.at, past.ends]).toEqual([next.ends, ms(500)]);
+});

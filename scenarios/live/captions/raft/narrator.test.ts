@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { ms } from '../../../../sim-core/base/time.ts';
+import { raft } from '../../raft.ts';
+import { toScenario } from '../../system.ts';
+import { unwrap } from '../../testing/play.ts';
+import { playScript } from '../../testing/script.ts';
+
+const scenario = toScenario(raft);
+const WRITE = ['A write 1', ms(200)];
+const BOTH_SIDES = [...WRITE, 'partition leader follower A; A write 2; B write 3', ms(600)];
+const NO_MAJORITY = 'crash S1; crash S2; crash S3; A write 1';
+
+function tell(steps: (string | number)[], bug?: string): string {
+  const { intro, current } = playScript(scenario, steps, bug ? [bug] : []).player.view.narration;
+  const { text, reason } = current ?? intro;
+  return `${text} | ${reason}`;
+}
+
+test.each([
+  ['Five servers keep one value, x. S3 is their leader.', [ms(100)]],
+  ['The leader S3 crashed. | There is no leader now.', ['crash leader', ms(50)]],
+  ['committed. A’s write of 2 still waits. | S3 still leads term 1, but it reaches', BOTH_SIDES],
+  ['S3 deleted A’s write of 2 from its log.', [...BOTH_SIDES, 'heal', ms(50)]],
+  ['S1 and S4 have two votes each.', ['crash leader; timeout S1; timeout S4', ms(60)]],
+  ['is cut. | The leader, S3, still reaches 4 of 5', ['partition S3 | S1', ms(100)]],
+  ['S5 has caught up', ['crash S5', ...WRITE, 'restart S5', ms(200)]],
+  ['S3 recognised the retry', ['A write 1', ms(125), 'drop S3 A', ms(300)]],
+  ['S6 was added to the cluster. | That made a cluster of 6', ['A add S6', ms(400)]],
+  ['B is paused.', ['isolate S5', ms(400), 'pause B', ms(600)]],
+])('tells “%s”', (expected, steps) => {
+  expect(tell(steps)).toContain(expected);
+});
+
+test('each stale read is a finding with its cause', () => {
+  const read = ['A read', ms(100)];
+  const steps = [...WRITE, 'partition leader A; B write 2', ms(600), ...read, ...read];
+  expect(tell(steps, 'local-reads')).toMatch(/^A read 1, although .* S3 answered without checking/);
+});
+
+test('the other bugs name their causes', () => {
+  const lost = ['partition leader A; A write 1', ms(900)];
+  expect(tell(lost, 'early-ack')).toMatch(/lacks A’s write of 1.* without waiting for a majority/);
+  const retried = ['A write 1', ms(125), 'drop S3 A', ms(300)];
+  expect(tell(retried, 'no-sessions')).toMatch(/executed again.* without sessions/);
+  const forgotten = [
+    'partition S1 S2 | S4 S5; timeout S1; timeout S4; hold S4 S3 RequestVote',
+    ms(30),
+    'crash S3; restart S3; release S4 S3',
+    ms(40),
+  ];
+  expect(tell(forgotten, 'unsaved-votes')).toContain('both won term 2. | S3 voted for both.');
+});
+
+test.each([NO_MAJORITY, 'loss 100; A write 1', 'latency 400 500'])(
+  'the endless elections after “%s” stop adding to the history',
+  (line) => {
+    const { history } = playScript(scenario, [line, ms(6000)]).player.view.narration;
+    expect(history.filter(({ at }) => at > ms(4000))).toEqual([]);
+  },
+);
+
+test('finishing without a majority names the assumption', () => {
+  const { player } = playScript(scenario, [NO_MAJORITY]);
+  const { current } = unwrap(player.finish()).narration;
+  expect(current?.tone).toBe('violated');
+  expect(current?.reason).toMatch(/^Outside the fault model.* majority/);
+});
