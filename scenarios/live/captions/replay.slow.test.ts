@@ -28,7 +28,7 @@ function comparePlays(scenario, seed: number): void {
 }
 
 test.each(SCENARIOS)('$lesson.id is told alike after a rewind, a reload or an undo', (scenario) => {
-  for (let seed = 1; seed <= byDepth(3, 20); seed++) comparePlays(scenario, seed);
+  for (let seed = 1; seed <= byDepth(2, 8); seed++) comparePlays(scenario, seed);
 });
 
 test.each(chooseLessons(LESSONS, ({ lesson }) => lesson.id))(

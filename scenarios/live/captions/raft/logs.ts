@@ -49,7 +49,7 @@ export class Logs {
     if (from === undefined || length < this.byIndex.length) return null;
     this.behind.delete(node);
     const leader = readServer(scene, node)?.leaderId;
-    if (!leader || leader === node) return null;
+    if (!leader || leader === node || !readServer(scene, leader, 'leader')) return null;
     const missed = length - from === 1 ? `entry ${length}` : `entries ${from + 1} to ${length}`;
     return {
       kind: 'progress',
@@ -73,7 +73,7 @@ export class Logs {
     const others = deleted.filter((one) => nameEntry(one) !== nameEntry(named)).length;
     const what = `${nameEntry(named)}${others > 0 ? ` and ${count(others, 'other entry')}` : ''}`;
     const commit = this.findCommit(named);
-    const conflict = `the log of the leader, ${leader}, differs from entry ${index} on`;
+    const conflict = `${leader} won a later term with a log that differs from entry ${index} on`;
     return {
       kind: 'result',
       text: `${node} deleted ${what} from its log.`,

@@ -54,8 +54,8 @@ test('the other bugs name their causes', () => {
 test.each([NO_MAJORITY, 'loss 100; A write 1', 'latency 400 500'])(
   'the endless elections after “%s” stop adding to the history',
   (line) => {
-    const { history } = playScript(scenario, [line, ms(6000)]).player.view.narration;
-    expect(history.filter(({ at }) => at > ms(4000))).toEqual([]);
+    const { history } = playScript(scenario, [line, ms(4000)]).player.view.narration;
+    expect(history.filter(({ at }) => at > ms(3000))).toEqual([]);
   },
 );
 

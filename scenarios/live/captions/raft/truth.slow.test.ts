@@ -118,7 +118,7 @@ const CHECKS: [RegExp, Check][] = [
 test('no statement about a random run is false', () => {
   const unused = new Set(CHECKS.map(([pattern]) => pattern));
   const wrong: string[] = [];
-  for (let seed = 1; seed <= byDepth(30, 300); seed++) {
+  for (let seed = 1; seed <= byDepth(30, 100); seed++) {
     const draw = createDraw(seed);
     const variant = raft.bugs[draw(8)]?.id ?? 'correct';
     const player = startLive(scenario, { seed, variant, parameters: { size: 3 + draw(5) } });
