@@ -33,13 +33,10 @@ export function layOutSteps(
   const { area, half } = drawing.plot;
   const targets = steps.flatMap((step) => {
     const own = locateStep(drawing, step.event);
-    // A step of a node without a row is above the lanes, and names its node.
+    // A step of a node without a row is above the lanes.
     const anchor = own ?? { x: drawing.plot.xOf(step.event), y: area.top };
-    const text = own
-      ? step.label
-      : [drawing.traceIndex.trace.event(step.event).node, step.label].filter(Boolean).join(': ');
     if (anchor.x < area.left || anchor.x > area.right) return [];
-    const label = step.number > steps.length - MAX_LABELS ? text : '';
+    const label = chooseLabel(drawing, steps, step, own !== null);
     const earlier = before.find((mark) => mark.step.number === step.number);
     const moved = earlier && movePlace(earlier, anchor, label);
     const kept = moved && (isRiding || isFree(drawing, moved)) ? moved : null;
@@ -76,6 +73,23 @@ export function layOutSteps(
       };
     },
   );
+}
+
+/** A lane does not repeat its last label. A step without a row names its node. */
+function chooseLabel(
+  { traceIndex: { trace } }: Drawing,
+  steps: readonly LiveStep[],
+  { number, event, label }: LiveStep,
+  hasRow: boolean,
+): string {
+  if (number <= steps.length - MAX_LABELS) return '';
+  const lane = trace.lane(event);
+  const text = label || (trace.kind(event) === 'timerFired' ? 'timer fires' : '');
+  if (!hasRow) return [trace.nodes[lane]?.name, text].filter(Boolean).join(': ');
+  const last = steps
+    .slice(-MAX_LABELS)
+    .findLast((one) => one.number < number && trace.lane(one.event) === lane);
+  return last?.label === text ? '' : text;
 }
 
 /** A partition's disc lies on the end of its wall, which needs no label. */

@@ -12,12 +12,16 @@ export function findLiveRace(
   traceIndex: TraceIndex,
   steps: readonly LiveStep[],
 ): RaceMargin | undefined {
+  const { trace } = traceIndex;
   for (const { caption, event } of steps.toReversed()) {
     const { race, tone, claim = '' } = caption;
     const found = race
       ? findArrivals(traceIndex, race)
       : tone === 'observed' && findLateRead(traceIndex, event);
-    if (found) return { ...found, claim, tone: tone ?? 'holds' };
+    // Two calls may overlap without their order mattering. The first then has no step.
+    const isTold = (arrival: number): boolean =>
+      steps.some((step) => trace.at(step.event) === trace.at(arrival));
+    if (found && (!race || isTold(found.first))) return { ...found, claim, tone: tone ?? 'holds' };
   }
   return undefined;
 }

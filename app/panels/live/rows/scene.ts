@@ -75,6 +75,7 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
     // The steps of a live system already tell these.
     executions: isSystem ? [] : MARKS.executions.layOut(drawing),
     drops: isSystem ? [] : MARKS.drops.layOut(drawing),
+    readRounds: isSystem ? [] : MARKS.readRounds.layOut(drawing),
     annotations: MARKS.annotations.layOut(drawing),
     margin: figure.race ? layOutBracket(drawing, figure.race) : null,
   };

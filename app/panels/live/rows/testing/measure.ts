@@ -11,7 +11,8 @@ export function playRandomRun(id: keyof typeof SYSTEMS, seed: number, actions: n
   const draw = createDraw(seed);
   const { least, most } = SYSTEMS[id].size;
   const player = play(id, [], { seed, parameters: { size: least + draw(most - least + 1) } });
-  playAtRandom(player, draw, actions);
+  // Faults silence a cluster, so every other run has only commands.
+  playAtRandom(player, draw, actions, ({ type }) => seed % 2 === 1 || type === 'command');
   unwrap(player.advance(10 * player.setup.pace));
   return player;
 }

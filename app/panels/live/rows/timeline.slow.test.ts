@@ -1,0 +1,72 @@
+/** The live timeline in long and random runs: its arrows, its motion and its cost. */
+import { range } from 'd3-array';
+import { describe, expect, it } from 'vitest';
+import { SCENARIOS } from '../../../../scenarios/all.ts';
+import { startLive, unwrap } from '../../../../scenarios/live/testing/play.ts';
+import { byDepth, chooseLessons, chooseShare } from '../../../../sim-core/testing/depth.ts';
+import { countArrows, measureMotion, playRandomRun } from './testing/measure.ts';
+import { look, play, SYSTEMS, watch } from './testing/watch.ts';
+
+describe.each(Object.keys(SYSTEMS))('%s', (id) => {
+  it('has at most 30 arrows in 85% of its windows', () => {
+    const counts = range(1, byDepth(7, 21)).flatMap((seed) => countArrows(id, seed));
+    expect(counts.filter((count) => count <= 30).length / counts.length).toBeGreaterThan(0.85);
+  });
+
+  it.each(chooseShare(`motion of ${id}`, range(1, 9)))('plays smoothly with seed %i', (seed) => {
+    const motion = measureMotion(watch(playRandomRun(id, seed, 6)));
+    expect(motion.vanished).toBe(0);
+    expect(motion.jumps).toBeLessThan(motion.frames / 50);
+    expect(motion.rowStep).toBeLessThan(80);
+  });
+});
+
+it('eases the rows to their sides, and keeps the texts in place', () => {
+  const motion = measureMotion(
+    watch(play('raft', ['A write 1', 50, 'partition S1 S3 A; B write 3', 800])),
+  );
+  expect(motion).toMatchObject({ vanished: 0, jumps: 0 });
+  expect(motion.rowStep).toBeGreaterThan(0);
+  expect(Math.max(motion.rowStep, motion.axisStep)).toBeLessThan(70);
+  expect(motion.glides).toBeLessThan(motion.texts);
+});
+
+it('comes to rest in the picture of its link', () => {
+  const player = play('raft', ['crash leader', 1000]);
+  const { arrows, steps, bands } = look(player);
+  expect([...watch(player)].at(-1).scene).toMatchObject({ arrows, steps, bands });
+});
+
+it('keeps an election for an hour, and lays nothing out meanwhile', () => {
+  const player = play('raft', ['crash leader', 1000]);
+  const { arrows } = look(player);
+  const { ends } = unwrap(player.advance(3600 * player.setup.pace));
+  expect(arrows.length).toBeGreaterThan(5);
+  expect(look(player)).toMatchObject({ arrows, breaks: [{}] });
+  expect(measureMotion(watch(player, ends - 5 * player.setup.pace)).layouts).toBe(0);
+});
+
+it('bounds the window of endless elections', () => {
+  const player = play('raft', ['crash S1; crash S2; crash S3; A write 1', 60_000]);
+  expect(player.view.episode.trace.length).toBeLessThan(1000);
+  expect(look(player).arrows.length).toBeLessThanOrEqual(30);
+});
+
+it('goes on when a state changes without a fact', () => {
+  const player = play('ring', ['latency 150 200', 3000]);
+  expect(player.view.episode.until).toBeGreaterThan(player.view.at - 1_000_000);
+});
+
+it('draws a lesson that runs live', () => {
+  for (const scenario of chooseLessons(SCENARIOS, ({ lesson }) => lesson.id)) {
+    const player = startLive(scenario);
+    for (const seconds of [0, 3, 30]) {
+      const { plot, arrows } = look(player, unwrap(player.advance(seconds * player.setup.pace)));
+      const points = [...plot.rows, ...arrows.flatMap((arrow) => arrow.points)];
+      expect(
+        points.every(({ x = 0, y }) => Number.isFinite(x + y)),
+        scenario.lesson.id,
+      ).toBe(true);
+    }
+  }
+});
