@@ -43,3 +43,20 @@ test('moving to the next caption stops exactly there, at the end and in the past
   const past = unwrap(server([scenario], { spec: later, at: spec.ends, toNextCaption: true }));
   expect([past.at, past.ends]).toEqual([next.ends, ms(500)]);
 });
+
+test('commands that start together have one entry and one stop', () => {
+  const { spec, view } = playScript(scenario, ['pause server; A get car; B get car']).player;
+  expect(view.narration.history.map(({ text }) => text)).toEqual([
+    'server is paused.',
+    'A’s get of car and B’s get of car start together.',
+  ]);
+  const next = unwrap(createLiveServer()([scenario], { spec, at: 0, toNextCaption: true }));
+  expect(next.at).toBe(spec.ends);
+});
+
+test('finishing keeps a race on the screen', () => {
+  const { player } = playScript(scenario, ['A update car red; B update car blue']);
+  const { current } = unwrap(player.finish()).narration;
+  expect(current?.text).toMatch(/^Finished/);
+  expect(current?.race).toBeDefined();
+});

@@ -47,10 +47,11 @@ export class Clients {
     const { name } = call;
     if (name === 'AddServer')
       return 'The leader first copies its log to a new server, and then commits the change.';
-    if (name === 'RemoveServer') return 'The leader commits the change as an entry of its log.';
-    if (this.needsNoMajority(call)) return 'With this bug, a leader answers without asking anyone.';
-    if (name === 'write') return 'The leader answers once a majority of the servers has stored it.';
-    return 'The leader answers once a majority has confirmed that it still leads.';
+    if (name === 'RemoveServer') return 'The leader commits a removal as an entry of its log.';
+    if (this.needsNoMajority(call))
+      return `With this bug, a leader answers a ${name} without asking anyone.`;
+    if (name === 'write') return 'The leader answers a write once a majority has stored it.';
+    return 'The leader answers a read once a majority has confirmed that it still leads.';
   }
 
   /** @param retry the generic caption, if the client repeats its request */

@@ -25,6 +25,8 @@ export class CaptionLog {
   /** The drafts that can be current. The last has priority. */
   private candidates: Candidate[] = [];
   private readonly topics = new Map<string, Caption>();
+  /** By the time of an action: the time from which the history omits it. */
+  private readonly replaced = new Map<Micros, Micros>();
 
   constructor(intro: CaptionText) {
     this.changes = [{ at: 0, intro, current: null }];
@@ -39,7 +41,8 @@ export class CaptionLog {
   }
 
   add(draft: Draft, at: Micros): void {
-    const { topic } = draft;
+    const { topic, replaces } = draft;
+    if (replaces !== undefined) this.replaced.set(replaces, at);
     const known = topic === undefined ? undefined : this.topics.get(topic);
     const entry = known ?? toCaption(draft, this.history.length, at);
     if (!known) this.history.push(entry);
@@ -74,7 +77,10 @@ export class CaptionLog {
     const end = countUntil(this.history, at);
     const start = Math.max(0, end - MAX_HISTORY);
     const older = current && current.id < start ? [getItem(this.history, current.id)] : [];
-    return { intro, current, history: [...older, ...this.history.slice(start, end)] };
+    const recent = this.history.slice(start, end).filter((entry) => {
+      return entry.kind !== 'action' || (this.replaced.get(entry.at) ?? Infinity) > at;
+    });
+    return { intro, current, history: [...older, ...recent] };
   }
 
   /** Returns the first later time at which the current caption says something else, or null. */
@@ -83,6 +89,8 @@ export class CaptionLog {
     const shown = getItem(this.changes, first - 1).current;
     for (let index = first; index < this.changes.length; index++) {
       const { at, current } = getItem(this.changes, index);
+      // Actions that were given together are a microsecond apart.
+      if (this.changes[index + 1]?.at === at + 1) continue;
       if (current?.id !== shown?.id || current?.text !== shown?.text) return at;
     }
     return null;

@@ -18,7 +18,7 @@ import type { TraceData } from '../../../trace/columns.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';
 import type { PreparedRun } from '../../prepare.ts';
 import { runCluster, type RunResult } from '../../run.ts';
-import type { CaptionText, Narration } from './caption.ts';
+import type { Caption, CaptionText, Narration } from './caption.ts';
 import { CaptionLog, toCaption } from './caption-log.ts';
 import { blameAssumption, tellCleanEnd, tellVerdict } from './findings.ts';
 import type { Call, Draft, NarratedOptions, Narrator } from './narrator.ts';
@@ -113,8 +113,8 @@ export class Captioner implements Telling {
 
   /** Returns the narration of the run if it is finished now. */
   finish(result: RunResult, ends: Micros): Narration {
-    const { intro, history } = this.log.read(ends);
-    const current = toCaption(this.tellEnd(result), (history.at(-1)?.id ?? -1) + 1, ends);
+    const { intro, history, current: shown } = this.log.read(ends);
+    const current = toCaption(this.tellEnd(result, shown), (history.at(-1)?.id ?? -1) + 1, ends);
     return { intro, history: [...history, current], current };
   }
 
@@ -184,8 +184,9 @@ export class Captioner implements Telling {
   /** A wait gets no caption of its own if another caption of its instant will mention it. */
   private tellWaits(told: readonly Draft[]): Draft[] {
     return [...this.waits].flatMap(([call, reason]): Draft[] => {
-      const topic = `wait ${call.begin.index}`;
       const isOwn = told.at(-1)?.call === call;
+      const start = isOwn && told.at(-1)?.kind === 'action' ? told.at(-1)?.topic : undefined;
+      const topic = start ?? `wait ${call.begin.index}`;
       const isNew = told.length === 0 && !this.waited.has(call);
       this.waited.add(call);
       if (!isOwn && !isNew) return [];
@@ -213,13 +214,13 @@ export class Captioner implements Telling {
   }
 
   /** Changes nothing, because the run can be opened again. */
-  private tellEnd(result: RunResult): Draft {
+  private tellEnd(result: RunResult, shown: Caption | null): Draft {
     const { prepared, guide, violation } = this;
     const found = result.verdicts
       .flatMap((verdict) => tellVerdict(verdict, prepared, guide) ?? [])
       .filter(({ tone }) => tone === 'violated');
     const [first] = found;
-    if (!first) return tellCleanEnd(result, guide);
+    if (!first) return tellCleanEnd(result, guide, shown);
     const isTold = violation !== null && found.some(({ claim }) => claim === violation.claim);
     const { mark: _, ...draft } = isTold ? violation : this.explainEnd(first, result);
     return { ...draft, text: `Finished. ${draft.text}` };

@@ -7,6 +7,7 @@ import type { Guide } from '../../../trace/guide.ts';
 import { diagnose } from '../../assumptions/diagnose.ts';
 import type { PreparedRun } from '../../prepare.ts';
 import type { RunResult } from '../../run.ts';
+import type { Caption } from './caption.ts';
 import type { Draft } from './narrator.ts';
 
 /** A verdict's sentence of this length can be the text of its caption. */
@@ -41,8 +42,12 @@ export function blameAssumption(draft: Draft, prepared: PreparedRun, result: Run
   return { ...draft, text, reason: `Outside the fault model. ${sentence}` };
 }
 
-/** Tells the end of a run that has no violation. */
-export function tellCleanEnd({ verdicts }: RunResult, guide: Guide): Draft {
+/** Tells the end of a run that has no violation. A finding or a race stays on the screen. */
+export function tellCleanEnd({ verdicts }: RunResult, guide: Guide, shown: Caption | null): Draft {
+  if (shown?.kind === 'finding' || shown?.race) {
+    const { mark: _, isWait: __, ...kept } = shown;
+    return { ...kept, text: `Finished. ${shown.text}` };
+  }
   const text = 'The run is finished, with no violation.';
   const undecided = verdicts.find(({ outcome }) => outcome === 'unknown');
   if (undecided)

@@ -47,7 +47,14 @@ export function tellCommand(
     return { text: `${names} start together.`, reason: '' };
   };
   const call = scene.findCall(event);
-  return { kind: 'action', ...describe(), ...(call ? { call } : { update: describe }) };
+  const earlier = started.length <= MAX_NAMED_COMMANDS && started.at(-2);
+  return {
+    kind: 'action',
+    ...describe(),
+    topic: `command ${event.index}`,
+    ...(earlier && { replaces: earlier.at }),
+    ...(call ? { call } : { update: describe }),
+  };
 }
 
 function explainQueue({ node }: TraceEvent, telling: Telling): string {

@@ -37,7 +37,7 @@ export function mentionWait(draft: Draft, waits: Waits, telling: Telling): Draft
 
 function findObstacle(call: Call, scene: Scene): string | null {
   const { node, begin, sent, lost, isAnswered, receivers } = call;
-  if (scene.getStatus(node) === 'paused') return `${node} is paused.`;
+  if (scene.getStatus(node) === 'paused') return `${node} is paused, so it handles no reply.`;
   if (receivers.length > 1) return findMissingReceivers(call, scene);
   const describe = (from: string, to: string): string => {
     if (from === node) return `${node}’s request to ${to}`;
