@@ -80,7 +80,7 @@ const GUIDE: Guide = {
       remove: ['remove'],
       reply: [
         '{error}',
-        '{error=already exists}exists',
+
         '{request.type=compare_and_swap}{error=}ok',
       ],
     },

@@ -15,6 +15,7 @@ import {
 import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { findMeaning } from '../../../sim-core/trace/words/errors.ts';
+import { prose } from '../../vocabulary.ts';
 import { findJob, type Commit, type CommitLog } from './kvs-commits.ts';
 import { formatGap, quote, toSentences } from './phrases.ts';
 
@@ -110,7 +111,8 @@ export class WatchNarrator {
     return {
       kind: 'result',
       text: `${text} ${gap} too late.`,
-      reason: `${node} already had the version in which ${quote(second.value)} replaced ${quote(first.value)}.`,
+      reason: prose`${node} already had the version in which ${quote(second.value)}
+        replaced ${quote(first.value)}.`,
       mark: { event: index, label: `${gap} too late` },
     };
   }
@@ -156,7 +158,8 @@ export class WatchNarrator {
       const since = commits.findLastIndex((one) => one.value === seen.at(-1));
       const passed = commits.slice(since + 1, Math.max(0, position));
       const skipped = passed.findLast((one) => ![...seen, value].includes(one.value));
-      const reason = `${client} had lost its connection, and a new watch starts from its broker’s current value.`;
+      const reason = prose`${client} had lost its connection, and a new watch starts from
+        its broker’s current value.`;
       if (!skipped) return { kind: 'result', text: `${text}.`, reason, mark };
       const missed = `${text}, and skipped ${quote(skipped.value)}.`;
       return { kind: 'finding', tone: 'observed', text: missed, reason, mark };
@@ -248,6 +251,6 @@ function tellLine({ client, seen }: Watch, line: string): Draft {
     kind: 'result',
     topic: `log ${client}`,
     text: `${client} read ${read}.`,
-    reason: 'The log keeps every state, so a watch that starts late misses nothing.',
+    reason: 'Nothing overwrites the log, so even a late watch reads it from its first line.',
   };
 }

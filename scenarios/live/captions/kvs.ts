@@ -8,6 +8,7 @@ import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts
 import type { Call, Draft, Narrator, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 import { readCrash, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import { findMeaning } from '../../../sim-core/trace/words/errors.ts';
+import { prose } from '../../vocabulary.ts';
 import { explainFault, tellCommand } from './kvs-actions.ts';
 import { CommitLog, findJob, LEADER, type Commit } from './kvs-commits.ts';
 import { WatchNarrator } from './kvs-watches.ts';
@@ -44,7 +45,7 @@ export class KvsNarrator implements Narrator {
     return {
       text: `rank0 stores keys, and ${caches} them for A and B.`,
       reason:
-        'A watch reports each new value of a key. Click a client’s command, or a broker to crash it.',
+        'A watch reports a key’s new values. Click a client’s command, or a broker to crash it.',
     };
   }
 
@@ -64,7 +65,9 @@ export class KvsNarrator implements Narrator {
       const [client] = scene.findEvent(witness.at(-1) ?? -1)?.request.split('#') ?? [];
       const earlier = claim === 'read-your-writes' ? 'its own write' : 'it had read before';
       const text = `${client || 'A client'} was served an older version than ${earlier}.`;
-      if (commits.lost.length > 0) return { ...generic, text, reason: noCheckpoint };
+      // With two possible causes, the caption names neither.
+      if (commits.lost.length > 0)
+        return { ...generic, text, ...(!bugs.includes('two-caches') && { reason: noCheckpoint }) };
       const reason =
         'With this bug, a new watch starts from a second cache, which is 100 ms behind.';
       return bugs.includes('two-caches') ? { ...generic, text, reason } : generic;
@@ -76,10 +79,12 @@ export class KvsNarrator implements Narrator {
     // This verdict's sentence names the watcher and the value.
     const headline = claim === 'latest-known' ? { text: generic.reason } : {};
     const isAboutValues = ['latest-known', 'append-stream-is-a-prefix'].includes(claim);
+    const isUnnoticed = lost !== undefined && bugs.includes('lost-setroot');
     if (isAboutValues && commits.lost.length > 0)
-      return { ...generic, ...headline, reason: noCheckpoint };
-    if (!isHealthy || !lost || !bugs.includes('lost-setroot')) return generic;
-    const reason = `A message from ${lost.peer} to ${lost.node} was lost, and with this bug no broker notices.`;
+      return isUnnoticed ? generic : { ...generic, ...headline, reason: noCheckpoint };
+    if (!isHealthy || !isUnnoticed) return generic;
+    const reason = prose`A message from ${lost.peer} to ${lost.node} was lost, and with
+      this bug no broker notices.`;
     return { ...generic, ...headline, reason };
   }
 
@@ -164,7 +169,7 @@ export class KvsNarrator implements Narrator {
   /** Names a watcher from which a fault keeps the commit, for as long as it does. */
   private explainCommit(commit: Commit, scene: Scene): Pick<Draft, 'reason' | 'update'> {
     const usual = findJob(commit.key)
-      ? 'The job’s key holds only its latest state. The log keeps all of them.'
+      ? 'The job’s key holds only its latest state: each commit overwrites the last.'
       : 'rank0 orders all commits, and announces each new version to the caches.';
     const update = (later: Scene): Pick<Draft, 'reason'> => {
       const isLatest = this.commits.list(commit.key).at(-1) === commit;
@@ -214,9 +219,11 @@ export class KvsNarrator implements Narrator {
     const { node, begin } = call;
     const isTimeout = error === 'ETIMEDOUT';
     const cause = this.log.explainSilence(begin.request, scene);
-    const truth = `${node} could not know that rank0 had ${this.committed.has(call) ? '' : 'not '}committed it`;
+    const had = this.committed.has(call) ? 'had' : 'had not';
+    const truth = `${node} could not know that rank0 ${had} committed it`;
     return {
       kind: 'result',
+      keepsReason: true,
       text: `${name} ${isTimeout ? 'timed out' : 'was cut off by a broken connection'}.`,
       reason: toSentences(
         cause ||

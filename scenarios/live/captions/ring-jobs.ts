@@ -5,6 +5,7 @@ import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { jobNumber } from '../../../sim-core/protocols/ring/messages.ts';
 import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
+import { prose } from '../../vocabulary.ts';
 import { toSentence } from './phrases.ts';
 import { readMember } from './ring-state.ts';
 
@@ -58,7 +59,8 @@ export class JobNarrator {
       kind: 'finding',
       tone: 'observed',
       text: `Record accepted ${client}’s ${earlier} again, as ${jobs}.`,
-      reason: `${client} timed out and retried. With this bug, Record takes a retry for a new submission.`,
+      reason: prose`${client} timed out and retried. With this bug, Record takes a retry
+        for a new submission.`,
       mark: { event: index, label: 'accepted again' },
     };
   }
@@ -88,7 +90,8 @@ export class JobNarrator {
     }
     const hasCrashed = (this.crashes.get(previous.node) ?? -1) > previous.index;
     const fate = hasCrashed ? 'crashed' : 'was dropped';
-    return `Running a job once assumes that its result is recorded in time, but ${previous.node} ${fate} first.`;
+    return prose`Running a job once assumes that its result is recorded in time, but
+      ${previous.node} ${fate} first.`;
   }
 
   private tellResult({ index }: TraceEvent, job: number, member: NodeId): Draft {

@@ -3,6 +3,7 @@ import { formatList } from '../../../sim-core/base/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { RepairedMaster } from '../../../sim-core/protocols/ring/repaired-master-state.ts';
 import type { Scene, Wording } from '../../../sim-core/run/live/captions/narrator.ts';
+import { prose } from '../../vocabulary.ts';
 import { MASTERS } from '../ring/nodes.ts';
 import { describeAbsence, nameNode, toSentence, toSentences, withVerb } from './phrases.ts';
 import { readMaster, readMember, readRecord, RECORD } from './ring-state.ts';
@@ -86,7 +87,8 @@ function findLostStep(master: RepairedMaster, lostSteps: ReadonlySet<string>): O
     topic: 'lost step',
     isBug: true,
     text: `The resize is stuck in phase ${phase}, and waits for ${member}.`,
-    reason: `A message of this phase was lost. With this bug, ${nameNode(master.self)} never sends it again.`,
+    reason: prose`A message of this phase was lost. With this bug, ${nameNode(master.self)}
+      never sends it again.`,
   };
 }
 
@@ -144,9 +146,10 @@ function findUnrecordedResult(scene: Scene, { taking }: RepairedMaster): Obstacl
     return (readMember(scene, member)?.unconfirmed ?? 0) > 0 && scene.isCut(RECORD, member);
   });
   if (stuck.length === 0) return null;
+  const subject = withVerb(stuck, 'has run a job, but is', 'have run jobs, but are');
   return {
     topic: 'unrecorded',
-    text: `${withVerb(stuck, 'has run a job, but is', 'have run jobs, but are')} cut off from Record.`,
+    text: `${subject} cut off from Record.`,
     reason: 'A member goes on only when Record has confirmed its result.',
   };
 }

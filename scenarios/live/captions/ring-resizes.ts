@@ -145,16 +145,18 @@ export class ResizeNarrator {
       this.dropped.delete(member);
       this.restarted.delete(member);
     }
+    if (members.length === 0) return null;
     return {
       kind: 'result',
-      text: `Phase 3: ${nameNode(self)} told ${formatMembers(members)} to resume.`,
+      text: `Phase 3: ${nameNode(self)} told ${formatList(members)} to resume.`,
       reason: 'All had caught up, so the new ring divides the remaining jobs.',
       mark: { event: index, label: 'resumes' },
     };
   }
 
   private tellEnd({ self, epoch, members }: RepairedMaster): Draft {
-    const ring = `the ring now has ${formatMembers(members)}`;
+    const ring =
+      members.length > 0 ? `the ring resumed with ${formatList(members)}` : 'no member was left';
     const describe = (): string => toSentences(ring, this.jobs.describeProgress());
     const summary = this.round.epoch === epoch ? this.round.summary : '';
     const takeover = toSentence(
@@ -183,8 +185,4 @@ function tellCatchUp(
     reason: `All had stopped. Each must ${work} before any resumes.`,
     mark: { event: index, label: `needs ${needed}` },
   };
-}
-
-function formatMembers(members: readonly NodeId[]): string {
-  return members.length === 0 ? 'no member' : formatList(members);
 }

@@ -13,7 +13,7 @@ import type {
 } from '../../../sim-core/run/live/captions/narrator.ts';
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import { MASTERS, MEMBERS } from '../ring/nodes.ts';
-import { describeAbsence, explainCommand, toSentences, withVerb } from './phrases.ts';
+import { describeAbsence, explainCommand, toSentences } from './phrases.ts';
 import { JobNarrator } from './ring-jobs.ts';
 import { findObstacle, nameStep, type RingSettings } from './ring-obstacles.ts';
 import { ResizeNarrator } from './ring-resizes.ts';
@@ -38,13 +38,16 @@ export class RingNarrator implements Narrator {
   }
 
   introduce(): CaptionText {
+    const members = formatList(MEMBERS.slice(0, this.size));
     return {
-      text: `${formatList(MEMBERS.slice(0, this.size))} divide jobs on a ring. The Master resizes it.`,
+      text: `${members} divide jobs on a ring. The Master resizes it.`,
       reason: 'Click a command of X or Y to submit jobs, or a member to crash or remove it.',
     };
   }
 
   tell(event: TraceEvent, scene: Scene, generic: Draft | null): Draft[] {
+    // A new Master sends its own messages.
+    if (event.kind === 'fact' && event.type === 'leads') this.lostSteps.clear();
     const draft =
       this.jobs.tell(event, scene) ??
       this.resizes.tell(event, scene) ??
@@ -99,6 +102,7 @@ export class RingNarrator implements Narrator {
     if (!obstacle || !isNew) return null;
     return {
       kind: 'result',
+      keepsReason: true,
       ...toWording(obstacle),
       ...(kind === 'timerFired' && { mark: { event: index, label: '' } }),
       update: (later) => {
@@ -118,10 +122,11 @@ export class RingNarrator implements Narrator {
     if (suspended.every((member) => before.includes(member))) return null;
     // A busy member of a healthy ring can also lose its lease for a moment.
     if (!findObstacle(scene, this.settings, this.lostSteps)) return null;
+    const leases = suspended.length === 1 ? 'its lease' : 'their leases';
     return {
       kind: 'progress',
       topic: 'leases',
-      text: `${withVerb(suspended, 'stopped, because its lease', 'stopped, because their leases')} expired.`,
+      text: `${formatList(suspended)} stopped, because ${leases} expired.`,
       reason: 'A member works only while health checks confirm that it is still in the ring.',
       update: (later) =>
         suspended.every((one) => readMember(later, one)?.state === 'suspended') ? {} : null,

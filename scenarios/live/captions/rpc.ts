@@ -7,6 +7,7 @@ import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts
 import type { Call, Draft, Narrator, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
+import { prose } from '../../vocabulary.ts';
 import { describeAbsence, explainCommand, formatGap, keepAction, toSentences } from './phrases.ts';
 import { MESSAGE_EVENTS, RequestLog } from './request-log.ts';
 
@@ -138,7 +139,8 @@ export class RpcNarrator implements Narrator {
       kind: 'result',
       call: history.call,
       text: `${nameCall(history.call)} had to queue at S.`,
-      reason: `S executes one call at a time, and was busy with ${nameOther(running, history.call)}.`,
+      reason: prose`S executes one call at a time, and was busy with
+        ${nameOther(running, history.call)}.`,
       mark: { event: index, label: 'queued' },
     };
   }
@@ -161,7 +163,8 @@ export class RpcNarrator implements Narrator {
 
     history.executions++;
     const text = `S executed ${nameCall(call)}`;
-    const balance = `the balance ${call.name === 'deposit' ? 'became' : 'was'} ${readBalance(scene)}`;
+    const verb = call.name === 'deposit' ? 'became' : 'was';
+    const balance = `the balance ${verb} ${readBalance(scene)}`;
     const mark = { event: index, label: history.executions > 1 ? 'executed again' : 'executed' };
     if (history.executions > 1) {
       const flaw = this.bugs.includes('no-keys')
@@ -208,7 +211,8 @@ export class RpcNarrator implements Narrator {
     return {
       kind: 'result',
       call: history.call,
-      text: `${nameCall(history.call)} timed out, so ${node} began attempt ${history.attempts} of 3.`,
+      text: prose`${nameCall(history.call)} timed out, so ${node} began attempt
+        ${history.attempts} of 3.`,
       reason: toSentences(silence, history.executions > 0 ? describeTruth(history) : ''),
       mark: { event: index, label: 'times out' },
     };
@@ -219,6 +223,7 @@ export class RpcNarrator implements Narrator {
     if (hasGivenUp(event)) {
       return {
         kind: 'result',
+        keepsReason: true,
         text: `${nameCall(call)} timed out ${attempts} times, so ${call.node} gave up.`,
         reason: toSentences(this.explainSilence(history, scene), describeTruth(history)),
         mark: { event: event.index, label: 'gives up' },
@@ -293,7 +298,8 @@ function describeTruth({ call: { node }, executions }: CallHistory): string {
 }
 
 function explainResult({ attempts, executions, silence, behind }: CallHistory): string {
-  const executed = `S had executed it ${attempts > 1 && executions === 1 ? 'only ' : ''}${formatTimes(executions)}`;
+  const times = attempts > 1 && executions === 1 ? 'only once' : formatTimes(executions);
+  const executed = `S had executed it ${times}`;
   if (attempts > 1) return toSentences(silence && `on attempt 1, ${silence}`, executed);
   return toSentences(behind ? `it had queued behind ${nameCall(behind)}` : '', executed);
 }

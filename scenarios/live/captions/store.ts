@@ -8,6 +8,7 @@ import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts
 import type { Call, Draft, Narrator, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
+import { prose } from '../../vocabulary.ts';
 import { explainCommand, quote, toSentences } from './phrases.ts';
 import { MESSAGE_EVENTS, RequestLog } from './request-log.ts';
 import { explainEntry, formatLead, getVerb, isConcurrent, nameCall } from './store-results.ts';
@@ -93,7 +94,8 @@ export class StoreNarrator implements Narrator {
       const isRace = scene.calls.some(
         (one) => one !== call && one.key === call.key && !one.executed,
       );
-      const race = `The calls race for ${quote(call.key)}: the server executes them in the order of their arrival.`;
+      const race = prose`The calls race for ${quote(call.key)}: the server executes them in
+        the order of their arrival.`;
       return explainCommand(generic, isRace ? race : RULES[call.name]);
     }
     if (kind === 'begin') this.calls.set(request, call);
@@ -214,10 +216,12 @@ export class StoreNarrator implements Narrator {
 
   private tellTimeout({ index }: TraceEvent, call: Call, scene: Scene): Draft {
     const isRead = call.name === 'get';
-    const truth = `the server had ${this.executions.has(call) ? 'already' : 'not'} executed the call`;
+    const had = this.executions.has(call) ? 'had already' : 'had not';
+    const truth = `the server ${had} executed the call`;
     const doubt = isRead ? '' : `, so ${call.node} does not know whether it happened`;
     return {
       kind: 'result',
+      keepsReason: true,
       text: `${nameCall(call)} timed out${doubt}.`,
       reason: toSentences(this.log.explainSilence(call.begin.request, scene), isRead ? '' : truth),
       mark: { event: index, label: 'times out' },
@@ -238,7 +242,8 @@ export class StoreNarrator implements Narrator {
       return generic && { ...generic, text: 'The server restarted.', reason };
     }
     const one = `${nameCall(first.call)} of ${quote(first.call.key)}`;
-    const text = `The server restarted without ${lost.length > 1 ? count(lost.length, 'write') : one}.`;
+    const writes = lost.length > 1 ? count(lost.length, 'write') : one;
+    const text = `The server restarted without ${writes}.`;
     return { kind: 'action', ...generic, text, reason: this.explainDisk() };
   }
 

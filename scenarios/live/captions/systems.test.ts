@@ -1,0 +1,220 @@
+/** The captions of the store, the KVS, the RPC server and the ring, case by case. */
+import { describe, expect, test } from 'vitest';
+import { ms } from '../../../sim-core/base/time.ts';
+import { runForDisplay } from '../../../sim-core/run/display-run.ts';
+import { kvs } from '../kvs.ts';
+import { ring } from '../ring/system.ts';
+import { rpc } from '../rpc.ts';
+import { store } from '../store.ts';
+import { toScenario, type LiveSystem } from '../system.ts';
+import { startLive, unwrap } from '../testing/play.ts';
+
+/** A script separates console lines, milliseconds and `finish` with commas. */
+function play(system: LiveSystem, script: string, variant = 'correct') {
+  const player = startLive(toScenario(system), { variant });
+  for (const step of script.split(', ')) {
+    if (step === 'finish') unwrap(player.finish());
+    else unwrap(Number(step) > 0 ? player.advance(ms(Number(step))) : player.act(step));
+  }
+  const { current, history } = player.view.narration;
+  return { player, current, labels: history.flatMap(({ mark }) => mark?.label ?? []) };
+}
+
+type Case = readonly [variant: string, script: string, text: string, reason: string];
+
+function testCases(system: LiveSystem, cases: readonly Case[]): void {
+  test.each(cases)('%s: %s', (variant, script, text, reason) => {
+    expect(play(system, script, variant).current).toMatchObject({
+      text: expect.stringContaining(text),
+      reason: expect.stringContaining(reason),
+    });
+  });
+}
+
+const RACE = 'A put car roadster; B update car sedan, 40';
+const CHAIN = 'A chain; B launch';
+const RESIZE = 'X batch 12; Y add D, 420, crash B';
+
+describe('the store', () => {
+  testCases(store, [
+    [
+      'correct',
+      RACE,
+      'A’s put was rejected, because “car” already exists.',
+      'B’s update arrived 2 ms earlier and created it.',
+    ],
+    [
+      'correct',
+      `${RACE}, A update bike a, 40, B put bike b, 40`,
+      'B’s put was rejected, because “bike”',
+      'A’s update',
+    ],
+    [
+      'correct',
+      'A put k 1, 5, B update k 2, 40',
+      'B’s update overwrote A’s value, and A was not told.',
+      'A’s put of “1”',
+    ],
+    [
+      'correct',
+      'A put k 1, 40, B get k; B update k 2, 80',
+      'B’s update set “k” to “2”',
+      'replaced “1”',
+    ],
+    ['correct', 'A put k 1, 40, B cas k 2 3, 40', 'because “k” is “1”', 'expected “2”'],
+    [
+      'correct',
+      'put k 1, 17, drop server A, 150',
+      'timed out',
+      'You dropped the reply. The server had already',
+    ],
+    ['correct', 'pause server; put k 1, 150', 'timed out', 'was paused. The server had not'],
+    ['correct', 'isolate A; put k 1, 150, heal, 40', 'after A had timed out', 'Nothing cancels'],
+    ['blind-retry', 'put k 1, 17, drop server A, 170', 'A’s put was rejected', 'a blind retry'],
+    ['no-disk', 'put k 1, 40, crash server; restart server', 'without A’s put', 'only in memory'],
+    [
+      'write-cache',
+      'put k 1, 33, crash server; restart server, 9, get k, 40',
+      'did not find',
+      'before a write is on disk',
+    ],
+    ['write-cache', 'put k 1, 99, crash server; restart server', 'restarted.', 'from its disk'],
+  ]);
+
+  test('a rejection names its race, and both arrivals have a mark', () => {
+    const { current, labels } = play(store, RACE);
+    expect(current).toMatchObject({ tone: 'refused', race: { first: 'B#1', second: 'A#1' } });
+    expect(labels).toEqual(['first', '2 ms later']);
+  });
+});
+
+describe('the KVS', () => {
+  testCases(kvs, [
+    [
+      'correct',
+      `${CHAIN}, 220`,
+      'A never saw that job B1 was “reserved”.',
+      'Its second watch arrived 24 ms after “running” had replaced that value.',
+    ],
+    ['correct', `A follow; ${CHAIN}, 300`, 'A’s chain never saw', 'second watch'],
+    ['correct', `${CHAIN}, 250, B launch, 300`, 'job B2 was “reserved”', 'second watch'],
+    ['correct', `${CHAIN}, 30, pause B, 200, resume B, 300`, 'all three states', 'won the race'],
+    ['correct', 'B launch, 200, A follow, 120', '“reserved”, “running” and “complete”', 'the log'],
+    [
+      'correct',
+      'partition rank1 A; B put cpu 5, 70, A get cpu, 50',
+      'A read “0” from “cpu”, although B had committed “5”.',
+      'cut off',
+    ],
+    [
+      'correct',
+      'A watch cpu, 50, crash rank1; B put cpu 1; B put cpu 2, 130, restart rank1, 170',
+      'reported “2”, and skipped “1”',
+      'lost its connection',
+    ],
+    ['correct', 'A watch cpu, 50, pause rank1; B put cpu 1, 70', 'succeeded', 'rank1 is paused'],
+    ['correct', 'pause rank0; put cpu 1, 50', 'waits', 'rank0 is paused'],
+    ['correct', 'put cpu 1; drop A rank1, 1', 'broken connection', 'had not committed'],
+    [
+      'no-sync',
+      'put a 1, 70, crash rank0; restart rank0, 99, get a, 99',
+      'A was served an older',
+      'no checkpoint',
+    ],
+    ['two-caches', 'chain, 50, put cpu 1, 90, watch cpu, 50', 'than its own write', 'second cache'],
+    [
+      'lost-setroot',
+      'watch a; B put a 1, 28, drop rank0 rank1, finish',
+      'A’s watch never reported',
+      'from rank0 to rank1 was lost',
+    ],
+  ]);
+
+  test('the marks and the story of a missed state include the late watch', () => {
+    const { player, labels } = play(kvs, `${CHAIN}, 220`);
+    expect(labels).toEqual(['job created', 'overwritten', '24 ms too late', '']);
+    const options = { asks: false, isFrozen: false };
+    const { beats } = unwrap(runForDisplay([toScenario(kvs)], player.spec, options));
+    expect(beats.map(({ text }) => text).join(' ')).toMatch(
+      /stores job.B1.state = running.*rank1 receives “watch job.B1.state” from A/,
+    );
+  });
+});
+
+describe('the RPC server', () => {
+  const lostReply = 'deposit 10, 730, drop S A reply';
+  testCases(rpc, [
+    ['correct', 'A audit, 500, B deposit 1, 500', 'had to queue', 'busy with A’s audit'],
+    ['correct', 'audit, 2600', 'attempt 2 of 3', 'still working'],
+    ['correct', `${lostReply}, 2900`, 'as a duplicate', 'did not execute the call again'],
+    ['correct', `${lostReply}, 4000`, 'the balance 10 on attempt 2', 'only once'],
+    ['correct', 'crash S; balance, 7600', 'A gave up', 'S was down'],
+    [
+      'correct',
+      'deposit 10; hold A S, 7600, release A S, 2000',
+      'after A had given up',
+      'became 10',
+    ],
+    ['no-keys', `${lostReply}, 4000`, 'twice. The balance became 20', 'You dropped the reply'],
+    ['keys-in-memory', 'deposit 10, 730, crash S; restart S, 4000', 'twice', 'forgotten'],
+    ['late-reply', 'audit; deposit 1, 6000', 'reply to an earlier audit', 'does not check'],
+    ['no-timeout', `${lostReply}, finish`, 'got no reply', 'never retries'],
+  ]);
+});
+
+describe('the ring', () => {
+  const unfenced = 'partition A | Record; X batch 6, 600, partition A | Master Deputy, 2000';
+  testCases(ring, [
+    ['correct', 'X batch 6, 1500', 'All 6 jobs are done.', 'ran job'],
+    [
+      'correct',
+      `${RESIZE}, 400`,
+      'The resize waits for B, which is down. No job can run.',
+      'The Master drops a member after 5 missed checks. B has missed 2.',
+    ],
+    ['correct', `${RESIZE}, 3000`, 'A, C and D. All 12 jobs', 'dropped B and added D'],
+    ['correct', 'crash B, 1500, restart B, 900', 'with A, B and C', 'readmitted B'],
+    ['correct', 'add D, 300, crash D, 1800', 'with A, B and C', 'dropped D'],
+    ['correct', 'crash Master, 1000', 'with A, B and C', 'Deputy took over'],
+    ['correct', 'crash Master; crash Deputy', 'no one leads', 'Deputy cannot take over'],
+    ['correct', 'crash A; crash B; crash C, 1500', 'are down', 'No member answers'],
+    ['correct', 'pause Record, 200', 'Record is paused', 'no standby'],
+    [
+      'correct',
+      'partition C | Record; submit, 500, crash C, 2000',
+      'Job 1 was run twice: by C, then by A.',
+      'C crashed first',
+    ],
+    [
+      'correct',
+      'submit, 250, pause C, 2000, resume C, 200',
+      'different lists',
+      'does not pause in a job',
+    ],
+    ['no-detector', `${RESIZE}, finish`, 'Finished. The resize waits for B', 'never drops'],
+    [
+      'no-resend',
+      'add D, 280, isolate A, 50, heal, 900',
+      'stuck in phase 1',
+      'never sends it again',
+    ],
+    ['no-fencing', `${unfenced}, heal, 400`, 'and another from A', 'accepts every result'],
+    ['no-keys', 'submit, 50, drop Record X, 900', 'two numbers', 'takes a retry'],
+  ]);
+
+  test('a job that a paused member finishes late is blamed on the lease', () => {
+    const { history } = play(ring, 'submit, 250, pause C, 2000, resume C, 200').player.view
+      .narration;
+    expect(history.find(({ claim }) => claim === 'executed-twice')).toMatchObject({
+      text: 'Job 1 was run twice: by A, then by C.',
+      reason: expect.stringContaining('C had been dropped'),
+    });
+  });
+
+  test('only a wait that the failure detector ends can be skipped', () => {
+    const { current, labels } = play(ring, `${RESIZE}, 400`);
+    expect(labels).toEqual(['adds D', '', 'needs all 4', '']);
+    expect(current?.isWait).toBe(true);
+    expect(play(ring, `${RESIZE}, 400`, 'no-detector').current?.isWait).toBeUndefined();
+  });
+});
