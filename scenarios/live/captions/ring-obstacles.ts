@@ -6,7 +6,7 @@ import type { Scene, Wording } from '../../../sim-core/run/live/captions/narrato
 import { prose } from '../../vocabulary.ts';
 import { MASTERS } from '../ring/nodes.ts';
 import { describeAbsence, nameNode, toSentence, toSentences, withVerb } from './phrases.ts';
-import { readMaster, readMember, readRecord, RECORD } from './ring-state.ts';
+import { readMaster, readMember, readMemberState, readRecord, RECORD } from './ring-state.ts';
 
 export interface Obstacle extends Wording {
   /** Stays the same while only the counts in the wording change. */
@@ -109,7 +109,7 @@ function findSilentMembers(
   const verb = silent.length === 1 ? 'is' : 'are';
   const brief = absences.replace(` from ${nameNode(self)}`, '');
   const isHalted = scene.nodes.every((one) =>
-    HALTED.includes(readMember(scene, one)?.state ?? 'out'),
+    HALTED.includes(readMemberState(scene, one) ?? 'out'),
   );
   const text = isResizing
     ? toSentences(

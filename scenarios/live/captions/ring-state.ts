@@ -1,6 +1,7 @@
 /** The states of the live ring's nodes, as its captions read them. */
 import { getFields } from '../../../sim-core/base/fields.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
+import type { PartReading } from '../../../sim-core/kernel/recorder.ts';
 import type { RingRecord } from '../../../sim-core/protocols/ring/record.ts';
 import type { RepairedMaster } from '../../../sim-core/protocols/ring/repaired-master-state.ts';
 import type { RepairedMember } from '../../../sim-core/protocols/ring/repaired-member-rules.ts';
@@ -8,16 +9,21 @@ import type { Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 
 export const RECORD = 'Record';
 
-type WithState<Context> = Context & { readonly state: string };
-
-/** Returns null for a standby, and for a Master that is down. */
-export function readMaster(scene: Scene, node: NodeId): WithState<RepairedMaster> | null {
-  const master = readPart<RepairedMaster>(scene, node, 'master');
-  return master?.state === 'deputy' ? null : master;
+/** Returns the state of a node's member part, or null if it has none or is down. */
+export function readMemberState(scene: Scene, node: NodeId): string | null {
+  const part = findPart(scene, node, 'member');
+  return part ? String(part.value) : null;
 }
 
-export function readMember(scene: Scene, node: NodeId): WithState<RepairedMember> | null {
-  return readPart<RepairedMember>(scene, node, 'member');
+/** Returns null for a standby, and for a Master that is down. */
+export function readMaster(scene: Scene, node: NodeId): RepairedMaster | null {
+  const part = findPart(scene, node, 'master');
+  return part && part.value !== 'deputy' ? (part.context as RepairedMaster) : null;
+}
+
+export function readMember(scene: Scene, node: NodeId): RepairedMember | null {
+  const part = findPart(scene, node, 'member');
+  return part ? (part.context as RepairedMember) : null;
 }
 
 /** Returns null while Record is down. */
@@ -27,9 +33,8 @@ export function readRecord(scene: Scene): RingRecord | null {
   return getFields(scene.listParts(RECORD)[0]?.context['state'] ?? null) as RingRecord;
 }
 
-function readPart<Context>(scene: Scene, node: NodeId, name: string): WithState<Context> | null {
-  const part = scene.listParts(node).find((one) => one.name === name);
-  if (!part || scene.getStatus(node) === 'down') return null;
-  // The part's name determines the type of its context.
-  return { ...(part.context as Context), state: String(part.value) };
+/** The part's name determines the type of its context. */
+function findPart(scene: Scene, node: NodeId, name: string): PartReading | undefined {
+  if (scene.getStatus(node) === 'down') return undefined;
+  return scene.listParts(node).find((one) => one.name === name);
 }

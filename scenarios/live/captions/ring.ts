@@ -17,7 +17,7 @@ import { describeAbsence, explainCommand, toSentences } from './phrases.ts';
 import { JobNarrator } from './ring-jobs.ts';
 import { findObstacle, nameStep, type RingSettings } from './ring-obstacles.ts';
 import { ResizeNarrator } from './ring-resizes.ts';
-import { readMember, readRecord, RECORD } from './ring-state.ts';
+import { readMember, readMemberState, readRecord, RECORD } from './ring-state.ts';
 
 export class RingNarrator implements Narrator {
   readonly eventKinds = ['send', 'lose', 'timerFired'] as const;
@@ -115,8 +115,8 @@ export class RingNarrator implements Narrator {
   private tellLeases(scene: Scene): Draft | null {
     const before = this.suspended;
     this.suspended = scene.nodes.filter((node) => {
-      const member = readMember(scene, node);
-      return member?.state === 'suspended' && member.members.includes(node);
+      const isSuspended = readMemberState(scene, node) === 'suspended';
+      return isSuspended && readMember(scene, node)?.members.includes(node);
     });
     const { suspended } = this;
     if (suspended.every((member) => before.includes(member))) return null;
@@ -129,7 +129,7 @@ export class RingNarrator implements Narrator {
       text: `${formatList(suspended)} stopped, because ${leases} expired.`,
       reason: 'A member works only while health checks confirm that it is still in the ring.',
       update: (later) =>
-        suspended.every((one) => readMember(later, one)?.state === 'suspended') ? {} : null,
+        suspended.every((one) => readMemberState(later, one) === 'suspended') ? {} : null,
     };
   }
 }

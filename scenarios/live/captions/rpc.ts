@@ -212,7 +212,7 @@ export class RpcNarrator implements Narrator {
       kind: 'result',
       call: history.call,
       text: prose`${nameCall(history.call)} timed out, so ${node} began attempt
-        ${history.attempts} of 3.`,
+        ${String(history.attempts)} of 3.`,
       reason: toSentences(silence, history.executions > 0 ? describeTruth(history) : ''),
       mark: { event: index, label: 'times out' },
     };
