@@ -47,7 +47,7 @@ export class JobNarrator {
   private tellSubmission({ request, index }: TraceEvent, last: number): Draft {
     const first = this.jobs + 1;
     const jobs = first === last ? `job ${last}` : `jobs ${first} to ${last}`;
-    const [client] = request.split('#');
+    const [client = ''] = request.split('#');
     const earlier = this.submissions.get(request);
     this.submissions.set(request, jobs);
     this.jobs = last;
