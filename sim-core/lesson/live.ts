@@ -101,6 +101,8 @@ export interface Suggestion {
   readonly title: string;
   /** The bugs to switch on first. */
   readonly bugs?: readonly string[];
+  /** The time to skip before the first step. */
+  readonly delay?: Micros;
   readonly steps: readonly SuggestedStep[];
 }
 

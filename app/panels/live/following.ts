@@ -57,8 +57,9 @@ export async function startSuggestion(suggestion: Suggestion): Promise<void> {
   if (!setup) return;
   const { id, seed } = setup.lesson;
   getChosenSuggestion(id).set(suggestion.title);
+  const ends = setup.starts + (suggestion.delay ?? 0);
   const changes = { variant: toVariant(suggestion, setup), seed, parameters: {} };
-  await restartLive(changes, suggestion.steps[0]?.lines);
+  await restartLive({ ...changes, ends, open: true }, suggestion.steps[0]?.lines);
   playLive();
 }
 

@@ -11,6 +11,8 @@ const FIRST_WRITE = {
 export const SUGGESTIONS: readonly Suggestion[] = [
   {
     title: 'Crash the leader',
+    // A crash at this moment has one candidate. A crash at the start splits the vote.
+    delay: ms(50),
     steps: [
       {
         lines: ['crash leader'],
