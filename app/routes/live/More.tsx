@@ -6,7 +6,7 @@ import { useLiveData } from '../../panels/live/use-live.ts';
 import { finishLive, stepBackLive } from '../../session/live/controls.ts';
 import { live, type LiveState } from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
-import { SecondStepItem, SuggestionItems } from './caption/NextSteps.tsx';
+import { SecondStepItem, SuggestionItems } from './NextSteps.tsx';
 import { openShare, startOver } from './keys.ts';
 import { editCode, openInLab } from './lab-links.ts';
 import { ListButton, ListItem } from './ListButton.tsx';

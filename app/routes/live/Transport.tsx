@@ -13,7 +13,7 @@ import { acting, locate, openMenu } from '../../panels/live/acting.ts';
 import { Console } from '../../panels/live/Console.tsx';
 import { buildPartitionMenu } from '../../panels/live/menus.ts';
 import { present } from '../../session/presenting.ts';
-import { NextSteps } from './caption/NextSteps.tsx';
+import { NextSteps } from './NextSteps.tsx';
 import { More } from './More.tsx';
 import { choosePicture, findSubject, screen, type ScreenProps } from './screen.ts';
 import styles from './transport.module.css';

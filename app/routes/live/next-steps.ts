@@ -1,12 +1,12 @@
 /** The next steps that a caption offers, as plain data. */
-import { lowerFirst } from '../../../../sim-core/base/format.ts';
-import type { Suggestion } from '../../../../sim-core/lesson/live.ts';
-import type { LiveAction } from '../../../../sim-core/run/live/actions.ts';
-import type { Caption, Race } from '../../../../sim-core/run/live/captions/caption.ts';
-import type { LiveStatus } from '../../../../sim-core/run/live/view.ts';
-import { findProgress } from '../../../panels/live/following.ts';
-import { toMessageFilter } from '../../../panels/live/menus.ts';
-import type { LiveState } from '../../../session/live/live.ts';
+import { lowerFirst } from '../../../sim-core/base/format.ts';
+import type { Suggestion } from '../../../sim-core/lesson/live.ts';
+import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
+import type { Caption, Race } from '../../../sim-core/run/live/captions/caption.ts';
+import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
+import { findProgress } from '../../panels/live/following.ts';
+import { toMessageFilter } from '../../panels/live/menus.ts';
+import type { LiveState } from '../../session/live/live.ts';
 
 export type NextStep = { readonly label: string; readonly about?: string } & (
   | { readonly type: 'now' | 'play' | 'skip' | 'step' | 'download' | 'more' }

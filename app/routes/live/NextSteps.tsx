@@ -1,20 +1,20 @@
 /** The buttons of the next steps. A suggestion that the user chose pauses before each step. */
 import { useEffect, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
-import { unreachable } from '../../../../sim-core/base/assert.ts';
-import { act, locate } from '../../../panels/live/acting.ts';
-import { findProgress, startSuggestion, takeStep } from '../../../panels/live/following.ts';
-import { showOtherOrder } from '../../../panels/live/other-order.ts';
-import { useLiveData } from '../../../panels/live/use-live.ts';
-import { playLive, seekLive, skipToNextCaption } from '../../../session/live/controls.ts';
-import { live } from '../../../session/live/live.ts';
-import { shownCaption } from '../../../session/live/shown-caption.ts';
-import type { ClientPoint } from '../../../timeline/props.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { releaseFocus } from '../../../ui/page/leave-focus.ts';
-import { openInLab } from '../lab-links.ts';
-import { ListButton, ListItem } from '../ListButton.tsx';
-import { downloadRunFile } from '../run-file.ts';
+import { unreachable } from '../../../sim-core/base/assert.ts';
+import { act, locate } from '../../panels/live/acting.ts';
+import { findProgress, startSuggestion, takeStep } from '../../panels/live/following.ts';
+import { showOtherOrder } from '../../panels/live/other-order.ts';
+import { useLiveData } from '../../panels/live/use-live.ts';
+import { playLive, seekLive, skipToNextCaption } from '../../session/live/controls.ts';
+import { live } from '../../session/live/live.ts';
+import { shownCaption } from '../../session/live/shown-caption.ts';
+import type { ClientPoint } from '../../timeline/props.ts';
+import { Button } from '../../ui/controls/Button.tsx';
+import { releaseFocus } from '../../ui/page/leave-focus.ts';
+import { openInLab } from './lab-links.ts';
+import { ListButton, ListItem } from './ListButton.tsx';
+import { downloadRunFile } from './run-file.ts';
 import { listNextSteps, STARTS_OVER, type NextStep } from './next-steps.ts';
 import styles from './caption.module.css';
 

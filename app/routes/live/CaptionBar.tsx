@@ -1,14 +1,14 @@
 /** The caption: what happened, and why. A click opens the earlier captions. */
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
-import { joinUnits } from '../../../model/text/format-data.ts';
-import { findStepNumber } from '../../../panels/live/rows/steps.ts';
-import { useLiveData } from '../../../panels/live/use-live.ts';
-import { live, type LiveState } from '../../../session/live/live.ts';
-import { shownCaption } from '../../../session/live/shown-caption.ts';
-import { SafeText } from '../../../ui/controls/SafeText.tsx';
-import { useSize } from '../../../ui/page/use-size.ts';
+import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts';
+import { joinUnits } from '../../model/text/format-data.ts';
+import { findStepNumber } from '../../panels/live/rows/steps.ts';
+import { useLiveData } from '../../panels/live/use-live.ts';
+import { live, type LiveState } from '../../session/live/live.ts';
+import { shownCaption } from '../../session/live/shown-caption.ts';
+import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { useSize } from '../../ui/page/use-size.ts';
 import { EarlierCaptions, HistoryButton } from './History.tsx';
 import { findLimit } from './next-steps.ts';
 import styles from './caption.module.css';

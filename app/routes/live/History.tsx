@@ -1,13 +1,13 @@
 /** The history of captions. Each entry rewinds to its moment. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Caption } from '../../../../sim-core/run/live/captions/caption.ts';
-import { holdLive, seekLive } from '../../../session/live/controls.ts';
-import { live } from '../../../session/live/live.ts';
-import { SafeText } from '../../../ui/controls/SafeText.tsx';
-import { formatClock } from '../format-clock.ts';
-import { ListButton, ListItem } from '../ListButton.tsx';
-import controls from '../../../ui/style/controls.module.css';
+import type { Caption } from '../../../sim-core/run/live/captions/caption.ts';
+import { holdLive, seekLive } from '../../session/live/controls.ts';
+import { live } from '../../session/live/live.ts';
+import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { formatClock } from './format-clock.ts';
+import { ListButton, ListItem } from './ListButton.tsx';
+import controls from '../../ui/style/controls.module.css';
 import styles from './caption.module.css';
 
 export function HistoryButton() {

@@ -1,26 +1,26 @@
 /** The next steps and the suggestions, against the real server. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import { SCENARIOS } from '../../../../scenarios/live/scenarios.ts';
-import { ms } from '../../../../sim-core/base/time.ts';
-import { createLiveServer } from '../../../../sim-core/run/live/server.ts';
-import { findProgress, startSuggestion, takeStep } from '../../../panels/live/following.ts';
-import { getChosenSuggestion } from '../../../session/live/chosen-suggestion.ts';
-import { perform, replayLive, restartLive } from '../../../session/live/controls.ts';
-import { seekLive, undoLive } from '../../../session/live/controls.ts';
-import { live } from '../../../session/live/live.ts';
-import { moveTo, replaceRun, toRequest } from '../../../session/live/requests.ts';
-import { resetState } from '../../../ui/page/state.ts';
+import { SCENARIOS } from '../../../scenarios/live/scenarios.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { createLiveServer } from '../../../sim-core/run/live/server.ts';
+import { findProgress, startSuggestion, takeStep } from '../../panels/live/following.ts';
+import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
+import { perform, replayLive, restartLive } from '../../session/live/controls.ts';
+import { seekLive, undoLive } from '../../session/live/controls.ts';
+import { live } from '../../session/live/live.ts';
+import { moveTo, replaceRun, toRequest } from '../../session/live/requests.ts';
+import { resetState } from '../../ui/page/state.ts';
 import { listNextSteps } from './next-steps.ts';
 
 const server = createLiveServer();
 
-vi.mock('../../../session/client.ts', () => ({
+vi.mock('../../session/client.ts', () => ({
   requestLiveView: (request) => ({
     answer: Promise.resolve(server(SCENARIOS, request)),
     stop: () => undefined,
   }),
 }));
-vi.mock('../../../session/address.ts', () => ({ replaceAddress: () => undefined }));
+vi.mock('../../session/address.ts', () => ({ replaceAddress: () => undefined }));
 
 beforeEach(resetState);
 
