@@ -71,6 +71,14 @@ const GUIDE: Guide = {
   },
   labels: {
     ...LABELS,
+    // The live timeline takes the shortest label, and the logs show a write as “x=3”.
+    messages: {
+      ...LABELS.messages,
+      AppendEntries: [
+        ...(LABELS.messages?.['AppendEntries'] ?? []),
+        '{entries.length=1}x={entries.0.command.command.value}',
+      ],
+    },
     operations: {
       ...LABELS.operations,
       AddServer: ['{outcome=ok}add {newServer}: ok', '{outcome=pending}add {newServer}'],

@@ -146,7 +146,7 @@ export class Texts {
     }
   }
 
-  finish(): TextTable {
-    return { bytes: this.bytes.finish(), starts: this.starts.finish() };
+  finish(read: ReadColumn = 'finish'): TextTable {
+    return { bytes: this.bytes[read](), starts: this.starts[read]() };
   }
 }

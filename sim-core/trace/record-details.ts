@@ -2,7 +2,7 @@
 import type { Json } from '../base/json.ts';
 import { getInlineField } from './details.ts';
 import type { TraceEvent } from './event.ts';
-import { words, type Texts } from './growable.ts';
+import { words, type Texts, type ReadColumn } from './growable.ts';
 
 /** Larger numbers need a row. */
 const MAX_INLINE = 0x7fffffff;
@@ -34,8 +34,8 @@ export class Details {
     return 2 * known;
   }
 
-  finish(): Uint32Array {
-    return this.rows.finish();
+  finish(read: ReadColumn = 'finish'): Uint32Array {
+    return this.rows[read]();
   }
 
   private add(row: readonly number[]): number {

@@ -38,8 +38,14 @@ export interface TraceRecorder extends Recorder {
   /**
    * Returns the trace so far. Call this between two entries of the event queue.
    * @param read `view` does not copy the rows of events and states, so they cannot be transferred
+   * @param tables the same for the tables of details, values and texts
    */
-  finish(ends: Instant, marks: readonly HashCheckpoint[], read?: ReadColumn): TraceData;
+  finish(
+    ends: Instant,
+    marks: readonly HashCheckpoint[],
+    read?: ReadColumn,
+    tables?: ReadColumn,
+  ): TraceData;
 }
 
 export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
@@ -72,7 +78,7 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
     settled(step, node) {
       states.settled(step, node);
     },
-    finish(ends, marks, read = 'finish') {
+    finish(ends, marks, read = 'finish', tables = 'finish') {
       return {
         nodes,
         places: [...places.list],
@@ -87,10 +93,10 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
         n: n[read](),
         cause: cause[read](),
         detail: detail[read](),
-        details: details.finish(),
+        details: details.finish(tables),
         states: states.finish(read),
-        values: values.finish(),
-        texts: texts.finish(),
+        values: values.finish(tables),
+        texts: texts.finish(tables),
         marks: Uint32Array.from(marks.flatMap(splitCheckpoint)),
       };
     },

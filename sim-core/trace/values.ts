@@ -14,7 +14,7 @@
 import { canonical, type Json } from '../base/json.ts';
 import { compareNames } from '../base/names.ts';
 import type { ValueTable } from './columns.ts';
-import { words, type Texts } from './growable.ts';
+import { words, type Texts, type ReadColumn } from './growable.ts';
 import { LIST, OBJECT, SCALAR, TREE, type List } from './open-values.ts';
 
 /** Maximum number of references in a list or tree row. */
@@ -60,8 +60,8 @@ export class Values {
     return ref;
   }
 
-  finish(): ValueTable {
-    return { refs: this.refs.finish(), starts: this.starts.finish() };
+  finish(read: ReadColumn = 'finish'): ValueTable {
+    return { refs: this.refs[read](), starts: this.starts[read]() };
   }
 
   private scalar(value: Json): number {

@@ -58,7 +58,9 @@ export class LiveRun {
     private readonly known: BreachTimes | null = null,
   ) {
     const { cluster, spec } = prepared;
-    this.captions = new Captioner(prepared, () => this.viewTrace());
+    this.captions = new Captioner(prepared, () =>
+      this.tracer.finish(this.world.now, [], 'view', 'view'),
+    );
     this.tracer = recordTrace(cluster.nodes.map(nodeInfo));
     this.claims = cluster.claims.map(pollClaim);
     const monitors = this.claims.map(({ recorder }) => recorder);
