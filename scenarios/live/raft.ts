@@ -22,6 +22,7 @@ import { prose, within } from '../vocabulary.ts';
 import { LINEARIZABLE } from './captions/raft/clients.ts';
 import { RaftNarrator } from './captions/raft/narrator.ts';
 import { EVERY_COMMAND_ENDS, everyCommandEnds } from './commands-end.ts';
+import { MESSAGE_LABELS } from './raft-labels.ts';
 import { CLIENTS, readRaft, refuseChange } from './raft-members.ts';
 import type { LiveSystem, SystemBug } from './system.ts';
 import { SUGGESTIONS } from './suggestions/raft.ts';
@@ -71,14 +72,7 @@ const GUIDE: Guide = {
   },
   labels: {
     ...LABELS,
-    // The live timeline takes the shortest label, and the logs show a write as “x=3”.
-    messages: {
-      ...LABELS.messages,
-      AppendEntries: [
-        ...(LABELS.messages?.['AppendEntries'] ?? []),
-        '{entries.length=1}x={entries.0.command.command.value}',
-      ],
-    },
+    messages: MESSAGE_LABELS,
     operations: {
       ...LABELS.operations,
       AddServer: ['{outcome=ok}add {newServer}: ok', '{outcome=pending}add {newServer}'],

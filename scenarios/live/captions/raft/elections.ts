@@ -30,7 +30,7 @@ export class Elections {
   private lastWinner: NodeId | null = null;
   /** The text about elections that cannot succeed. It must not replace each later action. */
   private hopeless = '';
-  private splitTerm = 0;
+  private splitTerm: number | null = null;
   private readonly repeats = new Map<string, number>();
 
   constructor(private readonly bugs: readonly string[]) {}
@@ -102,6 +102,7 @@ export class Elections {
     const term = readTerm(event);
     const [rival, former] = [this.winners.get(term), this.lastWinner];
     this.winners.set(term, node);
+    if (term === this.splitTerm) this.splitTerm = null;
     this.leaders.add(node);
     this.lastWinner = node;
     const mark = { event: index, label: 'wins' };
@@ -109,9 +110,10 @@ export class Elections {
       return { ...this.tellTwoLeaders(term, rival, node), mark };
     const server = readServer(scene, node);
     if (!server) return null;
+    const split = this.splitTerm === term - 1 ? `Term ${term - 1} was a split vote. ` : '';
     const describe = (): Wording => ({
       text: `${node} won term ${term} with ${formatShare(getQuorum(server), server)} votes.`,
-      reason: this.describeSuccession(scene, node, former),
+      reason: `${split}${this.describeSuccession(scene, node, former)}`,
     });
     const leads = () => readServer(scene, node, 'leader')?.currentTerm === term;
     const update = () => (leads() && !hasNewerTerm(scene, term) ? describe() : null);
@@ -158,6 +160,7 @@ export class Elections {
     if (findWorkingLeader(scene)?.configuration.voters.includes(self) === false)
       return 'It is not in the leader’s cluster, so it gets no heartbeats.';
     const leader = this.winners.get(currentTerm - 1);
+    if (this.splitTerm === currentTerm - 1) return `Term ${this.splitTerm} was a split vote.`;
     if (leader === undefined) return `Term ${currentTerm - 1} elected no leader in time.`;
     if (leader === self) return 'No leader contacted it in time.';
     const status = scene.getStatus(leader);
