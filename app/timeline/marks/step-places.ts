@@ -18,6 +18,8 @@ export interface StepTarget extends Point {
   /** Half the width of the step's disc. */
   readonly radius: number;
   readonly label: string | undefined;
+  /** Keeps the disc above its event (-1) or below it (1). */
+  readonly side?: number;
 }
 
 type Disc = Pick<StepTarget, 'x' | 'y' | 'radius'>;
@@ -129,6 +131,7 @@ function findPlace(
     target.label && area.right - area.left < NARROW.width ? NARROW.maxCost : COST.max;
   for (const { rise, shift, side, cost } of OFFSETS) {
     if (cost >= limit) break;
+    if (target.side === -side) continue;
     const x = Math.max(area.left + radius, Math.min(area.right - radius, target.x + shift));
     const disc = { radius, x, y: target.y + side * (target.half + GAP + STEP_RADIUS + rise) };
     const own = cost + price(getDiscBox(disc), 0, limit - cost);

@@ -27,7 +27,7 @@ const SECONDS = {
   busy: 1,
   /** An episode goes on after a change, and longer after a repair, a fault or a new call. */
   coast: { least: 1.2, most: 4 },
-  repair: 4,
+  repair: 3,
   wait: 8,
   /** A change after such a silence starts an episode. */
   silence: 14,

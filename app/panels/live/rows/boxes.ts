@@ -124,7 +124,9 @@ export function layOutWaits(drawing: Drawing, { waits }: LiveFigure): WaitMark[]
 /** The rows show the sides of a standing wall. Any other cut is thinner, and names its nodes. */
 export function layOutWalls(drawing: Drawing, { sides }: LiveFigure): PartitionMark[] {
   const standing = drawing.traceIndex.spans.partitions.filter(({ healed }) => healed < 0);
-  return partitions.layOut(drawing).map((mark) => {
+  const isPlain =
+    sides.length > 1 && standing.length === drawing.traceIndex.spans.partitions.length;
+  return partitions.layOut(isPlain ? { ...drawing, furniture: 'bare' } : drawing).map((mark) => {
     if (!standing.some(({ started }) => started === mark.event)) return mark;
     const y = (mark.top + mark.bottom) / 2;
     if (sides.length > 1) return { ...mark, top: y - 5, bottom: y + 5, label: null };

@@ -92,11 +92,15 @@ function chooseLabel(
   return last?.label === text ? '' : text;
 }
 
-/** A partition's disc lies on the end of its wall, which needs no label. */
+/** A partition's disc lies on the end of its wall. That of a call's arrival faces the caller. */
 function placeStep(drawing: Drawing, event: number, target: StepTarget): StepPlace {
-  if (drawing.traceIndex.trace.kind(event) !== 'partition')
-    return placeSteps(drawing, [target])[0]!;
-  const place = { disc: { ...target, x: target.x - STEP_RADIUS }, caption: null };
+  const { traceIndex, plot } = drawing;
+  const kind = traceIndex.trace.kind(event);
+  const sender = kind === 'deliver' ? plot.peerRowOf(event) : null;
+  const side = sender && sender.bars > 0 ? Math.sign(sender.y - target.y) : 0;
+  if (kind !== 'partition') return placeSteps(drawing, [{ ...target, side }])[0]!;
+  const x = Math.max(plot.area.left + STEP_RADIUS, target.x - STEP_RADIUS);
+  const place = { disc: { ...target, x }, caption: null };
   for (const box of listBoxes(place)) drawing.placer.block(box);
   return place;
 }

@@ -11,7 +11,7 @@ const MIN_SECONDS = 2;
 /** Room before the first event, as a share of the rest. */
 const MARGIN = 0.05;
 
-/** Returns the time of the first event to show. Later events never move it back. */
+/** Returns the time of the first event to show. */
 export function findStart(
   trace: Trace,
   drawn: readonly Message[],
@@ -25,10 +25,23 @@ export function findStart(
   // Actions that were given together count as one.
   const latest = actions.find((at) => last - at < pace / 100) ?? from;
   const start = [from, ...actions].find(fits);
-  if (start !== undefined) return start;
+  if (start !== undefined) return includeSends(trace, drawn, start, pace);
   if (actions.length > 0 && countAfter(latest) <= MAX_ARROWS.ofOneAction) return latest;
   const rounds = drawn.filter(({ request }) => !request).map(({ span }) => trace.at(span.sent));
   return Math.max(latest, rounds.find(fits) ?? rounds.at(-1) ?? from);
+}
+
+/** An action may decide the fate of a message that left up to a second before it. */
+function includeSends(
+  trace: Trace,
+  drawn: readonly Message[],
+  start: number,
+  pace: number,
+): number {
+  const sends = drawn
+    .filter(({ span: { until } }) => until < 0 || trace.at(until) >= start)
+    .map(({ span }) => trace.at(span.sent));
+  return Math.min(start, ...sends.filter((at) => start - at < pace));
 }
 
 /** Returns the range from just before `from` to `until`. It never starts before the run. */

@@ -61,6 +61,11 @@ it('shows the values and the margin of the latest race', () => {
   expect(margin).not.toBeNull();
 });
 
+it('puts the disc of each arrival on its caller’s side', () => {
+  const { steps } = look(play('store', ['A put car roadster; B update car sedan', 40]));
+  expect(steps.map(({ y, anchor }) => Math.sign(y - anchor.y))).toEqual([1, -1]);
+});
+
 it('shows which value a cache had when a watch arrived', () => {
   const { held, margin } = look(play('kvs', ['A chain; B launch', 220]));
   const own = held.filter(({ top }) => top === margin.path[0].y);

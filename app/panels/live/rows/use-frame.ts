@@ -1,6 +1,7 @@
 /** The live timeline's latest frame. A view or a time that changes nothing causes no render. */
 import { useEffect, useState } from 'react';
 import { live } from '../../../session/live/live.ts';
+import { hasTasks } from '../../../session/live/requests.ts';
 import { player } from '../../../session/player.ts';
 import { useReportError } from '../../../ui/failures/Section.tsx';
 import { cancelDraw, drawOnNextFrame } from '../../../ui/page/frames.ts';
@@ -10,6 +11,8 @@ import { computeFrame, type Frame } from './motion.ts';
 
 /** While the run plays, the timeline changes at most once in this many milliseconds. */
 const INTERVAL = 26;
+/** A frame that receives a view is expensive, so the timeline waits this much longer. */
+const PATIENCE = 32;
 
 export function useFrame(size: Size | null, showsAll: boolean): Frame | null {
   const [frame, setFrame] = useState<Frame | null>(null);
@@ -17,13 +20,16 @@ export function useFrame(size: Size | null, showsAll: boolean): Frame | null {
   useEffect(() => {
     if (!size || size.width === 0 || size.height === 0) return;
     let last: Frame | null = null;
+    let seen = live.getState().run;
     let shownAt = -Infinity;
     const schedule = (): void => drawOnNextFrame(update);
     const update = (): void => {
       const [{ run, isPlaying }, { at, playing }] = [live.getState(), player.getState()];
       const time = performance.now();
       if (!run) return;
-      if (playing && time - shownAt < INTERVAL) return schedule();
+      const isBusy = run !== seen || hasTasks();
+      seen = run;
+      if (playing && time - shownAt < INTERVAL + (isBusy ? PATIENCE : 0)) return schedule();
       try {
         const now = prefersReducedMotion() ? null : time;
         const next = computeFrame({ run, at, size, showsAll, isPlaying, now }, last);
