@@ -24,7 +24,7 @@ export default defineConfig({
     inlineQuickJS(),
     removeSolutions(),
     renderManual(),
-    compileEagerly(['page', 'lab']),
+    compileEagerly(['page', 'lab', 'Live']),
     emitLicences(),
     relaxDevPolicy(),
     absoluteCardUrl(),

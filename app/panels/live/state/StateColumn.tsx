@@ -36,7 +36,8 @@ const StillSheet = memo(Sheet, (a, b) => JSON.stringify(a) === JSON.stringify(b)
 /** Heights in CSS pixels: of a log's cell with two lines, and of a line of text. */
 const [MAX_CELL, MIN_CELL, TEXT] = [46, 36, 18];
 
-function Sheet({ shape, title, heads, rows, walls, pitch, columns, nameWidth }: StateLayout) {
+function Sheet(layout: StateLayout) {
+  const { shape, title, heads, rows, walls, pitch, columns, nameWidth } = layout;
   const headsTop = (rows[0]?.y ?? 0) - Math.min(MAX_CELL, pitch) / 2 - TEXT;
   const isClear = walls.every((wall) => Math.abs(wall - headsTop - TEXT / 2) > TEXT - 4);
   // React's type has no custom properties.
@@ -60,12 +61,29 @@ function Sheet({ shape, title, heads, rows, walls, pitch, columns, nameWidth }: 
         <div key={index} className={styles['wall']} style={{ top }} />
       ))}
       <ul>
-        {rows.map((row) => (
-          <Row key={row.lane} row={row} height={pitch} places={places} hasName={nameWidth > 0} />
+        {rows.map((row, index) => (
+          <Row
+            key={row.lane}
+            row={row}
+            height={findHeight(layout, row, rows[index + 1])}
+            places={places}
+            hasName={nameWidth > 0}
+          />
         ))}
       </ul>
     </section>
   );
+}
+
+/** A log's note hangs in the gap below its cells if it can, so that the cells do not move. */
+function findHeight(layout: StateLayout, row: PlacedRow, next?: PlacedRow): number {
+  const { shape, pitch, walls, height } = layout;
+  const reach = MAX_CELL / 2 + TEXT + 2;
+  const isClear =
+    (!next || next.y - MAX_CELL / 2 >= row.y + reach) &&
+    walls.every((wall) => wall < row.y || wall > row.y + reach + 4);
+  const hasRoom = pitch > MAX_CELL && isClear && row.y + reach <= height;
+  return shape === 'logs' && hasRoom ? 2 * reach : pitch;
 }
 
 interface RowProps {
@@ -88,8 +106,8 @@ function Row({ row, height, places, hasName }: RowProps) {
   return (
     <li
       className={styles['row']}
-      style={{ top: y - height / 2, height }}
-      data-wraps={room > (cells.length > 0 ? MAX_CELL : 0) + TEXT || undefined}
+      style={{ top: y, height }}
+      data-wraps={room > (cells.length > 0 ? MAX_CELL : 0) + 2 * TEXT || undefined}
       data-low={isLow || undefined}
     >
       <b className={hasName ? styles['name'] : controls['hidden']} data-bad={isDown || undefined}>

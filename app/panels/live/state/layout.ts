@@ -17,6 +17,7 @@ export interface StateLayout extends StateSheet {
   /** From the top. */
   readonly rows: readonly PlacedRow[];
   readonly walls: readonly number[];
+  readonly height: number;
   /** The height that each row may fill. */
   readonly pitch: number;
   /** Number of cells that fit side by side. */
@@ -62,6 +63,7 @@ export function layOutState(
     ...sheet,
     rows: rows.sort((a, b) => a.y - b.y),
     walls: own.walls,
+    height,
     pitch: findPitch(own, height),
     columns: countColumns(sheet.shape, room),
     nameWidth,
