@@ -21,7 +21,7 @@ export function createLiveStage({ run, moment, ring }: Present, layout: Layout):
       ? {
           hasTimers: layout.shape === 'rows',
           note: call
-            ? describeCall(call, trace)
+            ? describeCall(call, trace, layout)
             : describeRest(look, layout.shape === 'ring' ? ['client'] : []),
         }
       : ring
@@ -52,11 +52,12 @@ function adaptServer(look: NodeLook, lane: number, trace: Trace): NodeLook {
 const INKS = { ok: 'ok', fail: 'fail', info: 'unknown' } as const;
 const OUTCOMES = { ok: 'ok', fail: 'failed', info: 'no result' } as const;
 /** A longer result would reach far into the cluster. */
-const MAX_LENGTH = 23;
+const [MAX_LENGTH, MAX_IN_ROW] = [16, 23];
 
-function describeCall(call: Operation, trace: Trace): Note {
+function describeCall(call: Operation, trace: Trace, { shape }: Layout): Note {
   const { ended, outcome } = call;
-  const texts = listCallTexts(call, trace).filter(({ length }) => length <= MAX_LENGTH);
+  const most = shape === 'rows' ? MAX_IN_ROW : MAX_LENGTH;
+  const texts = listCallTexts(call, trace).filter(({ length }) => length <= most);
   if (ended < 0) return { texts: [...texts, 'waits'], ink: 'unknown' };
   return { texts: [...texts, nameOutcome(call, trace)], ink: INKS[outcome] };
 }
@@ -68,12 +69,13 @@ function listCallTexts(call: Operation, trace: Trace): string[] {
     (text) => text !== '',
   );
   // A label of one word may be a bare value.
-  if (ended < 0) return asked.map((text) => `${text.includes(' ') ? text : name} waits`);
+  const toSubject = (text: string): string => (text.includes(' ') ? text : name);
+  if (ended < 0) return asked.map((text) => `${toSubject(text)} waits`);
   if (name === 'write' && outcome === 'ok' && typeof args['value'] === 'string')
     return [`wrote ${args['value']}`];
   // A bar in the timeline may show its outcome by colour alone.
   return getOperationLabels(call, guide).map((text) =>
-    asked.includes(text) ? `${text}: ${nameOutcome(call, trace)}` : text,
+    asked.includes(text) ? `${toSubject(text)}: ${nameOutcome(call, trace)}` : text,
   );
 }
 

@@ -34,7 +34,16 @@ export function listLinks(stage: Stage): LinkMark[] {
   const links = new Map<number, LinkMark>();
   const isWalled = ([a, b]: Pair): boolean =>
     findWall(layout, layout.at[a]!, layout.at[b]!) !== undefined;
-  const standing = listStandingPairs(stage).filter((pair) => !isWalled(pair));
+  const standing = listStandingPairs(stage).flatMap(([a, b]): Pair[] => {
+    if (!isWalled([a, b])) return [[a, b]];
+    // A chain shows where the wall has broken it.
+    return isChain(stage)
+      ? [
+          [a, b],
+          [b, a],
+        ]
+      : [];
+  });
   for (const pair of [...standing, ...listPairsInUse(stage)]) {
     const [a, b] = isWalled(pair) || pair[0] < pair[1] ? pair : [pair[1], pair[0]];
     const key = a * layout.at.length + b;
@@ -95,9 +104,13 @@ function listStandingPairs(stage: Stage): readonly Pair[] {
       : window.wiring.some((wired) => pair.every((lane) => wired.includes(lane)));
   const isHealthy = moment.partitions.length + moment.intervals.length === 0;
   const faulty = isHealthy ? [] : all.filter((pair) => getState(stage, pair) !== 'open');
-  const chain = layout.shape === 'rows' && window.wiring.length > 0 ? all.filter(isWired) : [];
+  const chain = isChain(stage) ? all.filter(isWired) : [];
   // A cut between nodes that never talk is shown only if it would otherwise leave no trace.
   return [...chain, ...(faulty.some(isWired) ? faulty.filter(isWired) : faulty)];
+}
+
+function isChain({ trace, layout }: Stage): boolean {
+  return layout.shape === 'rows' && (getWindow(trace)?.wiring.length ?? 0) > 0;
 }
 
 /** Lists each pair with its sender first. */

@@ -3,6 +3,7 @@
  * place, gets shorter if there is none, and is left out as a last resort. Messages are ignored, so
  * that nothing moves while they pass.
  */
+import { getWindow } from '../../../model/axis/window.ts';
 import { boxAround, type Box, type Label, type Point } from '../../../model/canvas/geometry.ts';
 import { findFirst, LabelPlacer, textWidth } from '../../../model/canvas/label-placer.ts';
 import { formatTimerName } from '../../../model/text/format-data.ts';
@@ -136,6 +137,14 @@ function placeNodeNote(placer: LabelPlacer, layout: Layout, body: Body, look: No
   );
 }
 
+/** The places to try after each first choice. */
+const FALLBACKS: Readonly<Record<Direction, Direction[]>> = {
+  above: ['right', 'left', 'below'],
+  below: ['right', 'above', 'left'],
+  left: ['right', 'below', 'above'],
+  right: ['left', 'below', 'above'],
+};
+
 /** Lists what a node's note may stand beside, and on which side. */
 function listAnchors({ facing, commands }: Body, box: Box, { shape }: Layout): [Box, Direction][] {
   // Between two rows, a note could belong to either client. It stays with the buttons instead.
@@ -145,7 +154,7 @@ function listAnchors({ facing, commands }: Body, box: Box, { shape }: Layout): [
       [box, 'right'],
     ];
   // A client's links leave to the right.
-  const others: Direction[] = commands ? ['above'] : ['right', 'left', 'below', 'above'];
+  const others: Direction[] = commands ? ['above'] : FALLBACKS[facing];
   return [...new Set([facing, ...others])].map((direction) => [box, direction]);
 }
 
@@ -184,14 +193,16 @@ function placeSpares(
   placer: LabelPlacer,
   { trace, moment, layout, looks }: Stage,
 ): (NoteMark | null)[] {
-  if (moment.partitions.length === 0) return [];
+  const isOffered = moment.partitions.length === 0 && getWindow(trace)?.spares.length === 1;
+  if (isOffered) return [];
   const ends = moment.inFlight.flatMap(({ sent }) => [trace.lane(sent), trace.peerLane(sent)]);
   return layout.at.map((body, lane) => {
     if (body.radius > 0 || !ends.includes(lane)) return null;
     const content = { texts: [`spare ${looks[lane]?.name}`], ink: 'soft', votes: null } as const;
-    return place(placer, content, (width) =>
-      [0, NOTE_LINE].map((lift) => ({ x: body.x + 10 - width / 2, y: body.y - lift })),
-    );
+    return place(placer, content, (width) => [
+      { x: body.x + 10 - width / 2, y: body.y },
+      { x: body.x - 14 - width / 2, y: body.y + 11 },
+    ]);
   });
 }
 
