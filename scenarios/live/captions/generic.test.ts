@@ -14,6 +14,7 @@ test.each([
   [['A put car red; A get car'], 'A’s “get car” is queued.', 'A’s put of car has to end first.'],
   [['pause A; A get car; crash A'], 'A crashed.', 'It lost its queued command “get car”.'],
   [['pause server; A get car'], 'A’s get of car waits.', 'A sent it to server, which is paused.'],
+  [['pause server; A get a; A get b', ms(150)], 'A’s get of a', 'A’s next call still waits.'],
   [['A get car; hold A server'], 'still waits.', 'You are holding A’s request to server.'],
   [['A put car red; A get car', ms(100)], 'A’s get of car returns red.', 'It took'],
   [['A update car red; B update car blue', ms(100)], 'succeeds.', 'was executed first.'],

@@ -22,12 +22,14 @@ export function findWaits({ scene, narrator }: Telling): Waits {
 /** Adds the oldest call that waits, and usually gives its obstacle as the reason. */
 export function mentionWait(draft: Draft, waits: Waits, telling: Telling): Draft {
   const own = draft.call && waits.get(draft.call);
-  if (draft.call && own !== undefined && draft.kind === 'result')
+  if (draft.call && own !== undefined && draft.kind === 'result' && !draft.keepsReason)
     return { ...draft, text: `${draft.text} ${draft.call.node} does not know yet.`, reason: own };
   const [call, reason = ''] = [...waits].find(([one]) => one !== draft.call) ?? [];
   if (!call) return draft;
   const isWaiting = own !== undefined;
-  const mention = `${nameCall(call, telling)} ${isWaiting ? 'waits too' : 'still waits'}.`;
+  const isNext = draft.call?.end && draft.call.node === call.node;
+  const name = isNext ? `${call.node}’s next call` : nameCall(call, telling);
+  const mention = `${name} ${isWaiting ? 'waits too' : 'still waits'}.`;
   const text = `${draft.text} ${mention}`;
   const fits = text.length <= MAX_TEXT_LENGTH;
   if (isWaiting || draft.keepsReason || draft.kind === 'finding')
@@ -47,15 +49,14 @@ function findObstacle(call: Call, scene: Scene): string | null {
     one.index === sent?.index || (one.request !== '' && one.request === begin.request);
   const held = scene.held.find(isOwn);
   if (held) return `You are holding ${describe(held.node, held.peer)}.`;
+  if (lost?.why === 'you') return `You dropped ${describe(lost.peer, lost.node)}.`;
   if (!sent) return null;
   const { peer } = sent;
   const status = scene.getStatus(peer);
   if (status !== 'up' && !isAnswered) return `${node} sent it to ${peer}, which is ${status}.`;
   if (scene.isCut(node, peer) || scene.isCut(peer, node))
     return `A partition separates ${node} from ${peer}.`;
-  if (!lost) return null;
-  const message = describe(lost.peer, lost.node);
-  return lost.why === 'you' ? `You dropped ${message}.` : `${message} was lost.`;
+  return lost && `${describe(lost.peer, lost.node)} was lost.`;
 }
 
 /** A broadcast often needs only a majority, so the loss of a minority is no obstacle. */
