@@ -24,7 +24,7 @@ export default defineConfig({
     inlineQuickJS(),
     removeSolutions(),
     renderManual(),
-    compileEagerly(['page', 'lab', 'Live']),
+    compileEagerly(['page', 'lab', 'Live', 'views']),
     emitLicences(),
     relaxDevPolicy(),
     absoluteCardUrl(),

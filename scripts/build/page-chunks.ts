@@ -2,7 +2,7 @@
 import type { Rolldown } from 'vite';
 
 /** A chunk absorbs its modules' dependencies, so shared chunks must come first. */
-const CHUNKS = ['start', 'cards', 'page', 'radix', 'gallery', 'lab', 'radix-overlays'];
+const CHUNKS = ['start', 'cards', 'page', 'radix', 'gallery', 'lab', 'radix-overlays', 'views'];
 
 export function listPageChunks(): Rolldown.CodeSplittingGroup[] {
   const names = new Map<string, string | null>();
@@ -25,6 +25,9 @@ const ENTRY_MODULES = {
 
 /** The live screen has no chunk of its own, because lazy panels of the lab share much of it. */
 const LIVE_ENTRY = /\/app\/routes\/live\/Live\.tsx$/;
+/** The models and words that it shares with them would be 15 small files, and delay its picture. */
+const VIEW_MODULES =
+  /\/(?:sim-core\/(?!run\/live)|app\/(?:model|ui\/page|panels\/systems)\/).*\.ts$/;
 
 /**
  * Assigns a module to a chunk. The page and each route get one chunk, and modules that two routes
@@ -44,7 +47,8 @@ function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | nul
   const [route, another] = Object.entries(ENTRY_MODULES)
     .filter(([, entry]) => isNeededBy(entry, id, graph))
     .map(([name]) => name);
-  if (route === undefined) return null;
+  if (route === undefined)
+    return VIEW_MODULES.test(id) && isNeededBy(LIVE_ENTRY, id, graph) ? 'views' : null;
   return another !== undefined || isNeededBy(LIVE_ENTRY, id, graph) ? 'page' : route;
 }
 

@@ -3,7 +3,7 @@ import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import { getWindow } from '../../../model/axis/window.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import type { RowPlaces } from '../../../model/run/row-places.ts';
-import { countLogs } from '../../../model/trace-index/logs/log-parts.ts';
+import { findLogPart } from '../../../model/trace-index/logs/log-parts.ts';
 import { findStoredData } from '../../../session/tabs.ts';
 import type { Size } from '../../../ui/page/use-size.ts';
 import { computeJobRing } from '../../systems/ring/job-ring.ts';
@@ -85,7 +85,7 @@ function describeState(
   if (table?.shape === 'entries') return describeEntries(run, table.part, lines);
   if (table?.shape === 'tree')
     return describeValues(run, moment, table.part, countColumns('values', room));
-  if (!table && countLogs(trace) > 0)
+  if (!table && moment.nodes.some(({ state }) => findLogPart(state)))
     return describeLogs(trace, moment, lanes, countColumns('logs', room));
   return describeFields(run, moment, lines);
 }
