@@ -140,7 +140,9 @@ export class Captioner implements Telling {
     const generic = action ? this.startAction(event, action) : this.tellEvent(event);
     const told = narrator.tell ? narrator.tell(event, scene, generic) : generic;
     if (told === null) return [];
-    return 'kind' in told ? [told] : told;
+    const drafts = 'kind' in told ? [told] : told;
+    const call = event.kind === 'end' && scene.findCall(event);
+    return call ? drafts.map((draft) => ({ call, ...draft })) : drafts;
   }
 
   private startAction(event: TraceEvent, action: TimedAction): Draft {
