@@ -47,7 +47,10 @@ function buildSheet(run: OpenRecording, stored: readonly StateRow[], lines: numb
   const calls = listLatestCalls(run).filter(
     (call) => !stored.some((row) => row.lane === call.lane),
   );
-  const rows = [...stored.map((row) => limitLines(row, lines)), ...calls.map(describeCall)];
+  const rows = [
+    ...stored.map((row) => limitLines(row, lines)),
+    ...calls.map((call) => describeCall(run, call)),
+  ];
   return { shape: 'fields', title: '', rows };
 }
 
@@ -72,7 +75,8 @@ const SOCKET = { pipes: [{ inbox: [{ body: 'json' }] }] } satisfies Shape<ZmqSoc
 /** Describes the call that an RPC server executes, and the requests that wait in its socket. */
 function describeQueue(node: NodeMoment): Pick<StateRow, 'heading' | 'note'> {
   const { job } = readPart({ job: REQUEST } satisfies Shape<RpcServer>, node, 'server');
-  if (job.procedure === '') return {};
+  const isBusy = node.state?.parts.some(({ name, value }) => name === 'server' && value === 'busy');
+  if (!isBusy || job.procedure === '') return {};
   const clients = readPart(SOCKET, node, 'rep').pipes.flatMap(({ inbox }) =>
     inbox.map(({ body }) => read(REQUEST, body).client),
   );

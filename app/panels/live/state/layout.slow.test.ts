@@ -128,6 +128,8 @@ it('shows an RPC server’s balance, call and queue', () => {
     A: 'got 10 | deposit',
     S: 'executes B’s audit | balance = 10 | 1 queued: C',
   });
+  session.do('', 10_000);
+  expect(read(session).S).toBe('balance = 10');
 });
 
 it('shows a ring’s jobs, moves and missed checks', () => {

@@ -6,23 +6,27 @@ import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { displayOperation, formatResult } from '../../../model/text/format-data.ts';
 import type { StateCell, StateRow } from './sheet.ts';
 
-export function listLatestCalls({ trace, spans }: OpenRecording): Operation[] {
+export function listLatestCalls({ spans }: OpenRecording): Operation[] {
   const latest = new Map(spans.operations.map((call) => [call.lane, call]));
-  return [...latest.values()].map((call) => displayOperation(call, trace.data.guide?.words));
+  return [...latest.values()];
 }
 
 /** The note names the call, because the call may have left the timeline. */
-export function describeCall(call: Operation): StateRow {
-  const { lane, name, key, args, error } = call;
+export function describeCall({ trace }: OpenRecording, call: Operation): StateRow {
+  const { lane, name, key, args, error, value } = displayOperation(call, trace.data.guide?.words);
   const words = name.replaceAll('_', ' ');
   const subject = Object.values(args).includes(key) ? `${words} ${key}` : words;
   const note = error === '' ? subject : `${subject}: ${findMeaning(error) ?? error}`;
-  return { lane, cells: [describeOutcome(call)], note };
+  return { lane, cells: [describeOutcome({ ...call, value })], note };
 }
 
-function describeOutcome({ ended, outcome, value }: Operation): StateCell {
+/** The store's errors for a write that another write has beaten. */
+const CONFLICTS = new Set(['alias_already_exists', 'unmatched_content']);
+
+function describeOutcome({ ended, outcome, value, error }: Operation): StateCell {
   if (ended < 0) return { text: 'waiting', color: 'unknown', isDashed: true };
-  if (outcome === 'fail') return { text: 'rejected', color: 'fail' };
+  if (outcome === 'fail')
+    return { text: CONFLICTS.has(error) ? 'rejected' : 'failed', color: 'fail' };
   if (outcome !== 'ok') return { text: 'outcome unknown', color: 'unknown' };
   const result = getFields(value)['result'] ?? value;
   return { text: result === null ? 'succeeded' : `got ${formatResult(result)}`, color: 'ok' };

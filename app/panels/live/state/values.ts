@@ -34,7 +34,7 @@ export function describeValues(
     const sightings = findSightings(trace, node, key, commits);
     if (sightings && own.length > 0) return { lane, ...describeSeen(node, sightings, shown) };
     const call = calls.find((one) => one.lane === lane && one.key === key);
-    return call && isInformative(call) ? describeCall(call) : describeWatches(node, lane);
+    return call && isInformative(call) ? describeCall(run, call) : describeWatches(node, lane);
   });
   return { shape: 'values', title: key === '' ? 'Values' : `Values of ${key}`, rows };
 }
@@ -75,7 +75,7 @@ function describeKey({ trace }: OpenRecording, leader: StoreNode, key: string): 
     (row) => row.value !== null && (key === '' || row.key === key),
   );
   const cells = entry ? [{ text: `${entry.key} = ${entry.value?.join(' ')}` }] : [];
-  return { lane: leader.lane, cells };
+  return { lane: leader.lane, cells, note: entry || leader.now.down ? '' : 'no value' };
 }
 
 function describeSeen(

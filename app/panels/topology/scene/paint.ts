@@ -103,7 +103,7 @@ function paintQueue(brush: Brush, { at, stage, label }: QueueMark, palette: Pale
 }
 
 /** The spacing of a partition's hatching. */
-const HATCH = 8;
+const HATCH = 6;
 
 function paintPartition(brush: Brush, { from, to, blocks }: PartitionMark, palette: Palette): void {
   const whole = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
@@ -112,11 +112,11 @@ function paintPartition(brush: Brush, { from, to, blocks }: PartitionMark, palet
     x: from.x + ahead.x * along - ahead.y * aside,
     y: from.y + ahead.y * along + ahead.x * aside,
   });
-  const pen = { color: palette.wall, width: 1.2 };
+  const pen = { color: palette.wall, width: 1.4 };
   strokePath(brush, [from, to], { color: palette.unknownSoft, width: 2 * WALL });
   for (const side of [-WALL, WALL]) strokePath(brush, [on(0, side), on(whole, side)], pen);
-  for (let along = 0; along + HATCH <= whole; along += HATCH) {
-    strokePath(brush, [on(along, WALL), on(along + HATCH, -WALL)], pen);
+  for (let along = 0; along + 2 * WALL <= whole; along += HATCH) {
+    strokePath(brush, [on(along, WALL), on(along + 2 * WALL, -WALL)], pen);
   }
   if (blocks) paintDirection(brush, { at: on(whole / 2, 0), blocks, color: palette.wall });
 }
