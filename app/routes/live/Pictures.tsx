@@ -1,4 +1,5 @@
 /** The cluster and the nodes' rows. On a phone, the timeline and the console open below them. */
+import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { acting } from '../../panels/live/acting.ts';
 import { LiveCluster } from '../../panels/live/cluster/LiveCluster.tsx';
@@ -19,11 +20,13 @@ interface PicturesProps extends Pick<ScreenProps, 'layout'> {
 export function Pictures({ layout, about }: PicturesProps) {
   const { isSwapped, showsAll } = useStore(screen);
   const subject = useStore(live, findSubject);
+  const nodes = useStore(live, ({ view }) => view?.status.nodes.length ?? 0);
+  const style: CSSProperties & { '--nodes': number } = { '--nodes': nodes };
   const pair = choosePicture(subject, isSwapped);
   const shows = ({ full: 'both', tall: 'both', pair, phone: 'state' } as const)[layout];
   return (
     <>
-      <div className={styles['pictures']} data-subject={subject} data-shows={shows}>
+      <div className={styles['pictures']} style={style} data-subject={subject} data-shows={shows}>
         <div className={styles['cluster']}>
           <Section name="The topology" about={about}>
             <LiveCluster />
