@@ -1,9 +1,10 @@
 /** Captions of a user's commands and faults in the live KVS. */
+import { EVENTLOG } from '../../../sim-core/protocols/kvs/programs/console-watches.ts';
 import { readCommand } from '../../../sim-core/run/live/captions/calls.ts';
 import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
-import type { CommitLog } from './kvs-commits.ts';
+import { CLIENTS, type CommitLog } from './kvs-commits.ts';
 import { explainCommand, quote } from './phrases.ts';
 
 /** By command. */
@@ -36,8 +37,12 @@ export function tellCommand(
   };
   const update = (later: Scene): Pick<Draft, 'reason'> => {
     const obstacle = name !== 'unwatch' && commits.findObstacle(node, later, 'is');
+    if (obstacle) return { reason: `${node} depends on its path to rank0, but ${obstacle}.` };
+    const isEmpty = name === 'follow' && commits.list(EVENTLOG).length === 0;
     return {
-      reason: obstacle ? `${node} depends on its path to rank0, but ${obstacle}.` : draft.reason,
+      reason: isEmpty
+        ? 'The log is empty. Each new job will append its states to it.'
+        : draft.reason,
     };
   };
   return { ...draft, text: texts[name] ?? draft.text, ...update(scene), update };
@@ -50,12 +55,16 @@ export function explainFault(
   generic: Draft,
   commits: CommitLog,
 ): Draft {
+  if (kind === 'crash' && CLIENTS.includes(node))
+    return { ...generic, reason: 'A client’s watches and queued commands do not survive a crash.' };
   if (!PATH_EVENTS.includes(kind)) return generic;
-  const affected = ['A', 'B'].filter((one) => node === '' || commits.listPath(one).includes(node));
+  const affected = CLIENTS.filter((one) => node === '' || commits.listPath(one).includes(node));
+  if (affected.length === 0 && !CLIENTS.includes(node))
+    return { ...generic, reason: 'It is on neither client’s path to rank0, so no call needs it.' };
   const update = (later: Scene): Pick<Draft, 'reason'> => {
     const obstacles = affected.map((client) => commits.findObstacle(client, later, 'is'));
-    const obstacle = obstacles.find(Boolean);
-    const clients = affected.filter((_, index) => obstacles[index] === obstacle).join(' or ');
+    const obstacle = [...new Set(obstacles)].filter(Boolean).join(' and ');
+    const clients = affected.filter((_, index) => obstacles[index] !== '').join(' or ');
     if (!obstacle) return { reason: generic.reason };
     return { reason: `No new commit of ${clients} can complete while ${obstacle}.` };
   };

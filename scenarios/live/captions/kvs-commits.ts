@@ -1,4 +1,5 @@
 /** The commits of the live KVS, and when each broker heard of them. */
+import { getFields } from '../../../sim-core/base/fields.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { parentOf } from '../../../sim-core/protocols/flux/tree.ts';
@@ -7,6 +8,7 @@ import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { describeAbsence } from './phrases.ts';
 
 export const LEADER = 'rank0';
+export const CLIENTS: readonly NodeId[] = ['A', 'B'];
 
 /** One key of a commit. */
 export interface Commit {
@@ -24,6 +26,7 @@ export class CommitLog {
   readonly lost: Commit[] = [];
   private readonly byKey = new Map<string, Commit[]>();
   private readonly adoptions = new Map<number, Commit['adoptions']>();
+  private readonly lostAnnouncements: TraceEvent[] = [];
 
   constructor(private readonly size: number) {}
 
@@ -42,10 +45,24 @@ export class CommitLog {
     return commit;
   }
 
+  seeLoss(event: TraceEvent): void {
+    if (event.type.endsWith('-setroot')) this.lostAnnouncements.push(event);
+  }
+
+  /** Returns a clause if a commit's announcement was lost on its way to a client, or ''. */
+  explainUnannounced(client: NodeId, { version }: Commit): string {
+    const path = this.listPath(client);
+    const lost = this.lostAnnouncements.find(({ node, data }) => {
+      return path.includes(node) && getFields(data)['rootseq'] === version;
+    });
+    return lost ? `the announcement of version ${version} to ${lost.node} was lost` : '';
+  }
+
   /** Returns the number of versions that are lost. */
   loseAll(): number {
     const versions = this.adoptions.size;
     this.lost.push(...[...this.byKey.values()].flat());
+    this.lostAnnouncements.length = 0;
     this.byKey.clear();
     this.adoptions.clear();
     return versions;

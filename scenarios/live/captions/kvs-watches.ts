@@ -16,7 +16,7 @@ import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { findMeaning } from '../../../sim-core/trace/words/errors.ts';
 import { prose } from '../../vocabulary.ts';
-import { findJob, type Commit, type CommitLog } from './kvs-commits.ts';
+import { CLIENTS, findJob, type Commit, type CommitLog } from './kvs-commits.ts';
 import { formatGap, quote, toSentences } from './phrases.ts';
 
 type ClientWatch = Watches['watches'][number];
@@ -29,6 +29,8 @@ interface Watch extends Pick<ClientWatch, 'key' | 'role'> {
   readonly seen: string[];
   /** True from a reconnection until the next notification. */
   isRenewed: boolean;
+  /** The event at which the client last received a value, or -1. */
+  notified: number;
   /** For a chained watch, the delivery of its latest request. */
   arrival?: TraceEvent;
 }
@@ -59,7 +61,7 @@ export class WatchNarrator {
 
   /** Lists the clients whose watch of the commit's key has not reported its value. */
   listUnaware({ key, value }: Commit, scene: Scene): NodeId[] {
-    return ['A', 'B'].filter((client) =>
+    return CLIENTS.filter((client) =>
       readWatches(client, scene).some((one) => one.key === key && one.last !== value),
     );
   }
@@ -82,8 +84,9 @@ export class WatchNarrator {
       const isRenewed = known !== undefined && last !== null;
       // The log starts again from its first line.
       const seen = isRenewed && role !== 'log' ? known.seen : [];
+      const notified = known?.notified ?? -1;
       const others = this.watches.filter((one) => one !== known);
-      this.watches = [...others, { client, key, role, future, seen, isRenewed }];
+      this.watches = [...others, { client, key, role, future, seen, isRenewed, notified }];
     }
   }
 
@@ -130,6 +133,7 @@ export class WatchNarrator {
     const draft = this.tellValue(watch, value, event, scene);
     watch.seen.push(value);
     watch.isRenewed = false;
+    watch.notified = event.index;
     return draft;
   }
 
@@ -155,7 +159,9 @@ export class WatchNarrator {
     const [commit, latest] = [commits[position], commits.at(-1)];
     const mark = { event: index, label: 'notified' };
     if (isRenewed) {
-      const since = commits.findLastIndex((one) => one.value === seen.at(-1));
+      const since = commits.findLastIndex(
+        (one) => one.value === seen.at(-1) && one.event.index < watch.notified,
+      );
       const passed = commits.slice(since + 1, Math.max(0, position));
       const skipped = passed.findLast((one) => ![...seen, value].includes(one.value));
       const reason = prose`${client} had lost its connection, and a new watch starts from
@@ -173,7 +179,8 @@ export class WatchNarrator {
       latest && latest !== commit
         ? toSentences(
             `rank0 had already committed ${quote(latest.value)}`,
-            this.commits.findObstacle(client, scene, 'was'),
+            this.commits.findObstacle(client, scene, 'was') ||
+              (seen.length === 0 ? 'a watch starts from a cache, which can be behind' : ''),
           )
         : toSentences(seen.length === 0 ? start : origin);
     return { kind: 'result', text: `${text}.`, reason, mark };

@@ -1,6 +1,7 @@
 /** Captions of the live KVS: commits, lookups and faults. Watches are in `kvs-watches.ts`. */
 import { getFields } from '../../../sim-core/base/fields.ts';
 import { count } from '../../../sim-core/base/format.ts';
+import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { COMMS_ERROR } from '../../../sim-core/protocols/flux/index.ts';
@@ -10,7 +11,7 @@ import { readCrash, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import { findMeaning } from '../../../sim-core/trace/words/errors.ts';
 import { prose } from '../../vocabulary.ts';
 import { explainFault, tellCommand } from './kvs-actions.ts';
-import { CommitLog, findJob, LEADER, type Commit } from './kvs-commits.ts';
+import { CLIENTS, CommitLog, findJob, LEADER, type Commit } from './kvs-commits.ts';
 import { WatchNarrator } from './kvs-watches.ts';
 import { keepAction, quote, toSentences } from './phrases.ts';
 import { MESSAGE_EVENTS, RequestLog } from './request-log.ts';
@@ -31,6 +32,8 @@ export class KvsNarrator implements Narrator {
   private readonly served = new Map<Call, number>();
   /** The latest message that was lost between two brokers. */
   private lost: TraceEvent | undefined;
+  /** The latest message that the user dropped. */
+  private dropped: TraceEvent | undefined;
 
   constructor(
     private readonly bugs: readonly string[],
@@ -72,7 +75,7 @@ export class KvsNarrator implements Narrator {
         'With this bug, a new watch starts from a second cache, which is 100 ms behind.';
       return bugs.includes('two-caches') ? { ...generic, text, reason } : generic;
     }
-    const isHealthy = ['A', 'B'].every((client) => {
+    const isHealthy = CLIENTS.every((client) => {
       return scene.getStatus(client) === 'up' && commits.findObstacle(client, scene, 'is') === '';
     });
     if (!isHealthy && kind === 'eventually') return generic;
@@ -90,16 +93,29 @@ export class KvsNarrator implements Narrator {
 
   /** Until rank0 has a commit, any fault on the path stops either it or its acknowledgement. */
   explainWait(call: Call, scene: Scene, generic: string | null): string | null {
-    const isOnItsWay = call.name !== 'get' && !call.isAnswered && !this.committed.has(call);
+    if (call.name === 'get') return generic ?? this.explainCacheMiss(call, scene);
+    const isOnItsWay = !call.isAnswered && !this.committed.has(call);
     const obstacle = isOnItsWay && this.commits.findObstacle(call.node, scene, 'is');
     return obstacle ? `A commit needs a path to rank0 and back, but ${obstacle}.` : generic;
   }
 
+  /** A broker answers a lookup at once, unless it has to load something from its parent. */
+  private explainCacheMiss({ node, begin }: Call, scene: Scene): string | null {
+    const broker = this.commits.getBroker(node);
+    const latest = this.log.findLatest(begin.request);
+    const isLoading = latest?.kind === 'deliver' && latest.node === broker;
+    const obstacle = isLoading && this.commits.findObstacle(node, scene, 'is');
+    return obstacle
+      ? toSentences(`${broker} does not have the answer in its cache`, obstacle)
+      : null;
+  }
+
   private explainAction(event: TraceEvent, scene: Scene, generic: Draft): Draft {
-    if (event !== this.lost) return explainFault(event, scene, generic, this.commits);
-    const reason = this.bugs.includes('lost-setroot')
-      ? 'With this bug, neither broker notices, and nothing sends the message again.'
-      : 'TCP never loses a single message, so the connection between the two brokers broke.';
+    if (event.kind !== 'lose') return explainFault(event, scene, generic, this.commits);
+    const reason =
+      event === this.lost && this.bugs.includes('lost-setroot')
+        ? 'With this bug, neither broker notices, and nothing sends the message again.'
+        : 'TCP never loses a single message, so the whole connection broke.';
     return { ...generic, reason };
   }
 
@@ -108,6 +124,8 @@ export class KvsNarrator implements Narrator {
     if (kind === 'fact') return this.tellFact(event, scene);
     if (kind === 'note') return null;
     if (kind === 'command') return tellCommand(event, scene, generic, this.commits);
+    if (kind === 'lose') this.commits.seeLoss(event);
+    if (kind === 'lose' && event.why === 'you') this.dropped = event;
     if (kind === 'lose' && isBroker(node) && isBroker(peer)) this.lost = event;
     if (kind === 'call' && type === COMMS_ERROR) return this.tellDisconnection(event, scene);
     if (kind === 'crash' && readCrash(event.data).exit !== undefined) return tellExit(event);
@@ -174,12 +192,18 @@ export class KvsNarrator implements Narrator {
     const update = (later: Scene): Pick<Draft, 'reason'> => {
       const isLatest = this.commits.list(commit.key).at(-1) === commit;
       const reasons = this.watches.listUnaware(commit, later).flatMap((client) => {
-        const obstacle = isLatest && this.commits.findObstacle(client, later, 'is');
+        const obstacle = isLatest && this.explainUnaware(client, commit, later);
         return obstacle ? toSentences(`${client}’s watch has not reported it`, obstacle) : [];
       });
       return { reason: reasons[0] ?? usual };
     };
     return { ...update(scene), update };
+  }
+
+  private explainUnaware(client: NodeId, commit: Commit, scene: Scene): string {
+    if (scene.getStatus(client) === 'paused') return `${client} is paused`;
+    const { commits } = this;
+    return commits.findObstacle(client, scene, 'is') || commits.explainUnannounced(client, commit);
   }
 
   /** The acknowledgements of a job's commits would only interrupt its watcher's story. */
@@ -201,7 +225,9 @@ export class KvsNarrator implements Narrator {
     const newest = this.commits.list(key).findLast(({ event }) => event.index < begin.index);
     if (!newest || newest.version <= version || newest.value === value)
       return { kind: 'result', text: `${text}.`, reason: toSentences(source) };
-    const obstacle = this.commits.findObstacle(node, scene, 'was');
+    const obstacle =
+      this.commits.explainUnannounced(node, newest) ||
+      this.commits.findObstacle(node, scene, 'was');
     return {
       kind: 'finding',
       tone: 'observed',
@@ -218,8 +244,11 @@ export class KvsNarrator implements Narrator {
       return { kind: 'result', text: `${name} failed: ${findMeaning(error)}.`, reason: '' };
     const { node, begin } = call;
     const isTimeout = error === 'ETIMEDOUT';
-    const cause = this.log.explainSilence(begin.request, scene);
-    const had = this.committed.has(call) ? 'had' : 'had not';
+    const commit = this.committed.get(call);
+    const cause =
+      this.log.explainSilence(begin.request, scene) ||
+      (commit && this.commits.explainUnannounced(node, commit));
+    const had = commit ? 'had' : 'had not';
     const truth = `${node} could not know that rank0 ${had} committed it`;
     return {
       kind: 'result',
@@ -237,7 +266,8 @@ export class KvsNarrator implements Narrator {
 
   private tellDisconnection({ node }: TraceEvent, scene: Scene): Draft {
     const broker = this.commits.getBroker(node);
-    const cause = scene.getStatus(broker) === 'down' ? `${broker} went down` : '';
+    const drop = this.dropped?.at === scene.now ? 'you dropped a TCP message' : '';
+    const cause = scene.getStatus(broker) === 'down' ? `${broker} went down` : drop;
     return {
       kind: 'progress',
       text: `${node} lost its connection to ${broker}.`,

@@ -28,16 +28,21 @@ export class RequestLog {
     return this.hops.get(request)?.event;
   }
 
+  /** True if the node that last received the request has crashed since. */
+  isForgotten(request: string): boolean {
+    const event = this.findLatest(request);
+    return event?.kind === 'deliver' && (this.crashes.get(event.node) ?? -1) > event.index;
+  }
+
   /** Returns a clause in the past tense, or '' if a running node has the message. */
   explainSilence(request: string, scene: Scene): string {
     const hop = this.hops.get(request);
     if (!hop) return '';
-    const { kind, type, node, index } = hop.event;
+    const { kind, type, node } = hop.event;
     const message = type === 'reply' || type.endsWith(' response') ? 'the reply' : 'the request';
     if (kind === 'lose') return explainLoss(hop, message);
     if (kind !== 'deliver') return explainDelay(hop.event, message, scene);
-    if ((this.crashes.get(node) ?? -1) > index)
-      return `${nameNode(node)} crashed after ${message} arrived`;
+    if (this.isForgotten(request)) return `${nameNode(node)} crashed after ${message} arrived`;
     const isPaused = scene.getStatus(node) === 'paused';
     return isPaused ? `${message} arrived, but ${nameNode(node)} was paused` : '';
   }

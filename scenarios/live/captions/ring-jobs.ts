@@ -1,5 +1,5 @@
 /** Captions of the jobs in the live ring, from their submission to their results. */
-import { count, formatTimes } from '../../../sim-core/base/format.ts';
+import { count, formatList, formatTimes } from '../../../sim-core/base/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { jobNumber } from '../../../sim-core/protocols/ring/messages.ts';
@@ -108,7 +108,18 @@ export class JobNarrator {
     }
     this.results.set(job, member);
     const update = (): Pick<Draft, 'text'> => ({ text: toSentence(this.describeProgress()) });
-    const reason = `${member} ran job ${job}, which was on its arc, and Record stored the result.`;
+    const reason =
+      this.jobs > 1 && this.results.size === this.jobs
+        ? this.describeShares()
+        : `${member} ran job ${job}, which was on its arc, and Record stored the result.`;
     return { kind: 'progress', topic: 'jobs', reason, ...update(), update };
+  }
+
+  private describeShares(): string {
+    const runners = [...this.results.values()].toSorted();
+    const shares = [...new Set(runners)].map((member) => {
+      return `${runners.filter((one) => one === member).length} for ${member}`;
+    });
+    return `The arcs divided the jobs: ${formatList(shares)}.`;
   }
 }

@@ -47,10 +47,22 @@ export function findObstacle(
   if (absence !== '') return describeNoLeader(scene, record.master, absence);
   if (!master) return null;
   return (
-    (settings.resends ? null : findLostStep(master, lostSteps)) ??
+    (settings.resends ? null : findLostStep(scene, master, lostSteps)) ??
     findSilentMembers(scene, master, settings) ??
     findUnrecordedResult(scene, master)
   );
+}
+
+/** On a slow network, every member can answer its checks and still have no lease. */
+export function findExpiredLeases(scene: Scene): Obstacle | null {
+  const members = readRecord(scene)?.of ?? [];
+  const isSuspended = (member: NodeId): boolean => readMemberState(scene, member) === 'suspended';
+  if (members.length === 0 || !members.every(isSuspended)) return null;
+  return {
+    topic: 'leases',
+    text: 'Every member’s lease has expired, so no job can start.',
+    reason: 'Only a health check renews a lease, and the checks have been late or missing.',
+  };
 }
 
 export function nameStep(member: NodeId, epoch: number, phase: number): string {
@@ -77,9 +89,15 @@ function listAwaited({ phase, decides, taking, heard, lost }: RepairedMaster): N
   return taking.filter((member) => !heard.includes(member) && !lost.includes(member));
 }
 
-function findLostStep(master: RepairedMaster, lostSteps: ReadonlySet<string>): Obstacle | null {
+/** A member that cannot answer is an obstacle with or without this bug. */
+function findLostStep(
+  scene: Scene,
+  master: RepairedMaster,
+  lostSteps: ReadonlySet<string>,
+): Obstacle | null {
   const { epoch, phase, missed } = master;
   const member = listAwaited(master).find((one) => {
+    if (describeAbsence(scene, one, master.self) !== '') return false;
     return lostSteps.has(nameStep(one, epoch, phase)) && (missed[one] ?? 0) < 2;
   });
   if (member === undefined) return null;
@@ -103,9 +121,10 @@ function findSilentMembers(
     // One check is usually on its way.
     return describeAbsence(scene, member, self) || ((missed[member] ?? 0) > 2 ? 'silent' : '');
   };
-  const silent = (isResizing ? listAwaited(master) : members).filter(describe);
+  const silent = (isResizing ? listAwaited(master) : members).filter(describe).toSorted();
   if (silent.length === 0) return null;
-  const absences = [...new Set(silent.map(describe))].join(' or ');
+  const [absence = '', ...others] = new Set(silent.map(describe));
+  const absences = others.length === 0 ? absence : 'not answering';
   const verb = silent.length === 1 ? 'is' : 'are';
   const brief = absences.replace(` from ${nameNode(self)}`, '');
   const isHalted = scene.nodes.every((one) =>
@@ -128,7 +147,10 @@ function explainDetector(
 ): Omit<Obstacle, 'text' | 'topic'> {
   const name = nameNode(self);
   if (checks === Infinity)
-    return { reason: `With this bug, ${name} never drops a silent member.`, isBug: true };
+    return {
+      reason: `With this bug, ${name} never drops a silent member.`,
+      isBug: true,
+    };
   const countMissed = (member: NodeId): number => missed[member] ?? 0;
   if (wanted.every((member) => countMissed(member) >= checks))
     return { reason: `No member answers, so ${name} cannot form a new ring.` };
@@ -141,15 +163,16 @@ function explainDetector(
   return { reason, isWait: true };
 }
 
-function findUnrecordedResult(scene: Scene, { taking }: RepairedMaster): Obstacle | null {
-  const stuck = taking.filter((member) => {
+function findUnrecordedResult(scene: Scene, master: RepairedMaster): Obstacle | null {
+  const stuck = master.taking.filter((member) => {
     return (readMember(scene, member)?.unconfirmed ?? 0) > 0 && scene.isCut(RECORD, member);
   });
   if (stuck.length === 0) return null;
   const subject = withVerb(stuck, 'has run a job, but is', 'have run jobs, but are');
+  const isAwaited = master.phase === 2 && listAwaited(master).some((one) => stuck.includes(one));
   return {
     topic: 'unrecorded',
-    text: `${subject} cut off from Record.`,
+    text: toSentences(`${subject} cut off from Record`, isAwaited ? 'the resize waits' : ''),
     reason: 'A member goes on only when Record has confirmed its result.',
   };
 }

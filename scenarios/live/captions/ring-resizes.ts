@@ -29,6 +29,7 @@ export class ResizeNarrator {
   private leader: NodeId = '';
   /** True from a takeover until the next round begins. */
   private isNewLeader = false;
+  private takeoverCause = '';
   private readonly dropped = new Set<NodeId>();
   private readonly restarted = new Set<NodeId>();
 
@@ -63,11 +64,14 @@ export class ResizeNarrator {
     this.isNewLeader = true;
     const other = MASTERS.find((one) => one !== node) ?? '';
     const absence = describeAbsence(scene, other, RECORD);
+    const cause = absence && `${nameNode(other)} was ${absence}`;
+    this.takeoverCause =
+      cause || (old === node ? '' : `Record had seen no new check from ${nameNode(old)}`);
     return {
       kind: 'result',
       text: toSentence(`${nameNode(node)} took over the ring${old === node ? ' again' : ''}`),
       reason: toSentences(
-        absence && `${nameNode(other)} was ${absence}`,
+        this.takeoverCause,
         `${nameNode(node)}’s failover timer ran out, and Record agreed`,
       ),
       mark: { event: index, label: 'takes over' },
@@ -149,7 +153,7 @@ export class ResizeNarrator {
     return {
       kind: 'result',
       text: `Phase 3: ${nameNode(self)} told ${formatList(members)} to resume.`,
-      reason: 'All had caught up, so the new ring divides the remaining jobs.',
+      reason: 'All had caught up, so the new arcs apply from here on.',
       mark: { event: index, label: 'resumes' },
     };
   }
@@ -159,7 +163,8 @@ export class ResizeNarrator {
       members.length > 0 ? `the ring resumed with ${formatList(members)}` : 'no member was left';
     const describe = (): string => toSentences(ring, this.jobs.describeProgress());
     const summary = this.round.epoch === epoch ? this.round.summary : '';
-    const takeover = toSentence(
+    const takeover = toSentences(
+      this.takeoverCause,
       `${nameNode(self)} took over, and read the member list from Record`,
     );
     return {

@@ -13,14 +13,21 @@ import type {
 } from '../../../sim-core/run/live/captions/narrator.ts';
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import { MASTERS, MEMBERS } from '../ring/nodes.ts';
-import { describeAbsence, explainCommand, toSentences } from './phrases.ts';
+import { describeAbsence, explainCommand, nameNode, toSentences } from './phrases.ts';
+import { explainAction } from './ring-actions.ts';
 import { JobNarrator } from './ring-jobs.ts';
-import { findObstacle, nameStep, type RingSettings } from './ring-obstacles.ts';
+import { findExpiredLeases, findObstacle, nameStep } from './ring-obstacles.ts';
+import type { Obstacle, RingSettings } from './ring-obstacles.ts';
 import { ResizeNarrator } from './ring-resizes.ts';
-import { readMember, readMemberState, readRecord, RECORD } from './ring-state.ts';
+import { readMaster, readMember, readMemberState, readRecord, RECORD } from './ring-state.ts';
+
+/** A healthy ring can also be without leases, but for fewer checks than this. */
+const LEASELESS_CHECKS = 4;
 
 export class RingNarrator implements Narrator {
   readonly eventKinds = ['send', 'lose', 'timerFired'] as const;
+  /** A member's reply resets its count of missed checks. */
+  readonly messageTypes = ['SYNC'];
   readonly nameCall = nameCall;
   private readonly jobs: JobNarrator;
   private readonly resizes: ResizeNarrator;
@@ -28,6 +35,11 @@ export class RingNarrator implements Narrator {
   /** The topic of the obstacle that the latest captions tell, or ''. */
   private toldObstacle = '';
   private suspended: readonly NodeId[] = [];
+  private leaselessChecks = 0;
+  /** By client: the id of its present call's request, which the call itself does not carry. */
+  private readonly requests = new Map<NodeId, string>();
+  /** The requests that have changed the record. */
+  private readonly accepted = new Set<string | undefined>();
 
   constructor(
     private readonly settings: RingSettings,
@@ -48,6 +60,7 @@ export class RingNarrator implements Narrator {
   tell(event: TraceEvent, scene: Scene, generic: Draft | null): Draft[] {
     // A new Master sends its own messages.
     if (event.kind === 'fact' && event.type === 'leads') this.lostSteps.clear();
+    this.followRequest(event);
     const draft =
       this.jobs.tell(event, scene) ??
       this.resizes.tell(event, scene) ??
@@ -84,19 +97,36 @@ export class RingNarrator implements Narrator {
         generic,
         'Clients send to Record, where the Master finds their requests.',
       );
-    if (kind === 'timerFired' && type === 'lease') return generic ?? this.tellLeases(scene);
     if (kind === 'lose' && type === 'SYNC') {
       const { epoch, phase } = getFields(data);
       const member = MEMBERS.includes(node) ? node : peer;
       this.lostSteps.add(nameStep(member, Number(epoch), Number(phase)));
     }
-    if (kind === 'send' && node === RECORD) return tellFencing(event) ?? generic;
+    if (generic?.kind === 'action') return explainAction(event, scene, generic);
+    if (kind === 'timerFired' && type === 'lease') return this.tellLeases(scene);
+    if (kind === 'send' && node === RECORD)
+      return tellFencing(event) ?? tellRefusedTakeover(event, scene) ?? generic;
     const call = kind === 'end' && scene.findCall(event);
-    return call ? tellEnd(event, call, scene, generic) : generic;
+    if (!call || isLeftOpen(event)) return generic;
+    return event.why === 'info'
+      ? tellNoReply(call, scene, this.accepted.has(this.requests.get(node)))
+      : tellReply(event, call, scene);
+  }
+
+  private followRequest({ kind, type, node, peer, request }: TraceEvent): void {
+    if (kind === 'send' && peer === RECORD && request !== '') this.requests.set(node, request);
+    if (kind === 'fact' && type === 'committed') this.accepted.add(request);
+  }
+
+  private findLastingObstacle(scene: Scene): Obstacle | null {
+    const obstacle = findObstacle(scene, this.settings, this.lostSteps);
+    return obstacle ?? (this.leaselessChecks < LEASELESS_CHECKS ? null : findExpiredLeases(scene));
   }
 
   private tellObstacle({ kind, index }: TraceEvent, scene: Scene): Draft | null {
-    const obstacle = findObstacle(scene, this.settings, this.lostSteps);
+    const known = findObstacle(scene, this.settings, this.lostSteps);
+    this.leaselessChecks = !known && findExpiredLeases(scene) ? this.leaselessChecks + 1 : 0;
+    const obstacle = known ?? this.findLastingObstacle(scene);
     const isNew = obstacle?.topic !== this.toldObstacle;
     this.toldObstacle = obstacle?.topic ?? '';
     if (!obstacle || !isNew) return null;
@@ -106,7 +136,7 @@ export class RingNarrator implements Narrator {
       ...toWording(obstacle),
       ...(kind === 'timerFired' && { mark: { event: index, label: '' } }),
       update: (later) => {
-        const present = findObstacle(later, this.settings, this.lostSteps);
+        const present = this.findLastingObstacle(later);
         return present?.topic === obstacle.topic ? toWording(present) : null;
       },
     };
@@ -157,22 +187,44 @@ function tellFencing({ peer, data, request }: TraceEvent): Draft | null {
   };
 }
 
-function tellEnd(event: TraceEvent, call: Call, scene: Scene, generic: Draft | null): Draft | null {
-  const { node, name, key } = call;
+/** If the acting Master is absent, the standby soon asks again, and an obstacle tells the wait. */
+function tellRefusedTakeover(event: TraceEvent, scene: Scene): Draft | null {
+  if (getFields(getFields(event.data)['response'] ?? null)['accepted'] !== false) return null;
+  const { command = null } = getFields(scene.findCause(event, 'deliver')?.data ?? null);
+  const leader = readRecord(scene)?.master ?? event.peer;
+  const isLed =
+    leader !== event.peer && scene.canReach(leader, RECORD) && readMaster(scene, leader);
+  if (getFields(command)['op'] !== 'take over' || !isLed) return null;
+  return {
+    kind: 'progress',
+    topic: 'refused takeover',
+    text: `Record did not let ${nameNode(event.peer)} take over.`,
+    reason: 'Its failover timer ran out, but Record had seen a check that it had not heard of.',
+  };
+}
+
+/** This is no result, so that it does not hide what becomes of the client's jobs. */
+function tellNoReply(call: Call, scene: Scene, isAccepted: boolean): Draft {
+  const { node } = call;
+  const absence = describeAbsence(scene, RECORD, node);
+  const truth = isAccepted
+    ? `${node} could not know that Record had accepted it`
+    : `${node} does not know whether Record accepted it`;
+  return {
+    kind: 'progress',
+    text:
+      scene.getStatus(node) === 'down'
+        ? `${nameCall(call)} had no reply when ${node} crashed.`
+        : `${nameCall(call)} got no reply in time, so ${node} gave up.`,
+    reason: toSentences(absence && `Record was ${absence}`, truth),
+  };
+}
+
+function tellReply(event: TraceEvent, call: Call, scene: Scene): Draft | null {
+  const { name, key } = call;
   const { error } = getFields(event.data);
   if (event.why === 'fail')
     return { kind: 'result', text: `Record rejected ${nameCall(call)}.`, reason: String(error) };
-  if (event.why === 'info') {
-    if (isLeftOpen(event) || scene.getStatus(node) === 'down') return generic;
-    const absence = describeAbsence(scene, RECORD, node);
-    const doubt = `${node} does not know whether Record accepted it`;
-    const reason = toSentences(absence && `Record was ${absence}`, doubt);
-    return {
-      kind: 'progress',
-      text: `${nameCall(call)} got no reply in time, so ${node} gave up.`,
-      reason,
-    };
-  }
   // The jobs of a submission have their own captions.
   if (name !== 'add' && name !== 'remove') return null;
   const absence = name === 'add' && describeAbsence(scene, key, readRecord(scene)?.master ?? key);

@@ -24,8 +24,10 @@ const RULES: Names = {
 interface CallHistory {
   readonly call: Call;
   attempts: number;
-  /** The event that began the latest attempt. */
-  attempted: number;
+  /** True once the latest attempt's request has left its socket. */
+  isSent: boolean;
+  /** What has held up that request, as a clause, or ''. */
+  delay: string;
   executions: number;
   /** The cause of the first timeout, as a clause. */
   silence: string;
@@ -43,6 +45,8 @@ export class RpcNarrator implements Narrator {
   /** The request that S last took from its socket. */
   private taken: CallHistory | undefined;
   private isWorking = false;
+  /** The index of S's latest restart. */
+  private restarted = -1;
   private hasToldWrongReply = false;
 
   constructor(
@@ -59,8 +63,9 @@ export class RpcNarrator implements Narrator {
   }
 
   tell(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | Draft[] | null {
-    const { kind, node, request, index } = event;
+    const { kind, node, request } = event;
     this.log.see(event, scene);
+    this.followRequest(event, scene);
     if (node === SERVER) return keepAction(generic, this.tellServer(event, scene, generic));
     if (kind === 'command')
       return explainCommand(generic, RULES[scene.findCall(event)?.name ?? '']);
@@ -71,7 +76,8 @@ export class RpcNarrator implements Narrator {
       const begun = {
         call,
         attempts: 1,
-        attempted: index,
+        isSent: false,
+        delay: '',
         executions: 0,
         silence: '',
         behind: null,
@@ -102,10 +108,25 @@ export class RpcNarrator implements Narrator {
     return { ...generic, call, text: `${nameCall(call)} got no reply.`, reason };
   }
 
-  /** A socket sends nothing until it has connected. */
-  explainWait({ node, sent }: Call, scene: Scene, generic: string | null): string | null {
-    const absence = sent ? '' : describeAbsence(scene, SERVER, node);
-    return generic ?? (absence ? `S is ${absence}.` : null);
+  explainWait({ node, begin, lost }: Call, scene: Scene, generic: string | null): string | null {
+    if (scene.getStatus(node) === 'paused') return generic;
+    // A socket sends nothing until it has connected, and an earlier attempt no longer matters.
+    if (!this.histories.get(begin.request)?.isSent) {
+      const absence = describeAbsence(scene, SERVER, node);
+      if (absence !== '') return `S is ${absence}.`;
+      return isHeld(node, scene) ? 'A message that you hold blocks its link to S.' : null;
+    }
+    if (!lost && !this.log.isForgotten(begin.request)) return generic;
+    const bug = this.bugs.includes('no-timeout') ? `with this bug, ${node} never retries` : '';
+    return toSentences(this.log.explainSilence(begin.request, scene), bug) || generic;
+  }
+
+  private followRequest({ kind, type, request }: TraceEvent, scene: Scene): void {
+    const history = this.histories.get(request);
+    if (!history) return;
+    if (kind === 'send' && type === 'request') history.isSent = true;
+    if (history.isSent && (kind === 'delay' || kind === 'deliver'))
+      history.delay ||= this.log.explainSilence(request, scene);
   }
 
   private tellServer(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
@@ -113,6 +134,7 @@ export class RpcNarrator implements Narrator {
     if (kind === 'call' && type === 'received')
       this.taken = this.histories.get(String(getFields(data)['about']));
     if (kind === 'crash') this.isWorking = false;
+    if (kind === 'restart') this.restarted = event.index;
     if (kind === 'restart' && generic) return { ...generic, reason: this.describeDisk(scene) };
     const { taken } = this;
     if (!taken) return generic;
@@ -186,7 +208,7 @@ export class RpcNarrator implements Narrator {
         mark,
       };
     }
-    if (!call.end || !hasGivenUp(call.end))
+    if (call.end?.why !== 'info')
       return {
         kind: 'result',
         call,
@@ -194,11 +216,14 @@ export class RpcNarrator implements Narrator {
         reason: toSentences(balance),
         mark,
       };
+    const [ended, ending] = hasGivenUp(call.end)
+      ? ['given up', 'giving up']
+      : ['crashed', 'a client’s crash'];
     return {
       kind: 'finding',
       tone: 'observed',
-      text: `${text} after ${call.node} had given up.`,
-      reason: toSentences('giving up cancels nothing', `${balance}, and ${call.node} was not told`),
+      text: `${text} after ${call.node} had ${ended}.`,
+      reason: toSentences(`${ending} cancels nothing`, `${balance}, and ${call.node} was not told`),
       mark,
     };
   }
@@ -207,10 +232,12 @@ export class RpcNarrator implements Narrator {
     const silence = this.explainSilence(history, scene);
     if (history.attempts === 1) history.silence = silence;
     history.attempts++;
-    history.attempted = index;
+    history.isSent = false;
+    history.delay = '';
     return {
       kind: 'result',
       call: history.call,
+      keepsReason: true,
       text: prose`${nameCall(history.call)} timed out, so ${node} began attempt
         ${String(history.attempts)} of 3.`,
       reason: toSentences(silence, history.executions > 0 ? describeTruth(history) : ''),
@@ -252,9 +279,9 @@ export class RpcNarrator implements Narrator {
   private explainSilence(history: CallHistory, scene: Scene): string {
     const { node, begin } = history.call;
     const running = this.isWorking && scene.getStatus(SERVER) === 'up' ? this.taken : undefined;
-    if (running === history) return 'S was still working on the call';
+    if (running === history) return explainWork(history);
     const latest = this.log.findLatest(begin.request);
-    if (latest && latest.index > history.attempted) {
+    if (latest && history.isSent) {
       const isQueued = running && latest.node === SERVER;
       const queue = isQueued ? `S was busy with ${nameOther(running.call, history.call)}` : '';
       return this.log.explainSilence(begin.request, scene) || queue;
@@ -262,10 +289,9 @@ export class RpcNarrator implements Narrator {
     // A socket sends its request only after a handshake.
     const absence = describeAbsence(scene, SERVER, node);
     if (absence !== '') return `S was ${absence}`;
-    const isHeld = scene.held.some((one) => one.node === node || one.peer === node);
-    return isHeld
-      ? 'a message that you held blocked the link'
-      : `${node} was still connecting to S`;
+    if (isHeld(node, scene)) return 'a message that you held blocked the link';
+    const restart = this.restarted > begin.index ? ', which had been down' : '';
+    return `${node} was still connecting to S${restart}`;
   }
 
   private describeDisk(scene: Scene): string {
@@ -293,6 +319,18 @@ function hasGivenUp({ data }: TraceEvent): boolean {
   return getFields(data)['error'] === 'no answer';
 }
 
+function isHeld(client: string, { held }: Scene): boolean {
+  return held.some(({ node, peer }) => node === client || peer === client);
+}
+
+/** Only an audit outlasts a timeout by itself. Any other call must have started late. */
+function explainWork({ call, attempts, executions, delay, behind }: CallHistory): string {
+  if (executions > 0) return 'S was still working on another copy';
+  const queue = behind && attempts === 1 ? `it had queued behind ${nameOther(behind, call)}` : '';
+  const cause = call.name === 'audit' ? '' : delay || queue;
+  return cause ? `${cause}, so S started late` : 'S was still working on the call';
+}
+
 function describeTruth({ call: { node }, executions }: CallHistory): string {
   return `${node} could not know that S had ${executions > 0 ? '' : 'not '}executed the call`;
 }
@@ -300,7 +338,8 @@ function describeTruth({ call: { node }, executions }: CallHistory): string {
 function explainResult({ attempts, executions, silence, behind }: CallHistory): string {
   const times = attempts > 1 && executions === 1 ? 'only once' : formatTimes(executions);
   const executed = `S had executed it ${times}`;
-  if (attempts > 1) return toSentences(silence && `on attempt 1, ${silence}`, executed);
+  if (attempts > 1)
+    return toSentences(silence && `on attempt 1, ${silence}`, `in all, ${executed}`);
   return toSentences(behind ? `it had queued behind ${nameCall(behind)}` : '', executed);
 }
 

@@ -17,7 +17,13 @@ export interface Execution {
 export interface Write extends Pick<Execution, 'call' | 'arrival'> {
   /** Null for a removal. */
   readonly value: string | null;
-  readonly version: number;
+  /** The write that created the key, unless this one did. */
+  readonly creator: Write | undefined;
+}
+
+/** A put depends only on whether its key exists, and any other call on the latest write. */
+export function findDecisiveWrite(call: Call, found: Write): Write {
+  return call.name === 'put' && found.value !== null ? (found.creator ?? found) : found;
 }
 
 /** The name of the call's command. */
@@ -69,13 +75,14 @@ export function tellFailure(execution: Execution, isUnchanged: () => boolean): D
     const state = call.name === 'put' ? `already ${exists}` : `${is} ${quote(found.value)}`;
     return `${nameCall(call)} was rejected, because ${key} ${state}.`;
   };
-  const label = isConcurrent(found, call) ? `${formatLead(found, execution)} later` : 'rejected';
+  const cause = findDecisiveWrite(call, found);
+  const label = isConcurrent(cause, call) ? `${formatLead(cause, execution)} later` : 'rejected';
   return {
     kind: 'finding',
     tone: 'refused',
     claim: CONFLICT_REFUSED.name,
     text: describe(),
-    reason: explainRejection(execution, found),
+    reason: explainRejection(execution, cause),
     mark: { event: arrival.index, label },
     update: () => ({ text: describe() }),
   };
@@ -84,10 +91,14 @@ export function tellFailure(execution: Execution, isUnchanged: () => boolean): D
 function explainRejection(execution: Execution, found: Write): string {
   const { call } = execution;
   if (found.call === call) return `An earlier copy of the same ${getVerb(call)} had written it.`;
-  const effect = found.version === 1 ? 'created' : 'wrote';
+  const effect = found.creator ? 'wrote' : 'created';
   const lead = formatLead(found, execution);
+  const first =
+    found.call.node === call.node
+      ? `${call.node}’s own ${getVerb(found.call)}`
+      : nameCall(found.call);
   return toSentences(
-    `${nameCall(found.call)} arrived ${lead} earlier and ${effect} it`,
+    `${first} arrived ${lead} earlier and ${effect} it`,
     call.name === 'put'
       ? 'a put only creates; an update also overwrites'
       : `the cas expected ${quote(call.args['comparand'])}, so it changed nothing`,

@@ -12,7 +12,8 @@ import { prose } from '../../vocabulary.ts';
 import { explainCommand, quote, toSentences } from './phrases.ts';
 import { MESSAGE_EVENTS, RequestLog } from './request-log.ts';
 import { explainEntry, formatLead, getVerb, isConcurrent, nameCall } from './store-results.ts';
-import { tellFailure, tellSuccess, type Execution, type Write } from './store-results.ts';
+import { findDecisiveWrite, tellFailure, tellSuccess } from './store-results.ts';
+import type { Execution, Write } from './store-results.ts';
 
 const SERVER = 'server';
 
@@ -91,9 +92,7 @@ export class StoreNarrator implements Narrator {
     const call = this.calls.get(request) ?? scene.findCall(event);
     if (!call) return kind === 'fact' ? null : generic;
     if (kind === 'command') {
-      const isRace = scene.calls.some(
-        (one) => one !== call && one.key === call.key && !one.executed,
-      );
+      const isRace = listRivals(call, scene).some((one) => !one.executed);
       const race = prose`The calls race for ${quote(call.key)}: the server executes them in
         the order of their arrival.`;
       return explainCommand(generic, isRace ? race : RULES[call.name]);
@@ -102,14 +101,19 @@ export class StoreNarrator implements Narrator {
     if (kind === 'fact') return this.tellFact(event, call, scene);
     if (kind === 'end') {
       const draft = this.tellEnd(event, call, scene);
-      if (draft) return { ...(generic?.race && { race: generic.race }), ...draft };
+      const race = call.rival && !canConflict(call, call.rival) ? undefined : generic?.race;
+      if (draft) return { ...(race && { race }), ...draft };
     }
     if (kind !== 'send') return generic;
-    if (node === SERVER && this.executing) this.replies.set(event.index, this.executing);
+    if (node === SERVER && this.executing) {
+      this.replies.set(event.index, this.executing);
+      return this.tellLateFailure(this.executing) ?? generic;
+    }
     if (node === SERVER || !this.log.findLatest(request)) return generic;
     return {
       kind: 'result',
       call,
+      keepsReason: true,
       topic: `retry ${request}`,
       text: `${node} timed out, and sent its ${getVerb(call)} again.`,
       reason: toSentences(
@@ -126,7 +130,9 @@ export class StoreNarrator implements Narrator {
     if (!committed || !this.executing) return null;
     const value = committed.value === null ? null : String(committed.value);
     const writes = this.writes.get(call.key) ?? [];
-    writes.push({ call, arrival: this.executing.arrival, value, version: committed.version });
+    const { arrival, found } = this.executing;
+    const creator = found?.value === null ? undefined : (found?.creator ?? found);
+    writes.push({ call, arrival, value, creator });
     this.writes.set(call.key, writes);
     if (this.countExecutions(call) > 1) return null;
     return this.tellOverwrite(this.executing) ?? this.tellWrite(this.executing, scene);
@@ -192,11 +198,23 @@ export class StoreNarrator implements Narrator {
         mark: { event: arrival.index, label: 'executed late' },
       };
     }
-    const rivals = scene.calls.filter((one) => one !== call && one.key === call.key);
+    const rivals = listRivals(call, scene);
     if (rivals.length === 0 || rivals.some((one) => this.executions.has(one)))
       return { kind: 'progress', call, text: `${text}.`, reason };
     const mark = { event: arrival.index, label: 'first' };
     return { kind: 'progress', call, text: `${text} first.`, reason, mark };
+  }
+
+  /** No client waits for this reply, so no result will tell what became of the write. */
+  private tellLateFailure(execution: Execution): Draft | null {
+    const { call, found, arrival } = execution;
+    if (!call.end || call.name === 'get' || this.findWrite(call.key) !== found) return null;
+    return {
+      kind: 'result',
+      text: `The server executed ${nameCall(call)} late, and it changed nothing.`,
+      reason: `${call.node} had stopped waiting. ${tellFailure(execution, () => false).text}`,
+      mark: { event: arrival.index, label: 'executed late' },
+    };
   }
 
   private tellEnd(event: TraceEvent, call: Call, scene: Scene): Draft | null {
@@ -275,6 +293,21 @@ function isTimeout({ data }: TraceEvent): boolean {
 }
 
 function findRace({ call, found }: Execution): Pick<Draft, 'race'> {
-  const first = found && isConcurrent(found, call) ? found.call : call.rival;
-  return first ? { race: { first: first.begin.request, second: call.begin.request } } : {};
+  const cause = found && findDecisiveWrite(call, found);
+  const first = cause && isConcurrent(cause, call) ? cause.call : call.rival;
+  return first && canConflict(call, first)
+    ? { race: { first: first.begin.request, second: call.begin.request } }
+    : {};
+}
+
+/** The order of two reads makes no difference. */
+function canConflict(call: Call, other: Call): boolean {
+  return call.key === other.key && (call.name !== 'get' || other.name !== 'get');
+}
+
+/** A request that was lost takes no part in a race. */
+function listRivals(call: Call, { calls }: Scene): Call[] {
+  return calls.filter(
+    (one) => one !== call && canConflict(call, one) && (one.executed || !one.lost),
+  );
 }

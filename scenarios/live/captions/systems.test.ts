@@ -10,8 +10,8 @@ import { toScenario, type LiveSystem } from '../system.ts';
 import { startLive, unwrap } from '../testing/play.ts';
 
 /** A script separates console lines, milliseconds and `finish` with commas. */
-function play(system: LiveSystem, script: string, variant = 'correct') {
-  const player = startLive(toScenario(system), { variant });
+function play(system: LiveSystem, script: string, variant = 'correct', size = system.size.usual) {
+  const player = startLive(toScenario(system), { variant, parameters: { size } });
   for (const step of script.split(', ')) {
     if (step === 'finish') unwrap(player.finish());
     else unwrap(Number(step) > 0 ? player.advance(ms(Number(step))) : player.act(step));
@@ -70,6 +70,10 @@ describe('the store', () => {
     ],
     ['correct', 'pause server; put k 1, 150', 'timed out', 'was paused. The server had not'],
     ['correct', 'isolate A; put k 1, 150, heal, 40', 'after A had timed out', 'Nothing cancels'],
+    ['correct', 'put k 1, 40, B update k 2; A put k 3, 50', 'rejected', 'A’s own put arrived'],
+    ['correct', 'A get k; B get k', 'together', 'A get returns'],
+    ['correct', 'put k 1; drop A server, 20, B put k 2, 18', 'executed B’s put.', 'dropped'],
+    ['correct', 'isolate A; put k 1, 150, B put k 2, 40, heal', 'changed nothing', 'existed'],
     ['blind-retry', 'put k 1, 17, drop server A, 170', 'A’s put was rejected', 'a blind retry'],
     ['no-disk', 'put k 1, 40, crash server; restart server', 'without A’s put', 'only in memory'],
     [
@@ -80,6 +84,10 @@ describe('the store', () => {
     ],
     ['write-cache', 'put k 1, 99, crash server; restart server', 'restarted.', 'from its disk'],
   ]);
+
+  test('two reads have no other order to try', () => {
+    expect(play(store, 'A get k; B get k, 40').current).not.toHaveProperty('race');
+  });
 
   test('a rejection names its race, and both arrivals have a mark', () => {
     const { current, labels } = play(store, RACE);
@@ -113,6 +121,22 @@ describe('the KVS', () => {
       'lost its connection',
     ],
     ['correct', 'A watch cpu, 50, pause rank1; B put cpu 1, 70', 'succeeded', 'rank1 is paused'],
+    ['correct', 'watch cpu, 50, pause A; B put cpu 1, 200', 'succeeded', 'A is paused'],
+    ['correct', 'watch cpu, 50, crash A', 'A crashed', 'watches'],
+    ['correct', 'watch cpu, 15, drop rank1 A', 'lost its connection', 'You dropped'],
+    ['correct', 'follow, 100', 'follow the log', 'is empty'],
+    ['correct', 'isolate rank0', 'partition', 'commit of A or B'],
+    ['correct', 'B put a 1, 100, pause rank0; get a, 50', 'waits', 'cache. rank0 is paused'],
+    [
+      'correct',
+      'watch a; B put a 1, 200, crash rank1; B put a 2; B put a 1, 200, restart rank1, 400',
+      'skipped “2”',
+      'lost its connection',
+    ],
+    ['lost-setroot', 'B put a 1, 28, drop rank0 rank1, 99, get a, 50', 'although', 'was lost'],
+    ['lost-setroot', 'watch a; B put a 1, 28, drop rank0 rank1, 99', 'succeeded', 'was lost'],
+    ['lost-setroot', 'put a 1, 25, drop rank0 rank1, 200', 'timed out', 'announcement'],
+    ['two-caches', 'chain, 50, B put cpu 1, 70, watch cpu, 50', '“0”', 'can be behind'],
     ['correct', 'pause rank0; put cpu 1, 50', 'waits', 'rank0 is paused'],
     ['correct', 'put cpu 1; drop A rank1, 1', 'broken connection', 'had not committed'],
     [
@@ -129,6 +153,10 @@ describe('the KVS', () => {
       'from rank0 to rank1 was lost',
     ],
   ]);
+
+  test('a broker that serves no client is said not to matter', () => {
+    expect(play(kvs, 'crash rank5', 'correct', 7).current?.reason).toContain('neither client');
+  });
 
   test('the marks and the story of a missed state include the late watch', () => {
     const { player, labels } = play(kvs, `${CHAIN}, 220`);
@@ -155,6 +183,14 @@ describe('the RPC server', () => {
       'after A had given up',
       'became 10',
     ],
+    ['correct', 'isolate A; deposit 1, 2400, heal, 3000', 'on attempt 2', 'partition blocked'],
+    ['correct', 'pause S; deposit 1, 2400, resume S, 3000', 'on attempt 2', 'S was paused'],
+    ['correct', 'crash S; deposit 1, 2400, restart S, 3000', 'on attempt 2', 'had been down'],
+    ['correct', 'latency 1500 1600; deposit 1, 5100', 'attempt 3', 'still connecting'],
+    ['correct', 'deposit 1, 730, drop S A reply, 1900', 'attempt 2', 'could not know'],
+    ['correct', 'deposit 1, 400, crash A, 900', 'after A had crashed', 'cancels nothing'],
+    ['no-timeout', 'deposit 1, 400, crash S; restart S, 900', 'waits', 'never retries'],
+    ['no-keys', 'audit, 5100', 'attempt 3', 'another copy'],
     ['no-keys', `${lostReply}, 4000`, 'twice. The balance became 20', 'You dropped the reply'],
     ['keys-in-memory', 'deposit 10, 730, crash S; restart S, 4000', 'twice', 'forgotten'],
     ['late-reply', 'audit; deposit 1, 6000', 'reply to an earlier audit', 'does not check'],
@@ -165,7 +201,7 @@ describe('the RPC server', () => {
 describe('the ring', () => {
   const unfenced = 'partition A | Record; X batch 6, 600, partition A | Master Deputy, 2000';
   testCases(ring, [
-    ['correct', 'X batch 6, 1500', 'All 6 jobs are done.', 'ran job'],
+    ['correct', 'X batch 6, 1500', 'All 6 jobs are done.', '1 for A, 2 for B and 3 for C'],
     [
       'correct',
       `${RESIZE}, 400`,
@@ -191,6 +227,20 @@ describe('the ring', () => {
       'different lists',
       'does not pause in a job',
     ],
+    ['correct', 'batch 6, 50, crash X', 'when X crashed', 'Record had accepted'],
+    ['correct', 'batch 6, 50, crash X, 1500', 'All 6 jobs', 'arcs'],
+    ['correct', 'latency 200 300; batch 6, 2000', 'lease has expired', 'late or missing'],
+    ['correct', 'partition Master | Deputy, 900', 'did not let Deputy', 'had not heard'],
+    ['correct', 'timeout Deputy', 'You fired', 'take over'],
+    ['correct', 'crash Master, 1100', 'resumed', 'The Master was down'],
+    ['correct', 'crash A; isolate B, 200', 'A and B are not answering', 'missed checks'],
+    ['correct', 'partition A | Record; batch 6, 600, add D, 900', 'resize waits', 'confirmed'],
+    ['no-resend', 'add D, 280, crash A, 150', 'waits for A, which is down', 'drops a member'],
+    ['correct', 'pause Deputy, 300', 'Deputy is paused', 'the standby'],
+    ['correct', 'crash D, 300', 'D crashed', 'not in the ring'],
+    ['correct', 'crash Master; restart Master', 'restarted', 'as a standby'],
+    ['correct', 'submit; drop X Record', 'You dropped', 'retries'],
+    ['correct', 'submit, 200, submit; crash X', 'when X crashed', 'does not know'],
     ['no-detector', `${RESIZE}, finish`, 'Finished. The resize waits for B', 'never drops'],
     [
       'no-resend',
@@ -209,6 +259,12 @@ describe('the ring', () => {
       text: 'Job 1 was run twice: by A, then by C.',
       reason: expect.stringContaining('C had been dropped'),
     });
+  });
+
+  test('a member is no longer silent once its reply has arrived', () => {
+    const script = 'pause B, 300, crash C, 235, resume B';
+    expect(play(ring, `${script}, 35`).current?.text).toContain('B and C are not answering');
+    expect(play(ring, `${script}, 47`).current?.text).toContain('C is down');
   });
 
   test('only a wait that the failure detector ends can be skipped', () => {

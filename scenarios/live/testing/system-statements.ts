@@ -74,7 +74,7 @@ const STORE: readonly Statement[] = [
     },
   ],
   [
-    /^(\w)\b.*\. (\w)’s \w+ arrived ([\d.]+) ms earlier/,
+    /^(\w)\b.*\. (\w)’s (?:own )?\w+ arrived ([\d.]+) ms earlier/,
     (past, [node, client, gap]) => {
       const arrivals = past.all('deliver', { node: 'server', request: past.findRequest(node) });
       const earlier = past
