@@ -39,6 +39,8 @@ export interface ArrowMark extends ArrowPath {
   readonly isEdited: boolean;
   /** True for a labelled reply that reports an error. */
   readonly isError: boolean;
+  /** True for the request that lost a live run's race against a write. */
+  readonly isLate?: boolean;
   readonly label: Label | null;
   /** The reason for the loss or delay. */
   readonly reason: Label | null;

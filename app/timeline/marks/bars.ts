@@ -49,8 +49,8 @@ export interface BarMark extends Box {
   readonly operation: number;
   readonly begun: number;
   readonly ended: number;
-  /** `to come` marks a call that is still pending when the run stops. */
-  readonly outcome: 'ok' | 'fail' | 'info' | 'to come';
+  /** `to come` marks a call that is still pending when the run stops, `waiting` in a live run. */
+  readonly outcome: 'ok' | 'fail' | 'info' | 'to come' | 'waiting';
   readonly weight: Emphasis;
   readonly label: Label | null;
 }
@@ -392,6 +392,7 @@ const OUTCOMES = {
   ok: { line: 'ok', fill: 'okSoft', dash: [] },
   fail: { line: 'fail', fill: 'failSoft', dash: [4, 2] },
   info: { line: 'unknown', fill: 'unknownSoft', dash: [] },
+  waiting: { line: 'unknown', fill: 'paper', dash: [4, 3] },
   'to come': { line: 'soft', fill: 'paper', dash: [] },
 } as const;
 

@@ -53,7 +53,8 @@ function clearLine(brush: Brush, { points }: ArrowMark, label: Label, palette: P
   strokePath(brush, behind, { color: palette.paper, width: 4 });
 }
 
-function arrowColor({ shape, isError }: ArrowMark, palette: Palette): string {
+function arrowColor({ shape, isError, isLate }: ArrowMark, palette: Palette): string {
+  if (isLate) return palette.unknown;
   if (isError) return palette.fail;
   return shape === 'reply' ? palette.reply : palette.message;
 }

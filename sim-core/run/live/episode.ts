@@ -74,7 +74,7 @@ export class Episodes {
     const { changes, revisions } = this;
     this.readOn(openTrace(whole), actions);
     const known = bisect(changes.length, (n) => getItem(changes, n).at <= at);
-    const { from, until: planned } = getItem(changes, known - 1);
+    const { from, until: planned, at: changedAt } = getItem(changes, known - 1);
     const first = countBefore(whole, from);
     const limit = whole.at[first + 2 * MAX_EVENTS] ?? Infinity;
     const until = Math.min(planned, limit);
@@ -86,6 +86,7 @@ export class Episodes {
       starts,
       from,
       until,
+      changedAt,
       revisedAt: getItem(revisions, revised - 1),
       actions: actions.filter((time) => from <= time && time <= at),
     };

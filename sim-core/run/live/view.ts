@@ -62,6 +62,8 @@ export interface LiveEpisode extends Pick<LiveView, 'trace' | 'indexes'> {
   readonly from: Micros;
   /** The episode ends then, unless something changes. The window ends soon after. */
   readonly until: Micros;
+  /** The time of the last change. */
+  readonly changedAt: Micros;
   /** The window's later events only repeat messages. */
   readonly revisedAt: Micros;
   /** The times of the episode's actions. */

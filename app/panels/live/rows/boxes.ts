@@ -14,10 +14,12 @@ import { isBroadcast } from '../../../model/figure/fold/exchanges.ts';
 import { getBars, type BarMark } from '../../../timeline/marks/bars.ts';
 import { outages, type OutageMark } from '../../../timeline/marks/lane/outages.ts';
 import { partitions, type PartitionMark } from '../../../timeline/marks/partitions.ts';
+import { STEP_RADIUS } from '../../../timeline/marks/steps.ts';
 import type { WaitMark } from '../../../timeline/marks/waits.ts';
 import type { Row } from '../../../timeline/plot/row-layout.ts';
 import { getLaneBoxes, PADDING } from '../../../timeline/marks/lane-boxes.ts';
 import type { BandMark } from '../../../timeline/marks/lane/bands.ts';
+import { asPartition } from '../../../timeline/plot/partition-strips.ts';
 import type { Drawing } from '../../../timeline/plot/drawing.ts';
 import type { LiveFigure } from './figure.ts';
 
@@ -31,7 +33,11 @@ export function layOutCalls(drawing: Drawing, figure: LiveFigure): BarMark[] {
     const endings =
       call.ended < 0 && (tries || isCut) ? [`${tries}, no result yet`, tries] : [tries];
     const texts = [...endings.map((ending) => `${names[0]}${ending}`), ...names];
-    return { ...bar, label: fitText(drawing, bar, texts) };
+    return {
+      ...bar,
+      outcome: call.ended < 0 ? 'waiting' : bar.outcome,
+      label: fitText(drawing, bar, texts),
+    };
   });
 }
 
@@ -102,10 +108,14 @@ function fitAtEnd(drawing: Drawing, box: Box, texts: readonly string[]): Label |
   return label && drawing.placer.restore({ ...label, x, align: 'right' }, 'value');
 }
 
+/** The text leaves room for a crash's disc. */
 export function layOutOutages(drawing: Drawing): OutageMark[] {
   return outages
     .layOut({ ...drawing, furniture: 'bare' })
-    .map((box) => ({ ...box, label: fitAtEnd(drawing, box, [box.kind]) }));
+    .map((box) => ({
+      ...box,
+      label: fitAtEnd(drawing, { ...box, left: box.left + 2 * STEP_RADIUS }, [box.kind]),
+    }));
 }
 
 export function layOutWaits(drawing: Drawing, { waits }: LiveFigure): WaitMark[] {
@@ -126,10 +136,30 @@ export function layOutWalls(drawing: Drawing, { sides }: LiveFigure): PartitionM
   const standing = drawing.traceIndex.spans.partitions.filter(({ healed }) => healed < 0);
   const isPlain =
     sides.length > 1 && standing.length === drawing.traceIndex.spans.partitions.length;
-  return partitions.layOut(isPlain ? { ...drawing, furniture: 'bare' } : drawing).map((mark) => {
-    if (!standing.some(({ started }) => started === mark.event)) return mark;
-    const y = (mark.top + mark.bottom) / 2;
-    if (sides.length > 1) return { ...mark, top: y - 5, bottom: y + 5, label: null };
-    return { ...mark, top: y - 2, bottom: y + 2 };
-  });
+  return partitions
+    .layOut(isPlain ? { ...drawing, furniture: 'bare' } : drawing)
+    .flatMap((mark) => {
+      const isWall = sides.length > 1 && standing.some(({ started }) => started === mark.event);
+      const link = isWall ? null : layOutCutLink(drawing, mark);
+      if (link) return link;
+      if (!standing.some(({ started }) => started === mark.event)) return mark;
+      const y = (mark.top + mark.bottom) / 2;
+      if (sides.length > 1) return { ...mark, top: y - 5, bottom: y + 5, label: null };
+      return { ...mark, top: y - 2, bottom: y + 2 };
+    });
+}
+
+/** A cut between two nodes is a line with a post that joins their rows. Null for any other. */
+function layOutCutLink({ traceIndex, plot }: Drawing, mark: PartitionMark): PartitionMark[] | null {
+  const { wall } = traceIndex.spans.partitions.find(({ started }) => started === mark.event)!;
+  const cut = asPartition(wall);
+  const names = cut.type === 'groups' && cut.groups.length === 2 ? cut.groups.flat() : [];
+  const [upper, lower] = plot.rows.filter(({ name }) => names.includes(name));
+  if (names.length !== 2 || !upper || !lower) return null;
+  const [left, y] = [Math.max(mark.left, plot.area.left), (mark.top + mark.bottom) / 2];
+  const label = mark.label && { ...mark.label, text: `link ${upper.name}–${lower.name} cut` };
+  return [
+    { ...mark, top: y, bottom: y, label: label && { ...label, y: Math.min(label.y, y - 9) } },
+    { ...mark, left, right: left + 6, top: upper.y, bottom: lower.y, label: null },
+  ];
 }

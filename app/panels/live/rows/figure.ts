@@ -11,6 +11,7 @@ import { attachWindow, getWindow, type RunWindow } from '../../../model/axis/win
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
 import { getFolding, type Folding } from '../../../model/figure/fold/rule.ts';
 import { listFoldedWaits, type FoldedWait } from '../../../model/figure/fold/waits.ts';
+import { listEnds } from '../../../model/figure/plan.ts';
 import type { RaceMargin } from '../../../model/figure/race-margin.ts';
 import { plainLane, type Arrangement } from '../../../model/run/arrangement.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
@@ -20,7 +21,7 @@ import { getTraceIndex, type TraceIndex } from '../../../model/trace-index/trace
 import type { Focus } from '../../../timeline/plot/focus.ts';
 import { fillLanes } from './lane-contents.ts';
 import { findLiveRace } from './race.ts';
-import { findStart } from './range.ts';
+import { findEnd, findStart, skipEmptyStart } from './range.ts';
 import { selectLiveMessages } from './selection.ts';
 import { listLiveSteps, type LiveStep } from './steps.ts';
 
@@ -31,6 +32,8 @@ export interface LiveFigure {
   readonly pace: number;
   /** The time of the first event that the axis must show. */
   readonly from: number;
+  /** The time at which the axis ends once the episode is over. */
+  readonly until: number;
   readonly traceIndex: TraceIndex;
   readonly sides: Sides;
   readonly arrangement: Arrangement;
@@ -74,17 +77,28 @@ export function planLiveFigure(
   const folding = getFolding(whole, picture);
   const isShown = (one: Message): boolean =>
     joinsLanes(whole, one, lanes) && whole.trace.at(one.span.sent) <= episode.until;
-  const front = selectLiveMessages(whole, folding).filter(isShown);
+  const { messages, omitted } = selectLiveMessages(whole, folding);
+  const front = messages.filter(isShown);
   const drawn = showsAll ? folding.messages.filter(isShown) : front;
   const { traceIndex, bandKey, covered = [] } = fillLanes(whole, window);
-  const folded = listFolded(window, lanes, showsAll, drawn.length < folding.messages.length);
+  const usual = window.folds?.messages ?? (drawn.length < folding.messages.length ? ROUTINE : []);
+  const folded = [...(showsAll ? [] : [...usual, ...omitted]), ...listFoldedNodes(window, lanes)];
   const focus = createFocus(folding, front, drawn);
+  const events = [...listEnds(front.map(({ span }) => span)), ...steps.map(({ event }) => event)];
+  const start = findStart(whole.trace, front, episode, pace);
+  const from = window.folds?.nodes ? skipEmptyStart(traceIndex, lanes, events, start) : start;
   const isEmpty = drawn.length + steps.length + episode.actions.length === 0 && episode.from === 0;
   return {
     key,
     episode,
     pace,
-    from: findStart(whole.trace, front, episode, pace),
+    from,
+    until: findEnd(
+      episode,
+      events.map((event) => whole.trace.at(event)),
+      from,
+      pace,
+    ),
     traceIndex,
     sides,
     arrangement: { lanes: lanes.map(plainLane) },
@@ -96,6 +110,7 @@ export function planLiveFigure(
   };
 }
 
+const ROUTINE = ['routine messages'];
 const INVITATION = 'Your actions will appear here.';
 
 /** The open spans reach beyond every frame, so that the frames can share one index. */
@@ -157,16 +172,9 @@ function createFocus(
   };
 }
 
-function listFolded(
-  { folds, view }: RunWindow,
-  lanes: readonly number[],
-  showsAll: boolean,
-  hasFolded: boolean,
-): string[] {
+function listFoldedNodes({ folds, view }: RunWindow, lanes: readonly number[]): string[] {
   const shown = lanes.map((lane) => view.trace.nodes[lane]?.name);
-  const messages = folds?.messages ?? (hasFolded ? ['messages that change nothing'] : []);
-  const nodes = (folds?.nodes ?? []).filter((name) => !shown.includes(name));
-  return [...(showsAll ? [] : messages), ...nodes];
+  return (folds?.nodes ?? []).filter((name) => !shown.includes(name));
 }
 
 function listNotes(first: string | null, folded: readonly string[]): string[] {
@@ -175,6 +183,7 @@ function listNotes(first: string | null, folded: readonly string[]): string[] {
     const list = formatList(names);
     return `${list.charAt(0).toUpperCase()}${list.slice(1)} are folded.`;
   };
-  const lines = [describe(folded), describe([...folded.slice(0, 1), 'more'])];
+  const shorter = folded.slice(1).map((_, n) => [...folded.slice(0, -n - 1), 'more']);
+  const lines = [folded, ...shorter].map(describe);
   return first ? [...lines.map((line) => `${first} ${line}`), first] : lines;
 }

@@ -29,6 +29,7 @@ export interface Frame {
   /** True if another frame must follow, even if the run is paused. */
   readonly isMoving: boolean;
   readonly now: number | null;
+  readonly at: number;
   readonly pose: Pose;
   /** The pose in which the easing ends. */
   readonly goal: Pose;
@@ -54,14 +55,15 @@ const CUT_WIDTH = 26;
 export function computeFrame(input: FrameInput, last: Frame | null): Frame {
   const { run, at, size, isPlaying, now } = input;
   const figure = planLiveFigure(run, input, last?.scene.figure);
-  const goal = findGoal(figure, at, size);
-  if (!last || !continues(last, input, goal)) {
+  const goal = findGoal(figure, at > figure.episode.until ? null : at, size);
+  if (!last || !continues(last, input)) {
     const scene = layOutLiveScene(figure, goal, size);
     return {
       scene,
       layout: scene,
       isMoving: false,
       now,
+      at,
       pose: goal,
       goal,
       easings: [],
@@ -73,7 +75,7 @@ export function computeFrame(input: FrameInput, last: Frame | null): Frame {
   // The axis cannot glide from a time that the window no longer has.
   const isReplaced = old.episode.starts !== figure.episode.starts;
   const isFar = isReplaced && last.pose.from < figure.episode.starts;
-  const expected = { ...findGoal(old, at, size), cut: last.goal.cut };
+  const expected = findGoal(old, last.goal.cut > 0 ? null : Math.min(at, old.episode.until), size);
   const before = isFar ? { ...goal, rows: last.pose.rows } : expected;
   const easings =
     now === null || isFar ? [] : last.easings.filter(({ since }) => now - since < DURATION);
@@ -93,25 +95,23 @@ export function computeFrame(input: FrameInput, last: Frame | null): Frame {
   const scene = isPinned && now !== null ? glideTexts(layout, last.scene, reach) : layout;
   const isMoving = easings.length > 0 || scene !== layout || (isPinned && !isStill);
   const faded = isReplaced && now !== null ? last.scene : last.faded;
-  return { scene, layout, isMoving, now, pose, goal, easings, faded };
+  return { scene, layout, isMoving, now, at, pose, goal, easings, faded };
 }
 
-function findGoal({ from, episode, pace, sides }: LiveFigure, at: number, size: Size): Pose {
-  const range = fitRange({ from, until: Math.min(at, episode.until) }, pace);
+/** @param at null once the episode is over */
+function findGoal({ from, until, pace, sides }: LiveFigure, at: number | null, size: Size): Pose {
+  const range = fitRange({ from, until: at ?? until }, pace);
   const { rows } = placeRows(sides, size.height);
-  return { ...range, cut: at > episode.until ? CUT_WIDTH : 0, rows };
+  return { ...range, cut: at === null ? CUT_WIDTH : 0, rows };
 }
 
 /** False after a rewind, a change of size or a new run. */
 function continues(
-  { scene: { plot, figure }, goal }: Frame,
-  { run, size }: FrameInput,
-  next: Pose,
+  { scene: { plot, figure }, at: before }: Frame,
+  { run, size, at }: FrameInput,
 ): boolean {
   const hasSize = plot.width === size.width && plot.height === size.height;
-  return (
-    hasSize && figure.traceIndex.trace.nodes === run.trace.nodes && next.until > goal.until - 1
-  );
+  return hasSize && figure.traceIndex.trace.nodes === run.trace.nodes && at > before - 1;
 }
 
 /** After a skip, the old places of the texts are no better than any others. */

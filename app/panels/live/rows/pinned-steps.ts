@@ -39,7 +39,12 @@ export function layOutSteps(
     const label = chooseLabel(drawing, steps, step, own !== null);
     const earlier = before.find((mark) => mark.step.number === step.number);
     const moved = earlier && movePlace(earlier, anchor, label);
-    const kept = moved && (isRiding || isFree(drawing, moved)) ? moved : null;
+    const kept =
+      moved &&
+      drawing.traceIndex.trace.kind(step.event) !== 'crash' &&
+      (isRiding || isFree(drawing, moved))
+        ? moved
+        : null;
     for (const box of kept ? listBoxes(kept) : []) drawing.placer.block(box);
     return { step, anchor, label, kept };
   });
@@ -66,7 +71,7 @@ export function layOutSteps(
         x: disc.x,
         y: disc.y,
         step,
-        tone,
+        tone: drawing.traceIndex.trace.kind(event) === 'crash' ? 'violated' : tone,
         caption,
         anchor,
         foot: findFoot(drawing, anchor, disc),
@@ -84,23 +89,24 @@ function chooseLabel(
 ): string {
   if (number <= steps.length - MAX_LABELS) return '';
   const lane = trace.lane(event);
-  const text = label || (trace.kind(event) === 'timerFired' ? 'timer fires' : '');
-  if (!hasRow) return [trace.nodes[lane]?.name, text].filter(Boolean).join(': ');
+  if (!hasRow) return [trace.nodes[lane]?.name, label].filter(Boolean).join(': ');
   const last = steps
     .slice(-MAX_LABELS)
     .findLast((one) => one.number < number && trace.lane(one.event) === lane);
-  return last?.label === text ? '' : text;
+  return last?.label === label ? '' : label;
 }
 
-/** A partition's disc lies on the end of its wall. That of a call's arrival faces the caller. */
+/** A fault's disc lies on its wall or box. That of a call's arrival faces the caller. */
 function placeStep(drawing: Drawing, event: number, target: StepTarget): StepPlace {
   const { traceIndex, plot } = drawing;
   const kind = traceIndex.trace.kind(event);
   const sender = kind === 'deliver' ? plot.peerRowOf(event) : null;
   const side = sender && sender.bars > 0 ? Math.sign(sender.y - target.y) : 0;
-  if (kind !== 'partition') return placeSteps(drawing, [{ ...target, side }])[0]!;
-  const x = Math.max(plot.area.left + STEP_RADIUS, target.x - STEP_RADIUS);
+  const isOnMark = kind === 'partition' || (kind === 'crash' && plot.rowOf(event) !== null);
+  const wanted = target.x + (kind === 'crash' ? STEP_RADIUS : -STEP_RADIUS);
+  const x = Math.min(plot.area.right - STEP_RADIUS, Math.max(plot.area.left + STEP_RADIUS, wanted));
   const place = { disc: { ...target, x }, caption: null };
+  if (!isOnMark) return placeSteps(drawing, [{ ...target, side }])[0]!;
   for (const box of listBoxes(place)) drawing.placer.block(box);
   return place;
 }

@@ -30,12 +30,13 @@ const BRACKET_HEIGHT = 6;
 
 /** The bracket has no text, because the step at the second arrival gives the margin. */
 export function layOutBracket(
-  { plot }: Drawing,
+  { plot, placer }: Drawing,
   { first, second, tone }: RaceMargin,
 ): MarginMark | null {
   const row = plot.rowOf(second);
   if (!row) return null;
   const [left, right, top] = [plot.xOf(first), plot.xOf(second), row.ceiling - BRACKET_HEIGHT];
+  placer.block({ left, right, top, bottom: row.ceiling });
   const path = [...line(left, row.ceiling, left, top), ...line(right, top, right, row.ceiling)];
   return { path, tone, label: { text: '', x: right, y: top, align: 'left' } };
 }

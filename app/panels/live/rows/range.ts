@@ -1,13 +1,16 @@
 /** The time range of the live timeline. It fits the episode, as far as its arrows stay legible. */
+import { min } from 'd3-array';
 import type { LiveEpisode } from '../../../../sim-core/run/live/view.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
+import { getLaneValues } from '../../../model/trace-index/lane-values.ts';
+import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 
 /** Earlier actions leave the view above the first number, and the latest one above the second. */
 const MAX_ARROWS = { usual: 26, ofOneAction: 36 } as const;
 /** The axis shows at least this many seconds at normal speed. */
-const MIN_SECONDS = 2;
+const MIN_SECONDS = 1.5;
 /** Room before the first event, as a share of the rest. */
 const MARGIN = 0.05;
 
@@ -42,6 +45,37 @@ function includeSends(
     .filter(({ span: { until } }) => until < 0 || trace.at(until) >= start)
     .map(({ span }) => trace.at(span.sent));
   return Math.min(start, ...sends.filter((at) => start - at < pace));
+}
+
+/** Skips the time in which only folded nodes act. */
+export function skipEmptyStart(
+  traceIndex: TraceIndex,
+  lanes: readonly number[],
+  events: readonly number[],
+  from: number,
+): number {
+  const { trace, states, spans, outages } = traceIndex;
+  const calls = spans.operations.map(({ lane, begun }) => ({ lane, from: trace.at(begun) }));
+  const boxes = [...calls, ...states, ...outages, ...getLaneValues(traceIndex, null).stays];
+  const starts = boxes.filter(({ lane }) => lanes.includes(lane)).map((box) => box.from);
+  return (
+    min([...starts, ...events.map((event) => trace.at(event))].filter((at) => at >= from)) ?? from
+  );
+}
+
+/** Room after the last event of an episode that is over, as a share of its length. */
+const END_MARGIN = 0.15;
+
+/** Returns the time at which the axis ends once the episode is over. */
+export function findEnd(
+  { changedAt, until }: LiveEpisode,
+  times: readonly number[],
+  from: number,
+  pace: number,
+): number {
+  const last = Math.max(changedAt, ...times);
+  const shortest = from + (MIN_SECONDS * pace) / (1 + MARGIN);
+  return Math.min(until, Math.max(shortest, last + END_MARGIN * (last - from)));
 }
 
 /** Returns the range from just before `from` to `until`. It never starts before the run. */

@@ -86,5 +86,7 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
   const arrows = isRiding
     ? getArrowLayout(drawing).arrows
     : layOutArrows(drawing, before?.arrows ?? null);
-  return { ...fixed, steps, captions: listCaptions(drawing, steps), arrows };
+  const late = figure.race?.kind === 'too late' ? figure.race.second : null;
+  const marked = arrows.map((one) => (one.until === late ? { ...one, isLate: true } : one));
+  return { ...fixed, steps, captions: listCaptions(drawing, steps), arrows: marked };
 }

@@ -21,15 +21,17 @@ import { isEditedByUser, type Folding } from '../../../model/figure/fold/rule.ts
 /** Of the tries that change something on one receiver, this many are drawn. */
 const MAX_TRIES = 2;
 
-/** Returns the drawn messages in the order of their sending. */
-export function selectLiveMessages(traceIndex: TraceIndex, folding: Folding): Message[] {
+/** Returns the drawn messages in the order of their sending, and the rarer kinds that it folds. */
+export function selectLiveMessages(traceIndex: TraceIndex, folding: Folding) {
   const selection = new LiveSelection(traceIndex, folding);
   for (const message of folding.messages) selection.decide(message);
-  return addRequests(selection.drawn).sort((a, b) => a.span.from - b.span.from);
+  const messages = addRequests(selection.drawn).sort((a, b) => a.span.from - b.span.from);
+  return { messages, omitted: selection.omitted };
 }
 
 class LiveSelection {
   readonly drawn = new Set<Message>();
+  readonly omitted = new Set<'repeated losses' | 'denied votes'>();
   /** The later tries, and the messages that pass them on. */
   private readonly repeats = new Set<Message | undefined>();
   /** For each partition or crash, the first broadcast with news that runs into it. */
@@ -52,6 +54,11 @@ class LiveSelection {
     if (isEditedByUser(trace, span)) return true;
     if (!folding.isListed(message) || isHealthCheck(traceIndex, message)) return false;
     if (this.brings(message, NEWS.result)) return true;
+    if (isDenial(traceIndex, message) && !this.brings(message, NEWS.any)) {
+      this.omitted.add('denied votes');
+      return false;
+    }
+    if (this.isOfRival(message)) return message.sequels.some((one) => !isDenial(traceIndex, one));
     if (request)
       return (
         drawn.has(request) ||
@@ -70,6 +77,7 @@ class LiveSelection {
     if (obstacle && isBroadcast(message) && (hasNews || isPassedOn)) {
       const isFirst =
         hasNews && memoize(this.firstLosses, obstacle, () => message.broadcast).includes(message);
+      if (!isFirst) this.omitted.add('repeated losses');
       return isFirst || span.fate === 'delivered';
     }
     const { guide } = trace.data;
@@ -103,6 +111,16 @@ class LiveSelection {
     return earlier.length >= MAX_TRIES;
   }
 
+  /** True for the request of a term's later candidate. Most voters have decided by then. */
+  private isOfRival(message: Message): boolean {
+    const { handlings, hasNews } = this.folding;
+    const { sent } = message.span;
+    if (!isBroadcast(message) || !hasNews(sent, NEWS.role)) return false;
+    const candidates = this.traceIndex.states.filter(({ stance }) => stance === 'stands');
+    const own = candidates.find(({ step }) => handlings[step] === handlings[sent]);
+    return candidates.some(({ term, step }) => term === own?.term && step < own.step);
+  }
+
   /** True for a new leader's first heartbeat, which carries an entry without a command. */
   private announcesLeader({ span: { sent } }: Message): boolean {
     if (!this.folding.hasNews(sent, NEWS.role)) return false;
@@ -130,6 +148,11 @@ function findObstacle(
         lasts(started, healed) && separates(asPartition(wall), from, to),
     )
   );
+}
+
+function isDenial({ trace }: TraceIndex, { span, request }: Message): boolean {
+  if (!request || trace.type(span.sent) !== 'RequestVoteReply') return false;
+  return getFields(trace.event(span.sent).data)['voteGranted'] === false;
 }
 
 /** A protocol that numbers its phases checks its nodes in phase 0. */

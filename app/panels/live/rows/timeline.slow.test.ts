@@ -52,9 +52,15 @@ it('bounds the window of endless elections', () => {
   expect(look(player).arrows.length).toBeLessThanOrEqual(30);
 });
 
-it('goes on when a state changes without a fact', () => {
-  const player = play('ring', ['latency 150 200', 3000]);
-  expect(player.view.episode.until).toBeGreaterThan(player.view.at - 1_000_000);
+it('shows that a lease is renewed, which happens without a fact', () => {
+  const player = playRandomRun('ring', 15, 2);
+  const { bands } = look(player, unwrap(player.advance(8 * player.setup.pace)));
+  const [latest, expired] = [
+    Math.max(...bands.map(({ right }) => right)),
+    bands.filter(({ stance }) => stance === null),
+  ];
+  expect(expired.length).toBeGreaterThan(0);
+  expect(expired.filter(({ right }) => right === latest)).toEqual([]);
 });
 
 it('draws a lesson that runs live', () => {

@@ -21,7 +21,7 @@ it('orders the rows by side, with one wall at the shared height', () => {
 
 it('names the nodes of a single cut', () => {
   const { partitions } = look(play('raft', ['partition S3 | S1', 100]));
-  expect(listTexts(partitions)).toEqual(['partition S3 | S1']);
+  expect(listTexts(partitions)).toEqual(['link S1–S3 cut']);
 });
 
 it('orders a tree from client to client, and puts a single server in the middle', () => {

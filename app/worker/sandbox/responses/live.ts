@@ -103,6 +103,7 @@ function readEpisode(view: unknown): Live.LiveEpisode {
     starts: time,
     from: time,
     until: whole,
+    changedAt: time,
     revisedAt: time,
     actions: listOf(time),
   });
