@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
 import { createLiveServer } from '../../../sim-core/run/live/server.ts';
+import { tellFact } from '../../../sim-core/run/live/captions/tell-nodes.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { store } from '../store.ts';
 import { toScenario } from '../system.ts';
 import { unwrap } from '../testing/play.ts';
@@ -60,4 +62,12 @@ test('finishing keeps a race on the screen', () => {
   const { current } = unwrap(player.finish()).narration;
   expect(current?.text).toMatch(/^Finished/);
   expect(current?.race).toBeDefined();
+});
+
+test('a mark has the phrase of its guide, if there is one', () => {
+  const fields: Partial<TraceEvent> = { node: 'A1', type: 'marked', data: { label: 'promises' } };
+  const event = fields as TraceEvent;
+  const guide = { steps: { facts: { 'marked promises': 'makes its first promise' } } };
+  expect(tellFact(event, guide)?.text).toBe('A1 makes its first promise.');
+  expect(tellFact(event, {})?.text).toBe('A1 reported “promises”.');
 });

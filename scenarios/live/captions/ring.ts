@@ -36,6 +36,8 @@ export class RingNarrator implements Narrator {
   private toldObstacle = '';
   private suspended: readonly NodeId[] = [];
   private leaselessChecks = 0;
+  /** True from a user's fault until the next result. */
+  private followsFault = false;
   /** By client: the id of its present call's request, which the call itself does not carry. */
   private readonly requests = new Map<NodeId, string>();
   /** The requests that have changed the record. */
@@ -66,6 +68,8 @@ export class RingNarrator implements Narrator {
       this.resizes.tell(event, scene) ??
       this.tellEvent(event, scene, generic);
     if (draft?.kind === 'action' || draft?.kind === 'result') this.toldObstacle = '';
+    if (draft?.kind === 'action' && event.kind !== 'command') this.followsFault = true;
+    if (draft?.kind === 'result') this.followsFault = false;
     // These timers keep firing in a ring that is stuck.
     const isDue = event.kind === 'timerFired' && ['check', 'silence'].includes(event.type);
     const isUnwatched = draft?.kind === 'action' && !hasRunningMaster(scene);
@@ -150,14 +154,15 @@ export class RingNarrator implements Narrator {
     });
     const { suspended } = this;
     if (suspended.every((member) => before.includes(member))) return null;
-    // A busy member of a healthy ring can also lose its lease for a moment.
-    if (!findObstacle(scene, this.settings, this.lostSteps)) return null;
+    // In a healthy ring, a long job or a resize can also cost a lease for a moment.
+    const isHalted = this.followsFault && findExpiredLeases(scene) !== null;
+    if (!isHalted && !findObstacle(scene, this.settings, this.lostSteps)) return null;
     const leases = suspended.length === 1 ? 'its lease' : 'their leases';
     return {
       kind: 'progress',
       topic: 'leases',
       text: `${formatList(suspended)} stopped, because ${leases} expired.`,
-      reason: 'A member works only while health checks confirm that it is still in the ring.',
+      reason: 'No health check came in time to renew a lease, and a member needs one to work.',
       update: (later) =>
         suspended.every((one) => readMemberState(later, one) === 'suspended') ? {} : null,
     };

@@ -340,7 +340,10 @@ function explainResult({ attempts, executions, silence, behind }: CallHistory): 
   const executed = `S had executed it ${times}`;
   if (attempts > 1)
     return toSentences(silence && `on attempt 1, ${silence}`, `in all, ${executed}`);
-  return toSentences(behind ? `it had queued behind ${nameCall(behind)}` : '', executed);
+  return toSentences(
+    behind ? `it had queued behind ${nameCall(behind)}` : '',
+    'the call needed no retry, so S executed it once',
+  );
 }
 
 function readBalance(scene: Scene): number {

@@ -89,6 +89,8 @@ export class StoreNarrator implements Narrator {
         text: 'The server crashed.',
         reason: 'It has no replica, so no new call succeeds until it restarts.',
       };
+    if (node === SERVER && (kind === 'pause' || kind === 'resume') && generic)
+      return { ...generic, text: `The server ${kind === 'pause' ? 'is paused' : 'resumed'}.` };
     const call = this.calls.get(request) ?? scene.findCall(event);
     if (!call) return kind === 'fact' ? null : generic;
     if (kind === 'command') {

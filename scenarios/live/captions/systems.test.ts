@@ -74,6 +74,7 @@ describe('the store', () => {
     ['correct', 'A get k; B get k', 'together', 'A get returns'],
     ['correct', 'put k 1; drop A server, 20, B put k 2, 18', 'executed B’s put.', 'dropped'],
     ['correct', 'isolate A; put k 1, 150, B put k 2, 40, heal', 'changed nothing', 'existed'],
+    ['correct', 'pause server', 'The server is paused.', 'until it resumes'],
     ['blind-retry', 'put k 1, 17, drop server A, 170', 'A’s put was rejected', 'a blind retry'],
     ['no-disk', 'put k 1, 40, crash server; restart server', 'without A’s put', 'only in memory'],
     [
@@ -191,6 +192,7 @@ describe('the RPC server', () => {
     ['correct', 'deposit 1, 400, crash A, 900', 'after A had crashed', 'cancels nothing'],
     ['no-timeout', 'deposit 1, 400, crash S; restart S, 900', 'waits', 'never retries'],
     ['no-keys', 'audit, 5100', 'attempt 3', 'another copy'],
+    ['correct', 'deposit 1, 1500', 'returned the balance 1', 'needed no retry'],
     ['no-keys', `${lostReply}, 4000`, 'twice. The balance became 20', 'You dropped the reply'],
     ['keys-in-memory', 'deposit 10, 730, crash S; restart S, 4000', 'twice', 'forgotten'],
     ['late-reply', 'audit; deposit 1, 6000', 'reply to an earlier audit', 'does not check'],
@@ -241,6 +243,7 @@ describe('the ring', () => {
     ['correct', 'crash Master; restart Master', 'restarted', 'as a standby'],
     ['correct', 'submit; drop X Record', 'You dropped', 'retries'],
     ['correct', 'submit, 200, submit; crash X', 'when X crashed', 'does not know'],
+    ['correct', 'drop Record Master, 290', 'A, B and C stopped', 'No health check'],
     ['no-detector', `${RESIZE}, finish`, 'Finished. The resize waits for B', 'never drops'],
     [
       'no-resend',

@@ -2,13 +2,15 @@
 import { getFields } from '../../../base/fields.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Guide } from '../../../trace/guide.ts';
+import { phraseFact } from '../../../trace/words/facts.ts';
 import { getTermName } from '../../../trace/words/term.ts';
 import { formatWords } from '../../../trace/words/values.ts';
 import type { Draft } from './narrator.ts';
 
 const MAX_NOTE_LENGTH = 100;
 
-export function tellFact({ index, node, type, data }: TraceEvent, guide: Guide): Draft | null {
+export function tellFact(event: TraceEvent, guide: Guide): Draft | null {
+  const { index, node, type, data } = event;
   const fields = getFields(data);
   const nameTerm = (): string => `${getTermName(guide, node)} ${formatWords(fields['term'])}`;
   const tell = (kind: Draft['kind'], phrase: string): Draft => {
@@ -25,7 +27,11 @@ export function tellFact({ index, node, type, data }: TraceEvent, guide: Guide):
       return tell('result', `stepped down as the leader of ${nameTerm()}`);
     case 'marked': {
       const details = formatWords(fields['data']);
-      const phrase = `reported “${formatWords(fields['label'])}”${details && ` (${details})`}`;
+      const { action, byGuide } = phraseFact(event, guide);
+      const phrase =
+        byGuide === 'named'
+          ? action
+          : `reported “${formatWords(fields['label'])}”${details && ` (${details})`}`;
       return { ...tell('progress', phrase), topic: `${node} ${phrase}` };
     }
     default:
