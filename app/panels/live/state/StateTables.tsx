@@ -11,10 +11,11 @@ import { RowsTable } from '../../systems/RowsPanel.tsx';
 import { listShownRows } from '../../systems/stored-rows.ts';
 import Stores from '../../systems/Stores.tsx';
 import { LogTable } from '../../topology/LogTable.tsx';
+import styles from './state.module.css';
 
 export function StateTables() {
   const run = useDeferredValue(useStore(live, (state) => state.run));
-  return run && <Tables run={run} />;
+  return <div className={styles['tables']}>{run && <Tables run={run} />}</div>;
 }
 
 const Tables = memo(function Tables({ run }: { readonly run: OpenRecording }) {

@@ -29,5 +29,9 @@ function describeOutcome({ ended, outcome, value, error }: Operation): StateCell
     return { text: CONFLICTS.has(error) ? 'rejected' : 'failed', color: 'fail' };
   if (outcome !== 'ok') return { text: 'outcome unknown', color: 'unknown' };
   const result = getFields(value)['result'] ?? value;
-  return { text: result === null ? 'succeeded' : `got ${formatResult(result)}`, color: 'ok' };
+  // A record or a list would not fit.
+  return {
+    text: typeof result === 'object' ? 'succeeded' : `got ${formatResult(result)}`,
+    color: 'ok',
+  };
 }

@@ -1,7 +1,6 @@
-/** Link to an event in the diagram. Without an event, or in a live run, it is plain text. */
+/** Link to an event in the diagram. Without an event, it is plain text. */
 import type { ReactNode } from 'react';
 import { jumpTo } from '../../../session/navigate.ts';
-import { getWindow } from '../../../model/axis/window.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import styles from './stores.module.css';
 
@@ -14,7 +13,7 @@ export interface EventLinkProps {
 }
 
 export function EventLink({ run, event, title, children }: EventLinkProps) {
-  if (event === null || getWindow(run.trace)) return <span>{children}</span>;
+  if (event === null) return <span>{children}</span>;
   return (
     <button type="button" className={styles['to']} title={title} {...jumpTo(run.trace, event)}>
       {children}
