@@ -80,7 +80,7 @@ function listCallTexts(call: Operation, trace: Trace): string[] {
 }
 
 /** A call that fails because of a reply was rejected. */
-function nameOutcome({ outcome, ended, lane }: Operation, trace: Trace): string {
+export function nameOutcome({ outcome, ended, lane }: Operation, trace: Trace): string {
   if (outcome !== 'fail') return OUTCOMES[outcome];
   for (let event = ended; event >= 0 && trace.lane(event) === lane; event = trace.cause(event)) {
     if (trace.kind(event) === 'deliver') return 'rejected';

@@ -1,9 +1,11 @@
 /** The state of clients: the outcome of each one's latest call. */
 import { getFields } from '../../../../sim-core/base/fields.ts';
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { findMeaning } from '../../../../sim-core/trace/words/errors.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { displayOperation, formatResult } from '../../../model/text/format-data.ts';
+import { nameOutcome } from '../cluster/stage.ts';
 import type { StateCell, StateRow } from './sheet.ts';
 
 export function listLatestCalls({ spans }: OpenRecording): Operation[] {
@@ -17,16 +19,13 @@ export function describeCall({ trace }: OpenRecording, call: Operation): StateRo
   const words = name.replaceAll('_', ' ');
   const subject = Object.values(args).includes(key) ? `${words} ${key}` : words;
   const note = error === '' ? subject : `${subject}: ${findMeaning(error) ?? error}`;
-  return { lane, cells: [describeOutcome({ ...call, value })], note };
+  return { lane, cells: [describeOutcome({ ...call, value }, trace)], note };
 }
 
-/** The store's errors for a write that another write has beaten. */
-const CONFLICTS = new Set(['alias_already_exists', 'unmatched_content']);
-
-function describeOutcome({ ended, outcome, value, error }: Operation): StateCell {
+function describeOutcome(call: Operation, trace: Trace): StateCell {
+  const { ended, outcome, value } = call;
   if (ended < 0) return { text: 'waiting', color: 'unknown', isDashed: true };
-  if (outcome === 'fail')
-    return { text: CONFLICTS.has(error) ? 'rejected' : 'failed', color: 'fail' };
+  if (outcome === 'fail') return { text: nameOutcome(call, trace), color: 'fail' };
   if (outcome !== 'ok') return { text: 'outcome unknown', color: 'unknown' };
   const result = getFields(value)['result'] ?? value;
   // A record or a list would not fit.
