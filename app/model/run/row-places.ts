@@ -97,7 +97,10 @@ function walkTree(wiring: RunWindow['wiring'], callers: readonly number[]): numb
     const branches = next.map((one) => walk(one, [...passed, lane]));
     const onward = branches.find((branch) => branch.includes(last)) ?? [];
     const aside = branches.filter((branch) => branch !== onward).flat();
-    return onward.length === 1 ? [...aside, lane, ...onward] : [lane, ...aside, ...onward];
+    // A parent is declared before its children, and lies on the other side of its child.
+    const children = branches.filter((branch) => branch !== onward && Math.min(...branch) > lane);
+    const above = onward.length === 1 ? children.flat() : [];
+    return [...above, lane, ...aside.filter((one) => !above.includes(one)), ...onward];
   };
   return walk(first, []);
 }

@@ -37,6 +37,8 @@ export interface PartitionMark extends Box {
   readonly label: Label | null;
   /** Height of the arrowheads of a one-way partition. */
   readonly head: number;
+  /** True for a live run's standing wall. It is opaque, because several partitions may form it. */
+  readonly isWall?: boolean;
 }
 
 interface PartitionLayer {
@@ -68,6 +70,7 @@ export const partitions = {
     const pen = { color: palette.wall, width: 1.4 };
     for (const partition of partitions) {
       const { left, right, top, bottom, blocks } = partition;
+      if (partition.isWall) fillBox(brush, partition, palette.unknownSoft);
       hatch(brush, partition, pen, 6);
       const sides = blocks === 'down' ? [top] : blocks === 'up' ? [bottom] : [top, bottom];
       for (const y of sides) strokePath(brush, line(left, y, right, y), pen);

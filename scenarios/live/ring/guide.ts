@@ -61,7 +61,7 @@ export const GUIDE: Guide = {
       resuming: 'phase 3: resume',
       stopped: 'has stopped',
       synchronised: 'has caught up',
-      suspended: 'lease expired',
+      suspended: 'no lease',
     },
     timers: { ...words.timers, work: 'job' },
   },

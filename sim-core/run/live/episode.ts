@@ -25,6 +25,8 @@ const SECONDS = {
   /** An action joins the episode if it comes this soon after an action, or after a change. */
   burst: 3,
   busy: 1,
+  /** A cluster with heartbeats sends a message at least this often. */
+  heartbeat: 1.5,
   /** An episode goes on after a change, and longer after a repair, a fault or a new call. */
   coast: { least: 1.2, most: 4 },
   repair: 3,
@@ -58,6 +60,7 @@ export class Episodes {
   private readonly read = { events: 0, actions: 0 };
   private actedAt = -Infinity;
   private repairedAt = -Infinity;
+  private sentAt = -Infinity;
   private faultAt = -Infinity;
 
   /** @param hasFacts false if the protocol may make progress without recording a fact */
@@ -103,6 +106,7 @@ export class Episodes {
       const event = read.events;
       const [at, kind] = [trace.at(event), trace.kind(event)];
       readActions(at);
+      if (kind === 'send') this.sentAt = at;
       if (kind === 'begin') this.calls.set(trace.lane(event), at);
       if (kind === 'end' || kind === 'crash') this.calls.delete(trace.lane(event));
       if (REPAIRS.includes(kind)) this.repairedAt = at;
@@ -119,8 +123,17 @@ export class Episodes {
     const { pace } = this;
     const last = getItem(this.changes, this.changes.length - 1);
     const isAwaited = [...this.calls.values()].some((begun) => at - begun < SECONDS.wait * pace);
+    // A fault in a silent cluster may have no effect, and would leave the timeline empty.
+    const isCommand =
+      this.read.events < trace.length &&
+      trace.at(this.read.events) === at &&
+      trace.kind(this.read.events) === 'command';
+    const isIdleFault = !isCommand && at - this.sentAt > SECONDS.heartbeat * pace;
     const joins =
-      isAwaited || at - this.actedAt < SECONDS.burst * pace || at - last.at < SECONDS.busy * pace;
+      isIdleFault ||
+      isAwaited ||
+      at - this.actedAt < SECONDS.burst * pace ||
+      at - last.at < SECONDS.busy * pace;
     this.addChange(trace, at, !joins || this.actedAt < 0);
     this.actedAt = at;
   }

@@ -48,14 +48,16 @@ function describeTries(
   isCut: boolean,
 ): string {
   const request = trace.requestNumber(begun);
-  const { length } = focus.folding.messages.filter((message) => {
+  const sends = focus.folding.messages.filter((message) => {
     const { sent, copy } = message.span;
     const isOwn = trace.lane(sent) === lane && trace.requestNumber(sent) === request;
     return isOwn && copy === 0 && focus.folding.isListed(message) && !isBroadcast(message);
   });
-  if (request === 0 || length < 2) return '';
+  // A call may also send different requests, such as a read and then a write.
+  const isRetried = sends.length > 1 && sends.every(({ series }) => series === sends[0]?.series);
+  if (request === 0 || !isRetried) return '';
   const isPartial = trace.at(begun) < episode.starts || (isCut && ended < 0);
-  return `, sent ${isPartial ? 'at least ' : ''}${formatTimes(length)}`;
+  return `, sent ${isPartial ? 'at least ' : ''}${formatTimes(sends.length)}`;
 }
 
 function fitText({ plot, fontSize }: Drawing, box: Box, texts: readonly string[]): Label | null {
@@ -110,12 +112,10 @@ function fitAtEnd(drawing: Drawing, box: Box, texts: readonly string[]): Label |
 
 /** The text leaves room for a crash's disc. */
 export function layOutOutages(drawing: Drawing): OutageMark[] {
-  return outages
-    .layOut({ ...drawing, furniture: 'bare' })
-    .map((box) => ({
-      ...box,
-      label: fitAtEnd(drawing, { ...box, left: box.left + 2 * STEP_RADIUS }, [box.kind]),
-    }));
+  return outages.layOut({ ...drawing, furniture: 'bare' }).map((box) => ({
+    ...box,
+    label: fitAtEnd(drawing, { ...box, left: box.left + 2 * STEP_RADIUS }, [box.kind]),
+  }));
 }
 
 export function layOutWaits(drawing: Drawing, { waits }: LiveFigure): WaitMark[] {
@@ -144,7 +144,7 @@ export function layOutWalls(drawing: Drawing, { sides }: LiveFigure): PartitionM
       if (link) return link;
       if (!standing.some(({ started }) => started === mark.event)) return mark;
       const y = (mark.top + mark.bottom) / 2;
-      if (sides.length > 1) return { ...mark, top: y - 5, bottom: y + 5, label: null };
+      if (isWall) return { ...mark, top: y - 5, bottom: y + 5, label: null, isWall };
       return { ...mark, top: y - 2, bottom: y + 2 };
     });
 }

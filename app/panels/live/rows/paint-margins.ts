@@ -4,6 +4,7 @@ import { line } from '../../../model/canvas/geometry.ts';
 import { countFitting, FONT_SIZE, textWidth } from '../../../model/canvas/label-placer.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { shorten } from '../../../model/text/shorten.ts';
+import { MARKS } from '../../../timeline/scene.ts';
 import { FONT, NAME_LEFT } from './plot.ts';
 import type { LiveScene } from './scene.ts';
 
@@ -12,13 +13,17 @@ const NOW_WIDTH = 44;
 
 export function paintMargins(
   brush: Brush,
-  { plot, figure, times, breaks }: LiveScene,
+  { plot, figure, times, breaks, partitions }: LiveScene,
   palette: Palette,
 ): void {
   const { left, right, bottom } = plot.area;
   const soft = { face: 'words', color: palette.soft } as const;
   const strong = { face: 'value', color: palette.ink } as const;
   const size = FONT.text;
+  // A wall from before the view goes on between the names, and meets the cluster's.
+  const walls = partitions.filter((one) => one.isWall && one.left <= left);
+  const joints = walls.map((wall) => ({ ...wall, left: 0, right: left }));
+  MARKS.partitions.paint(brush, { partitions: joints, arrows: [] }, palette);
   const room = ((left - NAME_LEFT) * FONT_SIZE) / FONT.name;
   for (const { name, y } of plot.rows) {
     const text = shorten(name, countFitting(name, 'value', room));

@@ -63,7 +63,11 @@ function addReasons(drawing: Drawing): ArrowMark[] {
     const reason = needsReason(arrow, message)
       ? placeReason(drawing, arrow, given)
       : placeCount(drawing, arrow, message);
-    return { ...arrow, reason };
+    const isHeld =
+      reason &&
+      arrow.end !== 'lost' &&
+      drawing.traceIndex.trace.why(message.span.delays[0] ?? message.span.sent) === 'you';
+    return { ...arrow, reason: isHeld ? { ...reason, text: 'held by you' } : reason };
   });
 }
 

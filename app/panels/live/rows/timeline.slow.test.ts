@@ -63,6 +63,15 @@ it('shows that a lease is renewed, which happens without a fact', () => {
   expect(expired.filter(({ right }) => right === latest)).toEqual([]);
 });
 
+it('does not count a call’s different requests as tries', () => {
+  const player = startLive(SCENARIOS.find(({ lesson }) => lesson.id === 'locks/lease'));
+  const texts = range(40)
+    .flatMap(() => look(player, unwrap(player.advance(player.setup.pace))).bars)
+    .map(({ label }) => label?.text);
+  expect(texts.join()).toMatch(/add 1/);
+  expect(texts.join()).not.toMatch(/add 1[^,]*, sent/);
+});
+
 it('draws a lesson that runs live', () => {
   for (const scenario of chooseLessons(SCENARIOS, ({ lesson }) => lesson.id)) {
     const player = startLive(scenario);

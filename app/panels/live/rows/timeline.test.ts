@@ -45,6 +45,11 @@ it('counts the tries of a call, and claims no exact count across a cut', () => {
   );
 });
 
+it('counts the retries of an RPC, and keeps them in view when an idle node crashes', () => {
+  const { bars } = look(play('rpc', ['A audit', 8000, 'crash C', 500]));
+  expect(listTexts(bars).join()).toMatch(/sent twice/);
+});
+
 it('numbers the discs as the caption bar does', () => {
   const player = play('raft', SPLIT);
   const numbers = player.view.narration.history.flatMap(
