@@ -91,24 +91,24 @@ describe('the KVS', () => {
   it('counts a value as seen only when its notification has arrived', () => {
     const session = start('kvs');
     session.do('A chain; B launch', 178);
-    expect(read(session).A).toBe('A saw 0 of 3');
+    expect(read(session).A).toBe('A’s watch saw 0 of 3');
     session.do('', 100);
     expect(read(session)).toEqual({
       rank0: 'rank0 stored 3 values | reserved | running | complete',
-      A: 'A saw 2 of 3 | [missed] | running | complete',
+      A: 'A’s watch saw 2 of 3 | [missed] | running | complete',
     });
   });
 
   it('shows that the log’s follower misses nothing', () => {
     const session = start('kvs');
     session.do('A follow; B launch', 400);
-    expect(read(session).A).toBe('A saw 3 of 3 | reserved | running | complete');
+    expect(read(session).A).toBe('A’s watch saw 3 of 3 | reserved | running | complete');
   });
 
   it('does not call a value missed if it is older than a plain watch', () => {
     const session = start('kvs');
     for (const line of ['B put cpu 1', 'B put cpu 2', 'A watch cpu']) session.do(line, 150);
-    expect(read(session).A).toBe('A saw 1 of 2 | 2');
+    expect(read(session).A).toBe('A’s watch saw 1 of 2 | 2');
   });
 
   it('marks a commit that a restart has lost', () => {

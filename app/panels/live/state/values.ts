@@ -89,7 +89,7 @@ function describeSeen(
     return { text: 'missed', description: `missed ${cell.text}`, color: 'unknown', isDashed: true };
   });
   const number = shown.filter((commit) => seen.includes(commit)).length;
-  return { heading: `${name} saw ${number} of ${shown.length}`, cells };
+  return { heading: `${name}’s watch saw ${number} of ${shown.length}`, cells };
 }
 
 function describeWatches(node: NodeMoment, lane: number): StateRow[] {
