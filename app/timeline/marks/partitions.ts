@@ -70,7 +70,7 @@ export const partitions = {
     const pen = { color: palette.wall, width: 1.4 };
     for (const partition of partitions) {
       const { left, right, top, bottom, blocks } = partition;
-      if (partition.isWall) fillBox(brush, partition, palette.unknownSoft);
+      if (partition.isWall) fillBox(brush, partition, palette.paper);
       hatch(brush, partition, pen, 6);
       const sides = blocks === 'down' ? [top] : blocks === 'up' ? [bottom] : [top, bottom];
       for (const y of sides) strokePath(brush, line(left, y, right, y), pen);
