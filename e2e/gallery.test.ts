@@ -140,7 +140,7 @@ test('a search offers results, other words, related lessons or all lessons', asy
   await expect(page.getByRole('region', { name: 'Found' }).getByRole('link')).toHaveText([
     'A counter',
   ]);
-  await expect(page.getByRole('link', { name: 'Put versus update' })).toBeHidden();
+  await expect(page.getByRole('link', { name: 'Put versus update', exact: true })).toBeHidden();
 
   await search(page).fill('no such word');
   await expect(page.getByText('No lesson matches “no such word”.')).toBeVisible();

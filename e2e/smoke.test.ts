@@ -22,7 +22,7 @@ test('a user goes from the gallery to a race', async ({ page }) => {
   await open(page);
   await expect(title(page)).toHaveText('A distributed systems simulator');
   await page.getByRole('button', { name: 'Concurrent writes and locks' }).click();
-  await page.getByRole('link', { name: 'Put versus update' }).click();
+  await page.getByRole('link', { name: 'Put versus update', exact: true }).click();
   await expect(title(page)).toHaveText('Put versus update');
   await page.getByRole('button', { name: 'Go to the question' }).click();
   await page.getByRole('button', { name: 'Show me', exact: true }).click();

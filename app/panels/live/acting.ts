@@ -7,7 +7,6 @@ import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
 import { createStore } from '../../ui/page/state.ts';
 import { buildHealMenu, buildMessageMenu, buildNodeMenu, buildPartitionMenu } from './menus.ts';
 import type { Item, Menu, MenuContext } from './menus.ts';
-import type { Result } from '../../../sim-core/base/result.ts';
 import { drawOnNextFrame } from '../../ui/page/frames.ts';
 
 export type BuildMenu = (context: MenuContext) => Menu;
@@ -74,12 +73,8 @@ function chooseMenu({ trace, spans }: OpenRecording, target: ToolTarget): BuildM
 /** Performs actions, or shows at a point why they are refused. Returns true if they were done. */
 export async function act(at: ClientPoint, ...actions: (LiveAction | string)[]): Promise<boolean> {
   const done = await perform(...actions);
-  showRefusal(done, at);
-  return done.ok;
-}
-
-export function showRefusal(done: Result<unknown>, at: ClientPoint): void {
   acting.setState({ hint: done.ok ? null : { text: done.error, at } });
+  return done.ok;
 }
 
 export function chooseItem({ action }: Item, at: ClientPoint): void {

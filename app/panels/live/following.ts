@@ -10,11 +10,11 @@ import { parseLine } from '../../../sim-core/run/live/console.ts';
 import { splitActions, type SplitInterventions } from '../../../sim-core/run/live/split-actions.ts';
 import type { LiveSetup, LiveStatus } from '../../../sim-core/run/live/view.ts';
 import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
-import { performAt, playLive, restartLive } from '../../session/live/controls.ts';
+import { playLive, restartLive } from '../../session/live/controls.ts';
 import { live, type LiveState } from '../../session/live/live.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
 import { memoize } from '../../ui/page/memoize.ts';
-import { showRefusal } from './acting.ts';
+import { act } from './acting.ts';
 
 export interface Progress {
   readonly suggestion: Suggestion;
@@ -63,15 +63,13 @@ export async function startSuggestion(suggestion: Suggestion): Promise<void> {
   playLive();
 }
 
-/** Gives the next step's lines and plays. If the latest step still needs time, skips that time. */
+/** Gives the next step's lines and plays. */
 export async function takeStep(at: ClientPoint): Promise<void> {
   const progress = findProgress(live.getState());
   const { spec } = live.getState();
   if (!progress?.next || !spec) return;
   getChosenSuggestion(spec.scenario).set(progress.suggestion.title);
-  const done = await performAt(progress.due, progress.next.lines);
-  showRefusal(done, at);
-  if (done.ok) playLive();
+  if (await act(at, ...progress.next.lines)) playLive();
 }
 
 function toVariant({ bugs = [] }: Suggestion, setup: LiveSetup): string {

@@ -10,7 +10,7 @@ const STARTS = { raft: ms(800), store: ms(10), kvs: ms(20), rpc: ms(900), ring: 
 export const SYSTEM_LINKS = {
   Raft: linkToCommands('raft', ['A write 1']),
   Store: linkToCommands('store', ['A put bike red']),
-  KVS: linkToCommands('kvs', ['A watch cpu', 'B put cpu 1']),
+  KVS: linkToCommands('kvs', ['B put cpu 1']),
   RPC: linkToCommands('rpc', ['A deposit 10']),
   Ring: linkToCommands('ring', ['X batch 6']),
 };
@@ -32,7 +32,7 @@ export const RACES = [
     title: 'Ring resize',
     about: 'The members change while the ring is running jobs.',
     lesson: 'ring/resize',
-    live: linkToCommands('ring', ['X batch 12', 'Y add D']),
+    live: linkToCommands('ring', ['X batch 9', 'Y add D']),
   },
 ] as const;
 

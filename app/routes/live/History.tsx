@@ -1,7 +1,7 @@
 /** The history of captions. Each entry rewinds to its moment. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Caption } from '../../../sim-core/run/live/captions/caption.ts';
+import { MAX_HISTORY, type Caption } from '../../../sim-core/run/live/captions/caption.ts';
 import { holdLive, seekLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
@@ -9,6 +9,7 @@ import { formatClock } from './format-clock.ts';
 import { ListButton, ListItem } from './ListButton.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './caption.module.css';
+import { listLiveSteps } from '../../panels/live/rows/steps.ts';
 
 export function HistoryButton() {
   return (
@@ -20,16 +21,18 @@ export function HistoryButton() {
 
 /** The clock stops while the history is open. */
 function History() {
-  const [narration] = useState(() => live.getState().view?.narration);
+  const [view] = useState(() => live.getState().view);
   useEffect(holdLive, []);
-  if (!narration) return null;
-  const { history, intro } = narration;
+  if (!view) return null;
+  const { history, intro } = view.narration;
+  const numbers = new Map(listLiveSteps(view).map(({ caption, number }) => [caption.id, number]));
   return (
     <ol className={styles['history']}>
       {history.toReversed().map(({ id, at, text, reason, tone }) => (
         <li key={id} data-tone={tone}>
           <ListItem title="Rewind to this moment" onChoose={() => seekLive(at)}>
             <time>{formatClock(at)}</time>
+            <b className={styles['number']}>{numbers.get(id)}</b>
             <span>
               <strong>
                 <SafeText text={text} />
@@ -41,7 +44,11 @@ function History() {
       ))}
       <li>
         <p>
-          <SafeText text={`${intro.text} ${intro.reason}`} />
+          {history.length < MAX_HISTORY ? (
+            <SafeText text={`${intro.text} ${intro.reason}`} />
+          ) : (
+            'Rewind to see earlier captions.'
+          )}
         </p>
       </li>
     </ol>

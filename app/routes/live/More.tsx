@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { openMenu, toggleConsole } from '../../panels/live/acting.ts';
 import { buildMessagesMenu, buildOfferMenu, buildPartitionMenu } from '../../panels/live/menus.ts';
 import { useLiveData } from '../../panels/live/use-live.ts';
-import { finishLive, stepBackLive } from '../../session/live/controls.ts';
+import { finishLive, redoLive, stepBackLive } from '../../session/live/controls.ts';
 import { live, type LiveState } from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
 import { SecondStepItem, SuggestionItems } from './NextSteps.tsx';
@@ -49,19 +49,20 @@ export function More({ mode, layout }: ScreenProps) {
   );
 }
 
-function readRun({ view, spec }: LiveState) {
+function readRun({ view, spec, redo }: LiveState) {
   const { offers = [], messages = [] } = view?.status ?? {};
   // A node's own offers are in its menu, beside its commands.
   const changes = offers.filter(({ on, command }) => on !== command.node);
   return {
     offers: [...new Set(changes.map(({ label }) => label))].sort(),
     held: messages.filter(({ isHeld }) => isHeld).length,
+    canRedo: redo.length > 0,
     isOpen: spec?.open === true,
   };
 }
 
 function RunItems() {
-  const { offers, held, isOpen } = useLiveData(readRun);
+  const { offers, held, canRedo, isOpen } = useLiveData(readRun);
   return (
     <>
       <ListItem
@@ -71,6 +72,7 @@ function RunItems() {
       >
         Finish
       </ListItem>
+      {canRedo && <ListItem onChoose={redoLive}>Redo</ListItem>}
       <ListItem onChoose={startOver}>Start over</ListItem>
       <ListItem onChoose={(at) => openMenu(buildMessagesMenu, at)}>
         {held > 0 ? `Messages (${held} held)` : 'Messages'}

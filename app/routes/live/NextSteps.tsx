@@ -6,7 +6,7 @@ import { act, locate } from '../../panels/live/acting.ts';
 import { findProgress, startSuggestion, takeStep } from '../../panels/live/following.ts';
 import { showOtherOrder } from '../../panels/live/other-order.ts';
 import { useLiveData } from '../../panels/live/use-live.ts';
-import { playLive, seekLive, skipToNextCaption } from '../../session/live/controls.ts';
+import { playLive, seekLive, skipLive, skipToNextCaption } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { shownCaption } from '../../session/live/shown-caption.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
@@ -79,6 +79,8 @@ async function take(step: NextStep, at: ClientPoint): Promise<void> {
       return playLive();
     case 'skip':
       return skipWait();
+    case 'ahead':
+      return skipLive(step.to);
     case 'step':
       return takeStep(at);
     case 'download':

@@ -6,7 +6,7 @@ import { createLiveServer } from '../../../sim-core/run/live/server.ts';
 import { findProgress, startSuggestion, takeStep } from '../../panels/live/following.ts';
 import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
 import { perform, replayLive, restartLive } from '../../session/live/controls.ts';
-import { seekLive, undoLive } from '../../session/live/controls.ts';
+import { seekLive, skipLive, undoLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { moveTo, replaceRun, toRequest } from '../../session/live/requests.ts';
 import { resetState } from '../../ui/page/state.ts';
@@ -50,6 +50,7 @@ test.each(SCENARIOS)('one click takes each suggested step of $lesson.id', async 
     await startSuggestion(suggestion);
     for (const next of [...suggestion.steps.slice(1), undefined]) {
       expect(findProgress(live.getState())).toMatchObject({ suggestion, next, isChosen: true });
+      await skipLive(findProgress(live.getState()).due);
       await takeStep(POINT);
     }
   }
@@ -61,6 +62,8 @@ test.each([
   ['a step and its Undo', () => takeStep(POINT).then(undoLive)],
 ])('a suggestion survives %s', async (_, change) => {
   await startSuggestion((await open('live/raft'))[0]);
+  expect(listLabels()).toEqual(['Skip ahead']);
+  await wait(400);
   await change();
   expect(listLabels()).toEqual(['Next: write to the new leader']);
 });
@@ -77,6 +80,7 @@ test.each([
 
 test.each([
   ['raft', 'A write 1', ['Try: crash the leader', 'More to try']],
+  ['rpc', 'A audit', ['Skip ahead']],
   ['raft', 'crash S1', ['Next: restart S1']],
   ['raft', 'pause S1', ['Next: resume S1']],
   ['raft', 'isolate B', ['Next: heal the partition']],

@@ -7,9 +7,11 @@ import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
 import { findProgress } from '../../panels/live/following.ts';
 import { toMessageFilter } from '../../panels/live/menus.ts';
 import type { LiveState } from '../../session/live/live.ts';
+import type { Micros } from '../../../sim-core/base/time.ts';
 
 export type NextStep = { readonly label: string; readonly about?: string } & (
   | { readonly type: 'now' | 'play' | 'skip' | 'step' | 'download' | 'more' }
+  | { readonly type: 'ahead'; readonly to: Micros }
   | { readonly type: 'why'; readonly claim: string }
   | { readonly type: 'reverse'; readonly race: Race }
   | { readonly type: 'repair'; readonly action: LiveAction }
@@ -20,6 +22,9 @@ export type NextStep = { readonly label: string; readonly about?: string } & (
 export function listNextSteps(state: LiveState, caption: Caption | null): NextStep[] {
   if (findLimit(state) !== null) return [{ type: 'download', label: 'Download the run file' }];
   const steps = listContinuations(state, caption);
+  // A suggestion starts a new run, so it waits until this one has shown its effects.
+  if (steps.length === 0 && isUnfolding(state, caption))
+    steps.push({ type: 'skip', label: 'Skip ahead' });
   const [main, other] = steps.length > 0 ? steps : listSuggestions(state);
   const why: NextStep | undefined =
     caption?.claim === undefined ? undefined : { type: 'why', label: 'Why?', claim: caption.claim };
@@ -47,10 +52,27 @@ function listContinuations(state: LiveState, caption: Caption | null): NextStep[
   // A skip could pass the moment that the chosen suggestion's next step needs.
   const isGuided = progress?.isChosen === true && progress.next !== undefined;
   if (caption?.isWait && !isGuided) steps.push({ type: 'skip', label: 'Skip the wait' });
+  if (progress && view.nextAt !== null && view.at < progress.due)
+    return steps.length > 0 ? steps : [{ type: 'ahead', label: 'Skip ahead', to: progress.due }];
   if (!progress?.next) return [...steps, ...listRepairs(view.status)];
   const { lines, title = lines.join('; '), watch } = progress.next;
   const step: NextStep = { type: 'step', label: `Next: ${title}`, about: watch };
   return isGuided ? [step, ...steps] : [...steps, step];
+}
+
+/** The seconds at normal speed in which an action or some progress may still lead to a result. */
+const UNFOLDS = 6;
+
+function isUnfolding({ view, setup, spec, run }: LiveState, caption: Caption | null): boolean {
+  if (!view?.nextAt || !setup || !spec?.open || !run || !caption) return false;
+  if (
+    run.spans.operations.some(
+      ({ ended, node }) => ended < 0 && view.status.commands.some((one) => one.node === node),
+    )
+  )
+    return true;
+  const isInterim = caption.kind === 'action' || caption.kind === 'progress';
+  return isInterim && view.at - caption.at < UNFOLDS * setup.pace;
 }
 
 /** Offers to end one of the faults. */

@@ -15,7 +15,7 @@ import { onNavigated } from '../visit.ts';
 import { startClock } from './clock.ts';
 import { finishLive, holdLive, pauseLive, perform, playLive, redoLive } from './controls.ts';
 import { replayLive, restartLive, seekLive, stepBackLive, stepLive, undoLive } from './controls.ts';
-import { performAt, rewindToCaption, skipToNextCaption } from './controls.ts';
+import { skipLive, rewindToCaption, skipToNextCaption } from './controls.ts';
 import { recallRun, rememberRun } from './left-runs.ts';
 import { buildLiveHash, getLiveFields, getLiveSnapshot, live } from './live.ts';
 import { enqueue, replaceRun } from './requests.ts';
@@ -126,7 +126,7 @@ it('drops later actions when the user acts in the past, until Undo', async () =>
 });
 
 it('keeps the terms and the leader in a window that has no election', async () => {
-  await performAt(raft.starts + 40 * raft.pace, ['pause A']);
+  await skipLive(raft.starts + 40 * raft.pace);
   const { run, view } = live.getState();
   const states = run ? getTraceIndex(run.trace, run.spans).states : [];
   const leaders = states.filter(({ stance, strand }) => stance === 'leads' && strand === null);

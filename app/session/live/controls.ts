@@ -21,17 +21,8 @@ import { CLOSED, enqueue, fetchView, moveTo, replaceRun, showView, toRequest } f
 
 /** Acts at the playhead, as one step of Undo. An error is a hint, and changes nothing. */
 export function perform(...actions: readonly (LiveAction | string)[]): Promise<Result<LiveView>> {
-  return performAt(0, actions);
-}
-
-/** Acts at a later time, unless the playhead has passed it. */
-export function performAt(
-  at: Micros,
-  actions: readonly (LiveAction | string)[],
-): Promise<Result<LiveView>> {
   return withRun(async (now) => {
-    const present = live.getState().isPlaying ? roundPlayhead(now) : now;
-    const before = at > present.at ? { spec: toRequest({ ...now, at }).spec, at } : present;
+    const before = live.getState().isPlaying ? roundPlayhead(now) : now;
     const spec = before.at < (before.spec.ends ?? 0) ? rewindSpec(before.spec, before.at) : null;
     const request = { spec: spec ?? before.spec, actions };
     const dropped = before.spec.interventions.length - request.spec.interventions.length;
@@ -94,6 +85,12 @@ export async function seekLive(at: Micros): Promise<void> {
     if (time === null) return ok(null);
     return moveTo(toRequest({ spec, at: Math.max(0, Math.min(Math.round(time), spec.ends ?? 0)) }));
   });
+}
+
+/** Pauses, and goes forward to a time unless the playhead has passed it. */
+export async function skipLive(to: Micros): Promise<void> {
+  live.setState({ isPlaying: false });
+  await control(({ spec, at }) => moveTo(toRequest({ spec, at: Math.max(at, to) })));
 }
 
 /** Pauses, and goes to the next caption. */

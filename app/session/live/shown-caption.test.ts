@@ -26,6 +26,11 @@ test('a caption stays to be read, and then gives way to the latest', () => {
   expect(readAfter(200)).toBe('third');
 });
 
+test('the reason follows the run while its caption stays', () => {
+  live.setState({ view: { narration: { current: { text: 'first', reason: 'new' } } } });
+  expect(shownCaption.getState().caption.reason).toBe('new');
+});
+
 test('a long caption stays longer', () => {
   const long = 'word '.repeat(30);
   readAfter(5000);

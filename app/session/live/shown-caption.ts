@@ -24,18 +24,22 @@ live.subscribe(({ view, spec, setup, isPlaying }, before) => {
   if (view === before.view && isPlaying === before.isPlaying) return;
   const isSameRun = setup === before.setup && spec?.interventions === before.spec?.interventions;
   if (!isPlaying || !isSameRun) stopReading();
-  if (timer === undefined) showLatest();
+  showLatest();
 });
 
-/** A new run starts with the introduction, even if its link has given commands. */
+/** A new run starts with the introduction, which is brief if its link starts a race. */
 export function showIntro(): void {
-  show(null, READING.intro);
+  const isRace = (live.getState().spec?.interventions.length ?? 0) > 1;
+  show(null, isRace ? READING.least : READING.intro);
 }
 
 function showLatest(): void {
   const latest = live.getState().view?.narration.current ?? null;
-  const isNew = JSON.stringify(latest) !== JSON.stringify(shownCaption.getState().caption);
-  if (isNew) show(latest, latest ? getReadingTime(latest) : 0);
+  const { caption } = shownCaption.getState();
+  if (JSON.stringify(latest) === JSON.stringify(caption)) return;
+  if (timer === undefined) show(latest, latest ? getReadingTime(latest) : 0);
+  // A count in the reason must agree with the pictures.
+  else if (latest?.text === caption?.text) shownCaption.setState({ caption: latest });
 }
 
 function show(caption: Caption | null, duration: number): void {

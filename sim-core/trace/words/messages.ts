@@ -40,7 +40,7 @@ export function nameEditedMessage(trace: Trace, name: MessageName): string {
   return `${name.copy > 0 ? 'a duplicate of ' : ''}${label} from ${name.from} to ${name.to}`;
 }
 
-export function findNamedSend(
+function findNamedSend(
   trace: Trace,
   { from, to, type, n }: MessageName,
 ): DisplayEvent | null {

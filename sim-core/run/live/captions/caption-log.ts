@@ -2,10 +2,8 @@
 import { getItem } from '../../../base/checked.ts';
 import { bisect } from '../../../base/lists.ts';
 import type { Micros } from '../../../base/time.ts';
-import type { Caption, CaptionText, Narration } from './caption.ts';
+import { MAX_HISTORY, type Caption, type CaptionText, type Narration } from './caption.ts';
 import type { Draft, Scene, Wording } from './narrator.ts';
-
-const MAX_HISTORY = 60;
 
 /** A draft with its entry in the history. */
 interface Candidate {

@@ -31,6 +31,8 @@ export interface Race {
   readonly second: string;
 }
 
+export const MAX_HISTORY = 60;
+
 export interface Narration {
   /** What the system is, and what to click. */
   readonly intro: CaptionText;
