@@ -40,10 +40,7 @@ export function nameEditedMessage(trace: Trace, name: MessageName): string {
   return `${name.copy > 0 ? 'a duplicate of ' : ''}${label} from ${name.from} to ${name.to}`;
 }
 
-function findNamedSend(
-  trace: Trace,
-  { from, to, type, n }: MessageName,
-): DisplayEvent | null {
+function findNamedSend(trace: Trace, { from, to, type, n }: MessageName): DisplayEvent | null {
   for (let index = 0; index < trace.length; index++) {
     if (trace.kind(index) !== 'send' || trace.type(index) !== type) continue;
     const send = trace.event(index);
