@@ -57,7 +57,7 @@ function describeTries(
   const isRetried = sends.length > 1 && sends.every(({ series }) => series === sends[0]?.series);
   if (request === 0 || !isRetried) return '';
   const isPartial = trace.at(begun) < episode.starts || (isCut && ended < 0);
-  return `, sent ${isPartial ? 'at least ' : ''}${formatTimes(sends.length)}`;
+  return isPartial ? ', retried' : `, sent ${formatTimes(sends.length)}`;
 }
 
 function fitText({ plot, fontSize }: Drawing, box: Box, texts: readonly string[]): Label | null {

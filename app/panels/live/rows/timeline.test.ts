@@ -36,12 +36,13 @@ it('folds heartbeats and redirects, unless it shows all', () => {
   expect(look(player, player.view, true).arrows.length).toBeGreaterThan(30);
 });
 
-it('counts the tries of a call, and claims no exact count across a cut', () => {
+it('counts the tries of a call, and claims no count across a cut', () => {
   expect(listTexts(look(play('raft', SPLIT)).bars)).toContain(
     'write 2, sent 7 times, no result yet',
   );
-  expect(listTexts(look(play('raft', [...SPLIT, 1000])).bars).join()).toMatch(
-    /write 2, sent at least/,
+  expect(listTexts(look(play('raft', [...SPLIT, 1000])).bars).join()).toMatch(/write 2, retried/);
+  expect(listTexts(look(play('raft', [...SPLIT, 'heal', 300])).bars).join()).toMatch(
+    /write 2: ok, retried/,
   );
 });
 
