@@ -26,11 +26,11 @@ test.each([
   expect(current?.reason).toContain(reason);
 });
 
-test('a finding outlasts later results, and an undo keeps its time', () => {
+test('a finding gives way to a later command’s result, and an undo keeps its time', () => {
   const { player } = playScript(scenario, ['A put car red; A put car blue; A get car', ms(200)]);
   const { spec, view } = player;
-  expect(view.narration.current?.tone).toBe('refused');
-  expect(view.narration.history.at(-1)?.kind).toBe('result');
+  expect(view.narration.history.map(({ tone }) => tone)).toContain('refused');
+  expect(view.narration.current?.text).toBe('A’s get of car returns red.');
   unwrap(player.act('crash B'));
   expect(player.view.narration.current?.text).toBe('B crashed.');
   player.spec = spec;

@@ -5,7 +5,7 @@ import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.
 import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
 import { CLIENTS, type CommitLog } from './kvs-commits.ts';
-import { explainCommand, quote } from './phrases.ts';
+import { chooseRule, explainCommand, quote } from './phrases.ts';
 
 /** By command. */
 const RULES: Names = {
@@ -27,7 +27,8 @@ export function tellCommand(
   commits: CommitLog,
 ): Draft | null {
   const { node, name, args } = readCommand(event);
-  const draft = explainCommand(generic, RULES[name]);
+  const isPlain = name === 'put' || name === 'get';
+  const draft = explainCommand(generic, isPlain ? chooseRule(generic, RULES[name]) : RULES[name]);
   if (!draft || draft === generic || scene.findCall(event)) return draft;
   const texts: Names = {
     watch: `${node} asked to watch ${quote(args[0])}.`,

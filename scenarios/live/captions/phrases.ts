@@ -58,3 +58,8 @@ export function keepAction(generic: Draft | null, draft: Draft | null): Draft[] 
   const action = generic?.kind === 'action' && draft?.kind !== 'action' ? generic : null;
   return [action, draft].filter((one) => one !== null);
 }
+
+/** Returns a command's rule, unless the caption is also about commands with other rules. */
+export function chooseRule(generic: Draft | null, rule = ''): string {
+  return generic?.isMixed ? 'The calls overlap, so they can take effect in any order.' : rule;
+}

@@ -35,9 +35,9 @@ export class JobNarrator {
     return this.tellResult(event, jobNumber(committed.key), String(committed.value));
   }
 
-  /** "3 of 12 jobs are done", or '' before the first job. */
+  /** "3 of 12 jobs are done", or '' before the first job. A job is done once it has run. */
   describeProgress(): string {
-    const [jobs, done] = [this.jobs, this.results.size];
+    const [jobs, done] = [this.jobs, this.runs.size];
     if (jobs === 0) return '';
     if (jobs === 1) return done === 1 ? 'job 1 is done' : 'job 1 is not done yet';
     if (done === jobs) return `${jobs === 2 ? 'both' : `all ${jobs}`} jobs are done`;

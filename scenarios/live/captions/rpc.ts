@@ -8,7 +8,14 @@ import type { Call, Draft, Narrator, Scene } from '../../../sim-core/run/live/ca
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
 import { prose } from '../../vocabulary.ts';
-import { describeAbsence, explainCommand, formatGap, keepAction, toSentences } from './phrases.ts';
+import {
+  describeAbsence,
+  chooseRule,
+  explainCommand,
+  formatGap,
+  keepAction,
+  toSentences,
+} from './phrases.ts';
 import { MESSAGE_EVENTS, RequestLog } from './request-log.ts';
 
 const SERVER = 'S';
@@ -68,7 +75,7 @@ export class RpcNarrator implements Narrator {
     this.followRequest(event, scene);
     if (node === SERVER) return keepAction(generic, this.tellServer(event, scene, generic));
     if (kind === 'command')
-      return explainCommand(generic, RULES[scene.findCall(event)?.name ?? '']);
+      return explainCommand(generic, chooseRule(generic, RULES[scene.findCall(event)?.name ?? '']));
     // The timeout has already told this retry.
     if (kind === 'send') return null;
     const call = kind === 'begin' && scene.findCall(event);

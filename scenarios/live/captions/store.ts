@@ -9,7 +9,7 @@ import type { Call, Draft, Narrator, Scene } from '../../../sim-core/run/live/ca
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
 import { prose } from '../../vocabulary.ts';
-import { explainCommand, quote, toSentences } from './phrases.ts';
+import { chooseRule, explainCommand, quote, toSentences } from './phrases.ts';
 import { MESSAGE_EVENTS, RequestLog } from './request-log.ts';
 import { explainEntry, formatLead, getVerb, isConcurrent, nameCall } from './store-results.ts';
 import { findDecisiveWrite, tellFailure, tellSuccess } from './store-results.ts';
@@ -97,7 +97,7 @@ export class StoreNarrator implements Narrator {
       const isRace = listRivals(call, scene).some((one) => !one.executed);
       const race = prose`The calls race for ${quote(call.key)}: the server executes them in
         the order of their arrival.`;
-      return explainCommand(generic, isRace ? race : RULES[call.name]);
+      return explainCommand(generic, isRace ? race : chooseRule(generic, RULES[call.name]));
     }
     if (kind === 'begin') this.calls.set(request, call);
     if (kind === 'fact') return this.tellFact(event, call, scene);

@@ -32,6 +32,7 @@ function testCases(system: LiveSystem, cases: readonly Case[]): void {
 }
 
 const RACE = 'A put car roadster; B update car sedan, 40';
+const QUEUES = 'A put k 1; A get k; B put k 2; B put z 7; B get z';
 const CHAIN = 'A chain; B launch';
 const RESIZE = 'X batch 12; Y add D, 420, crash B';
 
@@ -71,6 +72,10 @@ describe('the store', () => {
     ['correct', 'pause server; put k 1, 150', 'timed out', 'was paused. The server had not'],
     ['correct', 'isolate A; put k 1, 150, heal, 40', 'after A had timed out', 'Nothing cancels'],
     ['correct', 'put k 1, 40, B update k 2; A put k 3, 50', 'rejected', 'A’s own put arrived'],
+    ['correct', `${QUEUES}, 40`, 'B’s put was rejected', 'A’s put'],
+    ['correct', `${QUEUES}, 50`, 'A read “1”', 'A’s put'],
+    ['correct', `${QUEUES}, 200`, 'B read “7”', 'B’s put'],
+    ['correct', 'A put k 1; B get z', 'together', 'any order'],
     ['correct', 'A get k; B get k', 'together', 'A get returns'],
     ['correct', 'put k 1; drop A server, 20, B put k 2, 18', 'executed B’s put.', 'dropped'],
     ['correct', 'isolate A; put k 1, 150, B put k 2, 40, heal', 'changed nothing', 'existed'],
@@ -174,6 +179,7 @@ describe('the RPC server', () => {
   const lostReply = 'deposit 10, 730, drop S A reply';
   testCases(rpc, [
     ['correct', 'A audit, 500, B deposit 1, 500', 'had to queue', 'busy with A’s audit'],
+    ['correct', 'A deposit 10; B audit; C balance', '3 commands', 'any order'],
     ['correct', 'audit, 2600', 'attempt 2 of 3', 'still working'],
     ['correct', `${lostReply}, 2900`, 'as a duplicate', 'did not execute the call again'],
     ['correct', `${lostReply}, 4000`, 'the balance 10 on attempt 2', 'only once'],
@@ -213,6 +219,7 @@ describe('the ring', () => {
     ['correct', `${RESIZE}, 3000`, 'A, C and D. All 12 jobs', 'dropped B and added D'],
     ['correct', 'crash B, 1500, restart B, 900', 'with A, B and C', 'readmitted B'],
     ['correct', 'add D, 300, crash D, 1800', 'with A, B and C', 'dropped D'],
+    ['correct', 'batch 6; crash Master, 1232', '3 of 6 jobs are done', 'Deputy took over'],
     ['correct', 'crash Master, 1000', 'with A, B and C', 'Deputy took over'],
     ['correct', 'crash Master; crash Deputy', 'no one leads', 'Deputy cannot take over'],
     ['correct', 'crash A; crash B; crash C, 1500', 'are down', 'No member answers'],

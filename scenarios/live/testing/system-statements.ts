@@ -281,11 +281,11 @@ function findWorker(past: RunPast): unknown {
 }
 
 function areDone(past: RunPast, done?: string, jobs?: string): boolean {
-  const results = new Set(past.all('committed', { store: 'results' }).map(({ key }) => key));
+  const run = new Set(past.all('executed').map(({ request }) => request));
   const last = past.all('committed', { store: 'jobs' }).at(-1);
-  // Each of several results in one instant has its own count.
-  const later = results.size - Number(done);
-  const together = Math.max(1, past.now('committed', { store: 'results' }).length);
+  // Each of several executions in one instant has its own count.
+  const later = run.size - Number(done);
+  const together = Math.max(1, past.now('executed').length);
   return later >= 0 && later < together && last?.['key'] === `job ${jobs}`;
 }
 

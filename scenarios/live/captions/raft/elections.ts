@@ -139,6 +139,14 @@ export class Elections {
     };
   }
 
+  /** Describes the running candidates that reach no majority, if there are any. */
+  describeStranded(scene: Scene): Wording | null {
+    const candidate = listServers(scene, 'candidate').find((one) => {
+      return scene.getStatus(one.self) === 'up' && !reachesMajority(scene, one);
+    });
+    return candidate ? this.describeHopeless(scene, candidate) : null;
+  }
+
   /** Returns a topic that is new only the first few times. */
   private limit(sort: string): string {
     const repeats = Math.min(MAX_REPEATS, (this.repeats.get(sort) ?? 0) + 1);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { ms } from '../../../../sim-core/base/time.ts';
+import { createLiveServer } from '../../../../sim-core/run/live/server.ts';
 import { raft } from '../../raft.ts';
 import { toScenario } from '../../system.ts';
 import { unwrap } from '../../testing/play.ts';
@@ -27,9 +28,30 @@ test.each([
   ['S5 has caught up', ['crash S5', ...WRITE, 'restart S5', ms(200)]],
   ['S3 recognised the retry', ['A write 1', ms(125), 'drop S3 A', ms(300)]],
   ['S6 was added to the cluster. | That made a cluster of 6', ['A add S6', ms(400)]],
+  ['committed. S1 and S2 cannot win', ['partition S1 S2 | S3 S4 S5; A write 1', ms(1000)]],
+  ['returned 1. S5 timed out, but', [...WRITE, 'isolate S5', ms(400), 'A read', ms(200)]],
+  ['start together. | The calls overlap', ['A write 1; B read']],
   ['B is paused.', ['isolate S5', ms(400), 'pause B', ms(600)]],
 ])('tells “%s”', (expected, steps) => {
   expect(tell(steps)).toContain(expected);
+});
+
+test('a rewind to an entry of the history shows that entry', () => {
+  const { player } = playScript(scenario, BOTH_SIDES);
+  const { history } = player.view.narration;
+  const shown = history.map(({ at }) => unwrap(player.look(at)).narration.current?.id);
+  expect(shown).toEqual(history.map(({ id }) => id));
+});
+
+test('a violation outlasts a later result, but moving to the next caption stops there', () => {
+  const steps = [...WRITE, 'partition leader A; B write 2', ms(600), 'A read; B read; B write 3'];
+  const { spec, view } = playScript(scenario, [...steps, ms(400)], ['local-reads']).player;
+  const { current, history } = view.narration;
+  expect(current?.tone).toBe('violated');
+  const result = history.at(-1)!;
+  expect(result.kind).toBe('result');
+  const next = createLiveServer()([scenario], { spec, at: result.at - 1, toNextCaption: true });
+  expect(unwrap(next).narration.current).toEqual(result);
 });
 
 test('each stale read is a finding with its cause', () => {

@@ -9,6 +9,7 @@ import type { Scene, Wording } from '../../../../sim-core/run/live/captions/narr
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import { isFaultEvent } from '../../../../sim-core/trace/faults/event-kinds.ts';
 import { CLIENTS } from '../../raft-members.ts';
+import { chooseRule } from '../phrases.ts';
 import { Clients } from './clients.ts';
 import { awaitsTimeout, describeCluster, findWorkingLeader, listServers } from './cluster.ts';
 import { Elections } from './elections.ts';
@@ -73,10 +74,13 @@ export class RaftNarrator implements Narrator {
     return this.clients.explainWait(call, scene, generic);
   }
 
-  /** A result must not hide that the cluster has stopped working since. */
+  /** A result must not hide that the cluster, or a part of it, has stopped working since. */
   reword(current: Draft, scene: Scene): Wording {
     if (current.kind === 'finding') return current;
-    const isOvertaken = current.call?.end && scene.calls.length === 0 && !findWorkingLeader(scene);
+    const isIdle = current.call?.end && scene.calls.length === 0;
+    const isOvertaken = isIdle && !findWorkingLeader(scene);
+    const stranded = isIdle && !isOvertaken && this.elections.describeStranded(scene);
+    if (stranded) return { text: `${current.text} ${stranded.text}`, reason: stranded.reason };
     const hasReason = current.reason !== '' && !isOvertaken;
     const reason = hasReason ? current.reason : describeCluster(scene, this.bugs);
     return { ...current, reason, ...(awaitsTimeout(scene) && { isWait: true }) };
@@ -111,7 +115,8 @@ export class RaftNarrator implements Narrator {
     if (kind === 'timerFired') this.hurriedAt = event.at;
     if (kind === 'heal') this.logs.noteBehind(scene.nodes);
     if (kind === 'restart' || kind === 'resume') this.logs.noteBehind([node]);
-    if (generic.call) return { ...generic, reason: this.clients.describeNeed(generic.call) };
+    if (generic.call)
+      return { ...generic, reason: chooseRule(generic, this.clients.describeNeed(generic.call)) };
     if (kind === 'lose' && type.startsWith('AppendEntries'))
       return { ...generic, reason: 'Raft tolerates this: a leader keeps sending to every member.' };
     if (CLIENTS.includes(node) || kind === 'weather' || kind === 'delay') return generic;

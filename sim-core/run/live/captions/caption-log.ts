@@ -3,7 +3,7 @@ import { getItem } from '../../../base/checked.ts';
 import { bisect } from '../../../base/lists.ts';
 import type { Micros } from '../../../base/time.ts';
 import { MAX_HISTORY, type Caption, type CaptionText, type Narration } from './caption.ts';
-import type { Draft, Scene, Wording } from './narrator.ts';
+import type { Call, Draft, Scene, Wording } from './narrator.ts';
 
 /** A draft with its entry in the history. */
 interface Candidate {
@@ -35,6 +35,15 @@ export class CaptionLog {
     this.topics.clear();
     this.candidates = this.candidates.filter(({ draft }) => {
       return keepsFindings && draft.kind === 'finding';
+    });
+  }
+
+  /** Lets a call's result replace the findings so far, except violations and its own race. */
+  makeWayFor(call: Call): void {
+    this.candidates = this.candidates.filter(({ draft }) => {
+      const { kind, tone, race } = draft;
+      const isOwn = draft.call === call || [race?.first, race?.second].includes(call.begin.request);
+      return kind !== 'finding' || tone === 'violated' || isOwn;
     });
   }
 
@@ -71,7 +80,9 @@ export class CaptionLog {
   }
 
   read(at: Micros): Narration {
-    const { intro, current } = getItem(this.changes, countUntil(this.changes, at) - 1);
+    const { intro, current: chosen } = getItem(this.changes, countUntil(this.changes, at) - 1);
+    // Even an outranked entry is current at its own instant, so that a rewind to it shows it.
+    const current = chosen?.at === at ? chosen : (this.findEntry(at) ?? chosen);
     const end = countUntil(this.history, at);
     const start = Math.max(0, end - MAX_HISTORY);
     const older = current && current.id < start ? [getItem(this.history, current.id)] : [];
@@ -81,8 +92,22 @@ export class CaptionLog {
     return { intro, current, history: [...older, ...recent] };
   }
 
-  /** Returns the first later time at which the current caption says something else, or null. */
+  /** Returns the time of the next result, finding or change of the current caption, or null. */
   findNext(after: Micros): Micros | null {
+    const change = this.findChange(after);
+    const end = countUntil(this.history, change ?? Infinity);
+    const skipped = this.history.slice(countUntil(this.history, after), end);
+    return skipped.find((entry) => getRank(entry) > 0)?.at ?? change;
+  }
+
+  /** Returns the most important entry of an instant. */
+  private findEntry(at: Micros): Caption | undefined {
+    const { history } = this;
+    const entries = history.slice(countUntil(history, at - 1), countUntil(history, at));
+    return entries.sort((a, b) => getRank(a) - getRank(b)).at(-1);
+  }
+
+  private findChange(after: Micros): Micros | null {
     const first = countUntil(this.changes, after);
     const shown = getItem(this.changes, first - 1).current;
     for (let index = first; index < this.changes.length; index++) {

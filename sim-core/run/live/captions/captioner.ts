@@ -94,7 +94,7 @@ export class Captioner implements Telling {
 
   /** @param breaches the verdicts that have become violated in this instant */
   endInstant(breaches: readonly Verdict[]): void {
-    const { scene, log, pending } = this;
+    const { scene, pending } = this;
     if (pending.size === 0 && breaches.length === 0 && !this.hasEnteredState) return;
     this.hasEnteredState = false;
     scene.tracker.endInstant((node) => scene.getStatus(node) === 'paused');
@@ -105,7 +105,7 @@ export class Captioner implements Telling {
     this.waits = findWaits(this);
     // A live system starts up before the user sees it.
     if (this.actedAt !== null || !isLiveId(this.prepared.spec.scenario)) {
-      for (const draft of [...drafts, ...this.tellWaits(drafts)]) log.add(draft, scene.now);
+      for (const draft of [...drafts, ...this.tellWaits(drafts)]) this.add(draft);
       this.violation = drafts.findLast(({ tone }) => tone === 'violated') ?? this.violation;
     }
     this.showCurrent();
@@ -116,6 +116,13 @@ export class Captioner implements Telling {
     const { intro, history, current: shown } = this.log.read(ends);
     const current = toCaption(this.tellEnd(result, shown), (history.at(-1)?.id ?? -1) + 1, ends);
     return { intro, history: [...history, current], current };
+  }
+
+  private add(draft: Draft): void {
+    const { kind, call } = draft;
+    const wasQueued = call?.command && call.begin.at > (this.actedAt ?? Infinity);
+    if (kind === 'result' && wasQueued) this.log.makeWayFor(call);
+    this.log.add(draft, this.scene.now);
   }
 
   private see(event: TraceEvent): void {

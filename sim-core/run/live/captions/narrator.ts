@@ -51,6 +51,8 @@ export interface Draft extends Omit<Caption, 'id' | 'at'> {
   readonly replaces?: Micros;
   /** The call that the caption is about. The caption then does not add that this call waits. */
   readonly call?: Call;
+  /** True if the caption starts commands of different names, so no one command's rule fits. */
+  readonly isMixed?: boolean;
   /** True if the reason matters more than why another call waits, as a finding's always does. */
   readonly keepsReason?: boolean;
   /** Rewords the caption for a later scene. Null means that it is out of date then. */

@@ -52,6 +52,7 @@ export function tellCommand(
     kind: 'action',
     ...describe(),
     topic: `command ${event.index}`,
+    isMixed: new Set(started.map((one) => readCommand(one).name)).size > 1,
     ...(earlier && { replaces: earlier.at }),
     ...(call ? { call } : { update: describe }),
   };
