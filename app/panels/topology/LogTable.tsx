@@ -8,6 +8,7 @@ import {
   type RowSnapshot,
 } from '../../model/trace-index/logs/log-table.ts';
 import { snapshotName, describeSnapshot } from '../../model/trace-index/logs/snapshots.ts';
+import { markOutsiders } from './log-rows.ts';
 import styles from './log.module.css';
 import terms from '../../ui/style/terms.module.css';
 import controls from '../../ui/style/controls.module.css';
@@ -18,7 +19,8 @@ export interface LogTableProps {
   readonly event: number;
 }
 
-export function LogTable({ run: { trace }, event }: LogTableProps) {
+export function LogTable({ run, event }: LogTableProps) {
+  const { trace } = run;
   const [open, setOpen] = useState(true);
   const table = useMemo(() => logTableAt(trace, event), [trace, event]);
   const { columns, rows, packed, leader, focus, omitted } = table;
@@ -53,7 +55,7 @@ export function LogTable({ run: { trace }, event }: LogTableProps) {
               </tr>
             </thead>
             <tbody>
-              {rows.map((row) => (
+              {markOutsiders(rows, run, event).map((row) => (
                 <Row key={row.lane} row={row} columns={columns} />
               ))}
             </tbody>

@@ -14,7 +14,13 @@ import type { Point } from '../../model/canvas/geometry.ts';
 import { findLastEvent, nodeTarget, handleClick } from './edits.ts';
 import { MIN_RADIUS, type Layout } from './scene/seats.ts';
 import { LiveHandlersContext } from './live-handlers.ts';
-import { describeInbox, describeNode, describeTimer, type NodeCaption } from './scene/node-text.ts';
+import {
+  describeInbox,
+  describeNode,
+  nameTerm,
+  describeTimer,
+  type NodeCaption,
+} from './scene/node-text.ts';
 import { moveNode, getArrangementKey } from './scene/arrangement.ts';
 import { getQueueMarks } from './scene/queues.ts';
 import { listTimers, type Stage } from './scene/scene.ts';
@@ -64,15 +70,20 @@ function describeNodes(world: Stage, at: number | null): string[] {
   const { trace, talk, moment, looks } = world;
   const timers = listTimers(world, at ?? 0);
   return looks.map(({ name, caption }, lane) =>
-    describeNode(name, caption, [
-      describeInbox(talk.waiting(lane, moment.event)),
-      ...getQueueMarks(world).flatMap((queue) => (queue.lane === lane ? queue.words : [])),
-      ...timers
-        .filter((timer) => timer.lane === lane)
-        .map((timer) =>
-          describeTimer(timer.name, at === null ? null : timer.left, trace.data.guide?.words),
-        ),
-    ]),
+    describeNode(
+      name,
+      caption,
+      [
+        describeInbox(talk.waiting(lane, moment.event)),
+        ...getQueueMarks(world).flatMap((queue) => (queue.lane === lane ? queue.words : [])),
+        ...timers
+          .filter((timer) => timer.lane === lane)
+          .map((timer) =>
+            describeTimer(timer.name, at === null ? null : timer.left, trace.data.guide?.words),
+          ),
+      ],
+      nameTerm(trace, moment.nodes[lane]),
+    ),
   );
 }
 

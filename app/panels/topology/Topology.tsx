@@ -35,6 +35,7 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   const withLogs = useMemo(() => hasLogs(run.trace), [run]);
   const stored = findStoredData(run.trace);
   const ring = stored?.shape === 'ring' ? stored : null;
+  const hasDial = layout?.dial !== undefined;
   return (
     <section ref={frame} className={styles.frame} aria-label="Topology">
       <div
@@ -48,14 +49,19 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
           </div>
           <div style={{ minHeight }}>
             <div ref={foot} className={styles.foot}>
-              <ShapeChoice run={run} />
+              <ShapeChoice run={run} hasDial={hasDial} />
               {world && <Legend world={world} />}
             </div>
           </div>
         </div>
         {ring ? (
           <div className={styles.beside}>
-            <JobRingPanel run={run} event={event} table={ring} />
+            <JobRingPanel
+              run={run}
+              event={event}
+              table={ring}
+              hasClock={layout !== null && !hasDial}
+            />
             {withLogs && <LogTable run={run} event={event} />}
           </div>
         ) : (
@@ -68,7 +74,7 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
 
 const SHAPE_LABELS: Readonly<Record<LayoutShape, string>> = { ring: 'Ring', columns: 'Columns' };
 
-function ShapeChoice({ run }: { readonly run: OpenRecording }) {
+function ShapeChoice({ run, hasDial }: { readonly run: OpenRecording; readonly hasDial: boolean }) {
   const { trace, spans } = run;
   const key = getArrangementKey(run);
   const { shape } = useStore(arrangements, (all) => getArrangement(all, key));
@@ -78,7 +84,7 @@ function ShapeChoice({ run }: { readonly run: OpenRecording }) {
       <Segments
         name="Node layout"
         words={SHAPE_LABELS}
-        value={shown}
+        value={hasDial ? 'ring' : shown}
         onChange={(chosen) => setShape(key, chosen)}
         onMouseDown={leaveFocus}
       />

@@ -2,12 +2,12 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRecording } from '../../model/run/open-run.ts';
-import { listSides } from '../../model/run/sides.ts';
 import { useStable } from './use-stable.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { Size } from '../../ui/page/use-size.ts';
 import {
   arrangeNodes,
+  planNodes,
   arrangements,
   getArrangement,
   getArrangementKey,
@@ -24,11 +24,11 @@ export function useArrangement(run: OpenRecording): NodeArrangement {
 
 export function useLayout(run: OpenRecording, size: Size | null, event: number): Layout | null {
   const arrangement = useArrangement(run);
-  const sides = useStable(listSides(run.trace, getMoment(run, event)));
+  const plan = useStable(planNodes(run.trace, getMoment(run, event)));
   const layout = useMemo(() => {
     const hasRoom = size !== null && size.width > 0 && size.height > 0;
-    return hasRoom ? arrangeNodes(run, arrangement, size, sides) : null;
-  }, [run, arrangement, size, sides]);
+    return hasRoom ? arrangeNodes(run, arrangement, size, plan) : null;
+  }, [run, arrangement, size, plan]);
   return useSlide(layout, arrangement);
 }
 

@@ -5,7 +5,7 @@ import { MAX_HISTORY, type Caption } from '../../../sim-core/run/live/captions/c
 import { holdLive, seekLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
-import { formatClock } from './format-clock.ts';
+import { formatClock } from '../../model/text/format-clock.ts';
 import { ListButton, ListItem } from './ListButton.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './caption.module.css';

@@ -5,7 +5,7 @@ import { formatTime } from '../../../sim-core/base/time.ts';
 import { pauseLive, seekLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { player } from '../../session/player.ts';
-import { formatClock } from './format-clock.ts';
+import { formatClock } from '../../model/text/format-clock.ts';
 import styles from './transport.module.css';
 
 /** While the run plays, the time changes this often per second at normal speed. */

@@ -4,6 +4,8 @@ import { distance } from '../../../model/canvas/geometry.ts';
 import { placeLiveRows } from '../../../model/run/row-places.ts';
 import { hitTest } from '../../topology/scene/hit.ts';
 import { followLabels, type PlayingLabels } from '../../topology/scene/labels.ts';
+import { getCurve } from '../../topology/scene/link-curves.ts';
+import { listOutsiders } from '../../topology/scene/voters.ts';
 import { chooseClusterItem } from './buttons.ts';
 import { startCluster, type ClusterScene } from './testing/scenes.ts';
 
@@ -23,6 +25,20 @@ describe('a partition', () => {
       'write 2 waits',
       'wrote 3',
     ]);
+  });
+
+  it('keeps the way to a spare that it does not name on the side of each client', () => {
+    const { layout, names, walls } = startCluster('raft').play('partition S1 S2 A | S3 S4 S5 B');
+    const isAbove = (client: string): boolean =>
+      getCurve(layout, names.indexOf(client), names.indexOf('S6'))!.end.y < walls[0]!;
+    expect(['A', 'B'].map(isAbove)).toEqual([false, true]);
+  });
+
+  it('has its counts near the wall in a crowded cell', () => {
+    const { play, draw } = startCluster('kvs', { size: 7 });
+    play('isolate rank1');
+    const { notes, walls } = draw({ width: 330, height: 583 });
+    expect(walls[0]! - notes[0]!.box.bottom).toBeLessThan(60);
   });
 
   it('counts only the voters that run', () => {
@@ -69,6 +85,15 @@ it('shows the votes of a split vote', () => {
     { granted: ['S4', 'S5'], voters: 5 },
   ]);
   expect(distance(scene.votes[0]!.end, findBody(scene, 'S1'))).toBeLessThan(50);
+});
+
+it('reads from the states alone which servers are not members', () => {
+  const { play } = startCluster('raft');
+  const list = ({ stage, names }: ClusterScene) =>
+    listOutsiders(stage.trace, stage.moment).map((lane) => names[lane]);
+  expect(list(play())).toEqual(['S6']);
+  expect(list(play('add S6', 600))).toEqual([]);
+  expect(list(play('remove S1', 600))).toEqual(['S1']);
 });
 
 it('shows a spare as a button until it joins', () => {

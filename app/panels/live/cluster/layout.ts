@@ -5,7 +5,7 @@ import type { StageSize } from '../../topology/scene/layout.ts';
 import { seatInBands } from '../../topology/scene/bands.ts';
 import { buildLayout, listBands } from '../../topology/scene/seats.ts';
 import type { Layout, Seat, Seating } from '../../topology/scene/seats.ts';
-import { seatAroundDial } from './dial-seats.ts';
+import { seatAroundDial } from '../../topology/scene/dial-seats.ts';
 import type { ClusterPlan } from './plan.ts';
 import { seatInRows, type Frame } from './row-seats.ts';
 
@@ -40,7 +40,10 @@ function seatOnSides(drawn: ClusterPlan['bands'], plan: ClusterPlan, frame: Fram
   const seats = new Map([...(ring?.seats ?? []), ...seatInBands(others, rules)]);
   const at = plan.names.map((_, lane): Seat => {
     const { box } = bands[plan.bands.findIndex((lanes) => lanes.includes(lane))]!;
-    return seats.get(lane) ?? seatHidden(box, frame);
+    const bySide = bands.map((band, side) =>
+      plan.reached[side]?.includes(lane) ? seatHidden(band.box, frame) : null,
+    );
+    return seats.get(lane) ?? { ...seatHidden(box, frame), bySide };
   });
   return { ...frame, at, shape: ring ? 'dial' : 'ring', ...(ring && { dial: ring.dial }) };
 }

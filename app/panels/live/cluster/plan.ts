@@ -7,8 +7,8 @@ import { getWindow } from '../../../model/axis/window.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { placeLiveRows } from '../../../model/run/row-places.ts';
 import { isCut, listSides, type Sides } from '../../../model/run/sides.ts';
-import { findStorageLanes, findStoredData } from '../../../session/tabs.ts';
-import { computeJobRing, type JobRing } from '../../systems/ring/job-ring.ts';
+import type { JobRing } from '../../systems/ring/job-ring.ts';
+import { findJobRing, planDial, type DialPlan } from '../../topology/scene/dial-plan.ts';
 
 export interface Present {
   readonly run: OpenRecording;
@@ -23,6 +23,8 @@ export interface ClusterPlan {
   readonly walls: readonly number[];
   /** The spares that are not drawn. */
   readonly hidden: readonly number[];
+  /** The spares that each side reaches. A partition that does not name a spare leaves it to all. */
+  readonly reached: Sides;
   readonly clients: readonly number[];
   /** The lanes that have buttons. */
   readonly commanded: readonly number[];
@@ -37,16 +39,9 @@ export interface RowPlan {
   readonly depth: number;
 }
 
-export interface DialPlan {
-  /** The lanes that can be the Master, the acting one first. */
-  readonly masters: readonly number[];
-  readonly members: readonly { readonly lane: number; readonly angle: number }[];
-}
-
 export function readPresent(run: OpenRecording): Present {
   const moment = run.momentAt(run.trace.length - 1);
-  const table = findStoredData(run.trace);
-  const ring = table?.shape === 'ring' ? computeJobRing(run.trace, moment, table) : null;
+  const ring = findJobRing(run.trace, moment);
   return { run, moment, ring: ring?.live ? ring : null };
 }
 
@@ -74,10 +69,13 @@ export function planCluster(
     ),
     walls,
     hidden: spares.filter((lane) => !isInvolved(present, lane)),
+    reached: sides.map(([first = 0]) =>
+      spares.filter((lane) => !isCut(trace, moment, first, lane)),
+    ),
     clients,
     commanded,
     rows: ring || rows.size < lanes.length ? null : planRows(run, rows, clients),
-    dial: ring && planDial(run, ring),
+    dial: ring && planDial(trace, ring),
   };
 }
 
@@ -120,17 +118,4 @@ function planRows(
     return clients.includes(lane) ? 0 : 1 - (hops.get(lane) ?? 0) / levels;
   };
   return lanes.map((lane) => ({ y: rows.get(lane)!, depth: getDepth(lane) }));
-}
-
-function planDial({ trace }: OpenRecording, { master, members, hours }: JobRing): DialPlan {
-  const table = findStoredData(trace);
-  const masters = table?.shape === 'ring' ? findStorageLanes(trace, table.master) : [];
-  return {
-    masters: [...new Set([...(master ? [master.lane] : []), ...masters])],
-    // A member stands just before its hour, so that its messages pass between two jobs.
-    members: members.map(({ lane, hour }) => ({
-      lane,
-      angle: ((hour - 0.5) / hours) * 2 * Math.PI,
-    })),
-  };
 }

@@ -9,7 +9,7 @@ import { isResting } from '../../topology/scene/node-text.ts';
 import type { Stage } from '../../topology/scene/scene.ts';
 import type { Layout } from '../../topology/scene/seats.ts';
 import type { Present } from './plan.ts';
-import { adaptToRing, listHours } from './ring-looks.ts';
+import { adaptToRing, listHours } from '../../topology/scene/ring-looks.ts';
 
 export function createLiveStage({ run, moment, ring }: Present, layout: Layout): Stage {
   const { trace, spans } = run;

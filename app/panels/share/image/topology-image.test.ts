@@ -1,15 +1,17 @@
 /** Exported images of the topology. */
 import { expect, it } from 'vitest';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { START } from '../../../session/player.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { colorNames } from '../../../timeline/testing/color-names.ts';
+import { startCluster } from '../../live/cluster/testing/scenes.ts';
 import { renderSvg } from './render.ts';
 import { createTopologyImage } from './topology-image.ts';
 
 const OPTIONS = { width: 1280, title: true, steps: false, legend: true };
 const raft = sampleRun({ scenario: 'raft/leader-in-the-minority', variant: 'keeps-on' });
 
-function listTexts(run: typeof raft, at: number, timeline = false): string[] {
+function listTexts(run: OpenRecording, at: number, timeline = false): string[] {
   const image = createTopologyImage(run, { ...START, at }, { ...OPTIONS, timeline });
   return [...renderSvg(image, colorNames()).matchAll(/>([^<]*)<\/text>/g)].map(([, text]) => text!);
 }
@@ -23,12 +25,31 @@ it('draws the nodes, the partition and the logs at the playhead', () => {
   expect(listTexts(raft, 0)).not.toContain('partition');
 });
 
-it('draws the ring beside its members', () => {
+it('draws the ring once, beside its members', () => {
   const run = sampleRun({ scenario: 'ring/resize', variant: 'as-written' });
-  expect(listTexts(run, run.trace.ends / 2).join('\n')).toMatch(/^A: uses /m);
+  const texts = listTexts(run, run.trace.ends / 2);
+  expect(texts.filter((text) => text === 'A')).toHaveLength(1);
+  expect(texts.filter((text) => /^\d+$/.test(text))).toHaveLength(12);
+  expect(texts.join('\n')).toMatch(/^A: uses /m);
 });
 
 it('can add the timeline', () => {
   const count = (timeline: boolean) => listTexts(raft, 0, timeline).filter((one) => one === 'S1');
   expect(count(true).length).toBeGreaterThan(count(false).length);
+});
+
+it('gives a live run its caption, and orders its logs by side', () => {
+  const { run, view } = startCluster('raft').play('partition S3 S4 A; B write 3', 800);
+  const texts = listTexts(run, view.at);
+  expect(texts[1]).toMatch(/^at [\d,]+\sms/);
+  expect(texts[2]).toBe(view.narration.current?.text);
+  const rows = texts.slice(texts.indexOf('Logs')).filter((text) => /^S\d /.test(text));
+  expect(rows.map((text) => text.slice(0, 2))).toEqual(['S1', 'S2', 'S5', 'S3', 'S4', 'S6']);
+  expect(rows.at(-1)).toBe('S6 not a member');
+});
+
+it('wraps the values of a watcher', () => {
+  const { run, view } = startCluster('kvs').play('A chain; B launch', 400);
+  const texts = listTexts(run, view.at);
+  expect(texts.slice(texts.indexOf('Watcher')).join(' ')).toMatch(/notified\).*complete/);
 });

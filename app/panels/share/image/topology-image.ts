@@ -9,10 +9,13 @@ import { strokePath } from '../../../model/canvas/brush.ts';
 import { listSteps } from '../../../model/figure/steps.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { currentEvent, type Player } from '../../../session/player.ts';
+import { formatClock } from '../../../model/text/format-clock.ts';
+import type { LiveView } from '../../../../sim-core/run/live/view.ts';
 import { formatTime } from '../../../../sim-core/base/time.ts';
 import {
   arrangements,
   arrangeNodes,
+  planNodes,
   getArrangement,
   getArrangementKey,
 } from '../../topology/scene/arrangement.ts';
@@ -26,11 +29,12 @@ import {
 } from '../../topology/scene/scene.ts';
 import type { Stage } from '../../topology/scene/scene.ts';
 import type { StageSize } from '../../topology/scene/layout.ts';
-import { listSides } from '../../../model/run/sides.ts';
 import { layOutCluster } from '../../live/cluster/layout.ts';
 import { planCluster, readPresent } from '../../live/cluster/plan.ts';
 import { createLiveStage } from '../../live/cluster/stage.ts';
 import { layOutLiveTimeline } from '../../live/rows/image.ts';
+import { findStepNumber } from '../../live/rows/steps.ts';
+import { EDGE, layOutText } from './image-text.ts';
 import type { ImageExtras } from './image-extras.ts';
 import {
   layOutLegend,
@@ -67,9 +71,9 @@ export function createTopologyImage(
 ): RunImage {
   const { width } = options;
   const { part, items, event } = layOutTopology(run, state, width);
-  const time = `at ${formatTime(Math.floor(state.at))}`;
   const below = { of: 'screen', width, title: false, steps: false, legend: true } as const;
   const window = getWindow(run.trace);
+  const time = `at ${window ? formatClock(state.at) : formatTime(Math.floor(state.at))}`;
   const verdicts = run.verdicts.filter(({ code }) => code !== 'pending');
   const decided = window ? { ...run, verdicts } : run;
   const timeline = options.timeline && !window ? layOutRun(run, state, below, null) : null;
@@ -79,12 +83,25 @@ export function createTopologyImage(
   });
   return toImage(`${run.title}, ${time}`, width, [
     ...(options.title ? [layOutTitle(run, listKnownVerdicts(decided, event), width, time)] : []),
+    ...(options.title && window ? [layOutCaption(window.view, options)] : []),
     part,
     ...(timeline ? [timeline.figure, timeline.notes] : []),
     ...(options.timeline && window ? [layOutLiveTimeline(run, state.at, width)] : []),
     layOutNotes('', '', options.steps ? steps : [], width),
     layOutLegend(options.legend ? legend : [], width),
   ]);
+}
+
+/** The caption has the number of its disc, if the image has the timeline. */
+function layOutCaption(view: LiveView, { width, timeline }: TopologyOptions): ImageExtras {
+  const { current, intro } = view.narration;
+  const { text, reason } = current ?? intro;
+  const number = current && timeline ? findStepNumber(view, current) : null;
+  const heading = number === null ? text : `${number}. ${text}`;
+  return stackParts(
+    [layOutText(heading, 'title', width), layOutText(reason, 'sentence', width)],
+    EDGE / 2,
+  );
 }
 
 /** A verdict whose witness is still to come would show the future. */
@@ -97,9 +114,11 @@ function layOutTopology(run: OpenRecording, state: Player, width: number) {
   // A narrow image has the stored state below the topology.
   const isWide = width >= WIDTHS.slide;
   const sideWidth = isWide ? SIDE_WIDTH : width;
+  const least = { width: isWide ? width - SIDE_WIDTH : width, height: MIN_HEIGHT };
+  const hasDial = buildStage(run, least, event).layout.dial !== undefined;
   const sides = [
-    // A live ring is drawn as the cluster.
-    getWindow(run.trace) && readPresent(run).ring ? null : layOutRing(run, event, sideWidth),
+    // A live ring's caption takes the place of its summary.
+    getWindow(run.trace) && hasDial ? null : layOutRing(run, event, sideWidth, !hasDial),
     layOutLogs(run, event, sideWidth),
     ...layOutRows(run, event, sideWidth),
   ];
@@ -137,6 +156,6 @@ function buildStage(run: OpenRecording, room: StageSize, event: number): Stage {
     const plan = planCluster(present, room.height, []);
     return createLiveStage(present, layOutCluster(plan, room, arrangement.moved));
   }
-  const sides = listSides(run.trace, getMoment(run, event));
-  return createStage(run, arrangeNodes(run, arrangement, room, sides), event);
+  const plan = planNodes(run.trace, getMoment(run, event));
+  return createStage(run, arrangeNodes(run, arrangement, room, plan), event);
 }

@@ -7,6 +7,9 @@ import { hasLogs } from '../../../model/trace-index/logs/log-parts.ts';
 import { logTableAt, type LogRow } from '../../../model/trace-index/logs/log-table.ts';
 import { snapshotName } from '../../../model/trace-index/logs/snapshots.ts';
 import { measure, wrap, write, writeLines } from '../../../timeline/insets/text.ts';
+import { listSides } from '../../../model/run/sides.ts';
+import { markOutsiders } from '../../topology/log-rows.ts';
+import { getMoment } from '../../topology/scene/scene.ts';
 import type { ImageExtras } from './image-extras.ts';
 import { EDGE, fitText, layOutText, shorten } from './image-text.ts';
 import { withOffset } from './offset.ts';
@@ -23,20 +26,21 @@ interface Columns {
 }
 
 /** Returns null if the run has no logs. */
-export function layOutLogs(
-  { trace }: OpenRecording,
-  event: number,
-  room: number,
-): ImageExtras | null {
+export function layOutLogs(run: OpenRecording, event: number, room: number): ImageExtras | null {
+  const { trace } = run;
   if (!hasLogs(trace)) return null;
-  const { columns, packed, rows, leader, focus } = logTableAt(trace, event);
+  const { columns, packed, rows: all, leader, focus } = logTableAt(trace, event);
+  const order = [...listSides(trace, getMoment(run, event)).flat(), ...trace.nodes.keys()];
+  const rows = markOutsiders(all, run, event).sort(
+    (a, b) => order.indexOf(a.lane) - order.indexOf(b.lane),
+  );
   const texts = rows.flatMap(({ cells }) => cells.map((cell) => cell?.words ?? ''));
   const widest = Math.max(0, ...texts.map((text) => measure(text, 'words') + 12));
   const width = Math.max(CELL.min, Math.min(CELL.max, widest));
   const count = Math.floor((room - HEAD.width - EDGE) / width);
   const first = Math.max(0, Math.min(columns.length - count, columns.indexOf(focus)));
   const shown = { first, indexes: columns.slice(first, first + count), width };
-  const marks = leader === null ? '' : `; as ${leader} sees it: ● matchIndex, ↑ nextIndex`;
+  const marks = leader === null ? '' : `; as ${leader} sees it: ● matchIndex, ↑\u00a0nextIndex`;
   const bottom = HEAD.height + rows.length * ROW;
   const key = layOutText(`solid: committed; dashed: uncommitted${marks}`, 'note', room);
   return {

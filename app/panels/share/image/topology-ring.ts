@@ -17,11 +17,15 @@ const EDGE = 16;
 /** The dial alone shows further members. */
 const MAX_MEMBERS = 12;
 
-/** Returns null if the run has no ring at this event. */
+/**
+ * Returns null if the run has no ring at this event.
+ * @param hasClock false if the topology draws the ring
+ */
 export function layOutRing(
   { trace, momentAt }: OpenRecording,
   event: number,
   room: number,
+  hasClock: boolean,
 ): ImageExtras | null {
   const table = findStoredData(trace);
   if (table?.shape !== 'ring') return null;
@@ -33,13 +37,14 @@ export function layOutRing(
     ...(ring.lists.length > 1 ? ['Outer band: old list. Inner band: new list.'] : []),
   ].flatMap((text) => wrap(text, 'words', room - 2 * EDGE));
   const top = 24 + title.length * LINE;
-  const bottom = top + DIAL.height + 24;
+  const bottom = top + (hasClock ? DIAL.height + 24 : 8);
   return {
     height: bottom + notes.length * LINE,
     paint(brush, palette) {
       const style = { x: EDGE, align: 'left' } as const;
       writeLines(brush, title, { ...style, y: 18, font: 'value', color: palette.ink });
-      withOffset(brush, (room - DIAL.width) / 2, top, () => paintDial(brush, ring, palette));
+      if (hasClock)
+        withOffset(brush, (room - DIAL.width) / 2, top, () => paintDial(brush, ring, palette));
       writeLines(brush, notes, { ...style, y: bottom, font: 'words', color: palette.soft });
     },
   };

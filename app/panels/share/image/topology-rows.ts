@@ -11,7 +11,7 @@ import { computeStoreStep, type StoreStep } from '../../systems/shared/store-ste
 import { computeEntries } from '../../systems/store/entries.ts';
 import { computeStoredRows, listShownRows, type StoredRow } from '../../systems/stored-rows.ts';
 import type { ImageExtras } from './image-extras.ts';
-import { shorten } from './image-text.ts';
+import { fitText, shorten, wrapText } from './image-text.ts';
 
 /** The first row has the headings. */
 type Table = readonly (readonly string[])[];
@@ -21,6 +21,8 @@ const ROW = 20;
 const MAX_ROWS = 20;
 /** The most characters of a cell that is not the last in its row. */
 const MAX_CELL = 22;
+/** The last cell wraps. */
+const MAX_LINES = 4;
 
 /** Returns one part for each table. */
 export function layOutRows(run: OpenRecording, event: number, room: number): ImageExtras[] {
@@ -70,25 +72,34 @@ function listTreeTables({ trace }: OpenRecording, { stores: [root], last }: Stor
 function layOutTable(table: Table, room: number): ImageExtras {
   const more = table.length - 1 - MAX_ROWS;
   const rows = more > 0 ? [...table.slice(0, MAX_ROWS + 1), [`${more} more`]] : table;
-  const advance = measure('0', 'words');
-  let x = EDGE;
-  const columns = (table[0] ?? []).map((_, column, { length }) => {
-    const longest = Math.max(...rows.map((row) => row[column]?.length ?? 0));
-    const rest = Math.floor((room - EDGE - x) / advance);
-    const place = { x, length: column === length - 1 ? rest : Math.min(MAX_CELL, longest) };
-    x += place.length * advance + 24;
-    return place;
-  });
+  const last = table[0]!.length - 1;
+  const lefts = [EDGE];
+  for (let column = 0; column < last; column++) {
+    const widths = rows.map((row) => measure(shorten(row[column] ?? '', MAX_CELL), 'words'));
+    lefts.push(lefts[column]! + Math.max(...widths) + 24);
+  }
+  const rest = room - EDGE - lefts[last]!;
+  const lines = rows.flatMap((row) =>
+    wrapCell(row[last] ?? '', rest).map((text, line) => [
+      ...row.slice(0, last).map((cell) => (line === 0 ? shorten(cell, MAX_CELL) : '')),
+      text,
+    ]),
+  );
   return {
-    height: (rows.length + 1) * ROW,
+    height: (lines.length + 1) * ROW,
     paint(brush, { ink, soft }) {
-      rows.forEach((cells, row) => {
-        const [y, color] = [(row + 1) * ROW, row === 0 ? soft : ink];
-        columns.forEach(({ x: left, length }, column) => {
-          const text = shorten(cells[column] ?? '', length);
-          write(brush, text, { x: left, y, align: 'left', font: 'words', color });
+      lines.forEach((cells, line) => {
+        const [y, color] = [(line + 1) * ROW, line === 0 ? soft : ink];
+        cells.forEach((text, column) => {
+          write(brush, text, { x: lefts[column]!, y, align: 'left', font: 'words', color });
         });
       });
     },
   };
+}
+
+function wrapCell(text: string, width: number): string[] {
+  const lines = wrapText(text, 'note', width);
+  const rest = lines.splice(MAX_LINES - 1).join(' ');
+  return (rest === '' ? lines : [...lines, rest]).map((line) => fitText(line, 'words', width));
 }

@@ -11,7 +11,13 @@ import { findInputRange } from '../../../model/trace-index/changes.ts';
 import { findLastChange } from '../../../model/trace-index/field-steps.ts';
 import type { CirclePoint } from '../shared/circle.ts';
 import { BAND, DIAL, layOutDial, getJobState, type Dial, type JobState } from './dial.ts';
-import { computeJobRing, type JobRing, type MemberView, type RingParts } from './job-ring.ts';
+import {
+  computeJobRing,
+  type Job,
+  type JobRing,
+  type MemberView,
+  type RingParts,
+} from './job-ring.ts';
 import {
   summarizeRing,
   describeJob,
@@ -30,6 +36,8 @@ export interface JobRingPanelProps {
   readonly table: RingParts;
   /** True for a small picture beside a lesson's figure, without the table and the controls. */
   readonly isBrief?: boolean;
+  /** False beside a topology that draws the ring. The jobs are then listed. */
+  readonly hasClock?: boolean;
 }
 
 export function JobRingPanel({
@@ -37,6 +45,7 @@ export function JobRingPanel({
   event,
   table,
   isBrief,
+  hasClock = true,
 }: JobRingPanelProps) {
   const until = findInputRange(trace, event).last;
   const ring = useMemo(
@@ -45,6 +54,7 @@ export function JobRingPanel({
   );
   if (ring === null) return <p className={styles['brief']}>No Master or member is running.</p>;
   const context: RingContext = { trace, until, ring, table };
+  if (!hasClock) return <Summary at={context} />;
   const dial = layOutDial(ring);
   if (isBrief) {
     return (
@@ -76,24 +86,52 @@ interface RingContext {
   readonly table: RingParts;
 }
 
+function Summary({ at }: { readonly at: RingContext }) {
+  const { ring } = at;
+  return (
+    <section className={styles['summary']} aria-label="Ring">
+      <h2>{summarizeRing(ring)}</h2>
+      <Master at={at} />
+      <Members at={at} />
+      <div className={styles['jobs']} role="group" aria-label="Jobs">
+        {ring.jobs.map((job) => (
+          <JobButton key={job.number} at={at} job={job} />
+        ))}
+      </div>
+      <Legend ring={ring} hasBars={false} />
+    </section>
+  );
+}
+
+interface JobButtonProps {
+  readonly at: RingContext;
+  readonly job: Job;
+  readonly style?: CSSProperties;
+}
+
+function JobButton({ at, job, style }: JobButtonProps) {
+  return (
+    <button
+      type="button"
+      className={styles['job']}
+      style={style}
+      data-state={getJobState(job)}
+      aria-label={describeJob(job)}
+      disabled={job.event < 0 && job.runs === ''}
+      {...jumpOnClick(at, () => findJobEvent(at, job.number))}
+    >
+      {job.number}
+    </button>
+  );
+}
+
 function Clock({ at, dial }: { readonly at: RingContext; readonly dial: Dial }) {
   const { ring } = at;
   return (
     <div className={`${beside['picture']} ${styles['dial']}`}>
       <Bands dial={dial} />
       {dial.jobs.map(({ job, x, y }) => (
-        <button
-          key={job.number}
-          type="button"
-          className={styles['job']}
-          style={placeAt({ x, y })}
-          data-state={getJobState(job)}
-          aria-label={describeJob(job)}
-          disabled={job.event < 0 && job.runs === ''}
-          {...jumpOnClick(at, () => findJobEvent(at, job.number))}
-        >
-          {job.number}
-        </button>
+        <JobButton key={job.number} at={at} job={job} style={placeAt({ x, y })} />
       ))}
       {dial.members.map(({ member, x, y }) => (
         <button

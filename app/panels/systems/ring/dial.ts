@@ -59,7 +59,7 @@ export const BAND = 16;
 const ROW = 24;
 const ROWS = 2;
 /** With more hours, jobs would overlap. */
-const MAX_HOURS = 20;
+export const MAX_HOURS = 20;
 const MAX_BARS = 60;
 /** Maximum length of a name that fits in a band. */
 const SHORT = 3;
@@ -95,13 +95,14 @@ export function layOutDial(ring: JobRing): Dial {
 
 /**
  * A live ring has any number of jobs, so each hour shows one: the running job, or else the next to
- * run, or else the latest.
+ * run, or else the latest. A lesson's job that ran twice comes before them all.
  */
-export function pickCurrentJobs({ hours, jobs }: JobRing): { job: Job; behind: number }[] {
+export function pickCurrentJobs({ hours, jobs, live }: JobRing): { job: Job; behind: number }[] {
   return Array.from({ length: hours }, (_, place) => place + 1).flatMap((hour) => {
     const here = jobs.filter((job) => job.hour === hour);
     const waiting = here.filter((job) => getJobState(job) === 'waits');
-    const job = here.find(({ runs }) => runs !== '') ?? waiting[0] ?? here.at(-1);
+    const repeated = live ? undefined : here.findLast((job) => getJobState(job) === 'twice');
+    const job = repeated ?? here.find(({ runs }) => runs !== '') ?? waiting[0] ?? here.at(-1);
     return job ? { job, behind: waiting.filter((other) => other !== job).length } : [];
   });
 }

@@ -1,10 +1,14 @@
 /** The user's arrangement of nodes. It is kept per variant while the page is open. */
+import type { Moment } from '../../../../sim-core/trace/moment.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
 import type { Point } from '../../../model/canvas/geometry.ts';
 import { getCommunication } from './communication.ts';
-import type { Sides } from '../../../model/run/sides.ts';
+import { listSides, type Sides } from '../../../model/run/sides.ts';
 import { chooseShape, findPeers, layOutNodes, type StageSize, type LayoutShape } from './layout.ts';
 import { seatInBands } from './bands.ts';
+import { findJobRing, planDial, type DialPlan } from './dial-plan.ts';
+import { seatAroundDial } from './dial-seats.ts';
 import { buildLayout, findBand, HALO, limit, listBands, moveSeat } from './seats.ts';
 import type { Layout, Seat, Seating } from './seats.ts';
 import { createStore } from '../../../ui/page/state.ts';
@@ -52,27 +56,28 @@ export function moveNode(
   });
 }
 
-/** Lays a whole run's nodes out in the user's shape, or on their sides of a partition. */
+/** What the layout of a whole run takes from one moment. */
+export interface NodePlan {
+  readonly sides: Sides;
+  readonly dial: DialPlan | null;
+}
+
+export function planNodes(trace: Trace, moment: Moment): NodePlan {
+  const ring = findJobRing(trace, moment);
+  return { sides: listSides(trace, moment), dial: ring && planDial(trace, ring) };
+}
+
+/** Lays a whole run's nodes out in the user's shape, around a job ring, or on their sides. */
 export function arrangeNodes(
   run: Pick<OpenRecording, 'trace' | 'spans'>,
   { shape, moved }: NodeArrangement,
   room: StageSize,
-  sides: Sides,
+  { sides, dial }: NodePlan,
 ): Layout {
   const { nodes } = run.trace;
   const talk = getCommunication(run.trace, run.spans);
   const chosen = shape ?? chooseShape(nodes, talk);
   const names = nodes.map(({ name }) => name);
-  const complete = (at: readonly Seat[], walls: readonly number[]): Layout =>
-    buildLayout(withMoved({ shape: chosen, room, at, sides, walls }, names, moved), names);
-  if (sides.length === 0) {
-    const { at, size } = layOutNodes(nodes, talk, chosen, room);
-    const top = chosen === 'ring' ? Math.min(...at.map(({ y }) => y)) : null;
-    return complete(
-      at.map(({ x, y }) => ({ x, y, radius: size.radius, facing: y === top ? 'right' : 'below' })),
-      [],
-    );
-  }
   const peers = findPeers(nodes, talk.pairs);
   const clients = [...talk.callers].filter((lane) => !peers.includes(lane));
   // A side's height grows with its nodes, and has room for one more.
@@ -80,12 +85,25 @@ export function arrangeNodes(
   const walls = sides.slice(1).map((_, index) => {
     return Math.round(unit * (sides.slice(0, index + 1).flat().length + index + 1));
   });
-  const bands = listBands({ room, walls }).map((box, side) => ({ box, lanes: sides[side]! }));
-  const seats = new Map(seatInBands(bands, { room, clients, commanded: [] }));
-  return complete(
-    names.map((_, lane) => seats.get(lane)!),
-    walls,
-  );
+  const bands = listBands({ room, walls }).map((box, side) => ({
+    box,
+    lanes: sides[side] ?? [...nodes.keys()],
+  }));
+  const rules = { room, clients, commanded: [] };
+  const ring = dial && shape !== 'columns' ? seatAroundDial(bands, dial, rules) : null;
+  const form = ring ? ({ shape: 'dial', dial: ring.dial } as const) : { shape: chosen };
+  const complete = (at: readonly Seat[]): Layout =>
+    buildLayout(withMoved({ ...form, room, at, sides, walls }, names, moved), names);
+  if (!ring && sides.length === 0) {
+    const { at, size } = layOutNodes(nodes, talk, chosen, room);
+    const top = chosen === 'ring' ? Math.min(...at.map(({ y }) => y)) : null;
+    return complete(
+      at.map(({ x, y }) => ({ x, y, radius: size.radius, facing: y === top ? 'right' : 'below' })),
+    );
+  }
+  const others = bands.filter((band) => band !== ring?.band);
+  const seats = new Map([...(ring?.seats ?? []), ...seatInBands(others, rules)]);
+  return complete(names.map((_, lane) => seats.get(lane)!));
 }
 
 /** Applies the user's positions. A node stays fully visible, and on its side of the walls. */

@@ -149,7 +149,7 @@ function seatClients({ lanes, box }: Band, { room, commanded }: SeatingRules): S
   });
 }
 
-function seatClient(top: number, height: number, right: number): Required<Seat> {
+function seatClient(top: number, height: number, right: number): Seat & { commands: Box } {
   const [left, bottom] = [8, top + height - 2];
   const commands = { left, right, top: bottom - BUTTON_HEIGHT, bottom };
   if (height === TALL)

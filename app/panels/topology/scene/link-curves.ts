@@ -2,7 +2,7 @@
 import type { Box, Point } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { curveBetween, pointOn, type LinkCurve } from './curve.ts';
-import { findBand, limit, listControls, type Body, type Layout } from './seats.ts';
+import { findBand, findEnds, limit, listControls, type Body, type Layout } from './seats.ts';
 
 const bends = new WeakMap<Layout, Map<number, number>>();
 
@@ -10,10 +10,10 @@ const curves = new WeakMap<Layout, Map<number, LinkCurve>>();
 
 export function getCurve(layout: Layout, lane: number, peer: number): LinkCurve | null {
   const { at } = layout;
-  const [from, to] = [at[lane], at[peer]];
-  if (!from || !to || lane === peer) return null;
+  if (!at[lane] || !at[peer] || lane === peer) return null;
   const cache = memoize(curves, layout, () => new Map<number, LinkCurve>());
   return memoize(cache, lane * at.length + peer, () => {
+    const [from, to] = findEnds(layout, lane, peer);
     const curve = curveBetween(from, to, getBend(layout, lane, peer));
     // In a low band, the usual gap to the sender would reach beyond the wall.
     const { top, bottom } = findBand(layout, from);
@@ -27,7 +27,9 @@ export function getBend(layout: Layout, lane: number, peer: number): number {
   const { at, isSliding } = layout;
   if (isSliding || at.length > MAX_NODES_WITH_BENDS) return 0;
   const cache = memoize(bends, layout, () => new Map<number, number>());
-  return memoize(cache, lane * at.length + peer, () => chooseBend(layout, at[lane]!, at[peer]!));
+  return memoize(cache, lane * at.length + peer, () =>
+    chooseBend(layout, ...findEnds(layout, lane, peer)),
+  );
 }
 
 /** Bends to try, smallest first. */

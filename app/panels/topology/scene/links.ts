@@ -10,7 +10,7 @@ import { linkBetween, pointOn, trimCurve, type LinkCurve } from './curve.ts';
 import { cutAcross, type Cut } from './cuts.ts';
 import { getBend } from './link-curves.ts';
 import type { Stage } from './scene.ts';
-import { findWall, WALL, type Layout } from './seats.ts';
+import { findEnds, findWall, WALL, type Layout } from './seats.ts';
 
 type Pair = readonly [number, number];
 
@@ -33,7 +33,7 @@ export function listLinks(stage: Stage): LinkMark[] {
   const { layout } = stage;
   const links = new Map<number, LinkMark>();
   const isWalled = ([a, b]: Pair): boolean =>
-    findWall(layout, layout.at[a]!, layout.at[b]!) !== undefined;
+    findWall(layout, ...findEnds(layout, a, b)) !== undefined;
   const standing = listStandingPairs(stage).flatMap(([a, b]): Pair[] => {
     if (!isWalled([a, b])) return [[a, b]];
     // A chain shows where the wall has broken it.
@@ -48,7 +48,7 @@ export function listLinks(stage: Stage): LinkMark[] {
     const [a, b] = isWalled(pair) || pair[0] < pair[1] ? pair : [pair[1], pair[0]];
     const key = a * layout.at.length + b;
     if (links.has(key)) continue;
-    const whole = linkBetween(layout.at[a]!, layout.at[b]!, getBend(layout, a, b));
+    const whole = linkBetween(...findEnds(layout, a, b), getBend(layout, a, b));
     const curve = trimCurve(whole, findWallFraction(layout, whole, [a, b]) ?? 1);
     const state = isWalled(pair) ? 'walled' : getState(stage, pair);
     links.set(key, { lanes: [a, b], curve, state });
@@ -80,7 +80,7 @@ export function listPartitions(stage: Stage, links: readonly LinkMark[]): Partit
 
 /** Returns how far a curve between two lanes gets before a wall, or null if it meets none. */
 export function findWallFraction(layout: Layout, curve: LinkCurve, [a, b]: Pair): number | null {
-  const [from, to] = [layout.at[a]!, layout.at[b]!];
+  const [from, to] = findEnds(layout, a, b);
   const wall = findWall(layout, from, to);
   if (wall === undefined) return null;
   let fraction = 0;
@@ -95,7 +95,12 @@ export function findWallFraction(layout: Layout, curve: LinkCurve, [a, b]: Pair)
 function listStandingPairs(stage: Stage): readonly Pair[] {
   const { trace, talk, layout, moment } = stage;
   const window = getWindow(trace);
-  if (!window) return talk.pairs.map(({ lanes }) => lanes);
+  if (!window) {
+    const used = talk.pairs.map(({ lanes }) => lanes);
+    return used.filter(
+      (pair) => !layout.dial || isSpoke(stage, pair) || getState(stage, pair) !== 'open',
+    );
+  }
   const lanes = [...layout.at.keys()].filter((lane) => layout.at[lane]!.radius > 0);
   const all = lanes.flatMap((a) => lanes.filter((b) => a < b).map((b): Pair => [a, b]));
   const isWired = (pair: Pair): boolean =>
@@ -109,12 +114,19 @@ function listStandingPairs(stage: Stage): readonly Pair[] {
   return [...chain, ...(faulty.some(isWired) ? faulty.filter(isWired) : faulty)];
 }
 
+/** A job ring keeps only its spokes, because the other links cross it. */
+function isSpoke({ looks }: Stage, pair: Pair): boolean {
+  const ends = pair.flatMap((lane) => looks[lane] ?? []);
+  return ends.some((end) => end.isFilled) && ends.some((end) => end.color !== null);
+}
+
 function isChain({ trace, layout }: Stage): boolean {
   return layout.shape === 'rows' && (getWindow(trace)?.wiring.length ?? 0) > 0;
 }
 
 /** Lists each pair with its sender first. */
-function listPairsInUse({ trace, spans, moment, layout, looks }: Stage): Pair[] {
+function listPairsInUse(stage: Stage): Pair[] {
+  const { trace, spans, moment, layout, looks } = stage;
   const pace = getWindow(trace)?.pace;
   const recent = pace
     ? spans.messages.filter(
@@ -127,9 +139,7 @@ function listPairsInUse({ trace, spans, moment, layout, looks }: Stage): Pair[] 
   ];
   const isKept = (pair: Pair): boolean => {
     const ends = pair.flatMap((lane) => looks[lane] ?? []);
-    // A job ring keeps only its spokes, because the other links cross it.
-    if (layout.dial)
-      return ends.some((end) => end.isFilled) && ends.some((end) => end.color !== null);
+    if (layout.dial) return isSpoke(stage, pair);
     // A candidate has the arrows of its votes instead.
     return ends.every(({ votes, caption }) => votes === null && caption.condition !== 'spare');
   };

@@ -1,7 +1,8 @@
 /** The look of each node at one moment: its shape, its colour and the note beside it. */
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { listNodeCaptions, type NodeCaption } from './node-text.ts';
+import { getWindow } from '../../../model/axis/window.ts';
+import { listNodeCaptions, nameTerm, type NodeCaption } from './node-text.ts';
 import { readVotes, type Votes } from './voters.ts';
 
 /** A colour of the palette, or the number of a term colour. */
@@ -30,7 +31,6 @@ export interface NodeLook {
 
 export function listLooks(trace: Trace, moment: Moment, callers: ReadonlySet<number>): NodeLook[] {
   const captions = listNodeCaptions(trace, moment);
-  const { term: word = 'term', ownTerms = {} } = trace.data.guide?.words ?? {};
   const members = captions.filter(({ condition }) => condition !== 'down' && condition !== 'spare');
   const isAgreed =
     members.some(({ role }) => role !== null) &&
@@ -38,7 +38,6 @@ export function listLooks(trace: Trace, moment: Moment, callers: ReadonlySet<num
   return captions.map((caption, lane) => {
     const { term, role, condition } = caption;
     const name = trace.nodes[lane]?.name ?? '';
-    const own = Object.hasOwn(ownTerms, name) ? ownTerms[name] : word;
     // A follower does not repeat the term that its leader shows.
     const showsTerm = term !== null && (role !== null || !isAgreed);
     return {
@@ -47,8 +46,9 @@ export function listLooks(trace: Trace, moment: Moment, callers: ReadonlySet<num
       color: condition === 'spare' ? null : term,
       isFilled: role === 'leader',
       isClient: term === null && callers.has(lane),
-      hasTimers: condition !== 'spare',
-      note: writeNote(caption, showsTerm ? `${own} ${term}` : ''),
+      // In a lesson, a removed server's timeout can be the point.
+      hasTimers: condition !== 'spare' || (!getWindow(trace) && term !== 0),
+      note: writeNote(caption, showsTerm ? `${nameTerm(trace, moment.nodes[lane])} ${term}` : ''),
       votes: readVotes(moment.nodes[lane]),
     };
   });

@@ -6,10 +6,12 @@ import type { Moment, NodeMoment } from '../../../../sim-core/trace/moment.ts';
 import type { Operation, StatusInterval } from '../../../../sim-core/trace/spans.ts';
 import type { PartSnapshot } from '../../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { getTermName } from '../../../../sim-core/trace/words/term.ts';
+import { getPartFields } from '../../../model/shapes/shape.ts';
 import { getWindow } from '../../../model/axis/window.ts';
 import { hasNodeStates } from '../../../session/tabs.ts';
 import { formatState } from '../../../model/trace-index/changes.ts';
-import { findTerm } from '../../../model/trace-index/terms.ts';
+import { findTerm, TERM_FIELDS } from '../../../model/trace-index/terms.ts';
 import { getMessageLabels } from '../../../model/text/labels.ts';
 import {
   formatData,
@@ -18,7 +20,7 @@ import {
   formatTimerName,
 } from '../../../model/text/format-data.ts';
 import type { Names, DisplayNames } from '../../../../sim-core/trace/guide.ts';
-import { readVotes } from './voters.ts';
+import { listOutsiders, readVotes } from './voters.ts';
 
 export interface NodeCaption {
   /** The node's term, if any. */
@@ -65,9 +67,9 @@ export function getNodeCaption(
   };
 }
 
-/** Returns the caption of each node. A spare of a live run has no state worth showing. */
+/** Returns the caption of each node. A server that is not a member has no state worth showing. */
 export function listNodeCaptions(trace: Trace, moment: Moment): NodeCaption[] {
-  const { spares = [], callers = [] } = getWindow(trace) ?? {};
+  const { spares = listOutsiders(trace, moment), callers = [] } = getWindow(trace) ?? {};
   return trace.nodes.map((_, lane) => {
     const names = trace.data.guide?.words?.states;
     const caption = getNodeCaption(moment, lane, names, hasNodeStates(trace));
@@ -79,15 +81,28 @@ export function listNodeCaptions(trace: Trace, moment: Moment): NodeCaption[] {
   });
 }
 
+/** Returns the guide's word for a node's term, or else its field's: "view" for `viewNumber`. */
+export function nameTerm({ data }: Trace, node: NodeMoment | undefined): string {
+  const fields = node?.state?.parts.flatMap((part) => Object.keys(getPartFields(part)));
+  const field = fields?.find((name) => TERM_FIELDS.has(name)) ?? 'term';
+  const term = field.replace(/^current|Number$/, '').toLowerCase();
+  return getTermName({ words: { term, ...data.guide?.words } }, node?.name);
+}
+
 /** Formats a pending call: "put car=roadster". */
 function formatCall({ name, args }: Operation): string {
   return getMessageLabels(name, args)[0] ?? name;
 }
 
 /** Describes a node in full, for the tooltip and for screen readers. */
-export function describeNode(name: string, words: NodeCaption, more: readonly string[]): string {
+export function describeNode(
+  name: string,
+  words: NodeCaption,
+  more: readonly string[],
+  termName = 'term',
+): string {
   const { term, state, holds } = words;
-  const status = term === null ? state : `${state}, term ${term}`;
+  const status = term === null ? state : `${state}, ${termName} ${term}`;
   return [`${name}: ${status}`, holds, ...more].filter((part) => part !== '').join('; ');
 }
 

@@ -3,6 +3,7 @@
  * place, gets shorter if there is none, and is left out as a last resort. Messages are ignored, so
  * that nothing moves while they pass.
  */
+import { range } from 'd3-array';
 import { getWindow } from '../../../model/axis/window.ts';
 import { boxAround, type Box, type Label, type Point } from '../../../model/canvas/geometry.ts';
 import { findFirst, LabelPlacer, textWidth } from '../../../model/canvas/label-placer.ts';
@@ -10,7 +11,16 @@ import { formatTimerName } from '../../../model/text/format-data.ts';
 import { onCircle } from '../../systems/shared/circle.ts';
 import { pointOn, type LinkCurve } from './curve.ts';
 import type { Stage, TimerMark } from './scene.ts';
-import { findWall, getBodyBox, HALO, limit, listBands, listControls, WALL } from './seats.ts';
+import {
+  findEnds,
+  findWall,
+  getBodyBox,
+  HALO,
+  limit,
+  listBands,
+  listControls,
+  WALL,
+} from './seats.ts';
 import type { Body, Direction, Layout } from './seats.ts';
 import type { Ink, NodeLook, Note } from './looks.ts';
 import { fitName } from './fit-name.ts';
@@ -101,13 +111,14 @@ function place(placer: LabelPlacer, content: Content, listCentres: ListCentres):
   return { box, lines, ink, votes };
 }
 
-/** A count stands as far left as it can, beside its wall. */
+/** A count stands as near to its wall as it can, and then as far left. */
 function placeCounts(placer: LabelPlacer, { layout, moment }: Stage): (NoteMark | null)[] {
   const bands = listBands(layout);
   return layout.sides.map((lanes, side) => {
     const { top, bottom, right } = bands[side]!;
     const gap = Math.min(NOTE_LINE / 2 + 3, (bottom - top) / 2);
-    const ys = side === 0 ? [bottom - gap, top + gap] : [top + gap, bottom - gap];
+    const [near, far] = side === 0 ? [bottom - gap, top + gap] : [top + gap, bottom - gap];
+    const ys = [...range(near, far, side === 0 ? -8 : 8), far];
     const lefts = Array.from({ length: right / 12 }, (_, step) => 6 + 12 * step);
     const texts = describeSide(moment, lanes);
     const placeAt = (y: number, starts: readonly number[]) =>
@@ -195,9 +206,14 @@ function placeSpares(
 ): (NoteMark | null)[] {
   const isOffered = moment.partitions.length === 0 && getWindow(trace)?.spares.length === 1;
   if (isOffered) return [];
-  const ends = moment.inFlight.flatMap(({ sent }) => [trace.lane(sent), trace.peerLane(sent)]);
-  return layout.at.map((body, lane) => {
-    if (body.radius > 0 || !ends.includes(lane)) return null;
+  const ends = moment.inFlight.flatMap(({ sent }) => {
+    const pair = [trace.lane(sent), trace.peerLane(sent)] as const;
+    if (pair.some((lane) => lane < 0)) return [];
+    return findEnds(layout, ...pair).map((body, end) => ({ body, lane: pair[end]! }));
+  });
+  const places = new Map(ends.map((end) => [`${end.lane} ${end.body.y}`, end]));
+  return [...places.values()].map(({ body, lane }) => {
+    if (body.radius > 0) return null;
     const content = { texts: [`spare ${looks[lane]?.name}`], ink: 'soft', votes: null } as const;
     return place(placer, content, (width) => [
       { x: body.x + 10 - width / 2, y: body.y },

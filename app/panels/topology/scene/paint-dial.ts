@@ -11,6 +11,8 @@ import type { Layout } from './seats.ts';
 export interface HourMark {
   /** The owner's term colour. */
   readonly color: number | null;
+  /** The colour of another owner, according to an older list that is still in use. */
+  readonly formerColor: number | null;
   readonly job: { readonly number: number; readonly state: JobState } | null;
   /** True if further jobs wait behind this one. */
   readonly hasMore: boolean;
@@ -27,7 +29,7 @@ export function paintDial(
   const { centre, radius, width } = band;
   const step = (2 * Math.PI) / hours.length;
   brush.setLineDash([]);
-  hours.forEach(({ color }, index) => {
+  hours.forEach(({ color, formerColor }, index) => {
     const middle = (index + 1) * step - Math.PI / 2;
     // The hours of one owner overlap, so that no seam shows.
     const reach = (side: number): number =>
@@ -36,6 +38,12 @@ export function paintDial(
     brush.arc(centre.x, centre.y, radius, middle - reach(-1), middle + reach(1));
     brush.strokeStyle = color === null ? palette.lane : termColors(color, palette).tint;
     brush.lineWidth = width;
+    brush.stroke();
+    if (formerColor === null) return;
+    brush.beginPath();
+    brush.arc(centre.x, centre.y, radius + width / 4, middle - reach(-1), middle + reach(1));
+    brush.strokeStyle = termColors(formerColor, palette).tint;
+    brush.lineWidth = width / 2;
     brush.stroke();
   });
   hours.forEach((hour, index) => {

@@ -67,17 +67,19 @@ export function paintTraffic(
 }
 
 const LINKS: Readonly<Record<LinkMark['state'], { width: number; dash: readonly number[] }>> = {
-  open: { width: 1.5, dash: [] },
-  walled: { width: 1.5, dash: [] },
+  open: { width: 1.2, dash: [] },
+  walled: { width: 1.2, dash: [] },
   closed: { width: 1.5, dash: [2, 5] },
   clogged: { width: 2, dash: [7, 4] },
   broken: { width: 1.5, dash: [3, 7] },
 };
 
 function paintLink(brush: Brush, { curve, state }: LinkMark, palette: Palette): void {
-  const { rule, wall, bad } = palette;
-  const color = { open: rule, walled: rule, closed: wall, clogged: wall, broken: bad }[state];
+  const { edge, wall, bad } = palette;
+  const color = { open: edge, walled: edge, closed: wall, clogged: wall, broken: bad }[state];
+  brush.globalAlpha = state === 'open' || state === 'walled' ? 0.6 : 1;
   strokeCurve(brush, curve, { color, ...LINKS[state] });
+  brush.globalAlpha = 1;
 }
 
 /** Approximates a curve with segments, because a `Brush` draws only straight lines. */

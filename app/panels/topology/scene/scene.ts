@@ -18,6 +18,8 @@ import { getWindow } from '../../../model/axis/window.ts';
 import { findSpanByEvent, flagReplies } from '../../../model/trace-index/trace-index.ts';
 import { computeLabels } from '../../../model/figure/message-labels.ts';
 import { getTimerLength } from '../../../model/shapes/timers.ts';
+import { findJobRing } from './dial-plan.ts';
+import { adaptToLabRing, listHours } from './ring-looks.ts';
 import { getCurve } from './link-curves.ts';
 import { findWallFraction, listLinks, listPartitions } from './links.ts';
 import type { LinkMark, PartitionMark } from './links.ts';
@@ -113,14 +115,14 @@ export interface Stage {
 export function createStage(run: OpenRecording, layout: Layout, event: number): Stage {
   const { trace, spans } = run;
   const [moment, talk] = [getMoment(run, event), getCommunication(trace, spans)];
+  const looks = listLooks(trace, moment, talk.callers);
+  const stage = { trace, spans, talk, layout, moment, event, looks };
+  const ring = layout.dial && findJobRing(trace, moment);
+  if (!ring) return stage;
   return {
-    trace,
-    spans,
-    talk,
-    layout,
-    moment,
-    event,
-    looks: listLooks(trace, moment, talk.callers),
+    ...stage,
+    looks: looks.map((look, lane) => adaptToLabRing(look, lane, ring, trace)),
+    hours: listHours(ring, trace),
   };
 }
 

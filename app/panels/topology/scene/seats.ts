@@ -17,6 +17,8 @@ export interface Seat extends Point {
   readonly facing: Direction;
   /** The room for a client's buttons. */
   readonly commands?: Box;
+  /** A hidden spare's place on each side that reaches it. */
+  readonly bySide?: readonly (Point | null)[];
 }
 
 export interface Body extends Seat {
@@ -88,6 +90,15 @@ export function listBands({ room, walls }: Pick<Seating, 'room' | 'walls'>): Box
 /** Returns the area of the side that has this point. */
 export function findBand(seating: Pick<Seating, 'room' | 'walls'>, { y }: Point): Box {
   return listBands(seating)[seating.walls.filter((wall) => wall < y).length]!;
+}
+
+/** Returns the bodies at the ends of a link. A hidden spare is on its peer's side if it can be. */
+export function findEnds({ at, walls }: Layout, a: number, b: number): [Body, Body] {
+  const face = (body: Body, peer: Body): Body => {
+    const place = body.bySide?.[walls.filter((wall) => wall < peer.y).length];
+    return place ? { ...body, ...place } : body;
+  };
+  return [face(at[a]!, at[b]!), face(at[b]!, at[a]!)];
 }
 
 /** Returns the first wall on the way between two points. */

@@ -2,6 +2,9 @@
 import { count } from '../../../../sim-core/base/format.ts';
 import type { RaftServer } from '../../../../sim-core/protocols/shown-data.ts';
 import type { Moment, NodeMoment } from '../../../../sim-core/trace/moment.ts';
+import type { PartSnapshot } from '../../../../sim-core/trace/states.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { isCut } from '../../../model/run/sides.ts';
 import { read, type Shape } from '../../../model/shapes/shape.ts';
 
 export interface Votes {
@@ -14,7 +17,7 @@ const SERVER = {
   currentTerm: 'number',
   votesGranted: ['string'],
   log: ['json'],
-  configuration: { voters: ['string'], outgoing: ['string'] },
+  configuration: { voters: ['string'], outgoing: ['string'], learners: ['string'] },
 } satisfies Shape<RaftServer>;
 
 /** Returns null unless the node is a candidate that knows its voters. */
@@ -45,7 +48,30 @@ export function describeSide({ nodes }: Moment, lanes: readonly number[]): strin
   return [`${short}: ${isMajority ? 'a' : 'no'} majority`, short];
 }
 
+/**
+ * Lists the lanes of the servers outside the configuration. The latest leader that reaches a server
+ * decides. Without one, the server is outside only if no configuration names it.
+ */
+export function listOutsiders(trace: Trace, moment: Moment): number[] {
+  const servers = moment.nodes.flatMap((node, lane) =>
+    readServer(node).map((server) => ({ ...server, lane })),
+  );
+  const leaders = servers.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term);
+  return moment.nodes.flatMap((node, lane) => {
+    if (servers.length === 0 || !findServerPart(node)) return [];
+    const term = servers.find((one) => one.lane === lane)?.term ?? 0;
+    const leader = leaders.find((one) => one.term >= term && !isCut(trace, moment, one.lane, lane));
+    const isNamed = (leader ? [leader] : servers).some(({ members }) =>
+      members.includes(node.name),
+    );
+    return isNamed ? [] : [lane];
+  });
+}
+
 interface VotingServer {
+  readonly isLeader: boolean;
+  /** The voters and the learners. */
+  readonly members: readonly string[];
   readonly term: number;
   readonly entries: number;
   readonly granted: readonly string[];
@@ -58,13 +84,27 @@ function findQuorums(nodes: readonly NodeMoment[]): VotingServer['quorums'] | un
     ?.quorums;
 }
 
-function readServer({ state }: NodeMoment): VotingServer[] {
-  const context = state?.parts.find((part) => 'votesGranted' in part.context)?.context;
+function findServerPart({ state }: NodeMoment): PartSnapshot | undefined {
+  return state?.parts.find((part) => 'votesGranted' in part.context);
+}
+
+function readServer(node: NodeMoment): VotingServer[] {
+  const { context, value } = findServerPart(node) ?? {};
   if (!context) return [];
   const { currentTerm, votesGranted, log, configuration } = read(SERVER, context);
   const voters =
     'configuration' in context ? configuration.voters : read(['string'], context['servers']);
   const quorums = [voters, configuration.outgoing].filter(({ length }) => length > 0);
   if (quorums.length === 0) return [];
-  return [{ term: currentTerm, entries: log.length, granted: votesGranted, quorums }];
+  const members = [...quorums.flat(), ...configuration.learners];
+  return [
+    {
+      isLeader: value === 'leader',
+      members,
+      term: currentTerm,
+      entries: log.length,
+      granted: votesGranted,
+      quorums,
+    },
+  ];
 }

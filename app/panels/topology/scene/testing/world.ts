@@ -2,8 +2,7 @@
 import type { RunSpec } from '../../../../../sim-core/spec/spec.ts';
 import type { OpenRun } from '../../../../model/run/open-run.ts';
 import { sampleRun } from '../../../../testing/sample-run.ts';
-import { listSides } from '../../../../model/run/sides.ts';
-import { arrangeNodes } from '../arrangement.ts';
+import { arrangeNodes, planNodes } from '../arrangement.ts';
 import { getCommunication } from '../communication.ts';
 import type { StageSize } from '../layout.ts';
 import { listLooks } from '../looks.ts';
@@ -14,7 +13,7 @@ const ROOM: StageSize = { width: 600, height: 480 };
 export function worldAt(run: Pick<OpenRun, 'trace' | 'spans' | 'momentAt'>, event: number): Stage {
   const { trace, spans } = run;
   const [talk, moment] = [getCommunication(trace, spans), run.momentAt(event)];
-  const layout = arrangeNodes(run, { shape: null, moved: {} }, ROOM, listSides(trace, moment));
+  const layout = arrangeNodes(run, { shape: null, moved: {} }, ROOM, planNodes(trace, moment));
   return {
     trace,
     spans,

@@ -1,11 +1,12 @@
-/** The looks of a live job ring: a colour for each member, and what the Master waits for. */
+/** The looks of a job ring: a colour for each member, and what the Master waits for. */
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { getWindow } from '../../../model/axis/window.ts';
 import { getMemberColor } from '../../../model/run/member-colors.ts';
 import { getJobState, pickCurrentJobs } from '../../systems/ring/dial.ts';
 import type { JobRing, MemberView } from '../../systems/ring/job-ring.ts';
 import { formatSilence, formatStatus } from '../../systems/ring/ring-text.ts';
-import type { NodeLook, Note } from '../../topology/scene/looks.ts';
-import type { HourMark } from '../../topology/scene/paint-dial.ts';
+import type { NodeLook, Note } from './looks.ts';
+import type { HourMark } from './paint-dial.ts';
 
 export function adaptToRing(look: NodeLook, lane: number, ring: JobRing, trace: Trace): NodeLook {
   const plain = { ...look, color: null, hasTimers: false };
@@ -18,14 +19,39 @@ export function adaptToRing(look: NodeLook, lane: number, ring: JobRing, trace: 
   return { ...plain, color, note };
 }
 
-/** During a resize, the hours have the owners of the new list. */
+/** In the lab, the timers can be edited, and the nodes outside the ring show their states. */
+export function adaptToLabRing(
+  look: NodeLook,
+  lane: number,
+  ring: JobRing,
+  trace: Trace,
+): NodeLook {
+  const { color, isFilled, note } = adaptToRing(look, lane, ring, trace);
+  const isInRing = isFilled || color !== null;
+  const isHalted = ['down', 'paused'].includes(look.caption.condition);
+  return {
+    ...look,
+    color,
+    isFilled,
+    isClient: look.isClient && !isInRing,
+    note: isInRing && !isHalted ? note : look.note,
+  };
+}
+
+/** During a resize, the hours have the owners of the new list. The lab adds those of the old. */
 export function listHours(ring: JobRing, trace: Trace): HourMark[] {
   const jobs = pickCurrentJobs(ring);
-  return (ring.lists.at(-1)?.owners ?? []).slice(1).map((owner, index) => {
+  const older = getWindow(trace) ? undefined : ring.lists.at(-2);
+  const getColor = (owner: string | undefined): number | null => {
     const member = ring.members.find(({ name }) => name === owner);
+    return member ? getMemberColor(trace, member.lane) : null;
+  };
+  return (ring.lists.at(-1)?.owners ?? []).slice(1).map((owner, index) => {
+    const former = older?.owners[index + 1];
     const { job, behind = 0 } = jobs.find((one) => one.job.hour === index + 1) ?? {};
     return {
-      color: member ? getMemberColor(trace, member.lane) : null,
+      color: getColor(owner),
+      formerColor: former === owner ? null : getColor(former),
       job: job ? { number: job.number, state: getJobState(job) } : null,
       hasMore: behind > 0,
     };

@@ -5,14 +5,9 @@
  */
 import { greatest } from 'd3-array';
 import { onCircle } from '../../systems/shared/circle.ts';
-import {
-  BUTTON_HEIGHT,
-  type Band,
-  type SeatingRules,
-  type Seats,
-} from '../../topology/scene/bands.ts';
-import { limit, type Direction, type Seating } from '../../topology/scene/seats.ts';
-import type { DialPlan } from './plan.ts';
+import { BUTTON_HEIGHT, type Band, type SeatingRules, type Seats } from './bands.ts';
+import { limit, type Direction, type Seating } from './seats.ts';
+import type { DialPlan } from './dial-plan.ts';
 
 interface DialSeats {
   readonly band: Band;
