@@ -11,9 +11,12 @@ const Settings = lazyComponent(async () => (await import('./Settings.tsx')).Sett
 
 export function SettingsButton() {
   const changes = useStore(live, ({ spec, setup, view }) => {
-    const bugs = setup?.bugs.filter(({ id }) => spec?.variant.split('.').includes(id)).length ?? 0;
+    const bugs = setup?.bugs.filter(({ id }) => spec?.variant.split('.').includes(id)) ?? [];
     const { loss = 0, latency = null } = view?.status.network ?? {};
-    const words = [bugs > 0 && (bugs > 1 ? `${bugs} bugs` : '1 bug'), loss > 0 && `${loss}% loss`];
+    const words = [
+      bugs[0] && (bugs[1] ? `${bugs.length} bugs` : `Bug: ${bugs[0].title}`),
+      loss > 0 && `${loss}% loss`,
+    ];
     return [...words, latency && `latency ${formatLatency(latency)}`].filter(Boolean).join(', ');
   });
   return (

@@ -305,10 +305,15 @@ function findStopPoint(
   event: number,
   why: string,
 ): Point {
-  const at = drawing.traceIndex.trace.at(event);
-  const strip = why === 'partition' ? findStripBetween(drawing, at, row, peer) : null;
-  const y = strip ? nearSide(strip, start.y) : justShort(drawing, start.y, target);
-  return { x: Math.max(start.x, drawing.plot.xOf(event)), y };
+  const { traceIndex, plot } = drawing;
+  const mayBeCut = why === 'partition' || plot.isLive;
+  const strip = mayBeCut && findStripBetween(drawing, traceIndex.trace.at(event), row, peer);
+  // On the live screen, a message that stops for another reason does not pass a wall either.
+  const [from = '', to = ''] = [row, peer].map((one) => plot.rows[one]?.name);
+  const isCut =
+    strip && (why === 'partition' || separates(asPartition(strip.partition.wall), from, to));
+  const y = isCut ? nearSide(strip, start.y) : justShort(drawing, start.y, target);
+  return { x: Math.max(start.x, plot.xOf(event)), y };
 }
 
 /** Returns a y just short of the receiver's lane, to show that the message never arrived. */

@@ -10,6 +10,7 @@ import type { Stage } from '../../topology/scene/scene.ts';
 import type { Layout } from '../../topology/scene/seats.ts';
 import type { Present } from './plan.ts';
 import { adaptToRing, listHours } from '../../topology/scene/ring-looks.ts';
+import { getOwn } from '../../../../sim-core/base/fields.ts';
 
 export function createLiveStage({ run, moment, ring }: Present, layout: Layout): Stage {
   const { trace, spans } = run;
@@ -68,8 +69,9 @@ function listCallTexts(call: Operation, trace: Trace): string[] {
   const asked = getOperationLabels({ ...call, ended: -1, value: null, error: '' }, guide).filter(
     (text) => text !== '',
   );
+  const verb = getOwn(guide?.steps?.calls ?? {}, name) ?? name;
   // A label of one word may be a bare value.
-  const toSubject = (text: string): string => (text.includes(' ') ? text : name);
+  const toSubject = (text: string): string => (text.includes(' ') ? text : verb);
   if (ended < 0) return asked.map((text) => `${toSubject(text)} waits`);
   if (name === 'write' && outcome === 'ok' && typeof args['value'] === 'string')
     return [`wrote ${args['value']}`];

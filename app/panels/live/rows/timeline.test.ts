@@ -19,6 +19,14 @@ it('orders the rows by side, with one wall at the shared height', () => {
   expect(scene.partitions.map(({ top, bottom }) => (top + bottom) / 2)).toEqual(walls);
 });
 
+it.each(['drop', 'hold'])('keeps a message on its side of a wall after a %s', (verb) => {
+  const { arrows, partitions } = look(
+    play('store', ['isolate A; A get car', 5, `${verb} A server`, 20]),
+  );
+  const sides = arrows.flatMap(({ points }) => points.map(({ y }) => y < partitions[0].top));
+  expect(new Set(sides).size).toBe(1);
+});
+
 it('names the nodes of a single cut', () => {
   const { partitions } = look(play('raft', ['partition S3 | S1', 100]));
   expect(listTexts(partitions)).toEqual(['link S1–S3 cut']);

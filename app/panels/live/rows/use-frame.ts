@@ -1,5 +1,5 @@
 /** The live timeline's latest frame. A view or a time that changes nothing causes no render. */
-import { useEffect, useState } from 'react';
+import { useLayoutEffect, useState } from 'react';
 import { live } from '../../../session/live/live.ts';
 import { hasTasks } from '../../../session/live/requests.ts';
 import { player } from '../../../session/player.ts';
@@ -17,7 +17,7 @@ const PATIENCE = 32;
 export function useFrame(size: Size | null, showsAll: boolean): Frame | null {
   const [frame, setFrame] = useState<Frame | null>(null);
   const fail = useReportError();
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!size || size.width === 0 || size.height === 0) return;
     let last: Frame | null = null;
     let seen = live.getState().run;

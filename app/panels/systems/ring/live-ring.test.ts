@@ -32,7 +32,7 @@ it('knows who ran a job long ago, although that member is down', () => {
 
 it('counts all jobs, and shows one job at each hour', () => {
   const ring = play('batch 24', 2500, 'batch 24', 2500, 'batch 24', 60);
-  expect(summarizeRing(ring)).toBe('48 of 72 jobs done; 3 members are active');
+  expect(summarizeRing(ring)).toBe('48 of 72 jobs recorded; 3 members are active');
   const { jobs, queues } = layOutDial(ring);
   const shown = jobs.map(({ job }, place) => `${job.number}+${queues[place].length}`);
   expect(shown.sort()).toEqual(Array.from({ length: 12 }, (_, n) => `${49 + n}+1`));

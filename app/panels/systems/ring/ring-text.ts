@@ -55,7 +55,7 @@ function describeResults({ members }: JobRing, { jobs, unfinished }: LiveRing): 
   const active = members.filter(({ status, state }) => status === 'works' && state !== 'suspended');
   const subject = `${count(active.length, 'member')} ${active.length === 1 ? 'is' : 'are'} active`;
   if (jobs === 0) return `No jobs yet; ${subject}`;
-  return `${jobs - unfinished.length} of ${count(jobs, 'job')} done; ${subject}`;
+  return `${jobs - unfinished.length} of ${count(jobs, 'job')} recorded; ${subject}`;
 }
 
 function describeDuplicates(ring: JobRing): string | null {
