@@ -20,7 +20,7 @@ const EXIT_CAUSE = 'It had lost its parent broker, so it may have missed an anno
 const READ_CLAIMS = ['read-your-writes', 'monotonic-reads'];
 
 export class KvsNarrator implements Narrator {
-  readonly eventKinds = [...MESSAGE_EVENTS, 'call'] as const;
+  readonly eventKinds = [...MESSAGE_EVENTS, 'call', 'linkUp'] as const;
   readonly nameCall = nameCall;
   private readonly log = new RequestLog();
   private readonly commits: CommitLog;
@@ -34,6 +34,8 @@ export class KvsNarrator implements Narrator {
   private lost: TraceEvent | undefined;
   /** The latest message that the user dropped. */
   private dropped: TraceEvent | undefined;
+  /** The index of each node's latest reconnection. */
+  private readonly reconnections = new Map<NodeId, number>();
 
   constructor(
     private readonly bugs: readonly string[],
@@ -54,6 +56,7 @@ export class KvsNarrator implements Narrator {
 
   tell(event: TraceEvent, scene: Scene, generic: Draft | null): Draft[] {
     this.log.see(event, scene);
+    if (event.kind === 'linkUp') this.reconnections.set(event.node, event.index);
     return keepAction(
       generic,
       this.watches.tell(event, scene) ?? this.tellEvent(event, scene, generic),
@@ -264,14 +267,19 @@ export class KvsNarrator implements Narrator {
     };
   }
 
-  private tellDisconnection({ node }: TraceEvent, scene: Scene): Draft {
+  private tellDisconnection({ node, index }: TraceEvent, scene: Scene): Draft {
     const broker = this.commits.getBroker(node);
     const drop = this.dropped?.at === scene.now ? 'you dropped a TCP message' : '';
     const cause = scene.getStatus(broker) === 'down' ? `${broker} went down` : drop;
+    const reconnected = {
+      text: `${node} lost its connection to ${broker}, and then reconnected.`,
+      reason: toSentences(cause, 'a client starts its watches again on a new connection'),
+    };
     return {
       kind: 'progress',
       text: `${node} lost its connection to ${broker}.`,
       reason: toSentences(cause, 'a client reconnects when it can, and starts its watches again'),
+      update: () => ((this.reconnections.get(node) ?? -1) > index ? reconnected : {}),
     };
   }
 

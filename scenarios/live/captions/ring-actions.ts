@@ -1,15 +1,23 @@
 /** What a user's fault means for the live ring, where no obstacle will say so. */
+import { getFields } from '../../../sim-core/base/fields.ts';
+import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
 import { MASTERS, MEMBERS } from '../ring/nodes.ts';
-import { readRecord, RECORD } from './ring-state.ts';
+import { readMemberState, readRecord, RECORD } from './ring-state.ts';
 
 /** By timer. */
 const TIMER_RULES: Names = {
-  lease: 'A member stops when its lease expires, until a health check renews it.',
   silence: 'At this timeout, a standby asks Record to let it take over.',
   check: 'At this timer, the acting Master checks with Record, and then checks the members.',
+};
+
+/** By the member's state after the timer, which may belong to a lease that has been renewed. */
+const LEASE_EFFECTS: Names = {
+  suspended: 'It was left without a lease, and a member needs one to work.',
+  stopped: 'A resize had already stopped it.',
+  synchronised: 'A resize had already stopped it.',
 };
 
 export function explainAction(event: TraceEvent, scene: Scene, generic: Draft): Draft {
@@ -19,7 +27,13 @@ export function explainAction(event: TraceEvent, scene: Scene, generic: Draft): 
   return { ...draft, reason };
 }
 
-function findReason({ kind, type, node, peer }: TraceEvent, scene: Scene): string | undefined {
+function findReason(event: TraceEvent, scene: Scene): string | undefined {
+  const { kind, type, node, peer, data } = event;
+  const target = kind === 'partition' ? String(getFields(data)['node']) : node;
+  if (peer === '' && isSpare(target, scene))
+    return `${target} was a spare: it was not in the ring, so it had no arc.`;
+  if (kind === 'timerFired' && type === 'lease')
+    return LEASE_EFFECTS[readMemberState(scene, node) ?? ''];
   if (kind === 'timerFired') return TIMER_RULES[type];
   if (kind === 'lose' && [node, peer].includes(RECORD))
     return 'A node retries a request that Record has not answered in time.';
@@ -29,8 +43,11 @@ function findReason({ kind, type, node, peer }: TraceEvent, scene: Scene): strin
   if (!record || (kind !== 'crash' && kind !== 'pause')) return undefined;
   if (MASTERS.includes(node) && node !== record.master)
     return 'It was the standby, which the ring needs only if its acting Master fails.';
-  const isSpare = ![...record.of, ...record.members, ...record.wanted].includes(node);
-  return MEMBERS.includes(node) && isSpare
-    ? 'It was not in the ring, so it had no arc.'
-    : undefined;
+  return undefined;
+}
+
+function isSpare(node: NodeId, scene: Scene): boolean {
+  const record = readRecord(scene);
+  if (!record || !MEMBERS.includes(node)) return false;
+  return ![...record.of, ...record.members, ...record.wanted].includes(node);
 }

@@ -7,7 +7,7 @@ import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose } from '../../vocabulary.ts';
 import { toSentence } from './phrases.ts';
-import { readMember } from './ring-state.ts';
+import { readMember, readRecord } from './ring-state.ts';
 
 interface JobRun extends Pick<TraceEvent, 'node' | 'index'> {
   /** The round of the member's list, or -1 if it has just learnt that it was dropped. */
@@ -65,12 +65,12 @@ export class JobNarrator {
     };
   }
 
-  private tellRun(event: TraceEvent, job: number, scene: Scene): Draft | null {
+  private tellRun(event: TraceEvent, job: number, scene: Scene): Draft {
     const run = { ...event, since: readMember(scene, event.node)?.since ?? -1 };
     const earlier = this.runs.get(job) ?? [];
     this.runs.set(job, [...earlier, run]);
     const previous = earlier.at(-1);
-    if (!previous) return null;
+    if (!previous) return this.tellProgress(event.node, job, scene);
     const runners = [...earlier, run].map(({ node }) => node).join(', then by ');
     return {
       kind: 'finding',
@@ -94,7 +94,7 @@ export class JobNarrator {
       ${previous.node} ${fate} first.`;
   }
 
-  private tellResult({ index }: TraceEvent, job: number, member: NodeId): Draft {
+  private tellResult({ index }: TraceEvent, job: number, member: NodeId): Draft | null {
     const first = this.results.get(job);
     if (first !== undefined) {
       return {
@@ -107,16 +107,22 @@ export class JobNarrator {
       };
     }
     this.results.set(job, member);
+    return null;
+  }
+
+  private tellProgress(member: NodeId, job: number, scene: Scene): Draft {
+    // A dropped member has no arc, but may still finish a job.
+    const arc = readRecord(scene)?.of.includes(member) ? ', which was on its arc' : '';
     const update = (): Pick<Draft, 'text'> => ({ text: toSentence(this.describeProgress()) });
     const reason =
-      this.jobs > 1 && this.results.size === this.jobs
+      this.jobs > 1 && this.runs.size === this.jobs
         ? this.describeShares()
-        : `${member} ran job ${job}, which was on its arc, and Record stored the result.`;
+        : `${member} ran job ${job}${arc}.`;
     return { kind: 'progress', topic: 'jobs', reason, ...update(), update };
   }
 
   private describeShares(): string {
-    const runners = [...this.results.values()].toSorted();
+    const runners = [...this.runs.values()].flatMap(([first]) => first?.node ?? []).toSorted();
     const shares = [...new Set(runners)].map((member) => {
       return `${runners.filter((one) => one === member).length} for ${member}`;
     });

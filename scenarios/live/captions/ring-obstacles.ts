@@ -89,6 +89,14 @@ function listAwaited({ phase, decides, taking, heard, lost }: RepairedMaster): N
   return taking.filter((member) => !heard.includes(member) && !lost.includes(member));
 }
 
+/** Rewords the caption of a phase while it needs a member that cannot answer. */
+export function mentionAbsentMember(scene: Scene, leader: NodeId): Partial<Wording> {
+  const master = readMaster(scene, leader);
+  const describe = (member: NodeId): string => describeAbsence(scene, member, leader);
+  const absent = master && listAwaited(master).find(describe);
+  return absent ? { reason: `The resize waits for ${absent}, which is ${describe(absent)}.` } : {};
+}
+
 /** A member that cannot answer is an obstacle with or without this bug. */
 function findLostStep(
   scene: Scene,

@@ -10,6 +10,7 @@ import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { MASTERS } from '../ring/nodes.ts';
 import { describeAbsence, nameNode, toSentence, toSentences, withVerb } from './phrases.ts';
 import type { JobNarrator } from './ring-jobs.ts';
+import { mentionAbsentMember } from './ring-obstacles.ts';
 import { readMaster, RECORD } from './ring-state.ts';
 
 /** What a round does to the member list. */
@@ -99,6 +100,7 @@ export class ResizeNarrator {
         `phase 1 stops the members${cause ? '' : ', so that no job gets two owners'}`,
       ),
       mark: { event: index, label },
+      update: (later) => mentionAbsentMember(later, master.self),
     };
   }
 
@@ -155,6 +157,7 @@ export class ResizeNarrator {
       text: `Phase 3: ${nameNode(self)} told ${formatList(members)} to resume.`,
       reason: 'All had caught up, so the new arcs apply from here on.',
       mark: { event: index, label: 'resumes' },
+      update: (later) => mentionAbsentMember(later, self),
     };
   }
 
@@ -189,5 +192,6 @@ function tellCatchUp(
     text: `Phase 2: ${nameNode(self)} told ${formatList(taking.toSorted())} to catch up.`,
     reason: `All had stopped. Each must ${work} before any resumes.`,
     mark: { event: index, label: `needs ${needed}` },
+    update: (later) => mentionAbsentMember(later, self),
   };
 }

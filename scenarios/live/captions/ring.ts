@@ -235,7 +235,7 @@ function tellReply(event: TraceEvent, call: Call, scene: Scene): Draft | null {
   const absence = name === 'add' && describeAbsence(scene, key, readRecord(scene)?.master ?? key);
   return {
     kind: 'progress',
-    text: `Record accepted ${nameCall(call)}.`,
+    text: `${call.node} learnt that Record had accepted its request to ${name} ${key}.`,
     reason: absence
       ? `${key} was ${absence}, and can join only when it answers.`
       : 'The acting Master reads the wanted members from Record before each health check.',

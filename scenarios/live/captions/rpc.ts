@@ -267,7 +267,7 @@ export class RpcNarrator implements Narrator {
     const answered = this.histories.get(String(number));
     if (!answered) return null;
     if (answered === history) {
-      const attempt = attempts > 1 ? ` on attempt ${attempts}` : '';
+      const attempt = attempts > 1 ? ` after ${attempts} attempts` : '';
       const text = `${nameCall(call)} returned the balance ${String(result)}${attempt}.`;
       return { kind: 'result', text, reason: explainResult(history) };
     }

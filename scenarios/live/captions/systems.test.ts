@@ -79,6 +79,13 @@ describe('the store', () => {
     ['correct', 'A get k; B get k', 'together', 'A get returns'],
     ['correct', 'put k 1; drop A server, 20, B put k 2, 18', 'executed B’s put.', 'dropped'],
     ['correct', 'isolate A; put k 1, 150, B put k 2, 40, heal', 'changed nothing', 'existed'],
+    [
+      'correct',
+      'isolate server; A get k; drop A server, 50, B put k 1, 100',
+      'A’s get timed out.',
+      'You dropped the request. B’s put still waits.',
+    ],
+    ['correct', 'isolate server; get k; drop A server, 150, put k 1', 'waits', 'broken connection'],
     ['correct', 'pause server', 'The server is paused.', 'until it resumes'],
     ['blind-retry', 'put k 1, 17, drop server A, 170', 'A’s put was rejected', 'a blind retry'],
     ['no-disk', 'put k 1, 40, crash server; restart server', 'without A’s put', 'only in memory'],
@@ -130,6 +137,8 @@ describe('the KVS', () => {
     ['correct', 'watch cpu, 50, pause A; B put cpu 1, 200', 'succeeded', 'A is paused'],
     ['correct', 'watch cpu, 50, crash A', 'A crashed', 'watches'],
     ['correct', 'watch cpu, 15, drop rank1 A', 'lost its connection', 'You dropped'],
+    ['correct', 'follow; drop A rank1, 30', 'and then reconnected', 'You dropped'],
+    ['correct', 'follow, 100, crash rank1, 30', 'its connection to rank1.', 'when it can'],
     ['correct', 'follow, 100', 'follow the log', 'is empty'],
     ['correct', 'isolate rank0', 'partition', 'commit of A or B'],
     ['correct', 'B put a 1, 100, pause rank0; get a, 50', 'waits', 'cache. rank0 is paused'],
@@ -182,7 +191,7 @@ describe('the RPC server', () => {
     ['correct', 'A deposit 10; B audit; C balance', '3 commands', 'any order'],
     ['correct', 'audit, 2600', 'attempt 2 of 3', 'still working'],
     ['correct', `${lostReply}, 2900`, 'as a duplicate', 'did not execute the call again'],
-    ['correct', `${lostReply}, 4000`, 'the balance 10 on attempt 2', 'only once'],
+    ['correct', `${lostReply}, 4000`, 'the balance 10 after 2 attempts', 'only once'],
     ['correct', 'crash S; balance, 7600', 'A gave up', 'S was down'],
     [
       'correct',
@@ -190,9 +199,9 @@ describe('the RPC server', () => {
       'after A had given up',
       'became 10',
     ],
-    ['correct', 'isolate A; deposit 1, 2400, heal, 3000', 'on attempt 2', 'partition blocked'],
-    ['correct', 'pause S; deposit 1, 2400, resume S, 3000', 'on attempt 2', 'S was paused'],
-    ['correct', 'crash S; deposit 1, 2400, restart S, 3000', 'on attempt 2', 'had been down'],
+    ['correct', 'isolate A; deposit 1, 2400, heal, 3000', 'after 2 attempts', 'partition blocked'],
+    ['correct', 'pause S; deposit 1, 2400, resume S, 3000', 'after 2 attempts', 'S was paused'],
+    ['correct', 'crash S; deposit 1, 2400, restart S, 3000', 'after 2 attempts', 'had been down'],
     ['correct', 'latency 1500 1600; deposit 1, 5100', 'attempt 3', 'still connecting'],
     ['correct', 'deposit 1, 730, drop S A reply, 1900', 'attempt 2', 'could not know'],
     ['correct', 'deposit 1, 400, crash A, 900', 'after A had crashed', 'cancels nothing'],
@@ -246,6 +255,11 @@ describe('the ring', () => {
     ['correct', 'partition A | Record; batch 6, 600, add D, 900', 'resize waits', 'confirmed'],
     ['no-resend', 'add D, 280, crash A, 150', 'waits for A, which is down', 'drops a member'],
     ['correct', 'pause Deputy, 300', 'Deputy is paused', 'the standby'],
+    ['correct', 'timeout D', 'D’s “lease” timer', 'a spare'],
+    ['correct', 'isolate D', 'cuts D off', 'a spare'],
+    ['correct', 'add D, 340, timeout B', 'B’s “lease” timer', 'already stopped'],
+    ['correct', 'add D, 100', 'X learnt that Record had accepted', 'wanted members'],
+    ['correct', 'remove B; crash A, 290', 'began a resize', 'waits for A, which is down'],
     ['correct', 'crash D, 300', 'D crashed', 'not in the ring'],
     ['correct', 'crash Master; restart Master', 'restarted', 'as a standby'],
     ['correct', 'submit; drop X Record', 'You dropped', 'retries'],
@@ -269,6 +283,11 @@ describe('the ring', () => {
       text: 'Job 1 was run twice: by A, then by C.',
       reason: expect.stringContaining('C had been dropped'),
     });
+  });
+
+  test('a job is done when it has run, even if Record never gets the result', () => {
+    const { history } = play(ring, 'partition C | Record; submit, 500').player.view.narration;
+    expect(history.map(({ text }) => text)).toContain('Job 1 is done.');
   });
 
   test('a member is no longer silent once its reply has arrived', () => {

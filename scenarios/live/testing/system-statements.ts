@@ -209,7 +209,7 @@ const RING: readonly Statement[] = [
     /The ring resumed with ([^.]+)\./,
     (past, [names]) => String(readRecord(past)['of']) === String(listMembers(names)),
   ],
-  [/(\w) ran (job \d+)/, (past, [node, request]) => past.has('executed', { node, request })],
+  [/(\w) ran (job \d+)/, (past, [node, request]) => past.now('executed', { node, request })[0]],
   [
     /Job (\d+) was run twice: by (\w), then by (\w)/,
     (past, [job, ...nodes]) =>

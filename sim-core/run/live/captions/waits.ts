@@ -8,6 +8,7 @@ import type { Telling } from './telling.ts';
 export type Waits = ReadonlyMap<Call, string>;
 
 const MAX_TEXT_LENGTH = 76;
+const MAX_REASON_LENGTH = 110;
 
 export function findWaits({ scene, narrator }: Telling): Waits {
   const waits = new Map<Call, string>();
@@ -30,6 +31,11 @@ export function mentionWait(draft: Draft, waits: Waits, telling: Telling): Draft
   const isNext = draft.call?.end && draft.call.node === call.node;
   const name = isNext ? `${call.node}’s next call` : nameCall(call, telling);
   const mention = `${name} ${isWaiting ? 'waits too' : 'still waits'}.`;
+  if (draft.call && draft.keepsReason) {
+    // After the mention, the reason would seem to be about the call that waits.
+    const both = `${draft.reason} ${mention}`.trim();
+    return both.length <= MAX_REASON_LENGTH ? { ...draft, reason: both } : draft;
+  }
   const text = `${draft.text} ${mention}`;
   const fits = text.length <= MAX_TEXT_LENGTH;
   if (isWaiting || draft.keepsReason || draft.kind === 'finding')
@@ -54,6 +60,8 @@ function findObstacle(call: Call, scene: Scene): string | null {
   const { peer } = sent;
   const status = scene.getStatus(peer);
   if (status !== 'up' && !isAnswered) return `${node} sent it to ${peer}, which is ${status}.`;
+  if (lost?.why === 'reset')
+    return `${describe(lost.peer, lost.node)} was lost with a broken connection.`;
   if (scene.isCut(node, peer) || scene.isCut(peer, node))
     return `A partition separates ${node} from ${peer}.`;
   return lost && `${describe(lost.peer, lost.node)} was lost.`;
