@@ -161,9 +161,10 @@ export class ResizeNarrator {
     };
   }
 
+  /** The members may not be at work yet, because each also needs a lease. */
   private tellEnd({ self, epoch, members }: RepairedMaster): Draft {
     const ring =
-      members.length > 0 ? `the ring resumed with ${formatList(members)}` : 'no member was left';
+      members.length > 0 ? `the resize ended with ${formatList(members)}` : 'no member was left';
     const describe = (): string => toSentences(ring, this.jobs.describeProgress());
     const summary = this.round.epoch === epoch ? this.round.summary : '';
     const takeover = toSentences(
@@ -173,7 +174,7 @@ export class ResizeNarrator {
     return {
       kind: 'result',
       text: describe(),
-      reason: this.isNewLeader ? takeover : summary || 'The resize ended with the same members.',
+      reason: this.isNewLeader ? takeover : summary || 'The members are the same as before.',
       update: () => ({ text: describe() }),
     };
   }

@@ -162,7 +162,7 @@ export class RingNarrator implements Narrator {
       kind: 'progress',
       topic: 'leases',
       text: `${formatList(suspended)} stopped, because ${leases} expired.`,
-      reason: 'No health check came in time to renew a lease, and a member needs one to work.',
+      reason: 'No health check renewed a lease in time, and a member needs one to work.',
       update: (later) =>
         suspended.every((one) => readMemberState(later, one) === 'suspended') ? {} : null,
     };

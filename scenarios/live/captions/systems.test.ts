@@ -250,7 +250,7 @@ describe('the ring', () => {
     ['correct', 'latency 200 300; batch 6, 2000', 'lease has expired', 'late or missing'],
     ['correct', 'partition Master | Deputy, 900', 'did not let Deputy', 'had not heard'],
     ['correct', 'timeout Deputy', 'You fired', 'take over'],
-    ['correct', 'crash Master, 1100', 'resumed', 'The Master was down'],
+    ['correct', 'crash Master, 1100', 'resize ended', 'The Master was down'],
     ['correct', 'crash A; isolate B, 200', 'A and B are not answering', 'missed checks'],
     ['correct', 'partition A | Record; batch 6, 600, add D, 900', 'resize waits', 'confirmed'],
     ['no-resend', 'add D, 280, crash A, 150', 'waits for A, which is down', 'drops a member'],

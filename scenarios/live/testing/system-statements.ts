@@ -206,7 +206,7 @@ const RPC: readonly Statement[] = [
 
 const RING: readonly Statement[] = [
   [
-    /The ring resumed with ([^.]+)\./,
+    /The resize ended with ([^.]+)\./,
     (past, [names]) => String(readRecord(past)['of']) === String(listMembers(names)),
   ],
   [/(\w) ran (job \d+)/, (past, [node, request]) => past.now('executed', { node, request })[0]],

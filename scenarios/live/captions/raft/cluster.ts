@@ -89,7 +89,7 @@ function describeVacancy(scene: Scene): string {
   const voters = listVoters(scene).sort((a, b) => countReached(scene, b) - countReached(scene, a));
   const able = voters.find((server) => reachesMajority(scene, server));
   if (awaitsTimeout(scene))
-    return 'There is no leader now. The first timer to run out starts an election.';
+    return 'There is no leader now. The first member to time out starts an election.';
   if (able)
     return `There is no leader until a candidate gets ${formatShare(getQuorum(able), able)} votes.`;
   const [best] = voters;

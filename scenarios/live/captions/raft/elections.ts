@@ -233,7 +233,7 @@ export class Elections {
     const needs = `A leader needs ${formatShare(getQuorum(able), able)}.`;
     return {
       text: `A split vote: ${names} have ${tally}.`,
-      reason: `${needs} The next timer to run out starts term ${term + 1}.`,
+      reason: `${needs} The next member to time out starts term ${term + 1}.`,
       isWait: true,
     };
   }

@@ -160,7 +160,8 @@ export class Logs {
   private describeCommit(entry: Entry, server: Server): CaptionText {
     const text = describeCommitted(entry);
     const size = entry.configuration?.voters.length;
-    if (size === undefined) return { text, reason: this.explainCommit(entry, server) };
+    if (size === undefined || this.bugs.includes('early-ack'))
+      return { text, reason: this.explainCommit(entry, server) };
     const majority = `a majority is ${majoritySize(size)}`;
     return {
       text,

@@ -117,7 +117,7 @@ export class RaftNarrator implements Narrator {
     if (kind === 'restart' || kind === 'resume') this.logs.noteBehind([node]);
     if (generic.call)
       return { ...generic, reason: chooseRule(generic, this.clients.describeNeed(generic.call)) };
-    if (kind === 'lose' && type.startsWith('AppendEntries'))
+    if (kind === 'lose' && type.startsWith('AppendEntries') && findWorkingLeader(scene))
       return { ...generic, reason: 'Raft tolerates this: a leader keeps sending to every member.' };
     if (CLIENTS.includes(node) || kind === 'weather' || kind === 'delay') return generic;
     const update = () => {

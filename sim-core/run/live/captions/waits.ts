@@ -59,7 +59,9 @@ function findObstacle(call: Call, scene: Scene): string | null {
   if (!sent) return null;
   const { peer } = sent;
   const status = scene.getStatus(peer);
-  if (status !== 'up' && !isAnswered) return `${node} sent it to ${peer}, which is ${status}.`;
+  const cut = scene.isCut(node, peer) ? ' and behind a partition' : '';
+  if (status !== 'up' && !isAnswered)
+    return `${node} sent it to ${peer}, which is ${status}${cut}.`;
   if (lost?.why === 'reset')
     return `${describe(lost.peer, lost.node)} was lost with a broken connection.`;
   if (scene.isCut(node, peer) || scene.isCut(peer, node))
