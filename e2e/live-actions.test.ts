@@ -18,10 +18,11 @@ async function findCentre(element: Locator): Promise<Point> {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-/** Returns a line that runs between the client A and the server S, mostly sideways. */
+/** Returns a line that cuts the client A off from B and S, mostly sideways. */
 async function findLine(page: Page): Promise<[Point, Point]> {
   const [a, s] = [await findCentre(node(page, 'A')), await findCentre(node(page, 'S'))];
-  const [x, y] = [(a.x + s.x) / 2, (a.y + s.y) / 2];
+  const b = await findCentre(node(page, 'B'));
+  const [x, y] = [(a.x + s.x) / 2, (a.y + b.y) / 2];
   return [
     { x: x - 40, y: y + 4 },
     { x: x + 40, y: y - 4 },
