@@ -1,6 +1,6 @@
 /**
- * The heights of the live screen's rows and partition walls. The cluster, the timeline and the
- * state all read them here, so that a wall is one straight line through the three.
+ * The heights of the live screen's rows and partitions. The cluster, the timeline and the
+ * state all read them here, so that a partition is one straight line through the three.
  */
 import { pairs, sum } from 'd3-array';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
@@ -12,7 +12,7 @@ import { isCut, listSides, type Sides } from './sides.ts';
 export interface RowPlaces {
   /** The centre of each lane's row, from the top. A spare or folded lane has none. */
   readonly rows: ReadonlyMap<number, number>;
-  /** The centre of the wall below each side but the last. */
+  /** The centre of the partition below each side but the last. */
   readonly walls: readonly number[];
 }
 
@@ -52,7 +52,9 @@ export function placeRows(sides: Sides, height: number): RowPlaces {
   return { rows, walls };
 }
 
-/** Rows follow the wiring. Clients that can call any server are outermost, away from a wall. */
+/**
+ * Rows follow the wiring. Clients that can call any server are outermost, away from a partition.
+ */
 function orderRows({ trace, momentAt }: OpenRecording): Sides {
   const moment = momentAt(trace.length - 1);
   const { spares = [], callers = [], wiring = [] } = getWindow(trace) ?? {};

@@ -308,7 +308,7 @@ function findStopPoint(
   const { traceIndex, plot } = drawing;
   const mayBeCut = why === 'partition' || plot.isLive;
   const strip = mayBeCut && findStripBetween(drawing, traceIndex.trace.at(event), row, peer);
-  // On the live screen, a message that stops for another reason does not pass a wall either.
+  // On the live screen, a message that stops for another reason does not pass a partition either.
   const [from = '', to = ''] = [row, peer].map((one) => plot.rows[one]?.name);
   const isCut =
     strip && (why === 'partition' || separates(asPartition(strip.partition.wall), from, to));

@@ -37,7 +37,10 @@ export interface PartitionMark extends Box {
   readonly label: Label | null;
   /** Height of the arrowheads of a one-way partition. */
   readonly head: number;
-  /** True for a live run's standing wall. It is opaque, because several partitions may form it. */
+  /**
+   * True for the strip between a live run's sides. It is opaque, because several partitions may
+   * form it.
+   */
   readonly isWall?: boolean;
 }
 

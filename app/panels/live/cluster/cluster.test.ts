@@ -14,7 +14,7 @@ const listLinks = ({ links, names }: ClusterScene): string[] =>
 const findBody = ({ layout, names }: ClusterScene, name: string) => layout.at[names.indexOf(name)]!;
 
 describe('a partition', () => {
-  it('is one wall, with the majority above it and each client on its side', () => {
+  it('is one line, with the majority above it and each client on its side', () => {
     const scene = startCluster('raft').play('partition S3 S4 A; A write 2; B write 3', 800);
     expect(scene.partitions).toHaveLength(1);
     const below = scene.names.filter((name) => findBody(scene, name).y > scene.walls[0]!);
@@ -34,7 +34,7 @@ describe('a partition', () => {
     expect(['A', 'B'].map(isAbove)).toEqual([false, true]);
   });
 
-  it('has its counts near the wall in a crowded cell', () => {
+  it('has its counts near the partition in a crowded cell', () => {
     const { play, draw } = startCluster('kvs', { size: 7 });
     play('isolate rank1');
     const { notes, walls } = draw({ width: 330, height: 583 });
@@ -123,7 +123,7 @@ it.each(['store', 'kvs', 'rpc'])('puts the nodes of the %s at their rows', (syst
   expect(links).toHaveLength(layout.at.length - 1);
 });
 
-it('keeps the messages that wait at a wall apart, and marks them', () => {
+it('keeps the messages that wait at a partition apart, and marks them', () => {
   const scene = startCluster('rpc').play('isolate A; A deposit 1', 6000);
   const { messages } = scene.traffic;
   expect(messages.filter(({ held }) => held === 'held').length).toBeGreaterThan(1);

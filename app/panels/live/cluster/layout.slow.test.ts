@@ -55,7 +55,7 @@ function listFaults(scene: ClusterScene): string[] {
     'two boxes overlap': boxes.some((a) => boxes.some((b) => a !== b && overlaps(a, b))),
     'a message is missing': traffic.messages.length < view.status.messages.length,
     'a message is clipped': traffic.messages.some(({ at }) => !isInside(boxAround(at, 8, 8), room)),
-    'a message has passed a wall': crossings.length > 0,
+    'a message has passed a partition': crossings.length > 0,
     'a side has no count':
       layout.sides.length === 2 && notes.filter(({ ink }) => ink === 'wall').length < 2,
   }).concat(scene.names.flatMap((_, lane) => listNodeFaults(scene, lane, boxes)));

@@ -26,7 +26,7 @@ export function layOutCluster(
   return buildLayout(withMoved(seating, names, moved), names);
 }
 
-/** The cluster's button is on the first wall, or else in the lower right corner. */
+/** The cluster's button is on the first partition, or else in the lower right corner. */
 function placeButton({ width, height }: StageSize, wall: number | undefined): Box {
   if (wall !== undefined) return boxAround({ x: width - 40, y: wall }, 62, 32);
   return boxAround({ x: width - 52, y: height - 18 }, 92, 30);

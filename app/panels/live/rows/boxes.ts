@@ -1,4 +1,6 @@
-/** The live timeline's calls, states, waits and walls. Each text stays at one end of its box. */
+/**
+ * The live timeline's calls, states, waits and partitions. Each text stays at one end of its box.
+ */
 import { formatTimes } from '../../../../sim-core/base/format.ts';
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import { getTermName } from '../../../../sim-core/trace/words/term.ts';
@@ -131,7 +133,9 @@ export function layOutWaits(drawing: Drawing, { waits }: LiveFigure): WaitMark[]
   });
 }
 
-/** The rows show the sides of a standing wall. Any other cut is thinner, and names its nodes. */
+/**
+ * The rows show the sides of a standing partition. Any other cut is thinner, and names its nodes.
+ */
 export function layOutWalls(drawing: Drawing, { sides }: LiveFigure): PartitionMark[] {
   const standing = drawing.traceIndex.spans.partitions.filter(({ healed }) => healed < 0);
   const isPlain =

@@ -20,7 +20,7 @@ export function paintMargins(
   const soft = { face: 'words', color: palette.soft } as const;
   const strong = { face: 'value', color: palette.ink } as const;
   const size = FONT.text;
-  // A wall from before the view goes on between the names, and meets the cluster's.
+  // A partition from before the view goes on between the names, and meets the cluster's.
   const walls = partitions.filter((one) => one.isWall && one.left <= left);
   const joints = walls.map((wall) => ({ ...wall, left: 0, right: left }));
   MARKS.partitions.paint(brush, { partitions: joints, arrows: [] }, palette);

@@ -118,7 +118,7 @@ function placeCount(
   return length > 0 ? placer.place(text, 'words', spot) : null;
 }
 
-/** A wall and the box of a crashed node explain their losses and delays. */
+/** A partition and the box of a crashed node explain their losses and delays. */
 function needsReason({ isEdited }: ArrowMark, { span }: Message): boolean {
   return isEdited || (span.fate === 'lost' && span.why !== 'down' && span.why !== 'partition');
 }

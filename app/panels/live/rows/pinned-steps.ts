@@ -96,7 +96,7 @@ function chooseLabel(
   return last?.label === label ? '' : label;
 }
 
-/** A fault's disc lies on its wall or box. That of a call's arrival faces the caller. */
+/** A fault's disc lies on its partition or box. That of a call's arrival faces the caller. */
 function placeStep(drawing: Drawing, event: number, target: StepTarget): StepPlace {
   const { traceIndex, plot } = drawing;
   const kind = traceIndex.trace.kind(event);

@@ -12,14 +12,14 @@ const SPLIT = ['A write 1', 200, 'partition S3 S4 A; A write 2; B write 3', 600]
 const listTexts = (marks) => marks.flatMap(({ label }) => label?.text ?? []);
 const listNames = ({ plot }) => plot.rows.map(({ name }) => name).join(' ');
 
-it('orders the rows by side, with one wall at the shared height', () => {
+it('orders the rows by side, with one strip at the shared height', () => {
   const scene = look(play('raft', SPLIT));
   expect(listNames(scene)).toBe('B S1 S2 S5 S3 S4 A');
   const { walls } = placeRows(scene.figure.sides, scene.plot.height);
   expect(scene.partitions.map(({ top, bottom }) => (top + bottom) / 2)).toEqual(walls);
 });
 
-it.each(['drop', 'hold'])('keeps a message on its side of a wall after a %s', (verb) => {
+it.each(['drop', 'hold'])('keeps a message on its side of a partition after a %s', (verb) => {
   const { arrows, partitions } = look(
     play('store', ['isolate A; A get car', 5, `${verb} A server`, 20]),
   );
@@ -99,7 +99,7 @@ it('lets the user click a message in flight', () => {
   expect(findClickTarget(scene, between(...points, 0.7))).toEqual({ on: 'event', event: sent });
 });
 
-it('stops a message in flight before a wall', () => {
+it('stops a message in flight before a partition', () => {
   const { arrows, partitions } = look(play('raft', [...SPLIT.slice(0, -1), 40]));
   const ends = arrows.filter(({ end }) => end === 'underway').map(({ points }) => points.at(-1).y);
   expect(ends.length).toBeGreaterThan(2);

@@ -37,7 +37,7 @@ export interface PlacedRow extends StateRow {
 const CELL_WIDTHS = { logs: 60, values: 80, jobs: 40 };
 const [PADDING, LETTER, LINE, NOTE, WALL] = [24, 10, 32, 20, 12];
 export const TITLE_HEIGHT = 26;
-/** A lower column is below the cluster, so its walls need not meet the cluster's. */
+/** A lower column is below the cluster, so its partitions need not meet the cluster's. */
 const MIN_ALIGNED_HEIGHT = 260;
 
 export function layOutState(
@@ -94,7 +94,7 @@ function countColumns(shape: StateSheet['shape'], { width }: Size): number {
   return shape === 'fields' ? 1 : Math.max(2, Math.floor(width / CELL_WIDTHS[shape]));
 }
 
-/** Returns the greatest height at which no row touches another row, a wall or an edge. */
+/** Returns the greatest height at which no row touches another row, a partition or an edge. */
 function findPitch({ rows, walls }: RowPlaces, height: number): number {
   const centres = [...rows.values()].sort((a, b) => a - b);
   const limits = centres.flatMap((y, index) => [
@@ -105,7 +105,9 @@ function findPitch({ rows, walls }: RowPlaces, height: number): number {
   return Math.floor(Math.min(height, ...limits));
 }
 
-/** Shares the height among the nodes that have a state. Each stays on its side of the walls. */
+/**
+ * Shares the height among the nodes that have a state. Each stays on its side of the partitions.
+ */
 function spreadRows(sheet: StateSheet, places: RowPlaces, height: number): RowPlaces {
   const shown = [...places.rows]
     .filter(([lane]) => sheet.rows.some((row) => row.lane === lane))

@@ -106,7 +106,7 @@ export function arrangeNodes(
   return complete(names.map((_, lane) => seats.get(lane)!));
 }
 
-/** Applies the user's positions. A node stays fully visible, and on its side of the walls. */
+/** Applies the user's positions. A node stays fully visible, and on its side of the partitions. */
 export function withMoved(
   seating: Seating,
   names: readonly string[],

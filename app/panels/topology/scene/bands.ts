@@ -29,7 +29,7 @@ export interface SeatingRules {
 
 const MAX_RADIUS = 33;
 export const BUTTON_HEIGHT = 34;
-/** The height of a note, and of a side's count beside its wall. */
+/** The height of a note, and of a side's count beside its partition. */
 const NOTE = 22;
 const MIN_ELLIPSE_RADIUS = 13;
 /** The width of the clients' column, with and without buttons. */
@@ -58,7 +58,7 @@ export function seatInBands(bands: readonly Band[], rules: SeatingRules): Seats 
 function seatServers({ lanes, box }: Band, most: number, { button, room }: SeatingRules): Seats {
   if (lanes.length === 0) return [];
   const isInWay = button !== undefined && overlaps(button, box);
-  // A button on a wall takes no more room than the notes. A button in the corner does.
+  // A button on a partition takes no more room than the notes. A button in the corner does.
   const isInCorner = isInWay && button.top > box.top && box.bottom === room.height;
   const free = isInCorner ? { ...box, bottom: button.top + 4 } : box;
   // One or two nodes give up the room for their notes before they shrink much.
@@ -129,7 +129,7 @@ function seatInGrid({ lanes, box }: Band, most: number): Seats {
 /** The heights of a client above its note, beside its note, and beside its button. */
 const [TALL, LOW, FLAT] = [120, 84, 30];
 
-/** The clients keep away from the walls, where the counts are. */
+/** The clients keep away from the partitions, where the counts are. */
 function seatClients({ lanes, box }: Band, { room, commanded }: SeatingRules): Seats {
   const [hasWallAbove, hasWallBelow] = [box.top > 0, box.bottom < room.height];
   const top = box.top + (hasWallAbove ? NOTE + 4 : 4);

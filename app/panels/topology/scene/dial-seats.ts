@@ -35,7 +35,7 @@ export function seatAroundDial(
     (lane) => lane !== master && !members.some((one) => one.lane === lane),
   );
   const isTall = box.bottom - box.top > 480;
-  // Below a wall, the count and Heal come first.
+  // Below a partition, the count and Heal come first.
   const start = box.top + (box.top > 0 && others.length > 0 ? 24 : 0);
   const top = start + (others.length === 0 ? 0 : isTall ? 78 : 46);
   const half = Math.min((box.bottom - top) / 2 - 4, box.right / 2 - 2);

@@ -32,7 +32,7 @@ export function placeLabels(stage: Stage, ground: Ground, traffic: Traffic): Tra
   if (messages.length + losses.length > MAX_LABELLED) return [];
   const room = createRoom(ground);
   for (const { at } of [...messages, ...losses]) room.block(boxAround(at, 16, 16));
-  // A live cluster shows the wall or the crashed node that explains a loss.
+  // A live cluster shows the partition or the crashed node that explains a loss.
   const unexplained = losses.filter(({ event }) => {
     return !isLive || !['partition', 'down'].includes(stage.trace.why(event));
   });

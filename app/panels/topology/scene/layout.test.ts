@@ -114,7 +114,7 @@ describe('a node that was moved', () => {
     ]);
   });
 
-  it('stays on its side of a wall', () => {
+  it('stays on its side of a partition', () => {
     const sides = [[0], [1]];
     moveNode('key', 'a', { x: 300, y: 390 }, { room, sides });
     expect(place(sides, [200])[0]).toMatchObject({ x: 400, y: 168 });

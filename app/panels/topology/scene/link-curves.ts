@@ -15,7 +15,7 @@ export function getCurve(layout: Layout, lane: number, peer: number): LinkCurve 
   return memoize(cache, lane * at.length + peer, () => {
     const [from, to] = findEnds(layout, lane, peer);
     const curve = curveBetween(from, to, getBend(layout, lane, peer));
-    // In a low band, the usual gap to the sender would reach beyond the wall.
+    // In a low band, the usual gap to the sender would reach beyond the partition.
     const { top, bottom } = findBand(layout, from);
     return { ...curve, start: { ...curve.start, y: limit(curve.start.y, top + 2, bottom - 2) } };
   });
@@ -41,7 +41,7 @@ const CLEARANCE = 8;
 
 /**
  * Returns the bend that touches the least. A curve never leaves its sender's and its receiver's
- * sides, and it ends at the first wall.
+ * sides, and it ends at the first partition.
  */
 function chooseBend(layout: Layout, from: Body, to: Body): number {
   const others = layout.at.filter((body) => body !== from && body !== to && body.radius > 0);

@@ -1,6 +1,6 @@
 /**
- * Links, walls and cuts. A link towards another side ends at the wall. A link that is blocked in
- * any other way gets a cut of its own.
+ * Links, partitions and cuts. A link towards another side ends at the partition. A link that is
+ * blocked in any other way gets a cut of its own.
  */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { getWindow } from '../../../model/axis/window.ts';
@@ -36,7 +36,7 @@ export function listLinks(stage: Stage): LinkMark[] {
     findWall(layout, ...findEnds(layout, a, b)) !== undefined;
   const standing = listStandingPairs(stage).flatMap(([a, b]): Pair[] => {
     if (!isWalled([a, b])) return [[a, b]];
-    // A chain shows where the wall has broken it.
+    // A chain shows where the partition has broken it.
     return isChain(stage)
       ? [
           [a, b],
@@ -78,7 +78,7 @@ export function listPartitions(stage: Stage, links: readonly LinkMark[]): Partit
   return [...walls, ...cuts];
 }
 
-/** Returns how far a curve between two lanes gets before a wall, or null if it meets none. */
+/** Returns how far a curve between two lanes gets before a partition, or null if it meets none. */
 export function findWallFraction(layout: Layout, curve: LinkCurve, [a, b]: Pair): number | null {
   const [from, to] = findEnds(layout, a, b);
   const wall = findWall(layout, from, to);

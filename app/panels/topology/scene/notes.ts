@@ -64,7 +64,7 @@ export function placeNotes(
   ].filter((mark) => mark !== null);
 }
 
-/** Returns a placer that keeps clear of the nodes, the buttons, the walls and a job ring. */
+/** Returns a placer that keeps clear of the nodes, the buttons, the partitions and a job ring. */
 export function createPlacer(layout: Layout): LabelPlacer {
   const { room, at, walls, dial } = layout;
   const placer = new LabelPlacer({
@@ -111,7 +111,7 @@ function place(placer: LabelPlacer, content: Content, listCentres: ListCentres):
   return { box, lines, ink, votes };
 }
 
-/** A count stands as near to its wall as it can, and then as far left. */
+/** A count stands as near to its partition as it can, and then as far left. */
 function placeCounts(placer: LabelPlacer, { layout, moment }: Stage): (NoteMark | null)[] {
   const bands = listBands(layout);
   return layout.sides.map((lanes, side) => {

@@ -272,7 +272,8 @@ function describeDelay({ trace, talk, moment }: Stage, span: MessageSpan): strin
   if (delay === undefined) return '';
   const why = trace.why(delay);
   if (!talk.isLive || why === 'retransmission') return getDelayLabel(why);
-  // After a rewind, a message at a wall already has the arrival time that the healing will give it.
+  // After a rewind, a message at a partition already has the arrival time that the healing will
+  // give it.
   return why === 'partition' &&
     isCut(trace, moment, trace.lane(span.sent), trace.peerLane(span.sent))
     ? 'held'

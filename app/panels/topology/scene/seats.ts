@@ -32,7 +32,7 @@ export interface Seating {
   /** By lane. */
   readonly at: readonly Seat[];
   readonly sides: Sides;
-  /** The height of the wall below each side but the last. */
+  /** The height of the partition below each side but the last. */
   readonly walls: readonly number[];
   /** The room for the live cluster's own button, such as Heal. */
   readonly button?: Box;
@@ -46,7 +46,7 @@ export interface Layout extends Seating {
   readonly isSliding?: boolean;
 }
 
-/** Half the thickness of a wall. */
+/** Half the thickness of a partition. */
 export const WALL = 5;
 /** The room around a node for its timer. */
 export const HALO = 7;
@@ -77,7 +77,7 @@ export function listControls({ at, button }: Seating): Box[] {
   return [...at.map(({ commands }) => commands), button].filter((box) => box !== undefined);
 }
 
-/** Returns the area of each side, from the top. Without a wall, there is one. */
+/** Returns the area of each side, from the top. Without a partition, there is one. */
 export function listBands({ room, walls }: Pick<Seating, 'room' | 'walls'>): Box[] {
   return [...walls, room.height + WALL].map((wall, index) => ({
     left: 0,
@@ -101,7 +101,7 @@ export function findEnds({ at, walls }: Layout, a: number, b: number): [Body, Bo
   return [face(at[a]!, at[b]!), face(at[b]!, at[a]!)];
 }
 
-/** Returns the first wall on the way between two points. */
+/** Returns the first partition on the way between two points. */
 export function findWall({ walls }: Seating, from: Point, to: Point): number | undefined {
   return walls.filter((wall) => from.y < wall !== to.y < wall).at(from.y < to.y ? 0 : -1);
 }
