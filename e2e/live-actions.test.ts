@@ -61,8 +61,8 @@ test('the mouse draws a partition and heals it, also in Present', async ({ page 
   await button(page, 'Partition').click();
   await item(page, /^The clients apart/).click();
   await expect(button(page, 'Heal')).toBeEnabled();
-  const wall = await findCentre(button(page, 'Heal'));
-  await page.mouse.click(wall.x / 2, wall.y);
+  const divider = await findCentre(button(page, 'Heal'));
+  await page.mouse.click(divider.x / 2, divider.y);
   await item(page, 'Heal').click();
   await expect(button(page, 'Heal')).toBeHidden();
 });

@@ -142,8 +142,8 @@ test.describe('a live cluster', () => {
       });
     }
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-    const wall = await getCentre(heal(page));
-    await expect.poll(async () => (await getCentre(node(page, 'S2'))).y).toBeGreaterThan(wall.y);
+    const divider = await getCentre(heal(page));
+    await expect.poll(async () => (await getCentre(node(page, 'S2'))).y).toBeGreaterThan(divider.y);
     await heal(page).press('Enter');
     await expect(node(page, 'A')).toBeFocused();
     await expect.poll(() => getCentre(node(page, 'S2'))).toEqual(before);

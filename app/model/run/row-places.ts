@@ -13,7 +13,7 @@ export interface RowPlaces {
   /** The centre of each lane's row, from the top. A spare or folded lane has none. */
   readonly rows: ReadonlyMap<number, number>;
   /** The centre of the partition below each side but the last. */
-  readonly walls: readonly number[];
+  readonly dividers: readonly number[];
 }
 
 /** Room for the panels' titles, and for the axis. */
@@ -48,8 +48,8 @@ export function placeRows(sides: Sides, height: number): RowPlaces {
   }
   // The timeline's painter puts a partition halfway between two rows.
   const locate = (lane = -1): number => rows.get(lane) ?? height / 2;
-  const walls = pairs(sides, (above, below) => (locate(above.at(-1)) + locate(below[0])) / 2);
-  return { rows, walls };
+  const dividers = pairs(sides, (above, below) => (locate(above.at(-1)) + locate(below[0])) / 2);
+  return { rows, dividers };
 }
 
 /**

@@ -41,7 +41,7 @@ export interface PartitionMark extends Box {
    * True for the strip between a live run's sides. It is opaque, because several partitions may
    * form it.
    */
-  readonly isWall?: boolean;
+  readonly isDivider?: boolean;
 }
 
 interface PartitionLayer {
@@ -73,7 +73,7 @@ export const partitions = {
     const pen = { color: palette.wall, width: 1.4 };
     for (const partition of partitions) {
       const { left, right, top, bottom, blocks } = partition;
-      if (partition.isWall) fillBox(brush, partition, palette.paper);
+      if (partition.isDivider) fillBox(brush, partition, palette.paper);
       hatch(brush, partition, pen, 6);
       const sides = blocks === 'down' ? [top] : blocks === 'up' ? [bottom] : [top, bottom];
       for (const y of sides) strokePath(brush, line(left, y, right, y), pen);

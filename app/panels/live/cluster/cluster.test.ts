@@ -17,7 +17,7 @@ describe('a partition', () => {
   it('is one line, with the majority above it and each client on its side', () => {
     const scene = startCluster('raft').play('partition S3 S4 A; A write 2; B write 3', 800);
     expect(scene.partitions).toHaveLength(1);
-    const below = scene.names.filter((name) => findBody(scene, name).y > scene.walls[0]!);
+    const below = scene.names.filter((name) => findBody(scene, name).y > scene.dividers[0]!);
     expect(below).toEqual(['A', 'S3', 'S4']);
     expect(scene.texts.slice(0, 4)).toEqual([
       '3 of 5: a majority',
@@ -28,17 +28,17 @@ describe('a partition', () => {
   });
 
   it('keeps the way to a spare that it does not name on the side of each client', () => {
-    const { layout, names, walls } = startCluster('raft').play('partition S1 S2 A | S3 S4 S5 B');
+    const { layout, names, dividers } = startCluster('raft').play('partition S1 S2 A | S3 S4 S5 B');
     const isAbove = (client: string): boolean =>
-      getCurve(layout, names.indexOf(client), names.indexOf('S6'))!.end.y < walls[0]!;
+      getCurve(layout, names.indexOf(client), names.indexOf('S6'))!.end.y < dividers[0]!;
     expect(['A', 'B'].map(isAbove)).toEqual([false, true]);
   });
 
   it('has its counts near the partition in a crowded cell', () => {
     const { play, draw } = startCluster('kvs', { size: 7 });
     play('isolate rank1');
-    const { notes, walls } = draw({ width: 330, height: 583 });
-    expect(walls[0]! - notes[0]!.box.bottom).toBeLessThan(60);
+    const { notes, dividers } = draw({ width: 330, height: 583 });
+    expect(dividers[0]! - notes[0]!.box.bottom).toBeLessThan(60);
   });
 
   it('counts only the voters that run', () => {
@@ -62,8 +62,8 @@ describe('a partition', () => {
 
   it('leaves the ring with most of its members, and keeps the hours of the others', () => {
     const scene = startCluster('ring').play('isolate B');
-    expect(scene.layout.dial!.centre.y).toBeLessThan(scene.walls[0]!);
-    expect(findBody(scene, 'B').y).toBeGreaterThan(scene.walls[0]!);
+    expect(scene.layout.dial!.centre.y).toBeLessThan(scene.dividers[0]!);
+    expect(findBody(scene, 'B').y).toBeGreaterThan(scene.dividers[0]!);
     const { color } = scene.nodes.find(({ name }) => name === 'B')!;
     expect(scene.hours.filter((hour) => hour.color === color)).toHaveLength(4);
   });

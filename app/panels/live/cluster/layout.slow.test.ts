@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { byDepth } from '../../../../sim-core/testing/depth.ts';
 import { boxAround, contains, overlaps, type Box } from '../../../model/canvas/geometry.ts';
 import { isCut } from '../../../model/run/sides.ts';
-import { findBand, findWall, getBodyBox, listControls } from '../../topology/scene/seats.ts';
+import { findBand, findDivider, getBodyBox, listControls } from '../../topology/scene/seats.ts';
 import { startCluster, type ClusterScene } from './testing/scenes.ts';
 
 const SYSTEMS = [
@@ -48,7 +48,7 @@ function listFaults(scene: ClusterScene): string[] {
   const crossings = traffic.messages.filter(
     ({ lane, at, peer }) =>
       isCut(scene.stage.trace, scene.stage.moment, lane, peer) &&
-      findWall(layout, layout.at[lane]!, at) !== undefined,
+      findDivider(layout, layout.at[lane]!, at) !== undefined,
   );
   return listFailed({
     'a box is clipped': boxes.some((box) => !isInside(box, room)),

@@ -14,21 +14,21 @@ export function layOutCluster(
   room: StageSize,
   moved: NodeArrangement['moved'],
 ): Layout {
-  const { names, walls, bands, hidden, rows } = plan;
+  const { names, dividers, bands, hidden, rows } = plan;
   const drawn = bands.map((lanes) => lanes.filter((lane) => !hidden.includes(lane)));
   const frame = {
     room,
-    walls,
-    sides: walls.length > 0 ? drawn : [],
-    button: placeButton(room, walls[0]),
+    dividers,
+    sides: dividers.length > 0 ? drawn : [],
+    button: placeButton(room, dividers[0]),
   };
   const seating = rows ? seatInRows(rows, plan, frame) : seatOnSides(drawn, plan, frame);
   return buildLayout(withMoved(seating, names, moved), names);
 }
 
 /** The cluster's button is on the first partition, or else in the lower right corner. */
-function placeButton({ width, height }: StageSize, wall: number | undefined): Box {
-  if (wall !== undefined) return boxAround({ x: width - 40, y: wall }, 62, 32);
+function placeButton({ width, height }: StageSize, divider: number | undefined): Box {
+  if (divider !== undefined) return boxAround({ x: width - 40, y: divider }, 62, 32);
   return boxAround({ x: width - 52, y: height - 18 }, 92, 30);
 }
 
@@ -49,8 +49,8 @@ function seatOnSides(drawn: ClusterPlan['bands'], plan: ClusterPlan, frame: Fram
 }
 
 /** A client's message to a spare travels to the button that adds it, or to a corner of its side. */
-function seatHidden({ top, right, bottom }: Box, { walls, button }: Frame): Seat {
+function seatHidden({ top, right, bottom }: Box, { dividers, button }: Frame): Seat {
   const corner = { x: right - 14, y: top === 0 ? 14 : bottom - 14 };
-  const place = walls.length > 0 ? corner : { x: button.left + 12, y: button.top + 4 };
+  const place = dividers.length > 0 ? corner : { x: button.left + 12, y: button.top + 4 };
   return { ...place, radius: 0, facing: 'left' };
 }

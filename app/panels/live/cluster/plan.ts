@@ -20,7 +20,7 @@ export interface ClusterPlan {
   readonly names: readonly string[];
   /** The lanes of each band, including the spares. A connected cluster has one band. */
   readonly bands: Sides;
-  readonly walls: readonly number[];
+  readonly dividers: readonly number[];
   /** The spares that are not drawn. */
   readonly hidden: readonly number[];
   /** The spares that each side reaches. A partition that does not name a spare leaves it to all. */
@@ -60,14 +60,14 @@ export function planCluster(
       0,
       sides.findIndex(([first = lane]) => !isCut(trace, moment, first, lane)),
     );
-  const { rows, walls } = placeLiveRows(run, height);
+  const { rows, dividers } = placeLiveRows(run, height);
   const clients = lanes.filter((lane) => callers.includes(lane) || commanded.includes(lane));
   return {
     names: trace.nodes.map(({ name }) => name),
-    bands: Array.from({ length: walls.length + 1 }, (_, side) =>
+    bands: Array.from({ length: dividers.length + 1 }, (_, side) =>
       lanes.filter((lane) => findSide(lane) === side),
     ),
-    walls,
+    dividers,
     hidden: spares.filter((lane) => !isInvolved(present, lane)),
     reached: sides.map(([first = 0]) =>
       spares.filter((lane) => !isCut(trace, moment, first, lane)),

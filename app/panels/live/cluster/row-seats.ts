@@ -12,7 +12,7 @@ import { findBand, limit, type Seat, type Seating } from '../../topology/scene/s
 import type { ClusterPlan, RowPlan } from './plan.ts';
 
 /** What is known of a seating before any node has a seat. */
-export type Frame = Required<Pick<Seating, 'room' | 'walls' | 'sides' | 'button'>>;
+export type Frame = Required<Pick<Seating, 'room' | 'dividers' | 'sides' | 'button'>>;
 
 const [CLIENT_RADIUS, SERVER_RADIUS] = [27, 37];
 /** The width of a client's buttons, after it and before it. */
@@ -33,7 +33,7 @@ export function seatInRows(rows: readonly RowPlan[], plan: ClusterPlan, frame: F
   );
   const points = rows.map(({ y, depth }) => {
     const { top, bottom, left: edge } = frame.button;
-    const isBesideHeal = frame.walls.length > 0 && top - 20 < y && y < bottom + 20;
+    const isBesideHeal = frame.dividers.length > 0 && top - 20 < y && y < bottom + 20;
     return { x: Math.min(left + depth * reach, isBesideHeal ? edge - 30 : width), y };
   });
   const buttons = points.filter((_, lane) => !isMirrored && commanded.includes(lane));

@@ -136,19 +136,19 @@ export function layOutWaits(drawing: Drawing, { waits }: LiveFigure): WaitMark[]
 /**
  * The rows show the sides of a standing partition. Any other cut is thinner, and names its nodes.
  */
-export function layOutWalls(drawing: Drawing, { sides }: LiveFigure): PartitionMark[] {
+export function layOutDividers(drawing: Drawing, { sides }: LiveFigure): PartitionMark[] {
   const standing = drawing.traceIndex.spans.partitions.filter(({ healed }) => healed < 0);
   const isPlain =
     sides.length > 1 && standing.length === drawing.traceIndex.spans.partitions.length;
   return partitions
     .layOut(isPlain ? { ...drawing, furniture: 'bare' } : drawing)
     .flatMap((mark) => {
-      const isWall = sides.length > 1 && standing.some(({ started }) => started === mark.event);
-      const link = isWall ? null : layOutCutLink(drawing, mark);
+      const isDivider = sides.length > 1 && standing.some(({ started }) => started === mark.event);
+      const link = isDivider ? null : layOutCutLink(drawing, mark);
       if (link) return link;
       if (!standing.some(({ started }) => started === mark.event)) return mark;
       const y = (mark.top + mark.bottom) / 2;
-      if (isWall) return { ...mark, top: y - 5, bottom: y + 5, label: null, isWall };
+      if (isDivider) return { ...mark, top: y - 5, bottom: y + 5, label: null, isDivider };
       return { ...mark, top: y - 2, bottom: y + 2 };
     });
 }

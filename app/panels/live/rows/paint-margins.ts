@@ -21,8 +21,8 @@ export function paintMargins(
   const strong = { face: 'value', color: palette.ink } as const;
   const size = FONT.text;
   // A partition from before the view goes on between the names, and meets the cluster's.
-  const walls = partitions.filter((one) => one.isWall && one.left <= left);
-  const joints = walls.map((wall) => ({ ...wall, left: 0, right: left }));
+  const dividers = partitions.filter((one) => one.isDivider && one.left <= left);
+  const joints = dividers.map((divider) => ({ ...divider, left: 0, right: left }));
   MARKS.partitions.paint(brush, { partitions: joints, arrows: [] }, palette);
   const room = ((left - NAME_LEFT) * FONT_SIZE) / FONT.name;
   for (const { name, y } of plot.rows) {

@@ -11,7 +11,7 @@ import { setFocus } from '../../../timeline/plot/focus.ts';
 import type { Tick } from '../../../timeline/plot/footer.ts';
 import { MARKS, type MarkLayouts, type Scene } from '../../../timeline/scene.ts';
 import type { Size } from '../../../ui/page/use-size.ts';
-import { layOutCalls, layOutOutages, layOutStates, layOutWaits, layOutWalls } from './boxes.ts';
+import { layOutCalls, layOutOutages, layOutStates, layOutWaits, layOutDividers } from './boxes.ts';
 import type { LiveFigure } from './figure.ts';
 import { layOutArrows } from './pinned-labels.ts';
 import { layOutSteps, listCaptions } from './pinned-steps.ts';
@@ -69,7 +69,7 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
     outages: layOutOutages(drawing),
     held: MARKS.held.layOut(drawing),
     bands: layOutStates(drawing),
-    partitions: layOutWalls(drawing, figure),
+    partitions: layOutDividers(drawing, figure),
     waits: layOutWaits(drawing, figure),
     faults: MARKS.faults.layOut(drawing),
     // The steps of a live system already tell these.

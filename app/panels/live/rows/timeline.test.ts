@@ -15,8 +15,8 @@ const listNames = ({ plot }) => plot.rows.map(({ name }) => name).join(' ');
 it('orders the rows by side, with one strip at the shared height', () => {
   const scene = look(play('raft', SPLIT));
   expect(listNames(scene)).toBe('B S1 S2 S5 S3 S4 A');
-  const { walls } = placeRows(scene.figure.sides, scene.plot.height);
-  expect(scene.partitions.map(({ top, bottom }) => (top + bottom) / 2)).toEqual(walls);
+  const { dividers } = placeRows(scene.figure.sides, scene.plot.height);
+  expect(scene.partitions.map(({ top, bottom }) => (top + bottom) / 2)).toEqual(dividers);
 });
 
 it.each(['drop', 'hold'])('keeps a message on its side of a partition after a %s', (verb) => {

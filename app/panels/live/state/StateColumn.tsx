@@ -37,9 +37,9 @@ const StillSheet = memo(Sheet, (a, b) => JSON.stringify(a) === JSON.stringify(b)
 const [MAX_CELL, MIN_CELL, TEXT] = [46, 36, 18];
 
 function Sheet(layout: StateLayout) {
-  const { shape, title, heads, rows, walls, pitch, columns, nameWidth } = layout;
+  const { shape, title, heads, rows, dividers, pitch, columns, nameWidth } = layout;
   const headsTop = (rows[0]?.y ?? 0) - Math.min(MAX_CELL, pitch) / 2 - TEXT;
-  const isClear = walls.every((wall) => Math.abs(wall - headsTop - TEXT / 2) > TEXT - 4);
+  const isClear = dividers.every((divider) => Math.abs(divider - headsTop - TEXT / 2) > TEXT - 4);
   // React's type has no custom properties.
   const sizes = { '--columns': columns, '--name': `${nameWidth}px` } as CSSProperties;
   const places = shape === 'logs' && nameWidth > 0 ? columns : 0;
@@ -57,8 +57,8 @@ function Sheet(layout: StateLayout) {
           ))}
         </div>
       )}
-      {walls.map((top, index) => (
-        <div key={index} className={styles['wall']} style={{ top }} />
+      {dividers.map((top, index) => (
+        <div key={index} className={styles['divider']} style={{ top }} />
       ))}
       <ul>
         {rows.map((row, index) => (
@@ -77,11 +77,11 @@ function Sheet(layout: StateLayout) {
 
 /** A log's note hangs in the gap below its cells if it can, so that the cells do not move. */
 function findHeight(layout: StateLayout, row: PlacedRow, next?: PlacedRow): number {
-  const { shape, pitch, walls, height } = layout;
+  const { shape, pitch, dividers, height } = layout;
   const reach = MAX_CELL / 2 + TEXT + 2;
   const isClear =
     (!next || next.y - MAX_CELL / 2 >= row.y + reach) &&
-    walls.every((wall) => wall < row.y || wall > row.y + reach + 4);
+    dividers.every((divider) => divider < row.y || divider > row.y + reach + 4);
   const hasRoom = pitch > MAX_CELL && isClear && row.y + reach <= height;
   return shape === 'logs' && hasRoom ? 2 * reach : pitch;
 }

@@ -16,7 +16,7 @@ import { describeValues } from './values.ts';
 export interface StateLayout extends StateSheet {
   /** From the top. */
   readonly rows: readonly PlacedRow[];
-  readonly walls: readonly number[];
+  readonly dividers: readonly number[];
   readonly height: number;
   /** The height that each row may fill. */
   readonly pitch: number;
@@ -35,7 +35,7 @@ export interface PlacedRow extends StateRow {
 
 /** Sizes in CSS pixels, as in the style sheet. A cell's width includes its gap. */
 const CELL_WIDTHS = { logs: 60, values: 80, jobs: 40 };
-const [PADDING, LETTER, LINE, NOTE, WALL] = [24, 10, 32, 20, 12];
+const [PADDING, LETTER, LINE, NOTE, DIVIDER] = [24, 10, 32, 20, 12];
 export const TITLE_HEIGHT = 26;
 /** A lower column is below the cluster, so its partitions need not meet the cluster's. */
 const MIN_ALIGNED_HEIGHT = 260;
@@ -62,7 +62,7 @@ export function layOutState(
   return {
     ...sheet,
     rows: rows.sort((a, b) => a.y - b.y),
-    walls: own.walls,
+    dividers: own.dividers,
     height,
     pitch: findPitch(own, height),
     columns: countColumns(sheet.shape, room),
@@ -95,12 +95,12 @@ function countColumns(shape: StateSheet['shape'], { width }: Size): number {
 }
 
 /** Returns the greatest height at which no row touches another row, a partition or an edge. */
-function findPitch({ rows, walls }: RowPlaces, height: number): number {
+function findPitch({ rows, dividers }: RowPlaces, height: number): number {
   const centres = [...rows.values()].sort((a, b) => a - b);
   const limits = centres.flatMap((y, index) => [
     (centres[index + 1] ?? Infinity) - y,
     2 * Math.min(y, height - y),
-    ...walls.map((wall) => 2 * Math.abs(wall - y) - WALL),
+    ...dividers.map((divider) => 2 * Math.abs(divider - y) - DIVIDER),
   ]);
   return Math.floor(Math.min(height, ...limits));
 }
@@ -114,15 +114,17 @@ function spreadRows(sheet: StateSheet, places: RowPlaces, height: number): RowPl
     .sort(([, a], [, b]) => a - b);
   const isAligned = height >= MIN_ALIGNED_HEIGHT;
   let top = (sheet.title === '' ? 0 : TITLE_HEIGHT) + (isAligned && sheet.heads ? NOTE : 0);
-  const pitch = (height - top - places.walls.length * WALL) / Math.max(1, shown.length);
+  const pitch = (height - top - places.dividers.length * DIVIDER) / Math.max(1, shown.length);
   const rows = new Map<number, number>();
-  const walls = [...places.walls, height].map((wall, side) => {
-    const members = shown.filter(([, y]) => places.walls.filter((one) => one < y).length === side);
-    const room = isAligned ? wall - WALL / 2 - top : members.length * pitch;
+  const dividers = [...places.dividers, height].map((divider, side) => {
+    const members = shown.filter(
+      ([, y]) => places.dividers.filter((one) => one < y).length === side,
+    );
+    const room = isAligned ? divider - DIVIDER / 2 - top : members.length * pitch;
     for (const [index, [lane]] of members.entries())
       rows.set(lane, Math.round(top + ((index + 0.5) * room) / members.length));
-    top += room + WALL;
-    return Math.round(top - WALL / 2);
+    top += room + DIVIDER;
+    return Math.round(top - DIVIDER / 2);
   });
-  return { rows, walls: walls.slice(0, -1) };
+  return { rows, dividers: dividers.slice(0, -1) };
 }

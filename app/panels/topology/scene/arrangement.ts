@@ -82,10 +82,10 @@ export function arrangeNodes(
   const clients = [...talk.callers].filter((lane) => !peers.includes(lane));
   // A side's height grows with its nodes, and has room for one more.
   const unit = room.height / (nodes.length + sides.length);
-  const walls = sides.slice(1).map((_, index) => {
+  const dividers = sides.slice(1).map((_, index) => {
     return Math.round(unit * (sides.slice(0, index + 1).flat().length + index + 1));
   });
-  const bands = listBands({ room, walls }).map((box, side) => ({
+  const bands = listBands({ room, dividers }).map((box, side) => ({
     box,
     lanes: sides[side] ?? [...nodes.keys()],
   }));
@@ -93,7 +93,7 @@ export function arrangeNodes(
   const ring = dial && shape !== 'columns' ? seatAroundDial(bands, dial, rules) : null;
   const form = ring ? ({ shape: 'dial', dial: ring.dial } as const) : { shape: chosen };
   const complete = (at: readonly Seat[]): Layout =>
-    buildLayout(withMoved({ ...form, room, at, sides, walls }, names, moved), names);
+    buildLayout(withMoved({ ...form, room, at, sides, dividers }, names, moved), names);
   if (!ring && sides.length === 0) {
     const { at, size } = layOutNodes(nodes, talk, chosen, room);
     const top = chosen === 'ring' ? Math.min(...at.map(({ y }) => y)) : null;

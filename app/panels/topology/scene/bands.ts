@@ -131,16 +131,16 @@ const [TALL, LOW, FLAT] = [120, 84, 30];
 
 /** The clients keep away from the partitions, where the counts are. */
 function seatClients({ lanes, box }: Band, { room, commanded }: SeatingRules): Seats {
-  const [hasWallAbove, hasWallBelow] = [box.top > 0, box.bottom < room.height];
-  const top = box.top + (hasWallAbove ? NOTE + 4 : 4);
-  const bottom = box.bottom - (hasWallBelow ? NOTE + 4 : 4);
+  const [hasDividerAbove, hasDividerBelow] = [box.top > 0, box.bottom < room.height];
+  const top = box.top + (hasDividerAbove ? NOTE + 4 : 4);
+  const bottom = box.bottom - (hasDividerBelow ? NOTE + 4 : 4);
   const area = bottom - top >= FLAT * lanes.length ? { ...box, top, bottom } : box;
   const slot = (area.bottom - area.top) / lanes.length;
   if (slot < FLAT) return seatInGrid({ lanes, box }, MIN_ELLIPSE_RADIUS);
   const height = [TALL, LOW].find((one) => one <= slot) ?? Math.min(slot, BUTTON_HEIGHT + 4);
   const margin = Math.min(20, (slot - height) / 2);
   const travel = area.bottom - area.top - height - 2 * margin;
-  const alone = (1 + Number(hasWallAbove) - Number(hasWallBelow)) / 2;
+  const alone = (1 + Number(hasDividerAbove) - Number(hasDividerBelow)) / 2;
   return lanes.map((lane, place) => {
     const y = area.top + margin + travel * (lanes.length > 1 ? place / (lanes.length - 1) : alone);
     const { commands, ...seat } = seatClient(y, height, box.right);

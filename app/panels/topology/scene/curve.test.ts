@@ -63,7 +63,7 @@ describe('a curve', () => {
 
   it('is straight unless it has to bend around a third node', () => {
     const room = { width: 500, height: 400 };
-    const layOut = (y: number) => ({ room, walls: [], at: [a, b, { x: 250, y, ...BODY }] });
+    const layOut = (y: number) => ({ room, dividers: [], at: [a, b, { x: 250, y, ...BODY }] });
     expect(getBend(layOut(300), 0, 1)).toBe(0);
     const middle = pointOn(getCurve(layOut(104), 0, 1)!, 0.5);
     expect(distance(middle, { x: 250, y: 104 })).toBeGreaterThan(20);

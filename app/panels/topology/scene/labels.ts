@@ -9,7 +9,7 @@ import {
   type LabelPlacer,
 } from '../../../model/canvas/label-placer.ts';
 import { pointOn } from './curve.ts';
-import { findWallFraction } from './links.ts';
+import { findDividerFraction } from './links.ts';
 import { createPlacer, NOTE_SIZE } from './notes.ts';
 import { isRoutine } from './routine.ts';
 import type { Ground, MessageMark, Stage, Traffic } from './scene.ts';
@@ -77,7 +77,7 @@ export function followLabels(
   for (const [key, mark] of marks) {
     if (labels.has(key)) continue;
     const { curve, lane, peer, held } = mark;
-    const reach = findWallFraction(stage.layout, curve, [lane, peer]) ?? 1;
+    const reach = findDividerFraction(stage.layout, curve, [lane, peer]) ?? 1;
     const at = held === '' ? pointOn(curve, reach / 2) : mark.at;
     const isDue = !told.has(getSubject(mark)) && isNews(stage, mark);
     const label = isDue ? placeMessage(room, mark, at) : null;

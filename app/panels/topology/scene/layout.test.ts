@@ -100,8 +100,8 @@ describe('nodes', () => {
 describe('a node that was moved', () => {
   const seat = { x: 50, y: 50, radius: 20, facing: 'below' } as const;
   const room = { width: 600, height: 400 };
-  const place = (sides: number[][], walls: number[]) => {
-    const seating = { shape: 'ring', room: WIDE, at: [seat, seat], sides, walls } as const;
+  const place = (sides: number[][], dividers: number[]) => {
+    const seating = { shape: 'ring', room: WIDE, at: [seat, seat], sides, dividers } as const;
     return withMoved(seating, ['a', 'b'], getArrangement(arrangements.getState(), 'key').moved).at;
   };
 

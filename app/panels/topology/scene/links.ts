@@ -10,7 +10,7 @@ import { linkBetween, pointOn, trimCurve, type LinkCurve } from './curve.ts';
 import { cutAcross, type Cut } from './cuts.ts';
 import { getBend } from './link-curves.ts';
 import type { Stage } from './scene.ts';
-import { findEnds, findWall, WALL, type Layout } from './seats.ts';
+import { findEnds, findDivider, DIVIDER, type Layout } from './seats.ts';
 
 type Pair = readonly [number, number];
 
@@ -18,7 +18,7 @@ export interface LinkMark {
   readonly lanes: Pair;
   readonly curve: LinkCurve;
   /** `closed`: cut. `clogged`: messages are held. `broken`: the connection is down. */
-  readonly state: 'open' | 'walled' | 'closed' | 'clogged' | 'broken';
+  readonly state: 'open' | 'divided' | 'closed' | 'clogged' | 'broken';
 }
 
 export interface PartitionMark extends Cut {
@@ -32,10 +32,10 @@ const LINGERS = 1.5;
 export function listLinks(stage: Stage): LinkMark[] {
   const { layout } = stage;
   const links = new Map<number, LinkMark>();
-  const isWalled = ([a, b]: Pair): boolean =>
-    findWall(layout, ...findEnds(layout, a, b)) !== undefined;
+  const isDivided = ([a, b]: Pair): boolean =>
+    findDivider(layout, ...findEnds(layout, a, b)) !== undefined;
   const standing = listStandingPairs(stage).flatMap(([a, b]): Pair[] => {
-    if (!isWalled([a, b])) return [[a, b]];
+    if (!isDivided([a, b])) return [[a, b]];
     // A chain shows where the partition has broken it.
     return isChain(stage)
       ? [
@@ -45,12 +45,12 @@ export function listLinks(stage: Stage): LinkMark[] {
       : [];
   });
   for (const pair of [...standing, ...listPairsInUse(stage)]) {
-    const [a, b] = isWalled(pair) || pair[0] < pair[1] ? pair : [pair[1], pair[0]];
+    const [a, b] = isDivided(pair) || pair[0] < pair[1] ? pair : [pair[1], pair[0]];
     const key = a * layout.at.length + b;
     if (links.has(key)) continue;
     const whole = linkBetween(...findEnds(layout, a, b), getBend(layout, a, b));
-    const curve = trimCurve(whole, findWallFraction(layout, whole, [a, b]) ?? 1);
-    const state = isWalled(pair) ? 'walled' : getState(stage, pair);
+    const curve = trimCurve(whole, findDividerFraction(layout, whole, [a, b]) ?? 1);
+    const state = isDivided(pair) ? 'divided' : getState(stage, pair);
     links.set(key, { lanes: [a, b], curve, state });
   }
   return [...links].sort(([a], [b]) => a - b).map(([, link]) => link);
@@ -59,7 +59,7 @@ export function listLinks(stage: Stage): LinkMark[] {
 export function listPartitions(stage: Stage, links: readonly LinkMark[]): PartitionMark[] {
   const { trace, moment, layout } = stage;
   const event = moment.partitions.at(-1)?.started ?? 0;
-  const walls = layout.walls.map((y) => {
+  const dividers = layout.dividers.map((y) => {
     return { from: { x: 0, y }, to: { x: layout.room.width, y }, blocks: null, event };
   });
   const cuts = links
@@ -75,18 +75,18 @@ export function listPartitions(stage: Stage, links: readonly LinkMark[]): Partit
       );
       return { ...cutAcross(near, far, ahead !== back), event: own?.started ?? event };
     });
-  return [...walls, ...cuts];
+  return [...dividers, ...cuts];
 }
 
 /** Returns how far a curve between two lanes gets before a partition, or null if it meets none. */
-export function findWallFraction(layout: Layout, curve: LinkCurve, [a, b]: Pair): number | null {
+export function findDividerFraction(layout: Layout, curve: LinkCurve, [a, b]: Pair): number | null {
   const [from, to] = findEnds(layout, a, b);
-  const wall = findWall(layout, from, to);
-  if (wall === undefined) return null;
+  const divider = findDivider(layout, from, to);
+  if (divider === undefined) return null;
   let fraction = 0;
   for (let step = 0.5; step > 0.002; step /= 2) {
-    const gap = (wall - pointOn(curve, fraction + step).y) * Math.sign(to.y - from.y);
-    if (gap > WALL + 9) fraction += step;
+    const gap = (divider - pointOn(curve, fraction + step).y) * Math.sign(to.y - from.y);
+    if (gap > DIVIDER + 9) fraction += step;
   }
   return fraction;
 }

@@ -13,13 +13,13 @@ import { pointOn, type LinkCurve } from './curve.ts';
 import type { Stage, TimerMark } from './scene.ts';
 import {
   findEnds,
-  findWall,
+  findDivider,
   getBodyBox,
   HALO,
   limit,
   listBands,
   listControls,
-  WALL,
+  DIVIDER,
 } from './seats.ts';
 import type { Body, Direction, Layout } from './seats.ts';
 import type { Ink, NodeLook, Note } from './looks.ts';
@@ -66,7 +66,7 @@ export function placeNotes(
 
 /** Returns a placer that keeps clear of the nodes, the buttons, the partitions and a job ring. */
 export function createPlacer(layout: Layout): LabelPlacer {
-  const { room, at, walls, dial } = layout;
+  const { room, at, dividers, dial } = layout;
   const placer = new LabelPlacer({
     left: EDGE,
     right: room.width - EDGE,
@@ -75,7 +75,8 @@ export function createPlacer(layout: Layout): LabelPlacer {
   });
   for (const body of at) if (body.radius > 0) placer.block(getBodyBox(body, 2));
   for (const box of listControls(layout)) placer.block(box);
-  for (const y of walls) placer.block(boxAround({ x: room.width / 2, y }, room.width, 2 * WALL));
+  for (const y of dividers)
+    placer.block(boxAround({ x: room.width / 2, y }, room.width, 2 * DIVIDER));
   for (let step = 0; dial && step < DIAL_STEPS; step++) {
     const side = 0.8 * dial.width;
     placer.block(boxAround(onCircle(dial, (step / DIAL_STEPS) * 2 * Math.PI), side, side));
@@ -143,7 +144,7 @@ function placeNodeNote(placer: LabelPlacer, layout: Layout, body: Body, look: No
     place(placer, { ...content, ink: note.ink }, (width, height) =>
       places
         .flatMap(([anchor, direction]) => listBeside(anchor, direction, { width, height }, layout))
-        .filter((centre) => findWall(layout, body, centre) === undefined),
+        .filter((centre) => findDivider(layout, body, centre) === undefined),
     ),
   );
 }

@@ -10,7 +10,7 @@ import type { TrafficLabel } from './labels.ts';
 import type { LinkMark, PartitionMark } from './links.ts';
 import { paintDial } from './paint-dial.ts';
 import { paintNode, paintNote, paintTimer } from './paint-nodes.ts';
-import { MIN_RADIUS, WALL, type Layout } from './seats.ts';
+import { MIN_RADIUS, DIVIDER, type Layout } from './seats.ts';
 import type { QueueMark } from './queues.ts';
 import type { Ground, LossMark, MessageMark, Traffic } from './scene.ts';
 import { headingOn, pointOn, trimCurve, type LinkCurve } from './curve.ts';
@@ -68,7 +68,7 @@ export function paintTraffic(
 
 const LINKS: Readonly<Record<LinkMark['state'], { width: number; dash: readonly number[] }>> = {
   open: { width: 1.2, dash: [] },
-  walled: { width: 1.2, dash: [] },
+  divided: { width: 1.2, dash: [] },
   closed: { width: 1.5, dash: [2, 5] },
   clogged: { width: 2, dash: [7, 4] },
   broken: { width: 1.5, dash: [3, 7] },
@@ -76,8 +76,8 @@ const LINKS: Readonly<Record<LinkMark['state'], { width: number; dash: readonly 
 
 function paintLink(brush: Brush, { curve, state }: LinkMark, palette: Palette): void {
   const { edge, wall, bad } = palette;
-  const color = { open: edge, walled: edge, closed: wall, clogged: wall, broken: bad }[state];
-  brush.globalAlpha = state === 'open' || state === 'walled' ? 0.6 : 1;
+  const color = { open: edge, divided: edge, closed: wall, clogged: wall, broken: bad }[state];
+  brush.globalAlpha = state === 'open' || state === 'divided' ? 0.6 : 1;
   strokeCurve(brush, curve, { color, ...LINKS[state] });
   brush.globalAlpha = 1;
 }
@@ -115,10 +115,10 @@ function paintPartition(brush: Brush, { from, to, blocks }: PartitionMark, palet
     y: from.y + ahead.y * along + ahead.x * aside,
   });
   const pen = { color: palette.wall, width: 1.4 };
-  strokePath(brush, [from, to], { color: palette.unknownSoft, width: 2 * WALL });
-  for (const side of [-WALL, WALL]) strokePath(brush, [on(0, side), on(whole, side)], pen);
-  for (let along = 0; along + 2 * WALL <= whole; along += HATCH) {
-    strokePath(brush, [on(along, WALL), on(along + 2 * WALL, -WALL)], pen);
+  strokePath(brush, [from, to], { color: palette.unknownSoft, width: 2 * DIVIDER });
+  for (const side of [-DIVIDER, DIVIDER]) strokePath(brush, [on(0, side), on(whole, side)], pen);
+  for (let along = 0; along + 2 * DIVIDER <= whole; along += HATCH) {
+    strokePath(brush, [on(along, DIVIDER), on(along + 2 * DIVIDER, -DIVIDER)], pen);
   }
   if (blocks) paintDirection(brush, { at: on(whole / 2, 0), blocks, color: palette.wall });
 }
@@ -131,7 +131,7 @@ interface Direction {
 
 /** Draws an arrow into a one-way partition from the blocked side. */
 function paintDirection(brush: Brush, { at, blocks, color }: Direction): void {
-  const tip = { x: at.x - blocks.x * (WALL + 2), y: at.y - blocks.y * (WALL + 2) };
+  const tip = { x: at.x - blocks.x * (DIVIDER + 2), y: at.y - blocks.y * (DIVIDER + 2) };
   const tail = { x: tip.x - blocks.x * 20, y: tip.y - blocks.y * 20 };
   strokePath(brush, [tail, tip], { color, width: 2 });
   fillHead(brush, tip, Math.atan2(blocks.y, blocks.x), { color, length: 9 });

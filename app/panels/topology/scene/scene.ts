@@ -21,7 +21,7 @@ import { getTimerLength } from '../../../model/shapes/timers.ts';
 import { findJobRing } from './dial-plan.ts';
 import { adaptToLabRing, listHours } from './ring-looks.ts';
 import { getCurve } from './link-curves.ts';
-import { findWallFraction, listLinks, listPartitions } from './links.ts';
+import { findDividerFraction, listLinks, listPartitions } from './links.ts';
 import type { LinkMark, PartitionMark } from './links.ts';
 import { listLooks, type NodeLook } from './looks.ts';
 import { placeNotes, type NoteMark } from './notes.ts';
@@ -236,7 +236,7 @@ function measureReach({ trace, moment, layout }: Stage, { sent }: MessageSpan): 
   const lanes = [trace.lane(sent), trace.peerLane(sent)] as const;
   const curve = getCurve(layout, ...lanes);
   if (!curve || !isCut(trace, moment, ...lanes)) return 1;
-  return findWallFraction(layout, curve, lanes) ?? BEFORE_CUT;
+  return findDividerFraction(layout, curve, lanes) ?? BEFORE_CUT;
 }
 
 function createMessageMark(stage: Stage, span: MessageSpan, at: number): MessageMark[] {

@@ -33,7 +33,7 @@ export interface Seating {
   readonly at: readonly Seat[];
   readonly sides: Sides;
   /** The height of the partition below each side but the last. */
-  readonly walls: readonly number[];
+  readonly dividers: readonly number[];
   /** The room for the live cluster's own button, such as Heal. */
   readonly button?: Box;
   /** The band of a job ring. */
@@ -47,7 +47,7 @@ export interface Layout extends Seating {
 }
 
 /** Half the thickness of a partition. */
-export const WALL = 5;
+export const DIVIDER = 5;
 /** The room around a node for its timer. */
 export const HALO = 7;
 /** A smaller node has no timer, and smaller letters. */
@@ -78,32 +78,34 @@ export function listControls({ at, button }: Seating): Box[] {
 }
 
 /** Returns the area of each side, from the top. Without a partition, there is one. */
-export function listBands({ room, walls }: Pick<Seating, 'room' | 'walls'>): Box[] {
-  return [...walls, room.height + WALL].map((wall, index) => ({
+export function listBands({ room, dividers }: Pick<Seating, 'room' | 'dividers'>): Box[] {
+  return [...dividers, room.height + DIVIDER].map((divider, index) => ({
     left: 0,
     right: room.width,
-    top: (walls[index - 1] ?? -WALL) + WALL,
-    bottom: wall - WALL,
+    top: (dividers[index - 1] ?? -DIVIDER) + DIVIDER,
+    bottom: divider - DIVIDER,
   }));
 }
 
 /** Returns the area of the side that has this point. */
-export function findBand(seating: Pick<Seating, 'room' | 'walls'>, { y }: Point): Box {
-  return listBands(seating)[seating.walls.filter((wall) => wall < y).length]!;
+export function findBand(seating: Pick<Seating, 'room' | 'dividers'>, { y }: Point): Box {
+  return listBands(seating)[seating.dividers.filter((divider) => divider < y).length]!;
 }
 
 /** Returns the bodies at the ends of a link. A hidden spare is on its peer's side if it can be. */
-export function findEnds({ at, walls }: Layout, a: number, b: number): [Body, Body] {
+export function findEnds({ at, dividers }: Layout, a: number, b: number): [Body, Body] {
   const face = (body: Body, peer: Body): Body => {
-    const place = body.bySide?.[walls.filter((wall) => wall < peer.y).length];
+    const place = body.bySide?.[dividers.filter((divider) => divider < peer.y).length];
     return place ? { ...body, ...place } : body;
   };
   return [face(at[a]!, at[b]!), face(at[b]!, at[a]!)];
 }
 
 /** Returns the first partition on the way between two points. */
-export function findWall({ walls }: Seating, from: Point, to: Point): number | undefined {
-  return walls.filter((wall) => from.y < wall !== to.y < wall).at(from.y < to.y ? 0 : -1);
+export function findDivider({ dividers }: Seating, from: Point, to: Point): number | undefined {
+  return dividers
+    .filter((divider) => from.y < divider !== to.y < divider)
+    .at(from.y < to.y ? 0 : -1);
 }
 
 /** Moves a seat together with its buttons. */
