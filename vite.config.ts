@@ -24,7 +24,7 @@ export default defineConfig({
     inlineQuickJS(),
     removeSolutions(),
     renderManual(),
-    compileEagerly(['page', 'lab', 'Live', 'views']),
+    compileEagerly(['page', 'lab', 'Live', 'views', 'cluster']),
     emitLicences(),
     relaxDevPolicy(),
     absoluteCardUrl(),

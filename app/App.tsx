@@ -1,5 +1,6 @@
 /** Root component. Renders the current route: the gallery, the lab, Explore or an embedded run. */
 import { useStore } from 'zustand';
+import { isLiveId } from '../sim-core/lesson/live.ts';
 import { ErrorPage } from './ErrorPage.tsx';
 import { lazyComponent } from './ui/controls/lazy-component.tsx';
 import { pageError } from './ui/failures/page-error.ts';
@@ -49,6 +50,11 @@ const Embed = lazyComponent(
 // The lab loads while the worker reads a file.
 imports.subscribe(({ reading }) => {
   if (reading) Lab.preload();
+});
+
+// The live screen then renders as soon as the worker's first view arrives.
+current.subscribe(({ pending }) => {
+  if (pending && isLiveId(pending.spec.scenario)) Live.preload();
 });
 
 export function App() {

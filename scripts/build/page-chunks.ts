@@ -2,7 +2,18 @@
 import type { Rolldown } from 'vite';
 
 /** A chunk absorbs its modules' dependencies, so shared chunks must come first. */
-const CHUNKS = ['start', 'cards', 'page', 'radix', 'gallery', 'lab', 'radix-overlays', 'views'];
+const CHUNKS = [
+  'start',
+  'cards',
+  'page',
+  'radix',
+  'gallery',
+  'lab',
+  'radix-overlays',
+  'views',
+  'cluster',
+  'live-run',
+];
 
 export function listPageChunks(): Rolldown.CodeSplittingGroup[] {
   const names = new Map<string, string | null>();
@@ -25,9 +36,13 @@ const ENTRY_MODULES = {
 
 /** The live screen has no chunk of its own, because lazy panels of the lab share much of it. */
 const LIVE_ENTRY = /\/app\/routes\/live\/Live\.tsx$/;
-/** The models and words that it shares with them would be 15 small files, and delay its picture. */
-const VIEW_MODULES =
-  /\/(?:sim-core\/(?!run\/live)|app\/(?:model|ui\/page|panels\/systems)\/).*\.ts$/;
+const LIVE_OVERLAYS = /\/app\/panels\/live\/overlays\.tsx$/;
+/** The code that it shares with them would be 20 small files, and delay its picture. */
+const LIVE_CHUNKS = {
+  views: /\/(?:sim-core\/(?!run\/live)|app\/(?:model|ui\/page|panels\/systems)\/).*\.ts$/,
+  cluster: /\/app\/panels\/topology\//,
+  'live-run': /\/(?:sim-core\/run|app\/session)\/live\//,
+} as const;
 
 /**
  * Assigns a module to a chunk. The page and each route get one chunk, and modules that two routes
@@ -47,9 +62,12 @@ function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | nul
   const [route, another] = Object.entries(ENTRY_MODULES)
     .filter(([, entry]) => isNeededBy(entry, id, graph))
     .map(([name]) => name);
-  if (route === undefined)
-    return VIEW_MODULES.test(id) && isNeededBy(LIVE_ENTRY, id, graph) ? 'views' : null;
-  return another !== undefined || isNeededBy(LIVE_ENTRY, id, graph) ? 'page' : route;
+  if (route === undefined) {
+    const [chunk] = Object.entries(LIVE_CHUNKS).find(([, modules]) => modules.test(id)) ?? [];
+    return chunk !== undefined && isNeededBy(LIVE_ENTRY, id, graph) ? chunk : null;
+  }
+  const isLive = [LIVE_ENTRY, LIVE_OVERLAYS].some((entry) => isNeededBy(entry, id, graph));
+  return another !== undefined || isLive ? 'page' : route;
 }
 
 /** Puts each protocol's raw source text, which users can read in the page, into one chunk. */

@@ -74,6 +74,7 @@ function buildWorkers(): Promise<readonly OutputChunk[]> {
       omitTrustedLoader(),
       collectShippedFiles(),
       minifyChunks(),
+      hoistImports(),
     ],
     output: {
       entryFileNames: '[name]-[hash].js',
@@ -114,6 +115,23 @@ function minifyChunks(): Plugin {
       });
       assert(errors.length === 0, 'a chunk is a valid module');
       return code;
+    },
+  };
+}
+
+/**
+ * A worker cannot preload modules, so each level of imports would cost a round trip. An entry
+ * therefore also imports its indirect dependencies. They come last, which keeps their order.
+ */
+function hoistImports(): Plugin {
+  return {
+    name: 'lightcone:hoist-imports',
+    renderChunk(code, { imports, isEntry, isDynamicEntry }, _options, { chunks }) {
+      if (!isEntry && !isDynamicEntry) return null;
+      const files = new Set(imports);
+      for (const file of files) chunks[file]?.imports.forEach((next) => files.add(next));
+      const indirect = [...files].filter((file) => !imports.includes(file));
+      return [code, ...indirect.map((file) => `import"./${file}";`)].join('\n');
     },
   };
 }

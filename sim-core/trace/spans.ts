@@ -78,14 +78,12 @@ export interface Spans {
 
 /** Computes all spans in one pass over the trace. */
 export function computeSpans(trace: Trace): Spans {
-  const reader = new SpanReader(trace);
-  for (let index = 0; index < trace.length; index++) reader.see(index);
-  return reader.spans();
+  return new SpanReader(trace).readOn(trace, 0);
 }
 
 type Open<T> = { -readonly [K in keyof T]: T[K] };
 
-class SpanReader {
+export class SpanReader {
   private readonly messages: Open<MessageSpan>[] = [];
   /** Copies in flight, keyed by send event and copy number. */
   private readonly inFlight = new Map<number | string, Open<MessageSpan>>();
@@ -98,11 +96,20 @@ class SpanReader {
   private readonly armed = new Map<number, Open<TimerSpan>>();
   private readonly intervals: IntervalReader;
 
-  constructor(private readonly trace: Trace) {
+  constructor(private trace: Trace) {
     this.intervals = new IntervalReader(trace);
   }
 
-  see(index: number): void {
+  /** @param trace its events before `from` are those that have been read */
+  readOn(trace: Trace, from: number): Spans {
+    this.trace = trace;
+    this.intervals.trace = trace;
+    for (let index = from; index < trace.length; index++) this.see(index);
+    const { messages, operations, partitions, timers } = this;
+    return { messages, operations, partitions, timers, intervals: this.intervals.found };
+  }
+
+  private see(index: number): void {
     this.intervals.see(index);
     switch (this.trace.kind(index)) {
       case 'send':
@@ -133,11 +140,6 @@ class SpanReader {
       default:
         return;
     }
-  }
-
-  spans(): Spans {
-    const { messages, operations, partitions, timers } = this;
-    return { messages, operations, partitions, timers, intervals: this.intervals.found };
   }
 
   private openMessage(sent: number, from: number, copy: number): void {

@@ -23,7 +23,8 @@ export class IntervalReader {
   /** Open intervals, by start event. */
   private readonly open = new Map<number, Open>();
 
-  constructor(private readonly trace: Trace) {}
+  /** @param trace a longer trace with the same start may replace it */
+  constructor(public trace: Trace) {}
 
   see(index: number): void {
     switch (this.trace.kind(index)) {

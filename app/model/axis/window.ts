@@ -6,9 +6,12 @@ import type { Micros } from '../../../sim-core/base/time.ts';
 import type { DiagramOptions } from '../../../sim-core/lesson/lesson.ts';
 import type { LiveSetup, LiveView } from '../../../sim-core/run/live/view.ts';
 import type { TimedRun } from './axis.ts';
+import type { GrowingSpans } from '../../../sim-core/run/live/growing-spans.ts';
 
 export interface RunWindow {
   readonly view: LiveView;
+  /** All views of a run share it. */
+  readonly episodeSpans: GrowingSpans;
   readonly folds: LiveSetup['folds'];
   readonly maxMissedChecks: LiveSetup['maxMissedChecks'];
   /** Simulated time per real second, at normal speed. */

@@ -1,13 +1,17 @@
 /** Provider that lets the topology and the timeline act on the live run. Shows menus and hints. */
-import { Portal } from 'radix-ui';
 import { useEffect, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { holdLive } from '../../session/live/controls.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
+import { OverlayBoundary } from '../../ui/failures/Section.tsx';
+import { drawOnNextFrame } from '../../ui/page/frames.ts';
 import { LiveHandlersContext, type LiveHandlers } from '../topology/live-handlers.ts';
 import { act, acting, closeMenu, openTarget } from './acting.ts';
-import { LiveMenu } from './LiveMenu.tsx';
 import styles from './menu.module.css';
+
+const LiveMenu = lazyComponent(async () => (await import('./overlays.tsx')).LiveMenu, null);
 
 const HANDLERS: LiveHandlers = {
   open: openTarget,
@@ -17,14 +21,24 @@ const HANDLERS: LiveHandlers = {
 
 export function LiveTargets({ children }: { readonly children: ReactNode }) {
   const menu = useStore(acting, (state) => state.menu);
-  useEffect(() => closeMenu, []);
+  useEffect(() => {
+    drawOnNextFrame(LiveMenu.preload);
+    return closeMenu;
+  }, []);
+  const overlays = (
+    <div>
+      {menu && (
+        <OverlayBoundary key={menu.id} onFail={closeMenu}>
+          <LiveMenu menu={menu} />
+        </OverlayBoundary>
+      )}
+      <Hint />
+    </div>
+  );
   return (
     <LiveHandlersContext value={HANDLERS}>
       {children}
-      <Portal.Root>
-        {menu && <LiveMenu key={menu.id} menu={menu} />}
-        <Hint />
-      </Portal.Root>
+      {createPortal(overlays, document.body)}
     </LiveHandlersContext>
   );
 }

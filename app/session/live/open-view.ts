@@ -2,11 +2,12 @@
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { classifyConflict } from '../../../sim-core/checkers/claim.ts';
+import { GrowingSpans } from '../../../sim-core/run/live/growing-spans.ts';
 import { GrowingTables } from '../../../sim-core/run/live/growing-tables.ts';
 import type { LiveSetup, LiveView } from '../../../sim-core/run/live/view.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { openMoments } from '../../../sim-core/trace/moment.ts';
-import { computeSpans, type Spans } from '../../../sim-core/trace/spans.ts';
+import type { Spans } from '../../../sim-core/trace/spans.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
 import { countUpTo } from '../../model/axis/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
@@ -28,16 +29,17 @@ export function openView(
   const { status, fingerprint } = view;
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
   assert(variant !== undefined, "the run's variant must exist in its lesson");
-  shareDecoding(view, before);
+  const readers = continueReaders(view, before);
   // What does not change keeps its identity, so that it causes no new layout.
   const { nodes, guide } = before?.run.trace.data ?? view.trace;
   const trace = openTrace({ ...view.trace, nodes, ...(guide && { guide }) });
-  const spans = addArrivals(computeSpans(trace), view);
+  const spans = addArrivals(readers.spans.read(trace), view);
   const findLanes = (names: readonly string[]) =>
     nodes.flatMap(({ name }, lane) => (names.includes(name) ? lane : []));
   const clients = nodes.flatMap(({ group }, lane) => (group === 'clients' ? lane : []));
   attachWindow(trace, {
     view,
+    episodeSpans: readers.episodeSpans,
     folds: setup.folds,
     maxMissedChecks: setup.maxMissedChecks,
     pace,
@@ -71,13 +73,27 @@ export function openView(
   };
 }
 
-const tablesByTrace = new WeakMap<LiveView['trace'], GrowingTables>();
+/** What a view passes on to the next one, which then reads only its new events. */
+interface Readers {
+  readonly tables: GrowingTables;
+  readonly spans: GrowingSpans;
+  readonly episodeSpans: GrowingSpans;
+}
 
-function shareDecoding({ trace }: LiveView, before: ShownView | null): void {
-  const known = before && tablesByTrace.get(before.view.trace);
-  const tables = known?.canGrowTo(trace) ? known : new GrowingTables(trace);
-  tables.growTo(trace);
-  tablesByTrace.set(trace, tables);
+const readersByTrace = new WeakMap<LiveView['trace'], Readers>();
+
+function continueReaders({ trace }: LiveView, before: ShownView | null): Readers {
+  const known = before && readersByTrace.get(before.view.trace);
+  const readers = known?.tables.canGrowTo(trace)
+    ? known
+    : {
+        tables: new GrowingTables(trace),
+        spans: new GrowingSpans(),
+        episodeSpans: new GrowingSpans(),
+      };
+  readers.tables.growTo(trace);
+  readersByTrace.set(trace, readers);
+  return readers;
 }
 
 function addArrivals(spans: Spans, { status }: LiveView): Spans {

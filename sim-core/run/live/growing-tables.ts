@@ -1,6 +1,8 @@
 /** Incremental decoding of a live run. Without it, every view would decode each log again. */
 import { openDecoders, sharedDecoders, type Decoders, type Tables } from '../../trace/decoders.ts';
 
+export type Column = ArrayLike<number | string>;
+
 export class GrowingTables {
   /** The readers look their rows up here, and so follow the latest tables. */
   private readonly latest: Tables;
@@ -13,8 +15,7 @@ export class GrowingTables {
 
   /** True if the tables start with the latest ones. After an undo, they may not. */
   canGrowTo(tables: Tables): boolean {
-    const known = listColumns(this.latest);
-    return listColumns(tables).every((column, index) => startsWith(column, known[index] ?? []));
+    return extendsColumns(listColumns(tables), listColumns(this.latest));
   }
 
   /** Every trace with these tables then shares what earlier traces have decoded. */
@@ -26,11 +27,15 @@ export class GrowingTables {
   }
 }
 
-function listColumns({ texts, values, details }: Tables): ArrayLike<number>[] {
+function listColumns({ texts, values, details }: Tables): Column[] {
   return [texts.bytes, texts.starts, values.refs, values.starts, details];
 }
 
-function startsWith(column: ArrayLike<number>, start: ArrayLike<number>): boolean {
+export function extendsColumns(columns: readonly Column[], known: readonly Column[]): boolean {
+  return columns.every((column, index) => startsWith(column, known[index] ?? []));
+}
+
+function startsWith(column: Column, start: Column): boolean {
   for (let index = start.length - 1; index >= 0; index--)
     if (column[index] !== start[index]) return false;
   return true;

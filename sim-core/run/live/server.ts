@@ -30,6 +30,7 @@ import type { Narration } from './captions/caption.ts';
 import type { NarratedOptions } from './captions/narrator.ts';
 import { parseLine } from './console.ts';
 import { Episodes } from './episode.ts';
+import { GrowingSpans } from './growing-spans.ts';
 import { LiveRun, type BreachTimes } from './live-run.ts';
 import { readLastMoment, readStatus } from './status.ts';
 import type { LiveRequest, LiveSetup, LiveView } from './view.ts';
@@ -83,6 +84,7 @@ const LOOKAHEAD = 5000;
 class Session {
   private readonly run: LiveRun;
   private readonly windows = new Windows();
+  private readonly spans = new GrowingSpans();
   private readonly episodes: Episodes;
   private readonly laneOrder: readonly number[];
   private key: string;
@@ -200,7 +202,7 @@ class Session {
     const whole = { ...this.run.viewTrace(), laneOrder: this.laneOrder, ...(guide && { guide }) };
     const window = this.windows.cut(whole, at - span, at);
     const trace = openTrace(window.trace);
-    const moment = readLastMoment(trace);
+    const moment = readLastMoment(trace, this.spans.read(trace));
     const end = (window.indexes.at(-1) ?? 0) + 1;
     const findArrival = ({ sent, copy }: MessageSpan) => {
       const event = getUint(window.indexes, sent);

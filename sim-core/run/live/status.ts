@@ -4,12 +4,12 @@ import type { Micros } from '../../base/time.ts';
 import { listCommands } from '../../lesson/commands.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { openMoments, type Moment } from '../../trace/moment.ts';
-import { computeSpans, type MessageSpan, type TimerSpan } from '../../trace/spans.ts';
+import { computeSpans, type MessageSpan, type Spans, type TimerSpan } from '../../trace/spans.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { LiveMessage, LiveNode, LiveStatus, NetworkSettings } from './view.ts';
 
-export function readLastMoment(trace: Trace): Moment {
-  return openMoments(trace, computeSpans(trace))(trace.length - 1);
+export function readLastMoment(trace: Trace, spans: Spans = computeSpans(trace)): Moment {
+  return openMoments(trace, spans)(trace.length - 1);
 }
 
 interface StatusSources {

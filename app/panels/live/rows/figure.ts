@@ -5,7 +5,6 @@
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { formatList } from '../../../../sim-core/base/format.ts';
 import type { LiveEpisode } from '../../../../sim-core/run/live/view.ts';
-import { computeSpans } from '../../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../../sim-core/trace/trace.ts';
 import { attachWindow, getWindow, type RunWindow } from '../../../model/axis/window.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
@@ -123,7 +122,7 @@ function indexEpisode(run: OpenRecording, window: RunWindow): TraceIndex {
   const trace = openTrace({ ...episode.trace, ...shared, ends });
   attachWindow(trace, window);
   const arrivals = new Map(status.messages.map(({ event, due }) => [indexes[event], due]));
-  const spans = computeSpans(trace);
+  const spans = window.episodeSpans.read(trace);
   const messages = spans.messages.map((span) => {
     const due = arrivals.get(episode.indexes[span.from]) ?? null;
     return due === null ? span : { ...span, due };
