@@ -7,9 +7,25 @@ import { expectFingerprint, getFingerprint, open, waitForIdle } from './page-act
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 
-/** Counts the controls besides the nodes and their messages. Text on a canvas is not measured. */
-function measure(page: Page) {
-  return page.evaluate(() => {
+/** Runs in the page. Makes every canvas paint again, and lists the sizes of its texts. */
+async function listPaintedSizes() {
+  const sizes = [];
+  const brushes = [...document.querySelectorAll('canvas')].map((one) => one.getContext('2d'));
+  for (const brush of brushes) {
+    brush.fillText = () =>
+      sizes.push(/([\d.]+)px/.exec(brush.font)[1] * brush.canvas.currentCSSZoom);
+    brush.canvas.dispatchEvent(new Event('contextrestored'));
+  }
+  await new Promise(requestAnimationFrame);
+  for (const brush of brushes) delete brush.fillText;
+  return sizes;
+}
+
+/** Counts the controls besides the nodes and their messages, and finds the median text size. */
+async function measure(page: Page) {
+  const paintedSizes = await page.evaluate(listPaintedSizes);
+  expect(paintedSizes).not.toEqual([]);
+  return page.evaluate((painted) => {
     const shown = [...document.body.querySelectorAll('*')].filter(
       (one) => one.getBoundingClientRect().width > 1,
     );
@@ -19,9 +35,10 @@ function measure(page: Page) {
     const sizes = shown
       .filter((one) => [...one.childNodes].some((child) => child.nodeValue?.trim()))
       .map((one) => parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom)
+      .concat(painted)
       .sort((a, b) => a - b);
     return { controls: controls.length, text: sizes[sizes.length >> 1] };
-  });
+  }, paintedSizes);
 }
 
 test.describe('at 1366×768', () => {

@@ -5,6 +5,7 @@
 import { isLiveId } from '../sim-core/lesson/live.ts';
 import { isModelId } from '../sim-core/lesson/model-id.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
+import { loadLiveScenariosFor } from './live/load.ts';
 import { LOADERS } from './loaders.ts';
 
 /**
@@ -13,7 +14,7 @@ import { LOADERS } from './loaders.ts';
  */
 export async function loadScenariosFor(id: string): Promise<readonly Scenario[]> {
   if (isModelId(id)) return loadModelScenarios();
-  if (isLiveId(id)) return (await import('./live/load.ts')).loadLiveScenariosFor(id);
+  if (isLiveId(id)) return loadLiveScenariosFor(id);
   const family = id.slice(0, Math.max(0, id.indexOf('/')));
   const load = Object.entries(LOADERS).find(([name]) => name === family)?.[1];
   const { SCENARIOS = [] } = (await load?.()) ?? {};

@@ -15,7 +15,7 @@ import { releaseFocus } from '../../ui/page/leave-focus.ts';
 import { openInLab } from './lab-links.ts';
 import { ListButton, ListItem } from './ListButton.tsx';
 import { downloadRunFile } from './run-file.ts';
-import { listNextSteps, STARTS_OVER, type NextStep } from './next-steps.ts';
+import { describeSuggestion, listNextSteps, type NextStep } from './next-steps.ts';
 import styles from './caption.module.css';
 
 /** @param isBrief true to leave the second step to More */
@@ -52,7 +52,7 @@ export function SecondStepItem() {
 export function SuggestionItems() {
   const suggestions = useStore(live, ({ setup }) => setup?.suggestions);
   return suggestions?.map((one) => (
-    <ListItem key={one.title} title={STARTS_OVER} onChoose={() => startSuggestion(one)}>
+    <ListItem key={one.title} title={describeSuggestion(one)} onChoose={() => startSuggestion(one)}>
       {one.title}
     </ListItem>
   ));

@@ -36,7 +36,9 @@ export function findLimit({ view, refusal }: LiveState): string | null {
   return view && view.at === view.ends ? (refusal ?? view.limit) : null;
 }
 
-export const STARTS_OVER = 'Starts a new run. Undo returns to this one.';
+export function describeSuggestion({ steps: [first] }: Suggestion): string {
+  return `${first?.watch ?? ''} This starts a new run, and Undo returns to yours.`;
+}
 
 /** Lists the steps that continue this run, the most useful first. */
 function listContinuations(state: LiveState, caption: Caption | null): NextStep[] {
@@ -95,7 +97,12 @@ function listSuggestions(state: LiveState): NextStep[] {
   const suggestion = all[(all.findIndex((one) => one === ended) + 1) % all.length];
   if (!suggestion) return [];
   return [
-    { type: 'try', label: `Try: ${lowerFirst(suggestion.title)}`, about: STARTS_OVER, suggestion },
+    {
+      type: 'try',
+      label: `Try: ${lowerFirst(suggestion.title)}`,
+      about: describeSuggestion(suggestion),
+      suggestion,
+    },
     { type: 'more', label: 'More to try' },
   ];
 }
