@@ -43,13 +43,16 @@ it('gives a live run its caption, and orders its logs by side', () => {
   const texts = listTexts(run, view.at);
   expect(texts[1]).toMatch(/^at [\d,]+\sms/);
   expect(texts[2]).toBe(view.narration.current?.text);
-  const rows = texts.slice(texts.indexOf('Logs')).filter((text) => /^S\d /.test(text));
-  expect(rows.map((text) => text.slice(0, 2))).toEqual(['S1', 'S2', 'S5', 'S3', 'S4', 'S6']);
-  expect(rows.at(-1)).toBe('S6 not a member');
+  const state = texts.slice(texts.indexOf('Logs'));
+  expect(state.filter((text) => /^S\d$/.test(text))).toEqual(['S1', 'S2', 'S5', 'S3', 'S4']);
+  expect(state.filter((text) => text === 'x=3')).toHaveLength(3);
 });
 
-it('wraps the values of a watcher', () => {
-  const { run, view } = startCluster('kvs').play('A chain; B launch', 400);
-  const texts = listTexts(run, view.at);
-  expect(texts.slice(texts.indexOf('Watcher')).join(' ')).toMatch(/notified\).*complete/);
+it.each([
+  ['kvs', 'A chain; B launch', ['A’s watch saw 2 of 3', 'missed', 'complete']],
+  ['store', 'A put car roadster; B update car sedan', ['succeeded', 'car = sedan, by B']],
+  ['ring', 'X batch 6', ['Jobs. Filled: done.']],
+])('draws the state column of the live %s', (system, line, texts) => {
+  const { run, view } = startCluster(system).play(line, 400);
+  expect(listTexts(run, view.at)).toEqual(expect.arrayContaining(texts));
 });

@@ -49,7 +49,7 @@ import type { ImageOptions, RunImage } from './image.ts';
 import { listLegendItems } from './topology-legend.ts';
 import { layOutLogs } from './topology-logs.ts';
 import { layOutRing } from './topology-ring.ts';
-import { layOutRows } from './topology-rows.ts';
+import { layOutLiveState } from './topology-state.ts';
 
 export interface TopologyOptions extends Pick<
   ImageOptions,
@@ -116,12 +116,9 @@ function layOutTopology(run: OpenRecording, state: Player, width: number) {
   const sideWidth = isWide ? SIDE_WIDTH : width;
   const least = { width: isWide ? width - SIDE_WIDTH : width, height: MIN_HEIGHT };
   const hasDial = buildStage(run, least, event).layout.dial !== undefined;
-  const sides = [
-    // A live ring's caption takes the place of its summary.
-    getWindow(run.trace) && hasDial ? null : layOutRing(run, event, sideWidth, !hasDial),
-    layOutLogs(run, event, sideWidth),
-    ...layOutRows(run, event, sideWidth),
-  ];
+  const sides = getWindow(run.trace)
+    ? [layOutLiveState(run, { width: sideWidth, height: MIN_HEIGHT })]
+    : [layOutRing(run, event, sideWidth, !hasDial), layOutLogs(run, event, sideWidth)];
   const side = stackParts(sides.filter((one) => one !== null));
   const isBeside = isWide && side.height > 0;
   const room = isBeside

@@ -7,7 +7,8 @@ import type { Brush, Pen } from '../../../model/canvas/brush.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { boxAround, contains, line, type Point } from '../../../model/canvas/geometry.ts';
 import type { TrafficLabel } from './labels.ts';
-import type { LinkMark, PartitionMark } from './links.ts';
+import type { Cut } from './cuts.ts';
+import type { LinkMark } from './links.ts';
 import { paintDial } from './paint-dial.ts';
 import { paintNode, paintNote, paintTimer } from './paint-nodes.ts';
 import { MIN_RADIUS, DIVIDER, type Layout } from './seats.ts';
@@ -107,7 +108,7 @@ function paintQueue(brush: Brush, { at, stage, label }: QueueMark, palette: Pale
 /** The spacing of a partition's hatching. */
 const HATCH = 6;
 
-function paintPartition(brush: Brush, { from, to, blocks }: PartitionMark, palette: Palette): void {
+export function paintPartition(brush: Brush, { from, to, blocks }: Cut, palette: Palette): void {
   const whole = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
   const ahead = { x: (to.x - from.x) / whole, y: (to.y - from.y) / whole };
   const on = (along: number, aside: number): Point => ({
