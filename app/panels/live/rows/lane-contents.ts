@@ -20,7 +20,7 @@ import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import { findStoredData } from '../../../session/tabs.ts';
 import { TINTS } from '../../../timeline/marks/values/stored-values.ts';
 import { formatShortValue } from '../../systems/shared/short-value.ts';
-import { findActiveKey, getVersionColor } from '../state/active-key.ts';
+import { findActiveKey, getEntryColor, getVersionColor } from '../state/active-key.ts';
 
 export interface LaneContents {
   /** It has only the states and the values that are drawn. */
@@ -141,7 +141,7 @@ function listEntries(trace: Trace, part: string, key: string, starts: number): V
       (one) => one.key === key && one.value === content,
     );
     const brief = formatShortValue(content, undefined);
-    return { text: `${key} = ${brief}`, brief, color: getVersionColor(commit?.version ?? 0) };
+    return { text: `${key} = ${brief}`, brief, color: getEntryColor(commit?.version ?? 0) };
   });
 }
 

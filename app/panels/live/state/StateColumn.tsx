@@ -34,7 +34,7 @@ export function StateColumn({ run, places, hasNames }: StateColumnProps) {
 const StillSheet = memo(Sheet, (a, b) => JSON.stringify(a) === JSON.stringify(b));
 
 /** Heights in CSS pixels: of a log's cell with two lines, and of a line of text. */
-const [MAX_CELL, MIN_CELL, TEXT] = [46, 36, 18];
+const [MAX_CELL, MIN_CELL, TEXT] = [46, 41, 18];
 
 function Sheet(layout: StateLayout) {
   const { shape, title, heads, rows, dividers, pitch, columns, nameWidth } = layout;

@@ -14,3 +14,8 @@ const COLORS = [4, 1, 0, 2, 3, 5];
 export function getVersionColor(version: number): number {
   return getItem(COLORS, version % COLORS.length);
 }
+
+/** A store's first version is blue, like the call that wrote it. */
+export function getEntryColor(version: number): number {
+  return getVersionColor(version + 1);
+}

@@ -7,7 +7,7 @@ import { formatData, getFormatter } from '../../../model/text/format-data.ts';
 import { computeStoreStep, readPart } from '../../systems/shared/store-step.ts';
 import { computeEntries, type EntryRow } from '../../systems/store/entries.ts';
 import { listShownRows } from '../../systems/stored-rows.ts';
-import { findActiveKey, getVersionColor } from './active-key.ts';
+import { findActiveKey, getEntryColor } from './active-key.ts';
 import { describeCall, listLatestCalls } from './outcomes.ts';
 import type { StateCell, StateRow, StateSheet } from './sheet.ts';
 
@@ -66,7 +66,7 @@ function describeEntry({ alias, node, content, version, writes, written }: Entry
   const client = writes.find(({ event }) => event === written)?.client;
   const author = client ? `, by ${client}` : '';
   if (content === null) return { text: `${alias} removed${author}` };
-  return { text: `${alias} = ${formatData(content)}${author}`, color: getVersionColor(version) };
+  return { text: `${alias} = ${formatData(content)}${author}`, color: getEntryColor(version) };
 }
 
 const REQUEST = { client: 'string', procedure: 'string' } satisfies Shape<RpcServer['job']>;

@@ -72,9 +72,9 @@ describe('a store', () => {
     const session = start('store');
     session.do('A put car roadster; B update car sedan', 60);
     expect(read(session)).toEqual({
-      A: 'rejected | put car: already exists',
+      A: 'rejected',
       server: 'car = sedan, by B',
-      B: 'succeeded | update car',
+      B: 'succeeded',
     });
   });
 
@@ -125,7 +125,7 @@ it('shows an RPC server’s balance, call and queue', () => {
   session.do('B audit', 500);
   session.do('C balance', 500);
   expect(read(session)).toMatchObject({
-    A: 'got 10 | deposit',
+    A: 'got 10',
     S: 'executes B’s audit | balance = 10 | 1 queued: C',
   });
   session.do('', 10_000);

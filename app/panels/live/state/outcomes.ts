@@ -13,13 +13,14 @@ export function listLatestCalls({ spans }: OpenRecording): Operation[] {
   return [...latest.values()];
 }
 
-/** The note names the call, because the call may have left the timeline. */
+/** Only the description names the call, because the cluster shows it beside the client. */
 export function describeCall({ trace }: OpenRecording, call: Operation): StateRow {
   const { lane, name, key, args, error, value } = displayOperation(call, trace.data.guide?.words);
   const words = name.replaceAll('_', ' ');
   const subject = Object.values(args).includes(key) ? `${words} ${key}` : words;
-  const note = error === '' ? subject : `${subject}: ${findMeaning(error) ?? error}`;
-  return { lane, cells: [describeOutcome({ ...call, value }, trace)], note };
+  const cell = describeOutcome({ ...call, value }, trace);
+  const detail = error === '' ? subject : `${subject}: ${findMeaning(error) ?? error}`;
+  return { lane, cells: [{ ...cell, description: `${cell.text} (${detail})` }] };
 }
 
 function describeOutcome(call: Operation, trace: Trace): StateCell {
