@@ -1,6 +1,7 @@
 /**
  * The sides of the standing partitions. The cuts form sides if each node reaches all nodes of its
  * own side and no other, in both directions. A single cut link, a bridge or a one-way cut has none.
+ * A client that the partitions omit is no bridge, because it relays nothing.
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
@@ -11,23 +12,49 @@ import { getWindow } from '../axis/window.ts';
 /** The lanes of each side, in ascending order. */
 export type Sides = readonly (readonly number[])[];
 
-/**
- * Lists two or more sides from the top, or none. The side with the most servers comes first. The
- * spares of a live run are on no side.
- */
-export function listSides(trace: Trace, moment: Pick<Moment, 'partitions'>): Sides {
-  if (moment.partitions.length === 0) return [];
-  const { spares = [], callers = [] } = getWindow(trace) ?? {};
+export interface Split {
+  /** Two or more, or none. The side with the most servers is first. A spare is on no side. */
+  readonly sides: Sides;
+  /** The clients that reach every side, and are on none. */
+  readonly shared: readonly number[];
+}
+
+const NO_SPLIT: Split = { sides: [], shared: [] };
+
+export function findSplit(trace: Trace, moment: Pick<Moment, 'partitions'>): Split {
+  if (moment.partitions.length === 0) return NO_SPLIT;
+  const { spares = [], callers = [], wiring = [] } = getWindow(trace) ?? {};
   const lanes = [...trace.nodes.keys()].filter((lane) => !spares.includes(lane));
-  const reached = new Map(
-    lanes.map((from) => [from, lanes.filter((to) => !isCut(trace, moment, from, to))]),
-  );
-  const sides = [...new Map([...reached.values()].map((side) => [side.join(), side])).values()];
-  // Each node reaches itself, so different sets that do not overlap are equivalence classes.
-  if (sides.length < 2 || sides.flat().length > lanes.length) return [];
   const isServer = (lane: number): boolean =>
     !callers.includes(lane) && trace.nodes[lane]?.group !== 'clients';
-  return sides.sort((a, b) => b.filter(isServer).length - a.filter(isServer).length);
+  const isOpen = (from: number, to: number): boolean => !isCut(trace, moment, from, to);
+  const omitted = lanes.filter(
+    (lane) => !isServer(lane) && lanes.every((peer) => isOpen(lane, peer) && isOpen(peer, lane)),
+  );
+  const named = lanes.filter((lane) => !omitted.includes(lane));
+  const groups = listClasses(named, isOpen);
+  groups.sort((a, b) => b.filter(isServer).length - a.filter(isServer).length);
+  if (!groups[1] || (omitted.length > 0 && !groups[1].some(isServer))) return NO_SPLIT;
+  // A client with fixed links belongs to the side that has all of its servers.
+  const isWiredTo = (group: readonly number[], lane: number): boolean => {
+    const ends = wiring.filter((pair) => pair.includes(lane)).flat();
+    return ends.length > 0 && ends.every((end) => end === lane || group.includes(end));
+  };
+  const sides = groups.map((group) =>
+    lanes.filter((lane) => (named.includes(lane) ? group.includes(lane) : isWiredTo(group, lane))),
+  );
+  const shared = omitted.filter((lane) => !sides.flat().includes(lane));
+  // A line that also separates clients has no free end. It can only pass through one client.
+  const hasFreeEnd = sides.flat().every(isServer);
+  return hasFreeEnd || shared.length <= (sides.length === 2 ? 1 : 0) ? { sides, shared } : NO_SPLIT;
+}
+
+/** Lists the sides for a table, in which a client that reaches every side joins the first. */
+export function listSides(trace: Trace, moment: Pick<Moment, 'partitions'>): Sides {
+  const { sides, shared } = findSplit(trace, moment);
+  return sides.map((side, index) =>
+    index > 0 ? side : [...shared, ...side].sort((a, b) => a - b),
+  );
 }
 
 /** True if a standing partition blocks messages from one lane to another. */
@@ -46,4 +73,14 @@ export function isCut(
 /** The cast is safe because the network recorded the partition. */
 export function asPartition(partition: Json): Partition {
   return partition as unknown as Partition;
+}
+
+/** Returns the equivalence classes of a reflexive relation, or none if it is no equivalence. */
+function listClasses(
+  lanes: readonly number[],
+  isRelated: (from: number, to: number) => boolean,
+): number[][] {
+  const reached = lanes.map((from) => lanes.filter((to) => isRelated(from, to)));
+  const sets = [...new Map(reached.map((set) => [set.join(), set])).values()];
+  return sets.flat().length > lanes.length ? [] : sets;
 }

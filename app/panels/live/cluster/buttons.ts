@@ -1,4 +1,4 @@
-/** The cluster's buttons, as plain data: at most four for commands, and one for the cluster. */
+/** The cluster's buttons, as plain data: the clients' commands, and Heal or Add. */
 import type { LiveSetup, LiveStatus } from '../../../../sim-core/run/live/view.ts';
 import type { Command } from '../../../../sim-core/spec/spec.ts';
 import { listOwnCommands, toCommandItem, type Item } from '../menus.ts';
@@ -12,8 +12,8 @@ export interface ClientButtons {
   readonly share: number;
 }
 
-/** A node's own menu has all of its commands. */
-const MAX_BUTTONS = 4;
+/** The limit includes Heal or Add. A node's own menu has all of its commands. */
+const MAX_BUTTONS = 5;
 
 export function listClientButtons(
   status: LiveStatus,
@@ -31,8 +31,9 @@ export function listClientButtons(
     ];
     return { name, lane, items };
   });
-  const share = 2 * clients.length <= MAX_BUTTONS ? 2 : 1;
-  return clients.slice(0, MAX_BUTTONS).map((client) => ({ ...client, share }));
+  const most = MAX_BUTTONS - (chooseClusterItem(status) ? 1 : 0);
+  const share = 2 * clients.length <= most ? 2 : 1;
+  return clients.slice(0, most).map((client) => ({ ...client, share }));
 }
 
 /** Heal comes before adding a spare. */

@@ -27,6 +27,34 @@ describe('a partition', () => {
     ]);
   });
 
+  it('ends before the clients that it omits, and lets their messages pass', () => {
+    const scene = startCluster('raft').play('partition S1 S2 | S3 S4 S5; A write 1', 120);
+    expect(scene.partitions).toHaveLength(1);
+    expect(scene.texts.slice(0, 2)).toEqual(['3 of 5: a majority', '2 of 5: no majority']);
+    for (const name of ['A', 'B'])
+      expect(findBody(scene, name).x).toBeLessThan(scene.partitions[0]!.from.x);
+    const links = scene.links.filter(({ state }) => state === 'open');
+    expect(listLinks({ ...scene, links })).toEqual(expect.arrayContaining(['A-S1', 'A-S3']));
+  });
+
+  it('passes through an omitted client if it separates another', () => {
+    const scene = startCluster('raft').play('partition S1 S2 A | S3 S4 S5');
+    expect(scene.partitions.map(({ from }) => from)).toEqual([{ x: 0, y: findBody(scene, 'B').y }]);
+    expect(scene.texts).toContain('reaches both sides');
+  });
+
+  it('leaves an omitted client with its only server', () => {
+    const { layout, names } = startCluster('kvs').play('partition rank0 rank2 | rank1');
+    expect(layout.sides[1]!.map((lane) => names[lane])).toEqual(['A', 'rank1']);
+  });
+
+  it.each([
+    ['raft', 'partition S1 S2 | S4 S5'],
+    ['store', 'partition A | server'],
+  ])('has no line in the %s after %s', (system, line) => {
+    expect(startCluster(system).play(line).dividers).toEqual([]);
+  });
+
   it('keeps the way to a spare that it does not name on the side of each client', () => {
     const { layout, names, dividers } = startCluster('raft').play('partition S1 S2 A | S3 S4 S5 B');
     const isAbove = (client: string): boolean =>
@@ -115,6 +143,12 @@ it.each([
       .play()
       .clients.map(({ items }) => items[0]!.label),
   ).toEqual(labels);
+});
+
+it('gives each of five clients a button, unless Heal needs its place', () => {
+  const { play } = startCluster('store', { size: 5 });
+  expect(play().layout.at.filter(({ commands }) => commands)).toHaveLength(5);
+  expect(play('isolate A').clients).toHaveLength(4);
 });
 
 it.each(['store', 'kvs', 'rpc'])('puts the nodes of the %s at their rows', (system) => {

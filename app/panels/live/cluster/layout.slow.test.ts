@@ -1,10 +1,13 @@
-/** The live cluster's geometry, for each system and size under random partitions, in any cell. */
+/** The live cluster's geometry, for each system and size under random partitions, in real cells. */
+import { groups } from 'd3-array';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byDepth } from '../../../../sim-core/testing/depth.ts';
 import { boxAround, contains, overlaps, type Box } from '../../../model/canvas/geometry.ts';
 import { isCut } from '../../../model/run/sides.ts';
 import { findBand, findDivider, getBodyBox, listControls } from '../../topology/scene/seats.ts';
+import { limit, MIN_RADIUS } from '../../topology/scene/seats.ts';
+import type { StageSize } from '../../topology/scene/layout.ts';
 import { startCluster, type ClusterScene } from './testing/scenes.ts';
 
 const SYSTEMS = [
@@ -15,27 +18,46 @@ const SYSTEMS = [
   ['ring', 2, 5, 'add spare', 'X batch 6'],
 ] as const;
 
-const cells = fc.record({
-  width: fc.integer({ min: 300, max: 800 }),
-  height: fc.integer({ min: 280, max: 900 }),
-});
-const splits = fc.nat(4).chain((most) => fc.array(fc.nat(most), { minLength: 12, maxLength: 12 }));
+/**
+ * Lists the cells of a laptop, Present, a large screen, an embed and three phones. The live
+ * screen's style sheet gives a low cell a least height for each node.
+ */
+function listCells(system: string, nodes: number): StageSize[] {
+  const isNarrow = system !== 'raft' && system !== 'ring';
+  const least = isNarrow ? Math.max(270, 45 * nodes) : limit(33 * nodes, 270, 410);
+  return [
+    { width: isNarrow ? 330 : 470, height: 582 },
+    { width: isNarrow ? 290 : 555, height: Math.max(410, least) },
+    { width: isNarrow ? 464 : 662, height: 894 },
+    { width: isNarrow ? 290 : 409, height: Math.max(346, least) },
+    { width: 390, height: Math.max(319, 1.045 * least) },
+    { width: 360, height: 1.045 * least },
+    isNarrow ? { width: 290, height: least } : { width: 480, height: Math.max(230, 29 * nodes) },
+  ];
+}
+
+/** Only a small or sideways phone has a lower cell. */
+const LOW = 315;
+/** The side of each lane, for up to three sides. */
+const splits = fc.nat(2).chain((most) => fc.array(fc.nat(most), { minLength: 12, maxLength: 12 }));
 
 it.each(SYSTEMS)('nothing overlaps or is clipped in the %s', (system, min, max, first, second) => {
-  const rooms = fc.array(cells, { minLength: 6 });
   const property = fc.property(
     fc.integer({ min, max }),
     fc.boolean(),
     splits,
-    rooms,
-    (size, hasStarted, split, sizes) => {
+    fc.nat(2),
+    (size, hasStarted, split, omitted) => {
       const { play, draw } = startCluster(system, { size });
       const { names } = hasStarted ? play(first, 500) : play();
-      const sides = [...new Set(split.slice(0, names.length))].map((side) =>
-        names.filter((_, lane) => split[lane] === side).join(' '),
+      // The partition can omit Raft's clients, which are its first lanes.
+      const named = [...names.keys()].slice(system === 'raft' ? omitted : 0);
+      const sides = groups(named, (lane) => split[lane]).map(([, lanes]) =>
+        lanes.map((lane) => names[lane]).join(' '),
       );
       play(...(sides.length > 1 ? [`partition ${sides.join(' | ')}`] : []), second, 55);
-      for (const room of sizes) expect(listFaults(draw(room)), JSON.stringify(room)).toEqual([]);
+      for (const room of listCells(system, names.length))
+        expect(listFaults(draw(room)), JSON.stringify(room)).toEqual([]);
     },
   );
   fc.assert(property, { numRuns: byDepth(10, 120), endOnFailure: true });
@@ -56,6 +78,12 @@ function listFaults(scene: ClusterScene): string[] {
     'a message is missing': traffic.messages.length < view.status.messages.length,
     'a message is clipped': traffic.messages.some(({ at }) => !isInside(boxAround(at, 8, 8), room)),
     'a message has passed a partition': crossings.length > 0,
+    'a held message is on a button': traffic.messages.some(
+      ({ at, held }) =>
+        held !== '' && listControls(layout).some((box) => overlaps(box, boxAround(at, 12, 12))),
+    ),
+    'the ring has no dial':
+      scene.dial !== null && layout.sides.length < 3 && room.bottom >= LOW && !layout.dial,
     'a side has no count':
       layout.sides.length === 2 && notes.filter(({ ink }) => ink === 'wall').length < 2,
   }).concat(scene.names.flatMap((_, lane) => listNodeFaults(scene, lane, boxes)));
@@ -64,11 +92,13 @@ function listFaults(scene: ClusterScene): string[] {
 function listNodeFaults(scene: ClusterScene, lane: number, boxes: readonly Box[]): string[] {
   const { layout, names, stage, hidden, view } = scene;
   if (hidden.includes(lane)) return [];
+  const { room } = layout;
   const body = layout.at[lane]!;
   const [box, band] = [getBodyBox(body), findBand(layout, body)];
-  const isMember = (one: number): boolean => !view.status.spares.includes(names[one]!);
+  const isMember = (one: number): boolean =>
+    layout.sides.flat().includes(one) && !view.status.spares.includes(names[one]!);
   return listFailed({
-    'is too small': body.radius < Math.min(9, layout.room.height / 70),
+    'is too small': body.radius < (room.height < LOW ? 10 : MIN_RADIUS),
     'leaves its band': !isInside(box, band) || !isInside(body.commands ?? box, band),
     'is covered': boxes.some((other) => overlaps(box, other)),
     'touches a node': layout.at.some((other) => {

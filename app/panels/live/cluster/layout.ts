@@ -2,10 +2,9 @@
 import { boxAround, type Box } from '../../../model/canvas/geometry.ts';
 import { withMoved, type NodeArrangement } from '../../topology/scene/arrangement.ts';
 import type { StageSize } from '../../topology/scene/layout.ts';
-import { seatInBands } from '../../topology/scene/bands.ts';
 import { buildLayout, listBands } from '../../topology/scene/seats.ts';
 import type { Layout, Seat, Seating } from '../../topology/scene/seats.ts';
-import { seatAroundDial } from '../../topology/scene/dial-seats.ts';
+import { seatOnSides } from '../../topology/scene/side-seats.ts';
 import type { ClusterPlan } from './plan.ts';
 import { seatInRows, type Frame } from './row-seats.ts';
 
@@ -22,7 +21,7 @@ export function layOutCluster(
     sides: dividers.length > 0 ? drawn : [],
     button: placeButton(room, dividers[0]),
   };
-  const seating = rows ? seatInRows(rows, plan, frame) : seatOnSides(drawn, plan, frame);
+  const seating = rows ? seatInRows(rows, plan, frame) : seatAll(drawn, plan, frame);
   return buildLayout(withMoved(seating, names, moved), names);
 }
 
@@ -32,20 +31,17 @@ function placeButton({ width, height }: StageSize, divider: number | undefined):
   return boxAround({ x: width - 52, y: height - 18 }, 92, 30);
 }
 
-function seatOnSides(drawn: ClusterPlan['bands'], plan: ClusterPlan, frame: Frame): Seating {
-  const bands = listBands(frame).map((box, side) => ({ box, lanes: drawn[side]! }));
-  const rules = { ...frame, clients: plan.clients, commanded: plan.commanded };
-  const ring = plan.dial && seatAroundDial(bands, plan.dial, rules);
-  const others = bands.filter((band) => band !== ring?.band);
-  const seats = new Map([...(ring?.seats ?? []), ...seatInBands(others, rules)]);
-  const at = plan.names.map((_, lane): Seat => {
-    const { box } = bands[plan.bands.findIndex((lanes) => lanes.includes(lane))]!;
-    const bySide = bands.map((band, side) =>
-      plan.reached[side]?.includes(lane) ? seatHidden(band.box, frame) : null,
-    );
-    return seats.get(lane) ?? { ...seatHidden(box, frame), bySide };
+function seatAll(drawn: ClusterPlan['bands'], plan: ClusterPlan, frame: Frame): Seating {
+  const { clients, shared, commanded, dividers, dial } = plan;
+  const rules = { ...frame, clients, shared, commanded };
+  const { seats, ...parts } = seatOnSides(drawn, dividers, dial, rules);
+  const corners = listBands(frame).map((box) => seatHidden(box, frame));
+  const seatSpare = (lane: number): Seat => ({
+    ...corners[plan.bands.findIndex((lanes) => lanes.includes(lane))]!,
+    bySide: corners.map((corner, side) => (plan.reached[side]?.includes(lane) ? corner : null)),
   });
-  return { ...frame, at, shape: ring ? 'dial' : 'ring', ...(ring && { dial: ring.dial }) };
+  const at = plan.names.map((_, lane) => seats.get(lane) ?? seatSpare(lane));
+  return { ...frame, ...parts, at, shape: parts.dial ? 'dial' : 'ring' };
 }
 
 /** A client's message to a spare travels to the button that adds it, or to a corner of its side. */

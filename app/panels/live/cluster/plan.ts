@@ -6,7 +6,7 @@ import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import { getWindow } from '../../../model/axis/window.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { placeLiveRows } from '../../../model/run/row-places.ts';
-import { isCut, listSides, type Sides } from '../../../model/run/sides.ts';
+import { findSplit, isCut, type Sides } from '../../../model/run/sides.ts';
 import type { JobRing } from '../../systems/ring/job-ring.ts';
 import { findJobRing, planDial, type DialPlan } from '../../topology/scene/dial-plan.ts';
 
@@ -26,6 +26,8 @@ export interface ClusterPlan {
   /** The spares that each side reaches. A partition that does not name a spare leaves it to all. */
   readonly reached: Sides;
   readonly clients: readonly number[];
+  /** The clients that reach every side, and are in no band. */
+  readonly shared: readonly number[];
   /** The lanes that have buttons. */
   readonly commanded: readonly number[];
   /** By lane, if the nodes stand at the heights of their rows. */
@@ -54,27 +56,30 @@ export function planCluster(
   const { trace } = run;
   const { spares = [], callers = [] } = getWindow(trace) ?? {};
   const lanes = [...trace.nodes.keys()];
-  const sides = listSides(trace, moment);
+  const { sides, shared } = findSplit(trace, moment);
+  const reached = sides.map((side) =>
+    spares.filter((spare) => side.every((lane) => !isCut(trace, moment, lane, spare))),
+  );
   const findSide = (lane: number): number =>
     Math.max(
       0,
-      sides.findIndex(([first = lane]) => !isCut(trace, moment, first, lane)),
+      (spares.includes(lane) ? reached : sides).findIndex((side) => side.includes(lane)),
     );
   const { rows, dividers } = placeLiveRows(run, height);
   const clients = lanes.filter((lane) => callers.includes(lane) || commanded.includes(lane));
   return {
     names: trace.nodes.map(({ name }) => name),
     bands: Array.from({ length: dividers.length + 1 }, (_, side) =>
-      lanes.filter((lane) => findSide(lane) === side),
+      lanes.filter((lane) => findSide(lane) === side && !shared.includes(lane)),
     ),
     dividers,
     hidden: spares.filter((lane) => !isInvolved(present, lane)),
-    reached: sides.map(([first = 0]) =>
-      spares.filter((lane) => !isCut(trace, moment, first, lane)),
-    ),
+    reached,
+    shared,
     clients,
     commanded,
-    rows: ring || rows.size < lanes.length ? null : planRows(run, rows, clients),
+    rows:
+      ring || shared.length > 0 || rows.size < lanes.length ? null : planRows(run, rows, clients),
     dial: ring && planDial(trace, ring),
   };
 }

@@ -15,6 +15,7 @@ import { getOwn } from '../../../../sim-core/base/fields.ts';
 export function createLiveStage({ run, moment, ring }: Present, layout: Layout): Stage {
   const { trace, spans } = run;
   const talk = getCommunication(trace, spans);
+  const reach = `reaches ${layout.sides.length > 2 ? 'all' : 'both'} sides`;
   const looks = listLooks(trace, moment, talk.callers).map((look, lane) => {
     const calls = spans.operations.filter((one) => one.lane === lane);
     const call = calls.find(({ ended }) => ended < 0) ?? calls.sort((a, b) => b.ended - a.ended)[0];
@@ -30,7 +31,8 @@ export function createLiveStage({ run, moment, ring }: Present, layout: Layout):
         : adaptServer(look, lane, trace);
     const isHalted = ['down', 'paused'].includes(look.caption.condition);
     // The state column shows what a node holds.
-    return { ...look, ...own, note: { ...(isHalted ? look : own).note, detail: '' } };
+    const detail = layout.at[lane]?.isShared ? reach : '';
+    return { ...look, ...own, note: { ...(isHalted ? look : own).note, detail } };
   });
   const hours = ring && layout.dial ? listHours(ring, trace) : [];
   return { trace, spans, talk, layout, moment, event: moment.event, looks, hours };

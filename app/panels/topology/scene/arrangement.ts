@@ -4,12 +4,11 @@ import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
 import type { Point } from '../../../model/canvas/geometry.ts';
 import { getCommunication } from './communication.ts';
-import { listSides, type Sides } from '../../../model/run/sides.ts';
+import { findSplit, type Sides, type Split } from '../../../model/run/sides.ts';
 import { chooseShape, findPeers, layOutNodes, type StageSize, type LayoutShape } from './layout.ts';
-import { seatInBands } from './bands.ts';
 import { findJobRing, planDial, type DialPlan } from './dial-plan.ts';
-import { seatAroundDial } from './dial-seats.ts';
-import { buildLayout, findBand, HALO, limit, listBands, moveSeat } from './seats.ts';
+import { seatOnSides } from './side-seats.ts';
+import { buildLayout, findBand, HALO, limit, moveSeat } from './seats.ts';
 import type { Layout, Seat, Seating } from './seats.ts';
 import { createStore } from '../../../ui/page/state.ts';
 
@@ -57,14 +56,13 @@ export function moveNode(
 }
 
 /** What the layout of a whole run takes from one moment. */
-export interface NodePlan {
-  readonly sides: Sides;
+export interface NodePlan extends Split {
   readonly dial: DialPlan | null;
 }
 
 export function planNodes(trace: Trace, moment: Moment): NodePlan {
   const ring = findJobRing(trace, moment);
-  return { sides: listSides(trace, moment), dial: ring && planDial(trace, ring) };
+  return { ...findSplit(trace, moment), dial: ring && planDial(trace, ring) };
 }
 
 /** Lays a whole run's nodes out in the user's shape, around a job ring, or on their sides. */
@@ -72,7 +70,7 @@ export function arrangeNodes(
   run: Pick<OpenRecording, 'trace' | 'spans'>,
   { shape, moved }: NodeArrangement,
   room: StageSize,
-  { sides, dial }: NodePlan,
+  { sides, shared, dial }: NodePlan,
 ): Layout {
   const { nodes } = run.trace;
   const talk = getCommunication(run.trace, run.spans);
@@ -81,28 +79,26 @@ export function arrangeNodes(
   const peers = findPeers(nodes, talk.pairs);
   const clients = [...talk.callers].filter((lane) => !peers.includes(lane));
   // A side's height grows with its nodes, and has room for one more.
-  const unit = room.height / (nodes.length + sides.length);
+  const unit = room.height / (nodes.length - shared.length + sides.length);
   const dividers = sides.slice(1).map((_, index) => {
     return Math.round(unit * (sides.slice(0, index + 1).flat().length + index + 1));
   });
-  const bands = listBands({ room, dividers }).map((box, side) => ({
-    box,
-    lanes: sides[side] ?? [...nodes.keys()],
-  }));
-  const rules = { room, clients, commanded: [] };
-  const ring = dial && shape !== 'columns' ? seatAroundDial(bands, dial, rules) : null;
-  const form = ring ? ({ shape: 'dial', dial: ring.dial } as const) : { shape: chosen };
+  const { seats, ...parts } = seatOnSides(
+    sides.length > 0 ? sides : [[...nodes.keys()]],
+    dividers,
+    shape === 'columns' ? null : dial,
+    { room, clients, shared, commanded: [] },
+  );
+  const form = { ...parts, shape: parts.dial ? 'dial' : chosen } as const;
   const complete = (at: readonly Seat[]): Layout =>
     buildLayout(withMoved({ ...form, room, at, sides, dividers }, names, moved), names);
-  if (!ring && sides.length === 0) {
+  if (!parts.dial && sides.length === 0) {
     const { at, size } = layOutNodes(nodes, talk, chosen, room);
     const top = chosen === 'ring' ? Math.min(...at.map(({ y }) => y)) : null;
     return complete(
       at.map(({ x, y }) => ({ x, y, radius: size.radius, facing: y === top ? 'right' : 'below' })),
     );
   }
-  const others = bands.filter((band) => band !== ring?.band);
-  const seats = new Map([...(ring?.seats ?? []), ...seatInBands(others, rules)]);
   return complete(names.map((_, lane) => seats.get(lane)!));
 }
 
@@ -116,12 +112,12 @@ export function withMoved(
   const at = seating.at.map((seat, lane) => {
     const put = moved[getSeatKey(sides, names[lane] ?? '')];
     if (!put || seat.radius === 0) return seat;
-    const { top, bottom, right } = findBand(seating, seat);
+    const { left, right, top, bottom } = findBand(seating, seat);
     const { x, y, commands } = seat;
     const reach = (extent: number): number => Math.max(seat.radius + HALO, extent);
     const [before, behind] = [reach(x - (commands?.left ?? x)), reach((commands?.right ?? x) - x)];
     return moveSeat(seat, {
-      x: limit(put.x * room.width, before, right - behind),
+      x: limit(put.x * room.width, left + before, right - behind),
       y: limit(put.y * room.height, top + reach(0), bottom - reach((commands?.bottom ?? y) - y)),
     });
   });

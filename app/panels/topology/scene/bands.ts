@@ -21,6 +21,8 @@ export interface Band {
 export interface SeatingRules {
   readonly room: StageSize;
   readonly clients: readonly number[];
+  /** The clients that reach every side. */
+  readonly shared: readonly number[];
   /** The lanes that have buttons. */
   readonly commanded: readonly number[];
   /** No node may stand here. */
@@ -35,24 +37,43 @@ const MIN_ELLIPSE_RADIUS = 13;
 /** The width of the clients' column, with and without buttons. */
 const [WIDE_COLUMN, COLUMN] = [152, 116];
 
+/** Returns the width of the clients' column. */
+export function measureColumn({ room, clients, shared, commanded }: SeatingRules): number {
+  const wanted = commanded.length > 0 ? WIDE_COLUMN : COLUMN;
+  return clients.length + shared.length === 0 ? 0 : Math.min(wanted, 0.47 * room.width);
+}
+
 /** The servers of all bands have about the same size. */
 export function seatInBands(bands: readonly Band[], rules: SeatingRules): Seats {
-  const { room, clients, commanded } = rules;
-  const wanted = commanded.length > 0 ? WIDE_COLUMN : COLUMN;
-  const column = clients.length === 0 ? 0 : Math.min(wanted, 0.47 * room.width);
+  const { room, clients, shared } = rules;
+  const column = measureColumn(rules);
   const seatAllServers = (most: number): Seats =>
     bands.flatMap(({ box, lanes }) => {
       const servers = lanes.filter((lane) => !clients.includes(lane));
-      return seatServers({ lanes: servers, box: { ...box, left: column } }, most, rules);
+      // Shared clients push the counts out of their column.
+      const counts = shared.length > 0 && box.bottom - box.top > 3.5 * NOTE ? NOTE : 0;
+      const edge = box.top > 0 ? { top: box.top + counts } : { bottom: box.bottom - counts };
+      const free = { ...box, ...edge, left: Math.max(box.left, column) };
+      return seatServers({ lanes: servers, box: free }, most, rules);
     });
   const smallest = Math.min(...seatAllServers(MAX_RADIUS).map(([, { radius }]) => radius));
   return [
     ...seatAllServers(Math.min(MAX_RADIUS, smallest + 8)),
     ...bands.flatMap(({ box, lanes }) => {
       const own = lanes.filter((lane) => clients.includes(lane));
-      return seatClients({ lanes: own, box: { ...box, right: column } }, rules);
+      const free = keepFromDividers(box, shared.length > 0 ? BUTTON_HEIGHT / 2 : 0, room);
+      return seatClients({ lanes: own, box: { ...free, right: column } }, rules);
     }),
   ];
+}
+
+export function keepFromDividers(box: Box, gap: number, { height }: StageSize): Box {
+  const { top, bottom } = box;
+  return {
+    ...box,
+    top: top > 0 ? top + gap : top,
+    bottom: bottom < height ? bottom - gap : bottom,
+  };
 }
 
 function seatServers({ lanes, box }: Band, most: number, { button, room }: SeatingRules): Seats {

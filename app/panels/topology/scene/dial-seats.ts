@@ -1,12 +1,16 @@
 /**
  * Seats around a job ring. The Master is at the centre, each member is at its hour, and the other
- * nodes are in a row above. Under a partition, the ring goes to the side with the most members. A
- * member on another side leaves its seat, but its hours keep its colour.
+ * nodes are above or on the left, whichever leaves more room. Under a partition, the ring goes to
+ * the side with the most members. A member on another side leaves its seat, but its hours keep its
+ * colour.
  */
-import { greatest } from 'd3-array';
+import { greatest, range } from 'd3-array';
+import type { Box, Point } from '../../../model/canvas/geometry.ts';
+import { findFirst } from '../../../model/canvas/label-placer.ts';
 import { onCircle } from '../../systems/shared/circle.ts';
-import { BUTTON_HEIGHT, type Band, type SeatingRules, type Seats } from './bands.ts';
-import { limit, type Direction, type Seating } from './seats.ts';
+import { BUTTON_HEIGHT, keepFromDividers } from './bands.ts';
+import type { Band, SeatingRules, Seats } from './bands.ts';
+import { limit, type Direction, type Seat, type Seating } from './seats.ts';
 import type { DialPlan } from './dial-plan.ts';
 
 interface DialSeats {
@@ -15,47 +19,102 @@ interface DialSeats {
   readonly dial: NonNullable<Seating['dial']>;
 }
 
-/** With a smaller radius, the jobs' numbers would overlap. */
-const MIN_RADIUS = 54;
-/** The widths in the top row: a client with its button, and any other node. */
-const [CLIENT_WIDTH, NODE_WIDTH] = [122, 68];
+/** The seats of the nodes outside the ring, and the room that they leave. */
+interface Margin {
+  readonly seats: Seats;
+  readonly free: Box;
+}
 
-/** Returns null if the side has no room for the ring. */
+/** On a smaller dial, a message could not pass between two jobs. It is thin, and has no jobs. */
+const MIN_RADIUS_WITH_JOBS = 72;
+const THIN = 12;
+/** On a smaller orbit, the members would touch the Master. */
+const MIN_ORBIT = 48;
+/** The widths outside the ring: a client with its button, and any other node. */
+const [CLIENT_WIDTH, NODE_WIDTH] = [122, 68];
+/** The height that a count and Heal take beside a partition. */
+const COUNT = 24;
+
+/** Returns null if no side has room for the ring. */
 export function seatAroundDial(
   bands: readonly Band[],
   plan: DialPlan,
   rules: SeatingRules,
 ): DialSeats | null {
-  const listMembers = ({ lanes }: Band) => plan.members.filter(({ lane }) => lanes.includes(lane));
-  const band = greatest(bands, (one) => listMembers(one).length)!;
-  const { box, lanes } = band;
-  const members = listMembers(band);
-  const master = plan.masters.find((lane) => lanes.includes(lane));
-  const others = lanes.filter(
+  const count = ({ lanes }: Band): number =>
+    plan.members.filter(({ lane }) => lanes.includes(lane)).length;
+  const ranked = bands.toSorted((a, b) => count(b) - count(a));
+  return findFirst(ranked, (band) => seatBand(band, plan, rules));
+}
+
+function seatBand(band: Band, plan: DialPlan, rules: SeatingRules): DialSeats | null {
+  const members = plan.members.filter(({ lane }) => band.lanes.includes(lane));
+  const master = plan.masters.find((lane) => band.lanes.includes(lane));
+  if (members.length === 0 && master === undefined) return null;
+  const lanes = band.lanes.filter(
     (lane) => lane !== master && !members.some((one) => one.lane === lane),
   );
-  const isTall = box.bottom - box.top > 480;
-  // Below a partition, the count and Heal come first.
-  const start = box.top + (box.top > 0 && others.length > 0 ? 24 : 0);
-  const top = start + (others.length === 0 ? 0 : isTall ? 78 : 46);
-  const half = Math.min((box.bottom - top) / 2 - 4, box.right / 2 - 2);
-  const radius = limit(0.125 * half, 14, 29);
-  const width = limit(0.18 * half, 22, 42);
-  const orbit = { centre: { x: box.right / 2, y: (top + box.bottom) / 2 }, radius: half - radius };
-  const dial = { ...orbit, width, radius: half - 2 * radius - 5 - width / 2 };
-  if (dial.radius < MIN_RADIUS) return null;
-  const seats = seatInRow({ lanes: others, box: { ...box, top: start, bottom: top } }, rules);
+  const margins = [seatAbove, seatOnLeft].flatMap((seat) => seat({ ...band, lanes }, rules) ?? []);
+  const { seats, free } = greatest(margins, (one) => measureHalf(one.free, rules))!;
+  const half = measureHalf(free, rules);
+  const [radius, width] = [limit(0.125 * half, 14, 29), limit(0.18 * half, 22, 42)];
+  const orbit = { centre: getCentre(free), radius: half - radius };
+  if (orbit.radius < MIN_ORBIT) return null;
+  const inside = orbit.radius - radius - 5 - width / 2;
+  const hasJobs = inside >= MIN_RADIUS_WITH_JOBS;
+  const dial = { ...orbit, hasJobs, ...(hasJobs ? { width, radius: inside } : { width: THIN }) };
   for (const { lane, angle } of members)
-    seats.push([lane, { ...onCircle(orbit, angle), radius, facing: chooseFacing(angle) }]);
-  if (master !== undefined)
-    seats.push([
-      master,
-      { ...orbit.centre, radius: limit(0.3 * dial.radius, 16, 42), facing: 'below' },
-    ]);
+    seats.push([lane, { ...onCircle(orbit, angle), radius, facing: chooseFacing(angle, hasJobs) }]);
+  const hub = limit(0.3 * inside, 14, 42);
+  if (master !== undefined) seats.push([master, { ...orbit.centre, radius: hub, facing: 'below' }]);
   return { band, seats, dial };
 }
 
-function chooseFacing(angle: number): Direction {
+function getCentre({ left, right, top, bottom }: Box): Point {
+  return { x: (left + right) / 2, y: (top + bottom) / 2 };
+}
+
+/** Returns the radius of the largest circle in the middle of a box that stays clear of Heal. */
+function measureHalf(box: Box, { button }: SeatingRules): number {
+  const { x, y } = getCentre(box);
+  const toButton = button
+    ? Math.hypot(x - limit(x, button.left, button.right), y - limit(y, button.top, button.bottom))
+    : Infinity;
+  return Math.min(y - box.top - 4, x - box.left - 2, toButton - 7);
+}
+
+function seatAbove({ lanes, box }: Band, rules: SeatingRules): Margin {
+  const inner = keepFromDividers(box, COUNT, rules.room);
+  const free = rules.shared.length > 0 ? inner : box;
+  if (lanes.length === 0) return { seats: [], free };
+  const bottom = inner.top + (box.bottom - box.top > 480 ? 78 : 46);
+  return {
+    seats: seatInRow({ lanes, box: { ...inner, bottom } }, rules),
+    free: { ...free, top: bottom },
+  };
+}
+
+/** Each client has a row, and the other nodes have one for two. Returns null if they do not fit. */
+function seatOnLeft({ lanes, box }: Band, rules: SeatingRules): Margin | null {
+  const servers = lanes.filter((lane) => !rules.clients.includes(lane));
+  const rows = [
+    ...lanes.filter((lane) => !servers.includes(lane)).map((lane) => [lane]),
+    ...range(0, servers.length, 2).map((first) => servers.slice(first, first + 2)),
+  ];
+  const inner = keepFromDividers(box, COUNT, rules.room);
+  const pitch = Math.min(72, (inner.bottom - inner.top) / rows.length);
+  if (pitch < BUTTON_HEIGHT + 3 || rules.shared.length > 0) return null;
+  const right = 2 * NODE_WIDTH + 10;
+  const seats = rows.flatMap((row, index) => {
+    const top = inner.top + index * pitch;
+    const bottom = top + Math.min(46, pitch);
+    return seatInRow({ lanes: row, box: { left: 0, right, top, bottom } }, rules);
+  });
+  return { seats, free: { ...box, left: right } };
+}
+
+function chooseFacing(angle: number, isOutsideDial: boolean): Direction {
+  if (!isOutsideDial) return Math.sin(angle) < 0 ? 'left' : 'right';
   if (Math.abs(Math.sin(angle)) < 0.5) return 'right';
   return Math.cos(angle) > 0 ? 'above' : 'below';
 }
@@ -65,7 +124,7 @@ function seatInRow({ lanes, box }: Band, { clients, commanded }: SeatingRules): 
   const callers = lanes.filter((lane) => clients.includes(lane));
   const servers = lanes.filter((lane) => !clients.includes(lane));
   const needed = callers.length * CLIENT_WIDTH + servers.length * NODE_WIDTH;
-  const scale = Math.min(1.2, (box.right - 10) / needed);
+  const scale = Math.min(1.2, (box.right - box.left - 10) / needed);
   const height = box.bottom - box.top;
   const seats = servers.map((lane, place): Seats[number] => {
     const x = box.right - 4 - (servers.length - place - 0.5) * NODE_WIDTH * scale;
@@ -73,7 +132,7 @@ function seatInRow({ lanes, box }: Band, { clients, commanded }: SeatingRules): 
     return [lane, { x, y: box.top + height / 2 + 2, radius, facing: 'below' }];
   });
   callers.forEach((lane, place) => {
-    const [left, radius] = [8 + place * CLIENT_WIDTH * scale, 17 * scale];
+    const [left, radius] = [8 + place * CLIENT_WIDTH * scale, Math.min(17 * scale, height / 2 - 2)];
     const y = box.top + Math.min(32, height / 2 + 2);
     const commands = {
       left: left + 2 * radius + 5,
@@ -81,16 +140,8 @@ function seatInRow({ lanes, box }: Band, { clients, commanded }: SeatingRules): 
       top: y - BUTTON_HEIGHT / 2,
       bottom: y + BUTTON_HEIGHT / 2,
     };
-    seats.push([
-      lane,
-      {
-        x: left + radius,
-        y,
-        radius,
-        facing: 'below',
-        ...(commanded.includes(lane) && { commands }),
-      },
-    ]);
+    const seat: Seat = { x: left + radius, y, radius, facing: 'below' };
+    seats.push([lane, commanded.includes(lane) ? { ...seat, commands } : seat]);
   });
   return seats;
 }

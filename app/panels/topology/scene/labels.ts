@@ -12,7 +12,7 @@ import { pointOn } from './curve.ts';
 import { findDividerFraction } from './links.ts';
 import { createPlacer, NOTE_SIZE } from './notes.ts';
 import { isRoutine } from './routine.ts';
-import type { Ground, MessageMark, Stage, Traffic } from './scene.ts';
+import { isExplained, type Ground, type MessageMark, type Stage, type Traffic } from './scene.ts';
 
 export interface TrafficLabel {
   readonly label: Label;
@@ -32,10 +32,7 @@ export function placeLabels(stage: Stage, ground: Ground, traffic: Traffic): Tra
   if (messages.length + losses.length > MAX_LABELLED) return [];
   const room = createRoom(ground);
   for (const { at } of [...messages, ...losses]) room.block(boxAround(at, 16, 16));
-  // A live cluster shows the partition or the crashed node that explains a loss.
-  const unexplained = losses.filter(({ event }) => {
-    return !isLive || !['partition', 'down'].includes(stage.trace.why(event));
-  });
+  const unexplained = losses.filter(({ event }) => !isExplained(stage, event));
   const lost = latestByReason(unexplained).flatMap(({ at, words }): TrafficLabel[] => {
     const label = place(room, at, [words]);
     return label ? [{ label, of: 'loss' }] : [];

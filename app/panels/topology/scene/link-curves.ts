@@ -2,7 +2,8 @@
 import type { Box, Point } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
 import { curveBetween, pointOn, type LinkCurve } from './curve.ts';
-import { findBand, findEnds, limit, listControls, type Body, type Layout } from './seats.ts';
+import { findBand, findEnds, limit, listControls, listDividerBoxes } from './seats.ts';
+import type { Body, Layout } from './seats.ts';
 
 const bends = new WeakMap<Layout, Map<number, number>>();
 
@@ -45,15 +46,17 @@ const CLEARANCE = 8;
  */
 function chooseBend(layout: Layout, from: Body, to: Body): number {
   const others = layout.at.filter((body) => body !== from && body !== to && body.radius > 0);
-  const controls = listControls(layout);
+  const passesEnd = from.isShared || to.isShared;
+  const obstacles = [...listControls(layout), ...(passesEnd ? listDividerBoxes(layout) : [])];
   const [near, far] = [findBand(layout, from), findBand(layout, to)];
   const area = {
-    ...near,
+    left: Math.min(near.left, far.left),
+    right: layout.room.width,
     top: Math.min(near.top, far.top),
     bottom: Math.max(near.bottom, far.bottom),
   };
   const isTouching = (point: Point): boolean =>
-    controls.some((box) => measureGap(box, point) < CLEARANCE) ||
+    obstacles.some((box) => measureGap(box, point) < CLEARANCE) ||
     others.some(({ x, y, radius, stretch }) => {
       const across = Math.max(0, Math.abs(point.x - x) - stretch);
       return Math.hypot(across, point.y - y) < radius + CLEARANCE;

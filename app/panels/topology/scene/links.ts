@@ -60,7 +60,12 @@ export function listPartitions(stage: Stage, links: readonly LinkMark[]): Partit
   const { trace, moment, layout } = stage;
   const event = moment.partitions.at(-1)?.started ?? 0;
   const dividers = layout.dividers.map((y) => {
-    return { from: { x: 0, y }, to: { x: layout.room.width, y }, blocks: null, event };
+    return {
+      from: { x: layout.opening ?? 0, y },
+      to: { x: layout.room.width, y },
+      blocks: null,
+      event,
+    };
   });
   const cuts = links
     .filter(({ state }) => state === 'closed')
@@ -139,7 +144,10 @@ function listPairsInUse(stage: Stage): Pair[] {
   ];
   const isKept = (pair: Pair): boolean => {
     const ends = pair.flatMap((lane) => looks[lane] ?? []);
-    if (layout.dial) return isSpoke(stage, pair);
+    if (layout.dial) return isSpoke(stage, pair) || isCut(trace, moment, ...pair);
+    // Only a leader keeps sending to a node that is down.
+    if (ends.some(({ caption }) => caption.condition === 'down'))
+      return ends.some(({ isFilled }) => isFilled);
     // A candidate has the arrows of its votes instead.
     return ends.every(({ votes, caption }) => votes === null && caption.condition !== 'spare');
   };

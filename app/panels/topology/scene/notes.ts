@@ -19,7 +19,7 @@ import {
   limit,
   listBands,
   listControls,
-  DIVIDER,
+  listDividerBoxes,
 } from './seats.ts';
 import type { Body, Direction, Layout } from './seats.ts';
 import type { Ink, NodeLook, Note } from './looks.ts';
@@ -66,7 +66,7 @@ export function placeNotes(
 
 /** Returns a placer that keeps clear of the nodes, the buttons, the partitions and a job ring. */
 export function createPlacer(layout: Layout): LabelPlacer {
-  const { room, at, dividers, dial } = layout;
+  const { room, at, dial } = layout;
   const placer = new LabelPlacer({
     left: EDGE,
     right: room.width - EDGE,
@@ -74,9 +74,7 @@ export function createPlacer(layout: Layout): LabelPlacer {
     bottom: room.height - EDGE,
   });
   for (const body of at) if (body.radius > 0) placer.block(getBodyBox(body, 2));
-  for (const box of listControls(layout)) placer.block(box);
-  for (const y of dividers)
-    placer.block(boxAround({ x: room.width / 2, y }, room.width, 2 * DIVIDER));
+  for (const box of [...listControls(layout), ...listDividerBoxes(layout)]) placer.block(box);
   for (let step = 0; dial && step < DIAL_STEPS; step++) {
     const side = 0.8 * dial.width;
     placer.block(boxAround(onCircle(dial, (step / DIAL_STEPS) * 2 * Math.PI), side, side));
@@ -115,12 +113,13 @@ function place(placer: LabelPlacer, content: Content, listCentres: ListCentres):
 /** A count stands as near to its partition as it can, and then as far left. */
 function placeCounts(placer: LabelPlacer, { layout, moment }: Stage): (NoteMark | null)[] {
   const bands = listBands(layout);
+  const shared = layout.at.filter(({ isShared }) => isShared).map(({ x, radius }) => x + radius);
   return layout.sides.map((lanes, side) => {
-    const { top, bottom, right } = bands[side]!;
+    const { left: start, top, bottom, right } = bands[side]!;
     const gap = Math.min(NOTE_LINE / 2 + 3, (bottom - top) / 2);
     const [near, far] = side === 0 ? [bottom - gap, top + gap] : [top + gap, bottom - gap];
     const ys = [...range(near, far, side === 0 ? -8 : 8), far];
-    const lefts = Array.from({ length: right / 12 }, (_, step) => 6 + 12 * step);
+    const lefts = range(6 + Math.max(start, ...shared), right, 12);
     const texts = describeSide(moment, lanes);
     const placeAt = (y: number, starts: readonly number[]) =>
       findFirst(texts, (text) =>
@@ -158,7 +157,12 @@ const FALLBACKS: Readonly<Record<Direction, Direction[]>> = {
 };
 
 /** Lists what a node's note may stand beside, and on which side. */
-function listAnchors({ facing, commands }: Body, box: Box, { shape }: Layout): [Box, Direction][] {
+function listAnchors(
+  { facing, commands, isShared }: Body,
+  box: Box,
+  { shape }: Layout,
+): [Box, Direction][] {
+  if (commands && isShared) return [[{ ...box, left: commands.left }, facing]];
   // Between two rows, a note could belong to either client. It stays with the buttons instead.
   if (commands && shape === 'rows')
     return [

@@ -4,8 +4,8 @@ import { boxAround } from '../../../model/canvas/geometry.ts';
 import { textWidth } from '../../../model/canvas/label-placer.ts';
 import { termColors, type Palette } from '../../../model/canvas/palette.ts';
 import type { JobState } from '../../systems/ring/dial.ts';
-import { onCircle } from '../../systems/shared/circle.ts';
-import type { Layout } from './seats.ts';
+import { onCircle, type Circle } from '../../systems/shared/circle.ts';
+import { limit, type Layout } from './seats.ts';
 
 /** One position of the ring. The first is at one o'clock. */
 export interface HourMark {
@@ -14,11 +14,12 @@ export interface HourMark {
   /** The colour of another owner, according to an older list that is still in use. */
   readonly formerColor: number | null;
   readonly job: { readonly number: number; readonly state: JobState } | null;
-  /** True if further jobs wait behind this one. */
-  readonly hasMore: boolean;
 }
 
 type Band = NonNullable<Layout['dial']>;
+
+/** The gap between two jobs that lets messages pass in both directions. */
+const PASSAGE = 24;
 
 export function paintDial(
   brush: Brush,
@@ -46,27 +47,31 @@ export function paintDial(
     brush.lineWidth = width / 2;
     brush.stroke();
   });
+  if (!band.hasJobs) return;
+  const side = limit(step * radius - PASSAGE, 20, Math.min(30, width - 2));
   hours.forEach((hour, index) => {
-    paintJob(brush, hour, { ...band, centre: onCircle(band, (index + 1) * step) }, palette);
+    paintJob(
+      brush,
+      hour,
+      { centre: onCircle(band, (index + 1) * step), radius: side / 2 },
+      palette,
+    );
   });
 }
 
 function paintJob(
   brush: Brush,
-  { job, hasMore }: HourMark,
-  { centre, width }: Band,
+  { job }: HourMark,
+  { centre, radius }: Circle,
   palette: Palette,
 ): void {
   if (!job) return;
   const { raised, soft, accent, bad, ink, paper } = palette;
   const fill = { waits: raised, runs: accent, done: soft, twice: bad }[job.state];
-  const [text, side] = [`${job.number}`, Math.min(30, width - 2)];
-  for (const shift of hasMore ? [3, 0] : [0]) {
-    const at = { x: centre.x + shift, y: centre.y - shift };
-    const box = boxAround(at, Math.max(side, textWidth(text, 'value') + 5), side);
-    fillBox(brush, box, shift === 0 ? fill : raised, side / 2);
-    strokeBox(brush, box, { color: soft, width: 1.2 }, side / 2);
-  }
+  const [text, side] = [`${job.number}`, 2 * radius];
+  const box = boxAround(centre, Math.max(side, textWidth(text, 'value') + 5), side);
+  fillBox(brush, box, fill, radius);
+  strokeBox(brush, box, { color: soft, width: 1.2 }, radius);
   const label = {
     x: centre.x,
     y: centre.y + 1,

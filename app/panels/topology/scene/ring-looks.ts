@@ -48,12 +48,11 @@ export function listHours(ring: JobRing, trace: Trace): HourMark[] {
   };
   return (ring.lists.at(-1)?.owners ?? []).slice(1).map((owner, index) => {
     const former = older?.owners[index + 1];
-    const { job, behind = 0 } = jobs.find((one) => one.job.hour === index + 1) ?? {};
+    const { job } = jobs.find((one) => one.job.hour === index + 1) ?? {};
     return {
       color: getColor(owner),
       formerColor: former === owner ? null : getColor(former),
       job: job ? { number: job.number, state: getJobState(job) } : null,
-      hasMore: behind > 0,
     };
   });
 }

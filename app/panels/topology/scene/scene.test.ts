@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { placeLabels } from './labels.ts';
 import { computeLegend } from './legend-items.ts';
-import { computeGround, computeTraffic } from './scene.ts';
+import { computeGround, computeTraffic, createStage } from './scene.ts';
 import { formatScene } from './testing/format-scene.ts';
 import { getRun, worldAt } from './testing/world.ts';
 
@@ -44,6 +44,24 @@ it('labels a message in its family’s words, as the timeline does', () => {
   })!;
   const { messages } = computeTraffic(worldAt(run, sent), run.trace.at(sent) + 1);
   expect(messages.find(({ event }) => event === sent)?.words).toEqual(['alive']);
+});
+
+it('calls the terms of Paxos ballots', () => {
+  const run = getRun('classics/paxos', 'retries-at-once');
+  const notes = worldAt(run, run.trace.length - 1).looks.flatMap(({ note }) => note.texts);
+  expect(notes.join()).toMatch(/ballot \d/);
+  expect(notes.join()).not.toContain('term');
+});
+
+it('gives an hour both of its owners’ colours only during a resize', () => {
+  const run = getRun('ring/resize', 'repaired');
+  const listShared = (event: number) => {
+    const { hours = [] } = createStage(run, worldAt(run, event).layout, event);
+    return hours.filter(({ formerColor }) => formerColor !== null);
+  };
+  const during = run.spans.messages.find(({ sent }) => listShared(sent).length > 0)!;
+  for (const { color, formerColor } of listShared(during.sent)) expect(formerColor).not.toBe(color);
+  expect(listShared(run.trace.length - 1)).toEqual([]);
 });
 
 describe('a lost message', () => {

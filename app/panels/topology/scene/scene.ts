@@ -12,7 +12,7 @@ import { isCut } from '../../../model/run/sides.ts';
 import { countUpTo } from '../../../model/axis/steps.ts';
 import { getDelayLabel, getLossLabel } from '../../../model/text/reasons.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { distance, type Point } from '../../../model/canvas/geometry.ts';
+import type { Point } from '../../../model/canvas/geometry.ts';
 import { getTimeScale } from '../../../model/axis/time-scale.ts';
 import { getWindow } from '../../../model/axis/window.ts';
 import { findSpanByEvent, flagReplies } from '../../../model/trace-index/trace-index.ts';
@@ -26,7 +26,8 @@ import type { LinkMark, PartitionMark } from './links.ts';
 import { listLooks, type NodeLook } from './looks.ts';
 import { placeNotes, type NoteMark } from './notes.ts';
 import type { HourMark } from './paint-dial.ts';
-import { findBand, limit, MIN_RADIUS, type Layout } from './seats.ts';
+import { MIN_RADIUS, type Layout } from './seats.ts';
+import { spreadOut } from './spread.ts';
 import { getQueueMarks, type QueueMark } from './queues.ts';
 import { getCommunication, type Communication } from './communication.ts';
 import { headingOn, NEARLY, pointOn, getProgress, type LinkCurve } from './curve.ts';
@@ -160,32 +161,10 @@ export function computeTraffic(stage: Stage, at: number): Traffic {
   const spans = [...stage.moment.inFlight, ...findJustArrived(stage, at)];
   const messages = spans.flatMap((span) => createMessageMark(stage, span, at));
   return {
-    messages: messages.length > MAX_SPREAD ? messages : spreadOut(messages, stage.layout),
+    messages: spreadOut(messages, stage.layout),
     losses: listLosses(stage, at),
     timers: listTimers(stage, at),
   };
-}
-
-const MAX_SPREAD = 80;
-/** The distance between messages that would cover each other, and their number in a row. */
-const [SPREAD, ABREAST] = [14, 5];
-
-/** Puts messages side by side if they travel or wait at one place of a link. */
-function spreadOut(messages: readonly MessageMark[], layout: Layout): MessageMark[] {
-  return messages.map((mark, index) => {
-    const { at, curve, heading } = mark;
-    const rank = messages.filter((other, place) => {
-      return place < index && other.curve === curve && distance(other.at, at) < 4;
-    }).length;
-    if (rank === 0) return mark;
-    const column = rank % ABREAST;
-    const aside = SPREAD * Math.ceil(column / 2) * (column % 2 === 1 ? 1 : -1);
-    const back = SPREAD * Math.floor(rank / ABREAST);
-    const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
-    const { right, top, bottom } = findBand(layout, at);
-    const x = limit(at.x - aside * sin - back * cos, 6, right - 6);
-    return { ...mark, at: { x, y: limit(at.y + aside * cos - back * sin, top + 6, bottom - 6) } };
-  });
 }
 
 /** A live node shows one timer: its longest that does more than keep a connection alive. */
@@ -304,6 +283,8 @@ function getLabels(trace: Trace, spans: Spans, span: MessageSpan): MessageLabels
 const LINGERS = 0.04;
 /** The same in a live run, in seconds at normal speed. */
 const LINGERS_LIVE = 1.5;
+/** The share of that time for a loss whose cause is in the picture. */
+const EXPLAINED = 0.3;
 const MAX_LOSSES = 40;
 
 /**
@@ -319,12 +300,18 @@ function listLosses(stage: Stage, at: number): LossMark[] {
   const shown = new Map<number, LossMark>();
   for (const span of talk.lost.slice(Math.max(0, last - MAX_LOSSES), last)) {
     const age = timeScale.toAxis(at) - timeScale.toAxis(trace.at(span.until));
-    if (age >= whole) continue;
+    const life = isExplained(stage, span.until) ? EXPLAINED * whole : whole;
+    if (age >= life) continue;
     const [lane, peer] = [trace.lane(span.sent), trace.peerLane(span.sent)];
-    const mark = createLossMark(stage, span, whole === 0 ? 1 : 1 - age / whole);
+    const mark = createLossMark(stage, span, life === 0 ? 1 : 1 - age / life);
     if (mark) shown.set(lane * trace.nodes.length + peer, mark);
   }
   return [...shown.values()];
+}
+
+/** A live cluster shows the partition or the crashed node that explains a loss. */
+export function isExplained({ trace, talk }: Stage, loss: number): boolean {
+  return talk.isLive && ['partition', 'down'].includes(trace.why(loss));
 }
 
 function createLossMark(stage: Stage, span: MessageSpan, ink: number): LossMark | null {

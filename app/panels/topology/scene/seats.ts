@@ -17,6 +17,8 @@ export interface Seat extends Point {
   readonly facing: Direction;
   /** The room for a client's buttons. */
   readonly commands?: Box;
+  /** True for a client that reaches every side. No partition stops its links. */
+  readonly isShared?: boolean;
   /** A hidden spare's place on each side that reaches it. */
   readonly bySide?: readonly (Point | null)[];
 }
@@ -34,10 +36,12 @@ export interface Seating {
   readonly sides: Sides;
   /** The height of the partition below each side but the last. */
   readonly dividers: readonly number[];
+  /** The width that the partitions leave open on the left, for the clients that reach every side. */
+  readonly opening?: number;
   /** The room for the live cluster's own button, such as Heal. */
   readonly button?: Box;
   /** The band of a job ring. */
-  readonly dial?: Circle & { readonly width: number };
+  readonly dial?: Circle & { readonly width: number; readonly hasJobs: boolean };
 }
 
 export interface Layout extends Seating {
@@ -45,6 +49,9 @@ export interface Layout extends Seating {
   /** True while the nodes are on their way to these seats. */
   readonly isSliding?: boolean;
 }
+
+type Division = Pick<Seating, 'room' | 'dividers' | 'opening'>;
+type Place = Pick<Seat, 'x' | 'y' | 'isShared'>;
 
 /** Half the thickness of a partition. */
 export const DIVIDER = 5;
@@ -78,17 +85,28 @@ export function listControls({ at, button }: Seating): Box[] {
 }
 
 /** Returns the area of each side, from the top. Without a partition, there is one. */
-export function listBands({ room, dividers }: Pick<Seating, 'room' | 'dividers'>): Box[] {
+export function listBands({ room, dividers, opening = 0 }: Division): Box[] {
   return [...dividers, room.height + DIVIDER].map((divider, index) => ({
-    left: 0,
+    left: opening,
     right: room.width,
     top: (dividers[index - 1] ?? -DIVIDER) + DIVIDER,
     bottom: divider - DIVIDER,
   }));
 }
 
-/** Returns the area of the side that has this point. */
-export function findBand(seating: Pick<Seating, 'room' | 'dividers'>, { y }: Point): Box {
+export function listDividerBoxes({ room, dividers, opening = 0 }: Division): Box[] {
+  return dividers.map((y) => ({
+    left: opening,
+    right: room.width,
+    top: y - DIVIDER,
+    bottom: y + DIVIDER,
+  }));
+}
+
+/** Returns the area of the side that has this place, or the opening beside all sides. */
+export function findBand(seating: Division, { y, isShared }: Place): Box {
+  const { room, opening } = seating;
+  if (isShared) return { left: 0, right: opening || room.width, top: 0, bottom: room.height };
   return listBands(seating)[seating.dividers.filter((divider) => divider < y).length]!;
 }
 
@@ -102,7 +120,8 @@ export function findEnds({ at, dividers }: Layout, a: number, b: number): [Body,
 }
 
 /** Returns the first partition on the way between two points. */
-export function findDivider({ dividers }: Seating, from: Point, to: Point): number | undefined {
+export function findDivider({ dividers }: Seating, from: Place, to: Place): number | undefined {
+  if (from.isShared || to.isShared) return undefined;
   return dividers
     .filter((divider) => from.y < divider !== to.y < divider)
     .at(from.y < to.y ? 0 : -1);
