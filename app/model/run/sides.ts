@@ -21,16 +21,21 @@ export interface Split {
 
 const NO_SPLIT: Split = { sides: [], shared: [] };
 
-export function findSplit(trace: Trace, moment: Pick<Moment, 'partitions'>): Split {
+/** @param outsiders servers that are no members, and so are no bridges either */
+export function findSplit(
+  trace: Trace,
+  moment: Pick<Moment, 'partitions'>,
+  outsiders: readonly number[] = [],
+): Split {
   if (moment.partitions.length === 0) return NO_SPLIT;
   const { spares = [], callers = [], wiring = [] } = getWindow(trace) ?? {};
   const lanes = [...trace.nodes.keys()].filter((lane) => !spares.includes(lane));
   const isServer = (lane: number): boolean =>
     !callers.includes(lane) && trace.nodes[lane]?.group !== 'clients';
   const isOpen = (from: number, to: number): boolean => !isCut(trace, moment, from, to);
-  const omitted = lanes.filter(
-    (lane) => !isServer(lane) && lanes.every((peer) => isOpen(lane, peer) && isOpen(peer, lane)),
-  );
+  const omitted = lanes
+    .filter((lane) => !isServer(lane) || outsiders.includes(lane))
+    .filter((lane) => lanes.every((peer) => isOpen(lane, peer) && isOpen(peer, lane)));
   const named = lanes.filter((lane) => !omitted.includes(lane));
   const groups = listClasses(named, isOpen);
   groups.sort((a, b) => b.filter(isServer).length - a.filter(isServer).length);

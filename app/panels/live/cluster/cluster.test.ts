@@ -1,10 +1,16 @@
 /** What the live cluster shows of real runs. */
 import { describe, expect, it } from 'vitest';
-import { distance } from '../../../model/canvas/geometry.ts';
+import { SCENARIOS } from '../../../../scenarios/live/scenarios.ts';
+import { unwrap } from '../../../../scenarios/live/testing/play.ts';
+import { boxAround, contains, distance } from '../../../model/canvas/geometry.ts';
 import { placeLiveRows } from '../../../model/run/row-places.ts';
+import { openRun } from '../../../model/run/open-run.ts';
+import { buildRunPayload } from '../../../worker/run-payload.ts';
+import { worldAt } from '../../topology/scene/testing/world.ts';
 import { hitTest } from '../../topology/scene/hit.ts';
 import { followLabels, type PlayingLabels } from '../../topology/scene/labels.ts';
 import { getCurve } from '../../topology/scene/link-curves.ts';
+import { spreadOut } from '../../topology/scene/spread.ts';
 import { listOutsiders } from '../../topology/scene/voters.ts';
 import { chooseClusterItem } from './buttons.ts';
 import { startCluster, type ClusterScene } from './testing/scenes.ts';
@@ -35,6 +41,14 @@ describe('a partition', () => {
       expect(findBody(scene, name).x).toBeLessThan(scene.partitions[0]!.from.x);
     const links = scene.links.filter(({ state }) => state === 'open');
     expect(listLinks({ ...scene, links })).toEqual(expect.arrayContaining(['A-S1', 'A-S3']));
+  });
+
+  it('is one line in the lab too, where the spare also reaches both sides', () => {
+    const { spec, names } = startCluster('raft').play('partition S1 S2 | S3 S4 S5', 50);
+    const run = openRun(unwrap(buildRunPayload(SCENARIOS, spec, false)));
+    const { at, dividers, opening = 0 } = worldAt(run, run.trace.length - 1).layout;
+    expect(dividers).toHaveLength(1);
+    expect(names.filter((_, lane) => at[lane]!.x < opening)).toEqual(['A', 'B', 'S6']);
   });
 
   it('passes through an omitted client if it separates another', () => {
@@ -162,6 +176,13 @@ it('keeps the messages that wait at a partition apart, and marks them', () => {
   const { messages } = scene.traffic;
   expect(messages.filter(({ held }) => held === 'held').length).toBeGreaterThan(1);
   for (const { at, event } of messages) expect(hitTest(scene, scene.traffic, at)).toBe(event);
+});
+
+it('moves a held message off Heal', () => {
+  const { traffic, layout } = startCluster('rpc').play('isolate A; A deposit 1', 6000);
+  const held = traffic.messages.find((mark) => mark.held !== '')!;
+  const button = boxAround(held.at, 62, 32);
+  expect(contains(button, spreadOut([held], { ...layout, button })[0]!.at)).toBe(false);
 });
 
 it('labels news while it plays, and never moves a label', () => {

@@ -60,6 +60,12 @@ describe('logs', () => {
     expect(new Set(Object.values(read(session)))).toEqual(new Set(['no-op | x=1']));
   });
 
+  it('draws a partition on a phone only between two logs', () => {
+    const session = start('raft');
+    session.do('isolate A; isolate B; isolate S1');
+    expect(layOut(session.player, PHONE).dividers).toHaveLength(1);
+  });
+
   it('gives a phone’s height to the servers', () => {
     const { rows, pitch } = layOut(start('raft').player, PHONE);
     expect(rows).toHaveLength(5);

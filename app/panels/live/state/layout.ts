@@ -114,12 +114,15 @@ function spreadRows(sheet: StateSheet, places: RowPlaces, height: number): RowPl
     .sort(([, a], [, b]) => a - b);
   const isAligned = height >= MIN_ALIGNED_HEIGHT;
   let top = (sheet.title === '' ? 0 : TITLE_HEIGHT) + (isAligned && sheet.heads ? NOTE : 0);
-  const pitch = (height - top - places.dividers.length * DIVIDER) / Math.max(1, shown.length);
+  const sides = [...places.dividers, height]
+    .map((divider, side) => ({
+      divider,
+      members: shown.filter(([, y]) => places.dividers.filter((one) => one < y).length === side),
+    }))
+    .filter(({ members }) => isAligned || members.length > 0);
+  const pitch = (height - top - (sides.length - 1) * DIVIDER) / Math.max(1, shown.length);
   const rows = new Map<number, number>();
-  const dividers = [...places.dividers, height].map((divider, side) => {
-    const members = shown.filter(
-      ([, y]) => places.dividers.filter((one) => one < y).length === side,
-    );
+  const dividers = sides.map(({ divider, members }) => {
     const room = isAligned ? divider - DIVIDER / 2 - top : members.length * pitch;
     for (const [index, [lane]] of members.entries())
       rows.set(lane, Math.round(top + ((index + 0.5) * room) / members.length));

@@ -10,6 +10,7 @@ import { findJobRing, planDial, type DialPlan } from './dial-plan.ts';
 import { seatOnSides } from './side-seats.ts';
 import { buildLayout, findBand, HALO, limit, moveSeat } from './seats.ts';
 import type { Layout, Seat, Seating } from './seats.ts';
+import { listOutsiders } from './voters.ts';
 import { createStore } from '../../../ui/page/state.ts';
 
 export interface NodeArrangement {
@@ -62,7 +63,8 @@ export interface NodePlan extends Split {
 
 export function planNodes(trace: Trace, moment: Moment): NodePlan {
   const ring = findJobRing(trace, moment);
-  return { ...findSplit(trace, moment), dial: ring && planDial(trace, ring) };
+  const outsiders = moment.partitions.length > 0 ? listOutsiders(trace, moment) : [];
+  return { ...findSplit(trace, moment, outsiders), dial: ring && planDial(trace, ring) };
 }
 
 /** Lays a whole run's nodes out in the user's shape, around a job ring, or on their sides. */

@@ -83,7 +83,7 @@ function seatServers({ lanes, box }: Band, most: number, { button, room }: Seati
   const isInCorner = isInWay && button.top > box.top && box.bottom === room.height;
   const free = isInCorner ? { ...box, bottom: button.top + 4 } : box;
   // One or two nodes give up the room for their notes before they shrink much.
-  const least = lanes.length > 2 ? MIN_ELLIPSE_RADIUS : 0.8 * most;
+  const least = lanes.length > 2 ? MIN_ELLIPSE_RADIUS : 0.7 * most;
   for (let radius = most; radius >= least; radius--) {
     const seats = seatOnEllipse({ lanes, box: free }, radius);
     if (seats) return seats;
@@ -175,9 +175,9 @@ function seatClient(top: number, height: number, right: number): Seat & { comman
   const commands = { left, right, top: bottom - BUTTON_HEIGHT, bottom };
   if (height === TALL)
     return { x: (left + right) / 2, y: top + 28, radius: 27, facing: 'below', commands };
-  // The note comes first, so that no link crosses it.
+  // The note or the button comes first, so that no link crosses it.
   if (height === LOW) return { x: right - 21, y: top + 22, radius: 21, facing: 'left', commands };
   const radius = height / 2 - 2;
-  const beside = { ...commands, left: left + 2 * radius + 6, top: top + 2 };
-  return { x: left + radius, y: top + height / 2, radius, facing: 'below', commands: beside };
+  const beside = { ...commands, right: right - 2 * radius - 6, top: top + 2 };
+  return { x: right - radius, y: top + height / 2, radius, facing: 'below', commands: beside };
 }

@@ -32,6 +32,7 @@ const THIN = 12;
 const MIN_ORBIT = 48;
 /** The widths outside the ring: a client with its button, and any other node. */
 const [CLIENT_WIDTH, NODE_WIDTH] = [122, 68];
+const [ROW, TALL_ROW] = [46, 78];
 /** The height that a count and Heal take beside a partition. */
 const COUNT = 24;
 
@@ -87,28 +88,37 @@ function seatAbove({ lanes, box }: Band, rules: SeatingRules): Margin {
   const inner = keepFromDividers(box, COUNT, rules.room);
   const free = rules.shared.length > 0 ? inner : box;
   if (lanes.length === 0) return { seats: [], free };
-  const bottom = inner.top + (box.bottom - box.top > 480 ? 78 : 46);
+  const bottom = inner.top + (box.bottom - box.top > 480 ? TALL_ROW : ROW);
   return {
     seats: seatInRow({ lanes, box: { ...inner, bottom } }, rules),
     free: { ...free, top: bottom },
   };
 }
 
-/** Each client has a row, and the other nodes have one for two. Returns null if they do not fit. */
+/** The other nodes stand between the clients, in pairs if need be. Null if they do not fit. */
 function seatOnLeft({ lanes, box }: Band, rules: SeatingRules): Margin | null {
   const servers = lanes.filter((lane) => !rules.clients.includes(lane));
-  const rows = [
-    ...lanes.filter((lane) => !servers.includes(lane)).map((lane) => [lane]),
-    ...range(0, servers.length, 2).map((first) => servers.slice(first, first + 2)),
-  ];
+  const clients = lanes.filter((lane) => !servers.includes(lane)).map((lane) => [lane]);
   const inner = keepFromDividers(box, COUNT, rules.room);
-  const pitch = Math.min(72, (inner.bottom - inner.top) / rows.length);
-  if (pitch < BUTTON_HEIGHT + 3 || rules.shared.length > 0) return null;
+  const height = inner.bottom - inner.top;
+  const abreast = height < lanes.length * (ROW + COUNT) ? 2 : 1;
+  const middle = range(0, servers.length, abreast).map((first) =>
+    servers.slice(first, first + abreast),
+  );
+  const rows = [
+    ...clients.slice(0, 1),
+    ...middle.slice(0, 1),
+    ...clients.slice(1),
+    ...middle.slice(1),
+  ];
+  const pitch = height / rows.length;
+  if (pitch < BUTTON_HEIGHT + 4 || rules.shared.length > 0) return null;
   const right = 2 * NODE_WIDTH + 10;
   const seats = rows.flatMap((row, index) => {
     const top = inner.top + index * pitch;
-    const bottom = top + Math.min(46, pitch);
-    return seatInRow({ lanes: row, box: { left: 0, right, top, bottom } }, rules);
+    const bottom = top + Math.min(ROW, pitch);
+    const end = servers.includes(row[0]!) ? row.length * NODE_WIDTH + 10 : right;
+    return seatInRow({ lanes: row, box: { left: 0, right: end, top, bottom } }, rules);
   });
   return { seats, free: { ...box, left: right } };
 }

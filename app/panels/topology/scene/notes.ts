@@ -5,7 +5,13 @@
  */
 import { range } from 'd3-array';
 import { getWindow } from '../../../model/axis/window.ts';
-import { boxAround, type Box, type Label, type Point } from '../../../model/canvas/geometry.ts';
+import {
+  boxAround,
+  contains,
+  type Box,
+  type Label,
+  type Point,
+} from '../../../model/canvas/geometry.ts';
 import { findFirst, LabelPlacer, textWidth } from '../../../model/canvas/label-placer.ts';
 import { formatTimerName } from '../../../model/text/format-data.ts';
 import { onCircle } from '../../systems/shared/circle.ts';
@@ -13,7 +19,7 @@ import { pointOn, type LinkCurve } from './curve.ts';
 import type { Stage, TimerMark } from './scene.ts';
 import {
   findEnds,
-  findDivider,
+  findBand,
   getBodyBox,
   HALO,
   limit,
@@ -143,7 +149,7 @@ function placeNodeNote(placer: LabelPlacer, layout: Layout, body: Body, look: No
     place(placer, { ...content, ink: note.ink }, (width, height) =>
       places
         .flatMap(([anchor, direction]) => listBeside(anchor, direction, { width, height }, layout))
-        .filter((centre) => findDivider(layout, body, centre) === undefined),
+        .filter((centre) => contains(findBand(layout, body), centre)),
     ),
   );
 }
@@ -238,9 +244,13 @@ function placeVote(placer: LabelPlacer, curve: LinkCurve): NoteMark | null {
   );
 }
 
-/** The dash points at the arc. */
+/** The dash points at the arc. The name is left out where a link could cross it. */
 function placeTimerName(placer: LabelPlacer, { layout, trace }: Stage, timer: TimerMark) {
-  const box = getBodyBox(layout.at[timer.lane]!, HALO - 1);
+  const body = layout.at[timer.lane]!;
+  const box = getBodyBox(body, HALO - 1);
+  const taken = layout.at
+    .filter(({ x, y }) => Math.abs(y - body.y) < 0.6 * Math.abs(x - body.x))
+    .map(({ x }): Direction => (x < body.x ? 'left' : 'right'));
   const name = formatTimerName(timer.name, trace.data.guide?.words);
   const [first, ...rest] = name.split(' ');
   const choices: [Direction, string[]][] = [
@@ -248,7 +258,8 @@ function placeTimerName(placer: LabelPlacer, { layout, trace }: Stage, timer: Ti
     ['right', [`– ${first}`, ...rest]],
     ['left', [`${name} –`]],
   ];
-  return findFirst(choices, ([direction, texts]) =>
+  const free = choices.filter(([direction]) => !taken.includes(direction));
+  return findFirst(free, ([direction, texts]) =>
     place(placer, { texts, ink: 'soft', votes: null }, (width, height) =>
       listBeside(box, direction, { width, height }, layout),
     ),

@@ -36,7 +36,7 @@ export interface Seating {
   readonly sides: Sides;
   /** The height of the partition below each side but the last. */
   readonly dividers: readonly number[];
-  /** The width that the partitions leave open on the left, for the clients that reach every side. */
+  /** The width that the partitions leave open on the left, for clients that reach every side. */
   readonly opening?: number;
   /** The room for the live cluster's own button, such as Heal. */
   readonly button?: Box;

@@ -19,12 +19,14 @@ export function spreadOut(
   const placed: MessageMark[] = [];
   for (const mark of messages) {
     const isHeld = mark.held !== '';
+    const isStill = isHeld && mark.left === null;
     const rivals = placed.filter(({ curve, held }) =>
-      isHeld ? held !== '' : curve === mark.curve,
+      isStill ? held !== '' : curve === mark.curve,
     );
+    const buttons = isHeld ? controls : [];
     const isFree = (at: Point): boolean =>
-      rivals.every((other) => distance(other.at, at) >= (isHeld ? PITCH - 2 : 4)) &&
-      !(isHeld && controls.some((box) => overlaps(box, boxAround(at, 2 * PITCH, 2 * PITCH))));
+      rivals.every((other) => distance(other.at, at) >= (isStill ? PITCH - 2 : 4)) &&
+      !buttons.some((box) => overlaps(box, boxAround(at, 2 * PITCH, 2 * PITCH)));
     const rank = RANKS.find((one) => isFree(getPlace(mark, one, layout))) ?? 0;
     placed.push({ ...mark, at: getPlace(mark, rank, layout) });
   }
