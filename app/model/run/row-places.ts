@@ -35,7 +35,8 @@ export function listLiveRows(run: OpenRecording): Sides {
 
 /** @param sides the lanes of each side, from the top; a connected cluster has one side */
 export function placeRows(sides: Sides, height: number): RowPlaces {
-  const margin = sides.length > 1 ? SIDE_MARGIN : 0;
+  // A side between two partitions loses room to both.
+  const margin = Math.min(2, sides.length - 1) * SIDE_MARGIN;
   const measure = (lanes: readonly number[]): number => Math.max(1, lanes.length) + margin;
   const pitch = (height - TOP - BOTTOM) / sum(sides, measure);
   const rows = new Map<number, number>();
