@@ -15,9 +15,9 @@ test.each([
   [['A put car red; B get bike'], 'A’s put of car and B’s get of bike start together.', ''],
   [['A put car red; A get car'], 'A’s “get car” is queued.', 'A’s put of car has to end first.'],
   [['pause A; A get car; crash A'], 'A crashed.', 'It lost its queued command “get car”.'],
-  [['pause server; A get car'], 'A’s get of car waits.', 'A sent it to server, which is paused.'],
+  [['pause server; A get car'], 'A’s get of car waits.', 'A called the server, which is paused.'],
   [['pause server; A get a; A get b', ms(150)], 'A’s get of a', 'A’s next call still waits.'],
-  [['A get car; hold A server'], 'still waits.', 'You are holding A’s request to server.'],
+  [['A get car; hold A server'], 'still waits.', 'You are holding A’s request to the server.'],
   [['A put car red; A get car', ms(100)], 'A’s get of car returns red.', 'It took'],
   [['A update car red; B update car blue', ms(100)], 'succeeds.', 'was executed first.'],
 ])('%j is told as “%s”', (steps, text, reason) => {
@@ -50,7 +50,7 @@ test('moving to the next caption stops exactly there, at the end and in the past
 test('commands that start together have one entry and one stop', () => {
   const { spec, view } = playScript(scenario, ['pause server; A get car; B get car']).player;
   expect(view.narration.history.map(({ text }) => text)).toEqual([
-    'server is paused.',
+    'The server is paused.',
     'A’s get of car and B’s get of car start together.',
   ]);
   const next = unwrap(createLiveServer()([scenario], { spec, at: 0, toNextCaption: true }));
@@ -69,5 +69,5 @@ test('a mark has the phrase of its guide, if there is one', () => {
   const event = fields as TraceEvent;
   const guide = { steps: { facts: { 'marked promises': 'makes its first promise' } } };
   expect(tellFact(event, guide)?.text).toBe('A1 makes its first promise.');
-  expect(tellFact(event, {})?.text).toBe('A1 reported “promises”.');
+  expect(tellFact(event, {})?.text).toBe('A1 recorded “promises”.');
 });

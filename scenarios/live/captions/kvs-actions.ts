@@ -18,7 +18,20 @@ const RULES: Names = {
   follow: 'Every job appends its states to the log, and nothing overwrites them.',
 };
 
-const PATH_EVENTS: readonly EventKind[] = ['crash', 'pause', 'partition'];
+const PATH_EVENTS: readonly EventKind[] = [
+  'crash',
+  'pause',
+  'partition',
+  'restart',
+  'resume',
+  'heal',
+];
+
+/** By fault: its reason if it blocks no client. rank0's restart is told elsewhere. */
+const UNBLOCKED: Names = {
+  partition: 'It cuts neither client’s path to rank0.',
+  restart: 'It came back with an empty cache, which it fills from its parent.',
+};
 
 export function tellCommand(
   event: TraceEvent,
@@ -38,7 +51,7 @@ export function tellCommand(
   };
   const update = (later: Scene): Pick<Draft, 'reason'> => {
     const obstacle = name !== 'unwatch' && commits.findObstacle(node, later, 'is');
-    if (obstacle) return { reason: `${node} depends on its path to rank0, but ${obstacle}.` };
+    if (obstacle) return { reason: `${node} can hear of no new commit while ${obstacle}.` };
     const isEmpty = name === 'follow' && commits.list(EVENTLOG).length === 0;
     return {
       reason: isEmpty
@@ -62,12 +75,12 @@ export function explainFault(
   const affected = CLIENTS.filter((one) => node === '' || commits.listPath(one).includes(node));
   if (affected.length === 0 && !CLIENTS.includes(node))
     return { ...generic, reason: 'It is on neither client’s path to rank0, so no call needs it.' };
+  const usual = (affected.length > 0 && UNBLOCKED[kind]) || generic.reason;
   const update = (later: Scene): Pick<Draft, 'reason'> => {
-    const obstacles = affected.map((client) => commits.findObstacle(client, later, 'is'));
-    const obstacle = [...new Set(obstacles)].filter(Boolean).join(' and ');
-    const clients = affected.filter((_, index) => obstacles[index] !== '').join(' or ');
-    if (!obstacle) return { reason: generic.reason };
-    return { reason: `No new commit of ${clients} can complete while ${obstacle}.` };
+    const blocked = affected.filter((client) => commits.findObstacle(client, later, 'is'));
+    if (blocked.length === 0) return { reason: usual };
+    const obstacle = commits.findObstacle(blocked, later, 'is');
+    return { reason: `No new commit of ${blocked.join(' or ')} can complete while ${obstacle}.` };
   };
   return { ...generic, ...update(scene), update };
 }

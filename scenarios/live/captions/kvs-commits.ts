@@ -1,11 +1,13 @@
 /** The commits of the live KVS, and when each broker heard of them. */
 import { getFields } from '../../../sim-core/base/fields.ts';
+import { formatList } from '../../../sim-core/base/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { parentOf } from '../../../sim-core/protocols/flux/tree.ts';
 import type { Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+import { isSeparated } from '../../../sim-core/run/live/captions/node-words.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { describeAbsence } from './phrases.ts';
+import { withVerb } from './phrases.ts';
 
 export const LEADER = 'rank0';
 export const CLIENTS: readonly NodeId[] = ['A', 'B'];
@@ -85,18 +87,27 @@ export class CommitLog {
     return this.listPath(client)[0] ?? LEADER;
   }
 
-  /** Returns a clause for the first fault between a client and rank0, or ''. */
-  findObstacle(client: NodeId, scene: Scene, verb: 'is' | 'was'): string {
-    let below = client;
-    for (const broker of this.listPath(client)) {
-      const absence = describeAbsence(scene, broker, below);
-      if (absence !== '') return `${broker} ${verb} ${absence}`;
-      const link = [below, broker];
-      const held = scene.held.find(({ node, peer }) => link.includes(node) && link.includes(peer));
-      if (held) return `a message from ${held.node} to ${held.peer} ${verb} held`;
-      below = broker;
+  /** Returns a clause with every sort of fault between the clients and rank0, or ''. */
+  findObstacle(clients: NodeId | readonly NodeId[], scene: Scene, verb: 'is' | 'was'): string {
+    // By node: the broker above it.
+    const links = new Map<NodeId, NodeId>();
+    for (const client of [clients].flat()) {
+      const path = this.listPath(client);
+      for (const [index, broker] of path.entries()) links.set(path[index - 1] ?? client, broker);
     }
-    return '';
+    const clauses = ['down', 'paused'].flatMap((status) => {
+      const brokers = [...new Set(links.values())].filter((one) => scene.getStatus(one) === status);
+      const subject = withVerb(brokers, verb, verb === 'is' ? 'are' : 'were');
+      return brokers.length > 0 ? `${subject} ${status}` : [];
+    });
+    const [cut, another] = [...links].filter((link) => isSeparated(scene, ...link));
+    if (another) clauses.push(`a partition ${verb} in the way`);
+    else if (cut) clauses.push(cut.join(` ${verb} cut off from `));
+    const held = scene.held.find(
+      ({ node, peer }) => links.get(node) === peer || links.get(peer) === node,
+    );
+    if (held) clauses.push(`a message to ${held.peer} ${verb} held`);
+    return formatList(clauses);
   }
 }
 

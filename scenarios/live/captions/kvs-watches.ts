@@ -59,10 +59,16 @@ export class WatchNarrator {
     };
   }
 
-  /** Lists the clients whose watch of the commit's key has not reported its value. */
+  /** Lists the clients with a watch that should lead to the commit's value, and has not yet. */
   listUnaware({ key, value }: Commit, scene: Scene): NodeId[] {
+    const job = findJob(key);
     return CLIENTS.filter((client) =>
-      readWatches(client, scene).some((one) => one.key === key && one.last !== value),
+      readWatches(client, scene).some((one) => {
+        if (one.role === 'key' || one.role === 'state')
+          return one.key === key && one.last !== value;
+        const news = one.role === 'log' ? `${job} ${value}` : job;
+        return job && this.findWatch(client, one.key, one.role)?.seen.every((old) => old !== news);
+      }),
     );
   }
 
@@ -109,7 +115,7 @@ export class WatchNarrator {
         kind: 'result',
         text: `${text}.`,
         reason: 'A watch starts from the version that its broker has.',
-        mark: { event: index, label: '' },
+        mark: { event: index, label: 'watch arrives' },
       };
     return {
       kind: 'result',
@@ -142,12 +148,30 @@ export class WatchNarrator {
     if (role === 'state') return this.tellState(watch, value, event);
     if (role === 'log') return tellLine(watch, value);
     if (role === 'key') return this.tellKey(watch, value, event, scene);
-    if (seen.length > 0) return null;
+    if (seen.length > 0) return this.tellSkippedJobs(watch, value, event);
     const found = value === 'none' ? 'no job yet' : `job ${value}, which the chain skips`;
     return {
       kind: 'progress',
       text: `${client}’s first watch reported ${found}.`,
       reason: `When it reports a new job, ${client} will watch that job’s state.`,
+    };
+  }
+
+  private tellSkippedJobs(
+    { client, key, seen }: Watch,
+    job: string,
+    event: TraceEvent,
+  ): Draft | null {
+    const jobs = this.commits.list(key).map(({ value }) => value);
+    const since = jobs.findLastIndex((one) => seen.includes(one));
+    const skipped = jobs.slice(since + 1, Math.max(0, jobs.indexOf(job)));
+    if (skipped.length === 0) return null;
+    return {
+      kind: 'finding',
+      tone: 'observed',
+      text: `${client}’s chain never heard of job ${formatAlternatives(skipped)}.`,
+      reason: `Its first watch reports only the latest job, and by then that was ${job}.`,
+      mark: { event: event.index, label: 'skips a job' },
     };
   }
 
@@ -205,7 +229,7 @@ export class WatchNarrator {
       claim: STATES_MISSED.name,
       text: `${watcher} never saw that ${job} was ${formatAlternatives(states.map(quote))}.`,
       reason: replacement ? explainMiss(watch, replacement, old) : '',
-      mark: { event: index, label: '' },
+      mark: { event: index, label: 'missed' },
     };
   }
 }
@@ -257,6 +281,7 @@ function tellLine({ client, seen }: Watch, line: string): Draft {
   return {
     kind: 'result',
     topic: `log ${client}`,
+    isTally: true,
     text: `${client} read ${read}.`,
     reason: 'Nothing overwrites the log, so even a late watch reads it from its first line.',
   };

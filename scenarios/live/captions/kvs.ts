@@ -96,29 +96,25 @@ export class KvsNarrator implements Narrator {
 
   /** Until rank0 has a commit, any fault on the path stops either it or its acknowledgement. */
   explainWait(call: Call, scene: Scene, generic: string | null): string | null {
-    if (call.name === 'get') return generic ?? this.explainCacheMiss(call, scene);
-    const isOnItsWay = !call.isAnswered && !this.committed.has(call);
-    const obstacle = isOnItsWay && this.commits.findObstacle(call.node, scene, 'is');
-    return obstacle ? `A commit needs a path to rank0 and back, but ${obstacle}.` : generic;
-  }
-
-  /** A broker answers a lookup at once, unless it has to load something from its parent. */
-  private explainCacheMiss({ node, begin }: Call, scene: Scene): string | null {
-    const broker = this.commits.getBroker(node);
-    const latest = this.log.findLatest(begin.request);
-    const isLoading = latest?.kind === 'deliver' && latest.node === broker;
-    const obstacle = isLoading && this.commits.findObstacle(node, scene, 'is');
-    return obstacle
-      ? toSentences(`${broker} does not have the answer in its cache`, obstacle)
-      : null;
+    const { node, name, isAnswered, lost } = call;
+    const obstacle = !isAnswered && this.commits.findObstacle(node, scene, 'is');
+    if (!obstacle) return generic;
+    const pause = scene.getStatus(node) === 'paused' ? `${node} is paused` : '';
+    if (name === 'get') {
+      // A broker answers a lookup at once, unless it has to load something from its parent.
+      const latest = this.log.findLatest(call.begin.request);
+      const isLoading = latest?.kind === 'deliver' && scene.getStatus(latest.node) === 'up';
+      if (!isLoading) return generic;
+      return toSentences(pause, `${latest.node} does not have the answer in its cache`, obstacle);
+    }
+    if (this.committed.has(call) || lost?.why === 'you') return generic;
+    return toSentences(pause, `a commit needs a path to rank0 and back, but ${obstacle}`);
   }
 
   private explainAction(event: TraceEvent, scene: Scene, generic: Draft): Draft {
-    if (event.kind !== 'lose') return explainFault(event, scene, generic, this.commits);
-    const reason =
-      event === this.lost && this.bugs.includes('lost-setroot')
-        ? 'With this bug, neither broker notices, and nothing sends the message again.'
-        : 'TCP never loses a single message, so the whole connection broke.';
+    if (event !== this.lost || !this.bugs.includes('lost-setroot'))
+      return explainFault(event, scene, generic, this.commits);
+    const reason = 'With this bug, neither broker notices, and nothing sends the message again.';
     return { ...generic, reason };
   }
 
@@ -189,24 +185,37 @@ export class KvsNarrator implements Narrator {
 
   /** Names a watcher from which a fault keeps the commit, for as long as it does. */
   private explainCommit(commit: Commit, scene: Scene): Pick<Draft, 'reason' | 'update'> {
-    const usual = findJob(commit.key)
-      ? 'The job’s key holds only its latest state: each commit overwrites the last.'
-      : 'rank0 orders all commits, and announces each new version to the caches.';
     const update = (later: Scene): Pick<Draft, 'reason'> => {
       const isLatest = this.commits.list(commit.key).at(-1) === commit;
       const reasons = this.watches.listUnaware(commit, later).flatMap((client) => {
         const obstacle = isLatest && this.explainUnaware(client, commit, later);
         return obstacle ? toSentences(`${client}’s watch has not reported it`, obstacle) : [];
       });
-      return { reason: reasons[0] ?? usual };
+      return { reason: reasons[0] ?? this.describeOrder(commit) };
     };
     return { ...update(scene), update };
   }
 
+  private describeOrder(commit: Commit): string {
+    if (findJob(commit.key))
+      return 'The job’s key holds only its latest state: each commit overwrites the last.';
+    const commits = this.commits.list(commit.key);
+    const [old, latest] = [commits.at(-2), commits.at(-1)];
+    const name = ({ client, value }: Commit): string => `${client}’s ${quote(value)}`;
+    const rule = 'The last commit to reach rank0 wins.';
+    if (latest && latest.event.index > commit.event.index)
+      return `${name(latest)} has overwritten it since. ${rule}`;
+    if (old && CLIENTS.includes(old.client) && old.value !== commit.value)
+      return `It overwrote ${name(old)}. ${rule}`;
+    return 'rank0 orders all commits, and announces each new version to the caches.';
+  }
+
   private explainUnaware(client: NodeId, commit: Commit, scene: Scene): string {
-    if (scene.getStatus(client) === 'paused') return `${client} is paused`;
     const { commits } = this;
-    return commits.findObstacle(client, scene, 'is') || commits.explainUnannounced(client, commit);
+    const obstacle =
+      commits.findObstacle(client, scene, 'is') || commits.explainUnannounced(client, commit);
+    if (scene.getStatus(client) !== 'paused') return obstacle;
+    return `${client} is paused${obstacle && `, and ${obstacle}`}`;
   }
 
   /** The acknowledgements of a job's commits would only interrupt its watcher's story. */
@@ -244,11 +253,17 @@ export class KvsNarrator implements Narrator {
     const error = String(getFields(data)['error']);
     const name = nameCall(call);
     if (why === 'fail')
-      return { kind: 'result', text: `${name} failed: ${findMeaning(error)}.`, reason: '' };
+      return {
+        kind: 'result',
+        text: `${name} failed.`,
+        reason: `The error was “${findMeaning(error)}”.`,
+      };
     const { node, begin } = call;
     const isTimeout = error === 'ETIMEDOUT';
     const commit = this.committed.get(call);
+    const broker = this.commits.getBroker(node);
     const cause =
+      (!isTimeout && scene.getStatus(broker) === 'down' && `its broker, ${broker}, went down`) ||
       this.log.explainSilence(begin.request, scene) ||
       (commit && this.commits.explainUnannounced(node, commit));
     const had = commit ? 'had' : 'had not';
@@ -260,7 +275,7 @@ export class KvsNarrator implements Narrator {
       reason: toSentences(
         cause ||
           this.commits.findObstacle(node, scene, 'was') ||
-          (isTimeout ? `no reply had come from ${this.commits.getBroker(node)}` : ''),
+          (isTimeout ? `no reply had come from ${broker}` : ''),
         call.name === 'get' ? '' : truth,
       ),
       mark: { event: index, label: isTimeout ? 'times out' : 'cut off' },

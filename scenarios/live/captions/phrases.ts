@@ -1,10 +1,9 @@
 /** Phrases that the captions of several systems share. */
 import { formatList } from '../../../sim-core/base/format.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
-import type { NodeId } from '../../../sim-core/base/names.ts';
 import { shorten } from '../../../sim-core/base/packed.ts';
 import { formatRoundedTime, ms, type Micros } from '../../../sim-core/base/time.ts';
-import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+import type { Draft } from '../../../sim-core/run/live/captions/narrator.ts';
 
 const MAX_WORD_LENGTH = 24;
 
@@ -17,10 +16,6 @@ export function quote(word: Json | undefined): string {
 export function formatGap(gap: Micros): string {
   if (gap < ms(1)) return formatRoundedTime(Number(gap.toPrecision(1)));
   return formatRoundedTime(ms(Math.round(gap / ms(1))));
-}
-
-export function nameNode(node: NodeId): string {
-  return node === 'server' || node === 'Master' ? `the ${node}` : node;
 }
 
 /** Capitalises an article or a pronoun, but not a name such as rank0. */
@@ -36,14 +31,6 @@ export function toSentences(...clauses: readonly string[]): string {
 /** "B is", "B and C are" */
 export function withVerb(names: readonly string[], singular: string, plural: string): string {
   return `${formatList(names)} ${names.length === 1 ? singular : plural}`;
-}
-
-/** Returns "down", "paused" or "cut off from A", or '' if the node can answer its peer. */
-export function describeAbsence(scene: Scene, node: NodeId, peer: NodeId): string {
-  const status = scene.getStatus(node);
-  if (status !== 'up') return status;
-  const isCut = scene.isCut(node, peer) || scene.isCut(peer, node);
-  return isCut ? `cut off from ${nameNode(peer)}` : '';
 }
 
 /** Gives a command's caption a reason, unless it has one because the command is queued. */

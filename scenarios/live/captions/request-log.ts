@@ -1,8 +1,8 @@
 /** The latest message of each request, which shows why a call on TCP got no reply. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+import { nameNode } from '../../../sim-core/run/live/captions/node-words.ts';
 import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
-import { nameNode } from './phrases.ts';
 
 export const MESSAGE_EVENTS: readonly EventKind[] = ['send', 'deliver', 'lose', 'delay'];
 
@@ -50,7 +50,7 @@ export class RequestLog {
 
 function explainLoss({ event, down }: Hop, message: string): string {
   if (event.why === 'you') return `you dropped ${message}`;
-  if (down !== undefined) return `${message} was lost, because ${nameNode(down)} had crashed`;
+  if (down !== undefined) return `${message} was lost, because ${nameNode(down)} had gone down`;
   return `${message} was lost${event.why === 'reset' ? ' with a broken connection' : ''}`;
 }
 

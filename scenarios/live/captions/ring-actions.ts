@@ -23,8 +23,10 @@ const LEASE_EFFECTS: Names = {
 export function explainAction(event: TraceEvent, scene: Scene, generic: Draft): Draft {
   const reason = findReason(event, scene);
   if (reason === undefined) return generic;
-  const { update: _, ...draft } = generic;
-  return { ...draft, reason };
+  const { update: _, mark, ...draft } = generic;
+  // A spare's timer changes nothing.
+  const isIdle = event.kind === 'timerFired' && isSpare(event.node, scene);
+  return { ...draft, reason, ...(mark && !isIdle && { mark }) };
 }
 
 function findReason(event: TraceEvent, scene: Scene): string | undefined {
@@ -39,10 +41,18 @@ function findReason(event: TraceEvent, scene: Scene): string | undefined {
     return 'A node retries a request that Record has not answered in time.';
   if (kind === 'restart' && MASTERS.includes(node))
     return 'It came back as a standby, and can lead only if Record lets it take over.';
+  if (kind === 'restart' && MEMBERS.includes(node))
+    return 'It came back without a lease, and runs no job until a resize admits it.';
+  if (kind === 'lose' && getFields(data)['phase'] === 0)
+    return 'The acting Master repeats its health checks, so a later one can make up for it.';
   const record = readRecord(scene);
   if (!record || (kind !== 'crash' && kind !== 'pause')) return undefined;
   if (MASTERS.includes(node) && node !== record.master)
     return 'It was the standby, which the ring needs only if its acting Master fails.';
+  if (node === record.master)
+    return 'It was the acting Master. Only that Master hands out jobs and resizes the ring.';
+  if (record.of.includes(node))
+    return 'The jobs on its arc wait until it works again, or a resize moves them.';
   return undefined;
 }
 

@@ -118,11 +118,12 @@ export class JobNarrator {
       this.jobs > 1 && this.runs.size === this.jobs
         ? this.describeShares()
         : `${member} ran job ${job}${arc}.`;
-    return { kind: 'progress', topic: 'jobs', reason, ...update(), update };
+    return { kind: 'progress', topic: 'jobs', isTally: true, reason, ...update(), update };
   }
 
   private describeShares(): string {
     const runners = [...this.runs.values()].flatMap(([first]) => first?.node ?? []).toSorted();
+    if (new Set(runners).size === 1) return `${runners[0]} ran every job.`;
     const shares = [...new Set(runners)].map((member) => {
       return `${runners.filter((one) => one === member).length} for ${member}`;
     });

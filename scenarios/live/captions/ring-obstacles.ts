@@ -3,14 +3,17 @@ import { formatList } from '../../../sim-core/base/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { RepairedMaster } from '../../../sim-core/protocols/ring/repaired-master-state.ts';
 import type { Scene, Wording } from '../../../sim-core/run/live/captions/narrator.ts';
+import { describeAbsence, nameNode } from '../../../sim-core/run/live/captions/node-words.ts';
 import { prose } from '../../vocabulary.ts';
 import { MASTERS } from '../ring/nodes.ts';
-import { describeAbsence, nameNode, toSentence, toSentences, withVerb } from './phrases.ts';
+import { toSentence, toSentences, withVerb } from './phrases.ts';
 import { readMaster, readMember, readMemberState, readRecord, RECORD } from './ring-state.ts';
 
 export interface Obstacle extends Wording {
   /** Stays the same while only the counts in the wording change. */
   readonly topic: string;
+  /** The words beside its disc, which is on the row of a Master. */
+  readonly label?: string;
   /** True if the correct ring would overcome it. */
   readonly isBug?: true;
 }
@@ -38,16 +41,18 @@ export function findObstacle(
   if (!record || status !== 'up') {
     return {
       topic: 'record',
-      text: `Record is ${status}, so the ring cannot accept or finish a job.`,
+      label: 'needs Record',
+      text: `Record is ${status}, so the ring can accept no job or result.`,
       reason: 'Every job, result and step of a resize must be recorded, and Record has no standby.',
     };
   }
   const master = readMaster(scene, record.master);
   const absence = describeAbsence(scene, record.master, RECORD);
   if (absence !== '') return describeNoLeader(scene, record.master, absence);
-  if (!master) return null;
+  if (!master) return describeVacancy(record.master);
   return (
     (settings.resends ? null : findLostStep(scene, master, lostSteps)) ??
+    findPendingDrop(master, settings) ??
     findSilentMembers(scene, master, settings) ??
     findUnrecordedResult(scene, master)
   );
@@ -60,6 +65,7 @@ export function findExpiredLeases(scene: Scene): Obstacle | null {
   if (members.length === 0 || !members.every(isSuspended)) return null;
   return {
     topic: 'leases',
+    label: 'no leases',
     text: 'Every member’s lease has expired, so no job can start.',
     reason: 'Only a health check renews a lease, and the checks have been late or missing.',
   };
@@ -75,12 +81,23 @@ function describeNoLeader(scene: Scene, leader: NodeId, absence: string): Obstac
   const [name, excuse] = [nameNode(standby), describeAbsence(scene, standby, RECORD)];
   if (excuse !== '') {
     const reason = toSentence(`${name} cannot take over, because it is ${excuse}`);
-    return { topic: 'no standby', text, reason };
+    return { topic: 'no standby', label: 'no leader', text, reason };
   }
   const reason = toSentence(
     `${name} asks Record to let it take over when its failover timer runs out`,
   );
-  return { topic: 'failover', text, reason, isWait: true };
+  return { topic: 'failover', label: 'no leader', text, reason, isWait: true };
+}
+
+/** The Master on record has restarted, or has not yet heard that it may take over. */
+function describeVacancy(leader: NodeId): Obstacle {
+  return {
+    topic: 'failover',
+    label: 'no leader',
+    text: `Record expects ${nameNode(leader)} to lead, but it is still a standby.`,
+    reason: 'A standby leads only after it has asked Record, and has heard that Record agrees.',
+    isWait: true,
+  };
 }
 
 /** Lists the members whose reply the present phase still needs. */
@@ -93,8 +110,17 @@ function listAwaited({ phase, decides, taking, heard, lost }: RepairedMaster): N
 export function mentionAbsentMember(scene: Scene, leader: NodeId): Partial<Wording> {
   const master = readMaster(scene, leader);
   const describe = (member: NodeId): string => describeAbsence(scene, member, leader);
-  const absent = master && listAwaited(master).find(describe);
-  return absent ? { reason: `The resize waits for ${absent}, which is ${describe(absent)}.` } : {};
+  const absent = master ? listAwaited(master).filter(describe) : [];
+  if (absent.length === 0) return {};
+  return {
+    reason: `The resize waits for ${formatList(absent)}, which ${describeAll(absent, describe)}.`,
+  };
+}
+
+/** "is down", "are not answering" */
+function describeAll(members: readonly NodeId[], describe: (member: NodeId) => string): string {
+  const [absence, other] = new Set(members.map(describe));
+  return `${members.length === 1 ? 'is' : 'are'} ${other ? 'not answering' : absence}`;
 }
 
 /** A member that cannot answer is an obstacle with or without this bug. */
@@ -111,10 +137,23 @@ function findLostStep(
   if (member === undefined) return null;
   return {
     topic: 'lost step',
+    label: 'stuck',
     isBug: true,
     text: `The resize is stuck in phase ${phase}, and waits for ${member}.`,
     reason: prose`A message of this phase was lost. With this bug, ${nameNode(master.self)}
       never sends it again.`,
+  };
+}
+
+function findPendingDrop(master: RepairedMaster, { checks }: RingSettings): Obstacle | null {
+  const { self, decides, taking, missed } = master;
+  const silent = taking.filter((member) => (missed[member] ?? 0) >= checks).toSorted();
+  if (decides === null || silent.length === 0) return null;
+  return {
+    topic: 'drop',
+    text: `${withVerb(silent, 'has', 'have')} missed ${checks} checks in a row.`,
+    reason: `${nameNode(self)} can drop a member only after Record has stored that decision.`,
+    isWait: true,
   };
 }
 
@@ -131,28 +170,27 @@ function findSilentMembers(
   };
   const silent = (isResizing ? listAwaited(master) : members).filter(describe).toSorted();
   if (silent.length === 0) return null;
-  const [absence = '', ...others] = new Set(silent.map(describe));
-  const absences = others.length === 0 ? absence : 'not answering';
-  const verb = silent.length === 1 ? 'is' : 'are';
+  const absences = describeAll(silent, describe);
   const brief = absences.replace(` from ${nameNode(self)}`, '');
   const isHalted = scene.nodes.every((one) =>
     HALTED.includes(readMemberState(scene, one) ?? 'out'),
   );
   const text = isResizing
     ? toSentences(
-        `the resize waits for ${formatList(silent)}, which ${verb} ${brief}`,
+        `the resize waits for ${formatList(silent)}, which ${brief}`,
         isHalted && phase !== 3 ? 'no job can run' : '',
       )
-    : `${formatList(silent)} ${verb} ${absences}, but still in the ring.`;
+    : `${formatList(silent)} ${absences}, but still in the ring.`;
   const outlook = explainDetector(master, silent, settings);
-  return { topic: `silent ${master.epoch} ${phase} ${outlook.isWait}`, text, ...outlook };
+  const label = silent.length === 1 ? `waits for ${silent[0]}` : 'waits';
+  return { topic: `silent ${master.epoch} ${phase} ${outlook.isWait}`, label, text, ...outlook };
 }
 
 function explainDetector(
   { self, missed, wanted }: RepairedMaster,
   silent: readonly NodeId[],
   { checks }: RingSettings,
-): Omit<Obstacle, 'text' | 'topic'> {
+): Omit<Obstacle, 'text' | 'topic' | 'label'> {
   const name = nameNode(self);
   if (checks === Infinity)
     return {
@@ -180,6 +218,7 @@ function findUnrecordedResult(scene: Scene, master: RepairedMaster): Obstacle | 
   const isAwaited = master.phase === 2 && listAwaited(master).some((one) => stuck.includes(one));
   return {
     topic: 'unrecorded',
+    label: 'result missing',
     text: toSentences(`${subject} cut off from Record`, isAwaited ? 'the resize waits' : ''),
     reason: 'A member goes on only when Record has confirmed its result.',
   };

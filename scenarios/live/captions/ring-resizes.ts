@@ -6,9 +6,10 @@ import { readFact } from '../../../sim-core/checkers/stated.ts';
 import { isBelief } from '../../../sim-core/protocols/ring/beliefs.ts';
 import type { RepairedMaster } from '../../../sim-core/protocols/ring/repaired-master-state.ts';
 import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+import { describeAbsence, nameNode } from '../../../sim-core/run/live/captions/node-words.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { MASTERS } from '../ring/nodes.ts';
-import { describeAbsence, nameNode, toSentence, toSentences, withVerb } from './phrases.ts';
+import { toSentence, toSentences, withVerb } from './phrases.ts';
 import type { JobNarrator } from './ring-jobs.ts';
 import { mentionAbsentMember } from './ring-obstacles.ts';
 import { readMaster, RECORD } from './ring-state.ts';
@@ -87,7 +88,10 @@ export class ResizeNarrator {
     const [first] = changes;
     const cause = first ? this.explainChange(first, master, scene) : '';
     const done = formatList([...(this.isNewLeader ? ['took over'] : []), ...deeds]);
-    this.round = { epoch: master.epoch, summary: toSentences(done && `${name} ${done}`, cause) };
+    const isAsked = first?.verb === 'add' || first?.verb === 'remove';
+    const deed = done && `${name} ${done}`;
+    const summary = toSentences(deed, isAsked ? 'a client had asked for that change' : cause);
+    this.round = { epoch: master.epoch, summary };
     this.isNewLeader = false;
     const label = first ? `${first.verb}s ${first.members.join(' ')}` : 'new round';
     return {
@@ -165,7 +169,6 @@ export class ResizeNarrator {
   private tellEnd({ self, epoch, members }: RepairedMaster): Draft {
     const ring =
       members.length > 0 ? `the resize ended with ${formatList(members)}` : 'no member was left';
-    const describe = (): string => toSentences(ring, this.jobs.describeProgress());
     const summary = this.round.epoch === epoch ? this.round.summary : '';
     const takeover = toSentences(
       this.takeoverCause,
@@ -173,9 +176,9 @@ export class ResizeNarrator {
     );
     return {
       kind: 'result',
-      text: describe(),
+      text: toSentence(ring),
       reason: this.isNewLeader ? takeover : summary || 'The members are the same as before.',
-      update: () => ({ text: describe() }),
+      update: () => ({ text: toSentences(ring, this.jobs.describeProgress()) }),
     };
   }
 }

@@ -3,6 +3,7 @@ import { getFields } from '../../../sim-core/base/fields.ts';
 import { formatList } from '../../../sim-core/base/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import { readCommand } from '../../../sim-core/run/live/captions/calls.ts';
 import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts';
 import type {
   Call,
@@ -11,15 +12,18 @@ import type {
   Scene,
   Wording,
 } from '../../../sim-core/run/live/captions/narrator.ts';
+import { describeAbsence, nameNode } from '../../../sim-core/run/live/captions/node-words.ts';
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
+import { formatCommand } from '../../../sim-core/trace/faults/phrases.ts';
 import { MASTERS, MEMBERS } from '../ring/nodes.ts';
-import { describeAbsence, explainCommand, nameNode, toSentences } from './phrases.ts';
+import { explainCommand, toSentences } from './phrases.ts';
 import { explainAction } from './ring-actions.ts';
 import { JobNarrator } from './ring-jobs.ts';
+import { LeaseNarrator } from './ring-leases.ts';
 import { findExpiredLeases, findObstacle, nameStep } from './ring-obstacles.ts';
 import type { Obstacle, RingSettings } from './ring-obstacles.ts';
 import { ResizeNarrator } from './ring-resizes.ts';
-import { readMaster, readMember, readMemberState, readRecord, RECORD } from './ring-state.ts';
+import { readMaster, readRecord, RECORD } from './ring-state.ts';
 
 /** A healthy ring can also be without leases, but for fewer checks than this. */
 const LEASELESS_CHECKS = 4;
@@ -31,10 +35,12 @@ export class RingNarrator implements Narrator {
   readonly nameCall = nameCall;
   private readonly jobs: JobNarrator;
   private readonly resizes: ResizeNarrator;
+  private readonly leases: LeaseNarrator;
   private readonly lostSteps = new Set<string>();
   /** The topic of the obstacle that the latest captions tell, or ''. */
   private toldObstacle = '';
-  private suspended: readonly NodeId[] = [];
+  /** The topic of the obstacle that has a disc, for as long as it lasts. */
+  private markedObstacle = '';
   private leaselessChecks = 0;
   /** True from a user's fault until the next result. */
   private followsFault = false;
@@ -48,6 +54,7 @@ export class RingNarrator implements Narrator {
     private readonly size: number,
   ) {
     this.jobs = new JobNarrator(settings.hasLeases);
+    this.leases = new LeaseNarrator(this.jobs, (scene) => this.isTroubled(scene));
     this.resizes = new ResizeNarrator(this.jobs, settings.checks);
   }
 
@@ -74,7 +81,7 @@ export class RingNarrator implements Narrator {
     const isDue = event.kind === 'timerFired' && ['check', 'silence'].includes(event.type);
     const isUnwatched = draft?.kind === 'action' && !hasRunningMaster(scene);
     const obstacle = isDue || isUnwatched ? this.tellObstacle(event, scene) : null;
-    return [draft, obstacle].filter((one) => one !== null);
+    return [draft, this.leases.tell(event, scene), obstacle].filter((one) => one !== null);
   }
 
   tellFinding({ claim, kind }: Verdict, scene: Scene, generic: Draft): Draft | null {
@@ -96,18 +103,13 @@ export class RingNarrator implements Narrator {
   private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
     const { kind, type, node, peer, data } = event;
     if (kind === 'fact' || kind === 'note') return null;
-    if (kind === 'command')
-      return explainCommand(
-        generic,
-        'Clients send to Record, where the Master finds their requests.',
-      );
+    if (kind === 'command') return tellCommand(event, scene, generic);
     if (kind === 'lose' && type === 'SYNC') {
       const { epoch, phase } = getFields(data);
       const member = MEMBERS.includes(node) ? node : peer;
       this.lostSteps.add(nameStep(member, Number(epoch), Number(phase)));
     }
     if (generic?.kind === 'action') return explainAction(event, scene, generic);
-    if (kind === 'timerFired' && type === 'lease') return this.tellLeases(scene);
     if (kind === 'send' && node === RECORD)
       return tellFencing(event) ?? tellRefusedTakeover(event, scene) ?? generic;
     const call = kind === 'end' && scene.findCall(event);
@@ -132,13 +134,15 @@ export class RingNarrator implements Narrator {
     this.leaselessChecks = !known && findExpiredLeases(scene) ? this.leaselessChecks + 1 : 0;
     const obstacle = known ?? this.findLastingObstacle(scene);
     const isNew = obstacle?.topic !== this.toldObstacle;
+    const hasMark = kind === 'timerFired' && obstacle?.topic !== this.markedObstacle;
     this.toldObstacle = obstacle?.topic ?? '';
+    this.markedObstacle = this.toldObstacle;
     if (!obstacle || !isNew) return null;
     return {
       kind: 'result',
       keepsReason: true,
       ...toWording(obstacle),
-      ...(kind === 'timerFired' && { mark: { event: index, label: '' } }),
+      ...(hasMark && obstacle.label && { mark: { event: index, label: obstacle.label } }),
       update: (later) => {
         const present = this.findLastingObstacle(later);
         return present?.topic === obstacle.topic ? toWording(present) : null;
@@ -146,27 +150,25 @@ export class RingNarrator implements Narrator {
     };
   }
 
-  private tellLeases(scene: Scene): Draft | null {
-    const before = this.suspended;
-    this.suspended = scene.nodes.filter((node) => {
-      const isSuspended = readMemberState(scene, node) === 'suspended';
-      return isSuspended && readMember(scene, node)?.members.includes(node);
-    });
-    const { suspended } = this;
-    if (suspended.every((member) => before.includes(member))) return null;
-    // In a healthy ring, a long job or a resize can also cost a lease for a moment.
+  /** In a healthy ring, a long job or a resize can also cost a lease for a moment. */
+  private isTroubled(scene: Scene): boolean {
     const isHalted = this.followsFault && findExpiredLeases(scene) !== null;
-    if (!isHalted && !findObstacle(scene, this.settings, this.lostSteps)) return null;
-    const leases = suspended.length === 1 ? 'its lease' : 'their leases';
-    return {
-      kind: 'progress',
-      topic: 'leases',
-      text: `${formatList(suspended)} stopped, because ${leases} expired.`,
-      reason: 'No health check renewed a lease in time, and a member needs one to work.',
-      update: (later) =>
-        suspended.every((one) => readMemberState(later, one) === 'suspended') ? {} : null,
-    };
+    return isHalted || findObstacle(scene, this.settings, this.lostSteps) !== null;
   }
+}
+
+/** A client that polls for results has no open call, but cannot send a command either. */
+function tellCommand(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
+  const draft = explainCommand(
+    generic,
+    'Clients send to Record, where the Master finds their requests.',
+  );
+  if (!draft || draft === generic || scene.findCall(event)) return draft;
+  return {
+    kind: 'action',
+    text: `${event.node}’s “${formatCommand(readCommand(event))}” was queued.`,
+    reason: `${event.node} was asking Record for results, and sends one request at a time.`,
+  };
 }
 
 function toWording({ text, reason, isWait }: Wording): Wording {

@@ -5,17 +5,11 @@ import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import { readFact } from '../../../sim-core/checkers/stated.ts';
 import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts';
 import type { Call, Draft, Narrator, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+import { describeAbsence } from '../../../sim-core/run/live/captions/node-words.ts';
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
 import { prose } from '../../vocabulary.ts';
-import {
-  describeAbsence,
-  chooseRule,
-  explainCommand,
-  formatGap,
-  keepAction,
-  toSentences,
-} from './phrases.ts';
+import { chooseRule, explainCommand, formatGap, keepAction, toSentences } from './phrases.ts';
 import { MESSAGE_EVENTS, RequestLog } from './request-log.ts';
 
 const SERVER = 'S';
@@ -116,16 +110,21 @@ export class RpcNarrator implements Narrator {
   }
 
   explainWait({ node, begin, lost }: Call, scene: Scene, generic: string | null): string | null {
-    if (scene.getStatus(node) === 'paused') return generic;
     // A socket sends nothing until it has connected, and an earlier attempt no longer matters.
-    if (!this.histories.get(begin.request)?.isSent) {
-      const absence = describeAbsence(scene, SERVER, node);
-      if (absence !== '') return `S is ${absence}.`;
-      return isHeld(node, scene) ? 'A message that you hold blocks its link to S.' : null;
-    }
-    if (!lost && !this.log.isForgotten(begin.request)) return generic;
-    const bug = this.bugs.includes('no-timeout') ? `with this bug, ${node} never retries` : '';
-    return toSentences(this.log.explainSilence(begin.request, scene), bug) || generic;
+    const isSent = this.histories.get(begin.request)?.isSent;
+    const isLost = isSent && (lost !== null || this.log.isForgotten(begin.request));
+    if (isSent && !isLost) return generic;
+    const loss = isLost ? this.log.explainSilence(begin.request, scene) : '';
+    if (isLost && this.bugs.includes('no-timeout'))
+      return toSentences(loss, `with this bug, ${node} never retries`);
+    const absence = describeAbsence(scene, SERVER, node);
+    const obstacles = toSentences(
+      loss,
+      scene.getStatus(node) === 'paused' ? `${node} is paused` : '',
+      absence && `S is ${absence}`,
+      !isSent && isHeld(node, scene) ? 'a message that you hold blocks its link to S' : '',
+    );
+    return obstacles || null;
   }
 
   private followRequest({ kind, type, request }: TraceEvent, scene: Scene): void {
@@ -295,8 +294,9 @@ export class RpcNarrator implements Narrator {
     }
     // A socket sends its request only after a handshake.
     const absence = describeAbsence(scene, SERVER, node);
-    if (absence !== '') return `S was ${absence}`;
-    if (isHeld(node, scene)) return 'a message that you held blocked the link';
+    const hold = isHeld(node, scene) ? 'a message that you held blocked the link' : '';
+    if (absence !== '') return `S was ${absence}${hold && `, and ${hold}`}`;
+    if (hold !== '') return hold;
     const restart = this.restarted > begin.index ? ', which had been down' : '';
     return `${node} was still connecting to S${restart}`;
   }

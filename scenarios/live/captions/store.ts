@@ -6,6 +6,7 @@ import { readFact } from '../../../sim-core/checkers/stated.ts';
 import * as words from '../../../sim-core/protocols/store/claim-words.ts';
 import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts';
 import type { Call, Draft, Narrator, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
+import { isSeparated } from '../../../sim-core/run/live/captions/node-words.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
 import { prose } from '../../vocabulary.ts';
@@ -80,21 +81,25 @@ export class StoreNarrator implements Narrator {
     return { ...generic, text, reason };
   }
 
+  explainWait({ node, sent }: Call, scene: Scene, generic: string | null): string | null {
+    const isBehind =
+      sent &&
+      scene.held.some((one) => one.index < sent.index && [one.node, one.peer].includes(node));
+    return isBehind ? `It is behind a message that you hold. ${generic ?? ''}`.trim() : generic;
+  }
+
   private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {
     const { kind, node, request } = event;
     if (node === SERVER && kind === 'restart') return this.tellRestart(scene, generic);
     if (node === SERVER && kind === 'crash' && generic)
       return {
         ...generic,
-        text: 'The server crashed.',
         reason: 'It has no replica, so no new call succeeds until it restarts.',
       };
-    if (node === SERVER && (kind === 'pause' || kind === 'resume') && generic)
-      return { ...generic, text: `The server ${kind === 'pause' ? 'is paused' : 'resumed'}.` };
     const call = this.calls.get(request) ?? scene.findCall(event);
     if (!call) return kind === 'fact' ? null : generic;
     if (kind === 'command') {
-      const isRace = listRivals(call, scene).some((one) => !one.executed);
+      const isRace = canArrive(call, scene) && listRivals(call, scene).some((one) => !one.executed);
       const race = prose`The calls race for ${quote(call.key)}: the server executes them in
         the order of their arrival.`;
       return explainCommand(generic, isRace ? race : chooseRule(generic, RULES[call.name]));
@@ -259,7 +264,7 @@ export class StoreNarrator implements Narrator {
     if (!first) {
       const hasWrites = Object.keys(versions).length > 0;
       const reason = hasWrites ? 'It read its keys from its disk.' : 'It has no keys.';
-      return generic && { ...generic, text: 'The server restarted.', reason };
+      return generic && { ...generic, reason };
     }
     const one = `${nameCall(first.call)} of ${quote(first.call.key)}`;
     const writes = lost.length > 1 ? count(lost.length, 'write') : one;
@@ -307,9 +312,14 @@ function canConflict(call: Call, other: Call): boolean {
   return call.key === other.key && (call.name !== 'get' || other.name !== 'get');
 }
 
-/** A request that was lost takes no part in a race. */
-function listRivals(call: Call, { calls }: Scene): Call[] {
-  return calls.filter(
-    (one) => one !== call && canConflict(call, one) && (one.executed || !one.lost),
+function listRivals(call: Call, scene: Scene): Call[] {
+  return scene.calls.filter(
+    (one) => one !== call && canConflict(call, one) && (one.executed || canArrive(one, scene)),
   );
+}
+
+/** A request that is lost or blocked takes no part in a race. */
+function canArrive({ node, lost }: Call, scene: Scene): boolean {
+  const isBlocked = isSeparated(scene, node, SERVER) || scene.held.some((one) => one.node === node);
+  return !lost && !isBlocked && scene.getStatus(SERVER) !== 'down';
 }

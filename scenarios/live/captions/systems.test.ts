@@ -175,7 +175,7 @@ describe('the KVS', () => {
 
   test('the marks and the story of a missed state include the late watch', () => {
     const { player, labels } = play(kvs, `${CHAIN}, 220`);
-    expect(labels).toEqual(['job created', 'overwritten', '24 ms too late', '']);
+    expect(labels).toEqual(['job created', 'overwritten', '24 ms too late', 'missed']);
     const options = { asks: false, isFrozen: false };
     const { beats } = unwrap(runForDisplay([toScenario(kvs)], player.spec, options));
     expect(beats.map(({ text }) => text).join(' ')).toMatch(
@@ -298,7 +298,7 @@ describe('the ring', () => {
 
   test('only a wait that the failure detector ends can be skipped', () => {
     const { current, labels } = play(ring, `${RESIZE}, 400`);
-    expect(labels).toEqual(['adds D', '', 'needs all 4', '']);
+    expect(labels).toEqual(['adds D', '', 'needs all 4', 'waits for B']);
     expect(current?.isWait).toBe(true);
     expect(play(ring, `${RESIZE}, 400`, 'no-detector').current?.isWait).toBeUndefined();
   });

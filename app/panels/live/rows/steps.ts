@@ -1,7 +1,6 @@
 /** The numbered steps of the live timeline. The caption bar shows the same numbers. */
 import type { Caption } from '../../../../sim-core/run/live/captions/caption.ts';
 import type { LiveView } from '../../../../sim-core/run/live/view.ts';
-import { EVENT_KINDS } from '../../../../sim-core/trace/event.ts';
 import { findInWindow } from '../../../session/live/open-view.ts';
 
 export interface LiveStep {
@@ -18,9 +17,7 @@ export function listLiveSteps({ narration, episode }: LiveView): LiveStep[] {
     const { mark } = caption;
     const event = mark ? findInWindow(episode, mark.event) : null;
     if (!mark || event === null || (episode.trace.at[event] ?? 0) < episode.from) return [];
-    const isTimeout =
-      caption.kind === 'action' && EVENT_KINDS[episode.trace.kind[event] ?? 0] === 'timerFired';
-    return { caption, event, label: mark.label || (isTimeout ? 'times out' : '') };
+    return { caption, event, label: mark.label };
   });
   return marked.map((step, index) => ({ ...step, number: index + 1 }));
 }

@@ -5,6 +5,7 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Server } from '../../../../sim-core/protocols/raft/server.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
 import type { Call, Draft, Scene } from '../../../../sim-core/run/live/captions/narrator.ts';
+import { describeAbsence } from '../../../../sim-core/run/live/captions/node-words.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   describeCluster,
@@ -67,15 +68,16 @@ export class Clients {
   }
 
   explainWait(call: Call, scene: Scene, generic: string | null): string | null {
-    if (scene.getStatus(call.node) === 'paused') return generic;
     const isAnswered = (this.replies.get(call)?.index ?? -1) > (call.sent?.index ?? 0);
     const lasting = isAnswered ? null : this.findLastingObstacle(call, scene);
-    return lasting ?? (generic && `${generic} ${call.node} tries another server after a timeout.`);
+    if (scene.getStatus(call.node) === 'paused')
+      return lasting ? `${call.node} is paused. ${lasting}` : generic;
+    return lasting ?? (generic && `${generic} ${call.node} retries after a timeout.`);
   }
 
   tellEnd(end: TraceEvent, call: Call, scene: Scene, generic: Draft): Draft {
     const { value = null, error } = getFields(end.data);
-    const mark = { event: end.index, label: '' };
+    const mark = { event: end.index, label: error === 'TIMEOUT' ? 'fails' : 'answered' };
     const result = { kind: 'result', call, mark, topic: call.begin.request } as const;
     if (error === 'TIMEOUT') {
       const reason = `${String(call.args['newServer'])} did not catch up with the log in time.`;
@@ -112,7 +114,9 @@ export class Clients {
   private findLastingObstacle(call: Call, scene: Scene): string | null {
     const { node, args } = call;
     const working = findWorkingLeader(scene);
-    const near = listServers(scene, 'leader').find(({ self }) => scene.canReach(node, self));
+    const near = listServers(scene, 'leader').find(
+      ({ self }) => !describeAbsence(scene, self, node),
+    );
     if (!near && working) return `A partition separates ${node} from the leader, ${working.self}.`;
     if (!near) return this.explainNoLeader(node, scene);
     const isCommitted = this.logs.commits.has(call.begin.request);
@@ -122,8 +126,7 @@ export class Clients {
     if (typeof newServer !== 'string' || isCommitted) return null;
     if (near.configuration.voters.includes(newServer) || scene.canReach(near.self, newServer))
       return null;
-    const status = scene.getStatus(newServer);
-    const state = status === 'up' ? 'cut off' : status;
+    const state = describeAbsence(scene, newServer, near.self);
     return `${near.self} must first copy its log to ${newServer}, which is ${state}.`;
   }
 
@@ -132,7 +135,7 @@ export class Clients {
     const canElect = listServers(scene).some((server) => reachesMajority(scene, server));
     if (!leader || !canElect || !scene.isCut(client, leader.self))
       return describeCluster(scene, this.bugs);
-    return `${client} is cut off from ${leader.self}, and the majority has no leader yet.`;
+    return `${leader.self} is ${describeAbsence(scene, leader.self, client)}, and the majority has no leader yet.`;
   }
 
   private describeAcknowledgement(call: Call, end: TraceEvent, scene: Scene): CaptionText {

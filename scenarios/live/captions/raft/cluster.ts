@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Server } from '../../../../sim-core/protocols/raft/server.ts';
 import type { Scene } from '../../../../sim-core/run/live/captions/narrator.ts';
 
-type Role = 'leader' | 'candidate';
+type Role = 'leader' | 'candidate' | 'follower';
 
 /** Returns null for a client, for a server that is down, and for one in another role. */
 export function readServer(scene: Scene, node: NodeId, role?: Role): Server | null {
@@ -21,6 +21,10 @@ export function listServers(scene: Scene, role?: Role): Server[] {
     .map((node) => readServer(scene, node, role))
     .filter((server) => server !== null)
     .sort((a, b) => b.currentTerm - a.currentTerm);
+}
+
+export function isSpare(scene: Scene, node: NodeId): boolean {
+  return readServer(scene, node, 'follower')?.configuration.voters.includes(node) === false;
 }
 
 export function getQuorum({ configuration }: Server): number {
@@ -67,8 +71,11 @@ export function describeLeader(
   work: 'commit' | 'read' = 'commit',
 ): string {
   const { self, currentTerm: term, configuration } = leader;
-  if (scene.getStatus(self) === 'paused')
-    return `${self} still leads term ${term}, but sends no heartbeats while it is paused.`;
+  if (scene.getStatus(self) === 'paused') {
+    const near = configuration.voters.filter((voter) => !scene.isCut(self, voter));
+    const cut = near.length < getQuorum(leader) ? ' It is also cut off from a majority.' : '';
+    return `${self} still leads term ${term}, but sends no heartbeats while it is paused.${cut}`;
+  }
   const reached = `${formatShare(countReached(scene, leader), leader)} servers`;
   const rule = bugs.includes('early-ack') ? 'a majority is' : `a ${work} needs`;
   const needs = `${rule} ${getQuorum(leader)}`;

@@ -4,6 +4,7 @@ import { formatList } from '../../../../sim-core/base/format.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Server } from '../../../../sim-core/protocols/raft/server.ts';
 import type { Draft, Scene, Wording } from '../../../../sim-core/run/live/captions/narrator.ts';
+import { describeAbsence } from '../../../../sim-core/run/live/captions/node-words.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
 import {
   countReached,
@@ -171,8 +172,8 @@ export class Elections {
     if (this.splitTerm === currentTerm - 1) return `Term ${this.splitTerm} was a split vote.`;
     if (leader === undefined) return `Term ${currentTerm - 1} elected no leader in time.`;
     if (leader === self) return 'No leader contacted it in time.';
-    const status = scene.getStatus(leader);
-    if (status !== 'up') return `${leader} is ${status}, so its heartbeats stopped.`;
+    if (scene.getStatus(leader) !== 'up')
+      return `${leader} is ${describeAbsence(scene, leader, self)}, so its heartbeats stopped.`;
     if (scene.isCut(leader, self)) return `The partition blocks ${leader}’s heartbeats.`;
     return `It handled no heartbeat from ${leader} in time.`;
   }

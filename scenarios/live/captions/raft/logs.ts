@@ -152,7 +152,7 @@ export class Logs {
       claim: 'state-machine-safety',
       text: `Two different entries were committed at index ${first.index}.`,
       reason: `${early}, and ${late}.${cause}`,
-      mark: { event: event.index, label: '' },
+      mark: { event: event.index, label: 'conflict' },
       topic: 'conflict',
     };
   }

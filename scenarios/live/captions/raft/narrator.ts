@@ -11,7 +11,15 @@ import { isFaultEvent } from '../../../../sim-core/trace/faults/event-kinds.ts';
 import { CLIENTS } from '../../raft-members.ts';
 import { chooseRule } from '../phrases.ts';
 import { Clients } from './clients.ts';
-import { awaitsTimeout, describeCluster, findWorkingLeader, listServers } from './cluster.ts';
+import {
+  awaitsTimeout,
+  describeCluster,
+  describeLeader,
+  findWorkingLeader,
+  isSpare,
+  listServers,
+  readServer,
+} from './cluster.ts';
 import { Elections } from './elections.ts';
 import { Logs } from './logs.ts';
 import { nameCall, spell } from './words.ts';
@@ -120,7 +128,14 @@ export class RaftNarrator implements Narrator {
     if (kind === 'lose' && type.startsWith('AppendEntries') && findWorkingLeader(scene))
       return { ...generic, reason: 'Raft tolerates this: a leader keeps sending to every member.' };
     if (CLIENTS.includes(node) || kind === 'weather' || kind === 'delay') return generic;
+    if (kind === 'timerFired' && isSpare(scene, node)) {
+      const reason = `${node} was not a member, so it started no election.`;
+      return { kind: 'action', text: generic.text, reason };
+    }
     const update = () => {
+      // The node may lead an older term than the cluster's.
+      const leader = readServer(scene, node, 'leader');
+      if (leader) return { reason: describeLeader(scene, leader, this.bugs) };
       const voters = findWorkingLeader(scene)?.configuration.voters;
       const spare =
         node !== '' && voters?.includes(node) === false ? `${node} is not a member. ` : '';

@@ -44,6 +44,13 @@ export class CallTracker {
     return [...this.ended, ...this.open].find(({ rival }) => rival === call);
   }
 
+  /** Returns the call of the same client that ended as this one began. */
+  findPrevious({ node, begin }: Call): Call | undefined {
+    return this.ended.findLast(({ end }) => {
+      return end?.node === node && end.at === begin.at && end.index < begin.index;
+    });
+  }
+
   see(event: TraceEvent): void {
     const { kind, node } = event;
     const latest = this.given.at(-1);

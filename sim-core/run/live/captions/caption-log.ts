@@ -4,11 +4,13 @@ import { bisect } from '../../../base/lists.ts';
 import type { Micros } from '../../../base/time.ts';
 import { MAX_HISTORY, type Caption, type CaptionText, type Narration } from './caption.ts';
 import type { Call, Draft, Scene, Wording } from './narrator.ts';
+import { startSentence } from './node-words.ts';
 
 /** A draft with its entry in the history. */
 interface Candidate {
   readonly draft: Draft;
   readonly entry: Caption;
+  readonly at: Micros;
   /** True if the entry tells an earlier event of the same topic in other words. */
   readonly isRepeat?: boolean;
 }
@@ -18,6 +20,7 @@ interface Change extends Omit<Narration, 'history'> {
 }
 
 export class CaptionLog {
+  /** An id is the index of an entry. The later versions of a tally repeat the first one's id. */
   private readonly history: Caption[] = [];
   private readonly changes: Change[];
   /** The drafts that can be current. The last has priority. */
@@ -28,6 +31,10 @@ export class CaptionLog {
 
   constructor(intro: CaptionText) {
     this.changes = [{ at: 0, intro, current: null }];
+  }
+
+  get nextId(): number {
+    return this.history.length;
   }
 
   /** Lets the next caption replace the current one, and lets every topic be told again. */
@@ -51,19 +58,20 @@ export class CaptionLog {
     const { topic, replaces } = draft;
     if (replaces !== undefined) this.replaced.set(replaces, at);
     const known = topic === undefined ? undefined : this.topics.get(topic);
-    const entry = known ?? toCaption(draft, this.history.length, at);
-    if (!known) this.history.push(entry);
+    const told = toCaption(draft, known?.id ?? this.nextId, at);
+    const entry = known && !draft.isTally ? known : told;
+    if (entry === told) this.history.push(entry);
     if (topic !== undefined) this.topics.set(topic, entry);
-    const others = this.candidates.filter((one) => one.entry !== entry);
-    this.candidates = [...others, { draft, entry, isRepeat: draft.text !== entry.text }]
+    const others = this.candidates.filter((one) => one.entry.id !== entry.id);
+    this.candidates = [...others, { draft, entry, at, isRepeat: told.text !== entry.text }]
       .sort((a, b) => getRank(a.draft) - getRank(b.draft))
       .slice(-MAX_HISTORY);
   }
 
-  /** Returns the most important draft that is not out of date, worded for the scene. */
-  choose(scene: Scene): Candidate | null {
-    for (let index = this.candidates.length - 1; index >= 0; index--) {
-      const candidate = getItem(this.candidates, index);
+  /** Returns the most important draft or, if that is out of date, the latest that is not. */
+  choose(scene: Scene): Omit<Candidate, 'at'> | null {
+    const others = this.candidates.slice(0, -1).sort((a, b) => a.at - b.at);
+    for (const candidate of [...others, ...this.candidates.slice(-1)].toReversed()) {
       const { draft } = candidate;
       const wording = draft.update ? draft.update(scene) : {};
       if (wording) return { ...candidate, draft: { ...draft, ...wording } };
@@ -75,7 +83,10 @@ export class CaptionLog {
 
   show(at: Micros, intro: CaptionText, current: Caption | null): void {
     const last = getItem(this.changes, this.changes.length - 1);
-    const isSame = last.current?.id === current?.id && isWordedAlike(last.current, current);
+    const isSame =
+      last.current?.id === current?.id &&
+      last.current?.at === current?.at &&
+      isWordedAlike(last.current, current);
     if (!isSame || !isWordedAlike(last.intro, intro)) this.changes.push({ at, intro, current });
   }
 
@@ -83,13 +94,19 @@ export class CaptionLog {
     const { intro, current: chosen } = getItem(this.changes, countUntil(this.changes, at) - 1);
     // Even an outranked entry is current at its own instant, so that a rewind to it shows it.
     const current = chosen?.at === at ? chosen : (this.findEntry(at) ?? chosen);
-    const end = countUntil(this.history, at);
-    const start = Math.max(0, end - MAX_HISTORY);
-    const older = current && current.id < start ? [getItem(this.history, current.id)] : [];
-    const recent = this.history.slice(start, end).filter((entry) => {
-      return entry.kind !== 'action' || (this.replaced.get(entry.at) ?? Infinity) > at;
-    });
-    return { intro, current, history: [...older, ...recent] };
+    const recent = new Map<number, Caption>();
+    for (
+      let index = countUntil(this.history, at);
+      index > 0 && recent.size < MAX_HISTORY;
+      index--
+    ) {
+      const entry = getItem(this.history, index - 1);
+      const isReplaced = entry.kind === 'action' && (this.replaced.get(entry.at) ?? Infinity) <= at;
+      if (!isReplaced && !recent.has(entry.id)) recent.set(entry.id, entry);
+    }
+    if (current && !recent.has(current.id))
+      recent.set(current.id, getItem(this.history, current.id));
+    return { intro, current, history: [...recent.values()].toReversed() };
   }
 
   /** Returns the time of the next result, finding or change of the current caption, or null. */
@@ -121,7 +138,8 @@ export class CaptionLog {
 }
 
 export function toCaption(draft: Draft, id: number, at: Micros): Caption {
-  const { kind, text, reason, tone, claim, mark, race, isWait } = draft;
+  const { kind, tone, claim, mark, race, isWait } = draft;
+  const [text, reason] = [startSentence(draft.text), startSentence(draft.reason)];
   const finding = { ...(tone && { tone }), ...(claim !== undefined && { claim }) };
   const extras = { ...(mark && { mark }), ...(race && { race }), ...(isWait && { isWait }) };
   return { id, at, kind, text, reason, ...finding, ...extras };

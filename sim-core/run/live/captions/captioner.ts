@@ -22,10 +22,11 @@ import type { Caption, CaptionText, Narration } from './caption.ts';
 import { CaptionLog, toCaption } from './caption-log.ts';
 import { blameAssumption, tellCleanEnd, tellVerdict } from './findings.ts';
 import type { Call, Draft, NarratedOptions, Narrator } from './narrator.ts';
+import { nameNode } from './node-words.ts';
 import { RunScene } from './scene.ts';
 import { nameCall, tellBegin, tellCommand, tellResult, tellRetry } from './tell-calls.ts';
 import { isEffectOf, tellAction, tellFault } from './tell-faults.ts';
-import { tellFact, tellNote } from './tell-nodes.ts';
+import { explainEvent, findTrigger, tellFact, tellNote, tellSend } from './tell-nodes.ts';
 import type { Telling } from './telling.ts';
 import { findWaits, mentionWait, type Waits } from './waits.ts';
 
@@ -58,6 +59,7 @@ export class Captioner implements Telling {
   private actedAt: Micros | null = null;
   private waits: Waits = new Map();
   private readonly waited = new WeakSet<Call>();
+  private readonly toldSends = new Set<string>();
   private hasEnteredState = false;
   private violation: Draft | null = null;
   private trace: Trace | null = null;
@@ -114,7 +116,7 @@ export class Captioner implements Telling {
   /** Returns the narration of the run if it is finished now. */
   finish(result: RunResult, ends: Micros): Narration {
     const { intro, history, current: shown } = this.log.read(ends);
-    const current = toCaption(this.tellEnd(result, shown), (history.at(-1)?.id ?? -1) + 1, ends);
+    const current = toCaption(this.tellEnd(result, shown), this.log.nextId, ends);
     return { intro, history: [...history, current], current };
   }
 
@@ -138,6 +140,7 @@ export class Captioner implements Telling {
   private isNeeded(event: TraceEvent): boolean {
     if (this.kinds.has(event.kind)) return true;
     if (!MESSAGE_KINDS.includes(event.kind)) return false;
+    if (event.kind === 'send' && this.guide.words?.isLiteral) return true;
     const isOfCall = this.scene.tracker.findOpen(event) !== undefined;
     return isOfCall || (this.narrator.messageTypes ?? []).includes(event.type);
   }
@@ -145,8 +148,10 @@ export class Captioner implements Telling {
   private tell(event: TraceEvent, action: TimedAction | undefined): readonly Draft[] {
     const { narrator, scene } = this;
     const generic = action ? this.startAction(event, action) : this.tellEvent(event);
-    const told = narrator.tell ? narrator.tell(event, scene, generic) : generic;
+    let told = narrator.tell ? narrator.tell(event, scene, generic) : generic;
     if (told === null) return [];
+    if (told === generic && generic.reason === '')
+      told = { ...generic, reason: explainEvent(event, this) };
     const drafts = 'kind' in told ? [told] : told;
     const call = event.kind === 'end' && scene.findCall(event);
     return call ? drafts.map((draft) => ({ call, ...draft })) : drafts;
@@ -172,9 +177,18 @@ export class Captioner implements Telling {
       return draft;
     }
     const call = this.scene.findCall(event);
-    if (!call) return null;
+    if (!call)
+      return kind === 'send' && this.guide.words?.isLiteral ? this.tellFirstSend(event) : null;
     if (kind === 'begin') return at === this.burst.at(-1)?.at ? null : tellBegin(call, this);
     return kind === 'end' ? tellResult(event, call, this) : tellRetry(event, call, this);
+  }
+
+  /** A user's protocol may report nothing but its messages, so each sort is told once. */
+  private tellFirstSend(send: TraceEvent): Draft | null {
+    const sort = `${send.type} ${findTrigger(send, this.scene)?.type}`;
+    if (this.toldSends.has(sort)) return null;
+    this.toldSends.add(sort);
+    return tellSend(send, this);
   }
 
   private tellBreach(verdict: Verdict, told: readonly Draft[]): Draft[] {
@@ -248,6 +262,6 @@ function introduce({ scenario, cluster }: PreparedRun): CaptionText {
   const [command] = listCommands(cluster.nodes);
   return {
     text: `“${scenario.lesson.title}” runs live on ${count(cluster.nodes.length, 'node')}.`,
-    reason: command ? `Give ${command.node} a command. ${faults}` : faults,
+    reason: command ? `Give ${nameNode(command.node)} a command. ${faults}` : faults,
   };
 }

@@ -28,7 +28,9 @@ export function tellVerdict(verdict: Verdict, prepared: PreparedRun, guide: Guid
     claim: verdict.claim,
     text: `${describeVerdict(verdict, tone === 'violated', guide)}.`,
     reason: verdict.sentence,
-    ...(event !== undefined && { mark: { event, label: '' } }),
+    ...(event !== undefined && {
+      mark: { event, label: tone === 'violated' ? 'violation' : tone },
+    }),
   };
 }
 

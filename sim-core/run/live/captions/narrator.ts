@@ -47,6 +47,8 @@ export type Wording = Pick<Caption, 'text' | 'reason' | 'isWait'>;
 export interface Draft extends Omit<Caption, 'id' | 'at'> {
   /** Until the next action, later drafts of a topic share the first one's entry in the history. */
   readonly topic?: string;
+  /** True if the draft rewords its topic's entry, and moves it to the present. */
+  readonly isTally?: boolean;
   /** The time of an earlier action whose entry this caption makes needless. */
   readonly replaces?: Micros;
   /** The call that the caption is about. The caption then does not add that this call waits. */

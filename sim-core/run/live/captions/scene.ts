@@ -84,6 +84,14 @@ export class RunScene implements Scene {
     return event.index === index ? event : this.readEvent(index);
   }
 
+  /** Lists the events of the present instant that follow one of them. */
+  listAfter({ index }: TraceEvent): TraceEvent[] {
+    const events: TraceEvent[] = [];
+    for (let one = this.findEvent(index + 1); one; one = this.findEvent(one.index + 1))
+      events.push(one);
+    return events;
+  }
+
   findCause(event: TraceEvent, kind: EventKind): TraceEvent | undefined {
     let cause = this.findEvent(event.cause);
     for (let depth = 0; cause && depth < MAX_CAUSES; depth++) {

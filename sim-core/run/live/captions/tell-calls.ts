@@ -8,6 +8,8 @@ import { describeOutcome } from '../../../trace/words/outcomes.ts';
 import { formatWords } from '../../../trace/words/values.ts';
 import { readCommand } from './calls.ts';
 import type { Call, Draft, Wording } from './narrator.ts';
+import { nameNode } from './node-words.ts';
+import { findTrigger } from './tell-nodes.ts';
 import type { Telling } from './telling.ts';
 
 /** "A’s put of car" */
@@ -18,7 +20,7 @@ export function nameCall(call: Call, { narrator, guide }: Telling): string {
   const isKeyed = key !== '' && (guide.words?.isLiteral || Object.values(args).includes(key));
   const subject = isKeyed ? key : (args['key'] ?? args['value']);
   const object = formatWords(command ? command.args[0] : subject, MAX_OBJECT_LENGTH);
-  return `${node}’s ${name}${object && ` of ${object}`}`;
+  return `${nameNode(node)}’s ${name}${object && ` of ${object}`}`;
 }
 
 const MAX_OBJECT_LENGTH = 24;
@@ -35,7 +37,7 @@ export function tellCommand(
   const name = (one: TraceEvent): string => {
     const call = scene.findCall(one);
     if (call) return nameCall(call, telling);
-    return `${one.node}’s “${formatWords(formatCommand(readCommand(one)))}”`;
+    return `${nameNode(one.node)}’s “${formatWords(formatCommand(readCommand(one)))}”`;
   };
   const started = isQueued(event) ? [event] : burst.filter((one) => !isQueued(one));
   const describe = (): Wording => {
@@ -61,15 +63,24 @@ export function tellCommand(
 function explainQueue({ node }: TraceEvent, telling: Telling): string {
   const { scene } = telling;
   const busy = scene.calls.find((call) => call.node === node);
-  if (!busy || scene.getStatus(node) === 'paused') return `${node} is paused.`;
-  return `${nameCall(busy, telling)} has to end first.`;
+  const paused = `${nameNode(node)} is paused`;
+  if (!busy) return `${paused}.`;
+  const turn = `${nameCall(busy, telling)} has to end first.`;
+  return scene.getStatus(node) === 'paused' ? `${paused}, and ${turn}` : turn;
 }
 
 /** A command that starts its call at once has already told this. */
 export function tellBegin(call: Call, telling: Telling): Draft {
   const text = `${nameCall(call, telling)} has started.`;
   const update = () => (call.end ? null : {});
-  return { kind: 'progress', text, reason: '', topic: text, call, update };
+  return { kind: 'progress', text, reason: explainDelay(call, telling), topic: text, call, update };
+}
+
+function explainDelay(call: Call, telling: Telling): string {
+  if (!call.command) return '';
+  const previous = telling.scene.tracker.findPrevious(call);
+  if (previous) return `It was queued until ${nameCall(previous, telling)} ended.`;
+  return `It was queued until ${nameNode(call.node)} could send it.`;
 }
 
 export function tellRetry(send: TraceEvent, call: Call, telling: Telling): Draft | null {
@@ -77,7 +88,7 @@ export function tellRetry(send: TraceEvent, call: Call, telling: Telling): Draft
   return {
     kind: 'progress',
     text: `${nameCall(call, telling)} is sent again.`,
-    reason: `${call.node} has no result yet. This is attempt ${call.attempts}.`,
+    reason: `${nameNode(call.node)} has no result yet. This is attempt ${call.attempts}.`,
     topic: `retry ${call.begin.index}`,
     call,
     update: () => (call.end ? null : {}),
@@ -89,26 +100,32 @@ export function tellResult(end: TraceEvent, call: Call, telling: Telling): Draft
   if (end.why === 'info' && getFields(end.data)['error'] === 'crashed') {
     const hasLostMore = (telling.scene.tracker.discarded.get(call.node) ?? []).length > 0;
     const queue = hasLostMore ? ' Its queued commands are lost.' : '';
-    const reason = `${call.node} will not learn whether the call took effect.${queue}`;
+    const reason = `${nameNode(call.node)} will not learn whether the call took effect.${queue}`;
     return {
       kind: 'result',
-      text: `${call.node} crashed, so ${name} has no result.`,
+      text: `${nameNode(call.node)} crashed, so ${name} has no result.`,
       reason,
       call,
     };
   }
   const trace = telling.openTrace();
   const text = `${name} ${describeOutcome(trace, trace.event(end.index))}.`;
+  const label = getOwn({ ok: 'returns', fail: 'fails' }, end.why) ?? 'no result';
   // A script may repeat one call without end.
-  const place = call.command ? { mark: { event: end.index, label: '' } } : { topic: text };
-  const reason = explainResult(end, call);
+  const place = call.command ? { mark: { event: end.index, label } } : { topic: text };
+  const reason = explainResult(end, call, telling);
   return { kind: 'result', text, reason, call, ...place, ...describeRace(call, telling) };
 }
 
-function explainResult(end: TraceEvent, { node, attempts, begin }: Call): string {
+function explainResult(end: TraceEvent, { attempts, begin }: Call, { scene }: Telling): string {
+  const node = nameNode(end.node);
   if (end.why === 'info') return `${node} cannot tell whether the call took effect.`;
   if (attempts > 1) return `${node} sent the request ${formatTimes(attempts)}.`;
-  return end.at > begin.at ? `It took ${formatMargin(end.at - begin.at)}.` : '';
+  if (end.at === begin.at) return `${node} waited for no other node.`;
+  const trigger = findTrigger(end, scene);
+  const last =
+    trigger?.kind === 'deliver' ? `, until ${node} heard from ${nameNode(trigger.peer)}` : '';
+  return `It took ${formatMargin(end.at - begin.at)}${last}.`;
 }
 
 /** Either call of a race may end last, so both tell it. */

@@ -1,18 +1,19 @@
 /** Generic captions of faults, and of a user's actions on messages and timers. */
-import { capitalise, count, formatList } from '../../../base/format.ts';
+import { capitalise, count } from '../../../base/format.ts';
 import type { NodeId } from '../../../base/names.ts';
-import { formatTime } from '../../../base/time.ts';
+import { formatMargin, formatTime } from '../../../base/time.ts';
 import { stateFault } from '../../../lesson/describe-fault.ts';
 import type { Fault, FaultOfType } from '../../../network/faults.ts';
 import type { TimedAction } from '../../../spec/spec.ts';
-import { displayTimer } from '../../../trace/display-message.ts';
 import { readCrash, type TraceEvent } from '../../../trace/event.ts';
 import { readFault } from '../../../trace/faults/descriptors.ts';
 import { describePartition, formatCommand } from '../../../trace/faults/phrases.ts';
-import { nameMessage } from '../../../trace/words/messages.ts';
+import type { Names } from '../../../trace/guide.ts';
 import { readNetwork } from '../actions.ts';
 import type { CaptionText } from './caption.ts';
 import type { Draft } from './narrator.ts';
+import { describeAbsence, nameNode, nameNodes } from './node-words.ts';
+import { nameTimer, quoteMessage } from './tell-nodes.ts';
 import type { Telling } from './telling.ts';
 
 /** True if the event is the first effect of an action at its time. */
@@ -31,25 +32,28 @@ export function tellAction(
   event: TraceEvent,
   telling: Telling,
 ): Draft {
-  const draft = { kind: 'action', mark: { event: event.index, label: '' }, reason: '' } as const;
   if (action.do === 'fault') {
     if (action.fault.type === 'weather') return { kind: 'action', ...describeNetwork(action) };
-    return { ...draft, ...describeFault(readFault(event) ?? action.fault, event, telling) };
+    return { kind: 'action', ...markFault(readFault(event) ?? action.fault, event, telling) };
   }
+  const label = LABELS[action.do];
+  const draft = { kind: 'action', mark: { event: event.index, label } } as const;
   if (action.do === 'hurry') {
-    const timer = displayTimer(action.timer, telling.guide.words);
-    const name = /time(r|out)$/.test(timer) ? timer : `“${timer}” timer`;
-    return { ...draft, text: `You fired ${action.node}’s ${name} early.` };
+    const text = `You fired ${nameNode(action.node)}’s ${nameTimer(action.timer, telling.guide)} early.`;
+    return { ...draft, text, reason: 'The node acts as if that time had passed.' };
   }
-  const trace = telling.openTrace();
-  const message = `${action.from}’s ${nameMessage(trace, trace.event(event.cause))}`;
-  const text = `You ${MESSAGE_VERBS[action.do]} ${message} to ${action.to}.`;
-  if (action.do !== 'hold') return { ...draft, text };
+  const message = `${nameNode(action.from)}’s ${quoteMessage(event.cause, telling)}`;
+  const text = `You ${label} ${message} to ${nameNode(action.to)}.`;
+  if (action.do === 'dropAt') return { ...draft, text, reason: explainDrop(event, telling) };
+  if (action.do !== 'hold') return { ...draft, text, reason: explainRelease(event, telling) };
   return {
     ...draft,
     text,
     reason: 'It stays in flight until you release it.',
-    update: ({ held }) => (held.some(({ index }) => index === event.cause) ? {} : { reason: '' }),
+    update: ({ held }) =>
+      held.some(({ index }) => index === event.cause)
+        ? {}
+        : { reason: 'It is no longer in flight.' },
   };
 }
 
@@ -57,22 +61,57 @@ export function tellAction(
 export function tellFault(event: TraceEvent, telling: Telling): Draft | null {
   const fault = readFault(event);
   if (!fault || (fault.type === 'reset' && event.cause >= 0)) return null;
-  const mark = { event: event.index, label: '' };
-  return { kind: 'progress', mark, ...describeFault(fault, event, telling) };
+  return { kind: 'progress', ...markFault(fault, event, telling) };
 }
 
-const MESSAGE_VERBS = {
+const LABELS = {
+  hurry: 'times out',
   deliver: 'delivered',
   dropAt: 'dropped',
   hold: 'held back',
   release: 'released',
 } as const;
 
-function describeFault(fault: Fault, { node, data }: TraceEvent, telling: Telling): CaptionText {
+/** The timeline has its own words for a crash, a pause and a partition. */
+const FAULT_LABELS: Names = {
+  crash: '',
+  pause: '',
+  partition: '',
+  restart: 'restarts',
+  resume: 'resumes',
+  heal: 'healed',
+};
+
+function explainDrop(loss: TraceEvent, { scene }: Telling): string {
+  return scene.listAfter(loss).some(({ kind }) => kind === 'linkDown')
+    ? 'TCP never loses a single message, so the whole connection broke.'
+    : 'The network tells neither node of the loss.';
+}
+
+function explainRelease(event: TraceEvent, { scene }: Telling): string {
+  const { node, peer, cause, at } = event;
+  const fate = scene.listAfter(event).findLast((one) => one.cause === cause) ?? event;
+  if (fate.kind === 'deliver') {
+    const age = formatMargin(at - (scene.findEvent(cause)?.at ?? at));
+    const pause = scene.getStatus(node) === 'paused' ? `, but ${nameNode(node)} was paused` : '';
+    return `It arrived ${age} after it was sent${pause}.`;
+  }
+  const absence = describeAbsence(scene, node, peer);
+  const outcome = fate.kind === 'lose' ? 'It was then lost' : 'It went on its way';
+  return `${outcome}${absence && `, while ${nameNode(node)} was ${absence}`}.`;
+}
+
+function markFault(fault: Fault, event: TraceEvent, telling: Telling): Omit<Draft, 'kind'> {
+  const mark = { event: event.index, label: FAULT_LABELS[fault.type] ?? 'fault' };
+  return { mark, ...describeFault(fault, event, telling) };
+}
+
+function describeFault(fault: Fault, event: TraceEvent, telling: Telling): CaptionText {
+  const node = nameNode(event.node);
   switch (fault.type) {
     case 'crash': {
-      const verb = readCrash(data).exit === undefined ? 'crashed' : 'exited';
-      return { text: `${node} ${verb}.`, reason: describeLoss(node, telling) };
+      const verb = readCrash(event.data).exit === undefined ? 'crashed' : 'exited';
+      return { text: `${node} ${verb}.`, reason: describeLoss(event.node, telling) };
     }
     case 'restart': {
       const hasDisk = fault.disk !== 'empty';
@@ -108,7 +147,7 @@ function describeCut(
 ): CaptionText {
   const reason = 'No message crosses it until it heals.';
   const cutOff = (side: readonly NodeId[], rest = 'the others'): CaptionText => {
-    return { text: `A partition cuts ${formatList(side)} off from ${rest}.`, reason };
+    return { text: `A partition cuts ${nameNodes(side)} off from ${rest}.`, reason };
   };
   if (wall.type === 'isolate') return cutOff([wall.node]);
   const sides = wall.type === 'groups' ? wall.groups.toSorted((a, b) => a.length - b.length) : [];
@@ -117,9 +156,9 @@ function describeCut(
     return { text: `${capitalise(describePartition(wall))} started.`, reason: '' };
   if (sides.length > 2) return { text: `A partition makes ${sides.length} sides.`, reason };
   if (large.length === 1)
-    return { text: `The link between ${formatList(sides.flat())} is cut.`, reason };
+    return { text: `The link between ${nameNodes(sides.flat())} is cut.`, reason };
   const isComplete = nodes.every((node) => small.includes(node) || large.includes(node));
-  return isComplete && large.length > 2 ? cutOff(small) : cutOff(small, formatList(large));
+  return isComplete && large.length > 2 ? cutOff(small) : cutOff(small, nameNodes(large));
 }
 
 function describeNetwork(action: TimedAction): CaptionText {

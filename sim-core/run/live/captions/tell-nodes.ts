@@ -1,20 +1,25 @@
-/** Generic captions of what nodes report: their roles and their notes. */
+/** Generic captions of what nodes report: their roles, notes and messages, and the causes. */
 import { getFields } from '../../../base/fields.ts';
-import type { TraceEvent } from '../../../trace/event.ts';
+import { displayTimer } from '../../../trace/display-message.ts';
+import type { EventKind, TraceEvent } from '../../../trace/event.ts';
 import type { Guide } from '../../../trace/guide.ts';
 import { phraseFact } from '../../../trace/words/facts.ts';
+import { nameMessage } from '../../../trace/words/messages.ts';
 import { getTermName } from '../../../trace/words/term.ts';
 import { formatWords } from '../../../trace/words/values.ts';
-import type { Draft } from './narrator.ts';
+import type { Draft, Scene } from './narrator.ts';
+import { nameNode, nameNodes } from './node-words.ts';
+import type { Telling } from './telling.ts';
 
 const MAX_NOTE_LENGTH = 100;
+const TRIGGERS: readonly EventKind[] = ['deliver', 'timerFired', 'start', 'restart', 'command'];
 
 export function tellFact(event: TraceEvent, guide: Guide): Draft | null {
   const { index, node, type, data } = event;
   const fields = getFields(data);
   const nameTerm = (): string => `${getTermName(guide, node)} ${formatWords(fields['term'])}`;
   const tell = (kind: Draft['kind'], phrase: string): Draft => {
-    return { kind, text: `${node} ${phrase}.`, reason: '', topic: `${type} ${node}` };
+    return { kind, text: `${nameNode(node)} ${phrase}.`, reason: '', topic: `${type} ${node}` };
   };
   switch (type) {
     case 'stands':
@@ -25,18 +30,71 @@ export function tellFact(event: TraceEvent, guide: Guide): Draft | null {
     }
     case 'resigns':
       return tell('result', `stepped down as the leader of ${nameTerm()}`);
-    case 'marked': {
-      const details = formatWords(fields['data']);
-      const { action, byGuide } = phraseFact(event, guide);
-      const phrase =
-        byGuide === 'named'
-          ? action
-          : `reported “${formatWords(fields['label'])}”${details && ` (${details})`}`;
-      return { ...tell('progress', phrase), topic: `${node} ${phrase}` };
+    default: {
+      const phrase = describeReport(event, guide);
+      return phrase === null ? null : { ...tell('progress', phrase), topic: `${node} ${phrase}` };
     }
-    default:
-      return null;
   }
+}
+
+/** Other facts are too frequent, or read badly without their guide's phrase. */
+function describeReport(event: TraceEvent, guide: Guide): string | null {
+  if (!['marked', 'believes', 'noticed'].includes(event.type)) return null;
+  const { action, byGuide } = phraseFact(event, guide);
+  if (byGuide === 'named') return action;
+  if (event.type !== 'marked') return null;
+  const { label, data } = getFields(event.data);
+  const details = formatWords(data);
+  return `recorded “${formatWords(label)}”${details && ` (${details})`}`;
+}
+
+export function tellSend(send: TraceEvent, telling: Telling): Draft {
+  return { kind: 'progress', text: describeSend(send, telling), reason: '' };
+}
+
+/** Says what a new call sent, or else what made the node act. */
+export function explainEvent(event: TraceEvent, telling: Telling): string {
+  const { scene, guide } = telling;
+  const sent = ['command', 'begin'].includes(event.kind) && scene.findCall(event)?.sent;
+  if (sent) return describeSend(sent, telling);
+  const trigger = findTrigger(event, scene);
+  if (!trigger) return '';
+  const { kind, type, peer } = trigger;
+  const node = nameNode(event.node);
+  if (kind === 'timerFired') return `${node}’s ${nameTimer(type, guide)} had fired.`;
+  if (kind === 'command') return `You had given ${node} a command.`;
+  if (kind !== 'deliver') return `${node} had just started.`;
+  return `${node} had received ${quoteMessage(trigger.cause, telling)} from ${nameNode(peer)}.`;
+}
+
+/** Returns the node's input that led to the event. */
+export function findTrigger(event: TraceEvent, scene: Scene): TraceEvent | null {
+  let cause = scene.findEvent(event.cause);
+  while (cause?.node === event.node && !TRIGGERS.includes(cause.kind))
+    cause = scene.findEvent(cause.cause);
+  return cause?.node === event.node ? cause : null;
+}
+
+export function nameTimer(type: string, { words }: Guide): string {
+  const timer = displayTimer(type, words);
+  return /time(r|out)$/.test(timer) ? timer : `“${timer}” timer`;
+}
+
+export function quoteMessage(send: number, telling: Telling): string {
+  const trace = telling.openTrace();
+  const event = trace.event(send);
+  // The fields of a user's message can be long.
+  return event.said?.isLiteral ? `“${event.type}”` : nameMessage(trace, event);
+}
+
+function describeSend(send: TraceEvent, telling: Telling): string {
+  const { scene } = telling;
+  const copies = scene.listAfter(send).filter(({ kind, type, cause }) => {
+    return kind === 'send' && type === send.type && cause === send.cause;
+  });
+  const receivers = scene.findCall(send)?.receivers ?? [send, ...copies].map(({ peer }) => peer);
+  const message = quoteMessage(send.index, telling);
+  return `${nameNode(send.node)} sent ${message} to ${nameNodes([...new Set(receivers)])}.`;
 }
 
 export function tellNote({ node, why, data }: TraceEvent): Draft | null {

@@ -1,6 +1,7 @@
 /** Calls that cannot end for now: their obstacles, and their place in the current caption. */
-import type { TraceEvent } from '../../../trace/event.ts';
+import type { NodeId } from '../../../base/names.ts';
 import type { Call, Draft, Scene } from './narrator.ts';
+import { describeAbsence, isSeparated, nameNode, startSentence } from './node-words.ts';
 import { nameCall } from './tell-calls.ts';
 import type { Telling } from './telling.ts';
 
@@ -29,8 +30,8 @@ export function mentionWait(draft: Draft, waits: Waits, telling: Telling): Draft
   if (!call) return draft;
   const isWaiting = own !== undefined;
   const isNext = draft.call?.end && draft.call.node === call.node;
-  const name = isNext ? `${call.node}’s next call` : nameCall(call, telling);
-  const mention = `${name} ${isWaiting ? 'waits too' : 'still waits'}.`;
+  const name = isNext ? `${nameNode(call.node)}’s next call` : nameCall(call, telling);
+  const mention = `${startSentence(name)} ${isWaiting ? 'waits too' : 'still waits'}.`;
   if (draft.call && draft.keepsReason) {
     // After the mention, the reason would seem to be about the call that waits.
     const both = `${draft.reason} ${mention}`.trim();
@@ -43,35 +44,58 @@ export function mentionWait(draft: Draft, waits: Waits, telling: Telling): Draft
   return fits ? { ...draft, text, reason } : { ...draft, reason: `${mention} ${reason}` };
 }
 
+/** Names every obstacle, because removing only one would not end the wait. */
 function findObstacle(call: Call, scene: Scene): string | null {
-  const { node, begin, sent, lost, isAnswered, receivers } = call;
-  if (scene.getStatus(node) === 'paused') return `${node} is paused, so it handles no reply.`;
-  if (receivers.length > 1) return findMissingReceivers(call, scene);
-  const describe = (from: string, to: string): string => {
-    if (from === node) return `${node}’s request to ${to}`;
-    return `${from}’s ${to === node ? 'reply' : 'message'} to ${to}`;
-  };
-  const isOwn = (one: TraceEvent): boolean =>
-    one.index === sent?.index || (one.request !== '' && one.request === begin.request);
-  const held = scene.held.find(isOwn);
-  if (held) return `You are holding ${describe(held.node, held.peer)}.`;
-  if (lost?.why === 'you') return `You dropped ${describe(lost.peer, lost.node)}.`;
+  const isPaused = scene.getStatus(call.node) === 'paused';
+  const others =
+    call.receivers.length > 1
+      ? [findMissingReceivers(call, scene)]
+      : [findStoppedMessage(call, scene), findAbsentReceiver(call, scene)];
+  const effect = others.some(Boolean) ? '' : ', so it handles no reply';
+  const pause = isPaused ? `${nameNode(call.node)} is paused${effect}.` : null;
+  return (
+    [pause, ...others]
+      .filter((one) => one !== null)
+      .map(startSentence)
+      .join(' ') || null
+  );
+}
+
+function findStoppedMessage({ node, begin, sent, lost }: Call, scene: Scene): string | null {
   if (!sent) return null;
-  const { peer } = sent;
-  const status = scene.getStatus(peer);
-  const cut = scene.isCut(node, peer) ? ' and behind a partition' : '';
-  if (status !== 'up' && !isAnswered)
-    return `${node} sent it to ${peer}, which is ${status}${cut}.`;
-  if (lost?.why === 'reset')
-    return `${describe(lost.peer, lost.node)} was lost with a broken connection.`;
-  if (scene.isCut(node, peer) || scene.isCut(peer, node))
-    return `A partition separates ${node} from ${peer}.`;
-  return lost && `${describe(lost.peer, lost.node)} was lost.`;
+  const describe = (from: NodeId, to: NodeId): string => {
+    const noun = to === node ? 'reply' : 'message';
+    return `${nameNode(from)}’s ${from === node ? 'request' : noun} to ${nameNode(to)}`;
+  };
+  // The call no longer waits for the messages of an earlier attempt.
+  const held = scene.held.find(({ index, request }) => {
+    return (
+      index === sent.index || (index > sent.index && request !== '' && request === begin.request)
+    );
+  });
+  if (held) return `You are holding ${describe(held.node, held.peer)}.`;
+  if (!lost) return null;
+  const message = describe(lost.peer, lost.node);
+  if (lost.why === 'you') return `You dropped ${message}.`;
+  // The receiver's absence says more than the loss that it caused.
+  if (lost.node === sent.peer && scene.getStatus(sent.peer) === 'down') return null;
+  if (lost.why === 'partition' && isSeparated(scene, node, sent.peer)) return null;
+  return `${message} was lost${lost.why === 'reset' ? ' with a broken connection' : ''}.`;
+}
+
+function findAbsentReceiver({ node, sent, isAnswered }: Call, scene: Scene): string | null {
+  if (!sent) return null;
+  const [client, peer] = [nameNode(node), nameNode(sent.peer)];
+  if (scene.getStatus(sent.peer) !== 'up' && !isAnswered)
+    return `${client} called ${peer}, which is ${describeAbsence(scene, sent.peer, node)}.`;
+  return isSeparated(scene, node, sent.peer)
+    ? `A partition separates ${client} from ${peer}.`
+    : null;
 }
 
 /** A broadcast often needs only a majority, so the loss of a minority is no obstacle. */
 function findMissingReceivers({ node, receivers }: Call, scene: Scene): string | null {
-  const reached = receivers.filter((one) => scene.canReach(node, one)).length;
+  const reached = receivers.filter((one) => describeAbsence(scene, one, node) === '').length;
   if (2 * reached > receivers.length) return null;
-  return `${node} reaches ${reached} of the ${receivers.length} nodes that it asked.`;
+  return `${nameNode(node)} reaches ${reached} of the ${receivers.length} nodes that it asked.`;
 }
