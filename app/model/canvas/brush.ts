@@ -126,7 +126,9 @@ interface TextStyle {
 /** Does nothing if the label is null. */
 export function drawLabel(brush: Brush, label: Label | null, style: TextStyle): void {
   if (!label) return;
-  const { text, x, y, align, size = FONT_SIZE } = label;
+  const { text, x, y, align, size = FONT_SIZE, opacity = 1 } = label;
+  const alpha = brush.globalAlpha;
+  brush.globalAlpha = alpha * opacity;
   const font = getFont(style.face, size);
   // Setting the font costs more than drawing the text.
   if (brush.font !== font) brush.font = font;
@@ -142,6 +144,7 @@ export function drawLabel(brush: Brush, label: Label | null, style: TextStyle): 
   }
   brush.fillStyle = style.color;
   brush.fillText(text, x, y);
+  brush.globalAlpha = alpha;
 }
 
 function traceBox(brush: Brush, { left, right, top, bottom }: Box, radius: number): void {

@@ -20,6 +20,8 @@ export interface Label extends Point {
   readonly align: 'left' | 'center' | 'right';
   /** Font size. Defaults to `FONT_SIZE`. */
   readonly size?: number;
+  /** Below 1 while the label fades in or out. */
+  readonly opacity?: number;
 }
 
 export function line(x0: number, y0: number, x1: number, y1: number): Polyline {

@@ -299,16 +299,15 @@ function loopOver(start: Point, end: Point): Polyline {
   return [start, left, right, end];
 }
 
-/** Returns the point of a loss or delay: at the partition that caused it, or near the receiver. */
+/** Returns the point of a loss or delay: at a partition in its way, or near the receiver. */
 function findStopPoint(
   { drawing, row, peer, start, target }: Endpoints,
   event: number,
   why: string,
 ): Point {
   const { traceIndex, plot } = drawing;
-  const mayBeCut = why === 'partition' || plot.isLive;
-  const strip = mayBeCut && findStripBetween(drawing, traceIndex.trace.at(event), row, peer);
-  // On the live screen, a message that stops for another reason does not pass a partition either.
+  const strip = findStripBetween(drawing, traceIndex.trace.at(event), row, peer);
+  // A message that stops for another reason does not pass a partition either.
   const [from = '', to = ''] = [row, peer].map((one) => plot.rows[one]?.name);
   const isCut =
     strip && (why === 'partition' || separates(asPartition(strip.partition.wall), from, to));

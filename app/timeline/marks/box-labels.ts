@@ -80,7 +80,13 @@ export function findLeaderBehind(drawing: Drawing, place: Box): LaneBox<StateInt
 }
 
 /** Paints a text on a leader's filled box. It has its own ground, as a pause fades the box. */
-export function paintOnLeader(brush: Brush, label: Label, term: number, palette: Palette): void {
-  fillBox(brush, labelBox(label.text, 'value', label), termColors(term, palette).edge, 3);
+export function paintOnLeader(
+  brush: Brush,
+  label: Label,
+  term: number | null,
+  palette: Palette,
+): void {
+  const ground = term === null ? palette.ink : termColors(term, palette).edge;
+  fillBox(brush, labelBox(label.text, 'value', label), ground, 3);
   drawLabel(brush, label, { face: 'value', color: palette.paper });
 }

@@ -82,7 +82,7 @@ function paintLine(brush: Brush, { points, fades }: ArrowMark, pen: Pen): void {
   brush.globalAlpha = alpha;
 }
 
-function paintCross(brush: Brush, { x, y }: Point, palette: Palette): void {
+export function paintCross(brush: Brush, { x, y }: Point, palette: Palette): void {
   const arm = 4.5;
   for (const pen of [
     { color: palette.paper, width: 5 },
@@ -105,6 +105,7 @@ export function paintReason(brush: Brush, arrow: ArrowMark, reason: Label, palet
   const { end, weight, isEdited } = arrow;
   brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
   if (isEdited) {
+    brush.globalAlpha *= reason.opacity ?? 1;
     const { left, right, top, bottom } = labelBox(reason.text, 'words', reason);
     const tag = { left: left - 2, right: right + 2, top: top - 1, bottom: bottom + 1 };
     fillBox(brush, tag, palette.accent, 4);

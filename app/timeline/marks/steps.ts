@@ -24,6 +24,8 @@ export interface StepMark extends Point {
   readonly step: Step;
   /** Colours the disc of a live run's finding. */
   readonly tone?: Tone | undefined;
+  /** Below 1 while a live run's disc fades in or out. */
+  readonly opacity?: number;
   /** The event's position. */
   readonly anchor: Point;
   /** Where the line from the disc meets the event's mark. */
@@ -177,7 +179,8 @@ function measureDisc({ number }: Step): number {
 }
 
 function paintStep(brush: Brush, mark: StepMark, palette: Palette): void {
-  const { x, y, step, tone } = mark;
+  const { x, y, step, tone, opacity = 1 } = mark;
+  brush.globalAlpha = opacity;
   const color = tone ? toneColor(tone, palette) : step.isViolation ? palette.bad : palette.ink;
   const box = boxAround(mark, measureDisc(step), 2 * STEP_RADIUS);
   brush.fillStyle = color;
@@ -186,4 +189,5 @@ function paintStep(brush: Brush, mark: StepMark, palette: Palette): void {
   else fillDisc(brush, x, y, STEP_RADIUS);
   const label = { x, y: y + 0.5, text: String(step.number), align: 'center' } as const;
   drawLabel(brush, label, { face: 'value', color: palette.paper });
+  brush.globalAlpha = 1;
 }

@@ -86,7 +86,7 @@ export function layOutStates(drawing: Drawing): BandMark[] {
         ? []
         : [...withTerm, ...names, ...names.map((name) => name.replace(/:.*/, ''))];
     const label = fitAtEnd(drawing, findUncovered(drawing, row, box), texts);
-    return { ...box, tone: 'state', term, stance, label };
+    return { ...box, tone: 'state', term, stance, label, hasGround: stance === null };
   });
 }
 

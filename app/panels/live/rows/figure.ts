@@ -23,6 +23,7 @@ import { findLiveRace } from './race.ts';
 import { findEnd, findStart, skipEmptyStart } from './range.ts';
 import { selectLiveMessages } from './selection.ts';
 import { listLiveSteps, type LiveStep } from './steps.ts';
+import { listTallies, type Tallies } from './tallies.ts';
 
 export interface LiveFigure {
   /** Two figures of one run are equal if their keys are. */
@@ -40,6 +41,7 @@ export interface LiveFigure {
   /** The bars below the lanes. */
   readonly waits: readonly FoldedWait[];
   readonly steps: readonly LiveStep[];
+  readonly tallies: Tallies;
   readonly race: RaceMargin | undefined;
   /** The line above the lanes, from the longest form to the shortest. */
   readonly notes: readonly string[];
@@ -104,6 +106,7 @@ export function planLiveFigure(
     focus,
     waits: [...listWaits(traceIndex, focus), ...covered],
     steps,
+    tallies: listTallies(whole.trace, front, folding.messages, pace),
     race: findLiveRace(whole, steps),
     notes: listNotes(isEmpty ? INVITATION : bandKey && `Bands show ${bandKey}.`, folded),
   };

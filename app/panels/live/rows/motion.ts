@@ -6,10 +6,10 @@ import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { placeRows } from '../../../model/run/row-places.ts';
 import type { Size } from '../../../ui/page/use-size.ts';
 import { planLiveFigure, type LiveFigure } from './figure.ts';
-import { glideTexts } from './glide.ts';
 import type { Pose } from './plot.ts';
 import { fitRange } from './range.ts';
 import { layOutLiveScene, type LiveScene } from './scene.ts';
+import { approachLayout } from './transitions.ts';
 
 export interface FrameInput {
   readonly run: OpenRecording;
@@ -47,8 +47,6 @@ interface Easing {
 
 /** In milliseconds. The cluster's nodes and the state's rows take as long. */
 const DURATION = 400;
-/** In pixels per millisecond, and in milliseconds. */
-const GLIDE = { speed: 0.3, longestFrame: 50 } as const;
 const CUT_WIDTH = 26;
 
 /** Returns `last` itself if nothing has changed. */
@@ -91,8 +89,10 @@ export function computeFrame(input: FrameInput, last: Frame | null): Frame {
     size,
     isPinned && !isAtRest ? last.layout : undefined,
   );
-  const reach = GLIDE.speed * Math.min(GLIDE.longestFrame, (now ?? 0) - (last.now ?? 0));
-  const scene = isPinned && now !== null ? glideTexts(layout, last.scene, reach) : layout;
+  const scene =
+    isPinned && now !== null
+      ? approachLayout(layout, last.scene, now - (last.now ?? now), isAtRest)
+      : layout;
   const isMoving = easings.length > 0 || scene !== layout || (isPinned && !isStill);
   const faded = isReplaced && now !== null ? last.scene : last.faded;
   return { scene, layout, isMoving, now, at, pose, goal, easings, faded };

@@ -4,6 +4,7 @@ import { line } from '../../../model/canvas/geometry.ts';
 import { countFitting, FONT_SIZE, textWidth } from '../../../model/canvas/label-placer.ts';
 import type { Palette } from '../../../model/canvas/palette.ts';
 import { shorten } from '../../../model/text/shorten.ts';
+import { paintCross } from '../../../timeline/marks/paint-arrows.ts';
 import { MARKS } from '../../../timeline/scene.ts';
 import { FONT, NAME_LEFT } from './plot.ts';
 import type { LiveScene } from './scene.ts';
@@ -13,7 +14,7 @@ const NOW_WIDTH = 44;
 
 export function paintMargins(
   brush: Brush,
-  { plot, figure, times, breaks, partitions }: LiveScene,
+  { plot, figure, times, breaks, partitions, crosses }: LiveScene,
   palette: Palette,
 ): void {
   const { left, right, bottom } = plot.area;
@@ -24,6 +25,7 @@ export function paintMargins(
   const dividers = partitions.filter((one) => one.isDivider && one.left <= left);
   const joints = dividers.map((divider) => ({ ...divider, left: 0, right: left }));
   MARKS.partitions.paint(brush, { partitions: joints, arrows: [] }, palette);
+  for (const cross of crosses) paintCross(brush, cross, palette);
   const room = ((left - NAME_LEFT) * FONT_SIZE) / FONT.name;
   for (const { name, y } of plot.rows) {
     const text = shorten(name, countFitting(name, 'value', room));

@@ -3,8 +3,8 @@
  * text so that the text stays in place while the axis moves.
  */
 import { getWindow } from '../../../model/axis/window.ts';
+import type { Point } from '../../../model/canvas/geometry.ts';
 import { findStoredData } from '../../../session/tabs.ts';
-import { getArrowLayout } from '../../../timeline/marks/arrow-layout.ts';
 import { computeTicks } from '../../../timeline/marks/axis/axis.ts';
 import { createDrawing, DEFAULT_DISPLAY, type Drawing } from '../../../timeline/plot/drawing.ts';
 import { setFocus } from '../../../timeline/plot/focus.ts';
@@ -13,7 +13,8 @@ import { MARKS, type MarkLayouts, type Scene } from '../../../timeline/scene.ts'
 import type { Size } from '../../../ui/page/use-size.ts';
 import { layOutCalls, layOutOutages, layOutStates, layOutWaits, layOutDividers } from './boxes.ts';
 import type { LiveFigure } from './figure.ts';
-import { layOutArrows } from './pinned-labels.ts';
+import { addReasons, layOutCrosses } from './losses.ts';
+import { labelLiveArrows } from './pinned-labels.ts';
 import { layOutSteps, listCaptions } from './pinned-steps.ts';
 import { layOutBracket } from './race.ts';
 import { createLivePlot, FONT, type Pose } from './plot.ts';
@@ -22,6 +23,12 @@ export interface LiveScene extends Scene {
   readonly figure: LiveFigure;
   /** They replace the ticks, whose grid would move behind the arrows. */
   readonly times: readonly Tick[];
+  /** The losses of folded messages. */
+  readonly crosses: readonly Point[];
+  /** True while rows move. No place stays free then, so the discs and labels ride along. */
+  readonly isRiding: boolean;
+  /** The labels that have faded out since the picture was last at rest. */
+  readonly retired?: ReadonlySet<string>;
 }
 
 const TICK_SPACING = 120;
@@ -40,12 +47,12 @@ export function layOutLiveScene(
     fontSize: FONT.text,
   };
   setFocus(drawing, figure.focus);
-  const own: Partial<MarkLayouts> = layOutOwnMarks(drawing, figure, before);
+  const own = layOutOwnMarks(drawing, figure, before);
   const others = Object.entries(MARKS)
     .filter(([name]) => !(name in own))
     .map(([name, mark]) => [name, mark.layOut(drawing)] as const);
   // The cast is safe because the keys come from MARKS.
-  const marks = { ...Object.fromEntries(others), ...own } as MarkLayouts;
+  const marks = { ...Object.fromEntries(others), ...own } as MarkLayouts & typeof own;
   const times = computeTicks(drawing, TICK_SPACING);
   return { ...marks, plot, figure, times, ends: pose.until, isImported: false, leftOut: '' };
 }
@@ -77,16 +84,16 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
     drops: isSystem ? [] : MARKS.drops.layOut(drawing),
     readRounds: isSystem ? [] : MARKS.readRounds.layOut(drawing),
     annotations: MARKS.annotations.layOut(drawing),
+    crosses: layOutCrosses(drawing),
     margin: figure.race ? layOutBracket(drawing, figure.race) : null,
   };
-  // While rows pass each other, no place stays free. The discs ride along, and the labels wait.
   const isRiding =
     before?.plot.rows.some(({ lane, y }) => (drawing.plot.rowsOf(lane)[0]?.y ?? y) !== y) ?? false;
+  const explained = addReasons(drawing);
   const steps = layOutSteps(drawing, figure.steps, before?.steps ?? [], isRiding);
-  const arrows = isRiding
-    ? getArrowLayout(drawing).arrows
-    : layOutArrows(drawing, before?.arrows ?? null);
+  const { tallies } = figure;
+  const arrows = labelLiveArrows(drawing, explained, { tallies, before: before?.arrows, isRiding });
   const late = figure.race?.kind === 'too late' ? figure.race.second : null;
   const marked = arrows.map((one) => (one.until === late ? { ...one, isLate: true } : one));
-  return { ...fixed, steps, captions: listCaptions(drawing, steps), arrows: marked };
+  return { ...fixed, steps, captions: listCaptions(drawing, steps), arrows: marked, isRiding };
 }

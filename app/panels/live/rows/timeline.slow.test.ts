@@ -7,6 +7,8 @@ import { byDepth, chooseLessons, chooseShare } from '../../../../sim-core/testin
 import { countArrows, measureMotion, playRandomRun } from './testing/measure.ts';
 import { look, play, SYSTEMS, watch } from './testing/watch.ts';
 
+const SMOOTH = { vanished: 0, jumps: 0, lost: 0, appeared: 0, blinks: 0 };
+
 describe.each(Object.keys(SYSTEMS))('%s', (id) => {
   it('has at most 30 arrows in 85% of its windows', () => {
     const counts = range(1, byDepth(7, 21)).flatMap((seed) => countArrows(id, seed));
@@ -15,8 +17,7 @@ describe.each(Object.keys(SYSTEMS))('%s', (id) => {
 
   it.each(chooseShare(`motion of ${id}`, range(1, 9)))('plays smoothly with seed %i', (seed) => {
     const motion = measureMotion(watch(playRandomRun(id, seed, 6)));
-    expect(motion.vanished).toBe(0);
-    expect(motion.jumps).toBeLessThan(motion.frames / 50);
+    expect(motion).toMatchObject(SMOOTH);
     expect(motion.rowStep).toBeLessThan(80);
   });
 });
@@ -25,7 +26,7 @@ it('eases the rows to their sides, and keeps the texts in place', () => {
   const motion = measureMotion(
     watch(play('raft', ['A write 1', 50, 'partition S1 S3 A; B write 3', 800])),
   );
-  expect(motion).toMatchObject({ vanished: 0, jumps: 0 });
+  expect(motion).toMatchObject(SMOOTH);
   expect(motion.rowStep).toBeGreaterThan(0);
   expect(Math.max(motion.rowStep, motion.axisStep)).toBeLessThan(70);
   expect(motion.glides).toBeLessThan(motion.texts);

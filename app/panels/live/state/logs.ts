@@ -132,7 +132,7 @@ function hasOnlyCopies(log: Log, { from, to }: LogColumn): boolean {
 }
 
 /** A write without a key sets the one register, which the history calls `x`. */
-function labelEntry(entry: Json): { term: number; text: string } {
+export function labelEntry(entry: Json): { term: number; text: string } {
   const { term, words } = describeEntry(entry);
   const { command } = read({ command: { command: 'json' } }, entry).command;
   const { op, key = 'x', value = null } = getFields(command);

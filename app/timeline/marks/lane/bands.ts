@@ -16,6 +16,7 @@ import { paintOnLeader, placeAlongBox, placeInBox } from '../box-labels.ts';
 import { getLaneBoxes, isNameless, showsDetails, type LaneBox } from '../lane-boxes.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { contains, type Box, type Label } from '../../../model/canvas/geometry.ts';
+import { labelBox } from '../../../model/canvas/label-placer.ts';
 import { BAR, boxPath, type LegendEntry } from '../../plot/legend-entry.ts';
 import { termColors, type Palette, type TermColors } from '../../../model/canvas/palette.ts';
 import type { Row } from '../../plot/row-layout.ts';
@@ -31,6 +32,8 @@ export interface BandMark extends Box {
   /** The protocol's own words for a term and for the roles, if it has any. */
   readonly words?: Pick<DisplayNames, 'term' | 'roles'>;
   readonly label: Label | null;
+  /** True if arrows pass behind the label, which cannot avoid them in a moving diagram. */
+  readonly hasGround?: boolean;
 }
 
 interface Bands {
@@ -176,15 +179,17 @@ function paintState(brush: Brush, band: BandMark, palette: Palette): void {
     strokeBox(brush, band, { color: edge, width: 1.4, dash: [4, 3] }, radius);
 }
 
-function getColors({ term }: BandMark, palette: Palette): TermColors {
-  return term === null ? { tint: palette.lane, edge: palette.soft } : termColors(term, palette);
+function getColors({ term, stance }: BandMark, palette: Palette): TermColors {
+  const edge = stance === 'leads' ? palette.ink : palette.soft;
+  return term === null ? { tint: palette.lane, edge } : termColors(term, palette);
 }
 
 function paintName(brush: Brush, band: BandMark, label: Label, palette: Palette): void {
   const { term, stance, tone } = band;
   const isInside = contains(band, label);
-  if (isInside && stance === 'leads') return paintOnLeader(brush, label, term ?? 0, palette);
-  const color = getColors(band, palette).edge;
+  if (isInside && stance === 'leads') return paintOnLeader(brush, label, term, palette);
+  const { tint, edge: color } = getColors(band, palette);
+  if (band.hasGround) fillBox(brush, labelBox(label.text, 'words', label), tint, 3);
   const halo = isInside && tone === 'state' ? {} : { halo: palette.paper };
   drawLabel(brush, label, { face: 'words', color, ...halo });
 }

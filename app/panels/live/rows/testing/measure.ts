@@ -28,6 +28,8 @@ export function countArrows(id: keyof typeof SYSTEMS, seed: number): number[] {
 
 /** A text jumps if it moves this many pixels further than the diagram under it. */
 const JUMP = 12;
+/** A text appears or is lost abruptly if its opacity changes by more than this in one frame. */
+const FLASH = 0.2;
 
 /** Compares consecutive frames, except where one episode fades into the next. */
 export function measureMotion(frames: Iterable<Frame>) {
@@ -40,15 +42,20 @@ export function measureMotion(frames: Iterable<Frame>) {
     jumps: 0,
     glides: 0,
     lost: 0,
+    appeared: 0,
+    blinks: 0,
     rowStep: 0,
     axisStep: 0,
   };
   let last: Frame | undefined;
+  const fading = new Set<string>();
   for (const frame of frames) {
     const [before, { scene }] = [last?.faded === frame.faded ? last.scene : null, frame];
-    if (frame.scene !== frame.layout && last?.scene === last?.layout) sum.glides++;
+    if (isGliding(frame) && !(last && isGliding(last))) sum.glides++;
     last = frame;
     sum.frames++;
+    // A picture that comes to rest gets all the labels of its link.
+    if (!before || frame.goal.cut > 0) fading.clear();
     if (!before || before === scene) continue;
     sum.layouts++;
     if (before.figure !== scene.figure) sum.figures++;
@@ -67,21 +74,44 @@ export function measureMotion(frames: Iterable<Frame>) {
       );
     }).length;
     const [old, texts] = [listTexts(before), listTexts(scene)];
-    sum.texts += [...texts.keys()].filter((key) => !old.has(key)).length;
+    for (const [key, { opacity }] of texts) {
+      const gain = opacity - (old.get(key)?.opacity ?? 0);
+      if (!old.has(key)) sum.texts++;
+      if (gain > FLASH) sum.appeared++;
+      if (gain > 0 && fading.delete(key)) sum.blinks++;
+    }
     for (const [key, place] of old) {
-      const next = texts.get(key);
       if (!isInView(place)) continue;
-      if (!next) sum.lost++;
-      else if (distance(next, { x: move(place.x), y: place.y }) > JUMP + rowStep) sum.jumps++;
+      const next = texts.get(key);
+      const loss = place.opacity - (next?.opacity ?? 0);
+      if (loss > 0) fading.add(key);
+      if (loss > FLASH) sum.lost++;
+      if (next && distance(next, { x: move(place.x), y: place.y }) > JUMP + rowStep) sum.jumps++;
     }
   }
   return sum;
 }
 
-function listTexts({ steps, captions, arrows }: LiveScene): Map<string, Point> {
-  const texts = new Map<string, Point>(steps.map((disc) => [`step ${disc.step.number}`, disc]));
-  for (const { number, left, top } of captions) texts.set(`caption ${number}`, { x: left, y: top });
-  const locate = (one: Label): Point => ({ x: labelBox(one.text, 'words', one).left, y: one.y });
+function isGliding({ scene, layout }: Frame): boolean {
+  const goals = listTexts(layout);
+  return [...listTexts(scene)].some(([key, text]) => distance(text, goals.get(key) ?? text) > 0.01);
+}
+
+interface Text extends Point {
+  readonly opacity: number;
+}
+
+function listTexts({ steps, captions, arrows }: LiveScene): Map<string, Text> {
+  const texts = new Map<string, Text>();
+  for (const { step, x, y, opacity = 1 } of steps)
+    texts.set(`step ${step.number}`, { x, y, opacity });
+  for (const { number, left, top, lines } of captions)
+    texts.set(`caption ${number}`, { x: left, y: top, opacity: lines[0]?.opacity ?? 1 });
+  const locate = (one: Label): Text => ({
+    opacity: 1,
+    ...one,
+    x: labelBox(one.text, 'words', one).left,
+  });
   for (const { message, label, reason } of arrows) {
     if (label) texts.set(`label ${message}`, locate(label));
     if (reason) texts.set(`reason ${message}`, locate(reason));
