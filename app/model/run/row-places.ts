@@ -3,6 +3,7 @@
  * state all read them here, so that a partition is one straight line through the three.
  */
 import { pairs, sum } from 'd3-array';
+import type { Moment } from '../../../sim-core/trace/moment.ts';
 import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { getWindow, type RunWindow } from '../axis/window.ts';
@@ -53,11 +54,24 @@ export function placeRows(sides: Sides, height: number): RowPlaces {
   return { rows, dividers };
 }
 
-/**
- * Rows follow the wiring. Clients that can call any server are outermost, away from a partition.
- */
+/** After a heal, the rows keep their order for the episode, so that the strip stays one line. */
 function orderRows({ trace, momentAt }: OpenRecording): Sides {
   const moment = momentAt(trace.length - 1);
+  const past = readPast(trace);
+  if (moment.partitions.length > 0 || past.healed.length === 0)
+    return orderSides(trace, moment, past);
+  return [orderSides(trace, { partitions: past.healed }, past).flat()];
+}
+
+/**
+ * Rows follow the wiring. Clients that can call any server are outermost, away from a partition,
+ * and the server that led when the partition began is next to them.
+ */
+function orderSides(
+  trace: Trace,
+  moment: Pick<Moment, 'partitions'>,
+  { minor, leader }: Past,
+): Sides {
   const { spares = [], callers = [], wiring = [] } = getWindow(trace) ?? {};
   const lanes = (
     walkTree(wiring, callers) ??
@@ -65,7 +79,6 @@ function orderRows({ trace, momentAt }: OpenRecording): Sides {
   ).filter((lane) => !spares.includes(lane));
   const found = listSides(trace, moment);
   const sides = found.length > 0 ? found : [lanes];
-  const minor = listMinorLanes(trace);
   return sides.map((side, index) => {
     const all = lanes.filter((lane) => side.includes(lane));
     const major = all.filter((lane) => !minor.includes(lane));
@@ -77,9 +90,13 @@ function orderRows({ trace, momentAt }: OpenRecording): Sides {
     if (wiring.length > 0 && lanes.length - callers.length > 1) return own;
     const clients = own.filter((lane) => callers.includes(lane));
     const servers = own.filter((lane) => !callers.includes(lane));
-    if (index > 0) return [...servers, ...clients];
+    const called = servers.filter(
+      (lane) => lane === leader && sides.length > 1 && clients.length > 0,
+    );
+    const others = servers.filter((lane) => !called.includes(lane));
+    if (index > 0) return [...others, ...called, ...clients];
     const above = sides.length > 1 && servers.length > 1 ? Infinity : Math.ceil(clients.length / 2);
-    return [...clients.slice(0, above), ...servers, ...clients.slice(above)];
+    return [...clients.slice(0, above), ...called, ...others, ...clients.slice(above)];
   });
 }
 
@@ -108,14 +125,50 @@ function walkTree(wiring: RunWindow['wiring'], callers: readonly number[]): numb
   return walk(first, []);
 }
 
-/** Lists the lanes that the system folds, unless they fail or lead in the episode. */
-function listMinorLanes(present: Trace): number[] {
+/** What the episode's events mean for the rows. */
+interface Past {
+  /** The lanes that the system folds, unless they fail or lead. */
+  readonly minor: readonly number[];
+  /** The lane that led when the latest partition began, or -1. */
+  readonly leader: number;
+  /** The partitions that the episode's last heal ended. */
+  readonly healed: Moment['partitions'];
+}
+
+/** A run's latest result. Heartbeats do not change it. */
+const pasts = new WeakMap<Trace['nodes'], Past & { readonly key: string }>();
+
+function readPast(present: Trace): Past {
   const window = getWindow(present);
-  const names = window?.folds?.nodes;
-  if (!names) return [];
-  const trace = openTrace(window.view.episode.trace);
+  if (!window) return { minor: [], leader: -1, healed: [] };
+  const { episode } = window.view;
+  const key = [episode.starts, episode.from, episode.changedAt, episode.actions.length].join();
+  const known = pasts.get(present.nodes);
+  if (known?.key === key) return known;
+  const { nodes, values, texts, details } = present.data;
+  const trace = openTrace({ ...episode.trace, nodes, values, texts, details });
+  const { partitions } = window.episodeSpans.read(trace);
+  const ended = partitions.filter(({ healed }) => healed >= 0);
+  const healedAt = Math.max(episode.from, ...ended.map(({ healed }) => trace.at(healed)));
+  const past = {
+    key,
+    minor: listMinorLanes(trace, window.folds?.nodes ?? []),
+    leader: findLeaderBefore(trace, partitions.at(-1)?.started ?? 0),
+    healed: ended.filter(({ healed }) => trace.at(healed) === healedAt),
+  };
+  pasts.set(present.nodes, past);
+  return past;
+}
+
+function findLeaderBefore(trace: Trace, end: number): number {
+  for (let event = end - 1; event >= 0; event--)
+    if (trace.kind(event) === 'fact' && trace.type(event) === 'leads') return trace.lane(event);
+  return -1;
+}
+
+function listMinorLanes(trace: Trace, names: readonly string[]): number[] {
   const lanes = new Set(names.map((one) => trace.nodes.findIndex(({ name }) => name === one)));
-  for (let event = 0; event < trace.length; event++) {
+  for (let event = 0; event < trace.length && lanes.size > 0; event++) {
     const kind = trace.kind(event);
     const isEdit = (kind === 'lose' || kind === 'delay') && trace.why(event) === 'you';
     if (isEdit) lanes.delete(trace.peerLane(event));

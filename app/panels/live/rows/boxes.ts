@@ -1,7 +1,9 @@
 /**
  * The live timeline's calls, states, waits and partitions. Each text stays at one end of its box.
  */
+import { cross } from 'd3-array';
 import { formatTimes } from '../../../../sim-core/base/format.ts';
+import { separates, type Partition } from '../../../../sim-core/spec/spec.ts';
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import { getTermName } from '../../../../sim-core/trace/words/term.ts';
 import type { Box, Label } from '../../../model/canvas/geometry.ts';
@@ -73,9 +75,11 @@ function fitText({ plot, fontSize }: Drawing, box: Box, texts: readonly string[]
 }
 
 /** A follower's stripe has only its term's colour. */
-export function layOutStates(drawing: Drawing): BandMark[] {
+export function layOutStates(drawing: Drawing, { phase }: LiveFigure): BandMark[] {
   const { guide } = drawing.traceIndex.trace.data;
-  return getLaneBoxes(drawing).states.map(({ row, box, interval: { term, stance, states } }) => {
+  return getLaneBoxes(drawing).states.map(({ row, box, interval }) => {
+    const { term, stance, states, endStep } = interval;
+    const tally = endStep < 0 && row.lane === phase?.lane ? phase.texts : [];
     const names = [states.join(', '), ...states.slice(-1)].filter(Boolean);
     const hasTerm = term !== null && !guide?.words?.leadsAcrossTerms;
     const withTerm = hasTerm
@@ -84,7 +88,7 @@ export function layOutStates(drawing: Drawing): BandMark[] {
     const texts =
       stance === 'follows'
         ? []
-        : [...withTerm, ...names, ...names.map((name) => name.replace(/:.*/, ''))];
+        : [...tally, ...withTerm, ...names, ...names.map((name) => name.replace(/:.*/, ''))];
     const label = fitAtEnd(drawing, findUncovered(drawing, row, box), texts);
     return { ...box, tone: 'state', term, stance, label, hasGround: stance === null };
   });
@@ -134,29 +138,42 @@ export function layOutWaits(drawing: Drawing, { waits }: LiveFigure): WaitMark[]
 }
 
 /**
- * The rows show the sides of a standing partition. Any other cut is thinner, and names its nodes.
+ * The rows show the sides of the latest partition, also once it has healed. Any other cut is
+ * thinner, and names its nodes.
  */
 export function layOutDividers(drawing: Drawing, { sides }: LiveFigure): PartitionMark[] {
-  const standing = drawing.traceIndex.spans.partitions.filter(({ healed }) => healed < 0);
-  const isPlain =
-    sides.length > 1 && standing.length === drawing.traceIndex.spans.partitions.length;
-  return partitions
-    .layOut(isPlain ? { ...drawing, furniture: 'bare' } : drawing)
-    .flatMap((mark) => {
-      const isDivider = sides.length > 1 && standing.some(({ started }) => started === mark.event);
-      const link = isDivider ? null : layOutCutLink(drawing, mark);
-      if (link) return link;
-      if (!standing.some(({ started }) => started === mark.event)) return mark;
-      const y = (mark.top + mark.bottom) / 2;
-      if (isDivider) return { ...mark, top: y - 5, bottom: y + 5, label: null, isDivider };
-      return { ...mark, top: y - 2, bottom: y + 2 };
-    });
+  const all = drawing.traceIndex.spans.partitions;
+  const dividers = all.filter(({ healed }) => healed < 0 && sides.length > 1);
+  const marks = partitions.layOut(
+    dividers.length === all.length ? { ...drawing, furniture: 'bare' } : drawing,
+  );
+  return marks.flatMap((mark) => {
+    const y = (mark.top + mark.bottom) / 2;
+    const strip = { ...mark, top: y - 5, bottom: y + 5, label: null };
+    if (dividers.some(({ started }) => started === mark.event))
+      return { ...strip, isDivider: true };
+    const { wall } = all.find(({ started }) => started === mark.event)!;
+    if (dividesRows(drawing, asPartition(wall), y)) return strip;
+    return (
+      layOutCutLink(drawing, mark, asPartition(wall)) ?? { ...mark, top: y - 2, bottom: y + 2 }
+    );
+  });
+}
+
+/** True if no row on one side of a height reaches a row on the other. */
+function dividesRows({ plot: { rows } }: Drawing, cut: Partition, y: number): boolean {
+  return cross(
+    rows.filter((row) => row.y < y),
+    rows.filter((row) => row.y > y),
+  ).every(([a, b]) => separates(cut, a.name, b.name) && separates(cut, b.name, a.name));
 }
 
 /** A cut between two nodes is a line with a post that joins their rows. Null for any other. */
-function layOutCutLink({ traceIndex, plot }: Drawing, mark: PartitionMark): PartitionMark[] | null {
-  const { wall } = traceIndex.spans.partitions.find(({ started }) => started === mark.event)!;
-  const cut = asPartition(wall);
+function layOutCutLink(
+  { plot }: Drawing,
+  mark: PartitionMark,
+  cut: Partition,
+): PartitionMark[] | null {
   const names = cut.type === 'groups' && cut.groups.length === 2 ? cut.groups.flat() : [];
   const [upper, lower] = plot.rows.filter(({ name }) => names.includes(name));
   if (names.length !== 2 || !upper || !lower) return null;

@@ -4,9 +4,14 @@
  */
 import { assert } from '../../../../sim-core/base/assert.ts';
 import { formatList } from '../../../../sim-core/base/format.ts';
-import type { LiveEpisode } from '../../../../sim-core/run/live/view.ts';
+import type { LiveEpisode, LiveView } from '../../../../sim-core/run/live/view.ts';
 import { openTrace, type Trace } from '../../../../sim-core/trace/trace.ts';
-import { attachWindow, getWindow, type RunWindow } from '../../../model/axis/window.ts';
+import {
+  attachWindow,
+  getWindow,
+  WINDOW_SECONDS,
+  type RunWindow,
+} from '../../../model/axis/window.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
 import { getFolding, type Folding } from '../../../model/figure/fold/rule.ts';
 import { listFoldedWaits, type FoldedWait } from '../../../model/figure/fold/waits.ts';
@@ -20,15 +25,18 @@ import { getTraceIndex, type TraceIndex } from '../../../model/trace-index/trace
 import type { Focus } from '../../../timeline/plot/focus.ts';
 import { fillLanes } from './lane-contents.ts';
 import { findLiveRace } from './race.ts';
-import { findEnd, findStart, skipEmptyStart } from './range.ts';
+import { findEnd, findStart, includeSteps, skipEmptyStart } from './range.ts';
 import { selectLiveMessages } from './selection.ts';
 import { listLiveSteps, type LiveStep } from './steps.ts';
-import { listTallies, type Tallies } from './tallies.ts';
+import { findPhaseTally, listTallies, type PhaseTally, type Tallies } from './tallies.ts';
+import { findWriter, returnsTo } from './writers.ts';
 
 export interface LiveFigure {
   /** Two figures of one run are equal if their keys are. */
   readonly key: string;
   readonly episode: LiveEpisode;
+  /** True if the axis follows the heartbeats after the episode, to show all messages. */
+  readonly isRolling: boolean;
   readonly pace: number;
   /** The time of the first event that the axis must show. */
   readonly from: number;
@@ -42,78 +50,131 @@ export interface LiveFigure {
   readonly waits: readonly FoldedWait[];
   readonly steps: readonly LiveStep[];
   readonly tallies: Tallies;
+  readonly phase: PhaseTally | null;
   readonly race: RaceMargin | undefined;
   /** The line above the lanes, from the longest form to the shortest. */
   readonly notes: readonly string[];
 }
 
+type Mode = Readonly<Record<'showsAll' | 'isPlaying', boolean>>;
+
 /** @param before is returned if the view changes nothing in it */
-export function planLiveFigure(
-  run: OpenRecording,
-  { showsAll, isPlaying }: Readonly<Record<'showsAll' | 'isPlaying', boolean>>,
-  before?: LiveFigure,
-): LiveFigure {
-  const window = getWindow(run.trace);
-  assert(window !== null, 'a live figure needs a window');
-  const { view, pace, picture = null } = window;
+export function planLiveFigure(run: OpenRecording, mode: Mode, before?: LiveFigure): LiveFigure {
+  const own = getWindow(run.trace);
+  assert(own !== null, 'a live figure needs a window');
+  // A paused picture unfolds in place.
+  const mayRoll = mode.showsAll && (mode.isPlaying || before?.isRolling === true);
+  const isRolling = mayRoll && hasLaterMessages(run, own.view.episode);
+  const window = isRolling ? followPresent(own) : own;
+  const { view, pace } = window;
   const { episode } = view;
   const [sides, steps] = [listLiveRows(run), listLiveSteps(view)];
-  const revision =
-    showsAll || !isPlaying || view.at > episode.trace.ends ? episode.trace.length : -1;
-  const marks = steps.map(({ event, label }) => [event, label]);
   const key = JSON.stringify([
-    episode.from,
-    episode.until,
-    episode.revisedAt,
-    revision,
-    showsAll,
+    identifyView(view, mode),
     sides,
-    marks,
+    steps.map(({ event, label }) => [event, label]),
   ]);
   const isSame = before?.key === key && before.traceIndex.trace.nodes === run.trace.nodes;
   const hasArrived = ({ span: { due = Infinity } }: Message): boolean => due <= episode.trace.ends;
   if (isSame && !before.focus.chosen.some(hasArrived)) return before;
   const whole = indexEpisode(run, window);
+  const { trace } = whole;
   const lanes = sides.flat();
-  const folding = getFolding(whole, picture);
-  const isShown = (one: Message): boolean =>
-    joinsLanes(whole, one, lanes) && whole.trace.at(one.span.sent) <= episode.until;
-  const { messages, omitted } = selectLiveMessages(whole, folding);
-  const front = messages.filter(isShown);
-  const drawn = showsAll ? folding.messages.filter(isShown) : front;
-  const { traceIndex, bandKey, covered = [] } = fillLanes(whole, window);
-  const usual = window.folds?.messages ?? (drawn.length < folding.messages.length ? ROUTINE : []);
-  const folded = [...(showsAll ? [] : [...usual, ...omitted]), ...listFoldedNodes(window, lanes)];
-  const focus = createFocus(folding, front, drawn);
+  const { front, focus, folded, bare } = foldMessages(whole, window, lanes, { ...mode, isRolling });
+  const { traceIndex, bandKey, covered = [] } = fillLanes(whole, window, bare);
   const events = [...listEnds(front.map(({ span }) => span)), ...steps.map(({ event }) => event)];
-  const start = findStart(whole.trace, front, episode, pace);
-  const from = window.folds?.nodes ? skipEmptyStart(traceIndex, lanes, events, start) : start;
-  const isEmpty = drawn.length + steps.length + episode.actions.length === 0 && episode.from === 0;
+  const times = events.map((event) => trace.at(event));
+  const start = findStart(trace, front, episode, pace);
+  const firstEffect = window.folds?.nodes
+    ? skipEmptyStart(traceIndex, lanes, events, start)
+    : start;
+  const from = includeSteps(trace, steps, firstEffect ?? start, window);
+  const remark = bandKey
+    ? `Bands show ${bandKey}.`
+    : explainEmptiness(whole, episode, events, firstEffect);
   return {
     key,
     episode,
+    isRolling,
     pace,
     from,
-    until: findEnd(
-      episode,
-      events.map((event) => whole.trace.at(event)),
-      from,
-      pace,
-    ),
+    until: findEnd(episode, times, from, pace),
     traceIndex,
     sides,
     arrangement: { lanes: lanes.map(plainLane) },
     focus,
     waits: [...listWaits(traceIndex, focus), ...covered],
     steps,
-    tallies: listTallies(whole.trace, front, folding.messages, pace),
+    tallies: listTallies(trace, front, focus.folding.messages, pace),
+    phase: findPhaseTally(run),
     race: findLiveRace(whole, steps),
-    notes: listNotes(isEmpty ? INVITATION : bandKey && `Bands show ${bandKey}.`, folded),
+    notes: listNotes(remark, [...folded, ...listFoldedNodes(window, lanes)]),
   };
 }
 
+function identifyView({ episode, at, narration }: LiveView, { showsAll, isPlaying }: Mode) {
+  const { from, until, revisedAt, trace } = episode;
+  const revision = showsAll || !isPlaying || at > trace.ends ? trace.length : -1;
+  return [from, until, revisedAt, revision, showsAll, narration.current?.id];
+}
+
+function hasLaterMessages({ trace, spans }: OpenRecording, { until }: LiveEpisode): boolean {
+  const last = spans.messages.at(-1);
+  return last !== undefined && trace.at(last.sent) > until;
+}
+
+/** Replaces the episode with the recent past, which has no steps and does not end. */
+function followPresent(window: RunWindow): RunWindow {
+  const { view, pace } = window;
+  const { trace, indexes, at } = view;
+  const reach = WINDOW_SECONDS * pace;
+  const times = { starts: at - reach, from: at, until: (view.nextAt ?? at) + reach };
+  const episode = { ...view.episode, ...times, trace, indexes, actions: [] };
+  return { ...window, view: { ...view, episode } };
+}
+
+/** Returns the messages that matter, the names of what is folded, and a lane without bands. */
+function foldMessages(
+  whole: TraceIndex,
+  window: RunWindow,
+  lanes: readonly number[],
+  { showsAll, isRolling }: Readonly<Record<'showsAll' | 'isRolling', boolean>>,
+) {
+  const { trace } = whole;
+  const folding = getFolding(whole, window.picture ?? null);
+  const writer = showsAll ? null : findWriter(whole, window);
+  const isShown = (one: Message): boolean =>
+    joinsLanes(whole, one, lanes) &&
+    trace.at(one.span.sent) <= window.view.episode.until &&
+    !(writer && returnsTo(whole, one, writer));
+  const { messages, omitted } = selectLiveMessages(whole, folding);
+  const front = isRolling ? [] : messages.filter(isShown);
+  const drawn = showsAll ? folding.messages.filter(isShown) : front;
+  const usual = window.folds?.messages ?? (drawn.length < folding.messages.length ? ROUTINE : []);
+  const replies = writer ? [`replies to ${trace.nodes[writer.lane]?.name}`] : [];
+  return {
+    front,
+    focus: createFocus(folding, front, drawn),
+    folded: showsAll ? [] : [...usual, ...replies, ...omitted],
+    bare: writer?.broker ?? null,
+  };
+}
+
+/** @param events those of the arrows and the discs */
+function explainEmptiness(
+  whole: TraceIndex,
+  { from, actions }: LiveEpisode,
+  events: readonly number[],
+  firstEffect: number | undefined,
+): string | null {
+  if (actions.length === 0)
+    return from === 0 && events.length === 0 ? 'Your actions will appear here.' : null;
+  if (firstEffect === undefined) return 'These nodes are not affected so far.';
+  const isSilent = whole.spans.messages.length === 0;
+  return isSilent ? 'No message was sent in this time.' : null;
+}
+
 const ROUTINE = ['routine messages'];
-const INVITATION = 'Your actions will appear here.';
 
 /** The open spans reach beyond every frame, so that the frames can share one index. */
 function indexEpisode(run: OpenRecording, window: RunWindow): TraceIndex {

@@ -19,6 +19,7 @@ import { commitsUpTo, type CommitFact } from '../../../model/trace-index/store-f
 import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import { findStoredData } from '../../../session/tabs.ts';
 import { TINTS } from '../../../timeline/marks/values/stored-values.ts';
+import { computeTree, MAX_ROWS } from '../../systems/kvs/tree.ts';
 import { formatShortValue } from '../../systems/shared/short-value.ts';
 import { findActiveKey, getEntryColor, getVersionColor } from '../state/active-key.ts';
 
@@ -31,7 +32,12 @@ export interface LaneContents {
   readonly covered?: readonly FoldedWait[];
 }
 
-export function fillLanes(whole: TraceIndex, { picture, view }: RunWindow): LaneContents {
+/** @param bare a lane whose values are folded */
+export function fillLanes(
+  whole: TraceIndex,
+  { picture, view }: RunWindow,
+  bare: number | null,
+): LaneContents {
   const { trace } = whole;
   const table = picture?.holds ? null : findStoredData(trace);
   const key = findActiveKey(whole) ?? '';
@@ -48,11 +54,13 @@ export function fillLanes(whole: TraceIndex, { picture, view }: RunWindow): Lane
   const { starts } = view.episode;
   switch (table?.shape) {
     case 'ring':
-      return withValues(listJobs(trace, table.member), joinEqual(states.flatMap(toRingState)));
+      return withValues(listJobs(trace, table.member), listRingStates(whole, states));
     case 'entries':
       return withValues(key === '' ? [] : listEntries(trace, table.part, key, starts));
     case 'tree': {
-      const versions = listVersions(trace, table.part, key, starts);
+      const versions = listVersions(trace, table.part, key, starts).filter(
+        ({ lane }) => lane !== bare,
+      );
       const bandKey = versions.length > 0 ? key : null;
       return { ...withValues([...versions, ...listWatches(trace)]), bandKey };
     }
@@ -114,11 +122,20 @@ function listJobs(trace: Trace, part: string): ValueInterval[] {
   );
 }
 
-/** Colours belong to the members' jobs, not to epochs. A lane is bare while it can run jobs. */
-function toRingState(state: StateInterval): StateInterval[] {
-  if (state.stance === 'leads') return [{ ...state, term: 0 }];
-  const states = state.states.filter((name) => name !== 'working');
-  return states.length > 0 ? [{ ...state, states, term: null, stance: null }] : [];
+/**
+ * Colours belong to the members' jobs, not to epochs. A lane is bare while it can run jobs. A
+ * member stays stopped while it catches up, and the Master's box counts those that have.
+ */
+function listRingStates(whole: TraceIndex, all: readonly StateInterval[]): StateInterval[] {
+  const { working, stopped = '', synchronised } = whole.trace.data.guide?.words?.states ?? {};
+  const shown = all.flatMap((state): StateInterval[] => {
+    if (state.stance === 'leads') return [{ ...state, term: null }];
+    const states = state.states
+      .filter((name) => name !== (working ?? 'working'))
+      .map((name) => (name === synchronised ? stopped : name));
+    return states.length > 0 ? [{ ...state, states, term: null, stance: null }] : [];
+  });
+  return joinEqual(shown);
 }
 
 /** @param starts the time for which the window's first event stands */
@@ -148,7 +165,9 @@ function listEntries(trace: Trace, part: string, key: string, starts: number): V
 /** A broker has the value of the root that it has adopted, although it may have to fetch it. */
 function listVersions(trace: Trace, part: string, key: string, starts: number): ValueInterval[] {
   const roots = readPath(trace, part, 'namespaces', 'primary', 'rootseq');
-  return toBoxes(trace, roots, ({ from, value }) => {
+  const leader = Math.min(...roots.map(({ lane }) => lane));
+  let older: Content | null = null;
+  return toBoxes(trace, roots, ({ lane, from, value }) => {
     const commits = listCommitsBy(trace, from, starts).filter(
       ({ version }) => version <= Number(value),
     );
@@ -156,13 +175,32 @@ function listVersions(trace: Trace, part: string, key: string, starts: number): 
     const isLost = ({ event, version }: CommitFact): boolean =>
       commits.some((one) => one.version <= version && trace.at(one.event) > trace.at(event));
     const commit = commits.findLast((one) => one.key === key && !isLost(one));
+    if (!commit && lane === leader) return (older ??= readTree(trace, { lane, from }, part, key));
     if (!commit) return null;
     const text = formatShortValue(commit.value, undefined);
     return { text, brief: text, color: getVersionColor(commit.version) };
   });
 }
 
-function listWatches(trace: Trace): ValueInterval[] {
+/** Reads a key that the window has no commit of. Returns null if the broker cannot tell. */
+function readTree(
+  trace: Trace,
+  { lane, from }: Pick<Stored, 'lane' | 'from'>,
+  part: string,
+  key: string,
+): Content | null {
+  if (key === '') return null;
+  const now = { name: '', state: trace.stateAt(lane, from), down: false, paused: false };
+  const rows = computeTree(trace, { now, part }, from);
+  if (rows.length === 0 || rows.length === MAX_ROWS || rows.some(({ isHere }) => !isHere))
+    return null;
+  const row = rows.find((one) => one.key === key);
+  if (!row) return { text: 'no value', brief: 'none' };
+  const text = formatShortValue(row.value?.join(' ') ?? 'directory', undefined);
+  return { text, brief: text };
+}
+
+export function listWatches(trace: Trace): ValueInterval[] {
   const latest = readPath(trace, 'program', 'watches', '-1', 'key');
   return toBoxes(trace, latest, ({ text }) => ({ text: `watches ${text}`, brief: 'watches' }));
 }

@@ -66,15 +66,16 @@ function placeCount(drawing: Drawing, arrow: ArrowMark): Label | null {
 
 /** A broadcast ends at a partition, so its arrows do not show who misses it. */
 function placeReceivers(
-  { placer, traceIndex: { trace }, fontSize: size, plot }: Drawing,
+  drawing: Drawing,
   { points }: ArrowMark,
   { span, broadcast }: Message,
 ): Label | null {
+  const { placer, traceIndex, fontSize: size } = drawing;
   const lost = broadcast.map((one) => one.span).filter(({ why }) => why === 'partition');
-  if (lost.some(({ until }) => until < span.until)) return null;
-  const names = lost.map(({ sent }) => trace.event(sent).peer).join(', ');
+  if (lost.find(({ sent }) => getFocus(drawing).key.has(sent)) !== span) return null;
+  const names = lost.map(({ sent }) => traceIndex.trace.event(sent).peer).join(', ');
   const tip = points.at(-1)!;
-  const x = Math.max(...lost.map(({ until }) => plot.xOf(until))) + BESIDE;
+  const x = tip.x + BESIDE;
   const y = tip.y + (size / 3) * Math.sign(points[0]!.y - tip.y);
   return findFirst(broadcast.length > 1 ? [`lost: ${names}`, 'lost'] : ['lost'], (text) =>
     placer.place(text, 'words', { x, y, align: 'left', size }),

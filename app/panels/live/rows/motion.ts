@@ -48,6 +48,8 @@ interface Easing {
 /** In milliseconds. The cluster's nodes and the state's rows take as long. */
 const DURATION = 400;
 const CUT_WIDTH = 26;
+/** The length of an axis that follows the heartbeats, at normal speed. */
+const ROLLING_SECONDS = 4;
 
 /** Returns `last` itself if nothing has changed. */
 export function computeFrame(input: FrameInput, last: Frame | null): Frame {
@@ -71,7 +73,9 @@ export function computeFrame(input: FrameInput, last: Frame | null): Frame {
   const old = last.scene.figure;
   if (old === figure && !last.isMoving && isSame(goal, last.goal)) return last;
   // The axis cannot glide from a time that the window no longer has.
-  const isReplaced = old.episode.starts !== figure.episode.starts;
+  const isReplaced = figure.isRolling
+    ? !old.isRolling
+    : old.episode.starts !== figure.episode.starts;
   const isFar = isReplaced && last.pose.from < figure.episode.starts;
   const expected = findGoal(old, last.goal.cut > 0 ? null : Math.min(at, old.episode.until), size);
   const before = isFar ? { ...goal, rows: last.pose.rows } : expected;
@@ -99,8 +103,11 @@ export function computeFrame(input: FrameInput, last: Frame | null): Frame {
 }
 
 /** @param at null once the episode is over */
-function findGoal({ from, until, pace, sides }: LiveFigure, at: number | null, size: Size): Pose {
-  const range = fitRange({ from, until: at ?? until }, pace);
+function findGoal(figure: LiveFigure, at: number | null, size: Size): Pose {
+  const { pace, sides, isRolling } = figure;
+  const until = at ?? figure.until;
+  const from = isRolling ? until - ROLLING_SECONDS * pace : figure.from;
+  const range = fitRange({ from, until }, pace);
   const { rows } = placeRows(sides, size.height);
   return { ...range, cut: at === null ? CUT_WIDTH : 0, rows };
 }

@@ -1,11 +1,14 @@
 /** The time range of the live timeline. It fits the episode, as far as its arrows stay legible. */
 import { min } from 'd3-array';
 import type { LiveEpisode } from '../../../../sim-core/run/live/view.ts';
+import type { EventKind } from '../../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
+import type { RunWindow } from '../../../model/axis/window.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
 import { getLaneValues } from '../../../model/trace-index/lane-values.ts';
 import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
+import type { LiveStep } from './steps.ts';
 
 /** Earlier actions leave the view above the first number, and the latest one above the second. */
 const MAX_ARROWS = { usual: 26, ofOneAction: 36 } as const;
@@ -47,20 +50,35 @@ function includeSends(
   return Math.min(start, ...sends.filter((at) => start - at < pace));
 }
 
-/** Skips the time in which only folded nodes act. */
+const TURNS: readonly EventKind[] = ['crash', 'pause', 'heal', 'restart', 'resume'];
+
+/** A fault or a repair needs the state before it, and the current caption needs its disc. */
+export function includeSteps(
+  trace: Trace,
+  steps: readonly LiveStep[],
+  from: number,
+  { view, pace }: RunWindow,
+): number {
+  const starts = steps.flatMap(({ event, caption }) => {
+    const at = trace.at(event);
+    if (at < from && caption.id !== view.narration.current?.id) return [];
+    return TURNS.includes(trace.kind(event)) ? at - pace : at;
+  });
+  return Math.max(view.episode.starts, Math.min(from, ...starts));
+}
+
+/** Skips the time in which only folded nodes act. Returns undefined if that is all of it. */
 export function skipEmptyStart(
   traceIndex: TraceIndex,
   lanes: readonly number[],
   events: readonly number[],
   from: number,
-): number {
+): number | undefined {
   const { trace, states, spans, outages } = traceIndex;
   const calls = spans.operations.map(({ lane, begun }) => ({ lane, from: trace.at(begun) }));
   const boxes = [...calls, ...states, ...outages, ...getLaneValues(traceIndex, null).stays];
   const starts = boxes.filter(({ lane }) => lanes.includes(lane)).map((box) => box.from);
-  return (
-    min([...starts, ...events.map((event) => trace.at(event))].filter((at) => at >= from)) ?? from
-  );
+  return min([...starts, ...events.map((event) => trace.at(event))].filter((at) => at >= from));
 }
 
 /** Room after the last event of an episode that is over, as a share of its length. */

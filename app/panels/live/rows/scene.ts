@@ -75,7 +75,7 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
     bars: layOutCalls(drawing, figure),
     outages: layOutOutages(drawing),
     held: MARKS.held.layOut(drawing),
-    bands: layOutStates(drawing),
+    bands: layOutStates(drawing, figure),
     partitions: layOutDividers(drawing, figure),
     waits: layOutWaits(drawing, figure),
     faults: MARKS.faults.layOut(drawing),

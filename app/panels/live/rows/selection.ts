@@ -34,8 +34,8 @@ class LiveSelection {
   readonly omitted = new Set<'repeated losses' | 'denied votes'>();
   /** The later tries, and the messages that pass them on. */
   private readonly repeats = new Set<Message | undefined>();
-  /** For each partition or crash, the first broadcast with news that runs into it. */
-  private readonly firstLosses = new Map<object, readonly Message[]>();
+  /** For each partition or crash, the first message of a broadcast with news that runs into it. */
+  private readonly firstLosses = new Map<object, Message>();
 
   constructor(
     private readonly traceIndex: TraceIndex,
@@ -75,8 +75,7 @@ class LiveSelection {
     const isPassedOn = cause !== undefined && drawn.has(cause) && isRelay(trace, message);
     const hasNews = folding.hasNews(span.sent, NEWS.any);
     if (obstacle && isBroadcast(message) && (hasNews || isPassedOn)) {
-      const isFirst =
-        hasNews && memoize(this.firstLosses, obstacle, () => message.broadcast).includes(message);
+      const isFirst = hasNews && memoize(this.firstLosses, obstacle, () => message) === message;
       if (!isFirst) this.omitted.add('repeated losses');
       return isFirst || span.fate === 'delivered';
     }

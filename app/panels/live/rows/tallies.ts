@@ -1,15 +1,16 @@
-/** Tallies: the labels that say how many of Raft's voters have answered a broadcast. */
+/** Tallies: the texts that say how many of Raft's voters, or of a ring's members, have answered. */
 import { group } from 'd3-array';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
+import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { read } from '../../../model/shapes/shape.ts';
 import { findLogPart, readServer } from '../../../model/trace-index/logs/log-parts.ts';
+import { findJobRing } from '../../topology/scene/dial-plan.ts';
 import { labelEntry } from '../state/logs.ts';
 
 /** The labels of replies, by their sends and from the longest to the shortest. */
 export type Tallies = ReadonlyMap<number, readonly string[]>;
 
-const REQUEST = { entries: ['json'] } as const;
 const REPLY = {
   term: 'number',
   matchIndex: 'number',
@@ -38,6 +39,24 @@ export function listTallies(
   return tallies;
 }
 
+/** The texts of the acting Master's latest box. */
+export interface PhaseTally {
+  readonly lane: number;
+  readonly texts: readonly string[];
+}
+
+const PHASE_RESULTS = ['stopped', 'caught up', 'resumed'];
+
+export function findPhaseTally({ trace, momentAt }: OpenRecording): PhaseTally | null {
+  const { master, live } = findJobRing(trace, momentAt(trace.length - 1)) ?? {};
+  const result = master?.next && PHASE_RESULTS[master.phase - 1];
+  if (!master || !live || !result) return null;
+  const { length } = live.taking.filter((name) => master.heard.includes(name));
+  if (length === 0) return null;
+  const text = `${length} of ${live.taking.length} ${length === 1 ? 'has' : 'have'} ${result}`;
+  return { lane: master.lane, texts: [`phase ${master.phase}: ${text}`, text] };
+}
+
 function readReply(trace: Trace, { span }: Message) {
   return read(REPLY, trace.event(span.sent).data);
 }
@@ -63,7 +82,7 @@ function describeRound(trace: Trace, last: Message, all: readonly Message[]): st
   };
   if (type === 'RequestVote')
     return [`${count(consents.filter(({ span }) => span.fate === 'delivered'))} votes`];
-  const entry = read(REQUEST, data).entries.at(-1);
+  const entry = read({ entries: ['json'] }, data).entries.at(-1);
   const { matchIndex } = readReply(trace, last);
   // A follower that catches up on a committed entry decides nothing.
   if (entry === undefined || matchIndex <= (sender.commitIndex ?? 0)) return null;

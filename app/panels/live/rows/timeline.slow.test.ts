@@ -47,6 +47,16 @@ it('keeps an election for an hour, and lays nothing out meanwhile', () => {
   expect(measureMotion(watch(player, ends - 5 * player.setup.pace)).layouts).toBe(0);
 });
 
+it('follows the heartbeats after an episode, if it shows all', () => {
+  const player = play('raft', ['A write 1', 2000]);
+  const frames = [...watch(player, player.view.ends - 10 * player.setup.pace, true)];
+  for (const { scene, at, faded } of frames) {
+    expect(scene.plot.view.until).toBeCloseTo(at);
+    expect(scene.arrows.length).toBeGreaterThan(20);
+    expect(faded).toBeNull();
+  }
+});
+
 it('bounds the window of endless elections', () => {
   const player = play('raft', ['crash S1; crash S2; crash S3; A write 1', 60_000]);
   expect(player.view.episode.trace.length).toBeLessThan(1000);

@@ -14,9 +14,75 @@ const listNames = ({ plot }) => plot.rows.map(({ name }) => name).join(' ');
 
 it('orders the rows by side, with one strip at the shared height', () => {
   const scene = look(play('raft', SPLIT));
-  expect(listNames(scene)).toBe('B S1 S2 S5 S3 S4 A');
+  expect(listNames(scene)).toBe('B S1 S2 S5 S4 S3 A');
   const { dividers } = placeRows(scene.figure.sides, scene.plot.height);
   expect(scene.partitions.map(({ top, bottom }) => (top + bottom) / 2)).toEqual(dividers);
+});
+
+it('keeps the order after a heal, so that the strip is one line', () => {
+  const player = play('raft', [...SPLIT, 'heal', 300]);
+  const scene = look(player);
+  expect(listNames(scene)).toBe('B S1 S2 S5 S4 S3 A');
+  expect(scene.partitions).toHaveLength(1);
+  unwrap(player.advance(20 * player.setup.pace));
+  expect(listNames(look(player, unwrap(player.act('B read'))))).toBe('A S1 S2 S3 S4 S5 B');
+});
+
+it('counts the votes and the copies on each side, and names who misses an entry', () => {
+  const { arrows } = look(play('raft', SPLIT));
+  expect(listTexts(arrows)).toEqual(
+    expect.arrayContaining(['3 of 5 votes', 'x=3 is on 3 of 5', 'x=2 is on 2 of 5', 'again']),
+  );
+  expect(arrows.flatMap(({ reason }) => reason?.text ?? [])).toEqual(['lost: S1, S2, S5']);
+});
+
+it('counts the members that have caught up, and marks each loss', () => {
+  const { bands, crosses, arrows } = look(
+    play('ring', ['X batch 12; Y add D', 420, 'crash B', 400]),
+  );
+  expect(listTexts(bands)).toContain('phase 2: 3 of 4 have caught up');
+  expect(crosses).toHaveLength(3);
+  expect(arrows.find(({ end }) => end === 'lost').reason.text).toBe('lost 4 times');
+});
+
+it.each([
+  ['A chain; B launch', 0],
+  ['B launch', 3],
+  ['A chain; B launch; pause rank1', 3],
+])('after “%s”, draws %i replies to the writer', (line, count) => {
+  const { arrows, plot } = look(play('kvs', [line, 220]));
+  expect(arrows.filter(({ sent }) => plot.peerRowOf(sent).name === 'B')).toHaveLength(count);
+});
+
+it.each([
+  ['colour', 'no value'],
+  ['job.latest', 'none'],
+])('shows the key %s, which no client has committed', (key, text) => {
+  expect(listTexts(look(play('kvs', [`A get ${key}`, 100])).held)).toEqual([text]);
+});
+
+it('shows the state before a fault in an idle cluster, and says why it has no arrow', () => {
+  const { held, figure } = look(play('store', ['A put car red', 2000, 'crash server', 2000]));
+  expect(listTexts(held)).toEqual(['car = red']);
+  expect(figure.notes[0]).toMatch(/No message was sent/);
+});
+
+it('starts early enough for the disc of the current caption', () => {
+  const player = play('raft', [
+    'A write 1',
+    150,
+    'A write 2',
+    90,
+    'A write 3',
+    90,
+    'A write 4',
+    90,
+  ]);
+  const { view } = player;
+  const current = view.narration.history.find((one) => findStepNumber(view, one) === 1);
+  expect(look(player).steps[0].step.number).toBeGreaterThan(1);
+  const { steps } = look(player, { ...view, narration: { ...view.narration, current } });
+  expect(steps[0].step.number).toBe(1);
 });
 
 it.each(['drop', 'hold'])('keeps a message on its side of a partition after a %s', (verb) => {
@@ -102,7 +168,7 @@ it('lets the user click a message in flight', () => {
 it('stops a message in flight before a partition', () => {
   const { arrows, partitions } = look(play('raft', [...SPLIT.slice(0, -1), 40]));
   const ends = arrows.filter(({ end }) => end === 'underway').map(({ points }) => points.at(-1).y);
-  expect(ends.length).toBeGreaterThan(2);
+  expect(ends.length).toBeGreaterThan(1);
   expect(Math.min(...ends)).toBeGreaterThan(partitions[0].bottom);
 });
 

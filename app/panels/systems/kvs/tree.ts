@@ -36,12 +36,12 @@ export interface KvsTreeRow {
 }
 
 /** More rows would not be readable. */
-const MAX_ROWS = 200;
+export const MAX_ROWS = 200;
 
 /** Returns no rows if the rank has no root. */
 export function computeTree(
   trace: Trace,
-  { now, part }: StoreNode,
+  { now, part }: Pick<StoreNode, 'now' | 'part'>,
   until: number,
 ): readonly KvsTreeRow[] {
   const { rootref, rootseq, cache } = readRank(now, part);

@@ -42,7 +42,11 @@ export function look(
 }
 
 /** Replays a run at normal speed. Like the clock, it asks for a view only at the next event. */
-export function* watch(player: LivePlayer, from = player.setup.starts): Iterable<Frame> {
+export function* watch(
+  player: LivePlayer,
+  from = player.setup.starts,
+  showsAll = false,
+): Iterable<Frame> {
   const { pace } = player.setup;
   let shown: ShownView | null = null;
   let frame: Frame | null = null;
@@ -52,10 +56,7 @@ export function* watch(player: LivePlayer, from = player.setup.starts): Iterable
       shown = { view, run: openView(view, player, shown) };
     }
     const now = (1000 * at) / pace;
-    frame = computeFrame(
-      { run: shown.run, at, size: SIZE, showsAll: false, isPlaying: true, now },
-      frame,
-    );
+    frame = computeFrame({ run: shown.run, at, size: SIZE, showsAll, isPlaying: true, now }, frame);
     yield frame;
   }
 }
