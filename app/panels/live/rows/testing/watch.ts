@@ -9,6 +9,7 @@ import { startLive, unwrap } from '../../../../../scenarios/live/testing/play.ts
 import type { LivePlayer } from '../../../../../sim-core/run/live/player.ts';
 import type { LiveView } from '../../../../../sim-core/run/live/view.ts';
 import type { RunSpec } from '../../../../../sim-core/spec/spec.ts';
+import { WINDOW_SECONDS } from '../../../../model/axis/window.ts';
 import { openView, type ShownView } from '../../../../session/live/open-view.ts';
 import { computeFrame, type Frame } from '../motion.ts';
 import type { LiveScene } from '../scene.ts';
@@ -52,7 +53,7 @@ export function* watch(
   let frame: Frame | null = null;
   for (let at = from; at <= player.view.ends; at += pace / FRAMES_PER_SECOND) {
     if (!shown || at >= (shown.view.nextAt ?? Infinity)) {
-      const view = unwrap(player.look(at));
+      const view = unwrap(player.look(at, WINDOW_SECONDS * pace));
       shown = { view, run: openView(view, player, shown) };
     }
     const now = (1000 * at) / pace;
