@@ -1,12 +1,13 @@
 /** The caption engine without a narrator, as a lesson or a user's protocol has it. */
 import { expect, test } from 'vitest';
+import { loadTrustedScenario } from '../../../sim-core/authoring/source/load-trusted.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { createLiveServer } from '../../../sim-core/run/live/server.ts';
 import { tellFact } from '../../../sim-core/run/live/captions/tell-nodes.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { store } from '../store.ts';
 import { toScenario } from '../system.ts';
-import { unwrap } from '../testing/play.ts';
+import { startLive, unwrap } from '../testing/play.ts';
 import { playScript } from '../testing/script.ts';
 
 const scenario = toScenario({ ...store, narrate: () => ({}) });
@@ -62,6 +63,25 @@ test('finishing keeps a race on the screen', () => {
   const { current } = unwrap(player.finish()).narration;
   expect(current?.text).toMatch(/^Finished/);
   expect(current?.race).toBeDefined();
+});
+
+const DEPOSIT = `import { protocol } from 'lightcone';
+export default protocol('Deposit', (sim) => {
+  const [client, bank] = [sim.role('client'), sim.role('bank')];
+  client.onStart((me) => me.setTimer('pay', 5));
+  client.onTimer('pay', (me) => me.send(bank, 'deposit'));
+  bank.on('deposit', (me) => me.reply('done'));
+  client.on('done', (me) => me.record('answered'));
+});`;
+
+test('a protocol’s messages and marks are told with their causes', () => {
+  const player = startLive(unwrap(loadTrustedScenario(DEPOSIT)));
+  const { history } = unwrap(player.advance(ms(200))).narration;
+  expect(history.map(({ text, reason }) => `${text} ${reason}`)).toEqual([
+    'The client sent “deposit” to the bank. The client’s “pay” timer had fired.',
+    'The bank sent “done” to the client. The bank had received “deposit” from the client.',
+    'The client recorded “answered”. The client had received “done” from the bank.',
+  ]);
 });
 
 test('a mark has the phrase of its guide, if there is one', () => {

@@ -101,7 +101,7 @@ export class CommitLog {
       return brokers.length > 0 ? `${subject} ${status}` : [];
     });
     const [cut, another] = [...links].filter((link) => isSeparated(scene, ...link));
-    if (another) clauses.push(`a partition ${verb} in the way`);
+    if (another || (cut && clauses.length > 0)) clauses.push(`a partition ${verb} in the way`);
     else if (cut) clauses.push(cut.join(` ${verb} cut off from `));
     const held = scene.held.find(
       ({ node, peer }) => links.get(node) === peer || links.get(peer) === node,

@@ -42,7 +42,7 @@ function findReason(event: TraceEvent, scene: Scene): string | undefined {
   if (kind === 'restart' && MASTERS.includes(node))
     return 'It came back as a standby, and can lead only if Record lets it take over.';
   if (kind === 'restart' && MEMBERS.includes(node))
-    return 'It came back without a lease, and runs no job until a resize admits it.';
+    return 'It came back without its arc, and runs no job until a resize admits it.';
   if (kind === 'lose' && getFields(data)['phase'] === 0)
     return 'The acting Master repeats its health checks, so a later one can make up for it.';
   const record = readRecord(scene);

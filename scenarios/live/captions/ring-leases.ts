@@ -5,7 +5,7 @@ import { isLeaseExpired } from '../../../sim-core/protocols/ring/repaired-member
 import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { MEMBERS } from '../ring/nodes.ts';
-import { toSentence, toSentences } from './phrases.ts';
+import { toSentence, toSentences, withVerb } from './phrases.ts';
 import type { JobNarrator } from './ring-jobs.ts';
 import { readMember, readMemberState } from './ring-state.ts';
 
@@ -43,7 +43,7 @@ export class LeaseNarrator {
     const renewed = this.stopped.filter((member) => hasLease(scene, member));
     this.stopped = [];
     if (renewed.length === 0) return null;
-    const news = `${formatList(renewed)} got ${renewed.length === 1 ? 'a new lease' : 'new leases'}`;
+    const news = withVerb(renewed, 'got a new lease', 'got new leases');
     return {
       kind: 'progress',
       topic: 'renewed',

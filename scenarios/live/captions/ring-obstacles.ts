@@ -31,11 +31,13 @@ const HALTED = ['stopped', 'synchronised', 'settling', 'out'];
 /**
  * Returns the most fundamental obstacle, or null.
  * @param lostSteps the steps of resizes that were lost, as `nameStep` gives them
+ * @param round what the Master's present phases belong to
  */
 export function findObstacle(
   scene: Scene,
   settings: RingSettings,
   lostSteps: ReadonlySet<string>,
+  round: string,
 ): Obstacle | null {
   const [record, status] = [readRecord(scene), scene.getStatus(RECORD)];
   if (!record || status !== 'up') {
@@ -53,7 +55,7 @@ export function findObstacle(
   return (
     (settings.resends ? null : findLostStep(scene, master, lostSteps)) ??
     findPendingDrop(master, settings) ??
-    findSilentMembers(scene, master, settings) ??
+    findSilentMembers(scene, master, settings, round) ??
     findUnrecordedResult(scene, master)
   );
 }
@@ -103,7 +105,7 @@ function describeVacancy(leader: NodeId): Obstacle {
 /** Lists the members whose reply the present phase still needs. */
 function listAwaited({ phase, decides, taking, heard, lost }: RepairedMaster): NodeId[] {
   if (phase === 0 || decides !== null) return [];
-  return taking.filter((member) => !heard.includes(member) && !lost.includes(member));
+  return taking.filter((member) => !heard.includes(member) && !lost.includes(member)).toSorted();
 }
 
 /** Rewords the caption of a phase while it needs a member that cannot answer. */
@@ -146,9 +148,9 @@ function findLostStep(
 }
 
 function findPendingDrop(master: RepairedMaster, { checks }: RingSettings): Obstacle | null {
-  const { self, decides, taking, missed } = master;
-  const silent = taking.filter((member) => (missed[member] ?? 0) >= checks).toSorted();
-  if (decides === null || silent.length === 0) return null;
+  const { self, decides, members, missed } = master;
+  const silent = members.filter((member) => (missed[member] ?? 0) >= checks).toSorted();
+  if (decides !== 'begin' || silent.length === 0) return null;
   return {
     topic: 'drop',
     text: `${withVerb(silent, 'has', 'have')} missed ${checks} checks in a row.`,
@@ -161,6 +163,7 @@ function findSilentMembers(
   scene: Scene,
   master: RepairedMaster,
   settings: RingSettings,
+  round: string,
 ): Obstacle | null {
   const { self, phase, decides, members, missed } = master;
   const isResizing = phase !== 0 || decides !== null;
@@ -177,7 +180,7 @@ function findSilentMembers(
   );
   const text = isResizing
     ? toSentences(
-        `the resize waits for ${formatList(silent)}, which ${brief}`,
+        `the ${round} waits for ${formatList(silent)}, which ${brief}`,
         isHalted && phase !== 3 ? 'no job can run' : '',
       )
     : `${formatList(silent)} ${absences}, but still in the ring.`;

@@ -28,6 +28,7 @@ export class ResizeNarrator {
   /** The new list of that round. */
   private planned: readonly NodeId[] = [];
   private releasedEpoch = 0;
+  private endedEpoch = 0;
   private leader: NodeId = '';
   /** True from a takeover until the next round begins. */
   private isNewLeader = false;
@@ -57,6 +58,11 @@ export class ResizeNarrator {
     if (isBelief(event, 'the participant list')) return this.tellStop(event, master, scene);
     if (isBelief(event, 'sync_to')) return tellCatchUp(event, master);
     return isBelief(event, 'the ring', 'is at work') ? this.tellEnd(master) : null;
+  }
+
+  /** A new Master repeats the last phase, even if no resize is under way. */
+  nameRound(): string {
+    return this.isNewLeader && this.endedEpoch >= this.round.epoch ? 'takeover' : 'resize';
   }
 
   private tellTakeover({ node, index }: TraceEvent, scene: Scene): Draft | null {
@@ -93,7 +99,7 @@ export class ResizeNarrator {
     const summary = toSentences(deed, isAsked ? 'a client had asked for that change' : cause);
     this.round = { epoch: master.epoch, summary };
     this.isNewLeader = false;
-    const label = first ? `${first.verb}s ${first.members.join(' ')}` : 'new round';
+    const label = first ? labelChange(first) : 'new round';
     return {
       kind: 'result',
       text: toSentence(
@@ -168,7 +174,10 @@ export class ResizeNarrator {
   /** The members may not be at work yet, because each also needs a lease. */
   private tellEnd({ self, epoch, members }: RepairedMaster): Draft {
     const ring =
-      members.length > 0 ? `the resize ended with ${formatList(members)}` : 'no member was left';
+      members.length > 0
+        ? `the ${this.nameRound()} ended with ${formatList(members)}`
+        : 'no member was left';
+    this.endedEpoch = epoch;
     const summary = this.round.epoch === epoch ? this.round.summary : '';
     const takeover = toSentences(
       this.takeoverCause,
@@ -181,6 +190,10 @@ export class ResizeNarrator {
       update: () => ({ text: toSentences(ring, this.jobs.describeProgress()) }),
     };
   }
+}
+
+function labelChange({ verb, members }: Change): string {
+  return `${verb}s ${members.length > 2 ? `${members.length} members` : members.join(' ')}`;
 }
 
 function tellCatchUp(

@@ -80,7 +80,8 @@ export class RingNarrator implements Narrator {
     // These timers keep firing in a ring that is stuck.
     const isDue = event.kind === 'timerFired' && ['check', 'silence'].includes(event.type);
     const isUnwatched = draft?.kind === 'action' && !hasRunningMaster(scene);
-    const obstacle = isDue || isUnwatched ? this.tellObstacle(event, scene) : null;
+    const isDropping = event.part === 'master' && event.type === 'noticed';
+    const obstacle = isDue || isDropping || isUnwatched ? this.tellObstacle(event, scene) : null;
     return [draft, this.leases.tell(event, scene), obstacle].filter((one) => one !== null);
   }
 
@@ -95,7 +96,7 @@ export class RingNarrator implements Narrator {
         'With this bug, no lease stops a dropped member from working with its old list.';
       return { ...generic, reason };
     }
-    const obstacle = kind === 'eventually' && findObstacle(scene, this.settings, this.lostSteps);
+    const obstacle = kind === 'eventually' && this.findObstacle(scene);
     if (!obstacle || !obstacle.isBug) return generic;
     return { ...generic, text: obstacle.text, reason: obstacle.reason };
   }
@@ -124,13 +125,17 @@ export class RingNarrator implements Narrator {
     if (kind === 'fact' && type === 'committed') this.accepted.add(request);
   }
 
+  private findObstacle(scene: Scene): Obstacle | null {
+    return findObstacle(scene, this.settings, this.lostSteps, this.resizes.nameRound());
+  }
+
   private findLastingObstacle(scene: Scene): Obstacle | null {
-    const obstacle = findObstacle(scene, this.settings, this.lostSteps);
+    const obstacle = this.findObstacle(scene);
     return obstacle ?? (this.leaselessChecks < LEASELESS_CHECKS ? null : findExpiredLeases(scene));
   }
 
   private tellObstacle({ kind, index }: TraceEvent, scene: Scene): Draft | null {
-    const known = findObstacle(scene, this.settings, this.lostSteps);
+    const known = this.findObstacle(scene);
     this.leaselessChecks = !known && findExpiredLeases(scene) ? this.leaselessChecks + 1 : 0;
     const obstacle = known ?? this.findLastingObstacle(scene);
     const isNew = obstacle?.topic !== this.toldObstacle;
@@ -153,7 +158,7 @@ export class RingNarrator implements Narrator {
   /** In a healthy ring, a long job or a resize can also cost a lease for a moment. */
   private isTroubled(scene: Scene): boolean {
     const isHalted = this.followsFault && findExpiredLeases(scene) !== null;
-    return isHalted || findObstacle(scene, this.settings, this.lostSteps) !== null;
+    return isHalted || this.findObstacle(scene) !== null;
   }
 }
 

@@ -87,6 +87,13 @@ describe('the store', () => {
     ],
     ['correct', 'isolate server; get k; drop A server, 150, put k 1', 'waits', 'broken connection'],
     ['correct', 'pause server', 'The server is paused.', 'until it resumes'],
+    ['correct', 'pause server; isolate A; get k', 'waits', 'paused and cut off from A'],
+    ['correct', 'get k; hold A server; pause A', 'waits', 'A is paused. You are holding'],
+    ['correct', 'isolate A; put k 1, 5, B put k 2', 'B’s put has started', 'partition'],
+    ['correct', 'get k; hold A server, 150, get z', 'waits', 'behind a message'],
+    ['correct', 'get k; hold A server, 150, drop A server', 'to the server', 'TCP'],
+    ['correct', 'get k; hold A server, 20, release A server', 'released', 'arrived 20 ms'],
+    ['correct', 'get k; timeout A', 'timed out', 'You fired its timer'],
     ['blind-retry', 'put k 1, 17, drop server A, 170', 'A’s put was rejected', 'a blind retry'],
     ['no-disk', 'put k 1, 40, crash server; restart server', 'without A’s put', 'only in memory'],
     [
@@ -97,6 +104,10 @@ describe('the store', () => {
     ],
     ['write-cache', 'put k 1, 99, crash server; restart server', 'restarted.', 'from its disk'],
   ]);
+
+  test('a call that is cut off is in no race', () => {
+    expect(play(store, 'isolate A; put k 1; B put k 2, 40').labels).not.toContain('first');
+  });
 
   test('two reads have no other order to try', () => {
     expect(play(store, 'A get k; B get k, 40').current).not.toHaveProperty('race');
@@ -148,6 +159,11 @@ describe('the KVS', () => {
       'skipped “2”',
       'lost its connection',
     ],
+    ['correct', 'pause rank0; isolate A; watch a', 'watch', 'rank0 is paused and a partition'],
+    ['correct', 'A put a 1; B put a 2, 99', 'succeeded', 'overwrote A’s “1”'],
+    ['correct', 'chain, 50, pause rank1; B launch, 200', 'B moved', 'rank1 is paused'],
+    ['correct', 'follow, 50, pause rank1; B launch, 200', 'B moved', 'rank1 is paused'],
+    ['correct', 'crash rank1; restart rank1', 'restarted', 'empty cache'],
     ['lost-setroot', 'B put a 1, 28, drop rank0 rank1, 99, get a, 50', 'although', 'was lost'],
     ['lost-setroot', 'watch a; B put a 1, 28, drop rank0 rank1, 99', 'succeeded', 'was lost'],
     ['lost-setroot', 'put a 1, 25, drop rank0 rank1, 200', 'timed out', 'announcement'],
@@ -168,6 +184,11 @@ describe('the KVS', () => {
       'from rank0 to rank1 was lost',
     ],
   ]);
+
+  test('a chain that is away for two jobs is said to skip the first', () => {
+    const script = 'chain, 50, crash rank1; B launch; B launch, 400, restart rank1, 130';
+    expect(play(kvs, script).current?.text).toBe('A’s chain never heard of job B1.');
+  });
 
   test('a broker that serves no client is said not to matter', () => {
     expect(play(kvs, 'crash rank5', 'correct', 7).current?.reason).toContain('neither client');
@@ -205,6 +226,8 @@ describe('the RPC server', () => {
     ['correct', 'latency 1500 1600; deposit 1, 5100', 'attempt 3', 'still connecting'],
     ['correct', 'deposit 1, 730, drop S A reply, 1900', 'attempt 2', 'could not know'],
     ['correct', 'deposit 1, 400, crash A, 900', 'after A had crashed', 'cancels nothing'],
+    ['correct', 'balance; hold A S; pause S, 5100', 'attempt 3', 'paused, and a message'],
+    ['correct', 'pause A; balance, 9, resume A, 9', 'has started', 'was queued'],
     ['no-timeout', 'deposit 1, 400, crash S; restart S, 900', 'waits', 'never retries'],
     ['no-keys', 'audit, 5100', 'attempt 3', 'another copy'],
     ['correct', 'deposit 1, 1500', 'returned the balance 1', 'needed no retry'],
@@ -250,7 +273,7 @@ describe('the ring', () => {
     ['correct', 'latency 200 300; batch 6, 2000', 'lease has expired', 'late or missing'],
     ['correct', 'partition Master | Deputy, 900', 'did not let Deputy', 'had not heard'],
     ['correct', 'timeout Deputy', 'You fired', 'take over'],
-    ['correct', 'crash Master, 1100', 'resize ended', 'The Master was down'],
+    ['correct', 'crash Master, 1100', 'takeover ended', 'The Master was down'],
     ['correct', 'crash A; isolate B, 200', 'A and B are not answering', 'missed checks'],
     ['correct', 'partition A | Record; batch 6, 600, add D, 900', 'resize waits', 'confirmed'],
     ['no-resend', 'add D, 280, crash A, 150', 'waits for A, which is down', 'drops a member'],
@@ -264,7 +287,12 @@ describe('the ring', () => {
     ['correct', 'crash Master; restart Master', 'restarted', 'as a standby'],
     ['correct', 'submit; drop X Record', 'You dropped', 'retries'],
     ['correct', 'submit, 200, submit; crash X', 'when X crashed', 'does not know'],
-    ['correct', 'drop Record Master, 290', 'A, B and C stopped', 'No health check'],
+    ['correct', 'drop Record Master, 290', 'A, B and C stopped', 'renewed a lease in time'],
+    ['correct', 'drop Record Master, 900', 'A, B and C got new leases', 'renews'],
+    ['correct', 'pause B; isolate B, 200', 'B is paused and cut off', 'drops'],
+    ['correct', 'crash B, 830', 'B has missed 5 checks', 'Record'],
+    ['correct', 'add D, 900', 'The resize ended with A, B, C and D', 'added D'],
+    ['correct', 'crash Master; crash B, 1050', 'The takeover waits for B', 'drops'],
     ['no-detector', `${RESIZE}, finish`, 'Finished. The resize waits for B', 'never drops'],
     [
       'no-resend',
@@ -288,6 +316,23 @@ describe('the ring', () => {
   test('a job is done when it has run, even if Record never gets the result', () => {
     const { history } = play(ring, 'partition C | Record; submit, 500').player.view.narration;
     expect(history.map(({ text }) => text)).toContain('Job 1 is done.');
+  });
+
+  test('the history has one count of jobs, which follows a rewind', () => {
+    const { player } = play(ring, 'batch 6, 1500');
+    const listAfterStart = (at: number) => unwrap(player.look(ms(at))).narration.history.slice(2);
+    expect(listAfterStart(1700)).toMatchObject([{ text: 'All 6 jobs are done.' }]);
+    expect(listAfterStart(600)).toMatchObject([{ text: '3 of 6 jobs are done.' }]);
+  });
+
+  test('leases that expire one after another share an entry', () => {
+    const { history } = play(ring, '600, crash Record, 900').player.view.narration;
+    const expiries = history.filter(({ text }) => text.includes('expired'));
+    expect(expiries).toMatchObject([{ text: 'A, B and C stopped, because their leases expired.' }]);
+  });
+
+  test('a spare’s timer has no disc', () => {
+    expect(play(ring, 'timeout D; timeout A').labels).toEqual(['times out']);
   });
 
   test('a member is no longer silent once its reply has arrived', () => {

@@ -206,8 +206,16 @@ const RPC: readonly Statement[] = [
 
 const RING: readonly Statement[] = [
   [
-    /The resize ended with ([^.]+)\./,
+    /The (?:resize|takeover) ended with ([^.]+)\./,
     (past, [names]) => String(readRecord(past)['of']) === String(listMembers(names)),
+  ],
+  [
+    /^(.*) (stopped, because|got (?:a )?new lease)/,
+    (past, [names, news]) =>
+      listMembers(names).every((node) => {
+        const { confirmed, expired } = past.readContext(node, 'member');
+        return Number(confirmed) > Number(expired) === news?.startsWith('got');
+      }),
   ],
   [/(\w) ran (job \d+)/, (past, [node, request]) => past.now('executed', { node, request })[0]],
   [
@@ -260,7 +268,7 @@ function listAbsences(verb: string): Statement[] {
     [RegExp(`${subject} down(?! or)`), (past, [node = '']) => past.readNetwork().isDown(node)],
     [RegExp(`${subject} paused`), (past, [node = '']) => past.readNetwork().isPaused(node)],
     [
-      RegExp(`${subject} cut off from (?:the )?${NODE}`),
+      RegExp(`${subject} (?:\\w+ and )?cut off from (?:the )?${NODE}`),
       (past, [a = '', b = '']) => !past.readNetwork().isConnected(a, b),
     ],
   ];

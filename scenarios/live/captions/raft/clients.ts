@@ -135,7 +135,8 @@ export class Clients {
     const canElect = listServers(scene).some((server) => reachesMajority(scene, server));
     if (!leader || !canElect || !scene.isCut(client, leader.self))
       return describeCluster(scene, this.bugs);
-    return `${leader.self} is ${describeAbsence(scene, leader.self, client)}, and the majority has no leader yet.`;
+    const absence = describeAbsence(scene, leader.self, client);
+    return `${leader.self} is ${absence}, and the majority has no leader yet.`;
   }
 
   private describeAcknowledgement(call: Call, end: TraceEvent, scene: Scene): CaptionText {

@@ -19,7 +19,7 @@ function tell(steps: (string | number)[], bug?: string): string {
 
 test.each([
   ['Five servers keep one value, x. S3 is their leader.', [ms(100)]],
-  ['The leader S3 crashed. | There is no leader now.', ['crash leader', ms(50)]],
+  ['The leader S3 crashed. | There is no leader now. The first member', ['crash leader', ms(50)]],
   ['committed. A’s write of 2 still waits. | S3 still leads term 1, but it reaches', BOTH_SIDES],
   ['S3 deleted A’s write of 2 from its log.', [...BOTH_SIDES, 'heal', ms(50)]],
   ['S1 and S4 have two votes each.', ['crash leader; timeout S1; timeout S4', ms(60)]],
@@ -31,9 +31,28 @@ test.each([
   ['committed. S1 and S2 cannot win', ['partition S1 S2 | S3 S4 S5; A write 1', ms(1000)]],
   ['returned 1. S5 timed out, but', [...WRITE, 'isolate S5', ms(400), 'A read', ms(200)]],
   ['start together. | The calls overlap', ['A write 1; B read']],
+  ['next member to time out starts term 3', ['crash leader; timeout S1; timeout S4', ms(60)]],
+  ['paused. It is also cut off', ['isolate S3; pause S3']],
+  ['S3 resumed. | S3 still leads term 1', ['isolate S3; pause S3', ms(700), 'resume S3']],
+  ['S6 was not a member, so it started no election', ['timeout S6']],
+  ['asks for votes in term 4', ['A remove S3', ms(665)]],
   ['B is paused.', ['isolate S5', ms(400), 'pause B', ms(600)]],
 ])('tells “%s”', (expected, steps) => {
   expect(tell(steps)).toContain(expected);
+});
+
+test('a call does not wait for a held request that it has sent again', () => {
+  expect(tell(['A write 1; hold A S1', ms(120)])).not.toContain('holding');
+});
+
+test('a lost heartbeat is called harmless only while a leader works', () => {
+  const heartbeat = ['timeout S3; hold S3 S1'];
+  expect(tell([...heartbeat, 'drop S3 S1'])).toContain('Raft tolerates');
+  expect(tell([...heartbeat, 'crash S3; drop S3 S1'])).toContain('There is no leader');
+});
+
+test('a change of members that skips the majority names the bug', () => {
+  expect(tell(['A remove S1', ms(200)], 'early-ack')).toContain('did not wait for a majority');
 });
 
 test('a rewind to an entry of the history shows that entry', () => {

@@ -22,7 +22,7 @@ import type { Caption, CaptionText, Narration } from './caption.ts';
 import { CaptionLog, toCaption } from './caption-log.ts';
 import { blameAssumption, tellCleanEnd, tellVerdict } from './findings.ts';
 import type { Call, Draft, NarratedOptions, Narrator } from './narrator.ts';
-import { nameNode } from './node-words.ts';
+import { nameNode, startSentence } from './node-words.ts';
 import { RunScene } from './scene.ts';
 import { nameCall, tellBegin, tellCommand, tellResult, tellRetry } from './tell-calls.ts';
 import { isEffectOf, tellAction, tellFault } from './tell-faults.ts';
@@ -152,9 +152,17 @@ export class Captioner implements Telling {
     if (told === null) return [];
     if (told === generic && generic.reason === '')
       told = { ...generic, reason: explainEvent(event, this) };
-    const drafts = 'kind' in told ? [told] : told;
+    const drafts = [told].flat().map((draft) => this.mentionHurry(draft, event));
     const call = event.kind === 'end' && scene.findCall(event);
     return call ? drafts.map((draft) => ({ call, ...draft })) : drafts;
+  }
+
+  /** Without this, a slow message would seem to have caused a timeout that the user forced. */
+  private mentionHurry(draft: Draft, event: TraceEvent): Draft {
+    const isRetry = draft.kind === 'result' && draft.call?.node === event.node;
+    const trigger = (isRetry || event.kind === 'end') && findTrigger(event, this.scene);
+    if (!trigger || this.pending.get(trigger)?.do !== 'hurry') return draft;
+    return { ...draft, reason: `You fired its timer. ${startSentence(draft.reason)}` };
   }
 
   private startAction(event: TraceEvent, action: TimedAction): Draft {
@@ -188,7 +196,11 @@ export class Captioner implements Telling {
     const sort = `${send.type} ${findTrigger(send, this.scene)?.type}`;
     if (this.toldSends.has(sort)) return null;
     this.toldSends.add(sort);
-    return tellSend(send, this);
+    // The author's own mark says more.
+    const isMarked = [...this.pending.keys()].some(
+      ({ type, node }) => type === 'marked' && node === send.node,
+    );
+    return isMarked ? null : tellSend(send, this);
   }
 
   private tellBreach(verdict: Verdict, told: readonly Draft[]): Draft[] {

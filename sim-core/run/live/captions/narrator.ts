@@ -53,7 +53,7 @@ export interface Draft extends Omit<Caption, 'id' | 'at'> {
   readonly replaces?: Micros;
   /** The call that the caption is about. The caption then does not add that this call waits. */
   readonly call?: Call;
-  /** True if the caption starts commands of different names, so no one command's rule fits. */
+  /** True if the caption starts different commands of several nodes, so no one rule fits. */
   readonly isMixed?: boolean;
   /** True if the reason matters more than why another call waits, as a finding's always does. */
   readonly keepsReason?: boolean;

@@ -39,11 +39,13 @@ export function tellCommand(
     if (call) return nameCall(call, telling);
     return `${nameNode(one.node)}’s “${formatWords(formatCommand(readCommand(one)))}”`;
   };
-  const started = isQueued(event) ? [event] : burst.filter((one) => !isQueued(one));
+  const wasQueued = isQueued(event);
+  const started = wasQueued ? [event] : burst.filter((one) => !isQueued(one));
   const describe = (): Wording => {
     if (isQueued(event))
       return { text: `${name(event)} is queued.`, reason: explainQueue(event, telling) };
-    if (started.length === 1) return { text: `${name(event)} has started.`, reason: '' };
+    const reason = wasQueued ? 'It had been queued.' : '';
+    if (started.length === 1) return { text: `${name(event)} has started.`, reason };
     const isFew = started.length <= MAX_NAMED_COMMANDS;
     const names = isFew ? formatList(started.map(name)) : `${started.length} commands`;
     return { text: `${names} start together.`, reason: '' };
@@ -54,7 +56,9 @@ export function tellCommand(
     kind: 'action',
     ...describe(),
     topic: `command ${event.index}`,
-    isMixed: new Set(started.map((one) => readCommand(one).name)).size > 1,
+    isMixed: started.some(
+      (one) => one.node !== event.node && readCommand(one).name !== readCommand(event).name,
+    ),
     ...(earlier && { replaces: earlier.at }),
     ...(call ? { call } : { update: describe }),
   };

@@ -39,7 +39,8 @@ export function tellAction(
   const label = LABELS[action.do];
   const draft = { kind: 'action', mark: { event: event.index, label } } as const;
   if (action.do === 'hurry') {
-    const text = `You fired ${nameNode(action.node)}’s ${nameTimer(action.timer, telling.guide)} early.`;
+    const timer = nameTimer(action.timer, telling.guide);
+    const text = `You fired ${nameNode(action.node)}’s ${timer} early.`;
     return { ...draft, text, reason: 'The node acts as if that time had passed.' };
   }
   const message = `${nameNode(action.from)}’s ${quoteMessage(event.cause, telling)}`;

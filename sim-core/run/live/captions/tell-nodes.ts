@@ -61,6 +61,8 @@ export function explainEvent(event: TraceEvent, telling: Telling): string {
   if (!trigger) return '';
   const { kind, type, peer } = trigger;
   const node = nameNode(event.node);
+  if (event.kind === 'begin' && kind !== 'deliver')
+    return `It is the next step of ${node}’s program.`;
   if (kind === 'timerFired') return `${node}’s ${nameTimer(type, guide)} had fired.`;
   if (kind === 'command') return `You had given ${node} a command.`;
   if (kind !== 'deliver') return `${node} had just started.`;
@@ -77,7 +79,7 @@ export function findTrigger(event: TraceEvent, scene: Scene): TraceEvent | null 
 
 export function nameTimer(type: string, { words }: Guide): string {
   const timer = displayTimer(type, words);
-  return /time(r|out)$/.test(timer) ? timer : `“${timer}” timer`;
+  return /time(r|out)$/i.test(timer) ? timer : `“${timer}” timer`;
 }
 
 export function quoteMessage(send: number, telling: Telling): string {
