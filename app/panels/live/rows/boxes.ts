@@ -149,14 +149,13 @@ export function layOutDividers(drawing: Drawing, { sides }: LiveFigure): Partiti
   );
   return marks.flatMap((mark) => {
     const y = (mark.top + mark.bottom) / 2;
-    const strip = { ...mark, top: y - 5, bottom: y + 5, label: null };
-    if (dividers.some(({ started }) => started === mark.event))
-      return { ...strip, isDivider: true };
-    const { wall } = all.find(({ started }) => started === mark.event)!;
-    if (dividesRows(drawing, asPartition(wall), y)) return strip;
-    return (
-      layOutCutLink(drawing, mark, asPartition(wall)) ?? { ...mark, top: y - 2, bottom: y + 2 }
-    );
+    const partition = all.find(({ started }) => started === mark.event)!;
+    const [cut, isDivider] = [asPartition(partition.wall), dividers.includes(partition)];
+    if (isDivider || dividesRows(drawing, cut, y)) {
+      if (mark.label) drawing.placer.remove(mark.label);
+      return { ...mark, top: y - 5, bottom: y + 5, label: null, isDivider };
+    }
+    return layOutCutLink(drawing, mark, cut) ?? { ...mark, top: y - 2, bottom: y + 2 };
   });
 }
 

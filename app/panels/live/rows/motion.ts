@@ -34,7 +34,7 @@ export interface Frame {
   /** The pose in which the easing ends. */
   readonly goal: Pose;
   readonly easings: readonly Easing[];
-  /** The last scene of the episode before, which fades out. */
+  /** The last scene before a new episode or the removal of a row. It fades out. */
   readonly faded: LiveScene | null;
 }
 
@@ -98,7 +98,9 @@ export function computeFrame(input: FrameInput, last: Frame | null): Frame {
       ? approachLayout(layout, last.scene, now - (last.now ?? now), isAtRest)
       : layout;
   const isMoving = easings.length > 0 || scene !== layout || (isPinned && !isStill);
-  const faded = isReplaced && now !== null ? last.scene : last.faded;
+  // A node that leaves the cluster takes its row and its arrows with it.
+  const losesRow = [...last.goal.rows.keys()].some((lane) => !goal.rows.has(lane));
+  const faded = (isReplaced || losesRow) && now !== null ? last.scene : last.faded;
   return { scene, layout, isMoving, now, at, pose, goal, easings, faded };
 }
 

@@ -90,6 +90,8 @@ function chooseLabel(
   if (number <= steps.length - MAX_LABELS) return '';
   const lane = trace.lane(event);
   if (!hasRow) return [trace.nodes[lane]?.name, label].filter(Boolean).join(': ');
+  // The arrow's tag already says that the user has dropped or held it.
+  if (['lose', 'delay'].includes(trace.kind(event)) && trace.why(event) === 'you') return '';
   const last = steps
     .slice(-MAX_LABELS)
     .findLast((one) => one.number < number && trace.lane(one.event) === lane);

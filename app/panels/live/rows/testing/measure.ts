@@ -31,7 +31,7 @@ const JUMP = 12;
 /** A text appears or is lost abruptly if its opacity changes by more than this in one frame. */
 const FLASH = 0.2;
 
-/** Compares consecutive frames, except where one episode fades into the next. */
+/** Compares consecutive frames, except where one whole picture fades into the next. */
 export function measureMotion(frames: Iterable<Frame>) {
   const sum = {
     frames: 0,
