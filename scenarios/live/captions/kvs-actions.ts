@@ -5,7 +5,7 @@ import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.
 import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
 import type { Names } from '../../../sim-core/trace/guide.ts';
 import { CLIENTS, type CommitLog } from './kvs-commits.ts';
-import { chooseRule, explainCommand, quote } from './phrases.ts';
+import { chooseRule, explainCommand, quote, tellQueued } from './phrases.ts';
 
 /** By command. */
 const RULES: Names = {
@@ -49,6 +49,9 @@ export function tellCommand(
     chain: `${node} asked to hear of each new job.`,
     follow: `${node} asked to follow the log.`,
   };
+  const text = texts[name];
+  if (text === undefined)
+    return tellQueued(event, `${node} had no working connection to ${commits.getBroker(node)}.`);
   const update = (later: Scene): Pick<Draft, 'reason'> => {
     const obstacle = name !== 'unwatch' && commits.findObstacle(node, later, 'is');
     if (obstacle) return { reason: `${node} can hear of no new commit while ${obstacle}.` };
@@ -59,7 +62,7 @@ export function tellCommand(
         : draft.reason,
     };
   };
-  return { ...draft, text: texts[name] ?? draft.text, ...update(scene), update };
+  return { ...draft, text, ...update(scene), update };
 }
 
 /** Says which client a fault keeps from rank0. */

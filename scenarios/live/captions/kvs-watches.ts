@@ -197,7 +197,9 @@ export class WatchNarrator {
     const broker = this.commits.getBroker(client);
     const isOwn = commits.every((one) => one.value !== value || one.client === commit?.client);
     const origin =
-      commit && isOwn ? `${commit.client} committed that value, and ${broker} passed it on` : '';
+      commit && isOwn
+        ? `${commit.client} committed that value, and ${broker} passed it on`
+        : `${broker} passed on a commit`;
     const start = `a watch starts with the value that ${broker} has, and then reports each commit`;
     const reason =
       latest && latest !== commit

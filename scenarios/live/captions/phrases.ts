@@ -3,7 +3,10 @@ import { formatList } from '../../../sim-core/base/format.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { shorten } from '../../../sim-core/base/packed.ts';
 import { formatRoundedTime, ms, type Micros } from '../../../sim-core/base/time.ts';
+import { readCommand } from '../../../sim-core/run/live/captions/calls.ts';
 import type { Draft } from '../../../sim-core/run/live/captions/narrator.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
+import { formatCommand } from '../../../sim-core/trace/faults/phrases.ts';
 
 const MAX_WORD_LENGTH = 24;
 
@@ -38,6 +41,12 @@ export function explainCommand(generic: Draft | null, reason = ''): Draft | null
   if (!generic || generic.reason !== '') return generic;
   const { update: _, ...draft } = generic;
   return { ...draft, reason };
+}
+
+/** Tells a command that has to wait, although its client has no open call. */
+export function tellQueued(event: TraceEvent, reason: string): Draft {
+  const command = quote(formatCommand(readCommand(event)));
+  return { kind: 'action', text: `${event.node}’s ${command} was queued.`, reason };
 }
 
 /** Keeps the caption of a user's action before the caption of its effect in the same event. */

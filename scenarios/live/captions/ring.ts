@@ -3,7 +3,6 @@ import { getFields } from '../../../sim-core/base/fields.ts';
 import { formatList } from '../../../sim-core/base/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
-import { readCommand } from '../../../sim-core/run/live/captions/calls.ts';
 import type { CaptionText } from '../../../sim-core/run/live/captions/caption.ts';
 import type {
   Call,
@@ -14,9 +13,8 @@ import type {
 } from '../../../sim-core/run/live/captions/narrator.ts';
 import { describeAbsence, nameNode } from '../../../sim-core/run/live/captions/node-words.ts';
 import { isLeftOpen, type TraceEvent } from '../../../sim-core/trace/event.ts';
-import { formatCommand } from '../../../sim-core/trace/faults/phrases.ts';
 import { MASTERS, MEMBERS } from '../ring/nodes.ts';
-import { explainCommand, toSentences } from './phrases.ts';
+import { explainCommand, tellQueued, toSentences } from './phrases.ts';
 import { explainAction } from './ring-actions.ts';
 import { JobNarrator } from './ring-jobs.ts';
 import { LeaseNarrator } from './ring-leases.ts';
@@ -169,11 +167,8 @@ function tellCommand(event: TraceEvent, scene: Scene, generic: Draft | null): Dr
     'Clients send to Record, where the Master finds their requests.',
   );
   if (!draft || draft === generic || scene.findCall(event)) return draft;
-  return {
-    kind: 'action',
-    text: `${event.node}’s “${formatCommand(readCommand(event))}” was queued.`,
-    reason: `${event.node} was asking Record for results, and sends one request at a time.`,
-  };
+  const reason = `${event.node} was asking Record for results, and sends one request at a time.`;
+  return tellQueued(event, reason);
 }
 
 function toWording({ text, reason, isWait }: Wording): Wording {

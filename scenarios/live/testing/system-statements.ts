@@ -301,8 +301,9 @@ function areDone(past: RunPast, done?: string, jobs?: string): boolean {
 function readRecord(past: RunPast): Fields {
   const records = past
     .all('send', { node: 'Record' })
-    .map(({ response }) => getFields(response ?? null)['record']);
-  return getFields(records.findLast(Boolean) ?? null);
+    .map(({ response }) => getFields(getFields(response ?? null)['record'] ?? null));
+  // A retry gets its first reply again, with an older record.
+  return records.sort((a, b) => Number(a['beat'] ?? -1) - Number(b['beat'] ?? -1)).at(-1) ?? {};
 }
 
 function listMembers(names = ''): string[] {

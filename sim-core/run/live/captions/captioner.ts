@@ -148,11 +148,12 @@ export class Captioner implements Telling {
   private tell(event: TraceEvent, action: TimedAction | undefined): readonly Draft[] {
     const { narrator, scene } = this;
     const generic = action ? this.startAction(event, action) : this.tellEvent(event);
-    let told = narrator.tell ? narrator.tell(event, scene, generic) : generic;
+    const told = narrator.tell ? narrator.tell(event, scene, generic) : generic;
     if (told === null) return [];
-    if (told === generic && generic.reason === '')
-      told = { ...generic, reason: explainEvent(event, this) };
-    const drafts = [told].flat().map((draft) => this.mentionHurry(draft, event));
+    const drafts = [told].flat().map((draft) => {
+      if (draft !== generic || draft.reason !== '') return this.mentionHurry(draft, event);
+      return { ...draft, reason: explainEvent(event, this) };
+    });
     const call = event.kind === 'end' && scene.findCall(event);
     return call ? drafts.map((draft) => ({ call, ...draft })) : drafts;
   }
