@@ -164,7 +164,7 @@ describe('the KVS', () => {
     ['correct', 'chain, 50, pause rank1; B launch, 200', 'B moved', 'rank1 is paused'],
     ['correct', 'follow, 50, pause rank1; B launch, 200', 'B moved', 'rank1 is paused'],
     ['correct', 'crash rank1; restart rank1', 'restarted', 'empty cache'],
-    ['correct', 'crash rank1, 50, put a 1', 'was queued', 'no working connection'],
+    ['correct', 'follow; drop A rank1; put a 1', 'was queued', 'no working connection'],
     ['lost-setroot', 'B put a 1, 28, drop rank0 rank1, 99, get a, 50', 'although', 'was lost'],
     ['lost-setroot', 'watch a; B put a 1, 28, drop rank0 rank1, 99', 'succeeded', 'was lost'],
     ['lost-setroot', 'put a 1, 25, drop rank0 rank1, 200', 'timed out', 'announcement'],
