@@ -1,7 +1,7 @@
 /** What the live screen shows: its caption, its tabs, and the parts that each layout keeps. */
 import { expect, type Page } from '@playwright/test';
 import { findAxeViolations } from './axe.ts';
-import { test } from './fixtures.ts';
+import { freshTest, test } from './fixtures.ts';
 import { button, caption, enter, press } from './live-page.ts';
 import { expectFingerprint, getFingerprint, open, waitForIdle } from './page-actions.ts';
 
@@ -95,6 +95,14 @@ test('Present has the timeline, the console and the verdict on request', async (
   await expect(button(page, 'Verdict: No violation so far')).toBeInViewport();
   await press(page, 'Console');
   await expect(page.getByRole('combobox', { name: 'Command' })).toBeFocused();
+});
+
+freshTest('Present fills the window without the standard zoom, as in Safari', async ({ page }) => {
+  await page.setViewportSize({ width: 1400, height: 770 });
+  await page.addInitScript(() => delete Element.prototype.currentCSSZoom);
+  await open(page, '#/live/raft?present');
+  const scaled = page.locator('[style*="scale(1.4)"]');
+  expect(await scaled.boundingBox()).toEqual({ x: 0, y: 0, width: 1400, height: 770 });
 });
 
 test.describe('on a phone', () => {

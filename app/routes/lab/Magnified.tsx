@@ -28,7 +28,12 @@ export function Magnified({ content, children }: MagnifiedProps) {
     magnify(zoom);
     return () => magnify(1);
   }, [zoom]);
-  const style = { zoom, '--zoom': zoom } as const;
+  // WebKit's own `zoom` scales neither viewport units nor the boxes that it reports to scripts.
+  const hasStandardZoom = 'currentCSSZoom' in document.body;
+  const style = {
+    ...(hasStandardZoom ? { zoom } : { transform: `scale(${zoom})` }),
+    '--zoom': zoom,
+  };
   return (
     <div className={styles['magnified']} style={style}>
       {children}
