@@ -5,13 +5,14 @@
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { toBugVariant } from '../../../sim-core/lesson/live.ts';
 import type { SuggestedStep, Suggestion } from '../../../sim-core/lesson/live.ts';
-import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
+import { resolveAction, type LiveAction } from '../../../sim-core/run/live/actions.ts';
 import { parseLine } from '../../../sim-core/run/live/console.ts';
 import { splitActions, type SplitInterventions } from '../../../sim-core/run/live/split-actions.ts';
-import type { LiveSetup, LiveStatus } from '../../../sim-core/run/live/view.ts';
+import type { LiveSetup, LiveStatus, LiveView } from '../../../sim-core/run/live/view.ts';
 import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
 import { playLive, restartLive } from '../../session/live/controls.ts';
 import { live, type LiveState } from '../../session/live/live.ts';
+import { shownCaption } from '../../session/live/shown-caption.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import { act } from './acting.ts';
@@ -53,14 +54,22 @@ export function findProgress({ spec, setup, view }: LiveState): Progress | null 
 
 /** A suggestion is written for a new run of the default size and seed, so it always starts over. */
 export async function startSuggestion(suggestion: Suggestion): Promise<void> {
-  const { setup } = live.getState();
-  if (!setup) return;
+  const { setup, spec } = live.getState();
+  if (!setup || !spec) return;
   const { id, seed } = setup.lesson;
   getChosenSuggestion(id).set(suggestion.title);
   const ends = setup.starts + (suggestion.delay ?? 0);
   const changes = { variant: toVariant(suggestion, setup), seed, parameters: {} };
   await restartLive({ ...changes, ends, open: true }, suggestion.steps[0]?.lines);
   playLive();
+  shownCaption.setState({ isNewRun: spec.interventions.length > 0 });
+}
+
+/** False if the user's own actions have made the step impossible, such as a second restart. */
+export function canTake({ lines }: SuggestedStep, { status, at }: LiveView): boolean {
+  const parsed = parseLine(lines.join(';'), status);
+  const [first] = parsed.ok ? parsed.value : [];
+  return !first || resolveAction(first, status, at + 1).ok;
 }
 
 /** Gives the next step's lines and plays. */

@@ -19,7 +19,10 @@ export function CaptionBar({ children }: { readonly children: ReactNode }) {
   const caption = useStore(shownCaption, (state) => (limit === null ? state.caption : null));
   const intro = useLiveData(readIntro);
   const number = useStore(live, ({ view }) => view && caption && findStepNumber(view, caption));
-  const words = limit === null ? (caption ?? intro) : { text: limit, reason: AT_LIMIT };
+  const isNewRun = useStore(shownCaption, (state) => state.isNewRun);
+  const { text, reason } = caption ?? intro;
+  const told = { text: isNewRun ? `New run. ${text}` : text, reason };
+  const words = limit === null ? told : { text: limit, reason: AT_LIMIT };
   const isAlert = limit !== null || caption?.kind === 'finding';
   return (
     <div className={styles['bar']} data-tone={limit === null ? caption?.tone : 'observed'}>

@@ -1,6 +1,6 @@
 /** More: the rarer controls, and those for which the screen has no room. */
 import { useStore } from 'zustand';
-import { openMenu, toggleConsole } from '../../panels/live/acting.ts';
+import { acting, openMenu, toggleConsole } from '../../panels/live/acting.ts';
 import { buildMessagesMenu, buildOfferMenu, buildPartitionMenu } from '../../panels/live/menus.ts';
 import { useLiveData } from '../../panels/live/use-live.ts';
 import { finishLive, redoLive, stepBackLive } from '../../session/live/controls.ts';
@@ -96,6 +96,11 @@ function ViewItems({ mode, layout }: ScreenProps) {
       </ListItem>
       <ListItem onChoose={() => screen.setState({ dialog: 'state' })}>Full state</ListItem>
       {layout === 'pair' && <ListItem onChoose={toggleConsole}>Console</ListItem>}
+      {layout === 'phone' && (
+        <ListItem onChoose={() => acting.setState({ showsConsole: true })}>
+          Timeline and console
+        </ListItem>
+      )}
       {layout !== 'full' && <ListItem onChoose={() => openInLab()}>Inspect</ListItem>}
       {layout === 'phone' && mode === 'page' && (
         <>

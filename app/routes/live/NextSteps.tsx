@@ -8,7 +8,7 @@ import { showOtherOrder } from '../../panels/live/other-order.ts';
 import { useLiveData } from '../../panels/live/use-live.ts';
 import { playLive, seekLive, skipLive, skipToNextCaption } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
-import { shownCaption } from '../../session/live/shown-caption.ts';
+import { shownCaption, skipReading } from '../../session/live/shown-caption.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { releaseFocus } from '../../ui/page/leave-focus.ts';
@@ -79,6 +79,8 @@ async function take(step: NextStep, at: ClientPoint): Promise<void> {
       return playLive();
     case 'skip':
       return skipWait();
+    case 'latest':
+      return skipReading();
     case 'ahead':
       return skipLive(step.to);
     case 'step':

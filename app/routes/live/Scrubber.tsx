@@ -13,10 +13,14 @@ const TICKS = 4;
 
 function useShownTime(): number {
   const tick = useStore(live, ({ setup, speed }) => ((setup?.pace ?? 0) * speed) / TICKS);
+  const isPlaying = useStore(player, ({ playing }) => playing);
+  // Rounding must not turn the clock back when the run resumes.
+  const resumedAt = useMemo(() => (isPlaying ? player.getState().at : 0), [isPlaying]);
   return useStore(player, ({ at, playing }) => {
     if (!playing || tick < 1) return Math.floor(at);
     const time = at - (at % tick);
-    return Math.floor(time - (tick >= 1000 ? time % 1000 : 0));
+    const rounded = time - (tick >= 1000 ? time % 1000 : 0);
+    return Math.floor(resumedAt <= at ? Math.max(rounded, resumedAt) : rounded);
   });
 }
 

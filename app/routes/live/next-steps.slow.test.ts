@@ -11,6 +11,7 @@ import { live } from '../../session/live/live.ts';
 import { moveTo, replaceRun, toRequest } from '../../session/live/requests.ts';
 import { resetState } from '../../ui/page/state.ts';
 import { listNextSteps } from './next-steps.ts';
+import { shownCaption } from '../../session/live/shown-caption.ts';
 
 const server = createLiveServer();
 
@@ -51,6 +52,7 @@ test.each(SCENARIOS)('one click takes each suggested step of $lesson.id', async 
     for (const next of [...suggestion.steps.slice(1), undefined]) {
       expect(findProgress(live.getState())).toMatchObject({ suggestion, next, isChosen: true });
       await skipLive(findProgress(live.getState()).due);
+      if (next) expect(listLabels()[0]).toBe(`Next: ${next.title ?? next.lines.join('; ')}`);
       await takeStep(POINT);
     }
   }
@@ -95,4 +97,38 @@ test.each([
   expect(listLabels()).toEqual(labels);
   await seekLive(0);
   expect(listLabels()).toEqual(['Return to now']);
+});
+
+test('a suggestion says that it starts a new run only if actions are lost', async () => {
+  const [suggestion] = await open('live/raft');
+  await startSuggestion(suggestion);
+  expect(shownCaption.getState().isNewRun).toBe(false);
+  await startSuggestion(suggestion);
+  expect(shownCaption.getState().isNewRun).toBe(true);
+  await perform('A read');
+  expect(shownCaption.getState().isNewRun).toBe(false);
+});
+
+test('a step that the user has made impossible is not offered', async () => {
+  await startSuggestion((await open('live/raft'))[0]);
+  await wait(400);
+  await perform('restart crashed');
+  await takeStep(POINT);
+  await wait(900);
+  expect(listLabels()[0]).toMatch(/^Try/);
+});
+
+test('the next step waits until the result has been shown', async () => {
+  await startSuggestion((await open('live/kvs'))[0]);
+  const shown = live.getState().view.narration.current;
+  await wait(220);
+  expect(listNextSteps(live.getState(), shown)).toMatchObject([{ type: 'latest' }]);
+});
+
+test('a race that a held message decided has no other order', async () => {
+  await startSuggestion((await open('live/store'))[1]);
+  await wait(35);
+  await takeStep(POINT);
+  await wait(35);
+  expect(listLabels()).toEqual(['Try: lose an acknowledged write', 'Why?']);
 });

@@ -3,14 +3,15 @@ import { lowerFirst } from '../../../sim-core/base/format.ts';
 import type { Suggestion } from '../../../sim-core/lesson/live.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 import type { Caption, Race } from '../../../sim-core/run/live/captions/caption.ts';
+import { splitActions } from '../../../sim-core/run/live/split-actions.ts';
 import type { LiveStatus } from '../../../sim-core/run/live/view.ts';
-import { findProgress } from '../../panels/live/following.ts';
+import { canTake, findProgress } from '../../panels/live/following.ts';
 import { toMessageFilter } from '../../panels/live/menus.ts';
 import type { LiveState } from '../../session/live/live.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 
 export type NextStep = { readonly label: string; readonly about?: string } & (
-  | { readonly type: 'now' | 'play' | 'skip' | 'step' | 'download' | 'more' }
+  | { readonly type: 'now' | 'play' | 'skip' | 'latest' | 'step' | 'download' | 'more' }
   | { readonly type: 'ahead'; readonly to: Micros }
   | { readonly type: 'why'; readonly claim: string }
   | { readonly type: 'reverse'; readonly race: Race }
@@ -22,6 +23,8 @@ export type NextStep = { readonly label: string; readonly about?: string } & (
 export function listNextSteps(state: LiveState, caption: Caption | null): NextStep[] {
   if (findLimit(state) !== null) return [{ type: 'download', label: 'Download the run file' }];
   const steps = listContinuations(state, caption);
+  if (hasUnreadResult(state, caption) && (steps.length === 0 || findProgress(state)))
+    return [{ type: 'latest', label: 'Skip ahead' }];
   // A suggestion starts a new run, so it waits until this one has shown its effects.
   if (steps.length === 0 && isUnfolding(state, caption))
     steps.push({ type: 'skip', label: 'Skip ahead' });
@@ -29,6 +32,13 @@ export function listNextSteps(state: LiveState, caption: Caption | null): NextSt
   const why: NextStep | undefined =
     caption?.claim === undefined ? undefined : { type: 'why', label: 'Why?', claim: caption.claim };
   return [main, other?.type === 'reverse' ? other : (why ?? other)].filter((one) => !!one);
+}
+
+/** True if a result waits behind the caption on the screen. A step would hide it. */
+function hasUnreadResult({ view }: LiveState, shown: Caption | null): boolean {
+  const latest = view?.narration.current;
+  if (!latest || latest.id === shown?.id || shown?.kind === 'finding') return false;
+  return latest.kind === 'finding' || (latest.kind === 'result' && shown !== null);
 }
 
 /** Returns the reason why the run cannot go on from the playhead, or null. */
@@ -49,14 +59,19 @@ function listContinuations(state: LiveState, caption: Caption | null): NextStep[
   if (!isPlaying && last && 'at' in last && last.at === view.ends)
     return [{ type: 'play', label: 'Next: see what happens' }];
   const steps: NextStep[] = [];
-  if (caption?.race) steps.push({ type: 'reverse', label: 'Other order', race: caption.race });
+  // No seed changes an order that the user has forced.
+  const isForced =
+    splitActions(spec.interventions.slice(-1), []).actions[0]?.action.type === 'release';
+  if (caption?.race && !isForced)
+    steps.push({ type: 'reverse', label: 'Other order', race: caption.race });
   const progress = findProgress(state);
   // A skip could pass the moment that the chosen suggestion's next step needs.
   const isGuided = progress?.isChosen === true && progress.next !== undefined;
   if (caption?.isWait && !isGuided) steps.push({ type: 'skip', label: 'Skip the wait' });
   if (progress && view.nextAt !== null && view.at < progress.due)
     return steps.length > 0 ? steps : [{ type: 'ahead', label: 'Skip ahead', to: progress.due }];
-  if (!progress?.next) return [...steps, ...listRepairs(view.status)];
+  if (!progress?.next || !canTake(progress.next, view))
+    return [...steps, ...listRepairs(view.status)];
   const { lines, title = lines.join('; '), watch } = progress.next;
   const step: NextStep = { type: 'step', label: `Next: ${title}`, about: watch };
   return isGuided ? [step, ...steps] : [...steps, step];

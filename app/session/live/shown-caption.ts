@@ -9,9 +9,11 @@ import { live } from './live.ts';
 interface ShownCaption {
   /** Null stands for the system's introduction. */
   readonly caption: Caption | null;
+  /** True for the first caption of a run that has replaced the user's own. */
+  readonly isNewRun: boolean;
 }
 
-export const shownCaption = createStore<ShownCaption>(() => ({ caption: null }));
+export const shownCaption = createStore<ShownCaption>(() => ({ caption: null, isNewRun: false }));
 
 /** In real milliseconds. */
 const READING = { perCharacter: 30, least: 2000, most: 4000, intro: 6000 };
@@ -27,10 +29,15 @@ live.subscribe(({ view, spec, setup, isPlaying }, before) => {
   showLatest();
 });
 
-/** A new run starts with the introduction, which is brief if its link starts a race. */
+/** A new run starts with the introduction, which is briefer if its link starts a race. */
 export function showIntro(): void {
   const isRace = (live.getState().spec?.interventions.length ?? 0) > 1;
-  show(null, isRace ? READING.least : READING.intro);
+  show(null, isRace ? READING.most : READING.intro);
+}
+
+export function skipReading(): void {
+  stopReading();
+  showLatest();
 }
 
 function showLatest(): void {
@@ -44,7 +51,7 @@ function showLatest(): void {
 
 function show(caption: Caption | null, duration: number): void {
   stopReading();
-  shownCaption.setState({ caption });
+  shownCaption.setState({ caption, isNewRun: false });
   timer = setTimeout(() => {
     stopReading();
     if (live.getState().isPlaying) showLatest();
