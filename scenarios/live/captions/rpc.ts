@@ -67,6 +67,9 @@ export class RpcNarrator implements Narrator {
     const { kind, node, request } = event;
     this.log.see(event, scene);
     this.followRequest(event, scene);
+    // The call's wait then gets its own caption, which names the drop once.
+    const stopped = kind === 'lose' && scene.calls.find(({ lost }) => lost?.index === event.index);
+    if (stopped && generic) return { ...generic, call: stopped };
     if (node === SERVER) return keepAction(generic, this.tellServer(event, scene, generic));
     if (kind === 'command')
       return explainCommand(generic, chooseRule(generic, RULES[scene.findCall(event)?.name ?? '']));

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
 import { runForDisplay } from '../../../sim-core/run/display-run.ts';
+import { createLiveServer } from '../../../sim-core/run/live/server.ts';
 import { kvs } from '../kvs.ts';
 import { ring } from '../ring/system.ts';
 import { rpc } from '../rpc.ts';
@@ -35,6 +36,26 @@ const RACE = 'A put car roadster; B update car sedan, 40';
 const QUEUES = 'A put k 1; A get k; B put k 2; B put z 7; B get z';
 const CHAIN = 'A chain; B launch';
 const RESIZE = 'X batch 12; Y add D, 420, crash B';
+
+describe('actions that are given together', () => {
+  testCases(kvs, [
+    ['correct', 'crash rank1; B put cpu 1; B put cpu 2, 1', 'rank1 crashed', ''],
+    ['correct', 'crash rank1; B put cpu 1; B put cpu 2', 'is queued', ''],
+    ['correct', 'partition rank1 A; B put cpu 5, 1', 'A partition', ''],
+    ['correct', 'crash rank1, 1, B put cpu 1, 1', 'has started', ''],
+  ]);
+  testCases(ring, [['correct', 'crash Master, 2400, restart Master; Y add D, 1', 'restarted', '']]);
+  testCases(rpc, [['correct', 'A audit; B deposit 10; B deposit 5, 1', 'start together', '']]);
+
+  test('moving to the next caption stays within the run', () => {
+    const { spec, view } = play(kvs, 'crash rank1; B put cpu 1').player;
+    for (const at of [0, view.at]) {
+      const next = unwrap(createLiveServer()([toScenario(kvs)], { spec, at, toNextCaption: true }));
+      expect(next.at).toBeGreaterThan(at);
+      expect(next.at).toBeLessThanOrEqual(next.ends);
+    }
+  });
+});
 
 describe('the store', () => {
   testCases(store, [
@@ -232,6 +253,8 @@ describe('the RPC server', () => {
     ['no-timeout', 'deposit 1, 400, crash S; restart S, 900', 'waits', 'never retries'],
     ['no-keys', 'audit, 5100', 'attempt 3', 'another copy'],
     ['correct', 'deposit 1, 1500', 'returned the balance 1', 'needed no retry'],
+    ['correct', lostReply, 'A’s deposit of 10 waits.', 'You dropped the reply.'],
+    ['no-timeout', lostReply, 'A’s deposit of 10 waits.', 'With this bug, A never retries.'],
     ['no-keys', `${lostReply}, 4000`, 'twice. The balance became 20', 'You dropped the reply'],
     ['keys-in-memory', 'deposit 10, 730, crash S; restart S, 4000', 'twice', 'forgotten'],
     ['late-reply', 'audit; deposit 1, 6000', 'reply to an earlier audit', 'does not check'],
@@ -291,6 +314,7 @@ describe('the ring', () => {
     ['correct', 'drop Record Master, 290', 'A, B and C stopped', 'renewed a lease in time'],
     ['correct', 'drop Record Master, 900', 'A, B and C got new leases', 'renews'],
     ['correct', 'pause B; isolate B, 200', 'B is paused and cut off', 'drops'],
+    ['correct', `${RESIZE}, 830`, 'B has missed 5 checks', 'Record'],
     ['correct', 'crash B, 830', 'B has missed 5 checks', 'Record'],
     ['correct', 'add D, 900', 'The resize ended with A, B, C and D', 'added D'],
     ['correct', 'crash Master; crash B, 1050', 'The takeover waits for B', 'drops'],

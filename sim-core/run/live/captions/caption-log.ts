@@ -17,6 +17,8 @@ interface Candidate {
 
 interface Change extends Omit<Narration, 'history'> {
   readonly at: Micros;
+  /** True if the change was stored before the run reached its time. */
+  readonly isAhead?: boolean;
 }
 
 export class CaptionLog {
@@ -28,6 +30,8 @@ export class CaptionLog {
   private readonly topics = new Map<string, Caption>();
   /** By the time of an action: the time from which the history omits it. */
   private readonly replaced = new Map<Micros, Micros>();
+  /** The most important of the latest actions that were given together. */
+  private lead: { readonly candidate: Candidate; readonly weight: number } | null = null;
 
   constructor(intro: CaptionText) {
     this.changes = [{ at: 0, intro, current: null }];
@@ -68,6 +72,25 @@ export class CaptionLog {
       .slice(-MAX_HISTORY);
   }
 
+  /** Starts a group of actions that are given together. */
+  startBurst(): void {
+    this.lead = null;
+  }
+
+  /** Puts the latest action behind a weightier one of its burst, and returns true if it did. */
+  weighAction(weight: number): boolean {
+    const { lead, candidates } = this;
+    if (!lead || weight >= lead.weight) {
+      const candidate = candidates.findLast(({ draft }) => getRank(draft) === 0);
+      this.lead = candidate ? { candidate, weight } : null;
+      return false;
+    }
+    const latest = candidates.at(-1);
+    if (latest?.draft.kind !== 'action' || lead.candidate.draft.call?.end) return false;
+    candidates.push({ ...lead.candidate, at: latest.at });
+    return true;
+  }
+
   /** Returns the most important draft or, if that is out of date, the latest that is not. */
   choose(scene: Scene): Omit<Candidate, 'at'> | null {
     const others = this.candidates.slice(0, -1).sort((a, b) => a.at - b.at);
@@ -81,13 +104,14 @@ export class CaptionLog {
     return entry ? { draft: { kind: entry.kind, text: entry.text, reason: '' }, entry } : null;
   }
 
-  show(at: Micros, intro: CaptionText, current: Caption | null): void {
+  show(at: Micros, intro: CaptionText, current: Caption | null, isAhead = false): void {
     const last = getItem(this.changes, this.changes.length - 1);
     const isSame =
       last.current?.id === current?.id &&
       last.current?.at === current?.at &&
       isWordedAlike(last.current, current);
-    if (!isSame || !isWordedAlike(last.intro, intro)) this.changes.push({ at, intro, current });
+    if (!isSame || !isWordedAlike(last.intro, intro))
+      this.changes.push({ at, intro, current, isAhead });
   }
 
   read(at: Micros): Narration {
@@ -127,10 +151,11 @@ export class CaptionLog {
   private findChange(after: Micros): Micros | null {
     const first = countUntil(this.changes, after);
     const shown = getItem(this.changes, first - 1).current;
-    for (let index = first; index < this.changes.length; index++) {
+    const end = this.changes.length - (this.changes.at(-1)?.isAhead ? 1 : 0);
+    for (let index = first; index < end; index++) {
       const { at, current } = getItem(this.changes, index);
       // Actions that were given together are a microsecond apart.
-      if (this.changes[index + 1]?.at === at + 1) continue;
+      if (index + 1 < end && getItem(this.changes, index + 1).at <= at + 1) continue;
       if (current?.id !== shown?.id || current?.text !== shown?.text) return at;
     }
     return null;

@@ -35,6 +35,7 @@ const ALWAYS_TOLD: readonly EventKind[] = [
   ...EVENT_KINDS.filter(isFaultEvent),
 ];
 const MESSAGE_KINDS: readonly EventKind[] = ['send', 'deliver', 'lose', 'delay'];
+const ACTION_WEIGHTS = { queued: 0, started: 1, fault: 2 } as const;
 
 export class Captioner implements Telling {
   readonly scene: RunScene;
@@ -110,7 +111,10 @@ export class Captioner implements Telling {
       for (const draft of [...drafts, ...this.tellWaits(drafts)]) this.add(draft);
       this.violation = drafts.findLast(({ tone }) => tone === 'violated') ?? this.violation;
     }
-    this.showCurrent();
+    this.showCurrent(scene.now);
+    // An action keeps its own instant, so that a paused run answers every click.
+    if (this.actedAt === scene.now && this.log.weighAction(this.getActionWeight()))
+      this.showCurrent(scene.now + 1);
   }
 
   /** Returns the narration of the run if it is finished now. */
@@ -169,11 +173,21 @@ export class Captioner implements Telling {
   private startAction(event: TraceEvent, action: TimedAction): Draft {
     this.log.startEpisode(false);
     // Each action takes a microsecond.
-    if (this.actedAt === null || event.at > this.actedAt + 1) this.burst = [];
+    if (this.actedAt === null || event.at > this.actedAt + 1) {
+      this.burst = [];
+      this.log.startBurst();
+    }
     this.actedAt = event.at;
     if (action.do !== 'command') return tellAction(action, event, this);
     this.burst = [...this.burst, event];
     return tellCommand(event, this.burst, this);
+  }
+
+  private getActionWeight(): number {
+    const command = this.burst.at(-1);
+    if (command?.at !== this.actedAt) return ACTION_WEIGHTS.fault;
+    const isQueued = this.scene.tracker.listQueued().some(({ event }) => event === command);
+    return isQueued ? ACTION_WEIGHTS.queued : ACTION_WEIGHTS.started;
   }
 
   private tellEvent(event: TraceEvent): Draft | null {
@@ -235,18 +249,18 @@ export class Captioner implements Telling {
     });
   }
 
-  private showCurrent(): void {
+  private showCurrent(from: Micros): void {
     const { narrator, scene, log } = this;
     const intro = narrator.introduce?.(scene) ?? this.intro;
     const chosen = log.choose(scene);
-    if (!chosen) return log.show(scene.now, intro, null);
+    if (!chosen) return log.show(from, intro, null);
     const { id, at } = chosen.entry;
     const mark = chosen.isRepeat ? undefined : chosen.entry.mark;
     const mentioning = mentionWait(chosen.draft, this.waits, this);
     const { text, reason, isWait } = narrator.reword?.(mentioning, scene) ?? mentioning;
     const { isWait: _, mark: __, ...draft } = mentioning;
     const worded = { ...draft, text, reason, ...(isWait && { isWait }), ...(mark && { mark }) };
-    log.show(scene.now, intro, toCaption(worded, id, at));
+    log.show(from, intro, toCaption(worded, id, at), from > scene.now);
   }
 
   /** Changes nothing, because the run can be opened again. */
