@@ -70,17 +70,21 @@ function orderRows({ trace, momentAt }: OpenRecording): Sides {
 function orderSides(
   trace: Trace,
   moment: Pick<Moment, 'partitions'>,
-  { minor, leader }: Past,
+  { minor, leader, active }: Past,
 ): Sides {
   const { spares = [], callers = [], wiring = [] } = getWindow(trace) ?? {};
   const lanes = (
     walkTree(wiring, callers) ??
     trace.data.laneOrder ?? [...trace.nodes.keys()]
-  ).filter((lane) => !spares.includes(lane));
+  ).filter((lane) => !spares.includes(lane) || active.has(lane));
   const found = listSides(trace, moment);
   const sides = found.length > 0 ? found : [lanes];
+  const findSide = (lane: number): readonly number[] | undefined =>
+    sides.find((side) => side.includes(lane)) ??
+    sides.find((side) => side.every((other) => !isCut(trace, moment, lane, other))) ??
+    sides.at(-1);
   return sides.map((side, index) => {
-    const all = lanes.filter((lane) => side.includes(lane));
+    const all = lanes.filter((lane) => findSide(lane) === side);
     const major = all.filter((lane) => !minor.includes(lane));
     // A node that is cut off matters.
     const own = all.filter((lane) => {
@@ -129,6 +133,8 @@ function walkTree(wiring: RunWindow['wiring'], callers: readonly number[]): numb
 interface Past {
   /** The lanes that the system folds, unless they fail or lead. */
   readonly minor: readonly number[];
+  /** The lanes that took part. A removed member keeps its row until the next episode. */
+  readonly active: ReadonlySet<number>;
   /** The lane that led when the latest partition began, or -1. */
   readonly leader: number;
   /** The partitions that the episode's last heal ended. */
@@ -140,9 +146,15 @@ const pasts = new WeakMap<Trace['nodes'], Past & { readonly key: string }>();
 
 function readPast(present: Trace): Past {
   const window = getWindow(present);
-  if (!window) return { minor: [], leader: -1, healed: [] };
+  if (!window) return { minor: [], active: new Set(), leader: -1, healed: [] };
   const { episode } = window.view;
-  const key = [episode.starts, episode.from, episode.changedAt, episode.actions.length].join();
+  const key = [
+    episode.starts,
+    episode.from,
+    episode.changedAt,
+    episode.actions.length,
+    window.spares,
+  ].join();
   const known = pasts.get(present.nodes);
   if (known?.key === key) return known;
   const { nodes, values, texts, details } = present.data;
@@ -153,11 +165,20 @@ function readPast(present: Trace): Past {
   const past = {
     key,
     minor: listMinorLanes(trace, window.folds?.nodes ?? []),
+    active: findActiveLanes(trace, episode.from),
     leader: findLeaderBefore(trace, partitions.at(-1)?.started ?? 0),
     healed: ended.filter(({ healed }) => trace.at(healed) === healedAt),
   };
   pasts.set(present.nodes, past);
   return past;
+}
+
+/** Returns the lanes that have recorded a fact since a time, apart from their start. */
+function findActiveLanes(trace: Trace, from: number): Set<number> {
+  const lanes = new Set<number>();
+  for (let event = trace.length - 1; event >= 0 && trace.at(event) >= from; event--)
+    if (trace.kind(event) === 'fact' && trace.at(event) > 0) lanes.add(trace.lane(event));
+  return lanes;
 }
 
 function findLeaderBefore(trace: Trace, end: number): number {

@@ -13,6 +13,9 @@ import { listShownRows } from '../../panels/systems/stored-rows.ts';
 import { colorNames } from '../../timeline/testing/color-names.ts';
 import { START } from '../../session/player.ts';
 import { openView } from '../../session/live/open-view.ts';
+import { raft } from '../../../scenarios/live/raft.ts';
+import { ring } from '../../../scenarios/live/ring/system.ts';
+import { listLiveRows } from '../../model/run/row-places.ts';
 
 /** Gives each line, waits for a minute at normal speed, and opens the last view as a link does. */
 function openAfter(system: LiveSystem, ...lines: string[]) {
@@ -30,16 +33,33 @@ function openAfter(system: LiveSystem, ...lines: string[]) {
   return { run };
 }
 
-it('keeps an ended watch, and draws the keys and the watchers in an image', () => {
+it('keeps an ended watch, and draws the latest key’s values in an image', () => {
   const { run } = openAfter(kvs, 'A chain; B launch', 'A follow', 'B put cpu 7');
   const watchers = computeWatchers(run.trace, run.trace.length - 1);
   expect(watchers.map(({ key }) => key)).toContain('job.B1.state');
-  const options = { title: false, steps: false, legend: false };
+  const options = { width: 1200, title: false, steps: false, legend: false };
   const image = createTopologyImage(run, { ...START, at: run.trace.ends }, options);
-  expect(renderSvg(image, colorNames())).toMatch(/Key on rank0.*>cpu<.*>Watcher</s);
+  expect(renderSvg(image, colorNames())).toMatch(/Values of cpu.*>7</s);
 });
 
 it('lists the values that the lanes show', () => {
   const rows = listShownRows(openAfter(rpc, 'A deposit 10').run);
   expect(rows).toMatchObject([{ node: 'S', name: 'balance', value: 10 }]);
+});
+
+it.each([
+  ['S3', 'S6', raft, 'write 1'],
+  ['S1', 'S6', raft, 'write 1'],
+  ['C', 'D', ring, 'submit'],
+])('keeps the row of the removed %s until the next action', (node, spare, system, next) => {
+  const listRows = (...lines) => {
+    const { run } = openAfter(system, ...lines);
+    return listLiveRows(run)
+      .flat()
+      .map((lane) => run.trace.nodes[lane].name);
+  };
+  const rows = listRows(`remove ${node}`);
+  expect(rows).toContain(node);
+  expect(rows).not.toContain(spare);
+  expect(listRows(`remove ${node}`, next)).not.toContain(node);
 });

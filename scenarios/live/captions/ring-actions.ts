@@ -52,7 +52,7 @@ function findReason(event: TraceEvent, scene: Scene): string | undefined {
   if (node === record.master)
     return 'It was the acting Master. Only that Master hands out jobs and resizes the ring.';
   if (record.of.includes(node))
-    return 'The jobs on its arc wait until it works again, or a resize moves them.';
+    return 'Only an arc’s owner runs its jobs, and only a resize changes the owner.';
   return undefined;
 }
 

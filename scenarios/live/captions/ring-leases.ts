@@ -50,7 +50,10 @@ export class LeaseNarrator {
       isTally: true,
       text: toSentence(news),
       reason: 'A health check renews a lease when it confirms a recent reply of the member.',
-      update: () => ({ text: toSentences(news, this.jobs.describeProgress()) }),
+      update: (later) =>
+        renewed.some((one) => isSuspended(later, one))
+          ? null
+          : { text: toSentences(news, this.jobs.describeProgress()) },
     };
   }
 }

@@ -139,7 +139,7 @@ export class RingNarrator implements Narrator {
     const isNew = obstacle?.topic !== this.toldObstacle;
     const hasMark = kind === 'timerFired' && obstacle?.topic !== this.markedObstacle;
     this.toldObstacle = obstacle?.topic ?? '';
-    this.markedObstacle = this.toldObstacle;
+    if (!obstacle || (isNew && hasMark)) this.markedObstacle = this.toldObstacle;
     if (!obstacle || !isNew) return null;
     return {
       kind: 'result',

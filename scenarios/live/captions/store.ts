@@ -85,7 +85,9 @@ export class StoreNarrator implements Narrator {
     const isBehind =
       sent &&
       scene.held.some((one) => one.index < sent.index && [one.node, one.peer].includes(node));
-    return isBehind ? `It is behind a message that you hold. ${generic ?? ''}`.trim() : generic;
+    return isBehind
+      ? `Its connection is stuck behind a message that you hold. ${generic ?? ''}`.trim()
+      : generic;
   }
 
   private tellEvent(event: TraceEvent, scene: Scene, generic: Draft | null): Draft | null {

@@ -63,6 +63,24 @@ it.each(SYSTEMS)('nothing overlaps or is clipped in the %s', (system, min, max, 
   fc.assert(property, { numRuns: byDepth(10, 120), endOnFailure: true });
 });
 
+it.each(SYSTEMS)('five sides in any cell only shrink the %s', (system, min, max, _, command) => {
+  const cells = fc.record({
+    width: fc.integer({ min: 300, max: 800 }),
+    height: fc.integer({ min: 280, max: 900 }),
+  });
+  const fives = fc.array(fc.nat(4), { minLength: 12, maxLength: 12 });
+  const property = fc.property(fc.integer({ min, max }), fives, cells, (size, split, room) => {
+    const { play, draw } = startCluster(system, { size });
+    const sides = groups(play().names, (__, lane) => split[lane]).map(([, one]) => one.join(' '));
+    fc.pre(sides.length > 1);
+    play(`partition ${sides.join(' | ')}`, command, 55);
+    expect(listFaults(draw(room)).filter((fault) => !/too small|no dial|held/.test(fault))).toEqual(
+      [],
+    );
+  });
+  fc.assert(property, { numRuns: byDepth(10, 120), endOnFailure: true });
+});
+
 function listFaults(scene: ClusterScene): string[] {
   const { layout, notes, traffic, view } = scene;
   const room = { left: 0, top: 0, right: layout.room.width, bottom: layout.room.height };

@@ -44,7 +44,7 @@ it('gives a live run its caption, and orders its logs by side', () => {
   expect(texts[1]).toMatch(/^at [\d,]+\sms/);
   expect(texts[2]).toBe(view.narration.current?.text);
   const state = texts.slice(texts.indexOf('Logs'));
-  expect(state.filter((text) => /^S\d$/.test(text))).toEqual(['S1', 'S2', 'S5', 'S3', 'S4']);
+  expect(state.filter((text) => /^S\d$/.test(text))).toEqual(['S1', 'S2', 'S5', 'S4', 'S3']);
   expect(state.filter((text) => text === 'x=3')).toHaveLength(3);
 });
 

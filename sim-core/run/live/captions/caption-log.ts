@@ -91,9 +91,10 @@ export class CaptionLog {
     return true;
   }
 
-  /** Returns the most important draft or, if that is out of date, the latest that is not. */
+  /** Returns the most important draft or, if that is out of date, a finding or else the latest. */
   choose(scene: Scene): Omit<Candidate, 'at'> | null {
-    const others = this.candidates.slice(0, -1).sort((a, b) => a.at - b.at);
+    const weigh = ({ draft }: Candidate): number => Math.max(1, getRank(draft));
+    const others = this.candidates.slice(0, -1).sort((a, b) => weigh(a) - weigh(b) || a.at - b.at);
     for (const candidate of [...others, ...this.candidates.slice(-1)].toReversed()) {
       const { draft } = candidate;
       const wording = draft.update ? draft.update(scene) : {};
