@@ -173,11 +173,12 @@ function readPast(present: Trace): Past {
   return past;
 }
 
-/** Returns the lanes that have recorded a fact since a time, apart from their start. */
+/** Returns the lanes that have failed or recorded a fact since a time, after their start. */
 function findActiveLanes(trace: Trace, from: number): Set<number> {
   const lanes = new Set<number>();
   for (let event = trace.length - 1; event >= 0 && trace.at(event) >= from; event--)
-    if (trace.kind(event) === 'fact' && trace.at(event) > 0) lanes.add(trace.lane(event));
+    if (['fact', 'crash', 'pause'].includes(trace.kind(event)) && trace.at(event) > 0)
+      lanes.add(trace.lane(event));
   return lanes;
 }
 

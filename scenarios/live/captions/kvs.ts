@@ -293,7 +293,10 @@ export class KvsNarrator implements Narrator {
     return {
       kind: 'progress',
       text: `${node} lost its connection to ${broker}.`,
-      reason: toSentences(cause, 'a client reconnects when it can, and starts its watches again'),
+      reason: toSentences(
+        cause,
+        'a client reconnects when it can, and starts any open watch again',
+      ),
       update: () => ((this.reconnections.get(node) ?? -1) > index ? reconnected : {}),
     };
   }

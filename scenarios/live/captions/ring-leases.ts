@@ -1,5 +1,4 @@
 /** Captions of the leases in the live ring: members that stop without one, and that recover. */
-import { formatList } from '../../../sim-core/base/format.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { isLeaseExpired } from '../../../sim-core/protocols/ring/repaired-member-rules.ts';
 import type { Draft, Scene } from '../../../sim-core/run/live/captions/narrator.ts';
@@ -31,7 +30,7 @@ export class LeaseNarrator {
       kind: 'progress',
       topic: 'expired',
       isTally: true,
-      text: `${formatList(stopped)} stopped, because ${leases} expired.`,
+      text: `${withVerb(stopped, 'has', 'have')} stopped, because ${leases} expired.`,
       reason: 'No health check renewed a lease in time, and a member needs one to work.',
       update: (later) => (stopped.some((one) => isSuspended(later, one)) ? {} : null),
     };

@@ -153,7 +153,7 @@ function findPendingDrop(master: RepairedMaster, { checks }: RingSettings): Obst
   if (decides !== 'begin' || silent.length === 0) return null;
   return {
     topic: 'drop',
-    text: `${withVerb(silent, 'has', 'have')} missed ${checks} checks in a row.`,
+    text: `${withVerb(silent, 'has', 'have')} missed the last ${checks} checks.`,
     reason: `${nameNode(self)} can drop a member only after Record has stored that decision.`,
     isWait: true,
   };

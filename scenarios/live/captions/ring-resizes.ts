@@ -146,7 +146,7 @@ export class ResizeNarrator {
     const [absence, ...others] = new Set(
       members.map((one) => describeAbsence(scene, one, master.self)),
     );
-    const missed = `had missed ${this.checks} checks`;
+    const missed = `had missed at least ${this.checks} checks`;
     if (!absence || others.length > 0) return `${names} ${missed}`;
     return `${withVerb(members, 'was', 'were')} ${absence}, and ${missed}`;
   }

@@ -314,8 +314,8 @@ describe('the ring', () => {
     ['correct', 'drop Record Master, 290', 'A, B and C stopped', 'renewed a lease in time'],
     ['correct', 'drop Record Master, 900', 'A, B and C got new leases', 'renews'],
     ['correct', 'pause B; isolate B, 200', 'B is paused and cut off', 'drops'],
-    ['correct', `${RESIZE}, 830`, 'B has missed 5 checks', 'Record'],
-    ['correct', 'crash B, 830', 'B has missed 5 checks', 'Record'],
+    ['correct', `${RESIZE}, 830`, 'B has missed the last 5 checks', 'Record'],
+    ['correct', 'crash B, 830', 'B has missed the last 5 checks', 'Record'],
     ['correct', 'add D, 900', 'The resize ended with A, B, C and D', 'added D'],
     ['correct', 'crash Master; crash B, 1050', 'The takeover waits for B', 'drops'],
     ['no-detector', `${RESIZE}, finish`, 'Finished. The resize waits for B', 'never drops'],
@@ -353,7 +353,9 @@ describe('the ring', () => {
   test('leases that expire one after another share an entry', () => {
     const { history } = play(ring, '600, crash Record, 900').player.view.narration;
     const expiries = history.filter(({ text }) => text.includes('expired'));
-    expect(expiries).toMatchObject([{ text: 'A, B and C stopped, because their leases expired.' }]);
+    expect(expiries).toMatchObject([
+      { text: 'A, B and C have stopped, because their leases expired.' },
+    ]);
   });
 
   test('a spare’s timer has no disc', () => {

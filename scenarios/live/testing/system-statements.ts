@@ -210,7 +210,7 @@ const RING: readonly Statement[] = [
     (past, [names]) => String(readRecord(past)['of']) === String(listMembers(names)),
   ],
   [
-    /^(.*) (stopped, because|got (?:a )?new lease)/,
+    /^(.*?) (?:has |have )?(stopped, because|got (?:a )?new lease)/,
     (past, [names, news]) =>
       listMembers(names).every((node) => {
         const { confirmed, expired } = past.readContext(node, 'member');

@@ -36,11 +36,12 @@ export function listClientButtons(
   return clients.slice(0, most).map((client) => ({ ...client, share }));
 }
 
-/** Heal comes before adding a spare. */
-export function chooseClusterItem({ isPartitioned, spares, offers }: LiveStatus): Item | null {
+/** Heal comes before adding a spare. A removed leader is not offered while it still leads. */
+export function chooseClusterItem(status: LiveStatus): Item | null {
+  const { isPartitioned, spares, offers, aliases } = status;
   if (isPartitioned)
     return { label: 'Heal', title: 'Ends every partition', action: { type: 'heal' } };
-  const offer = offers.find(({ on }) => spares.includes(on));
+  const offer = offers.find(({ on }) => spares.includes(on) && on !== aliases['leader']);
   if (!offer) return null;
   return {
     label: `+ Add ${offer.on}`,

@@ -9,7 +9,7 @@ import { limitCells, type StateCell, type StateRow, type StateSheet } from './sh
 export function describeJobs(ring: JobRing, places: number, limit?: number): StateSheet {
   const members = ring.members.map((member) => describeMember(ring, member, places, limit));
   const hasRepeats = members.some(({ cells }) => cells.some(({ color }) => color === 'bad'));
-  const title = `Jobs. Filled: done.${hasRepeats ? ' Red: run twice.' : ''}`;
+  const title = `Jobs. Grey: done.${hasRepeats ? ' Red: run twice.' : ''}`;
   return { shape: 'jobs', title, rows: [...describeMaster(ring), ...members] };
 }
 

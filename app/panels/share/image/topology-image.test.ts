@@ -51,7 +51,7 @@ it('gives a live run its caption, and orders its logs by side', () => {
 it.each([
   ['kvs', 'A chain; B launch', ['A’s watch saw 2 of 3', 'missed', 'complete']],
   ['store', 'A put car roadster; B update car sedan', ['succeeded', 'car = sedan, by B']],
-  ['ring', 'X batch 6', ['Jobs. Filled: done.']],
+  ['ring', 'X batch 6', ['Jobs. Grey: done.']],
 ])('draws the state column of the live %s', (system, line, texts) => {
   const { run, view } = startCluster(system).play(line, 400);
   expect(listTexts(run, view.at)).toEqual(expect.arrayContaining(texts));

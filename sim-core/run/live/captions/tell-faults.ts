@@ -50,7 +50,7 @@ export function tellAction(
   return {
     ...draft,
     text,
-    reason: 'It stays in flight until you release it.',
+    reason: 'It cannot arrive until you release it.',
     update: ({ held }) =>
       held.some(({ index }) => index === event.cause)
         ? {}
