@@ -54,7 +54,7 @@ export function tellCommand(
     return tellQueued(event, `${node} had no working connection to ${commits.getBroker(node)}.`);
   const update = (later: Scene): Pick<Draft, 'reason'> => {
     const obstacle = name !== 'unwatch' && commits.findObstacle(node, later, 'is');
-    if (obstacle) return { reason: `The answer can be late or stale, because ${obstacle}.` };
+    if (obstacle) return { reason: `It may get a stale answer or none while ${obstacle}.` };
     const isEmpty = name === 'follow' && commits.list(EVENTLOG).length === 0;
     return {
       reason: isEmpty

@@ -83,7 +83,10 @@ export function tellBegin(call: Call, telling: Telling): Draft {
 function explainDelay(call: Call, telling: Telling): string {
   if (!call.command) return '';
   const previous = telling.scene.tracker.findPrevious(call);
-  if (previous) return `It was queued until ${nameCall(previous, telling)} ended.`;
+  if (previous) {
+    const name = nameCall(previous, telling);
+    return `It was queued until ${name === nameCall(call, telling) ? 'the previous one' : name} ended.`;
+  }
   return `It was queued until ${nameNode(call.node)} could send it.`;
 }
 
