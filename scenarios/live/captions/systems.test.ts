@@ -311,7 +311,7 @@ describe('the ring', () => {
     ['correct', 'crash Master; restart Master', 'restarted', 'as a standby'],
     ['correct', 'submit; drop X Record', 'You dropped', 'retries'],
     ['correct', 'submit, 200, submit; crash X', 'when X crashed', 'does not know'],
-    ['correct', 'drop Record Master, 290', 'A, B and C stopped', 'renewed a lease in time'],
+    ['correct', 'drop Record Master, 290', 'A, B and C have stopped', 'renewed a lease in time'],
     ['correct', 'drop Record Master, 900', 'A, B and C got new leases', 'renews'],
     ['correct', 'pause B; isolate B, 200', 'B is paused and cut off', 'drops'],
     ['correct', `${RESIZE}, 830`, 'B has missed the last 5 checks', 'Record'],

@@ -85,7 +85,8 @@ function explainDelay(call: Call, telling: Telling): string {
   const previous = telling.scene.tracker.findPrevious(call);
   if (previous) {
     const name = nameCall(previous, telling);
-    return `It was queued until ${name === nameCall(call, telling) ? 'the previous one' : name} ended.`;
+    const isAlike = name === nameCall(call, telling);
+    return `It was queued until ${isAlike ? 'the previous one' : name} ended.`;
   }
   return `It was queued until ${nameNode(call.node)} could send it.`;
 }
