@@ -147,15 +147,17 @@ class Session {
       );
       return { ...verdict, at: time, ...(isObserved && { isObservation: true as const }) };
     });
+    const episode = this.episodes.cut(whole, listActionTimes(this.spec), now);
     return ok({
       ends: run.now,
       added: added.value,
       at: now,
       nextAt: whole.at[next] ?? run.findNextTime(),
       ...window,
-      episode: this.episodes.cut(whole, listActionTimes(this.spec), now),
+      episode,
       status,
-      narration: result && now === run.now ? this.tellEnd(result) : run.captions.log.read(now),
+      narration:
+        result && now === run.now ? this.tellEnd(result) : run.captions.log.read(now, episode.from),
       verdicts,
       fingerprint: result?.fingerprint ?? run.getFingerprint(),
       events: result?.events ?? whole.length,

@@ -96,3 +96,7 @@ it('draws a lesson that runs live', () => {
     }
   }
 });
+
+it('keeps the numbers of its discs in an episode with many captions', () => {
+  expect(measureMotion(watch(playRandomRun('rpc', 33002, 6)))).toMatchObject(SMOOTH);
+});

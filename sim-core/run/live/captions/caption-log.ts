@@ -2,7 +2,8 @@
 import { getItem } from '../../../base/checked.ts';
 import { bisect } from '../../../base/lists.ts';
 import type { Micros } from '../../../base/time.ts';
-import { MAX_HISTORY, type Caption, type CaptionText, type Narration } from './caption.ts';
+import { MAX_EPISODE_HISTORY, MAX_HISTORY } from './caption.ts';
+import type { Caption, CaptionText, Narration } from './caption.ts';
 import type { Call, Draft, Scene, Wording } from './narrator.ts';
 import { startSentence } from './node-words.ts';
 
@@ -115,17 +116,15 @@ export class CaptionLog {
       this.changes.push({ at, intro, current, isAhead });
   }
 
-  read(at: Micros): Narration {
+  /** @param from the start of the timeline's episode */
+  read(at: Micros, from: Micros = Infinity): Narration {
     const { intro, current: chosen } = getItem(this.changes, countUntil(this.changes, at) - 1);
     // Even an outranked entry is current at its own instant, so that a rewind to it shows it.
     const current = chosen?.at === at ? chosen : (this.findEntry(at) ?? chosen);
     const recent = new Map<number, Caption>();
-    for (
-      let index = countUntil(this.history, at);
-      index > 0 && recent.size < MAX_HISTORY;
-      index--
-    ) {
+    for (let index = countUntil(this.history, at); index > 0; index--) {
       const entry = getItem(this.history, index - 1);
+      if (recent.size >= (entry.at < from ? MAX_HISTORY : MAX_EPISODE_HISTORY)) break;
       const isReplaced = entry.kind === 'action' && (this.replaced.get(entry.at) ?? Infinity) <= at;
       if (!isReplaced && !recent.has(entry.id)) recent.set(entry.id, entry);
     }

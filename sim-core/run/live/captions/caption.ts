@@ -32,6 +32,8 @@ export interface Race {
 }
 
 export const MAX_HISTORY = 60;
+/** A busy episode keeps more, because its discs are numbered from its first caption. */
+export const MAX_EPISODE_HISTORY = 300;
 
 export interface Narration {
   /** What the system is, and what to click. */
