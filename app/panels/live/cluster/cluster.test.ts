@@ -199,3 +199,9 @@ it('labels news while it plays, and never moves a label', () => {
   play('A write 1');
   expect(watch()).toContain('write 1');
 });
+
+it('keeps the ring with its Master when most members are cut off', () => {
+  const scene = startCluster('ring').play('partition A B Y', 2000);
+  const isAbove = ({ y }) => y < scene.dividers[0];
+  expect(isAbove(scene.layout.dial.centre)).toBe(isAbove(findBody(scene, 'Master')));
+});

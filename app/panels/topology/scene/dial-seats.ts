@@ -1,8 +1,8 @@
 /**
  * Seats around a job ring. The Master is at the centre, each member is at its hour, and the other
  * nodes are above or on the left, whichever leaves more room. Under a partition, the ring goes to
- * the side with the most members. A member on another side leaves its seat, but its hours keep its
- * colour.
+ * the acting Master's side if that has a member, and else to the side with the most. A member on
+ * another side leaves its seat, but its hours keep its colour.
  */
 import { greatest, range } from 'd3-array';
 import type { Box, Point } from '../../../model/canvas/geometry.ts';
@@ -44,7 +44,11 @@ export function seatAroundDial(
 ): DialSeats | null {
   const count = ({ lanes }: Band): number =>
     plan.members.filter(({ lane }) => lanes.includes(lane)).length;
-  const ranked = bands.toSorted((a, b) => count(b) - count(a));
+  const isLed = (band: Band): boolean =>
+    count(band) > 0 && band.lanes.some((lane) => lane === plan.masters[0]);
+  const ranked = bands.toSorted(
+    (a, b) => Number(isLed(b)) - Number(isLed(a)) || count(b) - count(a),
+  );
   return findFirst(ranked, (band) => seatBand(band, plan, rules));
 }
 
