@@ -55,6 +55,10 @@ export interface LiveOptions extends Partial<LiveSettings> {
 export interface LiveSettings {
   /** Simulated time per real second, at normal speed. */
   readonly pace: Micros;
+  /** A slower pace for the times when a message is in flight. */
+  readonly messagePace?: Micros;
+  /** The end of a lesson's ordinary run. */
+  readonly scriptEnds?: Micros;
   /** The time at which a new live run opens. The cluster has started by then. */
   readonly starts: Micros;
   /** A time in which the cluster recovers from a fault. Finishing adds it once or more. */

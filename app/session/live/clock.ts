@@ -1,5 +1,5 @@
 /**
- * The live clock. It moves the playhead at a fixed rate, and asks the worker only when the playhead
+ * The live clock. It moves the playhead at the run's pace, and asks the worker only when the playhead
  * reaches the next event. The run is never ahead of the playhead, so an action can happen now.
  */
 import { ok } from '../../../sim-core/base/result.ts';
@@ -9,6 +9,7 @@ import { replaceAddress } from '../address.ts';
 import { addNotices, current } from '../current.ts';
 import { player } from '../player.ts';
 import { getLiveSnapshot, live, type LiveState } from './live.ts';
+import { findNextPlayhead } from './pace.ts';
 import { enqueue, fetchView, hasTasks, showView, toRequest } from './requests.ts';
 
 /** The most real milliseconds that one frame makes up for. A slow worker slows the clock. */
@@ -47,7 +48,7 @@ function createTick(): (now: number) => boolean {
     const end = spec.open && view.limit === null ? MAX_END : view.ends;
     const from = player.getState().at;
     const goal = stopsAt !== null && from < stopsAt ? stopsAt : Infinity;
-    const at = Math.min(end, goal, from + (lead * setup.pace * speed) / 1000);
+    const at = Math.min(end, goal, findNextPlayhead(view, setup, from, (lead * speed) / 1000));
     if (at === goal) live.setState({ isPlaying: false });
     lead = 0;
     if (at < Math.min(end, goal, view.nextAt ?? end)) player.setState({ at });

@@ -10,9 +10,9 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
 import { describeNotApplied, toNotApplied } from '../../lesson/describe-fault.ts';
 import { omitFaultModel } from '../../lesson/fault-model.ts';
-import { DEFAULT_SETTINGS, isLiveId, type LiveSettings } from '../../lesson/live.ts';
+import { isLiveId, type LiveSettings } from '../../lesson/live.ts';
 import { isObservation } from '../../lesson/observation.ts';
-import type { Cluster, Scenario } from '../../lesson/scenario.ts';
+import type { Scenario } from '../../lesson/scenario.ts';
 import { writeLink } from '../../spec/link.ts';
 import { getMaxLinkLength } from '../../spec/link-fields.ts';
 import { MAX_INTERVENTIONS, MAX_INTERVENTIONS_LENGTH } from '../../spec/pack-interventions.ts';
@@ -27,11 +27,12 @@ import { runCluster, type RunResult } from '../run.ts';
 import { findSteps } from '../steps.ts';
 import { readNetwork, resolveAction, type LiveAction } from './actions.ts';
 import type { Narration } from './captions/caption.ts';
-import type { NarratedOptions } from './captions/narrator.ts';
 import { parseLine } from './console.ts';
 import { Episodes } from './episode.ts';
 import { GrowingSpans } from './growing-spans.ts';
 import { LiveRun, type BreachTimes } from './live-run.ts';
+import { findOrdinaryEnd } from './ordinary-end.ts';
+import { findLiveSettings } from './settings.ts';
 import { readLastMoment, readStatus } from './status.ts';
 import type { LiveRequest, LiveSetup, LiveView } from './view.ts';
 import { Windows } from './window.ts';
@@ -59,11 +60,6 @@ export function createLiveServer(): LiveServer {
   };
 }
 
-function getLiveSettings({ live = {} }: Cluster): LiveSettings {
-  const { read: _, refuse: __, narrate: ___, ...settings }: NarratedOptions = live;
-  return { ...DEFAULT_SETTINGS, ...settings };
-}
-
 function startSession(
   scenarios: readonly Scenario[],
   spec: RunSpec,
@@ -87,6 +83,7 @@ class Session {
   private readonly spans = new GrowingSpans();
   private readonly episodes: Episodes;
   private readonly laneOrder: readonly number[];
+  private readonly settings: LiveSettings;
   private key: string;
   /** The requested spec with all actions so far. Its end is not kept up to date. */
   private spec: RunSpec;
@@ -99,9 +96,10 @@ class Session {
     known: BreachTimes | null,
   ) {
     this.laneOrder = findLaneOrder(prepared);
+    this.settings = findLiveSettings(prepared);
     this.run = new LiveRun(prepared, known);
     const hasFacts = isLiveId(requested.scenario);
-    this.episodes = new Episodes(this.windows, getLiveSettings(prepared.cluster).pace, hasFacts);
+    this.episodes = new Episodes(this.windows, this.settings.pace, hasFacts);
     this.spec = requested;
     this.key = identify(requested);
   }
@@ -124,11 +122,11 @@ class Session {
   serve(request: LiveRequest): Result<LiveView> {
     const { spec, actions = [], at, span: length = 0, needsSetup, settles } = request;
     const { run, prepared } = this;
-    const { pace } = getLiveSettings(prepared.cluster);
+    const { pace } = this.settings;
     const span = typeof length === 'number' ? length : length.seconds * pace;
     const isFinished = spec.ends !== undefined && !spec.open && actions.length === 0;
     run.advance(this.findEnd(spec), !isFinished);
-    if (settles && isFinished) run.settle(getLiveSettings(prepared.cluster).settles);
+    if (settles && isFinished) this.settle();
     const added = this.performAll(actions);
     if (!added.ok) return added;
     const asked = Math.max(0, Math.min(Math.floor(at ?? run.now), run.now));
@@ -163,7 +161,7 @@ class Session {
       events: result?.events ?? whole.length,
       limit: run.findLimit(),
       ...(needsSetup && {
-        setup: describeSetup(this.prepared),
+        setup: describeSetup(prepared, this.settings),
         notApplied: run.listNotApplied().map(toNotApplied),
       }),
     });
@@ -171,14 +169,21 @@ class Session {
 
   private findEnd({ ends, interventions }: RunSpec): Micros {
     const times = listActionTimes({ interventions });
-    return ends ?? Math.max(getLiveSettings(this.prepared.cluster).starts, ...times);
+    return ends ?? Math.max(this.settings.starts, ...times);
+  }
+
+  private settle(): void {
+    const { run, prepared, spec } = this;
+    const present = { ...prepared.spec, interventions: spec.interventions, ends: run.now };
+    const end = findOrdinaryEnd(prepared.cluster, present);
+    if (end === null) run.settle(this.settings.settles);
+    else run.advance(end, false);
   }
 
   private moveToCaption(from: Micros, isFinished: boolean): Micros {
-    const { run, prepared } = this;
+    const { run } = this;
     const known = run.captions.log.findNext(from);
-    if (known === null && !isFinished)
-      run.advanceToCaption(getLiveSettings(prepared.cluster).settles);
+    if (known === null && !isFinished) run.advanceToCaption(this.settings.settles);
     return known ?? run.now;
   }
 
@@ -286,11 +291,11 @@ function findPastArrival(whole: TraceData, sent: number, from: number): Micros |
   return null;
 }
 
-function describeSetup({ scenario, cluster }: PreparedRun): LiveSetup {
+function describeSetup({ scenario, cluster }: PreparedRun, settings: LiveSettings): LiveSetup {
   const { lesson, family } = scenario;
   const protocols = family?.protocols ?? [];
   return {
-    ...getLiveSettings(cluster),
+    ...settings,
     lesson: omitFaultModel(lesson),
     links: cluster.network.links,
     protocols,

@@ -140,6 +140,8 @@ function createSetupSchema(code: string | undefined): z.ZodMiniType<Live.LiveSet
     pace: whole.check(z.minimum(1)),
     starts: time,
     settles: whole,
+    messagePace: z.exactOptional(whole.check(z.minimum(1))),
+    scriptEnds: z.exactOptional(whole),
     bugs: emptyList,
     suggestions: emptyList,
     maxMissedChecks: z.optional(z.never()),

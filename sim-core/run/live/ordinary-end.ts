@@ -1,0 +1,24 @@
+/**
+ * The end of a live lesson or protocol. Finish ends it where the ordinary run with the same edits
+ * ends, so that both have the same verdicts. Only an action that needs more time moves the end.
+ */
+import type { Micros } from '../../base/time.ts';
+import { isLiveId } from '../../lesson/live.ts';
+import type { Cluster } from '../../lesson/scenario.ts';
+import type { RunSpec } from '../../spec/spec.ts';
+import { runCluster } from '../run.ts';
+
+/**
+ * Returns null if the cluster must settle instead.
+ * @param live its `ends` is the present
+ */
+export function findOrdinaryEnd(cluster: Cluster, live: RunSpec): Micros | null {
+  const { ends: now = 0, open: _, ...spec } = live;
+  if (isLiveId(spec.scenario)) return null;
+  const { ends, ended, verdicts } = runCluster(cluster, spec, { skipFingerprint: true });
+  if (ended === 'quiet') return Math.max(now, ends);
+  if (ends < now || (ended !== 'planned' && ended !== 'repeats')) return null;
+  const actions = spec.interventions.filter((one) => 'at' in one && one.at <= now);
+  const isTooEarly = verdicts.some(({ code }) => code === 'ended-early' || code === 'still-busy');
+  return actions.some((one) => one.do === 'command' || isTooEarly) ? null : ends;
+}
