@@ -146,7 +146,7 @@ function createSetupSchema(code: string | undefined): z.ZodMiniType<Live.LiveSet
     suggestions: emptyList,
     maxMissedChecks: z.optional(z.never()),
     folds: z.optional(z.never()),
-    wiring: z.optional(emptyList),
+    wiring: z.optional(listOf(z.tuple([text, text]))),
     featured: z.optional(emptyList),
     lesson: createLessonSchema(code),
     links,
