@@ -9,6 +9,7 @@ import { readImportOptions, toReporter } from './import-options.ts';
 import type { InputStream } from './input.ts';
 import { catchReadError, describeSource, listAllFiles } from './input-files.ts';
 import type { Terminal } from './terminal.ts';
+import { repairLink } from '../sim-core/spec/repair-link.ts';
 
 export interface ImportedFiles extends Imported {
   /** The files that the recording comes from. */
@@ -50,6 +51,6 @@ export function describeImport({ recording }: Imported): string[] {
 
 /** Returns null unless the names are one link or one run file. Only those load the engine. */
 export async function findOnlyRun([name = '', ...more]: readonly string[]) {
-  if (more.length > 0 || !/#\/|\.json$/i.test(name)) return null;
+  if (more.length > 0 || !/#\/|\.json$/i.test(repairLink(name))) return null;
   return (await import('./run-arguments.ts')).findRunArgument(name);
 }

@@ -7,10 +7,11 @@ import { findScenario } from '../sim-core/run/prepare.ts';
 import type { RunFile } from '../sim-core/spec/run-file.ts';
 import { readLinkArgument } from './commands/replay.ts';
 import { isFile } from './input.ts';
+import { repairLink } from '../sim-core/spec/repair-link.ts';
 
 /** Returns null unless the argument is a link, or a file that is a valid run file. */
 export function findRunArgument(name: string): Result<RunFile> | null {
-  const isLink = name.includes('#/') && !isFile(name);
+  const isLink = repairLink(name).includes('#/') && !isFile(name);
   if (!isLink && !/\.json$/i.test(name)) return null;
   const read = readLinkArgument([name]);
   if (read.ok) return ok(read.value.link);

@@ -55,6 +55,7 @@ import { loadLinkParser, tryParseLink } from '../model/run/link-parser.ts';
 import { onReset } from '../ui/page/state.ts';
 import { OVERVIEW, readStep } from '../model/run/opening-step.ts';
 import { canChooseStep } from './opening.ts';
+import { repairLink } from '../../sim-core/spec/repair-link.ts';
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */
 export async function follow(hash: string): Promise<void> {
@@ -62,15 +63,16 @@ export async function follow(hash: string): Promise<void> {
   dismissPageError();
   noteFollowedLink(hash);
   const visit = startVisit();
-  if (isGallery(hash)) {
+  const repaired = repairLink(hash);
+  if (isGallery(repaired)) {
     present(false);
     player.setState(pause);
     current.setState(enterGallery);
-    current.setState({ notices: followGallery(hash) });
+    current.setState({ notices: followGallery(repaired) });
     theme.setState(fixTheme(undefined));
     return;
   }
-  const page = parsePageRoute(hash);
+  const page = parsePageRoute(repaired);
   if (page) {
     present(false);
     player.setState(pause);
@@ -79,7 +81,7 @@ export async function follow(hash: string): Promise<void> {
     theme.setState(fixTheme(undefined));
     return;
   }
-  const explored = parseExploreHash(hash);
+  const explored = parseExploreHash(repaired);
   const [link, place] =
     explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
   const parsed = tryParseLink(link) ?? (await parseAfterLoading(link, visit));

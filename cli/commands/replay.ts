@@ -18,6 +18,7 @@ import { getOrigin } from '../protocol/load.ts';
 import { runForReport, chooseFormat, report, type OutputFormat } from '../report.ts';
 import { readStandardInput } from '../standard-input.ts';
 import { formatBlock, type Terminal } from '../terminal.ts';
+import { repairLink } from '../../sim-core/spec/repair-link.ts';
 
 export function replayLink(
   args: readonly string[],
@@ -110,10 +111,11 @@ function readPiped(): Result<LinkArgument> {
 function parsePiped(text: string): Result<LinkArgument> {
   if (text === '') return err('The input is empty. Pipe in a link or a run file.');
   const where = /^(?:[{[]|\/[/*])/.test(text) ? 'file' : 'link';
-  if (where === 'link' && /[\r\n]/.test(text)) {
+  const link = where === 'link' ? parseLink(text) : readRunFile(text);
+  const isWrappedLink = link.ok && repairLink(text).split('#').length === 2;
+  if (where === 'link' && /[\r\n]/.test(text) && !isWrappedLink) {
     return err('The input has several lines. Pipe in one link, or a run file.');
   }
-  const link = where === 'link' ? parseLink(text) : readRunFile(text);
   return link.ok ? ok({ link: link.value, where }) : link;
 }
 

@@ -12,6 +12,7 @@ import { getOrigin } from '../protocol/load.ts';
 import { readLinkArgument } from './replay.ts';
 import { runForReport, OUTPUT_FORMATS, chooseFormat, report } from '../report.ts';
 import type { Terminal } from '../terminal.ts';
+import { repairLink } from '../../sim-core/spec/repair-link.ts';
 
 export function run(
   args: readonly string[],
@@ -63,7 +64,7 @@ function readSpec(
   const settings = typed.value.map(([name, text]) => {
     return [name, texts.some((one) => one.name === name) ? text : parseNumber(text)] as const;
   });
-  const isLink = /#\/|\.json$/i.test(scenario);
+  const isLink = /#\/|\.json$/i.test(repairLink(scenario));
   const link =
     isLink || (scenarios.some(getOrigin) && !lesson) ? readLinkArgument([scenario]) : null;
   if (isLink && link?.ok === false) return link;

@@ -15,6 +15,7 @@ import {
 import type { Link, LinkView, ParsedLink } from './link.ts';
 import { unpackInterventions } from './pack-interventions.ts';
 import { PROTOCOL_ID } from './protocol-code.ts';
+import { decodeText, readFragment, repairLink, splitQuery, TRACKING } from './repair-link.ts';
 import { PARAMETER, type Settings, type PartialSpec } from './spec.ts';
 import { unpackStamp } from './stamp.ts';
 import { isText, readText } from './typed-text.ts';
@@ -30,9 +31,10 @@ const TRUSTED = { parseSpec: ok, parseView: ok, parseInterventions: ok } as Sche
 
 /** @param schemas omit them only if the link's fields are known to be valid */
 export function decodeLink(text: string, schemas = TRUSTED): Result<ParsedLink> {
-  const maxLength = getMaxLinkLength(text);
-  if (text.length > maxLength) return err(describeTooLong(text.length, maxLength));
-  const hash = restoreQuery(restoreHash(text.trim()).replace(/^[a-z]+:[^#]*$|^[^#]*#/, ''));
+  const repaired = repairLink(text);
+  const maxLength = getMaxLinkLength(repaired);
+  if (repaired.length > maxLength) return err(describeTooLong(repaired.length, maxLength));
+  const hash = readFragment(repaired);
   const question = hash.indexOf('?');
   const path = question < 0 ? hash : hash.slice(0, question);
   // The route of the explore page also identifies a run.
@@ -70,9 +72,6 @@ function parseQuery(query: string): Result<Fields> {
 function isExploreField(name: string): boolean {
   return EXPLORE_SECTIONS.some((section) => name.startsWith(`${section}.`));
 }
-
-/** Tracking fields that email and social media services append. They are ignored. */
-const TRACKING = /^(?:utm_\w*|(?:fb|g|d|ms|y)clid|igshid|mc_[ce]id|mkt_tok|_hs(?:enc|mi)|_g[al])$/;
 
 function buildLink(scenario: string, fields: Fields, schemas: Schemas): Result<ParsedLink> {
   // A lesson of an outside family may have a parameter with this name.
@@ -225,52 +224,4 @@ function asNumber(text: string | undefined): string | number | undefined {
 
 function asFlag(text: string | undefined): string | true | undefined {
   return text === '' || text === 'true' || text === '1' ? true : text;
-}
-
-/**
- * Restores a `#` that an email or chat program percent-encoded, possibly more than once (`%2523`).
- * An encoded `#` inside the query is part of a search text and is left alone.
- */
-function restoreHash(address: string): string {
-  return address.replace(/^([^?#]*?)%(?:25)*23(?=\/|%(?:25)*2f)/i, '$1#');
-}
-
-/** Removes trailing punctuation, which some email and chat programs include in a link. */
-export function trimPunctuation(link: string): string {
-  return link.replace(/[.,;:!?)>\]}"'’”»]+$/, '');
-}
-
-/** Restores a percent-encoded `?`, as `restoreHash` does for `#`. */
-function restoreQuery(hash: string): string {
-  let restored = trimPunctuation(hash);
-  for (let times = 0; times < MAX_ENCODING_LAYERS; times++) {
-    if (restored.includes('?') || !/%(?:25)*3f/i.test(restored)) break;
-    restored = decodeText(restored);
-  }
-  return restored;
-}
-
-/** Maximum number of layers of percent-encoding to undo. */
-const MAX_ENCODING_LAYERS = 4;
-
-/**
- * Splits a query, reading `seed%3D7%26at%3D12` as `seed=7&at=12`. Only the search text and text
- * parameters (`t.`) may contain an encoded `=` or `&`.
- */
-function splitQuery(query: string, times = 0): string[] {
-  return query.split(/&(?:amp;)?/).flatMap((written) => {
-    const isWhole = /^find=|=t\./.test(written) || !/^[^=]*%(?:25)*3d|%(?:25)*26/i.test(written);
-    return isWhole || times === MAX_ENCODING_LAYERS
-      ? [written]
-      : splitQuery(decodeText(written), times + 1);
-  });
-}
-
-/** Percent-decodes a string, or returns it unchanged if the encoding is invalid. */
-function decodeText(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

@@ -80,7 +80,8 @@ test.each([
   ['\ud83d', /half of a character/],
 ])('%j is rejected, both directly and in a link', (text, why) => {
   expect(validateText(text)).toMatch(why);
-  expect(parseLink(`#/a?condition=t.${text}b`)).toMatchObject({
+  // An unencoded line break only wraps the link.
+  expect(parseLink(`#/a?condition=t.${text.replace('\n', '_0A')}b`)).toMatchObject({
     error: expect.stringMatching(why),
   });
 });

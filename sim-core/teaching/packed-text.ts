@@ -6,7 +6,7 @@ import { decodeBase64url, encodeBase64url } from '../base/base64url.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { deflate, inflate } from '../spec/deflate.ts';
-import { trimPunctuation } from '../spec/decode-link.ts';
+import { trimPunctuation } from '../spec/repair-link.ts';
 
 const FORMAT = 1;
 

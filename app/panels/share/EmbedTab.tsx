@@ -16,6 +16,7 @@ import { toFullUrl, buildLink } from '../../session/build-link.ts';
 
 import { getInset } from '../../timeline/insets/inset.ts';
 import styles from './share.module.css';
+import { LocalAddress } from './LocalAddress.tsx';
 
 /**
  * Frame sizes in CSS pixels. `both` is the height for two compared runs, which are stacked.
@@ -66,6 +67,7 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
         hint="For slides, web pages and courses."
         rows={4}
       />
+      <LocalAddress />
       <Preview src={src} size={dimensions} />
     </>
   );

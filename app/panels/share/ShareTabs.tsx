@@ -15,6 +15,7 @@ import { StudentsLinks } from './StudentsLinks.tsx';
 import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { load } from '../../ui/page/loads.ts';
 import styles from './share.module.css';
+import { LocalRunAddress } from './LocalAddress.tsx';
 
 const ExportTab = lazy(load(() => import('./ExportTab.tsx')));
 
@@ -84,6 +85,7 @@ function LinkTab({ run }: RunTabProps) {
         text={link}
         hint="Restores exactly this view and verifies the replay."
       />
+      <LocalRunAddress />
       {link.length > getMaxLinkLength(link) && (
         <p role="alert" className={styles['long']}>
           This link is too long to open. Remove some edits.

@@ -13,7 +13,7 @@ export function StudentsLinks({ lesson }: { readonly lesson: Lesson }) {
   if (!links.ok) {
     const text = `Links to this run hold the whole source, with any solution. ${links.error}`;
     return (
-      <p role="alert" className={styles['solution']}>
+      <p role="alert" className={styles['warning']}>
         <SafeText text={text} />
       </p>
     );
@@ -28,7 +28,7 @@ export function StudentsLinks({ lesson }: { readonly lesson: Lesson }) {
   return (
     <div role="group" aria-label="Links for students" className={styles['students']}>
       {hasSolution && (
-        <p role="alert" className={styles['solution']}>
+        <p role="alert" className={styles['warning']}>
           This run’s own link, embed and exports contain the marked solution. Give students these
           links instead.
         </p>

@@ -15,6 +15,7 @@ import { getLiveLink } from '../../session/live/controls.ts';
 import { buildLiveHash, getLiveFields, live } from '../../session/live/live.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { downloadRunFile } from './run-file.ts';
+import { LocalAddress, LocalRunAddress } from '../../panels/share/LocalAddress.tsx';
 
 export function LiveShare() {
   const { spec, view, run, setup } = useStore(live);
@@ -47,6 +48,7 @@ function LinkTab({ link }: { readonly link: string }) {
   return (
     <>
       <CopyField name="Link" text={link} hint="Restores exactly this run, and verifies it." />
+      <LocalRunAddress />
       <CopyField
         name="Terminal"
         text={`node lightcone replay "${link}"`}
@@ -84,6 +86,7 @@ function EmbedTab({ spec, title }: { readonly spec: RunSpec; readonly title: str
         hint="For slides, web pages and courses. The reader can act on the cluster."
         rows={4}
       />
+      <LocalAddress />
     </>
   );
 }

@@ -16,6 +16,7 @@ import { draftToPack, type Draft } from './editor/draft.ts';
 import { storePack } from '../../session/courses/packs.ts';
 import { goTo } from './scrolling.ts';
 import styles from './parts/teach.module.css';
+import { LocalAddress } from '../../panels/share/LocalAddress.tsx';
 
 export function ShareCourse({ draft }: { readonly draft: Draft }) {
   // Reads the pack back, so that validation errors appear before it is distributed.
@@ -75,11 +76,14 @@ function Files({ pack }: { readonly pack: Pack }) {
         </p>
       )}
       {link.length <= MAX_PACKED_LENGTH ? (
-        <CopyField
-          name="Link"
-          text={`${location.href.replace(/#.*/s, '')}${link}`}
-          hint="The link contains the whole course."
-        />
+        <>
+          <CopyField
+            name="Link"
+            text={`${location.href.replace(/#.*/s, '')}${link}`}
+            hint="The link contains the whole course."
+          />
+          <LocalAddress>Students can open the course’s file in their own Lightcone.</LocalAddress>
+        </>
       ) : (
         <p className={styles['soft']}>This course is too large for a link. Share the file.</p>
       )}

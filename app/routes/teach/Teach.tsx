@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Result } from '../../../sim-core/base/result.ts';
-import { trimPunctuation } from '../../../sim-core/spec/decode-link.ts';
+import { trimPunctuation } from '../../../sim-core/spec/repair-link.ts';
 import type { ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
 import { Logo } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';

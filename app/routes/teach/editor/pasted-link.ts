@@ -4,7 +4,7 @@ import { quoted } from '../../../../sim-core/base/quoted.ts';
 import { resolveLink } from '../../../../sim-core/lesson/resolve.ts';
 import { isLiveId } from '../../../../sim-core/lesson/live.ts';
 import { isModelId } from '../../../../sim-core/lesson/model-id.ts';
-import { trimPunctuation } from '../../../../sim-core/spec/decode-link.ts';
+import { repairLink, trimPunctuation } from '../../../../sim-core/spec/repair-link.ts';
 import type { ParsedLink } from '../../../../sim-core/spec/link.ts';
 import { PROTOCOL_ID, unpackCode } from '../../../../sim-core/spec/protocol-code.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';
@@ -26,7 +26,7 @@ const NO_STEP = 'This link leads to no run, assignment or challenge.';
 const NO_EMBED = 'The step opens as a whole page, without the link’s embedding and theme.';
 
 export function readPastedLink(text: string): Result<Pasted> {
-  const hash = trimPunctuation(text.trim()).replace(/^[^#]*#/, '#');
+  const hash = trimPunctuation(repairLink(text)).replace(/^[^#]*#/, '#');
   const page = parsePageRoute(hash);
   if (page) return readPageLink(page);
   const parsed = parseLink(text);
