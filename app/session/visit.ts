@@ -87,7 +87,7 @@ export async function follow(hash: string): Promise<void> {
   const parsed = tryParseLink(link) ?? (await parseAfterLoading(link, visit));
   if (!parsed) return;
   const open = (lessons: readonly LessonCard[], signal = visit) =>
-    place === 'lab' && parsed.ok && opensLive(parsed.value)
+    place === 'lab' && parsed.ok && opensLiveScreen(parsed.value)
       ? followLiveLink(link, parsed.value, lessons, signal)
       : followLink(link, parsed, place, lessons);
   const id = parsed.ok ? parsed.value.spec.scenario : '';
@@ -107,6 +107,11 @@ export async function follow(hash: string): Promise<void> {
   } catch (error) {
     reportRunFailure(error);
   }
+}
+
+/** A lesson's question comes first, because the live screen would show its answer. */
+function opensLiveScreen(link: ParsedLink): boolean {
+  return opensLive(link) && (isLiveId(link.spec.scenario) || !needsQuestion(link));
 }
 
 /** Returns null if the parser cannot be loaded, or the user has navigated elsewhere meanwhile. */

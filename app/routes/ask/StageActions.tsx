@@ -10,6 +10,7 @@ import { findOnwardMove, type OnwardMove } from './moves.ts';
 import type { StageProps } from './PredictionView.tsx';
 import styles from './stage.module.css';
 import { openInLab, returnToAnswer } from './stages.ts';
+import { GoLiveLink } from '../../panels/story/GoLiveLink.tsx';
 
 export interface StageActionsProps extends StageProps {
   /** Opens the outcome rate. Null if it is on the screen already. */
@@ -31,7 +32,10 @@ export function StageActions({ run, asking, mode, onShowRate }: StageActionsProp
         <Button onClick={() => returnToAnswer(asking)}>Back to the answer</Button>
       )}
       {stage !== 'intro' && mode === 'whole' && (
-        <Button onClick={() => openInLab(asking)}>Open your run</Button>
+        <>
+          <Button onClick={() => openInLab(asking)}>Open your run</Button>
+          <GoLiveLink run={run} />
+        </>
       )}
       {onward && <Onward move={onward} />}
       {mode === 'framed' && <FullPageLink run={run} />}

@@ -6,7 +6,7 @@ import { buildLiveHash, getLiveFields, live } from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
 import { Brand } from '../../ui/controls/Brand.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
-import { editCode, openInLab } from './lab-links.ts';
+import { editCode, openInLab, useCanEditCode } from './lab-links.ts';
 import { Verdicts } from './Verdicts.tsx';
 import { Systems } from './Systems.tsx';
 import { SettingsButton } from './SettingsButton.tsx';
@@ -49,7 +49,7 @@ export function Header({ mode, layout }: ScreenProps) {
 }
 
 function PageTools({ isWide }: { readonly isWide: boolean }) {
-  const hasCode = useStore(live, ({ spec }) => spec?.code !== undefined);
+  const hasCode = useCanEditCode();
   return (
     <>
       {hasCode && (

@@ -8,7 +8,7 @@ import { live, type LiveState } from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
 import { SecondStepItem, SuggestionItems } from './NextSteps.tsx';
 import { openShare, startOver } from './keys.ts';
-import { editCode, openInLab } from './lab-links.ts';
+import { editCode, openInLab, useCanEditCode } from './lab-links.ts';
 import { ListButton, ListItem } from './ListButton.tsx';
 import { screen, type ScreenProps } from './screen.ts';
 import { SettingsButton } from './SettingsButton.tsx';
@@ -88,7 +88,7 @@ function RunItems() {
 
 function ViewItems({ mode, layout }: ScreenProps) {
   const showsAll = useStore(screen, (state) => state.showsAll);
-  const hasCode = useStore(live, ({ spec }) => spec?.code !== undefined);
+  const hasCode = useCanEditCode();
   return (
     <>
       <ListItem onChoose={() => screen.setState({ showsAll: !showsAll })}>

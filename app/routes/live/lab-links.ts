@@ -1,9 +1,10 @@
 /** The ways from the live screen to the lab and to Explore. Each opens the same run. */
+import { useStore } from 'zustand';
 import type { LinkView } from '../../../sim-core/spec/link.ts';
 import { toFullUrl } from '../../session/build-link.ts';
 import { current } from '../../session/current.ts';
 import { pauseLive } from '../../session/live/controls.ts';
-import { buildLiveHash, getLiveFields } from '../../session/live/live.ts';
+import { buildLiveHash, getLiveFields, live } from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
 import { toExploreHash } from '../../session/routes.ts';
 import { openPanel } from '../lab/keys/panels.ts';
@@ -15,6 +16,12 @@ export function openInLab(view: LinkView = {}): Promise<void> {
     const hasTime = time !== undefined && view.claim === undefined;
     return buildLiveHash({ ...(hasTime && { time }), ...view, screen: 'lab' });
   });
+}
+
+/** A lesson for students opens without the editor. */
+export function useCanEditCode(): boolean {
+  const forStudents = useStore(current, (state) => state.forStudents);
+  return useStore(live, ({ spec }) => spec?.code !== undefined) && !forStudents;
 }
 
 export function editCode(): void {

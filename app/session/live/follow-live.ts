@@ -20,6 +20,7 @@ import { cancelTasks, enqueue, replaceRun } from './requests.ts';
 import { opening } from '../opening.ts';
 import { getChosenSuggestion } from './chosen-suggestion.ts';
 import { showIntro } from './shown-caption.ts';
+import { isStudentsLink } from '../../model/run/stage.ts';
 
 startClock();
 onLiveAddress(buildAddress);
@@ -58,7 +59,9 @@ function stopRun(): void {
 
 export async function followLive({ link, systems }: LiveLink, visit: AbortSignal): Promise<void> {
   const { spec, view: fields } = link;
-  const isNew = spec.ends === undefined && fields.time === undefined;
+  // Go live opens an edited lesson at time 0. A link to a paused run has its fingerprint.
+  const opensAt = fields.time ?? spec.ends;
+  const isNew = opensAt === undefined || (opensAt === 0 && link.fingerprint === undefined);
   if (isNew) getChosenSuggestion(spec.scenario).set(null);
   stopRun();
   const abandoned = new Promise<null>((done) => visit.addEventListener('abort', () => done(null)));
@@ -86,6 +89,7 @@ export async function followLive({ link, systems }: LiveLink, visit: AbortSignal
     replay: replay.same === null ? null : replay,
     notices: describeNotApplied(view.value),
     embed: fields.embed === true,
+    forStudents: isStudentsLink(link),
   });
   const isStill = opening.getState().isScripted || prefersReducedMotion() || document.hidden;
   const recalled = recallRun(spec);

@@ -14,6 +14,7 @@ import { createStore } from '../../ui/page/state.ts';
 import { current } from '../current.ts';
 import { player } from '../player.ts';
 import { presenting } from '../presenting.ts';
+import { LAB_STAGE } from '../../model/run/stage.ts';
 
 export interface LiveState {
   /** The whole run so far. It is null, like the next three, unless the live screen is open. */
@@ -96,5 +97,9 @@ export function getLiveFields(): LinkView {
 export function buildLiveHash(fields: LinkView = getLiveFields()): string | null {
   const [snapshot, { view }] = [getLiveSnapshot(), live.getState()];
   if (!snapshot || !view) return null;
-  return writeRunLink({ spec: snapshot.spec, fingerprint: view.fingerprint }, fields);
+  const stage = current.getState().forStudents && { stage: LAB_STAGE };
+  return writeRunLink(
+    { spec: snapshot.spec, fingerprint: view.fingerprint },
+    { ...fields, ...stage },
+  );
 }

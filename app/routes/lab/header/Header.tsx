@@ -12,8 +12,6 @@ import type { OpenRun } from '../../../model/run/open-run.ts';
 import { AfterDiagram } from '../../../ui/controls/AfterDiagram.tsx';
 import { ChangesChip } from './ChangesChip.tsx';
 import { listFeaturedVariants } from './featured-variants.ts';
-import { GoLiveLink } from './GoLiveLink.tsx';
-import { useIsPanelOpen } from '../keys/panels.ts';
 import { NARROW, PHONE, useMedia } from '../../../ui/page/use-media.ts';
 import { getChipText, VerdictChip } from '../../../panels/verdicts/VerdictChip.tsx';
 import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
@@ -32,11 +30,8 @@ export function Header({ run }: { readonly run: OpenRun }) {
   const replayed = useStore(current, (state) => state.replay?.same === true);
   const isChallenge = useStore(current, (state) => state.challenge !== null);
   const isLive = isLiveSpec(spec) && findSteps(spec) === null;
-  // The editor has its own link.
-  const hasEditor = useIsPanelOpen('editor') && spec.code !== undefined;
-  const hasGoLive = isLive && !hasEditor;
   const offersBug = !isChallenge && !isLive && spec.interventions.length === 0;
-  const statusWidth = measureStatus(run, { replayed, hasGoLive, offersBug });
+  const statusWidth = measureStatus(run, { replayed, offersBug });
   const fits = useMemo(() => computeBreakpoints(lesson, statusWidth), [lesson, statusWidth]);
   const [narrow, phone] = [useMedia(NARROW), useMedia(PHONE)];
   const [fitsAll, fitsPair] = [useMedia(fits.all), useMedia(fits.pair)];
@@ -65,7 +60,6 @@ export function Header({ run }: { readonly run: OpenRun }) {
         <Replayed />
         <VerdictChip run={run} />
         {offersBug && <ShowBugButton run={run} />}
-        {hasGoLive && <GoLiveLink spec={spec} />}
       </div>
       <AfterDiagram>
         <HelpAndShare run={run} />
@@ -74,14 +68,11 @@ export function Header({ run }: { readonly run: OpenRun }) {
   );
 }
 
-type Chips = Readonly<Record<'replayed' | 'hasGoLive' | 'offersBug', boolean>>;
+type Chips = Readonly<Record<'replayed' | 'offersBug', boolean>>;
 
 /** Returns the width of the verdict with the chips and buttons beside it. */
-function measureStatus(run: OpenRun, { replayed, hasGoLive, offersBug }: Chips): number {
-  const chips =
-    (run.spec.interventions.length > 0 ? CHANGES : 0) +
-    (replayed ? REPLAYED : 0) +
-    (hasGoLive ? GO_LIVE : 0);
+function measureStatus(run: OpenRun, { replayed, offersBug }: Chips): number {
+  const chips = (run.spec.interventions.length > 0 ? CHANGES : 0) + (replayed ? REPLAYED : 0);
   const bug = offersBug && isBugHidden(run.lesson, run.variant, run.verdicts) ? SHOW_BUG : 0;
   // A long verdict takes two lines beside the chips.
   const halved = VERDICT_PADDING + CHARACTER * (getChipText(run).length / 2 + LONG_WORD);
@@ -139,7 +130,6 @@ const LONG_VERDICT = 340;
 const CHANGES = 180;
 const REPLAYED = 110;
 const SHOW_BUG = 140;
-const GO_LIVE = 70;
 
 /** Shows a note if the run's fingerprint matches the one in the link. */
 function Replayed() {
