@@ -31,6 +31,7 @@ export async function prefetchRun(link: string): Promise<void> {
     loadScenariosFor(linkSpec.scenario),
     opensLive(parsed.value) && import('./serve-live.ts'),
   ]);
+  if (live) await live.loadNarrator(linkSpec.scenario);
   const lesson = findLesson(
     linkSpec.scenario,
     scenarios.map((scenario) => scenario.lesson),

@@ -117,7 +117,8 @@ export async function createWork(
     case 'run':
       return serveRun(scenarios, request);
     case 'live': {
-      const { serveLive } = await import('./serve-live.ts');
+      const { loadNarrator, serveLive } = await import('./serve-live.ts');
+      await loadNarrator(request.spec.scenario);
       return singleChunk(() => serveLive(scenarios, request));
     }
     case 'machines': {

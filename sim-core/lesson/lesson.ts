@@ -314,6 +314,8 @@ export interface Beat {
    * concurrent ones, or that something never happens. An edited run does not show such a sentence.
    */
   readonly looksBeyond?: true;
+  /** The sentence for a live run, if the text or the label tells what happens after the event. */
+  readonly soFar?: string;
   /** True for a step that also occurs in runs without the race, and so is no sign of it. */
   readonly isContext?: true;
   /** Caption of a few words beside the step's number in the diagram: `A’s lease expires`. */

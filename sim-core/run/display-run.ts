@@ -155,7 +155,7 @@ function findQuestion(
 }
 
 /** Runs the spec again without its edits, for the story to compare with. */
-function runUnedited({ scenario, spec, cluster }: PreparedRun): WatchedRun {
+export function runUnedited({ scenario, spec, cluster }: PreparedRun): WatchedRun {
   const watch = watchStory(getStory(scenario, spec.variant));
   const options = { record: true, skipFingerprint: true, recorder: { event: watch.see } };
   const result = runCluster(cluster, { ...spec, interventions: [] }, options);
@@ -167,6 +167,6 @@ function addGuide(scenario: Scenario, { trace }: RunResult): TraceData {
   return { ...trace, ...(scenario.family && { guide: buildGuide(scenario) }) };
 }
 
-function getStory({ lesson }: Scenario, variant: string): readonly Beat[] {
+export function getStory({ lesson }: Scenario, variant: string): readonly Beat[] {
   return lesson.variants.find(({ id }) => id === variant)?.story ?? [];
 }

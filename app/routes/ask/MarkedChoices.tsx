@@ -6,7 +6,7 @@ import { CloseIcon, HoldsIcon } from '../../ui/controls/icons.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { showsExample } from '../../model/run/stage.ts';
-import { stripMarkup } from '../../model/text/strip-markup.ts';
+import { stripMarkup } from '../../../sim-core/base/strip-markup.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import styles from './answer.module.css';
 import { showOutcome } from './stages.ts';

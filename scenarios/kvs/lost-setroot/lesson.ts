@@ -138,6 +138,8 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'info' },
           text: prose`The limit was changed, but the admin never gets a response, and the governor
             is never notified and keeps using 300.`,
+          soFar: prose`The limit was changed, but the admin has no response, and the governor still
+            uses 300.`,
           label: 'No ack; governor keeps 300',
           looksBeyond: true,
         },

@@ -13,6 +13,7 @@ import { believes } from '../patterns.ts';
 const written: Beat = {
   when: { kind: 'fact', type: 'committed' },
   text: 'The announcement is written to the store, where it will still be tomorrow.',
+  soFar: 'The announcement is written to the store.',
   label: 'The key is stored',
   looksBeyond: true,
 };

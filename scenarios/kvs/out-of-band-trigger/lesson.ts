@@ -212,6 +212,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: prose`Then B reads the key and gets *new*, whether the trigger or the data arrived
             first.`,
+          soFar: 'Only then does B read the key, whether the trigger or the data arrived first.',
           label: 'B loads the new config',
           looksBeyond: true,
         },
@@ -263,6 +264,8 @@ export const lesson: Lesson = {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
           text: prose`B reads *new* without a version number, but only because one connection
             preserves order; RFC 9 asks for the version too, so that a trigger may take any path.`,
+          soFar: prose`B reads without a version number, and relies on one connection to preserve
+            the order.`,
           label: 'The data arrived first',
           looksBeyond: true,
         },

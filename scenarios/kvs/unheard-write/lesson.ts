@@ -173,6 +173,7 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 2 },
           text: prose`Then a write that names the key itself sets it to 20, so every client that is
             already watching is notified.`,
+          soFar: 'Then a write that names the key itself sets it to 20.',
           label: 'The key itself is set to 20',
           looksBeyond: true,
         },

@@ -38,6 +38,8 @@ const newJob: readonly Beat[] = [
     when: committed('7'),
     text: prose`Job 7 is created, and JSC is notified immediately, but JSC’s callbacks run one at a
       time, and the job does not wait for them.`,
+    soFar: prose`Job 7 is created, but JSC’s callbacks run one at a time, and the job does not wait
+      for them.`,
     label: 'Job 7 is created',
     looksBeyond: true,
   },
@@ -291,6 +293,8 @@ export const lesson: Lesson = {
           when: { kind: 'begin', node: 'JSC', type: 'commit' },
           text: prose`JSC starts its watch and then writes the confirmation, which takes the same
             path and so arrives second.`,
+          soFar: prose`JSC starts its watch and then writes the confirmation, which takes the same
+            path.`,
           label: 'JSC watches, then confirms',
           looksBeyond: true,
         },

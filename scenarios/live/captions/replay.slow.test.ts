@@ -1,5 +1,6 @@
 /** Captions are a function of the run and the time, however the run was played. */
 import { expect, test } from 'vitest';
+import { narrateLesson } from '../../../sim-core/run/live/captions/lessons/narrator.ts';
 import { createLiveServer } from '../../../sim-core/run/live/server.ts';
 import { rewindSpec } from '../../../sim-core/run/live/view.ts';
 import { byDepth, chooseLessons } from '../../../sim-core/testing/depth.ts';
@@ -19,8 +20,10 @@ function comparePlays(scenario, seed: number): void {
   for (const { at, narration } of views.toReversed()) {
     const spec = rewindSpec(player.spec, at);
     expect(unwrap(player.look(at)).narration).toEqual(narration);
-    expect(unwrap(createLiveServer()([scenario], { spec })).narration).toEqual(narration);
-    expect(unwrap(undo([scenario], { spec })).narration).toEqual(narration);
+    expect(unwrap(createLiveServer()([scenario], { spec }, narrateLesson)).narration).toEqual(
+      narration,
+    );
+    expect(unwrap(undo([scenario], { spec }, narrateLesson)).narration).toEqual(narration);
   }
   const { history, current } = player.view.narration;
   expect(history.map(({ id }) => id)).toContain(current?.id);

@@ -149,6 +149,8 @@ export const lesson: Lesson = {
           when: { kind: 'step', enters: 'refused' },
           text: prose`{part} is rejected because a promotion is already waiting, so it releases its
             lock and will read again.`,
+          soFar: prose`{part} is rejected because a promotion is already waiting, so it must release
+            its lock and read again.`,
           label: 'Rejected: must read again',
           messages: [{ kind: 'call', type: 'result', data: { acquired: false } }],
           looksBeyond: true,

@@ -178,6 +178,7 @@ export const lesson: Lesson = {
           when: { kind: 'crash' },
           text: prose`{node} crashes with the lock and its key remains, so every later attempt to
             get the lock is rejected.`,
+          soFar: '{node} crashes with the lock and its key remains.',
           label: 'Crashes with the lock',
           messages: [retry, { kind: 'send', node: 'Redis', after: retry }],
           looksBeyond: true,

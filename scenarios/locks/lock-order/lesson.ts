@@ -122,6 +122,7 @@ export const lesson: Lesson = {
           when: { violated: 'deadlock' },
           text: prose`A and B each hold one lock and wait for the other, and neither will release
             the lock that it holds.`,
+          soFar: 'A and B each hold one lock and wait for the other.',
           label: 'Each waits for the other',
           looksBeyond: true,
         },
@@ -179,6 +180,7 @@ export const lesson: Lesson = {
           when: { kind: 'step', enters: 'lettingGo' },
           text: prose`{part} finds its second lock taken, so it releases its first lock and retries
             later.`,
+          soFar: '{part} finds its second lock taken, so it releases its first lock.',
           label: 'Gives up its first lock',
           looksBeyond: true,
         },

@@ -84,6 +84,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'wants', data: { by: 'B' } },
           text: 'B also requests the lock and blocks.',
+          soFar: 'B also requests the lock, and blocks.',
           label: 'B waits forever too',
           looksBeyond: true,
         },
@@ -131,6 +132,8 @@ export const lesson: Lesson = {
           when: { kind: 'step', node: 'process', part: 'A', enters: 'done' },
           text: prose`A finishes after it has acquired the lock twice and released it once, so the
             count stays at 1 and the lock will never be free.`,
+          soFar: prose`A finishes after it has acquired the lock twice and released it once, so the
+            count stays at 1.`,
           label: 'A ends with one release',
           looksBeyond: true,
         },

@@ -99,6 +99,8 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'dropped', nth: 2 },
           text: prose`Both requests have arrived, but \`send\` accepts only its own reply, so
             neither request will ever be served.`,
+          soFar: prose`Both requests have arrived, but \`send\` accepts only its own reply, so
+            neither request is served.`,
           label: 'Neither request is served',
           looksBeyond: true,
         },

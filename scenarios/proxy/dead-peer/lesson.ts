@@ -106,6 +106,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'deliver', node: 'master', type: 'done' },
           text: 'worker_2 has replied, but the call needs both results, so it waits forever.',
+          soFar: 'worker_2 has replied, but the call needs both results, so it still waits.',
           label: 'Still waits for worker_1',
           looksBeyond: true,
         },

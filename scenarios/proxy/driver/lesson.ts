@@ -96,6 +96,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'lose', type: 'task', why: 'partition' },
           text: 'A task’s datagram is lost and is never resent, and the master gets no error.',
+          soFar: 'A task’s datagram is lost, and the master gets no error.',
           label: 'Datagram lost, no error',
           looksBeyond: true,
         },
@@ -132,6 +133,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'heal' },
           text: 'worker_1 is reachable again, and the queued tasks arrive in order.',
+          soFar: 'worker_1 is reachable again, so the queued tasks can be sent.',
           label: 'Queued tasks are now sent',
           messages: [{ kind: 'deliver', node: 'worker_1', type: 'task', nth: 6 }],
           looksBeyond: true,

@@ -211,6 +211,8 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'master', type: 'done', nth: 2 },
           text: prose`Two replies have arrived, and the third never will, with no error, because the
             sender of a broadcast does not know who receives it.`,
+          soFar: prose`Two replies have arrived, and the master waits for the third: the sender of a
+            broadcast does not know who receives it.`,
           label: 'The third reply never comes',
           looksBeyond: true,
         },

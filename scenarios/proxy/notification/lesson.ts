@@ -89,6 +89,8 @@ export const lesson: Lesson = {
           when: { kind: 'end', type: 'work', node: 'worker_1' },
           text: prose`worker_1 reads the message but does not reply to a notification, so the master
             never starts its own work.`,
+          soFar: prose`worker_1 reads the message but does not reply to a notification, so the
+            master still waits.`,
           label: 'No reply: master is stuck',
           looksBeyond: true,
         },
@@ -116,6 +118,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
           text: 'The message has arrived, but the master will never know.',
+          soFar: 'The message has arrived, but the master is not told.',
           label: 'The master is not told',
           looksBeyond: true,
         },

@@ -86,6 +86,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'master', type: 'stop' },
           text: 'The master broadcasts the stop message, and then sends worker_1 one more task.',
+          soFar: 'The master broadcasts the stop message.',
           label: 'Sends stop, then task 3',
           looksBeyond: true,
         },
@@ -116,6 +117,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'master', type: 'stop' },
           text: 'The master sends each worker “stop”, and then sends worker_1 one more task.',
+          soFar: 'The master sends each worker “stop”.',
           label: 'Sends stop, then task 3',
           looksBeyond: true,
         },
@@ -123,6 +125,8 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
           text: prose`The stop message goes through the same queue as the later task, so it is read
             first.`,
+          soFar: prose`The stop message goes through the same queue as the tasks, so no later task
+            can overtake it.`,
           label: 'Stop is ahead of task 3',
           looksBeyond: true,
         },

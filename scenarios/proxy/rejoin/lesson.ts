@@ -115,12 +115,15 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'redis', type: 'HSET', after: restarts },
           text: prose`worker_1 has restarted and registers a new address, but the master never
             rereads the list and keeps the old one, although the link is up again.`,
+          soFar: prose`worker_1 has restarted and registers a new address, but the master still has
+            the old one.`,
           label: 'New address, master unaware',
           looksBeyond: true,
         },
         {
           when: { kind: 'end', node: 'worker_1', type: 'Proxy', after: restarts },
           text: 'worker_1 is ready again, but the task never reaches it.',
+          soFar: 'worker_1 is ready again, but no task has reached it since.',
           label: 'Ready, but gets no task',
           looksBeyond: true,
         },

@@ -26,6 +26,7 @@ const story: readonly Beat[] = [
   {
     when: { kind: 'step', enters: 'sleeping', after: masterSleeps },
     text: '{node} finds the master only now, so its sleep will end later.',
+    soFar: '{node} finds the master only now, and starts its sleep.',
     label: 'The same sleep starts later',
     looksBeyond: true,
   },
@@ -157,6 +158,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'master', type: 'here' },
           text: prose`{peer}’s reply shows that it has received a hello, so it will also receive
             later messages.`,
+          soFar: '{peer}’s reply shows that it has received a hello, so it has subscribed.',
           label: '{peer} has subscribed',
           looksBeyond: true,
         },

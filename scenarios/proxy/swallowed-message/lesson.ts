@@ -117,6 +117,8 @@ export const lesson: Lesson = {
           },
           text: prose`The reply has arrived and the loop continues, but it never checks the cache,
             so worker_2 waits forever.`,
+          soFar: prose`The reply has arrived and the loop continues, but it does not check the
+            cache, so worker_2 still waits.`,
           label: 'check_in is never handled',
           looksBeyond: true,
         },

@@ -174,6 +174,7 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
           text: prose`A and B have both replied, so they will receive everything that P publishes
             from now on.`,
+          soFar: 'A and B have both replied, so P knows that they have subscribed.',
           label: 'Both replied: P starts',
           looksBeyond: true,
         },
@@ -201,6 +202,7 @@ export const lesson: Lesson = {
         {
           when: first,
           text: 'P publishes 1, and both subscribers will receive it.',
+          soFar: 'P publishes 1, now that both subscribers have subscribed.',
           label: 'Only now P publishes',
           looksBeyond: true,
         },

@@ -202,6 +202,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash' },
           text: 'A crashes in the middle of its work, but its key remains, so B will wait forever.',
+          soFar: 'A crashes in the middle of its work, but its key remains.',
           label: 'A crashes, its key stays',
           looksBeyond: true,
         },

@@ -96,6 +96,8 @@ export const lesson: Lesson = {
           when: { violated: 'deadlock' },
           text: prose`Now {by}, the last job, needs a second connection too, and no job will release
             its first.`,
+          soFar: prose`Now {by}, the last job, needs a second connection too, and every job still
+            holds its first.`,
           label: 'All 3 wait for a connection',
           looksBeyond: true,
         },

@@ -16,6 +16,7 @@ const crashBeat: Beat = {
   when: { kind: 'crash', node: 'A' },
   text: prose`A crashes and never commits, so FlowDB discards Q’s table once it is built, but Redis
     still says *executing*.`,
+  soFar: 'A crashes before it commits, but Redis still says *executing*.',
   label: 'A crashes during Q',
   looksBeyond: true,
 };
@@ -98,6 +99,7 @@ export const lesson: Lesson = {
         {
           when: entersState('Q', 'executing'),
           text: 'A marks Q as *executing*, and only A will ever change that state.',
+          soFar: 'A marks Q as *executing*, and only A may change that state.',
           label: 'A marks Q as executing',
           looksBeyond: true,
         },
@@ -113,6 +115,7 @@ export const lesson: Lesson = {
           when: { kind: 'restart', node: 'A' },
           text: prose`A restarts and has forgotten that it was running Q, which it needs too, so it
             waits for itself.`,
+          soFar: 'A restarts and has forgotten that it was running Q, which it needs too.',
           label: 'A restarts, has forgotten Q',
           messages: [retry, { kind: 'deliver', node: 'A', type: 'reply', after: retry }],
           looksBeyond: true,
@@ -127,6 +130,7 @@ export const lesson: Lesson = {
           },
           text: prose`B polls again, and Q’s state is still *executing* although no process is
             running it.`,
+          soFar: 'B polls again, and Q is still *executing* although no process is running it.',
           label: 'Q stays “executing” forever',
           looksBeyond: true,
         },
@@ -145,6 +149,7 @@ export const lesson: Lesson = {
           when: { kind: 'begin', type: 'tidy', nth: 2 },
           text: prose`A restarts and resets all executing queries: its own Q, and also P, which B is
             running.`,
+          soFar: 'A restarts and begins to reset all executing queries, although B is running P.',
           label: 'A resets B’s P as well',
           messages: [callsScript('A', 'tidy')],
           looksBeyond: true,
@@ -183,6 +188,7 @@ export const lesson: Lesson = {
           when: { kind: 'pause', node: 'B' },
           text: prose`B is only paused, but its lease on query P will expire anyway, and A will take
             P over.`,
+          soFar: 'B is only paused, but it cannot renew its lease on query P meanwhile.',
           label: 'B is paused',
           looksBeyond: true,
         },

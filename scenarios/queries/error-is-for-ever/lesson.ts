@@ -18,6 +18,7 @@ const lost: Beat = {
   when: entersState('Q', 'errored'),
   text: prose`A loses its database connection and marks the query *errored*, while FlowDB goes on
     building a table that is never committed.`,
+  soFar: 'A loses its database connection and marks the query *errored*.',
   label: 'Connection lost: Q fails',
   looksBeyond: true,
 };
@@ -134,6 +135,7 @@ export const lesson: Lesson = {
         {
           when: entersState('Q', 'resetting'),
           text: 'C has retried, so the failed query is reset and runs again.',
+          soFar: 'C has retried, so the failed query is reset.',
           label: 'The retry resets Q',
           looksBeyond: true,
         },

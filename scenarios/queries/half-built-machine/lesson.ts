@@ -108,6 +108,7 @@ export const lesson: Lesson = {
           when: replyToScript('B', 'execute'),
           unless: entersState('Q', 'executing'),
           text: 'Redis refuses to start Q, because a rule was missing.',
+          soFar: 'Redis refuses to start Q, because a rule is missing.',
           label: 'No rule yet: Q never runs',
           looksBeyond: true,
         },
@@ -136,6 +137,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', type: 'store', why: 'ok' },
           text: 'B finds the state *known* and writes nothing, so the query will never run.',
+          soFar: 'B finds the state *known* and writes nothing.',
           label: 'B accepts Q, which is stuck',
           looksBeyond: true,
         },

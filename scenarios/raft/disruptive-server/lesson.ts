@@ -21,6 +21,7 @@ const contactLost: readonly Beat[] = [
     when: partitioned,
     text: prose`A partition isolates S3, but leader S1 still has a majority with S2, so they
       continue without S3.`,
+    soFar: 'A partition isolates S3, but leader S1 still has a majority with S2.',
     label: 'S3 is isolated',
     looksBeyond: true,
   },
@@ -28,6 +29,7 @@ const contactLost: readonly Beat[] = [
     when: removed,
     text: prose`An operator has removed S3, and the others continue without it, but S3 never learns
       that its removal is committed.`,
+    soFar: 'An operator has removed S3, but S3 has not learnt that its removal is committed.',
     label: 'S3 is removed',
     looksBeyond: true,
   },

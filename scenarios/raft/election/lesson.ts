@@ -186,6 +186,8 @@ export const lesson: Lesson = {
           when: { kind: 'fact', type: 'stands', data: { term: 3 } },
           text: prose`{node} times out again and starts term {term}, because with equal timeouts all
             servers become candidates together and split every vote.`,
+          soFar: prose`{node} times out again and starts term {term}, because with equal timeouts
+            all servers become candidates together.`,
           label: 'And so on, in every term',
           looksBeyond: true,
         },

@@ -17,6 +17,8 @@ const silence: readonly Beat[] = [
     when: cutOff,
     text: prose`Leader {executed.node} has executed A’s command and remembers it, but A is now
       isolated, so it gets no reply and keeps retrying.`,
+    soFar: prose`Leader {executed.node} has executed A’s command and remembers it, but A is now
+      isolated.`,
     earlier: { executed: { kind: 'fact', type: 'executed', data: { request: 'A#1' } } },
     label: 'Executed, but A is cut off',
     looksBeyond: true,

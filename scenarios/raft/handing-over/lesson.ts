@@ -116,6 +116,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'leads', after: restarts },
           text: '{node} is elected in term {term}, and commands are executed again.',
+          soFar: '{node} is elected in term {term}, so commands can be executed again.',
           label: 'No leader until now',
           looksBeyond: true,
         },

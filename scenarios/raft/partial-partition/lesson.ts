@@ -20,6 +20,8 @@ const linksBreak: Beat = {
   when: broken,
   text: prose`Some links between servers break permanently, but all four servers keep running and
     the client can still reach each of them.`,
+  soFar: prose`Some links between servers break, but all four servers keep running and the client
+    can still reach each of them.`,
   label: 'Links break',
   looksBeyond: true,
 };

@@ -48,6 +48,7 @@ const before: readonly Beat[] = [
     unless: healed,
     text: prose`B reads *x* at S1, which still believes that it is leader, so it asks S2 and S3 to
       confirm and waits.`,
+    soFar: 'B reads *x* at S1, which still believes that it is leader.',
     label: 'B reads at S1',
     looksBeyond: true,
   },
@@ -61,6 +62,7 @@ const before: readonly Beat[] = [
   {
     when: healed,
     text: 'The partition heals, and the delayed messages arrive, oldest first.',
+    soFar: 'The partition heals, which releases the delayed messages.',
     label: 'Delayed messages arrive',
     messages: [{ kind: 'deliver', node: 'S1', after: healed }],
     looksBeyond: true,

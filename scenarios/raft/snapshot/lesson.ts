@@ -28,6 +28,7 @@ const isolation: readonly Beat[] = [
     when: { kind: 'partition' },
     text: prose`S3 is isolated, but leader S1 and S2 are a majority and continue, replacing old
       entries with a snapshot when their logs grow long.`,
+    soFar: 'S3 is isolated, but leader S1 and S2 are still a majority.',
     label: 'S3 is cut off',
     looksBeyond: true,
   },

@@ -124,6 +124,7 @@ export const lesson: Lesson = {
           when: { violated: 'deadlock' },
           text: prose`The job’s second read waits for the new list, which waits for the job, so B
             never replies, and the Master and the other members wait too.`,
+          soFar: 'The job’s second read waits for the new list, which waits for the job.',
           label: 'Job rereads, behind writer',
           looksBeyond: true,
         },

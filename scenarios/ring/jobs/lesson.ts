@@ -261,6 +261,8 @@ export const lesson: Lesson = {
           when: { violated: 'executed-twice' },
           text: prose`{node} runs {request} again, because A’s result has not reached the Raft
             servers, which reject it when A reconnects.`,
+          soFar: prose`{node} runs {request} again, because A’s result has not reached the Raft
+            servers.`,
           label: 'A’s job runs again',
           looksBeyond: true,
         },

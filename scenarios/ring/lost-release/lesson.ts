@@ -122,6 +122,7 @@ export const lesson: Lesson = {
         {
           when: { ...replyArrives(3), nth: 3, after: loss },
           text: 'B, C and D have resumed and replied, but A’s reply never comes.',
+          soFar: 'B, C and D have resumed and replied, but the Master still waits for A.',
           label: 'Waits forever for A’s ack',
           looksBeyond: true,
         },

@@ -232,6 +232,8 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'Deputy', type: 'ClientRequest', after: PARTITION },
           text: prose`Deputy tries to take over, but the Raft servers reject that because the Master
             is still in contact with them.`,
+          soFar: prose`Deputy tries to take over, but the Master is still in contact with the Raft
+            servers.`,
           label: 'Raft rejects the takeover',
           messages: [
             {

@@ -160,6 +160,7 @@ export const lesson: Lesson = {
           when: { ...replyArrives(1), peer: 'C', after: CRASH },
           unless: { ...replyArrives(1), peer: 'A' },
           text: 'C’s reply arrives, but A’s never will, and the Master has no timeout.',
+          soFar: 'C’s reply arrives, but A has crashed, and the Master has no timeout.',
           label: 'Waits forever for A’s reply',
           looksBeyond: true,
         },
@@ -201,6 +202,7 @@ export const lesson: Lesson = {
           when: { violated: 'living-member-dropped' },
           text: prose`{value} is only busy with a long job and would have replied afterwards, but
             the Master drops it, stops all the others and reassigns its jobs.`,
+          soFar: '{value} is only busy with a long job, but the Master drops it.',
           label: 'Busy {value} is dropped',
           looksBeyond: true,
         },

@@ -79,6 +79,7 @@ export const staysStopped: Beat = {
 export const waitsForA: Beat = {
   when: { ...replyArrives(2), nth: 3, after: loss(2) },
   text: 'B, C and D have replied, but the Master waits forever for A’s reply.',
+  soFar: 'B, C and D have replied, but the Master still waits for A’s reply.',
   label: 'Waits forever for A’s ack',
   looksBeyond: true,
 };

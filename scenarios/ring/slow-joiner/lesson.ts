@@ -111,6 +111,7 @@ export const lesson: Lesson = {
           when: { ...subscription, peer: 'D', after: begins },
           unless: { ...begins, peer: 'D' },
           text: 'D’s subscription arrives only now, so D has missed *stop*, and no one resends it.',
+          soFar: 'D’s subscription arrives only now, so D has missed *stop*.',
           label: 'Too late: D missed “stop”',
           looksBeyond: true,
         },

@@ -280,12 +280,14 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1, epoch: 1 } },
           text: prose`A has stopped for round 1, in which D joins, but its reply takes more than a
             second, so the Master resends its request and A replies again.`,
+          soFar: 'A has stopped for round 1, in which D joins, but its reply is on a slow link.',
           label: 'A’s epoch 1 reply is slow',
           looksBeyond: true,
         },
         {
           when: secondRound,
           text: 'D leaves again, so the Master starts round 2, but its “stop” to A is delayed.',
+          soFar: 'D leaves again, so the Master starts round 2.',
           label: 'Master starts epoch 2',
           looksBeyond: true,
         },

@@ -201,6 +201,8 @@ export const lesson: Lesson = {
           when: { kind: 'end', node: 'C', why: 'info' },
           text: prose`S has recognised C’s retry and will not start the job again, so C never learns
             whether the request was executed.`,
+          soFar: prose`S has recognised C’s retry and does not start the job again, so C cannot tell
+            whether the request was executed.`,
           label: 'C never learns the outcome',
           looksBeyond: true,
         },
@@ -226,6 +228,7 @@ export const lesson: Lesson = {
           when: { kind: 'timerFired', node: 'C', type: 'patience' },
           text: prose`The work takes longer than C’s timeout, so C retries, and a second thread
             looks up the key, which is not there yet.`,
+          soFar: 'The work takes longer than C’s timeout, so C retries.',
           label: 'C retries; no key yet',
           looksBeyond: true,
         },

@@ -152,6 +152,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'FlowMachine', type: 'zmtp.error' },
           text: 'The stranger’s key is not on the list, so its request is never sent.',
+          soFar: 'The stranger’s key is not on the list, so its connection is refused.',
           label: 'Stranger’s key is not listed',
           looksBeyond: true,
         },
@@ -179,6 +180,8 @@ export const lesson: Lesson = {
           when: { kind: 'send', node: 'FlowMachine', type: 'zmtp.error' },
           text: prose`FlowAPI 2 has one wrong character in the server’s key, so its connection is
             refused, and its socket keeps retrying.`,
+          soFar: prose`FlowAPI 2 has one wrong character in the server’s key, so its connection is
+            refused.`,
           label: 'Wrong server key: refused',
           looksBeyond: true,
         },

@@ -154,6 +154,8 @@ export const lesson: Lesson = {
           when: { kind: 'deliver', node: 'Q', type: 'request', after: queueRestart },
           text: prose`The restarted queue gets B’s request, but its list is empty: the workers
             registered before the crash, and will stay idle forever.`,
+          soFar: prose`The restarted queue gets B’s request, but its list is empty: the workers
+            registered before the crash.`,
           label: 'No worker is on the list',
           looksBeyond: true,
         },
@@ -179,6 +181,7 @@ export const lesson: Lesson = {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`B’s job goes to the oldest socket on the list, which its worker has closed or
             will close on waking up, so the job is never read and B waits for 2.5 s.`,
+          soFar: 'B’s job goes to the oldest socket on the list, which its worker no longer reads.',
           label: 'Job goes to a dead socket',
           looksBeyond: true,
         },
@@ -199,6 +202,8 @@ export const lesson: Lesson = {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`With \`ROUTER_MANDATORY\`, a send to a closed socket fails, but {peer}’s old
             socket looks open to Q until {peer} wakes up and closes it, with the job unread.`,
+          soFar: prose`With \`ROUTER_MANDATORY\`, a send to a closed socket fails, but {peer}’s old
+            socket looks open to Q.`,
           label: 'Job goes to sleeping worker',
           looksBeyond: true,
         },
@@ -275,6 +280,7 @@ export const lesson: Lesson = {
           when: { violated: 'executed-twice' },
           text: prose`{node} executes job {request} a second time, and the reply to the first
             attempt is dropped because the client has closed that socket.`,
+          soFar: '{node} executes job {request} a second time.',
           label: 'The job runs a second time',
           looksBeyond: true,
         },

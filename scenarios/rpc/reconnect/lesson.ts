@@ -14,6 +14,7 @@ const outage: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'S' },
     text: 'The server crashes, but C does not notice and keeps sending requests.',
+    soFar: 'The server crashes, but C does not notice.',
     label: 'S crashes',
     looksBeyond: true,
   },
@@ -186,6 +187,7 @@ export const lesson: Lesson = {
           when: { violated: 'sent-after-giving-up' },
           text: prose`A socket that C has closed still sends request {body.number} to the restarted
             S, which will do work whose reply nobody reads.`,
+          soFar: 'A socket that C has closed still sends request {body.number} to the restarted S.',
           label: 'Abandoned request is sent',
           looksBeyond: true,
         },

@@ -17,6 +17,7 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 const restarts: Beat = {
   when: { kind: 'crash', node: 'S' },
   text: 'S crashes 50 ms after the sixth request arrives, and restarts 0.3 s later.',
+  soFar: 'S crashes 50 ms after the sixth request arrives.',
   label: 'S crashes',
   looksBeyond: true,
 };
@@ -170,6 +171,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'S' },
           text: '{node}, one of the three servers, crashes and restarts 0.3 s later.',
+          soFar: '{node}, one of the three servers, crashes.',
           label: 'One of three servers crashes',
           looksBeyond: true,
         },

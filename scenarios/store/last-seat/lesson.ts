@@ -196,6 +196,7 @@ export const lesson: Lesson = {
           when: { violated: 'refused-by-own-booking' },
           text: prose`{node}, which booked the seat, retries and is told that the seat is taken; if
             its rival got the same reply, the seat stays empty.`,
+          soFar: '{node}, which booked the seat, retries and is told that the seat is taken.',
           label: 'Rejected by its own booking',
           looksBeyond: true,
         },

@@ -232,6 +232,7 @@ export const lesson: Lesson = {
           when: { kind: 'fact', node: 'N1', type: 'committed' },
           text: prose`N1 applies the update and sends a copy to N2, which does not reply, so A has
             to wait.`,
+          soFar: 'N1 applies the update, but A has to wait until another node has a copy.',
           label: 'N1 waits for N2’s copy',
           messages: [updateCopy],
           looksBeyond: true,

@@ -178,6 +178,7 @@ export const lesson: Lesson = {
           unless: removed,
           text: prose`${owner} crashes, and its lock remains because the store treats it like any
             other entry.`,
+          soFar: `${owner} crashes, but its lock remains in the store like any other entry.`,
           label: `${owner} crashes, never unlocks`,
           looksBeyond: true,
         })),

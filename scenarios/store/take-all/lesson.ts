@@ -199,6 +199,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', node: 'A', type: 'get_remove', after: lost },
           text: 'A got no reply and retries, but it only gets letters that have arrived since.',
+          soFar: 'A got no reply and retries, but the letters have already left the box.',
           label: 'A’s retry cannot get them',
           looksBeyond: true,
         },

@@ -91,6 +91,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'crash', node: 'N3' },
           text: 'N3 goes down for a short restart, and keeps everything on its disk.',
+          soFar: 'N3 goes down, and keeps everything on its disk.',
           label: 'N3 goes down',
           looksBeyond: true,
         },
@@ -115,6 +116,7 @@ export const lesson: Lesson = {
           when: { violated: 'ok-and-not-done' },
           text: prose`B finds the \`bike\`, which no call will now remove: A got ok, although its
             call never reached N3.`,
+          soFar: 'B finds the `bike`: A got ok, although its call never reached N3.',
           label: 'bike has survived remove_all',
           looksBeyond: true,
         },

@@ -181,6 +181,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'begin', type: 'get', nth: 3 },
           text: 'A polls repeatedly, and mostly gets the price that it already knows.',
+          soFar: 'A polls again, to learn whether the price has changed.',
           label: 'A polls again',
           looksBeyond: true,
         },
@@ -201,6 +202,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'step', node: 'A', enters: 'checking' },
           text: 'A decides to buy, reads the price again, and then buys immediately.',
+          soFar: 'A decides to buy, and first reads the price again.',
           label: 'A reads again before buying',
           looksBeyond: true,
         },

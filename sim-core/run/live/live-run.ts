@@ -20,6 +20,7 @@ import { nodeInfo, recordTrace, type TraceRecorder } from '../../trace/record.ts
 import type { PreparedRun } from '../prepare.ts';
 import { createWorldSpec } from '../run.ts';
 import { Captioner } from './captions/captioner.ts';
+import type { NarrateScript } from './captions/telling.ts';
 import { pollClaim, type PolledClaim } from './poll-claim.ts';
 import { GrowingTables } from './growing-tables.ts';
 
@@ -56,10 +57,13 @@ export class LiveRun {
   constructor(
     prepared: PreparedRun,
     private readonly known: BreachTimes | null = null,
+    narrateScript?: ReturnType<NarrateScript>,
   ) {
     const { cluster, spec } = prepared;
-    this.captions = new Captioner(prepared, () =>
-      this.tracer.finish(this.world.now, [], 'view', 'view'),
+    this.captions = new Captioner(
+      prepared,
+      () => this.tracer.finish(this.world.now, [], 'view', 'view'),
+      narrateScript,
     );
     this.tracer = recordTrace(cluster.nodes.map(nodeInfo));
     this.claims = cluster.claims.map(pollClaim);

@@ -5,6 +5,7 @@ import type { Micros } from '../../base/time.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { LiveAction } from './actions.ts';
+import { narrateLesson } from './captions/lessons/narrator.ts';
 import { createLiveServer, type LiveServer } from './server.ts';
 import {
   applyView,
@@ -28,7 +29,7 @@ export class LivePlayer {
 
   static start(scenarios: readonly Scenario[], spec: RunSpec): Result<LivePlayer> {
     const server = createLiveServer();
-    const serve = (request: LiveRequest) => server(scenarios, request);
+    const serve = (request: LiveRequest) => server(scenarios, request, narrateLesson);
     const view = serve({ spec, needsSetup: true });
     if (!view.ok) return view;
     assert(view.value.setup !== undefined, 'a view has the setup that was requested');

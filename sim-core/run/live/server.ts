@@ -27,6 +27,7 @@ import { runCluster, type RunResult } from '../run.ts';
 import { findSteps } from '../steps.ts';
 import { readNetwork, resolveAction, type LiveAction } from './actions.ts';
 import type { Narration } from './captions/caption.ts';
+import type { NarrateScript } from './captions/telling.ts';
 import { parseLine } from './console.ts';
 import { Episodes } from './episode.ts';
 import { GrowingSpans } from './growing-spans.ts';
@@ -39,11 +40,16 @@ import { Windows } from './window.ts';
 import { buildGuide } from '../../lesson/build-guide.ts';
 import { findLaneOrder } from '../lanes/wiring.ts';
 
-export type LiveServer = (scenarios: readonly Scenario[], request: LiveRequest) => Result<LiveView>;
+/** @param narrateScript tells a lesson or a protocol. A live system does not need its code. */
+export type LiveServer = (
+  scenarios: readonly Scenario[],
+  request: LiveRequest,
+  narrateScript?: NarrateScript,
+) => Result<LiveView>;
 
 export function createLiveServer(): LiveServer {
   let latest: Session | null = null;
-  return (scenarios, request) => {
+  return (scenarios, request, narrateScript) => {
     const { spec } = request;
     // A script on the page can request anything. A known list of interventions is checked once.
     const parsed = parseSpec({ ...spec, interventions: [] });
@@ -52,7 +58,7 @@ export function createLiveServer(): LiveServer {
       const known = latest?.findBreachTimes(scenarios, spec) ?? null;
       // The old run can then be collected while the new one grows.
       latest = null;
-      const started = startSession(scenarios, spec, known);
+      const started = startSession(scenarios, spec, known, narrateScript);
       if (!started.ok) return started;
       latest = started.value;
     }
@@ -64,12 +70,13 @@ function startSession(
   scenarios: readonly Scenario[],
   spec: RunSpec,
   known: BreachTimes | null,
+  narrateScript?: NarrateScript,
 ): Result<Session> {
   const parsed = parseSpec(spec);
   const prepared = parsed.ok ? prepareRun(scenarios, parsed.value) : parsed;
   if (!prepared.ok) return prepared;
   if (findSteps(spec)) return err('A run that follows a list of steps cannot go live.');
-  return ok(new Session(prepared.value, spec, known));
+  return ok(new Session(prepared.value, spec, known, narrateScript));
 }
 
 /** Room in a link for the end, the fingerprint and the view. */
@@ -94,10 +101,11 @@ class Session {
     private readonly prepared: PreparedRun,
     requested: RunSpec,
     known: BreachTimes | null,
+    narrateScript?: NarrateScript,
   ) {
     this.laneOrder = findLaneOrder(prepared);
     this.settings = findLiveSettings(prepared);
-    this.run = new LiveRun(prepared, known);
+    this.run = new LiveRun(prepared, known, narrateScript?.(prepared, this.settings.pace));
     const hasFacts = isLiveId(requested.scenario);
     this.episodes = new Episodes(this.windows, this.settings.pace, hasFacts);
     this.spec = requested;

@@ -1,6 +1,6 @@
 /** Authored beats: the sentences of a variant's story, wherever they are known to be true. */
 import { fillSentence } from '../../lesson/fill-sentence.ts';
-import type { Beat, Lesson } from '../../lesson/lesson.ts';
+import type { Beat } from '../../lesson/lesson.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { LocatedBeat, WatchedRun } from './beat.ts';
 import { createUnchangedTest, hasOnlyIdleFaults, isSameEvent } from './unchanged.ts';
@@ -65,7 +65,8 @@ export function trustUnchangedBeats(
     });
     if (isSame) return () => true;
   }
-  if (!hasFlags(scenario)) return () => false;
+  // Without any flag, any of the family's sentences may look beyond its event.
+  if (!usesBeatField(scenario, 'looksBeyond')) return () => false;
   const isUnchanged = createUnchangedTest(run.trace, unedited.trace);
   const areUnchanged = (own: readonly number[], others: readonly number[]): boolean =>
     own.length === others.length && own.every((one, i) => isUnchanged(one, others[i] ?? -1));
@@ -92,12 +93,10 @@ export function trustUnchangedBeats(
     trusted[beat] === true && (events[beat] ?? 0) < limit && (others[beat] ?? 0) < otherLimit;
 }
 
-/** If no lesson of a family sets `looksBeyond`, any of its sentences may look beyond its event. */
-function hasFlags({ lesson, family }: Scenario): boolean {
+/** True if any beat of the lesson's family has the field. */
+export function usesBeatField({ lesson, family }: Scenario, field: keyof Beat): boolean {
   const isListed = family?.lessons.some(({ id }) => id === lesson.id);
-  return (isListed && family ? family.lessons : [lesson]).some(setsFlag);
-}
-
-function setsFlag({ variants }: Lesson): boolean {
-  return variants.some(({ story }) => story.some(({ looksBeyond }) => looksBeyond));
+  return (isListed && family ? family.lessons : [lesson]).some(({ variants }) => {
+    return variants.some(({ story }) => story.some((beat) => beat[field]));
+  });
 }

@@ -60,7 +60,7 @@ export function nameOperations(trace: Trace): ReadonlyMap<number, NamedOperation
 }
 
 /** Follows the calls between a node's parts back to one of the guide's `callers`. */
-function findCaller(trace: Trace, begin: DisplayEvent): string | undefined {
+export function findCaller(trace: Trace, begin: DisplayEvent): string | undefined {
   const callers = trace.data.guide?.steps?.callers;
   if (!callers) return undefined;
   for (let one = begin; one.node === begin.node && one.at === begin.at;) {

@@ -5,7 +5,7 @@ import type { SeedSamples } from '../../../../sim-core/reports/sample.ts';
 import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { findSteps } from '../../../../sim-core/run/steps.ts';
 import { CoverageIcon } from '../../../panels/verdicts/CoverageIcon.tsx';
-import { stripMarkup } from '../../../model/text/strip-markup.ts';
+import { stripMarkup } from '../../../../sim-core/base/strip-markup.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import page from '../explore.module.css';
 import { labLink, type ExploreTarget } from '../target.ts';

@@ -59,6 +59,13 @@ export class CaptionLog {
     });
   }
 
+  /** Lets a draft replace the captions up to a time. Only a numbered step replaces a violation. */
+  expire(until: Micros, { mark }: Draft): void {
+    this.candidates = this.candidates.filter(({ draft, at }) => {
+      return at > until || (draft.tone === 'violated' && !mark);
+    });
+  }
+
   add(draft: Draft, at: Micros): void {
     const { topic, replaces } = draft;
     if (replaces !== undefined) this.replaced.set(replaces, at);

@@ -31,6 +31,10 @@ export interface Race {
   readonly second: string;
 }
 
+/** The characters that fit the two lines. */
+export const MAX_TEXT_LENGTH = 76;
+export const MAX_REASON_LENGTH = 110;
+
 export const MAX_HISTORY = 60;
 /** A busy episode keeps more, because its discs are numbered from its first caption. */
 export const MAX_EPISODE_HISTORY = 300;

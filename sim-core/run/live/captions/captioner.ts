@@ -26,8 +26,8 @@ import { nameNode, startSentence } from './node-words.ts';
 import { RunScene } from './scene.ts';
 import { nameCall, tellBegin, tellCommand, tellResult, tellRetry } from './tell-calls.ts';
 import { isEffectOf, tellAction, tellFault } from './tell-faults.ts';
-import { explainEvent, findTrigger, tellFact, tellNote, tellSend } from './tell-nodes.ts';
-import type { Telling } from './telling.ts';
+import { explainEvent, findTrigger, tellFact, tellNote } from './tell-nodes.ts';
+import type { ScriptNarrator, Telling } from './telling.ts';
 import { findWaits, mentionWait, type Waits } from './waits.ts';
 
 const ALWAYS_TOLD: readonly EventKind[] = [
@@ -45,10 +45,11 @@ export class Captioner implements Telling {
   readonly recorder: Recorder = {
     event: (event, entered) => {
       this.hasEnteredState ||= entered !== undefined && entered.length > 0;
-      this.see(event);
+      this.see(event, entered);
     },
     settled: (_, { name, parts }) => this.scene.parts.set(name, parts),
   };
+  private readonly script: ScriptNarrator | undefined;
   private readonly intro: CaptionText;
   private readonly kinds: ReadonlySet<EventKind>;
   private readonly interventions: Intervention[] = [];
@@ -60,7 +61,6 @@ export class Captioner implements Telling {
   private actedAt: Micros | null = null;
   private waits: Waits = new Map();
   private readonly waited = new WeakSet<Call>();
-  private readonly toldSends = new Set<string>();
   private hasEnteredState = false;
   private violation: Draft | null = null;
   private trace: Trace | null = null;
@@ -68,15 +68,17 @@ export class Captioner implements Telling {
   constructor(
     private readonly prepared: PreparedRun,
     private readonly viewTrace: () => TraceData,
+    narrateScript?: (telling: Telling) => ScriptNarrator,
   ) {
     const { cluster, scenario, spec } = prepared;
     const options: NarratedOptions = cluster.live ?? {};
     const names = cluster.nodes.map(({ name }) => name);
-    this.narrator = options.narrate?.() ?? {};
     this.guide = (scenario.family ? buildGuide(scenario) : cluster.guide) ?? {};
     this.scene = new RunScene(names, (index) => this.openTrace().event(index));
+    this.script = options.narrate ? undefined : narrateScript?.(this);
+    this.narrator = options.narrate?.() ?? this.script ?? {};
     this.kinds = new Set([...ALWAYS_TOLD, ...(this.narrator.eventKinds ?? [])]);
-    this.intro = introduce(prepared);
+    this.intro = this.script?.open(introduce(prepared)) ?? introduce(prepared);
     this.log = new CaptionLog(this.intro);
     for (const one of spec.interventions) this.expect(one);
   }
@@ -101,9 +103,10 @@ export class Captioner implements Telling {
     if (pending.size === 0 && breaches.length === 0 && !this.hasEnteredState) return;
     this.hasEnteredState = false;
     scene.tracker.endInstant((node) => scene.getStatus(node) === 'paused');
-    const drafts: Draft[] = [];
-    for (const [event, action] of pending) drafts.push(...this.tell(event, action));
-    for (const verdict of breaches) drafts.push(...this.tellBreach(verdict, drafts));
+    const told: Draft[] = [];
+    for (const [event, action] of pending) told.push(...this.tell(event, action));
+    for (const verdict of breaches) told.push(...this.tellBreach(verdict, told));
+    const drafts = this.script?.tellInstant(told, breaches) ?? told;
     pending.clear();
     this.waits = findWaits(this);
     // A live system starts up before the user sees it.
@@ -120,7 +123,8 @@ export class Captioner implements Telling {
   /** Returns the narration of the run if it is finished now. */
   finish(result: RunResult, ends: Micros): Narration {
     const { intro, history, current: shown } = this.log.read(ends);
-    const current = toCaption(this.tellEnd(result, shown), this.log.nextId, ends);
+    const last = this.tellEnd(result, shown);
+    const current = toCaption(this.script?.reword(last) ?? last, this.log.nextId, ends);
     return { intro, history: [...history, current], current };
   }
 
@@ -128,23 +132,25 @@ export class Captioner implements Telling {
     const { kind, call } = draft;
     const wasQueued = call?.command && call.begin.at > (this.actedAt ?? Infinity);
     if (kind === 'result' && wasQueued) this.log.makeWayFor(call);
-    this.log.add(draft, this.scene.now);
+    const { script, scene } = this;
+    if (script && !draft.update) this.log.expire(scene.now - script.readingTime, draft);
+    this.log.add(script?.reword(draft) ?? draft, scene.now);
   }
 
-  private see(event: TraceEvent): void {
+  private see(event: TraceEvent, entered?: readonly string[]): void {
     const { scene } = this;
     this.trace = null;
     scene.see(event);
     const due = this.actions.get(event.at);
     const action = due?.find((one) => isEffectOf(one, event));
     if (action) due?.splice(due.indexOf(action), 1);
-    if (action || this.isNeeded(event)) this.pending.set(event, action);
+    const isNeeded = this.script?.see(event, entered) || this.isNeeded(event);
+    if (action || isNeeded) this.pending.set(event, action);
   }
 
   private isNeeded(event: TraceEvent): boolean {
     if (this.kinds.has(event.kind)) return true;
     if (!MESSAGE_KINDS.includes(event.kind)) return false;
-    if (event.kind === 'send' && this.guide.words?.isLiteral) return true;
     const isOfCall = this.scene.tracker.findOpen(event) !== undefined;
     return isOfCall || (this.narrator.messageTypes ?? []).includes(event.type);
   }
@@ -196,26 +202,13 @@ export class Captioner implements Telling {
     if (kind === 'note') return tellNote(event);
     if (isFaultEvent(kind)) {
       const draft = tellFault(event, this);
-      if (draft && kind !== 'linkDown') this.log.startEpisode(true);
+      if (draft && kind !== 'linkDown' && !this.script) this.log.startEpisode(true);
       return draft;
     }
     const call = this.scene.findCall(event);
-    if (!call)
-      return kind === 'send' && this.guide.words?.isLiteral ? this.tellFirstSend(event) : null;
+    if (!call) return null;
     if (kind === 'begin') return at === this.burst.at(-1)?.at ? null : tellBegin(call, this);
     return kind === 'end' ? tellResult(event, call, this) : tellRetry(event, call, this);
-  }
-
-  /** A user's protocol may report nothing but its messages, so each sort is told once. */
-  private tellFirstSend(send: TraceEvent): Draft | null {
-    const sort = `${send.type} ${findTrigger(send, this.scene)?.type}`;
-    if (this.toldSends.has(sort)) return null;
-    this.toldSends.add(sort);
-    // The author's own mark says more.
-    const isMarked = [...this.pending.keys()].some(
-      ({ type, node }) => type === 'marked' && node === send.node,
-    );
-    return isMarked ? null : tellSend(send, this);
   }
 
   private tellBreach(verdict: Verdict, told: readonly Draft[]): Draft[] {
@@ -236,7 +229,9 @@ export class Captioner implements Telling {
     return [...this.waits].flatMap(([call, reason]): Draft[] => {
       const isOwn = told.at(-1)?.call === call;
       const start = isOwn && told.at(-1)?.kind === 'action' ? told.at(-1)?.topic : undefined;
-      const topic = start ?? `wait ${call.begin.index}`;
+      const text = `${nameCall(call, this)} waits.`;
+      // A script may repeat one call without end.
+      const topic = start ?? (this.script && !call.command ? text : `wait ${call.begin.index}`);
       const isNew = told.length === 0 && !this.waited.has(call);
       this.waited.add(call);
       if (!isOwn && !isNew) return [];
@@ -244,7 +239,6 @@ export class Captioner implements Telling {
         const present = this.waits.get(call);
         return present === undefined ? null : { reason: present };
       };
-      const text = `${nameCall(call, this)} waits.`;
       return [{ kind: 'progress', text, reason, topic, call, update }];
     });
   }
@@ -270,9 +264,11 @@ export class Captioner implements Telling {
       .flatMap((verdict) => tellVerdict(verdict, prepared, guide) ?? [])
       .filter(({ tone }) => tone === 'violated');
     const [first] = found;
-    if (!first) return tellCleanEnd(result, guide, shown);
-    const isTold = violation !== null && found.some(({ claim }) => claim === violation.claim);
-    const { mark: _, ...draft } = isTold ? violation : this.explainEnd(first, result);
+    if (!first)
+      return this.script?.tellCleanEnd(result.verdicts) ?? tellCleanEnd(result, guide, shown);
+    const told = found.find(({ claim }) => claim === violation?.claim);
+    const isKept = violation && told && !this.script;
+    const { mark: _, ...draft } = isKept ? violation : this.explainEnd(told ?? first, result);
     return { ...draft, text: `Finished. ${draft.text}` };
   }
 
@@ -280,7 +276,9 @@ export class Captioner implements Telling {
   private explainEnd(generic: Draft, result: RunResult): Draft {
     const verdict = result.verdicts.find(({ claim }) => claim === generic.claim);
     const draft = verdict && this.narrator.tellFinding?.(verdict, this.scene, generic);
-    return draft && draft !== generic ? draft : blameAssumption(generic, this.prepared, result);
+    if (draft && draft !== generic) return draft;
+    const blamed = blameAssumption(generic, this.prepared, result);
+    return (verdict && this.script?.explainEnd(blamed, verdict)) ?? blamed;
   }
 }
 

@@ -59,7 +59,7 @@ export function tellCleanEnd({ verdicts }: RunResult, guide: Guide, shown: Capti
   return { kind: 'result', text, reason };
 }
 
-function describeVerdict(verdict: Verdict, isViolation: boolean, guide: Guide): string {
+export function describeVerdict(verdict: Verdict, isViolation: boolean, guide: Guide): string {
   const { claim, kind, code } = verdict;
   if (code === 'handler-error') return 'The protocol’s code failed';
   if (code === 'claim-error') return `The code of “${claim}” failed`;
@@ -70,6 +70,6 @@ function describeVerdict(verdict: Verdict, isViolation: boolean, guide: Guide): 
   return `The claim “${name}” ${isViolation ? 'is violated' : 'does not hold here'}`;
 }
 
-function nameClaim({ claim }: Verdict, { claims = {}, words }: Guide): string {
+export function nameClaim({ claim }: Verdict, { claims = {}, words }: Guide): string {
   return getOwn(claims, claim) ?? (words?.isLiteral ? claim : claim.replaceAll('-', ' '));
 }

@@ -57,6 +57,8 @@ export interface Draft extends Omit<Caption, 'id' | 'at'> {
   readonly isMixed?: boolean;
   /** True if the reason matters more than why another call waits, as a finding's always does. */
   readonly keepsReason?: boolean;
+  /** True if the caption never mentions a call that waits. */
+  readonly isWhole?: boolean;
   /** Rewords the caption for a later scene. Null means that it is out of date then. */
   readonly update?: (scene: Scene) => Partial<Wording> | null;
 }

@@ -4,6 +4,7 @@ import { formatList, formatTimes } from '../../../base/format.ts';
 import { formatMargin } from '../../../base/time.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { formatCommand } from '../../../trace/faults/phrases.ts';
+import type { Guide } from '../../../trace/guide.ts';
 import { describeOutcome } from '../../../trace/words/outcomes.ts';
 import { formatWords } from '../../../trace/words/values.ts';
 import { readCommand } from './calls.ts';
@@ -14,13 +15,17 @@ import type { Telling } from './telling.ts';
 
 /** "A’s put of car" */
 export function nameCall(call: Call, { narrator, guide }: Telling): string {
-  if (narrator.nameCall) return narrator.nameCall(call);
-  const { node, command, key, args } = call;
+  return narrator.nameCall?.(call) ?? nameCallOf(call.node, call, guide);
+}
+
+/** @param actor the node, or its thread */
+export function nameCallOf(actor: string, call: Call, guide: Guide): string {
+  const { command, key, args } = call;
   const name = command?.name ?? getOwn(guide.steps?.calls ?? {}, call.name) ?? call.name;
   const isKeyed = key !== '' && (guide.words?.isLiteral || Object.values(args).includes(key));
   const subject = isKeyed ? key : (args['key'] ?? args['value']);
   const object = formatWords(command ? command.args[0] : subject, MAX_OBJECT_LENGTH);
-  return `${nameNode(node)}’s ${name}${object && ` of ${object}`}`;
+  return `${nameNode(actor)}’s ${name}${object && ` of ${object}`}`;
 }
 
 const MAX_OBJECT_LENGTH = 24;
@@ -132,7 +137,9 @@ function explainResult(end: TraceEvent, { attempts, begin }: Call, { scene }: Te
   if (end.at === begin.at) return `${node} waited for no other node.`;
   const trigger = findTrigger(end, scene);
   const last =
-    trigger?.kind === 'deliver' ? `, until ${node} heard from ${nameNode(trigger.peer)}` : '';
+    trigger?.kind === 'deliver' && trigger.peer !== end.node
+      ? `, until ${node} heard from ${nameNode(trigger.peer)}`
+      : '';
   return `It took ${formatMargin(end.at - begin.at)}${last}.`;
 }
 

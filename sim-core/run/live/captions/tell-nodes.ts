@@ -3,7 +3,7 @@ import { getFields } from '../../../base/fields.ts';
 import { displayTimer } from '../../../trace/display-message.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
 import type { Guide } from '../../../trace/guide.ts';
-import { phraseFact } from '../../../trace/words/facts.ts';
+import { getActor, phraseFact } from '../../../trace/words/facts.ts';
 import { nameMessage } from '../../../trace/words/messages.ts';
 import { getTermName } from '../../../trace/words/term.ts';
 import { formatWords } from '../../../trace/words/values.ts';
@@ -58,14 +58,16 @@ export function explainEvent(event: TraceEvent, telling: Telling): string {
   const sent = ['command', 'begin'].includes(event.kind) && scene.findCall(event)?.sent;
   if (sent) return describeSend(sent, telling);
   const trigger = findTrigger(event, scene);
-  if (!trigger) return '';
+  if (!trigger || event.kind === 'timerFired' || event.kind === 'deliver') return '';
   const { kind, type, peer } = trigger;
-  const node = nameNode(event.node);
+  const source = guide.unfolds ? telling.openTrace().event(trigger.index) : trigger;
+  const node = nameNode(getActor(source));
+  if (kind === 'deliver' && peer === event.node) return '';
   if (event.kind === 'begin' && kind !== 'deliver')
     return `It is the next step of ${node}’s program.`;
   if (kind === 'timerFired') return `${node}’s ${nameTimer(type, guide)} had fired.`;
   if (kind === 'command') return `You had given ${node} a command.`;
-  if (kind !== 'deliver') return `${node} had just started.`;
+  if (kind !== 'deliver') return trigger.at === event.at ? `${node} had just started.` : '';
   return `${node} had received ${quoteMessage(trigger.cause, telling)} from ${nameNode(peer)}.`;
 }
 
@@ -78,25 +80,31 @@ export function findTrigger(event: TraceEvent, scene: Scene): TraceEvent | null 
 }
 
 export function nameTimer(type: string, { words }: Guide): string {
-  const timer = displayTimer(type, words);
+  const name = displayTimer(type, words);
+  const timer = words?.isLiteral ? name : name.replace(/\BTimeout$/, ' timeout');
   return /time(r|out)$/i.test(timer) ? timer : `“${timer}” timer`;
 }
 
 export function quoteMessage(send: number, telling: Telling): string {
   const trace = telling.openTrace();
   const event = trace.event(send);
+  const name = nameMessage(trace, event);
   // The fields of a user's message can be long.
-  return event.said?.isLiteral ? `“${event.type}”` : nameMessage(trace, event);
+  return name.startsWith('“') || !event.said?.isLiteral ? name : `“${event.type}”`;
 }
 
 function describeSend(send: TraceEvent, telling: Telling): string {
-  const { scene } = telling;
-  const copies = scene.listAfter(send).filter(({ kind, type, cause }) => {
-    return kind === 'send' && type === send.type && cause === send.cause;
+  const { scene, guide } = telling;
+  const copies = scene.listAfter(send).filter(({ kind, type, cause, text }) => {
+    return kind === 'send' && type === send.type && cause === send.cause && text === send.text;
   });
-  const receivers = scene.findCall(send)?.receivers ?? [send, ...copies].map(({ peer }) => peer);
+  const call = scene.findCall(send);
+  const receivers =
+    call?.sent === send ? call.receivers : [send, ...copies].map(({ peer }) => peer);
   const message = quoteMessage(send.index, telling);
-  return `${nameNode(send.node)} sent ${message} to ${nameNodes([...new Set(receivers)])}.`;
+  const threads = guide.unfolds && telling.openTrace().event(send.index).threads;
+  const to = threads?.other || nameNodes([...new Set(receivers)]);
+  return `${threads?.own ?? nameNode(send.node)} sent ${message} to ${to}.`;
 }
 
 export function tellNote({ node, why, data }: TraceEvent): Draft | null {

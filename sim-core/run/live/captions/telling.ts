@@ -1,7 +1,12 @@
-/** What the generic captions read. */
+/** What the generic captions read, and what a lesson's narrator adds to them. */
+import type { Micros } from '../../../base/time.ts';
+import type { Verdict } from '../../../checkers/claim.ts';
+import type { TraceEvent } from '../../../trace/event.ts';
 import type { Guide } from '../../../trace/guide.ts';
 import type { Trace } from '../../../trace/trace.ts';
-import type { Narrator } from './narrator.ts';
+import type { PreparedRun } from '../../prepare.ts';
+import type { CaptionText } from './caption.ts';
+import type { Draft, Narrator } from './narrator.ts';
 import type { RunScene } from './scene.ts';
 
 export interface Telling {
@@ -10,4 +15,26 @@ export interface Telling {
   readonly guide: Guide;
   /** Returns the events so far, without the states. */
   openTrace(): Trace;
+}
+
+/** @param pace the simulated time per real second */
+export type NarrateScript = (
+  prepared: PreparedRun,
+  pace: Micros,
+) => (telling: Telling) => ScriptNarrator;
+
+/** The narrator of a run that has a script, and so goes on without the user. */
+export interface ScriptNarrator extends Narrator {
+  /** A caption outranks lesser ones only for this long. */
+  readonly readingTime: Micros;
+  /** Returns the opening caption. */
+  open(generic: CaptionText): CaptionText;
+  /** Sees every event, and returns true if `tell` needs it. */
+  see(event: TraceEvent, entered?: readonly string[]): boolean;
+  /** Returns all captions of the instant, given its actions and findings. */
+  tellInstant(told: readonly Draft[], breaches: readonly Verdict[]): Draft[];
+  /** Fits any caption to the screen. */
+  reword<Words extends CaptionText>(words: Words): Words;
+  explainEnd(draft: Draft, verdict: Verdict): Draft;
+  tellCleanEnd(verdicts: readonly Verdict[]): Draft;
 }

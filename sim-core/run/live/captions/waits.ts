@@ -1,5 +1,6 @@
 /** Calls that cannot end for now: their obstacles, and their place in the current caption. */
 import type { NodeId } from '../../../base/names.ts';
+import { MAX_REASON_LENGTH, MAX_TEXT_LENGTH } from './caption.ts';
 import type { Call, Draft, Scene } from './narrator.ts';
 import { describeAbsence, isSeparated, nameNode, startSentence } from './node-words.ts';
 import { nameCall } from './tell-calls.ts';
@@ -7,9 +8,6 @@ import type { Telling } from './telling.ts';
 
 /** The obstacle of each call that has one, oldest call first. */
 export type Waits = ReadonlyMap<Call, string>;
-
-const MAX_TEXT_LENGTH = 76;
-const MAX_REASON_LENGTH = 110;
 
 export function findWaits({ scene, narrator }: Telling): Waits {
   const waits = new Map<Call, string>();
@@ -23,6 +21,7 @@ export function findWaits({ scene, narrator }: Telling): Waits {
 
 /** Adds the oldest call that waits, and usually gives its obstacle as the reason. */
 export function mentionWait(draft: Draft, waits: Waits, telling: Telling): Draft {
+  if (draft.isWhole) return draft;
   const own = draft.call && waits.get(draft.call);
   if (draft.call && own !== undefined && draft.kind === 'result' && !draft.keepsReason)
     return { ...draft, text: `${draft.text} ${draft.call.node} does not know yet.`, reason: own };

@@ -1,0 +1,188 @@
+/**
+ * The narrator of every lesson and protocol. It tells the story's own sentences while they apply,
+ * and chooses among generated ones. A script does not wait for a reader, so most events go untold.
+ */
+import type { Micros } from '../../../../base/time.ts';
+import type { Verdict } from '../../../../checkers/claim.ts';
+import { isInTransit, type TraceEvent } from '../../../../trace/event.ts';
+import { isFaultEvent } from '../../../../trace/faults/event-kinds.ts';
+import { getActor } from '../../../../trace/words/facts.ts';
+import type { PreparedRun } from '../../../prepare.ts';
+import { findCaller } from '../../../story/operations.ts';
+import type { CaptionText } from '../caption.ts';
+import type { Call, Draft, Scene } from '../narrator.ts';
+import { nameCallOf } from '../tell-calls.ts';
+import { explainEvent } from '../tell-nodes.ts';
+import type { NarrateScript, ScriptNarrator, Telling } from '../telling.ts';
+import { introduceLesson } from './intro.ts';
+import { breakLines, fitLines, keepSentences, toPlainWords } from './lines.ts';
+import { nameSendSeries, toNews, WEIGHTS, type News } from './news.ts';
+import { Script, type ScriptLine } from './script.ts';
+import { explainFinding, fitFinding, summariseVerdicts } from './verdicts.ts';
+
+export const narrateLesson: NarrateScript = (prepared, pace) => (telling) =>
+  new LessonNarrator(prepared, pace, telling);
+
+/** Real seconds at normal speed: to read a caption, and the silence before a call's start. */
+const SECONDS = { reading: 3, beforeStart: 1 } as const;
+/** After this many captions since the latest fault or action, a series only fills long silences. */
+const MAX_REPEATS = 3;
+
+class LessonNarrator implements ScriptNarrator {
+  readonly readingTime: Micros;
+  private readonly script: Script;
+  private readonly callers = new WeakMap<TraceEvent, string>();
+  /** The events that the story's patterns match. */
+  private readonly decisive = new WeakSet<TraceEvent>();
+  /** By series: the number of its captions since the latest fault or action, and the last one. */
+  private readonly repeats = new Map<string, { readonly count: number; readonly text: string }>();
+  private news: News[] = [];
+  private toldAt: Micros = -Infinity;
+
+  constructor(
+    private readonly prepared: PreparedRun,
+    private readonly pace: Micros,
+    private readonly telling: Telling,
+  ) {
+    this.script = new Script(prepared);
+    this.readingTime = SECONDS.reading * pace;
+  }
+
+  open(generic: CaptionText): CaptionText {
+    return introduceLesson(this.prepared, generic);
+  }
+
+  see(event: TraceEvent, entered?: readonly string[]): boolean {
+    const { kind, why } = event;
+    if (isFaultEvent(kind) && kind !== 'linkDown' && kind !== 'weather') this.repeats.clear();
+    if (this.script.see(event, entered)) this.decisive.add(event);
+    if (this.decisive.has(event) || why === 'you') return true;
+    if (this.telling.guide.transport?.includes(event.type)) return false;
+    const tellsSends = this.telling.guide.words?.isLiteral === true || this.toldAt < 0;
+    if (kind === 'send')
+      return tellsSends && !this.repeats.has(nameSendSeries(event, this.telling));
+    return isInTransit(kind);
+  }
+
+  nameCall(call: Call): string {
+    const { guide } = this.telling;
+    const { begin, node } = call;
+    if ((guide.unfolds || guide.steps?.callers) && !this.callers.has(begin)) {
+      const trace = this.telling.openTrace();
+      const event = trace.event(begin.index);
+      const thread = findCaller(trace, event);
+      const actor = getActor(event);
+      this.callers.set(begin, thread && thread !== actor ? `${node}’s thread ${thread}` : actor);
+    }
+    return nameCallOf(this.callers.get(begin) ?? node, call, guide);
+  }
+
+  tell(event: TraceEvent, _: Scene, generic: Draft | null): Draft | null {
+    if (generic?.kind === 'action') {
+      this.repeats.clear();
+      return generic;
+    }
+    this.news.push(toNews(event, generic, this.telling));
+    return null;
+  }
+
+  tellInstant(told: readonly Draft[], breaches: readonly Verdict[]): Draft[] {
+    const lines = this.script.takeLines(breaches);
+    const actions = told.filter(({ kind }) => kind === 'action');
+    const causes = new Set<ScriptLine | undefined>();
+    const findings = breaches.flatMap((verdict): Draft[] => {
+      const draft = told.find(({ claim }) => claim === verdict.claim);
+      if (!draft) return [];
+      const line = lines.findLast(({ claim }) => claim === verdict.claim);
+      causes.add(line);
+      return [fitFinding(draft, explainFinding(draft, verdict, line, this.telling))];
+    });
+    // The last finding is the one on the screen.
+    const isExplained = ({ claim }: Draft) => Number(lines.some((line) => line.claim === claim));
+    findings.sort((a, b) => isExplained(a) - isExplained(b));
+    const beats = lines.filter((line) => !causes.has(line)).map((line) => this.tellLine(line));
+    const key = this.tellKeyNews(lines);
+    const hasRoom = actions.length + key.length + lines.length === 0;
+    const others = hasRoom ? this.tellOtherNews() : [];
+    const drafts = [...actions, ...key, ...others, ...beats, ...findings];
+    this.news = [];
+    if (drafts.length > 0) this.toldAt = this.telling.scene.now;
+    return drafts;
+  }
+
+  reword<Words extends CaptionText>(words: Words): Words {
+    if (this.telling.guide.words?.isLiteral) return { ...words, ...fitLines(words) };
+    const plain = { text: toPlainWords(words.text), reason: toPlainWords(words.reason) };
+    return { ...words, ...fitLines(plain) };
+  }
+
+  explainEnd(draft: Draft, verdict: Verdict): Draft {
+    const line = this.script.findLastLine(verdict);
+    const fits = line && keepSentences(line.text) !== '';
+    return {
+      ...draft,
+      reason: explainFinding(draft, verdict, fits ? line : undefined, this.telling),
+    };
+  }
+
+  tellCleanEnd(verdicts: readonly Verdict[]): Draft {
+    return summariseVerdicts(verdicts, this.prepared, this.telling);
+  }
+
+  private tellLine({ event, text: sentence, label }: ScriptLine): Draft {
+    const { text, reason } = breakLines(sentence);
+    const own = this.news.find((one) => one.event.index === event)?.event;
+    const cause = reason === '' && own?.kind === 'fact' ? explainEvent(own, this.telling) : '';
+    return { kind: 'result', text, reason: reason || cause, mark: { event, label }, isWhole: true };
+  }
+
+  /** Tells faults, edits and the results of commands, unless a line of the story does. */
+  private tellKeyNews(lines: readonly ScriptLine[]): Draft[] {
+    const { scene } = this.telling;
+    const covered = lines.flatMap(({ event }) => scene.findEvent(event) ?? []);
+    const drafts = this.news.flatMap(({ event, weight, word }): Draft[] => {
+      const isCovered = covered.some(
+        ({ kind, node }) => kind === event.kind && node === event.node,
+      );
+      const draft = weight === WEIGHTS.key && !isCovered && word();
+      return draft ? [{ ...draft, kind: 'result' }] : [];
+    });
+    return [...new Map(drafts.map((draft) => [draft.text, draft])).values()];
+  }
+
+  /** Tells the most important news that is no repeat. */
+  private tellOtherNews(): Draft[] {
+    const weigh = ({ event, weight }: News) => {
+      return this.decisive.has(event) ? Math.max(weight, WEIGHTS.step) : weight;
+    };
+    // An outer call ends after its inner calls.
+    const place = ({ event }: News) => (event.kind === 'end' ? -event.index : event.index);
+    const order = (a: News, b: News) => weigh(b) - weigh(a) || place(a) - place(b);
+    for (const news of this.news.toSorted(order)) {
+      const { event, series, weight } = news;
+      const { count = 0, text = '' } = this.repeats.get(series) ?? {};
+      const worded = this.isDue(news, count) && news.word();
+      if (!worded || worded.text === text) continue;
+      this.repeats.set(series, { count: count + 1, text: worded.text });
+      const { topic: _, ...draft } = worded;
+      const isResult = weight === WEIGHTS.outcome && !this.script.isFollowed;
+      const kind = isResult || this.decisive.has(event) ? 'result' : 'progress';
+      return [{ ...draft, kind, isWhole: true }];
+    }
+    return [];
+  }
+
+  private isDue({ event, weight }: News, repeats: number): boolean {
+    if (this.decisive.has(event)) return true;
+    const silence = event.at - this.toldAt;
+    const isSilent = silence >= this.readingTime;
+    const { isFollowed } = this.script;
+    if (weight === WEIGHTS.step && isFollowed) return repeats === 0;
+    if (weight > WEIGHTS.detail) return repeats < MAX_REPEATS || isSilent;
+    if (weight === WEIGHTS.none || repeats > 0) return false;
+    if (event.kind === 'begin') return silence >= SECONDS.beforeStart * this.pace;
+    // A protocol may report nothing but its messages.
+    if (this.telling.guide.words?.isLiteral) return !isFollowed || isSilent;
+    return isSilent && !isFollowed && (event.kind !== 'send' || this.toldAt < 0);
+  }
+}
