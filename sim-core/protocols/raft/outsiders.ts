@@ -7,7 +7,7 @@ import type { NodeId } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import { getMembers } from './configuration.ts';
 import { configurationAt, configurationIndex } from './log.ts';
-import type { RequestVote } from './messages.ts';
+import type { PreVote, RequestVote } from './messages.ts';
 import { appendEntriesTo, getFollowers } from './replication.ts';
 import type { Server } from './server.ts';
 
@@ -17,7 +17,10 @@ export function noteRemoved(server: Server): Partial<Server> {
 }
 
 /** A dismissal can be lost, and a restarted server forgets it. The server then campaigns again. */
-export function noteCandidate(server: Server, { candidateId }: RequestVote): Partial<Server> {
+export function noteCandidate(
+  server: Server,
+  { candidateId }: RequestVote | PreVote,
+): Partial<Server> {
   return addOutsiders(server, [candidateId]);
 }
 
@@ -37,7 +40,13 @@ export function dismissals(server: Server): readonly Outgoing[] {
   if (!canDismiss(server)) return [];
   const { outsiders = [], maxEntries: _, ...unlimited } = server;
   const others = outsiders.filter((one) => !getFollowers(server).includes(one));
-  return others.map((one) => appendEntriesTo(unlimited, one));
+  return others.flatMap((one) => {
+    const first = appendEntriesTo(unlimited, one);
+    if (first.type !== 'InstallSnapshot') return [first];
+    // The removal may be among the entries after the snapshot.
+    const nextIndex = { [one]: server.firstIndex };
+    return [first, appendEntriesTo({ ...unlimited, nextIndex }, one)];
+  });
 }
 
 export function forgetDismissed(server: Server): Partial<Server> {

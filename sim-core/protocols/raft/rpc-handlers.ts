@@ -51,7 +51,8 @@ export function preVote(settings: Settings) {
   const considersLeader =
     settings.preVote === null ? settings.refusesVotesWhileLed : settings.preVote === 'full';
   const respond = considersLeader ? elections.replyToPreVote : elections.replyToPreVoteByLogs;
-  return { actions: reply(respond) } as const;
+  const noted = settings.dismissesOutsiders ? [update(noteCandidate)] : [];
+  return { actions: [...noted, reply(respond)] } as const;
 }
 
 export function appendEntries(settings: Settings) {
