@@ -76,11 +76,12 @@ const GUIDE: Guide = {
       put: ['put'],
       update: ['update'],
       get: ['get'],
+      get_update: ['get_update'],
       compare_and_swap: ['cas'],
       remove: ['remove'],
       reply: [
         '{error}',
-
+        '{request.type=get_update}{error=}was {content}',
         '{request.type=compare_and_swap}{error=}ok',
       ],
     },
@@ -89,6 +90,7 @@ const GUIDE: Guide = {
       update: ['update {key} {content}', 'update {content}', 'update'],
       get: ['get {key} → {result}', 'get {key}', 'get'],
       compare_and_swap: ['cas {key} {comparand}→{content}', 'cas {comparand}→{content}', 'cas'],
+      get_update: ['get_update {key} {content}', 'get_update {content}', 'get_update'],
       remove: ['remove {key}', 'remove'],
     },
   },
@@ -152,6 +154,8 @@ function createProgram(colour: string): Part {
   const key = { name: 'key', example: 'car' };
   const value = { name: 'value', example: colour };
   const expected = { name: 'expected', example: colour === COLOURS.A ? COLOURS.B : COLOURS.A };
+  const swap = (alias: string, content: string, comparand: string) =>
+    invoke({ type: 'compare_and_swap', alias, content, comparand });
   return consoleProgram({
     put: {
       about: 'Creates an entry, unless it exists',
@@ -169,14 +173,25 @@ function createProgram(colour: string): Part {
     cas: {
       about: 'Overwrites an entry if it has the expected value',
       args: [key, expected, value],
-      call: (alias, comparand, content) =>
-        invoke({ type: 'compare_and_swap', alias, content, comparand }),
+      call: (alias, comparand, content) => swap(alias, content, comparand),
       facts: (outcome, alias, _, content) => conclude(outcome, alias, content),
     },
     remove: {
       about: 'Removes an entry',
       args: [key],
       call: (alias) => invoke({ type: 'remove', alias }),
+      facts: conclude,
+    },
+    get_update: {
+      about: 'Overwrites an existing entry, and returns its old value',
+      args: [key, value],
+      call: (alias, content) => invoke({ type: 'get_update', alias, content }),
+      facts: conclude,
+    },
+    compare_and_swap: {
+      about: 'Does a cas, with the expected value last, as in the manual',
+      args: [key, value, expected],
+      call: swap,
       facts: conclude,
     },
   });

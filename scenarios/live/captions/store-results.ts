@@ -27,8 +27,8 @@ export function findDecisiveWrite(call: Call, found: Write): Write {
 }
 
 /** The name of the call's command. */
-export function getVerb({ name }: Call): string {
-  return name === 'compare_and_swap' ? 'cas' : name;
+export function getVerb({ name, command }: Call): string {
+  return command?.name ?? name;
 }
 
 export function nameCall(call: Call): string {
@@ -55,6 +55,10 @@ export function tellSuccess(execution: Execution): Draft {
     return tell(`${call.node} removed ${key}.`, `Its value was ${quote(old)}.`);
   if (old === null)
     return tell(`${nameCall(call)} created ${key} with ${value}.`, explainEntry(execution));
+  if (call.name === 'get_update') {
+    const text = `${nameCall(call)} set ${key} to ${value}, and returned ${quote(old)}.`;
+    return tell(text, 'It read and wrote in one step, so no other write came between.');
+  }
   const rule =
     call.name === 'update'
       ? `It replaced ${quote(old)}. An update overwrites whatever it finds.`
@@ -101,7 +105,7 @@ function explainRejection(execution: Execution, found: Write): string {
     `${first} arrived ${lead} earlier and ${effect} it`,
     call.name === 'put'
       ? 'a put only creates; an update also overwrites'
-      : `the cas expected ${quote(call.args['comparand'])}, so it changed nothing`,
+      : `the ${getVerb(call)} expected ${quote(call.args['comparand'])}, so it changed nothing`,
   );
 }
 

@@ -24,6 +24,7 @@ const RULES: Names = {
   update: 'An update creates its key or overwrites it.',
   get: 'A get returns the value that the server has when the request arrives.',
   compare_and_swap: 'A cas (compare-and-swap) writes only if the key has the expected value.',
+  get_update: 'A get_update overwrites an existing key and returns its old value, in one step.',
   remove: 'A remove deletes its key, whatever the value is.',
 };
 

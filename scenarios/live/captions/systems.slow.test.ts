@@ -57,7 +57,10 @@ test.each(Object.entries(STATEMENTS))(
       const events = flattenEvents(trace);
       const check = ({ at, text, reason }: Caption, all: readonly Statement[]): void => {
         const caption = `${text} ${reason}`;
-        expect(caption).not.toMatch(/undefined|null|NaN|\[object|_|E[A-Z]{4}| -\d/);
+        // Only the names of commands may have underscores.
+        expect(caption.replaceAll(/get_update|compare_and_swap/g, '')).not.toMatch(
+          /undefined|null|NaN|\[object|_|E[A-Z]{4}| -\d/,
+        );
         if (reason === '') wrong.push(`seed ${seed} at ${at}: ${text} has no reason`);
         for (const [pattern, isTrue] of all) {
           const words = pattern.exec(caption)?.slice(1);

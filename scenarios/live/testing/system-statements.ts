@@ -67,7 +67,11 @@ const READ: Statement = [
 const STORE: readonly Statement[] = [
   READ,
   [
-    /^(\w)’s (put|cas) was rejected/,
+    /^(\w)’s get_update .* returned “(.*?)”/,
+    (past, [node, value]) => past.now('end', { node, value })[0],
+  ],
+  [
+    /^(\w)’s (put|cas|compare_and_swap) was rejected/,
     (past, [node, verb]) => {
       const error = verb === 'put' ? 'alias_already_exists' : 'unmatched_content';
       return past.now('end', { node, error })[0];
