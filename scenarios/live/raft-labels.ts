@@ -21,5 +21,7 @@ export const MESSAGE_LABELS: LabelTemplates = {
     '{success=no}{conflict=}rejected: term {term}',
     'mismatch at entry {conflict.prevLogIndex}',
   ],
+  InstallSnapshot: ['snapshot of 1–{lastIndex}'],
+  InstallSnapshotReply: ['{matchIndex=0}rejected: term {term}', '{term}has 1–{matchIndex}'],
   RequestVoteReply: ['{voteGranted=yes}vote', '{voteGranted=no}vote denied'],
 };

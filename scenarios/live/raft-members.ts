@@ -2,6 +2,7 @@
 import type { NodeId } from '../../sim-core/base/names.ts';
 import type { LiveReading } from '../../sim-core/lesson/live.ts';
 import type { Library } from '../../sim-core/protocols/raft/library.machine.ts';
+import { lastIndex, termAt } from '../../sim-core/protocols/raft/log.ts';
 import type { Server } from '../../sim-core/protocols/raft/server.ts';
 import type { Command } from '../../sim-core/spec/spec.ts';
 import type { NodeMoment } from '../../sim-core/trace/moment.ts';
@@ -56,10 +57,10 @@ function readCluster(nodes: readonly NodeMoment[]) {
   const [leader] = running
     .filter(({ isLeader }) => isLeader)
     .sort((a, b) => b.currentTerm - a.currentTerm);
-  const getLastTerm = ({ log }: Server) => log.at(-1)?.term ?? 0;
+  const getLastTerm = (server: Server) => termAt(server, lastIndex(server));
   const [newest] = running
     .filter(({ configuration }) => configuration.voters.length > 0)
-    .sort((a, b) => getLastTerm(b) - getLastTerm(a) || b.log.length - a.log.length);
+    .sort((a, b) => getLastTerm(b) - getLastTerm(a) || lastIndex(b) - lastIndex(a));
   const members = newest?.configuration.voters ?? servers.slice(0, -1);
   return { running, leader, members, spares: servers.filter((name) => !members.includes(name)) };
 }

@@ -7,6 +7,7 @@ import { register as registerModel } from '../../sim-core/checkers/models/regist
 import type { Payload } from '../../sim-core/kernel/effects.ts';
 import { defineNode, type Part } from '../../sim-core/kernel/part.ts';
 import type { FaultModel } from '../../sim-core/lesson/fault-model.ts';
+import type { LiveFeature } from '../../sim-core/lesson/live.ts';
 import { consoleProgram } from '../../sim-core/protocols/program/console.ts';
 import { safety } from '../../sim-core/protocols/raft/claims/claims.ts';
 import { appliedTwice } from '../../sim-core/protocols/raft/claims/client-claims.ts';
@@ -60,12 +61,30 @@ const BUGS: readonly SystemBug[] = [
   },
 ];
 
+const SNAPSHOT_AFTER = 4;
+
+const FEATURES: readonly LiveFeature[] = [
+  {
+    id: 'prevote',
+    title: 'PreVote',
+    about: 'A server starts an election only if a majority would vote for it.',
+    lesson: 'raft/disruptive-server',
+  },
+  {
+    id: 'snapshots',
+    title: 'Snapshots',
+    about: `A server compacts its log once it has applied ${SNAPSHOT_AFTER} more entries.`,
+    lesson: 'raft/snapshot',
+  },
+];
+
 const GUIDE: Guide = {
   ...FAMILY.guide,
   words: {
     ...FAMILY.guide?.words,
     timers: {
       electionTimeout: 'election timer',
+      leaderTimeout: 'recent-leader timer',
       patience: 'retry timer',
       roundTimeout: 'catch-up timer',
     },
@@ -114,11 +133,12 @@ export const raft: LiveSystem = {
   starts: ms(800),
   settles: ms(1500),
   bugs: BUGS,
+  features: FEATURES,
   suggestions: SUGGESTIONS,
   read: readRaft,
   refuse: refuseChange,
-  narrate: (bugs, size) => new RaftNarrator(bugs, size),
-  build(bugs, size) {
+  narrate: (bugs, size, features) => new RaftNarrator([...bugs, ...features], size),
+  build(bugs, size, features) {
     const servers = serverNames(size + 1);
     const options: RaftOptions = {
       ...DEFAULT_TIMES,
@@ -133,6 +153,8 @@ export const raft: LiveSystem = {
       reads: bugs.includes('local-reads') ? 'local' : 'readIndex',
       sessions: !bugs.includes('no-sessions'),
       persistsVotes: !bugs.includes('unsaved-votes'),
+      ...(features.includes('prevote') && { preVote: 'full' }),
+      ...(features.includes('snapshots') && { snapshotAfter: SNAPSHOT_AFTER }),
     };
     const parts = [
       createProgram(servers),

@@ -1,14 +1,25 @@
 /**
  * Live systems: healthy clusters without a script, whose clients wait for commands. Each becomes a
  * scenario, so that every command and the lab treat its runs like a lesson's. A variant is a set of
- * bugs, and the parameter `size` is the number of servers or clients.
+ * bugs, and the parameter `size` is the number of servers or clients. Each feature is a parameter.
  */
 import { toClaimInfo } from '../../sim-core/checkers/claim.ts';
 import type { FamilyInfo } from '../../sim-core/lesson/family.ts';
 import type { FaultModel } from '../../sim-core/lesson/fault-model.ts';
-import type { DiagramOptions, Lesson, Source, Variant } from '../../sim-core/lesson/lesson.ts';
+import type {
+  DiagramOptions,
+  Lesson,
+  Parameter,
+  Source,
+  Variant,
+} from '../../sim-core/lesson/lesson.ts';
 import { LIVE_ID, listVariantBugs, toBugVariant } from '../../sim-core/lesson/live.ts';
-import type { LiveBug, LiveOptions, LiveSettings } from '../../sim-core/lesson/live.ts';
+import type {
+  LiveBug,
+  LiveFeature,
+  LiveOptions,
+  LiveSettings,
+} from '../../sim-core/lesson/live.ts';
 import type { Cluster, Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { Narrator } from '../../sim-core/run/live/captions/narrator.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
@@ -35,9 +46,13 @@ export interface LiveSystem
   readonly bugs: readonly SystemBug[];
   /** Claims that only report what a user's commands did, and that no variant guarantees. */
   readonly observations?: readonly string[];
-  build(bugs: readonly string[], size: number): Omit<Cluster, 'script'>;
+  build(
+    bugs: readonly string[],
+    size: number,
+    features: readonly string[],
+  ): Omit<Cluster, 'script'>;
   /** Creates the narrator of one run. */
-  narrate?(bugs: readonly string[], size: number): Narrator;
+  narrate?(bugs: readonly string[], size: number, features: readonly string[]): Narrator;
   /** Returns the cluster's `wiring`. */
   connect?(size: number): (readonly [string, string])[];
 }
@@ -50,12 +65,14 @@ export interface SystemBug extends LiveBug {
 export function toScenario(system: LiveSystem): Scenario {
   const { pace, starts, settles, suggestions, folds, read, refuse, family, guide } = system;
   const bugs = system.bugs.map(({ violates: _, ...bug }) => bug);
+  const { features = [] } = system;
   const hooks = { ...(read && { read }), ...(refuse && { refuse }) };
   const live = {
     pace,
     starts,
     settles,
     bugs,
+    features,
     suggestions,
     featured: system.featured ?? [],
     ...(folds && { folds }),
@@ -71,10 +88,11 @@ export function toScenario(system: LiveSystem): Scenario {
       introductions: [],
       ...(guide && { guide }),
     },
-    build(variant, { size = system.size.usual }) {
-      const cluster = system.build(listVariantBugs(variant), size);
+    build(variant, { size = system.size.usual, ...switches }) {
+      const on = features.map(({ id }) => id).filter((id) => switches[id] === 1);
+      const cluster = system.build(listVariantBugs(variant), size, on);
       const wiring = system.connect?.(size) ?? [];
-      const narrate = (): Narrator => system.narrate?.(listVariantBugs(variant), size) ?? {};
+      const narrate = (): Narrator => system.narrate?.(listVariantBugs(variant), size, on) ?? {};
       return {
         ...cluster,
         script: [],
@@ -90,7 +108,7 @@ export function toScenario(system: LiveSystem): Scenario {
 function toLesson(system: LiveSystem): Lesson {
   const { title, about, source, seed, faultModel, picture } = system;
   const { of, ...size } = system.size;
-  const claims = system.build([], size.usual).claims.map(toClaimInfo);
+  const claims = system.build([], size.usual, []).claims.map(toClaimInfo);
   const names = claims.map(({ name }) => name);
   return {
     id: `${LIVE_ID}/${system.id}`,
@@ -105,11 +123,18 @@ function toLesson(system: LiveSystem): Lesson {
     goal: null,
     seed,
     variants: listSubsets(system.bugs).map((bugs) => toVariant(bugs, names, system.observations)),
-    parameters: [{ name: 'size', title: `Number of ${of}`, unit: '', ...size }],
+    parameters: [
+      { name: 'size', title: `Number of ${of}`, unit: '', ...size },
+      ...(system.features ?? []).map(toParameter),
+    ],
     faultModel,
     ...(picture && { picture }),
     claims,
   };
+}
+
+function toParameter({ id: name, title }: LiveFeature): Parameter {
+  return { name, title, unit: 'choice', least: 0, most: 1, usual: 0, choices: ['off', 'on'] };
 }
 
 /** Lists the smaller subsets first. */

@@ -64,6 +64,8 @@ export interface LiveSettings {
   /** A time in which the cluster recovers from a fault. Finishing adds it once or more. */
   readonly settles: Micros;
   readonly bugs: readonly LiveBug[];
+  /** Optional parts of the protocol. Each id names a parameter, which is 0 or 1. */
+  readonly features?: readonly LiveFeature[];
   readonly suggestions: readonly Suggestion[];
   /** The pairs of nodes that talk to each other. By default, only links in use are drawn. */
   readonly wiring?: readonly (readonly [NodeId, NodeId])[];
@@ -100,11 +102,18 @@ export interface LiveBug {
   readonly lesson: string;
 }
 
+/** A feature has a switch and a lesson, as a bug has. */
+export type LiveFeature = LiveBug;
+
 /** Something to try. It must work on a new run of the default size and seed. */
 export interface Suggestion {
   readonly title: string;
   /** The bugs to switch on first. */
   readonly bugs?: readonly string[];
+  /** The parameters that differ from their defaults. */
+  readonly parameters?: PartialSpec['parameters'];
+  /** A lesson to open live, in place of steps. */
+  readonly lesson?: string;
   /** The time to skip before the first step. */
   readonly delay?: Micros;
   readonly steps: readonly SuggestedStep[];

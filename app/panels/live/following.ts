@@ -2,6 +2,7 @@
  * The suggestion that a run follows. Its progress is read from the run's actions, so it is right
  * after Undo, a reload or a change of seed, and in a shared link.
  */
+import { canonical } from '../../../sim-core/base/json.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { toBugVariant } from '../../../sim-core/lesson/live.ts';
 import type { SuggestedStep, Suggestion } from '../../../sim-core/lesson/live.ts';
@@ -36,13 +37,14 @@ const MIN_ACTIONS = 2;
 const known = new WeakMap<LiveSetup, WeakMap<object, Progress | null>>();
 
 export function findProgress({ spec, setup, view }: LiveState): Progress | null {
-  if (!spec || !setup || !view || Object.keys(spec.parameters).length > 0) return null;
+  if (!spec || !setup || !view) return null;
   const byActions = memoize(known, setup, () => new WeakMap<object, Progress | null>());
   return memoize(byActions, spec.interventions, () => {
     const { actions } = splitActions(spec.interventions, []);
     const chosen = getChosenSuggestion(spec.scenario).get();
     const found = setup.suggestions.flatMap((suggestion) => {
       if (toVariant(suggestion, setup) !== spec.variant) return [];
+      if (canonical(suggestion.parameters ?? {}) !== canonical(spec.parameters)) return [];
       const { done, due, matched } = matchSteps(suggestion, actions, view.status);
       const isChosen = suggestion.title === chosen;
       const isFollowed = isChosen ? done > 0 : matched === actions.length && matched >= MIN_ACTIONS;
@@ -59,7 +61,8 @@ export async function startSuggestion(suggestion: Suggestion): Promise<void> {
   const { id, seed } = setup.lesson;
   getChosenSuggestion(id).set(suggestion.title);
   const ends = setup.starts + (suggestion.delay ?? 0);
-  const changes = { variant: toVariant(suggestion, setup), seed, parameters: {} };
+  const { parameters = {} } = suggestion;
+  const changes = { variant: toVariant(suggestion, setup), seed, parameters };
   await restartLive({ ...changes, ends, open: true }, suggestion.steps[0]?.lines);
   playLive();
   shownCaption.setState({ isNewRun: spec.interventions.length > 0 });

@@ -9,6 +9,7 @@ import { present } from '../../session/presenting.ts';
 import { SecondStepItem, SuggestionItems } from './NextSteps.tsx';
 import { openShare, startOver } from './keys.ts';
 import { editCode, openInLab, useCanEditCode } from './lab-links.ts';
+import { BACK, findOrigin, returnTo } from './lesson-visit.ts';
 import { ListButton, ListItem } from './ListButton.tsx';
 import { screen, type ScreenProps } from './screen.ts';
 import { SettingsButton } from './SettingsButton.tsx';
@@ -19,6 +20,7 @@ import styles from './popups.module.css';
 
 export function More({ mode, layout }: ScreenProps) {
   const hasSuggestions = useStore(live, ({ setup }) => !!setup?.suggestions.length);
+  const origin = useStore(live, findOrigin);
   const hasTools = mode === 'present' || layout === 'phone';
   return (
     <ListButton name="More">
@@ -43,8 +45,11 @@ export function More({ mode, layout }: ScreenProps) {
           <ViewItems mode={mode} layout={layout} />
         </div>
       </div>
+      {origin && <ListItem onChoose={() => returnTo(origin)}>{BACK}</ListItem>}
       {hasSuggestions && <h2>Try</h2>}
-      <SuggestionItems />
+      <div className={styles['suggestions']} data-layout={layout}>
+        <SuggestionItems />
+      </div>
     </ListButton>
   );
 }

@@ -2,6 +2,7 @@
 import { useEffect, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';
+import type { Suggestion } from '../../../sim-core/lesson/live.ts';
 import { act, locate } from '../../panels/live/acting.ts';
 import { findProgress, startSuggestion, takeStep } from '../../panels/live/following.ts';
 import { showOtherOrder } from '../../panels/live/other-order.ts';
@@ -13,6 +14,7 @@ import type { ClientPoint } from '../../timeline/props.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { releaseFocus } from '../../ui/page/leave-focus.ts';
 import { openInLab } from './lab-links.ts';
+import { returnTo, visitLesson } from './lesson-visit.ts';
 import { ListButton, ListItem } from './ListButton.tsx';
 import { downloadRunFile } from './run-file.ts';
 import { describeSuggestion, listNextSteps, type NextStep } from './next-steps.ts';
@@ -45,14 +47,14 @@ export function NextSteps({ isBrief }: { readonly isBrief: boolean }) {
 
 export function SecondStepItem() {
   const [, step] = useNextSteps();
-  if (!step || step.type === 'more') return null;
+  if (!step || step.type === 'more' || step.type === 'back') return null;
   return <ListItem onChoose={(at) => take(step, at)}>{step.label}</ListItem>;
 }
 
 export function SuggestionItems() {
   const suggestions = useStore(live, ({ setup }) => setup?.suggestions);
   return suggestions?.map((one) => (
-    <ListItem key={one.title} title={describeSuggestion(one)} onChoose={() => startSuggestion(one)}>
+    <ListItem key={one.title} title={describeSuggestion(one)} onChoose={() => start(one)}>
       {one.title}
     </ListItem>
   ));
@@ -95,12 +97,18 @@ async function take(step: NextStep, at: ClientPoint): Promise<void> {
       if (await act(at, step.action)) playLive();
       return;
     case 'try':
-      return startSuggestion(step.suggestion);
+      return start(step.suggestion);
+    case 'back':
+      return returnTo(step.system);
     case 'more':
       return;
     default:
       return unreachable(step);
   }
+}
+
+function start(suggestion: Suggestion): Promise<void> {
+  return suggestion.lesson ? visitLesson(suggestion.lesson) : startSuggestion(suggestion);
 }
 
 async function skipWait(): Promise<void> {

@@ -1,31 +1,43 @@
-/** Settings of a live run: its size, its network, the system's bugs and the seed. */
-import { useId } from 'react';
+/** Settings of a live run: its parameters, network and seed, and its bugs or variant. */
 import { useStore } from 'zustand';
-import { listVariantBugs, toBugVariant } from '../../../sim-core/lesson/live.ts';
+import { formatSetting, type Parameter } from '../../../sim-core/lesson/lesson.ts';
+import { listVariantBugs, toBugVariant, type LiveFeature } from '../../../sim-core/lesson/live.ts';
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
 import type { LiveSetup } from '../../../sim-core/run/live/view.ts';
 import { showOtherOrder } from '../../panels/live/other-order.ts';
 import { addNotices, current } from '../../session/current.ts';
 import { perform, replayLive, restartLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
+import { parseSeed } from '../../session/seeds.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
+import { MenuField, TypedField } from './Fields.tsx';
 import { formatLatency } from './format-latency.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './popups.module.css';
+
+const REPEATS = 'repeats your actions';
 
 export function Settings() {
   const setup = useStore(live, (state) => state.setup);
   const seed = useStore(live, ({ spec }) => spec?.seed ?? 0);
   if (!setup) return null;
+  const { lesson, bugs, features = [] } = setup;
+  const parameters = lesson.parameters.filter(({ name }) =>
+    features.every(({ id }) => id !== name),
+  );
   return (
     <>
+      {bugs.length === 0 && <Variants setup={setup} />}
       <div className={styles['fields']}>
-        <Size setup={setup} />
+        {parameters.map((parameter) => (
+          <ParameterField key={parameter.name} parameter={parameter} />
+        ))}
         <Network pace={setup.pace} />
+        <TypedField name="Seed" hint={REPEATS} value={String(seed)} onChange={changeSeed} />
       </div>
-      {setup.bugs.length > 0 ? <Bugs setup={setup} /> : <Variants setup={setup} />}
-      <h2 className={controls['heading']}>Seed {seed}</h2>
+      {features.length > 0 && <Features features={features} />}
+      {bugs.length > 0 && <Bugs setup={setup} />}
       <div className={styles['buttons']}>
         <Button onClick={() => void showOtherOrder()}>Other order</Button>
         <p className={styles['hint']}>
@@ -41,63 +53,47 @@ interface SetupProps {
   readonly setup: LiveSetup;
 }
 
-interface FieldProps {
-  readonly name: string;
-  readonly hint: string;
-  readonly value: string;
-  /** Labels by value. */
-  readonly options: readonly (readonly [string, string])[];
-  readonly onChange: (value: string) => void;
-}
+/** A longer list of values would not fit a menu. */
+const MAX_OPTIONS = 20;
 
-function Field({ name, hint, value, options, onChange }: FieldProps) {
-  const id = useId();
-  return (
-    <>
-      <label htmlFor={id}>{name}</label>
-      <select
-        id={id}
-        className={controls['field']}
-        value={value}
-        aria-describedby={`${id}-hint`}
-        onChange={({ target }) => onChange(target.value)}
-      >
-        {[...new Map(options)].map(([option, label]) => (
-          <option key={option} value={option}>
-            {label}
-          </option>
-        ))}
-      </select>
-      <span id={`${id}-hint`} className={styles['hint']}>
-        {hint}
-      </span>
-    </>
-  );
-}
-
-/** A longer list of sizes would not fit a menu. */
-const MAX_SIZES = 20;
-
-function Size({ setup }: SetupProps) {
-  const parameters = useStore(live, ({ spec }) => spec?.parameters);
-  const size = setup.lesson.parameters.find(({ name }) => name === 'size');
-  if (!size || !('least' in size) || size.least === size.most) return null;
-  const length = Math.min(MAX_SIZES, size.most - size.least + 1);
-  const sizes = Array.from({ length }, (_, offset) => String(size.least + offset));
-  const resize = (chosen: string): void => {
-    const { size: _, ...others } = parameters ?? {};
-    const changed = Number(chosen) === size.usual ? others : { ...others, size: Number(chosen) };
-    void restartLive({ parameters: changed });
+/** A parameter may change the nodes, to which the actions refer, so a change starts over. */
+function ParameterField({ parameter }: { readonly parameter: Parameter }) {
+  const parameters = useStore(live, ({ spec }) => spec?.parameters) ?? {};
+  const { name, title, unit, most, usual } = parameter;
+  const onChange = (text: string): void => {
+    const value = unit === 'text' ? text : Number(text);
+    const { [name]: _, ...others } = parameters;
+    void restartLive({ parameters: value === usual ? others : { ...others, [name]: value } });
   };
+  const field = {
+    name: title,
+    hint: 'starts over',
+    value: String(parameters[name] ?? usual),
+    onChange,
+  };
+  if (parameter.unit === 'text')
+    return <TypedField {...field} maxLength={most} placeholder="lesson default" />;
+  const { least, choices } = parameter;
+  if (least === most) return null;
+  if (!choices && most - least >= MAX_OPTIONS) {
+    const range = `${least} to ${formatSetting(parameter, most)}`;
+    return (
+      <TypedField {...field} name={`${title} (${range})`} type="number" min={least} max={most} />
+    );
+  }
+  const values = Array.from({ length: most - least + 1 }, (_, offset) => least + offset);
   return (
-    <Field
-      name={size.title}
-      hint="starts over"
-      value={String(parameters?.['size'] ?? size.usual)}
-      options={sizes.map((one) => [one, one])}
-      onChange={resize}
+    <MenuField
+      {...field}
+      options={values.map((one) => [String(one), formatSetting(parameter, one)])}
     />
   );
+}
+
+function changeSeed(text: string): void {
+  const seed = parseSeed(text);
+  if (seed.ok) void replayLive(() => ({ seed: seed.value }));
+  else current.setState(addNotices([seed.error]));
 }
 
 const LOSSES = [0, 1, 5, 10, 20, 30, 50, 100];
@@ -123,14 +119,14 @@ function Network({ pace }: { readonly pace: number }) {
   const findRange = (chosen: string) => ranges.find((one) => formatLatency(one) === chosen) ?? null;
   return (
     <>
-      <Field
+      <MenuField
         name="Message loss"
         hint="from now on"
         value={String(loss)}
         options={[...LOSSES, loss].sort((a, b) => a - b).map((one) => [String(one), `${one}%`])}
         onChange={(chosen) => void changeNetwork({ type: 'network', loss: Number(chosen) })}
       />
-      <Field
+      <MenuField
         name="Latency"
         hint="from now on"
         value={latency}
@@ -159,40 +155,59 @@ function Bugs({ setup: { bugs } }: SetupProps) {
     <>
       <h2 className={controls['heading']}>Known bugs</h2>
       <p className={styles['hint']}>A switch repeats your actions with or without the bug.</p>
-      <ul className={styles['bugs']}>
-        {bugs.map(({ id, title, about, lesson }) => (
-          <li key={id}>
-            <label>
-              <input
-                type="checkbox"
-                role="switch"
-                checked={chosen.includes(id)}
-                onChange={() => toggle(id)}
-              />
-              {title}
-            </label>
-            <p className={styles['hint']}>
-              {about}{' '}
-              <a href={`#/${lesson}`} target="_blank" aria-label={`Lesson: ${title}`}>
-                Lesson
-              </a>
-            </p>
-          </li>
-        ))}
-      </ul>
+      <Switches items={bugs} isOn={(id) => chosen.includes(id)} toggle={toggle} isHarmful />
     </>
   );
 }
 
-/** A user's protocol has variants in place of bugs. */
+function Features({ features }: { readonly features: readonly LiveFeature[] }) {
+  const parameters = useStore(live, ({ spec }) => spec?.parameters);
+  return <Switches items={features} isOn={(id) => parameters?.[id] === 1} toggle={toggleFeature} />;
+}
+
+function toggleFeature(id: string): void {
+  void replayLive(({ parameters: { [id]: value, ...others } }) => ({
+    parameters: value === 1 ? others : { ...others, [id]: 1 },
+  }));
+}
+
+interface SwitchesProps {
+  readonly items: readonly LiveFeature[];
+  readonly isOn: (id: string) => boolean;
+  readonly toggle: (id: string) => void;
+  readonly isHarmful?: true;
+}
+
+function Switches({ items, isOn, toggle, isHarmful }: SwitchesProps) {
+  return (
+    <ul className={styles['switches']} data-harmful={isHarmful}>
+      {items.map(({ id, title, about, lesson }) => (
+        <li key={id}>
+          <label>
+            <input type="checkbox" role="switch" checked={isOn(id)} onChange={() => toggle(id)} />
+            {title}
+          </label>
+          <p className={styles['hint']}>
+            {about}{' '}
+            <a href={`#/${lesson}`} target="_blank" aria-label={`Lesson: ${title}`}>
+              Lesson
+            </a>
+          </p>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** A lesson and a user's protocol have variants in place of bugs. */
 function Variants({ setup: { lesson } }: SetupProps) {
   const variant = useStore(live, ({ spec }) => spec?.variant ?? '');
   if (lesson.variants.length < 2) return null;
   return (
-    <div className={styles['fields']}>
-      <Field
+    <div className={styles['variant']}>
+      <MenuField
         name="Variant"
-        hint="repeats your actions"
+        hint={REPEATS}
         value={variant}
         options={lesson.variants.map(({ id, title }) => [id, title])}
         onChange={(chosen) => void replayLive(() => ({ variant: chosen }))}

@@ -12,9 +12,11 @@ const Settings = lazyComponent(async () => (await import('./Settings.tsx')).Sett
 export function SettingsButton() {
   const changes = useStore(live, ({ spec, setup, view }) => {
     const bugs = setup?.bugs.filter(({ id }) => spec?.variant.split('.').includes(id)) ?? [];
+    const features = setup?.features?.filter(({ id }) => spec?.parameters[id] === 1) ?? [];
     const { loss = 0, latency = null } = view?.status.network ?? {};
     const words = [
       bugs[0] && (bugs[1] ? `${bugs.length} bugs` : `Bug: ${bugs[0].title}`),
+      ...features.map(({ title }) => title),
       loss > 0 && `${loss}% loss`,
     ];
     return [...words, latency && `latency ${formatLatency(latency)}`].filter(Boolean).join(', ');
@@ -24,7 +26,7 @@ export function SettingsButton() {
       button={{
         className: controls['button'],
         'aria-label': changes ? `Settings: ${changes}` : 'Settings',
-        title: 'Size, network, bugs and seed',
+        title: 'The protocol, the network and the seed',
         'data-on': changes !== '' || undefined,
         onPointerEnter: Settings.preload,
         onFocus: Settings.preload,

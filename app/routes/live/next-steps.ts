@@ -9,10 +9,12 @@ import { canTake, findProgress } from '../../panels/live/following.ts';
 import { toMessageFilter } from '../../panels/live/menus.ts';
 import type { LiveState } from '../../session/live/live.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
+import { BACK, findOrigin } from './lesson-visit.ts';
 
 export type NextStep = { readonly label: string; readonly about?: string } & (
   | { readonly type: 'now' | 'play' | 'skip' | 'latest' | 'step' | 'download' | 'more' }
   | { readonly type: 'ahead'; readonly to: Micros }
+  | { readonly type: 'back'; readonly system: string }
   | { readonly type: 'why'; readonly claim: string }
   | { readonly type: 'reverse'; readonly race: Race }
   | { readonly type: 'repair'; readonly action: LiveAction }
@@ -31,7 +33,10 @@ export function listNextSteps(state: LiveState, caption: Caption | null): NextSt
   const [main, other] = steps.length > 0 ? steps : listSuggestions(state);
   const why: NextStep | undefined =
     caption?.claim === undefined ? undefined : { type: 'why', label: 'Why?', claim: caption.claim };
-  return [main, other?.type === 'reverse' ? other : (why ?? other)].filter((one) => !!one);
+  const system = findOrigin(state);
+  const back: NextStep | undefined = system ? { type: 'back', label: BACK, system } : undefined;
+  const second = other?.type === 'reverse' ? other : (why ?? other);
+  return [main, second, back].filter((one) => !!one).slice(0, 2);
 }
 
 /** True if a result waits behind the caption on the screen. A step would hide it. */
@@ -46,7 +51,8 @@ export function findLimit({ view, refusal }: LiveState): string | null {
   return view && view.at === view.ends ? (refusal ?? view.limit) : null;
 }
 
-export function describeSuggestion({ steps: [first] }: Suggestion): string {
+export function describeSuggestion({ steps: [first], lesson }: Suggestion): string {
+  if (lesson) return 'This opens a lesson live, and More returns to your run.';
   return `${first?.watch ?? ''} This starts a new run, and Undo returns to yours.`;
 }
 

@@ -162,11 +162,11 @@ export function restartLive(
 }
 
 /**
- * Repeats the actions so far in another variant, or with another seed.
+ * Repeats the actions so far in another variant, or with another seed or other features.
  * @param change gets the spec that the earlier controls have left
  */
 export function replayLive(
-  change: (spec: RunSpec) => Partial<Pick<RunSpec, 'variant' | 'seed'>>,
+  change: (spec: RunSpec) => Partial<Pick<RunSpec, 'variant' | 'seed' | 'parameters'>>,
 ): Promise<void> {
   return control((now) => {
     return replace(now, toRequest({ ...now, spec: { ...now.spec, ...change(now.spec) } }));

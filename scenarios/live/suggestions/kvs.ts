@@ -20,6 +20,22 @@ export const SUGGESTIONS: LiveSystem['suggestions'] = [
     ],
   },
   {
+    title: 'Win the watch-chaining race',
+    steps: [
+      {
+        lines: ['A chain', 'B launch', 'pause B'],
+        watch: 'B pauses after it reserves the job, so A’s second watch starts in time.',
+        takes: ms(130),
+      },
+      {
+        title: 'let the job go on',
+        lines: ['resume B'],
+        watch: 'A sees all three states, but only because the job was slow.',
+        takes: ms(170),
+      },
+    ],
+  },
+  {
     title: 'Read a stale value',
     steps: [
       {

@@ -8,6 +8,9 @@ const FIRST_WRITE = {
   takes: ms(200),
 };
 
+const ISOLATE = { lines: ['isolate follower'], takes: ms(550) };
+const REJOIN = { title: 'let the follower rejoin', lines: ['heal'], takes: ms(400) };
+
 export const SUGGESTIONS: readonly Suggestion[] = [
   {
     title: 'Crash the leader',
@@ -70,4 +73,66 @@ export const SUGGESTIONS: readonly Suggestion[] = [
       },
     ],
   },
+  {
+    title: 'Split the vote',
+    steps: [
+      {
+        lines: ['crash leader', 'timeout S1', 'timeout S4'],
+        watch: 'S1 and S4 get two votes each, so only the next term has a leader.',
+        takes: ms(400),
+      },
+    ],
+  },
+  {
+    title: 'Repair a log',
+    steps: [
+      {
+        lines: ['partition leader A', 'A write 1', 'B write 2'],
+        watch:
+          'The old leader stores A’s write and a new leader commits B’s, so their logs differ.',
+        takes: ms(700),
+      },
+      {
+        // A's retry would put the deleted write back at once.
+        title: 'stop A, and heal the partition',
+        lines: ['crash A', 'heal'],
+        watch: 'The new leader overwrites the entries that the old leader could not commit.',
+        takes: ms(200),
+      },
+    ],
+  },
+  {
+    title: 'Make a server disruptive',
+    steps: [
+      { ...ISOLATE, watch: 'The isolated follower raises its term at each timeout.' },
+      { ...REJOIN, watch: 'The follower’s newer term deposes a leader that was working.' },
+    ],
+  },
+  {
+    title: 'Prevent disruption with PreVote',
+    parameters: { prevote: 1 },
+    steps: [
+      { ...ISOLATE, watch: 'The isolated follower gets no pre-votes, so it keeps its term.' },
+      { ...REJOIN, watch: 'The follower returns, and the leader stays.' },
+    ],
+  },
+  {
+    title: 'Catch up from a snapshot',
+    parameters: { snapshots: 1 },
+    steps: [
+      {
+        lines: ['crash follower', 'A write 1', 'A write 2', 'A write 3'],
+        watch: 'The others compact their logs while a follower is down.',
+        takes: ms(450),
+      },
+      {
+        title: 'restart the follower',
+        lines: ['restart crashed'],
+        watch:
+          'The leader no longer has the entries that the follower missed, so it sends a snapshot.',
+        takes: ms(150),
+      },
+    ],
+  },
+  { title: 'Lose a commit in Figure 8', lesson: 'raft/figure-8', steps: [] },
 ];

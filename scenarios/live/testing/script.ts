@@ -13,8 +13,9 @@ export function playScript(
   scenario: Scenario,
   steps: readonly ScriptStep[],
   bugs: readonly string[] = [],
+  parameters: Suggestion['parameters'] = {},
 ) {
-  const player = startLive(scenario, { variant: toBugVariant(bugs) });
+  const player = startLive(scenario, { variant: toBugVariant(bugs), parameters });
   for (const step of steps)
     unwrap(typeof step === 'string' ? player.act(step) : player.advance(step));
   const { ends, verdicts } = player.view;
@@ -34,7 +35,8 @@ export function playScript(
 }
 
 /** @param delay the time that the user waits before each step */
-export function playSuggestion(scenario: Scenario, { steps, bugs }: Suggestion, delay: number) {
+export function playSuggestion(scenario: Scenario, suggestion: Suggestion, delay: number) {
+  const { steps, bugs, parameters } = suggestion;
   const script = steps.flatMap(({ lines, takes }) => [delay, lines.join('; '), takes]);
-  return playScript(scenario, script, bugs);
+  return playScript(scenario, script, bugs, parameters);
 }

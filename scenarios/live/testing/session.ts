@@ -15,8 +15,8 @@ export class Session {
     this.player = startLive(scenario, changes);
   }
 
-  static follow(scenario: Scenario, { bugs = [], delay = 0, steps }: Suggestion) {
-    const session = new Session(scenario, { variant: toBugVariant(bugs) });
+  static follow(scenario: Scenario, { bugs = [], parameters = {}, delay = 0, steps }: Suggestion) {
+    const session = new Session(scenario, { variant: toBugVariant(bugs), parameters });
     session.do('', delay / ms(1));
     const results = steps.map(({ lines, takes }) => session.do(lines.join('; '), takes / ms(1)));
     return { session, results };

@@ -17,6 +17,7 @@ const SERVER = {
   currentTerm: 'number',
   votesGranted: ['string'],
   log: ['json'],
+  firstIndex: 'number',
   configuration: { voters: ['string'], outgoing: ['string'], learners: ['string'] },
 } satisfies Shape<RaftServer>;
 
@@ -73,14 +74,15 @@ interface VotingServer {
   /** The voters and the learners. */
   readonly members: readonly string[];
   readonly term: number;
-  readonly entries: number;
+  /** The index after the log's last entry. */
+  readonly nextIndex: number;
   readonly granted: readonly string[];
   /** The sets of voters that each need a majority. Joint consensus has two. */
   readonly quorums: readonly (readonly string[])[];
 }
 
 function findQuorums(nodes: readonly NodeMoment[]): VotingServer['quorums'] | undefined {
-  return nodes.flatMap(readServer).sort((a, b) => b.term - a.term || b.entries - a.entries)[0]
+  return nodes.flatMap(readServer).sort((a, b) => b.term - a.term || b.nextIndex - a.nextIndex)[0]
     ?.quorums;
 }
 
@@ -91,7 +93,7 @@ function findServerPart({ state }: NodeMoment): PartSnapshot | undefined {
 function readServer(node: NodeMoment): VotingServer[] {
   const { context, value } = findServerPart(node) ?? {};
   if (!context) return [];
-  const { currentTerm, votesGranted, log, configuration } = read(SERVER, context);
+  const { currentTerm, votesGranted, log, firstIndex, configuration } = read(SERVER, context);
   const voters =
     'configuration' in context ? configuration.voters : read(['string'], context['servers']);
   const quorums = [voters, configuration.outgoing].filter(({ length }) => length > 0);
@@ -102,7 +104,7 @@ function readServer(node: NodeMoment): VotingServer[] {
       isLeader: value === 'leader',
       members,
       term: currentTerm,
-      entries: log.length,
+      nextIndex: firstIndex + log.length,
       granted: votesGranted,
       quorums,
     },

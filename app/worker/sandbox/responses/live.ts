@@ -145,6 +145,7 @@ function createSetupSchema(code: string | undefined): z.ZodMiniType<Live.LiveSet
     bugs: emptyList,
     suggestions: emptyList,
     maxMissedChecks: z.optional(z.never()),
+    features: z.optional(z.never()),
     folds: z.optional(z.never()),
     wiring: z.optional(listOf(z.tuple([text, text]))),
     featured: z.optional(emptyList),

@@ -30,7 +30,7 @@ export class Clients {
   private readonly recalls = new Set<number>();
 
   constructor(
-    private readonly bugs: readonly string[],
+    private readonly switches: readonly string[],
     private readonly logs: Logs,
   ) {}
 
@@ -107,7 +107,7 @@ export class Clients {
   }
 
   private needsNoMajority({ name }: Call): boolean {
-    return this.bugs.includes(name === 'read' ? 'local-reads' : 'early-ack');
+    return this.switches.includes(name === 'read' ? 'local-reads' : 'early-ack');
   }
 
   /** Returns an obstacle that trying another server does not remove. */
@@ -121,7 +121,7 @@ export class Clients {
     if (!near) return this.explainNoLeader(node, scene);
     const isCommitted = this.logs.commits.has(call.begin.request);
     if (near !== working && !this.needsNoMajority(call))
-      return describeLeader(scene, near, this.bugs, call.name === 'read' ? 'read' : 'commit');
+      return describeLeader(scene, near, this.switches, call.name === 'read' ? 'read' : 'commit');
     const { newServer } = args;
     if (typeof newServer !== 'string' || isCommitted) return null;
     if (near.configuration.voters.includes(newServer) || scene.canReach(near.self, newServer))
@@ -134,7 +134,7 @@ export class Clients {
     const [leader] = listServers(scene, 'leader');
     const canElect = listServers(scene).some((server) => reachesMajority(scene, server));
     if (!leader || !canElect || !scene.isCut(client, leader.self))
-      return describeCluster(scene, this.bugs);
+      return describeCluster(scene, this.switches);
     const absence = describeAbsence(scene, leader.self, client);
     return `${leader.self} is ${absence}, and the majority has no leader yet.`;
   }
@@ -160,14 +160,16 @@ export class Clients {
     });
   }
 
-  private explainStaleRead(missed: Call, { self, currentTerm, log, lastApplied }: Server): string {
+  private explainStaleRead(missed: Call, server: Server): string {
+    const { self, currentTerm, lastApplied } = server;
     const commit = this.logs.commits.get(missed.begin.request);
     if (!commit) return '';
     const { by, term, index } = commit;
     if (term > currentTerm)
       return `${self} answered without checking that it still led. ${by} had won term ${term}.`;
-    if (log[index - 1]?.term !== term)
-      return `${self}’s log lacks that write. ${this.logs.blameCommit(commit)}`;
+    const hasWrite = this.logs.hasEntry(server, commit);
+    if (hasWrite === null) return `${self}’s state came from another server’s snapshot.`;
+    if (!hasWrite) return `${self}’s log lacks that write. ${this.logs.blameCommit(commit)}`;
     if (lastApplied < index)
       return `${self} was elected with that write in its log, but answered before applying it.`;
     return 'A copy of an older write came later in the log, and overwrote it.';

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../sim-core/base/names.ts';
 import type { Server } from '../../../../sim-core/protocols/raft/server.ts';
 import type { Scene } from '../../../../sim-core/run/live/captions/narrator.ts';
 
-type Role = 'leader' | 'candidate' | 'follower';
+type Role = 'leader' | 'candidate' | 'preCandidate' | 'follower';
 
 /** Returns null for a client, for a server that is down, and for one in another role. */
 export function readServer(scene: Scene, node: NodeId, role?: Role): Server | null {
@@ -21,6 +21,11 @@ export function listServers(scene: Scene, role?: Role): Server[] {
     .map((node) => readServer(scene, node, role))
     .filter((server) => server !== null)
     .sort((a, b) => b.currentTerm - a.currentTerm);
+}
+
+/** Lists the candidates and the pre-candidates. */
+export function listCampaigners(scene: Scene): Server[] {
+  return [...listServers(scene, 'candidate'), ...listServers(scene, 'preCandidate')];
 }
 
 export function isSpare(scene: Scene, node: NodeId): boolean {
@@ -54,20 +59,20 @@ export function findWorkingLeader(scene: Scene): Server | null {
 /** True if a majority could elect a leader, and only waits for a timer. */
 export function awaitsTimeout(scene: Scene): boolean {
   const canWin = (server: Server): boolean => reachesMajority(scene, server);
-  if (findWorkingLeader(scene) || listServers(scene, 'candidate').some(canWin)) return false;
+  if (findWorkingLeader(scene) || listCampaigners(scene).some(canWin)) return false;
   return listVoters(scene).some(canWin);
 }
 
 /** Says whether the cluster can commit, and why. */
-export function describeCluster(scene: Scene, bugs: readonly string[]): string {
+export function describeCluster(scene: Scene, switches: readonly string[]): string {
   const [leader] = listServers(scene, 'leader');
-  return leader ? describeLeader(scene, leader, bugs) : describeVacancy(scene);
+  return leader ? describeLeader(scene, leader, switches) : describeVacancy(scene, switches);
 }
 
 export function describeLeader(
   scene: Scene,
   leader: Server,
-  bugs: readonly string[],
+  switches: readonly string[],
   work: 'commit' | 'read' = 'commit',
 ): string {
   const { self, currentTerm: term, configuration } = leader;
@@ -77,7 +82,7 @@ export function describeLeader(
     return `${self} still leads term ${term}, but sends no heartbeats while it is paused.${cut}`;
   }
   const reached = `${formatShare(countReached(scene, leader), leader)} servers`;
-  const rule = bugs.includes('early-ack') ? 'a majority is' : `a ${work} needs`;
+  const rule = switches.includes('early-ack') ? 'a majority is' : `a ${work} needs`;
   const needs = `${rule} ${getQuorum(leader)}`;
   if (!reachesMajority(scene, leader))
     return `${self} still leads term ${term}, but it reaches only ${reached}, and ${needs}.`;
@@ -92,11 +97,12 @@ export function describeLeader(
   return `The leader, ${self}, still reaches ${reached}: a majority. ${lost}`;
 }
 
-function describeVacancy(scene: Scene): string {
+function describeVacancy(scene: Scene, switches: readonly string[]): string {
   const voters = listVoters(scene).sort((a, b) => countReached(scene, b) - countReached(scene, a));
   const able = voters.find((server) => reachesMajority(scene, server));
+  const campaign = switches.includes('prevote') ? 'a pre-vote' : 'an election';
   if (awaitsTimeout(scene))
-    return 'There is no leader now. The first member to time out starts an election.';
+    return `There is no leader now. The first member to time out starts ${campaign}.`;
   if (able)
     return `There is no leader until a candidate gets ${formatShare(getQuorum(able), able)} votes.`;
   const [best] = voters;

@@ -13,6 +13,7 @@ import {
   findWorkingLeader,
   formatShare,
   getQuorum,
+  listCampaigners,
   listServers,
   reachesMajority,
   readServer,
@@ -33,40 +34,59 @@ export class Elections {
   private hopeless = '';
   private splitTerm: number | null = null;
   private readonly repeats = new Map<string, number>();
+  /** The servers that have stood since the last election, out of reach of a working leader. */
+  private readonly disruptors = new Set<NodeId>();
+  /** The one of them that has deposed that leader. */
+  private deposer: NodeId | undefined;
+  private readonly hasPreVote: boolean;
 
-  constructor(private readonly bugs: readonly string[]) {}
+  constructor(private readonly switches: readonly string[]) {
+    this.hasPreVote = switches.includes('prevote');
+  }
 
   noteAction(changesReach: boolean): void {
     if (changesReach) this.hopeless = '';
     this.repeats.clear();
   }
 
+  /** @param request the send of a round's first PreVote */
+  tellPreCandidate(request: TraceEvent, scene: Scene, isHurried: boolean): Draft | null {
+    const { node } = request;
+    const server = readServer(scene, node, 'preCandidate');
+    if (!server) return null;
+    if (!reachesMajority(scene, server))
+      return this.tellHopeless(request, scene, server, isHurried);
+    const cause = this.explainTimeout(scene, node, server.currentTerm, isHurried);
+    return {
+      kind: 'progress',
+      text: `${node} timed out and asks for pre-votes.`,
+      reason: `${cause} ${node} raises its term only if ${formatShare(getQuorum(server), server)} would vote for it.`,
+      keepsReason: true,
+      topic: this.limit('asks'),
+      update: () => (readServer(scene, node, 'preCandidate') ? {} : null),
+      ...markTimeout(request, isHurried),
+    };
+  }
+
   tellCandidate(event: TraceEvent, scene: Scene, isHurried: boolean): Draft | null {
-    const { node, index } = event;
+    const { node } = event;
     const term = readTerm(event);
     this.addVote(term, node, node);
     const server = readServer(scene, node, 'candidate');
     if (!server) return null;
-    const mark = isHurried ? {} : { mark: { event: index, label: 'times out' } };
-    if (!reachesMajority(scene, server)) {
-      const wording = this.describeHopeless(scene, server);
-      if (wording.text === this.hopeless && !isHurried) return null;
-      this.hopeless = wording.text;
-      const update = (): Wording | null => {
-        const present = readServer(scene, node);
-        return present && !reachesMajority(scene, present)
-          ? this.describeHopeless(scene, present)
-          : null;
-      };
-      return { kind: 'progress', ...wording, ...mark, topic: 'hopeless', update };
-    }
-    const cause = isHurried ? 'You fired its timer early.' : this.explainTimeout(scene, server);
+    this.noteDisruptor(scene, node);
+    const mark = this.hasPreVote ? {} : markTimeout(event, isHurried);
+    if (!reachesMajority(scene, server)) return this.tellHopeless(event, scene, server, isHurried);
+    const deed = this.hasPreVote ? 'passed the pre-vote' : 'timed out';
+    const cause = this.hasPreVote
+      ? 'A pre-vote is not yet a vote.'
+      : this.explainTimeout(scene, node, term - 1, isHurried);
     const needs = `needs ${formatShare(getQuorum(server), server)} votes.`;
     const rivals = listCandidates(scene, term).map(({ self }) => self);
     const verb = rivals.length > 1 ? 'ask' : 'asks';
     const draft: Draft = {
       kind: 'progress',
-      text: `${formatList(rivals)} timed out and ${verb} for votes in term ${term}.`,
+      text: `${formatList(rivals)} ${deed} and ${verb} for votes in term ${term}.`,
       reason: rivals.length > 1 ? `The winner ${needs}` : `${cause} ${node} ${needs}`,
       keepsReason: true,
       topic: this.limit('stands'),
@@ -106,6 +126,9 @@ export class Elections {
     if (term === this.splitTerm) this.splitTerm = null;
     this.leaders.add(node);
     this.lastWinner = node;
+    const { deposer } = this;
+    this.deposer = undefined;
+    this.disruptors.clear();
     const mark = { event: index, label: 'wins' };
     if (rival !== undefined && rival !== node)
       return { ...this.tellTwoLeaders(term, rival, node), mark };
@@ -114,7 +137,9 @@ export class Elections {
     const split = this.splitTerm === term - 1 ? `Term ${term - 1} was a split vote. ` : '';
     const describe = (): Wording => ({
       text: `${node} won term ${term} with ${formatShare(getQuorum(server), server)} votes.`,
-      reason: `${split}${this.describeSuccession(scene, node, former)}`,
+      reason: deposer
+        ? `The disruptive server ${deposer} forced this election, although ${former} was working.`
+        : `${split}${this.describeSuccession(scene, node, former)}`,
     });
     const leads = () => readServer(scene, node, 'leader')?.currentTerm === term;
     const update = () => (leads() && !hasNewerTerm(scene, term) ? describe() : null);
@@ -128,7 +153,7 @@ export class Elections {
     this.hopeless = '';
     const message = scene.findEvent(scene.findCause(event, 'deliver')?.cause ?? -1);
     const isDeposed = message !== undefined && readTerm(message) > term;
-    return {
+    const draft: Draft = {
       kind: 'progress',
       text: `${node} stepped down as the leader of term ${term}.`,
       reason: isDeposed
@@ -138,11 +163,21 @@ export class Elections {
       keepsReason: true,
       topic: this.limit('resigns'),
     };
+    const disruptor = isDeposed && this.findDisruptor(scene, node, readTerm(message));
+    if (!disruptor) return draft;
+    this.deposer = disruptor;
+    const raised = `${disruptor} had missed the heartbeats and raised its term to ${readTerm(message)}`;
+    return {
+      ...draft,
+      kind: 'result',
+      text: `A disruptive server: ${disruptor} made the leader ${node} step down.`,
+      reason: `${raised}. A newer term deposes even a working leader.`,
+    };
   }
 
   /** Describes the running candidates that reach no majority, if there are any. */
   describeStranded(scene: Scene): Wording | null {
-    const candidate = listServers(scene, 'candidate').find((one) => {
+    const candidate = listCampaigners(scene).find((one) => {
       return scene.getStatus(one.self) === 'up' && !reachesMajority(scene, one);
     });
     return candidate ? this.describeHopeless(scene, candidate) : null;
@@ -165,12 +200,48 @@ export class Elections {
     return [...(this.votes.get(term)?.get(candidate) ?? [])];
   }
 
-  private explainTimeout(scene: Scene, { self, currentTerm }: Server): string {
+  private noteDisruptor(scene: Scene, candidate: NodeId): void {
+    const leader = findWorkingLeader(scene);
+    if (!leader) return;
+    const isMember = leader.configuration.voters.includes(candidate);
+    if (!isMember || scene.isCut(leader.self, candidate)) this.disruptors.add(candidate);
+  }
+
+  /** Returns a candidate of the term that deposed a working leader, if all are disruptors. */
+  private findDisruptor(scene: Scene, leader: NodeId, term: number): NodeId | undefined {
+    const server = readServer(scene, leader);
+    if (leader !== this.lastWinner || !server || !reachesMajority(scene, server)) return undefined;
+    const candidates = [...(this.votes.get(term)?.keys() ?? [])];
+    return candidates.every((one) => this.disruptors.has(one)) ? candidates[0] : undefined;
+  }
+
+  private tellHopeless(
+    event: TraceEvent,
+    scene: Scene,
+    server: Server,
+    isHurried: boolean,
+  ): Draft | null {
+    const wording = this.describeHopeless(scene, server);
+    if (wording.text === this.hopeless && !isHurried) return null;
+    this.hopeless = wording.text;
+    const update = (): Wording | null => {
+      const present = readServer(scene, event.node);
+      return present && !reachesMajority(scene, present)
+        ? this.describeHopeless(scene, present)
+        : null;
+    };
+    const mark = markTimeout(event, isHurried);
+    return { kind: 'progress', ...wording, ...mark, topic: 'hopeless', update };
+  }
+
+  /** @param term the term in which the server timed out */
+  private explainTimeout(scene: Scene, self: NodeId, term: number, isHurried: boolean): string {
+    if (isHurried) return 'You fired its timer early.';
     if (findWorkingLeader(scene)?.configuration.voters.includes(self) === false)
       return 'It is not in the leader’s cluster, so it gets no heartbeats.';
-    const leader = this.winners.get(currentTerm - 1);
-    if (this.splitTerm === currentTerm - 1) return `Term ${this.splitTerm} was a split vote.`;
-    if (leader === undefined) return `Term ${currentTerm - 1} elected no leader in time.`;
+    const leader = this.winners.get(term);
+    if (this.splitTerm === term) return `Term ${term} was a split vote.`;
+    if (leader === undefined) return `Term ${term} elected no leader in time.`;
     if (leader === self) return 'No leader contacted it in time.';
     if (scene.getStatus(leader) !== 'up')
       return `${leader} is ${describeAbsence(scene, leader, self)}, so its heartbeats stopped.`;
@@ -185,22 +256,25 @@ export class Elections {
     if (!listServers(scene).some((one) => reachesMajority(scene, one)))
       return {
         text: 'No candidate can win an election.',
-        reason: describeCluster(scene, this.bugs),
+        reason: describeCluster(scene, this.switches),
       };
     const stranded = configuration.voters.filter((voter) => {
       const one = scene.getStatus(voter) === 'up' && readServer(scene, voter);
       return one && !reachesMajority(scene, one) && !readServer(scene, voter, 'leader');
     });
-    const others = leader ? ` ${leader.self} leads the majority.` : '';
+    const terms = this.hasPreVote
+      ? 'With PreVote, a try raises no term.'
+      : 'Each try raises the term.';
+    const others = `${terms}${leader ? ` ${leader.self} leads the majority.` : ''}`;
     const needs = `needs ${formatShare(getQuorum(server), server)} votes`;
     if (stranded.length > 1) {
       const text = `${formatList(stranded)} cannot win an election.`;
-      return { text, reason: `They reach too few servers, and a candidate ${needs}.${others}` };
+      return { text, reason: `They reach too few servers, and a candidate ${needs}. ${others}` };
     }
     const reached = countReached(scene, server);
     const reach = reached === 1 ? 'no other voter' : `only ${reached} voters`;
     const text = `${self} timed out, but cannot win an election.`;
-    return { text, reason: `It ${needs}, but reaches ${reach}.${others}` };
+    return { text, reason: `It ${needs}, but reaches ${reach}. ${others}` };
   }
 
   private tellSplit(scene: Scene, term: number): Draft | null {
@@ -232,17 +306,18 @@ export class Elections {
       ? `${spell(first)} vote${first === 1 ? '' : 's'} each`
       : `${formatList(counts.map(String))} votes`;
     const needs = `A leader needs ${formatShare(getQuorum(able), able)}.`;
+    const act = this.hasPreVote ? 'pass a pre-vote' : 'time out';
     return {
       text: `A split vote: ${names} have ${tally}.`,
-      reason: `${needs} The next member to time out starts term ${term + 1}.`,
+      reason: `${needs} The next member to ${act} starts term ${term + 1}.`,
       isWait: true,
     };
   }
 
   private describeSuccession(scene: Scene, winner: NodeId, former: NodeId | null): string {
     const other = listServers(scene, 'leader').find(({ self }) => self !== winner);
-    if (other) return describeLeader(scene, other, this.bugs);
-    if (former === null || former === winner) return describeCluster(scene, this.bugs);
+    if (other) return describeLeader(scene, other, this.switches);
+    if (former === null || former === winner) return describeCluster(scene, this.switches);
     const isDown = scene.getStatus(former) === 'down';
     const fate = isDown ? 'is down' : 'no longer leads';
     return `${winner} is the new leader. The old one, ${former}, ${fate}.`;
@@ -260,6 +335,11 @@ export class Elections {
         twice && `${twice} voted for both. Votes are not saved, so a restart erased the first.`,
     };
   }
+}
+
+/** A timer that the user fires has its own mark. */
+function markTimeout({ index }: TraceEvent, isHurried: boolean): Pick<Draft, 'mark'> {
+  return isHurried ? {} : { mark: { event: index, label: 'times out' } };
 }
 
 function readTerm({ data }: TraceEvent): number {

@@ -3,7 +3,7 @@ import { getFields } from '../../../../sim-core/base/fields.ts';
 import { count } from '../../../../sim-core/base/format.ts';
 import { majoritySize } from '../../../../sim-core/base/integers.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { configurationAt } from '../../../../sim-core/protocols/raft/log.ts';
+import { configurationAt, snapshotIndex, termAt } from '../../../../sim-core/protocols/raft/log.ts';
 import { requestId, type LogEntry } from '../../../../sim-core/protocols/raft/messages.ts';
 import type { Server } from '../../../../sim-core/protocols/raft/server.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
@@ -13,6 +13,9 @@ import { listServers, readServer } from './cluster.ts';
 import { describeCommitted, nameEntry } from './words.ts';
 
 type Entry = LogEntry & { readonly index: number };
+
+/** A log that is never compacted. Null stands for an entry that arrived within a snapshot. */
+type Log = (Entry | null)[];
 
 interface Commit extends Entry {
   /** The server that applied the entry first. */
@@ -28,11 +31,11 @@ export class Logs {
   /** Only a bug commits several entries at one index. */
   private readonly byIndex: Commit[][] = [];
   /** The logs as of the present event. The scene has them only as of the end of its instant. */
-  private readonly logs = new Map<NodeId, Entry[]>();
+  private readonly logs = new Map<NodeId, Log>();
   /** The servers that lack committed entries, with the length of their logs at that time. */
   private readonly behind = new Map<NodeId, number>();
 
-  constructor(private readonly bugs: readonly string[]) {}
+  constructor(private readonly switches: readonly string[]) {}
 
   /** Called when a fault ends, for the servers that it may have kept from the leader. */
   noteBehind(nodes: readonly NodeId[]): void {
@@ -40,6 +43,25 @@ export class Logs {
       const { length } = this.getLog(node);
       if (length < this.byIndex.length) this.behind.set(node, length);
     }
+  }
+
+  noteInstalled(node: NodeId, lastIndex: number): void {
+    this.logs.set(
+      node,
+      Array.from({ length: lastIndex }, () => null),
+    );
+    this.behind.delete(node);
+  }
+
+  getLastIndex(node: NodeId): number {
+    return this.getLog(node).length;
+  }
+
+  /** Returns null if only another server's snapshot could have the entry. */
+  hasEntry(server: Server, { index, term }: Entry): boolean | null {
+    if (index >= snapshotIndex(server)) return termAt(server, index) === term;
+    const compacted = this.getLog(server.self)[index - 1];
+    return compacted ? compacted.term === term : null;
   }
 
   tellAppended(event: TraceEvent, scene: Scene): Draft | null {
@@ -63,7 +85,9 @@ export class Logs {
   tellTruncated(event: TraceEvent, scene: Scene): Draft | null {
     const { node, data } = event;
     const index = Number(getFields(data)['index']);
-    const deleted = this.getLog(node).splice(index - 1);
+    const deleted = this.getLog(node)
+      .splice(index - 1)
+      .filter((entry) => entry !== null);
     const leader = scene.findCause(event, 'deliver')?.peer;
     const named = deleted.find(({ command }) => command) ?? deleted[0];
     if (!named || leader === undefined) return null;
@@ -76,7 +100,7 @@ export class Logs {
     const conflict = `${leader} won a later term with a log that differs from entry ${index} on`;
     return {
       kind: 'result',
-      text: `${node} deleted ${what} from its log.`,
+      text: `Log repair: ${node} deleted ${what} from its log.`,
       reason: commit
         ? `${commit.by} had committed it, but ${conflict}.`
         : `That entry was not committed, and ${conflict}.`,
@@ -98,19 +122,19 @@ export class Logs {
 
   /** Words a violation of leader completeness. */
   describeLostCommit(scene: Scene): CaptionText | null {
-    for (const { self, currentTerm, log } of listServers(scene, 'leader')) {
-      const lost = this.byIndex.flat().find(({ index, term }) => {
-        return term < currentTerm && log[index - 1]?.term !== term;
+    for (const leader of listServers(scene, 'leader')) {
+      const lost = this.byIndex.flat().find((commit) => {
+        return commit.term < leader.currentTerm && this.hasEntry(leader, commit) === false;
       });
       if (!lost) continue;
-      const text = `The new leader, ${self}, lacks ${nameEntry(lost)}, which was committed.`;
+      const text = `The new leader, ${leader.self}, lacks ${nameEntry(lost)}, which was committed.`;
       return { text, reason: this.blameCommit(lost) };
     }
     return null;
   }
 
   blameCommit({ by, index, term }: Commit): string {
-    const how = this.bugs.includes('early-ack') ? ', without waiting for a majority' : '';
+    const how = this.switches.includes('early-ack') ? ', without waiting for a majority' : '';
     return `${by} committed it as entry ${index} of term ${term}${how}.`;
   }
 
@@ -126,9 +150,9 @@ export class Logs {
   }
 
   private tellRepeat(request: string, commit: Commit, event: TraceEvent): Draft | null {
-    if (!this.bugs.includes('no-sessions')) return null;
-    const first = this.getLog(commit.by).find(({ command }) => {
-      return command !== null && requestId(command) === request;
+    if (!this.switches.includes('no-sessions')) return null;
+    const first = this.getLog(commit.by).find((entry) => {
+      return entry?.command && requestId(entry.command) === request;
     });
     if (!first || first.index === commit.index) return null;
     const entries = `entries ${first.index} and ${commit.index}`;
@@ -145,7 +169,7 @@ export class Logs {
 
   private tellConflict(first: Commit, second: Commit, event: TraceEvent): Draft {
     const [early, late] = [first, second].map((one) => `${one.by} applied ${nameEntry(one)}`);
-    const cause = this.bugs.includes('early-ack') ? ' Neither waited for a majority.' : '';
+    const cause = this.switches.includes('early-ack') ? ' Neither waited for a majority.' : '';
     return {
       kind: 'finding',
       tone: 'violated',
@@ -160,7 +184,7 @@ export class Logs {
   private describeCommit(entry: Entry, server: Server): CaptionText {
     const text = describeCommitted(entry);
     const size = entry.configuration?.voters.length;
-    if (size === undefined || this.bugs.includes('early-ack'))
+    if (size === undefined || this.switches.includes('early-ack'))
       return { text, reason: this.explainCommit(entry, server) };
     const majority = `a majority is ${majoritySize(size)}`;
     return {
@@ -171,7 +195,7 @@ export class Logs {
 
   private explainCommit({ term, command }: Entry, server: Server): string {
     const { self, currentTerm } = server;
-    if (this.bugs.includes('early-ack'))
+    if (this.switches.includes('early-ack'))
       return `${self} did not wait for a majority to store it, which is the bug.`;
     if (term < currentTerm)
       return `${self} had the entry from term ${term}, and committed it with one of its own term.`;
@@ -186,7 +210,7 @@ export class Logs {
     return this.byIndex[index - 1]?.find((commit) => commit.term === term);
   }
 
-  private getLog(node: NodeId): Entry[] {
+  private getLog(node: NodeId): Log {
     const log = this.logs.get(node) ?? [];
     this.logs.set(node, log);
     return log;

@@ -22,34 +22,47 @@ import {
 } from './cluster.ts';
 import { Elections } from './elections.ts';
 import { Logs } from './logs.ts';
+import { PreVotes } from './pre-votes.ts';
+import { Snapshots } from './snapshots.ts';
 import { nameCall, spell } from './words.ts';
 
 type Told = Draft | readonly Draft[] | null;
 
+const ELECTION_MESSAGES = ['RequestVoteReply', 'PreVote', 'PreVoteReply'];
+const WITH_ACKS = [...ELECTION_MESSAGES, 'AppendEntriesReply', 'InstallSnapshotReply'];
+
 export class RaftNarrator implements Narrator {
-  /** A server persists each change of its term. */
+  /** A server persists each change of its term, and each snapshot. */
   readonly eventKinds = ['persist'] as const;
-  readonly messageTypes = ['RequestVoteReply'];
   readonly nameCall = nameCall;
   private readonly elections: Elections;
   private readonly logs: Logs;
   private readonly clients: Clients;
+  private readonly snapshots: Snapshots;
+  private readonly preVotes = new PreVotes();
   private hurriedAt: Micros | null = null;
 
+  /** @param switches the ids of the bugs and features that are on */
   constructor(
-    private readonly bugs: readonly string[],
+    private readonly switches: readonly string[],
     private readonly size: number,
   ) {
-    this.elections = new Elections(bugs);
-    this.logs = new Logs(bugs);
-    this.clients = new Clients(bugs, this.logs);
+    this.elections = new Elections(switches);
+    this.logs = new Logs(switches);
+    this.clients = new Clients(switches, this.logs);
+    this.snapshots = new Snapshots(this.logs);
+  }
+
+  /** Acks are frequent, and matter only as the sign that a pre-candidate follows a leader again. */
+  get messageTypes(): readonly string[] {
+    return this.preVotes.rounds.size > 0 ? WITH_ACKS : ELECTION_MESSAGES;
   }
 
   introduce(scene: Scene): CaptionText {
     const [leader] = listServers(scene, 'leader');
     const size = leader?.configuration.voters.length ?? this.size;
     const role = leader ? `${leader.self} is their leader.` : 'They have no leader now.';
-    const holders = this.bugs.includes('early-ack')
+    const holders = this.switches.includes('early-ack')
       ? 'the leader has'
       : `${spell(majoritySize(size))} of them have`;
     const hint = 'Click a server to crash it, or a message to drop it.';
@@ -63,8 +76,8 @@ export class RaftNarrator implements Narrator {
     const { kind, type } = event;
     if (generic?.kind === 'action') return this.tellAction(event, scene, generic);
     if (kind === 'fact') return this.tellFact(event, scene);
-    if (kind === 'send' && type === 'RequestVoteReply')
-      return this.elections.tellVote(event, scene);
+    if (kind === 'persist') return this.snapshots.tellCompaction(event, scene);
+    if (kind === 'send' && WITH_ACKS.includes(type)) return this.tellServerSend(event, scene);
     const call = scene.findCall(event);
     if (!call) return generic;
     if (kind === 'send') return this.clients.tellSend(event, call, scene, generic);
@@ -87,17 +100,38 @@ export class RaftNarrator implements Narrator {
     if (current.kind === 'finding') return current;
     const isIdle = current.call?.end && scene.calls.length === 0;
     const isOvertaken = isIdle && !findWorkingLeader(scene);
-    const stranded = isIdle && !isOvertaken && this.elections.describeStranded(scene);
+    const stranded = isIdle && !isOvertaken && this.describeStranded(scene);
     if (stranded) return { text: `${current.text} ${stranded.text}`, reason: stranded.reason };
     const hasReason = current.reason !== '' && !isOvertaken;
-    const reason = hasReason ? current.reason : describeCluster(scene, this.bugs);
+    const reason = hasReason ? current.reason : describeCluster(scene, this.switches);
     return { ...current, reason, ...(awaitsTimeout(scene) && { isWait: true }) };
+  }
+
+  private describeStranded(scene: Scene): Wording | null {
+    const stopped = scene.nodes.filter((node) => scene.getStatus(node) !== 'up');
+    return this.elections.describeStranded(scene) ?? this.snapshots.describeLag(scene, stopped);
+  }
+
+  private tellServerSend(send: TraceEvent, scene: Scene): Told {
+    const { elections, preVotes } = this;
+    switch (send.type) {
+      case 'RequestVoteReply':
+        return elections.tellVote(send, scene);
+      case 'PreVote':
+        if (!preVotes.noteRequest(send)) return null;
+        return elections.tellPreCandidate(send, scene, send.at === this.hurriedAt);
+      case 'PreVoteReply':
+        return preVotes.tellRefusal(send, scene);
+      default:
+        return preVotes.tellReturn(send, scene);
+    }
   }
 
   private tellFact(event: TraceEvent, scene: Scene): Told {
     const { elections, logs } = this;
     switch (event.type) {
       case 'stands':
+        this.preVotes.rounds.delete(event.node);
         return elections.tellCandidate(event, scene, event.at === this.hurriedAt);
       case 'leads':
         return elections.tellWinner(event, scene);
@@ -109,6 +143,8 @@ export class RaftNarrator implements Narrator {
         return logs.tellTruncated(event, scene);
       case 'applied':
         return logs.tellApplied(event, scene);
+      case 'installed':
+        return this.snapshots.tellInstalled(event, scene);
       case 'recalled':
         this.clients.noteRecall(event, scene);
         return null;
@@ -121,6 +157,7 @@ export class RaftNarrator implements Narrator {
     const { kind, node, type } = event;
     this.elections.noteAction(isFaultEvent(kind) && !CLIENTS.includes(node));
     if (kind === 'timerFired') this.hurriedAt = event.at;
+    if (kind === 'crash') this.preVotes.rounds.delete(node);
     if (kind === 'heal') this.logs.noteBehind(scene.nodes);
     if (kind === 'restart' || kind === 'resume') this.logs.noteBehind([node]);
     if (generic.call)
@@ -135,19 +172,27 @@ export class RaftNarrator implements Narrator {
     const update = () => {
       // The node may lead an older term than the cluster's.
       const leader = readServer(scene, node, 'leader');
-      if (leader) return { reason: describeLeader(scene, leader, this.bugs) };
+      if (leader) return { reason: describeLeader(scene, leader, this.switches) };
+      const lag = this.snapshots.describeLag(scene, [node]);
+      if (lag) return { reason: lag.reason };
       const voters = findWorkingLeader(scene)?.configuration.voters;
       const spare =
         node !== '' && voters?.includes(node) === false ? `${node} is not a member. ` : '';
-      return { reason: `${spare}${describeCluster(scene, this.bugs)}` };
+      return { reason: `${spare}${describeCluster(scene, this.switches)}` };
     };
-    return { ...generic, text: this.describeFault(event) ?? generic.text, ...update(), update };
+    return {
+      ...generic,
+      text: this.describeFault(event, scene) ?? generic.text,
+      ...update(),
+      update,
+    };
   }
 
-  private describeFault({ kind, node }: TraceEvent): string | null {
+  private describeFault({ kind, node }: TraceEvent, scene: Scene): string | null {
     const { leaders } = this.elections;
     if (kind === 'crash' && leaders.delete(node)) return `The leader ${node} crashed.`;
     if (kind === 'pause' && leaders.has(node)) return `The leader ${node} is paused.`;
-    return kind === 'restart' ? `${node} restarted with the log on its disk.` : null;
+    const saved = readServer(scene, node)?.snapshot ? 'the snapshot and the log' : 'the log';
+    return kind === 'restart' ? `${node} restarted with ${saved} on its disk.` : null;
   }
 }
