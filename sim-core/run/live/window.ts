@@ -16,7 +16,7 @@ import type { NarrowArray, StateTable, TraceData } from '../../trace/columns.ts'
 import { EVENT_KINDS, type EventKind } from '../../trace/event.ts';
 import { computeSpans } from '../../trace/spans.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
-import { findHighestApplied } from './applied.ts';
+import { listHighestApplied } from './applied.ts';
 
 interface Excerpt {
   readonly trace: TraceData;
@@ -173,7 +173,7 @@ function listKeptEvents(trace: Trace): number[] {
     ...executions.slice(-MAX_OUTPUTS),
     ...listWatchEvents(trace),
     ...listLeaderFacts(trace),
-    findHighestApplied(trace).event,
+    ...listHighestApplied(trace).map(({ event }) => event),
     ...messages
       .filter(({ sent }) => sends.has(sent))
       .flatMap(({ from, until, delays }) => [from, until, ...delays.slice(-2)]),

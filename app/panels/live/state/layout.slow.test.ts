@@ -60,6 +60,15 @@ describe('logs', () => {
     expect(new Set(Object.values(read(session)))).toEqual(new Set(['no-op | x=1']));
   });
 
+  it('folds a snapshot, and keeps an entry committed that only a crashed server still has', () => {
+    const session = start('raft', { parameters: { snapshots: 1 } });
+    session.do('A write 1', 300);
+    session.do('crash S1; crash leader; A write 2; A write 3', 20_000);
+    expect(read(session).S1).toBe('no-op | x=1');
+    session.do('restart S1; restart S3', 400);
+    expect(new Set(Object.values(read(session)))).toEqual(new Set(['snapshot | x=3']));
+  });
+
   it('draws a partition on a phone only between two logs', () => {
     const session = start('raft');
     session.do('isolate A; isolate B; isolate S1');

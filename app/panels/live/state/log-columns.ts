@@ -1,7 +1,8 @@
 /**
  * Columns for logs that are too long to show in full. A column is a range of indexes, and the
  * columns together cover every entry. They are split where a reader learns most: where the logs
- * start to differ, where the committed entries end, and then between the latest entries.
+ * start to differ, where the committed entries and the snapshots end, and then between
+ * the latest entries.
  *
  *          1–12         13      14–23
  *     S1   12 entries   no-op   x=3
@@ -25,8 +26,12 @@ export interface LogColumn {
 
 export function listLogColumns(logs: readonly Log[], places: number): LogColumn[] {
   const last = Math.max(0, ...logs.map(getLastIndex));
-  const indexes = Array.from({ length: last }, (_, offset) => offset + 1);
-  const starts = last <= places ? indexes : chooseStarts(logs, indexes, places);
+  const all = Array.from({ length: last }, (_, offset) => offset + 1);
+  // A range that no log has as entries is one column.
+  const indexes = all.filter((index) => {
+    return index === 1 || logs.some((log) => log.first <= index && index <= getLastIndex(log) + 1);
+  });
+  const starts = indexes.length <= places ? indexes : chooseStarts(logs, indexes, places);
   return starts.map((from, place) => ({ from, to: (starts[place + 1] ?? last + 1) - 1 }));
 }
 
@@ -68,6 +73,7 @@ function chooseStarts(logs: readonly Log[], indexes: readonly number[], places: 
     1,
     ...uncommitted.map(({ committed }) => committed + 1),
     difference ?? 1,
+    ...logs.map(({ first }) => first).filter((first) => indexes.includes(first)),
     ...news.slice(-places).reverse(),
   ]);
   return [...ranked].slice(0, places).sort((a, b) => a - b);

@@ -1,7 +1,7 @@
 /** The state of servers that replicate a log. */
 import { getFields } from '../../../../sim-core/base/fields.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { findHighestApplied } from '../../../../sim-core/run/live/applied.ts';
+import { listHighestApplied } from '../../../../sim-core/run/live/applied.ts';
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { isCut } from '../../../model/run/sides.ts';
@@ -65,12 +65,18 @@ function listServers({ nodes }: Moment): Server[] {
 
 /** An entry is committed once any server has committed it, even if its holder has not heard. */
 function markCommitted(trace: Trace, servers: readonly Server[]): Server[] {
-  const { index, term } = findHighestApplied(trace);
-  const holders = servers.filter((server) => getTerm(server, index) === term);
-  const sources = [...servers, ...holders.map((server) => ({ ...server, committed: index }))];
+  const applied = listHighestApplied(trace);
   return servers.map((server) => {
-    const known = sources.map((source) => Math.min(source.committed, findMatch(source, server)));
-    return { ...server, committed: Math.max(server.committed, ...known) };
+    // One leader wrote a term's entries in order, so a committed one commits those before it.
+    const lastApplied = server.entries.findLastIndex((_, offset) => {
+      const index = server.first + offset;
+      return applied.some((one) => index <= one.index && one.term === getTerm(server, index));
+    });
+    const known = servers.map((source) => Math.min(source.committed, findMatch(source, server)));
+    return {
+      ...server,
+      committed: Math.max(server.committed, server.first + lastApplied, ...known),
+    };
   });
 }
 
@@ -107,7 +113,7 @@ function describeColumn(log: Log, column: LogColumn): StateCell {
   const [from, to] = [column.from, Math.min(column.to, getLastIndex(log))];
   if (to < from) return FREE;
   const range = formatRange({ from, to });
-  if (to < log.first) return { text: 'snap', description: `${range}: in the snapshot` };
+  if (to < log.first) return { text: 'snapshot', description: `${range}: in the snapshot` };
   const { term, text } = labelEntry(getEntry(log, to));
   const size = to - from + 1;
   const isDashed = to > log.committed;
@@ -122,7 +128,8 @@ function describeColumn(log: Log, column: LogColumn): StateCell {
     const detail = `×${size}`;
     return { text, detail, brief: `${text}${detail}`, ...style(`${size} copies of ${text}`) };
   }
-  const content = `${size} entries, the last ${text}`;
+  const compacted = from < log.first ? `${log.first - from} of them in the snapshot, ` : '';
+  const content = `${size} entries, ${compacted}the last ${text}`;
   return { text: String(size), detail: 'entries', brief: range, ...style(content) };
 }
 
