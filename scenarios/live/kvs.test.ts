@@ -22,15 +22,23 @@ describe.each([0, ms(700)])('a suggestion with pauses of %i µs', (delay) => {
     expect(notes.filter((note) => note.includes('has the line'))).toHaveLength(3);
   });
 
+  test('wins the watch-chaining race', () => {
+    const { player, notes, finish } = play(1);
+    const { text, reason } = player.view.narration.current;
+    expect(`${text} ${reason}`).toMatch(/^A saw all three states.* won the race/);
+    expect(notes.filter((note) => note.startsWith('A notified that job.B1.state'))).toHaveLength(3);
+    expect(finish()).toEqual([]);
+  });
+
   test('reads a stale value', () => {
-    const { results, notes, finish } = play(1);
+    const { results, notes, finish } = play(2);
     expect(results.at(-1)).toEqual({ value: '0' });
     expect(notes.at(-1)).toBe('A notified that cpu is 5');
     expect(finish()).toEqual([]);
   });
 
   test('watches again after a restart', () => {
-    const { notes, finish } = play(2);
+    const { notes, finish } = play(3);
     expect(notes.filter((note) => note.includes('notified'))).toEqual([
       'A notified that cpu is 0',
       'A notified that cpu is 2',

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { run } from '../../sim-core/run/run.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { raft } from './raft.ts';
 import { toScenario } from './system.ts';
 import { unwrap } from './testing/play.ts';
+import { flattenEvents } from './testing/run-past.ts';
 import { Session } from './testing/session.ts';
 
 const scenario = toScenario(raft);
@@ -80,6 +82,24 @@ describe('members', () => {
     const types = Array.from({ length: recent.length }, (_, event) => recent.event(event).type);
     expect(types).not.toContain('RequestVote');
   });
+
+  test.each([{ prevote: 1 }, { snapshots: 1 }, { prevote: 1, snapshots: 1 }])(
+    'with %j, a server learns of a removal that it missed',
+    (parameters) => {
+      const session = new Session(scenario, { parameters });
+      session.do('write 1; write 2; write 3', 500);
+      session.do('crash S1; remove S1', 400);
+      session.do('crash leader; restart S3', 1000);
+      const { ends } = session.player.view;
+      session.do('restart S1', 2000);
+      const { trace } = run(scenario, session.player.spec, { record: true });
+      const requests = flattenEvents(openTrace(trace)).filter(({ at, node, peer, type }) => {
+        return at > ends && node === 'S1' && peer === 'S2' && type.endsWith('Vote');
+      });
+      expect(requests.length).toBeGreaterThan(0);
+      expect(requests.length).toBeLessThanOrEqual(parameters.prevote ? 1 : 3);
+    },
+  );
 
   test.each([
     ['', 'add S1', 'S1 is a member.'],

@@ -59,6 +59,32 @@ test.each(['car', '__proto__', 'a..b', '日本'])('commands on %s wait in a queu
   ]);
 });
 
+test('get_update needs its entry, and compare_and_swap takes the expected value last', () => {
+  const session = new Session(scenario);
+  const swaps = 'compare_and_swap car 2 3; compare_and_swap car 3 2';
+  expect(
+    session.do(`get_update car 0; put car 1; get_update car 2; get car; ${swaps}; get car`, 250),
+  ).toEqual([
+    'A get_update alias_not_found',
+    'A put ok',
+    'A get_update 1',
+    'A get 2',
+    'A compare_and_swap unmatched_content',
+    'A compare_and_swap 2',
+    'A get 3',
+  ]);
+  expect(listTones(session)).toEqual(['conflict-refused refused']);
+});
+
+test.each(['get_update car 2', 'compare_and_swap car 2 1'])('the claims judge “%s”', (line) => {
+  const session = new Session(scenario, { variant: 'write-cache' });
+  session.do('put car 1', 100);
+  session.do(line, 33);
+  session.do('crash server; restart server', 80);
+  session.do(line, 40);
+  expect(session.listViolated()).toEqual(['store-is-linearizable', 'acknowledged-write-lost']);
+});
+
 test('restarts and timeouts violate nothing', () => {
   const session = new Session(scenario);
   session.do('put car 1', 40);

@@ -8,17 +8,21 @@ import { Session } from './testing/session.ts';
 
 describe.each(SCENARIOS)('$lesson.id', (scenario) => {
   const { lesson, family } = scenario;
-  const { bugs = [], suggestions = [] } = scenario.build('correct', {}, {}).live ?? {};
+  const {
+    bugs = [],
+    features = [],
+    suggestions = [],
+  } = scenario.build('correct', {}, {}).live ?? {};
 
-  test('has three suggestions, whose lines are all accepted', () => {
-    expect(suggestions).toHaveLength(3);
+  test('has at least three suggestions, whose lines are all accepted', () => {
+    expect(suggestions.length).toBeGreaterThanOrEqual(3);
     for (const suggestion of suggestions)
       expect(() => Session.follow(scenario, suggestion)).not.toThrow();
   });
 
   test('each bug names a lesson, and each set of bugs is a variant that a link can name', () => {
     expect(CATALOGUE.map(({ id }) => id)).toEqual(
-      expect.arrayContaining(bugs.map((bug) => bug.lesson)),
+      expect.arrayContaining([...bugs, ...features].map((one) => one.lesson)),
     );
     const ids = lesson.variants.map(({ id }) => id);
     expect(new Set(ids).size).toBe(1 << bugs.length);

@@ -47,7 +47,7 @@ function listLabels() {
 const POINT = { x: 0, y: 0 };
 
 test.each(SCENARIOS)('one click takes each suggested step of $lesson.id', async ({ lesson }) => {
-  for (const suggestion of await open(lesson.id)) {
+  for (const suggestion of (await open(lesson.id)).filter((one) => !one.lesson)) {
     await startSuggestion(suggestion);
     for (const next of [...suggestion.steps.slice(1), undefined]) {
       expect(findProgress(live.getState())).toMatchObject({ suggestion, next, isChosen: true });
@@ -97,6 +97,22 @@ test.each([
   expect(listLabels()).toEqual(labels);
   await seekLive(0);
   expect(listLabels()).toEqual(['Return to now']);
+});
+
+test('a suggestion replaces every setting, and Undo restores them', async () => {
+  const suggestion = (await open('live/raft')).find((one) => one.parameters?.prevote);
+  const own = { variant: 'early-ack', seed: 9, parameters: { size: 3, snapshots: 1 } };
+  await restartLive(own, ['loss 50']);
+  await startSuggestion(suggestion);
+  const { variant, seed, parameters, interventions } = live.getState().spec;
+  expect([variant, seed, parameters, interventions.length]).toEqual([
+    'correct',
+    1,
+    { prevote: 1 },
+    1,
+  ]);
+  await undoLive();
+  expect(live.getState().spec).toMatchObject(own);
 });
 
 test('a suggestion says that it starts a new run only if actions are lost', async () => {

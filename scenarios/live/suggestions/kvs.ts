@@ -25,7 +25,7 @@ export const SUGGESTIONS: LiveSystem['suggestions'] = [
       {
         lines: ['A chain', 'B launch', 'pause B'],
         watch: 'B pauses after it reserves the job, so A’s second watch starts in time.',
-        takes: ms(130),
+        takes: ms(150),
       },
       {
         title: 'let the job go on',

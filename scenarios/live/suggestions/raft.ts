@@ -8,14 +8,16 @@ const FIRST_WRITE = {
   takes: ms(200),
 };
 
+/** Losing the leader after this delay gives one candidate. At the start, it splits the vote. */
+const ONE_CANDIDATE = ms(50);
+
 const ISOLATE = { lines: ['isolate follower'], takes: ms(550) };
-const REJOIN = { title: 'let the follower rejoin', lines: ['heal'], takes: ms(400) };
+const REJOIN = { title: 'let the follower rejoin', lines: ['heal'], takes: ms(250) };
 
 export const SUGGESTIONS: readonly Suggestion[] = [
   {
     title: 'Crash the leader',
-    // A crash at this moment has one candidate. A crash at the start splits the vote.
-    delay: ms(50),
+    delay: ONE_CANDIDATE,
     steps: [
       {
         lines: ['crash leader'],
@@ -78,19 +80,26 @@ export const SUGGESTIONS: readonly Suggestion[] = [
     steps: [
       {
         lines: ['crash leader', 'timeout S1', 'timeout S4'],
-        watch: 'S1 and S4 get two votes each, so only the next term has a leader.',
-        takes: ms(400),
+        watch: 'S1 and S4 get two votes each, so neither has a majority.',
+        takes: ms(100),
+      },
+      {
+        title: 'write, and wait for a leader',
+        lines: ['A write 1'],
+        watch: 'Random timeouts break the tie in the next term, and the write commits.',
+        takes: ms(450),
       },
     ],
   },
   {
     title: 'Repair a log',
+    delay: ONE_CANDIDATE,
     steps: [
       {
         lines: ['partition leader A', 'A write 1', 'B write 2'],
         watch:
           'The old leader stores A’s write and a new leader commits B’s, so their logs differ.',
-        takes: ms(700),
+        takes: ms(550),
       },
       {
         // A's retry would put the deleted write back at once.

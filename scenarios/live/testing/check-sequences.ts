@@ -22,7 +22,15 @@ import { runCluster } from '../../../sim-core/run/run.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
-import { createDraw, FAULT_TYPES, playAtRandom, repairAll, startLive, unwrap } from './play.ts';
+import {
+  createDraw,
+  drawParameters,
+  FAULT_TYPES,
+  playAtRandom,
+  repairAll,
+  startLive,
+  unwrap,
+} from './play.ts';
 import { isTolerated } from './tolerated-actions.ts';
 
 export interface SequenceReport {
@@ -69,11 +77,11 @@ export function checkSequences(scenario: Scenario, count: number, first = 1): Se
     failures: [],
   };
   // A sequence runs three times, and state machines are expensive to create.
-  const clusters = new Map<unknown, Cluster>();
+  const clusters = new Map<string, Cluster>();
   const build: Scenario['build'] = (variant, parameters, texts) => {
-    const { size } = parameters;
-    const cluster = clusters.get(size) ?? scenario.build(variant, parameters, texts);
-    clusters.set(size, cluster);
+    const key = JSON.stringify(parameters);
+    const cluster = clusters.get(key) ?? scenario.build(variant, parameters, texts);
+    clusters.set(key, cluster);
     return cluster;
   };
   const cached = { ...scenario, build };
@@ -87,9 +95,7 @@ export function checkSequences(scenario: Scenario, count: number, first = 1): Se
 
 function checkSequence(scenario: Scenario, seed: number, report: SequenceReport): void {
   const draw = createDraw(seed);
-  const size = scenario.lesson.parameters.find(({ name }) => name === 'size');
-  assert(size !== undefined && 'least' in size, 'a live system has a size');
-  const parameters = { size: size.least + draw(size.most - size.least + 1) };
+  const parameters = drawParameters(scenario, draw);
   const player = startLive(scenario, { seed, parameters });
   const fail = (problem: string) => {
     report.failures.push({ seed, problem, link: writeLink({ spec: player.spec, view: {} }) });

@@ -28,6 +28,15 @@ export function createDraw(seed: number): Draw {
   return (limit) => rng.u32('live', 'action', n++) % limit;
 }
 
+/** Draws a live system's size, and switches each of its features on or off. */
+export function drawParameters({ lesson }: Scenario, draw: Draw): RunSpec['parameters'] {
+  const values = lesson.parameters.map((one) => {
+    assert(one.unit !== 'text', 'a live system has only numbers as parameters');
+    return [one.name, one.least + draw(one.most - one.least + 1)] as const;
+  });
+  return Object.fromEntries(values);
+}
+
 /** The types of action that start a fault. */
 export const FAULT_TYPES: readonly LiveAction['type'][] = [
   'crash',

@@ -12,14 +12,14 @@ import { computeSpans } from '../../../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../../../sim-core/trace/trace.ts';
 import { raft } from '../../raft.ts';
 import { toScenario } from '../../system.ts';
-import { createDraw, playAtRandom, startLive, unwrap } from '../../testing/play.ts';
+import { createDraw, drawParameters, playAtRandom, startLive, unwrap } from '../../testing/play.ts';
 
 const scenario = toScenario(raft);
 
 function openFacts(trace: Trace) {
   const all = Array.from({ length: trace.length }, (_, index) => trace.event(index));
   const getMoment = openMoments(trace, computeSpans(trace));
-  return (at: number) => {
+  return function getFacts(at: number) {
     const { nodes, partitions, operations, event } = getMoment(trace.lastBefore(at));
     const node = (name) => nodes.find((one) => one.name === name);
     const role = (name) => node(name).state.parts[0]?.value;
@@ -32,7 +32,19 @@ function openFacts(trace: Trace) {
       all.filter((one) => one.type === type && one.index <= event && one.node.startsWith(name));
     const terms = (type, name = '') => list(type, name).map(({ data }) => String(data.term));
     const leaders = nodes.filter(({ name }) => role(name) === 'leader');
-    return { node, role, state, isCut, voters, reached, list, terms, leaders, operations };
+    return {
+      node,
+      role,
+      state,
+      isCut,
+      voters,
+      reached,
+      list,
+      terms,
+      leaders,
+      operations,
+      getFacts,
+    };
   };
 }
 
@@ -48,6 +60,12 @@ function countVotes(facts: Facts, candidate: string, term: number): number {
     return kind === 'send' && peer === candidate && data.term === term && data.voteGranted;
   });
   return 1 + new Set(votes.map(({ node }) => node)).size;
+}
+
+/** Reads the facts, because a server that is down has no state. */
+function getLastIndex(facts: Facts, name: string): number {
+  const changes = [...facts.list('appended', name), ...facts.list('installed', name)];
+  return changes.sort((a, b) => a.index - b.index).at(-1)?.data.index ?? 0;
 }
 
 const CHECKS: [RegExp, Check][] = [
@@ -112,16 +130,84 @@ const CHECKS: [RegExp, Check][] = [
     /(S\d) deleted .* from entry (\d+) on/,
     (f, name, index) => f.list('truncated', name).some(({ data }) => data.index === +index),
   ],
-  [/(S\d) had missed .*?(\d+) of the log/, (f, name, last) => f.state(name).log.length >= +last],
+  [/(S\d) had missed .*?(\d+) of the log/, (f, name, last) => getLastIndex(f, name) >= +last],
+  [
+    /(S\d)(?: timed out and asks for pre-votes|’s pre-vote failed)/,
+    (f, name) => f.role(name) === 'preCandidate',
+  ],
+  [
+    /(S\d) passed the pre-vote and asks? for votes in term (\d+)/,
+    (f, name, term) => {
+      const grants = f.list('PreVoteReply').filter(({ kind, peer, data }) => {
+        return kind === 'send' && peer === name && data.nextTerm === +term && data.voteGranted;
+      });
+      return f.role(name) === 'candidate' && 2 * (grants.length + 1) > f.voters(name).length;
+    },
+  ],
+  [
+    /(S\d)’s pre-vote failed.* (S\d) refused, because (.*)/,
+    (f, name, voter, why) =>
+      f.list('PreVoteReply', voter).some(({ kind, peer, data, at }) => {
+        if (kind !== 'send' || peer !== name || data.voteGranted) return false;
+        const then = f.getFacts(at);
+        if (why.includes('the leader')) return then.role(voter) === 'leader';
+        if (why.includes('heard')) return then.state(voter).led;
+        return why.includes('term') === data.term >= data.nextTerm;
+      }),
+  ],
+  [
+    /prevented a disruption: (S\d) follows (S\d)/,
+    (f, name, leader) => {
+      const { nextTerm } = f.list('PreVote', name).findLast(({ kind }) => kind === 'send').data;
+      const isKept = [name, leader].every((one) => f.state(one).currentTerm === nextTerm - 1);
+      return isKept && f.role(name) === 'follower' && f.role(leader) === 'leader';
+    },
+  ],
+  [
+    /disruptive server: (S\d) made the leader (S\d) .* term to (\d+)/,
+    (f, name, leader, term) =>
+      f.terms('stands', name).includes(term) &&
+      f.list('resigns', leader).some(({ at }) => {
+        const then = f.getFacts(at);
+        return (
+          then.state(leader).currentTerm === +term && then.list('leads').at(-1).node === leader
+        );
+      }),
+  ],
+  [
+    /(S\d) (?:has )?compacted entries 1 to (\d+)/,
+    (f, name, last) => f.state(name).firstIndex > +last,
+  ],
+  [
+    /(S\d) lacks entry (\d+), .* 1 to (\d+)/,
+    (f, name, next, last) => getLastIndex(f, name) === next - 1 && +next <= +last,
+  ],
+  [
+    /(S\d) installed a snapshot of entries 1 to (\d+).* so (S\d) sent/,
+    (f, name, last, leader) =>
+      f.list('installed', name).some(({ data }) => data.index === +last) &&
+      f
+        .list('InstallSnapshot', leader)
+        .some(({ peer, data }) => peer === name && data?.lastIndex === +last),
+  ],
 ];
 
-test('no statement about a random run is false', () => {
+test('no statement about a random run is false', { timeout: byDepth(60_000, 600_000) }, () => {
   const unused = new Set(CHECKS.map(([pattern]) => pattern));
   const wrong: string[] = [];
-  for (let seed = 1; seed <= byDepth(30, 100); seed++) {
+  for (let seed = 1; seed <= byDepth(30, 200); seed++) {
     const draw = createDraw(seed);
     const variant = raft.bugs[draw(8)]?.id ?? 'correct';
-    const player = startLive(scenario, { seed, variant, parameters: { size: 3 + draw(5) } });
+    const player = startLive(scenario, {
+      seed,
+      variant,
+      parameters: drawParameters(scenario, draw),
+    });
+    // Random actions seldom set up a split vote or a snapshot, so a suggestion comes first.
+    for (const { lines, takes } of raft.suggestions[draw(raft.suggestions.length)].steps) {
+      player.act(...lines);
+      unwrap(player.advance(draw(2 * takes)));
+    }
     playAtRandom(player, draw, 25);
     const { cluster, spec } = unwrap(prepareRun([scenario], player.spec));
     const { trace, verdicts } = runCluster(cluster, spec, { record: true });
