@@ -90,8 +90,8 @@ export function newFaultSchedule(spec: WorldSpec, drawn: readonly ScriptedFault[
     collisions: spec.interventions.flatMap((one) => (one.do === 'collide' ? [one] : [])),
     timedInterventions: spec.interventions.filter(isTimedEdit),
     due,
-    // A swarm always counts as having taken effect.
-    acted: new Set(spec.interventions.filter((one) => one.do === 'swarm')),
+    // These always count as having taken effect.
+    acted: new Set(spec.interventions.filter((one) => one.do === 'swarm' || one.do === 'noFaults')),
     drawn: new Map(),
     wrapRecorder: (recorder) =>
       triggers.length === 0 ? recorder : withTriggers(recorder, triggers, due),

@@ -187,6 +187,6 @@ function isStale(action: PendingAction): boolean {
   }
 }
 
-function withoutRandomRules(rules: readonly Rule[]): Rule[] {
+export function withoutRandomRules(rules: readonly Rule[]): Rule[] {
   return rules.filter(({ type }) => type !== 'loss' && type !== 'duplication');
 }

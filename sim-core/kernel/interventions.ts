@@ -64,6 +64,8 @@ export type Intervention =
   | ({ readonly do: 'crashAfter' } & CrashAfter)
   /** Random faults. The kinds are drawn first, then their intensities. */
   | ({ readonly do: 'swarm' } & Swarm)
+  /** Turns off the lesson's own faults (`run/own-faults.ts`). */
+  | { readonly do: 'noFaults' }
   | Steps;
 
 /** An intervention that changes nothing before its time, so that a live run can add it. */

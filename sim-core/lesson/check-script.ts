@@ -128,6 +128,8 @@ function findProblem(one: Intervention, runNodes: RunNodes): string | null {
       return findTimerProblem(one, runNodes);
     case 'collide':
       return findTimerProblem(one.timers[0], runNodes) ?? findTimerProblem(one.timers[1], runNodes);
+    case 'noFaults':
+      return null;
     case 'swarm':
       return findUnknownNode(one.nodes ?? [], runNodes);
     case 'steps':

@@ -57,6 +57,8 @@ export function describeIntervention(
         `${one.timers.map((timer) => describeTimer(timer, words)).join(' and ')} fire at the ` +
         'same time'
       );
+    case 'noFaults':
+      return 'the declared faults are off';
     case 'swarm':
       return describeSwarm(one);
     case 'steps':

@@ -14,6 +14,7 @@ import {
 } from '../lesson/scenario.ts';
 import type { PartialSpec } from '../spec/schema.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
+import { applyNoFaults } from './own-faults.ts';
 import { findStaleEdits, type SkippedEdit } from './stale-edits.ts';
 import { findSteps } from './steps.ts';
 
@@ -64,8 +65,9 @@ export function prepareRun(
 /** Checks that interventions fit a cluster and its script. */
 export function checkEdits(
   edits: readonly Intervention[],
-  { nodes, script, mayStop = [] }: Cluster,
+  cluster: Cluster,
 ): Result<readonly Intervention[]> {
+  const { nodes, script, mayStop = [] } = applyNoFaults(cluster, edits);
   const mayExit = nodes.filter(({ parts }) => parts.some((one) => one.exits));
   return checkInterventions(edits, nodes, script, {
     mayStop,

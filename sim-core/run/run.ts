@@ -34,6 +34,7 @@ import { excuseAbsentNodes } from './absent-nodes.ts';
 import { excuseEarlyEnd } from './early-end.ts';
 import { addLassoVerdicts } from './lasso/judge-lasso.ts';
 import { markPending } from './live/pending.ts';
+import { applyNoFaults } from './own-faults.ts';
 import { findSteps, withSteps } from './steps.ts';
 
 export interface RunOptions {
@@ -189,11 +190,12 @@ function applyEnd(cluster: Cluster, spec: RunSpec): Cluster {
 
 /** Every run's world and bounds have the same fields, so that the kernel sees one object shape. */
 export function createWorldSpec(
-  cluster: Cluster,
+  built: Cluster,
   spec: RunSpec,
   options: RunOptions,
   recorders: readonly Recorder[],
 ): WorldSpec {
+  const cluster = applyNoFaults(built, spec.interventions);
   const { time, events, bytes, instances, repeats } = { ...BOUNDS, ...cluster.bounds };
   const { nodes, disks } = applySeed(cluster, spec);
   return {

@@ -193,6 +193,7 @@ const INTERVENTION_KINDS = [
   'dropAt',
   'hold',
   'release',
+  'noFaults',
 ];
 
 function flightEdit<const Kind extends FlightEdit['do']>(kind: Kind, what: string) {
@@ -254,6 +255,7 @@ const intervention = z.discriminatedUnion(
       nodes: z.exactOptional(nodes('The nodes of a swarm')),
       until: micros('The end of a swarm'),
     }),
+    record('“noFaults”', { do: z.literal('noFaults') }),
     record('A step-by-step run', {
       do: z.literal('steps'),
       steps: listOf('The steps', step, MAX_STEPS),

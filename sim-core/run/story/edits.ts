@@ -92,6 +92,8 @@ function listTests(trace: Trace, edit: Intervention, isNew: Test): Test[] {
         ({ kind, why, at, node }) =>
           kind === 'lose' && why === 'you' && at >= edit.from && node === (edit.to ?? node),
       ];
+    case 'noFaults':
+      return [];
     case 'hurry':
       return [(event) => isFiringOf(trace, edit, event)];
     case 'collide':
@@ -190,6 +192,8 @@ function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Word
       const { sentence, label } = describeFaultEdit(trace, event, null);
       return { sentence: `${sentence}, in the middle of a step`, label };
     }
+    case 'noFaults':
+      return { sentence: 'You turn the declared faults off', label: 'You turn faults off' };
     case 'swarm':
     case 'steps': {
       // A slow disk or a wrong clock says little by itself.
