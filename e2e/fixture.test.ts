@@ -59,3 +59,20 @@ test('openLesson warns of a broken link, and still resolves', async ({ openLesso
     expect(await warn(link)).toEqual([expect.stringMatching(`^warning .*: .*${problem}`)]);
   expect(await warn('store/counter?seed=7')).toEqual([]);
 });
+
+test.describe('a run that a hook opens without its faults', () => {
+  test.beforeEach(({ scenario }) => scenario.open('raft/forgotten-vote', { faults: false }));
+
+  test('is shown in the test’s page', async ({ scenario, page }) => {
+    await expect(page.locator('body')).toHaveAttribute('data-fingerprint', scenario.fingerprint);
+  });
+});
+
+const ownPageTest = test.extend({
+  page: async ({ context }, provide) => provide(await context.newPage()),
+});
+
+ownPageTest('a scenario is shown in a project’s own page', async ({ scenario, page }) => {
+  await scenario.open('live/store');
+  await expect(page.locator('body')).toHaveAttribute('data-fingerprint', scenario.fingerprint);
+});

@@ -213,8 +213,7 @@ test('a saved test passes in an outside project, and fails if its claim is inver
   unwrap(player.act('crash leader'));
   const saved = writeSavedTest({ ...unwrap(player.finish()), spec: player.spec });
   const claim = "('leader-completeness')";
-  const home = createPlaywrightProject({
-    'documented.spec.ts': extract('docs/guide/playwright.md', /^```ts raft\S+\n(.*?)^```$/ms),
+  const home = createPlaywrightProject('browser', process.env['LIGHTCONE_BROWSER'], {
     'inverted.spec.ts': saved.replace(`toHold${claim}`, `toViolate${claim}`),
     'saved.spec.ts': saved,
   });
@@ -224,9 +223,9 @@ test('a saved test passes in an outside project, and fails if its claim is inver
   const results = suites.map(({ specs }) => specs[0].tests[0].results[0]);
   const failure = expect.stringContaining('The claim “leader-completeness” holds.');
   expect([exit, errors]).toEqual([1, []]);
-  expect(results.map(({ error }) => error?.message)).toEqual([undefined, failure, undefined]);
+  expect(results.map(({ error }) => error?.message)).toEqual([failure, undefined]);
   const [link, figure] = ['link', 'figure'].map((name) =>
-    results[1].attachments.find((one) => one.name === name),
+    results[0].attachments.find((one) => one.name === name),
   );
   expect(atob(link.body)).toContain(`fp=${player.view.fingerprint}`);
   expect(readFileSync(figure.path, 'latin1').slice(1, 4)).toBe('PNG');
@@ -234,14 +233,54 @@ test('a saved test passes in an outside project, and fails if its claim is inver
   expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
 });
 
+const ACCIDENT = `import { expect, test } from 'lightcone/playwright';
+for (const strict of [false, true]) {
+  test.describe(() => {
+    if (strict) test.use({ strict });
+    test('strict is ' + strict, async ({ scenario }) => {
+      await scenario.open('live/store', { show: false });
+      await scenario.advanceTo(20000);
+      expect(scenario).not.toHappen('silent-conflict', { allowUnexercised: true, soFar: true });
+    });
+  });
+}`;
+
+test('the guide’s tests need no browser, and “strict” makes a warning an error', async () => {
+  const guide = readFileSync(join(root, 'docs/guide/playwright.md'), 'utf8');
+  const blocks = [...guide.matchAll(/^```ts(?: raft\S+)?\n(.*?)^```$/gms)];
+  const home = createPlaywrightProject('no-browser', join(folder, 'missing-browser'), {
+    'accident.spec.cts': ACCIDENT,
+    'guide.spec.mts': blocks.map(([, code]) => code).join('\n'),
+    'deposit.ts': readFileSync(join(root, 'examples/starter.ts'), 'utf8'),
+  });
+  const playwright = tool('playwright', 'test', '--reporter=json');
+  const { suites, errors } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
+  expect(errors).toEqual([]);
+  const list = (suite) => [...suite.specs, ...(suite.suites ?? []).flatMap(list)];
+  const [lax, strict, ...documented] = suites.flatMap(list).map(({ tests }) => tests[0].results[0]);
+  expect(documented.map((one) => one.errors)).toEqual([[], [], [], [], []]);
+  const text = expect.stringContaining('The time 20000 has no unit');
+  expect(lax).toMatchObject({ status: 'passed', annotations: [{ description: text }] });
+  expect(lax.stderr).toContainEqual({ text });
+  expect(strict.errors).toMatchObject([{ message: text }]);
+  expect(strict.attachments.map(({ name }) => name)).toContain('link');
+  const { program, args } = tool('tsc', '-p', home);
+  expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
+});
+
 /** The project is inside the one with the packed file, and borrows this repository's Playwright. */
-function createPlaywrightProject(tests: Readonly<Record<string, string>>): string {
-  const home = join(folder, 'file/browser');
+function createPlaywrightProject(
+  title: string,
+  executablePath: string | undefined,
+  tests: Readonly<Record<string, string>>,
+): string {
+  const home = join(folder, 'file', title);
   mkdirSync(home);
-  mkdirSync(join(folder, 'node_modules'));
-  for (const scope of ['@playwright', '@types'])
-    symlinkSync(join(root, 'node_modules', scope), join(folder, 'node_modules', scope), 'junction');
-  const launchOptions = { args: BROWSER_ARGS, executablePath: process.env['LIGHTCONE_BROWSER'] };
+  const modules = join(folder, 'node_modules');
+  const isNew = mkdirSync(modules, { recursive: true }) !== undefined;
+  for (const scope of isNew ? ['@playwright', '@types'] : [])
+    symlinkSync(join(root, 'node_modules', scope), join(modules, scope), 'junction');
+  const launchOptions = { args: BROWSER_ARGS, executablePath };
   const config = { workers: 1, timeout: 0, use: { launchOptions } };
   const lib = ['esnext', 'dom'];
   const files = {

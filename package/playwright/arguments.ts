@@ -1,9 +1,9 @@
 /** Checks of a test's arguments. Playwright runs a test without checking its types. */
-import { suggest } from '../../sim-core/base/nearest.ts';
+import { formatList } from '../../sim-core/base/format.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import { InputError } from '../input-error.ts';
-import type { Duration, Time } from './scenario-types.ts';
+import type { Duration, MessageQuery, Time } from './scenario-types.ts';
 
 const DURATION = /^(\d{1,12})(?:\.(\d+?)0*)? ?(us|ms|s)$/;
 const DECIMALS: Readonly<Record<string, number>> = { us: 0, ms: 3, s: 6 };
@@ -35,7 +35,39 @@ export function checkFields<Given extends object>(
     throw new InputError(`${method} needs an object with fields such as “${known[0]}”.`);
   const unknown = Object.keys(given).find((name) => !known.includes(name));
   if (unknown === undefined) return given;
-  throw new InputError(`${method} has no field ${quoted(unknown)}. ${suggest(unknown, known)}`);
+  throw new InputError(`${method} has no field ${quoted(unknown)}. It takes ${formatList(known)}.`);
+}
+
+const QUERY_FIELDS = {
+  from: 'string',
+  to: 'string',
+  message: 'string',
+  number: 'number',
+  copy: 'number',
+  body: 'object',
+  held: 'boolean',
+};
+
+/** A field of the wrong type would match no message, and an empty list can pass a test. */
+export function checkQuery(method: string, query: MessageQuery): MessageQuery {
+  const given = new Map(Object.entries(checkFields(method, query, Object.keys(QUERY_FIELDS))));
+  for (const [field, type] of Object.entries(QUERY_FIELDS)) {
+    const value: unknown = given.get(field);
+    if (given.has(field) && !isOfType(value, type, field))
+      throw new InputError(`“${field}” should have the type ${type}, but is ${quoted(value)}.`);
+  }
+  return query;
+}
+
+/** A node that is undefined by mistake must not select every node. */
+function isOfType(value: unknown, type: string, field: string): boolean {
+  if (value === undefined) return field !== 'from' && field !== 'to';
+  return typeof value === type && value !== null;
+}
+
+export function checkFlag(name: string, value: boolean | undefined): void {
+  if (value === undefined || typeof value === 'boolean') return;
+  throw new InputError(`“${name}” should be true or false, not ${quoted(value)}.`);
 }
 
 export function checkName(name: string, what = 'node'): string {

@@ -6,7 +6,7 @@
  *
  *     test('an entry has two owners', async ({ scenario }) => {
  *       await scenario.open('store/put-versus-update?variant=both-update&seed=19');
- *       expect(scenario).toViolate('silent-conflict');
+ *       expect(scenario).toHappen('silent-conflict');
  *     });
  *
  * Use Playwright's `mergeTests` and `mergeExpects` to combine them with a project's own.
@@ -24,10 +24,11 @@ import {
   type TestType,
 } from '@playwright/test';
 import { servePage } from '../../cli/page-server.ts';
-import { toHold, toViolate } from './matchers.ts';
+import { toAvoid, toHappen, toHold, toViolate } from './matchers.ts';
 import type { Scenario } from './scenario-types.ts';
 import { createScenario } from './scenario.ts';
-import { checkFingerprint, goToEnd, isLiveLink, listPageProblems, showLink } from './show-link.ts';
+import { goToEnd, isLiveLink, listPageProblems, needsConsent, showLink } from './show-link.ts';
+import { LazyBrowser, Stage } from './stage.ts';
 
 export type * from './scenario-types.ts';
 
@@ -35,7 +36,7 @@ export interface LessonFixtures {
   /**
    * Opens a link in the test's `page`, and returns the page once it is idle. The run is not
    * animated. The playhead is at its end, unless the link says where to look. A broken link
-   * gives a warning and does not reject.
+   * gives a warning.
    *
    * @param link a lesson id with a query (`store/counter?seed=7`), or any Lightcone link
    * @param options `trust` runs a link's code in the page's sandbox. Otherwise it is only shown.
@@ -45,33 +46,89 @@ export interface LessonFixtures {
   scenario: Scenario;
 }
 
-export const expect: Expect<{ toHold: typeof toHold; toViolate: typeof toViolate }> =
-  baseExpect.extend({ toHold, toViolate });
+/** Set these with `test.use`, or in the `use` of Playwright's configuration. */
+export interface ScenarioOptions {
+  /** Makes each warning an error. The default is false. */
+  strict: boolean;
+  /** The default of the option `show` of `scenario.open`. It is true unless you set it. */
+  show: boolean;
+}
+
+export const expect: Expect<{
+  toHold: typeof toHold;
+  toViolate: typeof toViolate;
+  toHappen: typeof toHappen;
+  toAvoid: typeof toAvoid;
+}> = baseExpect.extend({
+  toHold: offTheClock(toHold),
+  toViolate: offTheClock(toViolate),
+  toHappen,
+  toAvoid,
+});
+
+/** Lends Playwright's browser, context and page to the stage, if the test uses them. */
+const stagedTest = base.extend<{ lightconeStage: Stage }, { lightconeBrowser: LazyBrowser }>({
+  lightconeBrowser: [
+    async ({ playwright, browserName, connectOptions: remote }, provide) => {
+      const type = playwright[browserName];
+      const browser = new LazyBrowser(() =>
+        remote ? type.connect(remote.wsEndpoint, remote) : type.launch(),
+      );
+      await provide(browser);
+      await browser.close();
+    },
+    { scope: 'worker' },
+  ],
+  lightconeStage: async ({ lightconeBrowser }, provide, info) => {
+    const stage = new Stage(lightconeBrowser, info);
+    await provide(stage);
+    await stage.close();
+  },
+  browser: [
+    async ({ browser, lightconeBrowser }, provide) => {
+      lightconeBrowser.borrowed = browser;
+      await provide(browser);
+    },
+    { scope: 'worker' },
+  ],
+  context: async ({ context, lightconeStage }, provide) => {
+    lightconeStage.context = context;
+    await provide(context);
+    lightconeStage.context = null;
+  },
+  page: async ({ page, lightconeStage }, provide) => {
+    await lightconeStage.borrow(page);
+    await provide(page);
+  },
+});
 
 export const test: TestType<
-  PlaywrightTestArgs & PlaywrightTestOptions & LessonFixtures,
+  PlaywrightTestArgs & PlaywrightTestOptions & LessonFixtures & ScenarioOptions,
   PlaywrightWorkerArgs & PlaywrightWorkerOptions
-> = base.extend<LessonFixtures>({
-  openLesson: ({ page }, provide, info) =>
+> = stagedTest.extend<LessonFixtures & ScenarioOptions>({
+  strict: [false, { option: true }],
+  show: [true, { option: true }],
+  openLesson: ({ page, strict }, provide, info) =>
     withServer((address) =>
       provide(async (link, { trust = false } = {}) => {
         const route = link.replace(/^[^#]*#\/?/, '');
         // A link with only a lesson id would start with the lesson's question.
         const whole = route.includes('?') ? route : `${route}?show`;
         await showLink(page, `${address}#/${whole}`, trust);
-        await warnOfProblems(page, whole, info);
+        await warnOfProblems(page, whole, createWarner(info, strict));
         if (!NAMES_POSITION.test(whole)) await goToEnd(page, whole);
         return page;
       }),
     ),
-  scenario: ({ page }, provide, info) =>
+  scenario: ({ lightconeStage: stage, strict, show }, provide, info) =>
     withServer(async (address) => {
-      const control = createScenario(async (link, fingerprint) => {
-        if (info.timeout > 0) info.setTimeout(info.timeout + SHOW_TIME);
-        await showLink(page, address + link, needsConsent(link));
-        await checkFingerprint(page, fingerprint);
-        await goToEnd(page, link);
-      });
+      const control = createScenario(
+        (link, fingerprint) => stage.show(address, link, fingerprint),
+        {
+          shows: show,
+          warn: createWarner(info, strict),
+        },
+      );
       await provide(control.scenario);
       let hasFailed = true;
       try {
@@ -79,20 +136,25 @@ export const test: TestType<
         hasFailed = info.status !== 'passed' && info.status !== 'skipped';
       } finally {
         const link = hasFailed ? control.findLink() : null;
-        if (link !== null) await attachRun(page, address, link, info);
+        if (link !== null) await stage.attachRun(address, link);
       }
     }),
 });
 
-/** Each call that shows a run extends the test's time limit by this many milliseconds. */
-const SHOW_TIME = 15_000;
-
 /** Matches a link that names a moment, a selection, a window or a presentation. */
 const NAMES_POSITION = /[?&](?:at|time|selected|claim|from|present)(?:[=&]|$)/;
 
-/** A scenario shows untrusted code as an embed, which needs no consent. */
-function needsConsent(link: string): boolean {
-  return /[?&]code=/.test(link) && !/&embed&/.test(link);
+/** The search for warnings runs the simulation on, which must not make an older test time out. */
+function offTheClock<This, Args extends unknown[], Result>(
+  matcher: (this: This, ...args: Args) => Result,
+): typeof matcher {
+  return function (...args) {
+    const started = Date.now();
+    const result = matcher.apply(this, args);
+    const info = base.info();
+    if (info.timeout > 0) info.setTimeout(info.timeout + Date.now() - started);
+    return result;
+  };
 }
 
 async function withServer(work: (address: string) => Promise<void>): Promise<void> {
@@ -105,25 +167,23 @@ async function withServer(work: (address: string) => Promise<void>): Promise<voi
   }
 }
 
-async function warnOfProblems(page: Page, link: string, { annotations }: TestInfo): Promise<void> {
+async function warnOfProblems(page: Page, link: string, warn: Warn): Promise<void> {
   const problems = await listPageProblems(page);
   // The live screen reports only the timed interventions, because others may still match later.
   if (problems.length === 0 && isLiveLink(link) && /[?&]x=/.test(link) && !needsConsent(link))
     problems.push(...(await (await import('./open-run.ts')).listUnmatched(link)));
-  for (const problem of problems) {
-    const description = `openLesson(${JSON.stringify(link.slice(0, 200))}): ${problem}`;
-    annotations.push({ type: 'warning', description });
-    console.warn(`Warning: ${description}`);
-  }
+  for (const problem of problems)
+    warn(`openLesson(${JSON.stringify(link.slice(0, 200))}): ${problem}`);
 }
 
-/** Draws the figure in a new tab, because the test may have moved or closed its own. */
-async function attachRun(page: Page, address: string, link: string, info: TestInfo): Promise<void> {
-  await info.attach('link', { body: link, contentType: 'text/plain' });
-  const tab = await page.context().newPage();
-  await showLink(tab, address + link, needsConsent(link));
-  const path = info.outputPath('figure.png');
-  await tab.screenshot({ path });
-  info.attachments.push({ name: 'figure', path, contentType: 'image/png' });
-  await tab.close();
+type Warn = (description: string) => void;
+
+/** A warning goes to the terminal and to the report, once per test. */
+function createWarner({ annotations, file, line, title }: TestInfo, isStrict: boolean): Warn {
+  return (description) => {
+    if (isStrict) throw new Error(description);
+    if (annotations.some((one) => one.description === description)) return;
+    annotations.push({ type: 'warning', description });
+    console.warn(`Warning: ${description}\n    in “${title}” (${file}:${line})`);
+  };
 }

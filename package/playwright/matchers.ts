@@ -1,58 +1,148 @@
 /**
- * The matchers `toHold` and `toViolate`. They throw if a verdict does not settle the question, so
- * such a test fails with `.not` too. They are synchronous, so they need no `await`.
+ * The matchers for claims. They throw if a verdict does not settle the question, so such a test
+ * fails with `.not` too. They are synchronous, so they need no `await`. Where `toHold` and
+ * `toViolate` passed in 0.3.0 and should not have, they only warn.
  */
 import { isDecided } from '../../sim-core/run/live/decided.ts';
 import { checkFields } from './arguments.ts';
+import { findEarlyCheck, findEndlessWait } from './doubts.ts';
 import type { HoldOptions, Scenario, ScenarioVerdict as Verdict } from './scenario-types.ts';
+import { inspectScenario } from './scenario.ts';
 
 export interface MatcherResult {
   readonly pass: boolean;
   readonly message: () => string;
 }
 
+/** Playwright's state of the assertion. */
+type Context = { readonly isNot: boolean } | void;
+
+const OPTIONS = ['allowUnexercised', 'soFar'];
+const FINISH = 'Call “await scenario.finish()” first';
+const FINISH_OR_ACCEPT = `${FINISH}, or add { soFar: true } to check only the run so far.`;
+
 /** Passes if the claim holds. Without a name, all claims must hold, except for observations. */
 export function toHold(
+  this: Context,
   scenario: Scenario,
-  ...args: [claim?: string, options?: HoldOptions]
+  ...args: [claimOrOptions?: string | HoldOptions, options?: HoldOptions]
 ): MatcherResult {
-  const [claim, options = {}] = args;
-  const { allowUnexercised } = checkFields('toHold', options, ['allowUnexercised']);
-  const all = listVerdicts(scenario);
+  const { run, warn } = inspectScenario(scenario);
+  const [first, second = {}] = args;
+  const hasOnlyOptions = typeof first === 'object';
+  const options = checkFields('toHold', hasOnlyOptions ? first : second, OPTIONS);
   // A variable that is undefined by mistake must not select all claims.
-  const chosen = args.length > 0 ? [scenario.verdict(claim as string)] : all.filter(isGuarantee);
+  const named = args.length > 0 && !hasOnlyOptions ? scenario.verdict(first as string) : null;
+  if (named) warnOfObservation(scenario, named);
+  const all = scenario.verdicts;
+  const chosen = named ? [named] : all.filter(({ observation }) => !observation);
   const violated = chosen.filter((one) => one.outcome === 'violated' && isDecided(one, all));
   if (violated.length > 0) return { pass: false, message: () => describe(violated) };
-  for (const verdict of chosen) checkDecided(verdict, all);
-  if (allowUnexercised !== true) checkExercised(chosen);
+  for (const verdict of chosen) checkDecided(verdict, all, options);
+  checkExercised(chosen, options);
+  if (!this?.isNot && options.soFar !== true) {
+    warnIfEarly(scenario, chosen);
+    const wait = named ? null : findEndlessWait(run);
+    if (wait) warn(`${wait} No claim covers that. If it is intended, check each claim by name.`);
+  }
   return { pass: true, message: () => describe(chosen) };
 }
 
 /** Passes if the run violates the claim. */
-export function toViolate(scenario: Scenario, claim: string): MatcherResult {
-  const all = listVerdicts(scenario);
+export function toViolate(
+  this: Context,
+  scenario: Scenario,
+  claim: string,
+  options: HoldOptions = {},
+): MatcherResult {
+  inspectScenario(scenario);
   const verdict = scenario.verdict(claim);
-  checkDecided(verdict, all);
-  checkExercised([verdict]);
-  return { pass: verdict.outcome === 'violated', message: () => describe([verdict]) };
+  warnOfObservation(scenario, verdict);
+  checkDecided(verdict, scenario.verdicts, checkFields('toViolate', options, OPTIONS));
+  checkExercised([verdict], options);
+  const pass = verdict.outcome === 'violated';
+  if (!pass && this?.isNot && options.soFar !== true) warnIfEarly(scenario, [verdict]);
+  return { pass, message: () => describe([verdict]) };
 }
 
-function listVerdicts(scenario: Scenario): readonly Verdict[] {
-  if (typeof scenario?.verdict === 'function') return scenario.verdicts;
-  throw new Error('This matcher needs the fixture itself. Write “expect(scenario)”.');
+/** Passes if an observation, a `sim.possible` or the bug in a claim's name happens. */
+export function toHappen(
+  this: Context,
+  scenario: Scenario,
+  claim: string,
+  options: HoldOptions = {},
+): MatcherResult {
+  return judgeEvent(scenario, claim, checkFields('toHappen', options, OPTIONS), !this?.isNot);
 }
 
-function isGuarantee({ observation }: Verdict): boolean {
-  return !observation;
+/** Passes if the bug in a claim's name does not happen. */
+export function toAvoid(
+  this: Context,
+  scenario: Scenario,
+  claim: string,
+  options: HoldOptions = {},
+): MatcherResult {
+  checkFields('toAvoid', options, OPTIONS);
+  const { run } = inspectScenario(scenario);
+  const { claim: id, observation } = scenario.verdict(claim);
+  if (observation && run.getKind(id) !== 'never')
+    throw new Error(`“${id}” names no bug. Write toHappen('${id}') or not.toHappen('${id}').`);
+  const { pass, message } = judgeEvent(scenario, claim, options, this?.isNot === true);
+  return { pass: !pass, message };
 }
 
-function checkDecided(verdict: Verdict, all: readonly Verdict[]): void {
-  if (isDecided(verdict, all) && !verdict.soFar) return;
+/** `pass` is true if the event happens. A `never` claim is named after the event that it forbids. */
+function judgeEvent(
+  scenario: Scenario,
+  written: string,
+  options: HoldOptions,
+  isExpected: boolean,
+): MatcherResult {
+  const { run } = inspectScenario(scenario);
+  const verdict = scenario.verdict(written);
+  const { claim, outcome, sentence } = verdict;
+  const isNever = run.getKind(claim) === 'never';
+  if (!isNever && !verdict.observation) {
+    throw new Error(
+      `The claim “${claim}” names a guarantee, and not an event or a bug. ` +
+        `Write toHold('${claim}') or toViolate('${claim}').`,
+    );
+  }
+  checkDecided(verdict, scenario.verdicts, options);
+  const happens = (outcome === 'violated') === isNever;
+  if (outcome === 'holds' && happens === isExpected) {
+    const doubt = options.soFar === true ? null : findEarlyCheck(run, [claim]);
+    if (doubt) throw new Error(`${doubt} ${FINISH_OR_ACCEPT}`);
+    checkExercised([verdict], options);
+  }
+  const absence = run.getSpec().open ? `has not happened yet. ${FINISH}` : 'does not happen';
+  const message = `“${claim}” ${happens ? 'happens' : absence}. ${sentence}`;
+  return { pass: happens, message: () => message };
+}
+
+function warnOfObservation(scenario: Scenario, { claim, observation }: Verdict): void {
+  const { run, warn } = inspectScenario(scenario);
+  if (!observation || run.getKind(claim) !== 'never') return;
+  warn(
+    `“${claim}” is an observation: toHold passes if it does not happen, and toViolate if it does. ` +
+      `Write toHappen('${claim}') or not.toHappen('${claim}').`,
+  );
+}
+
+function warnIfEarly(scenario: Scenario, verdicts: readonly Verdict[]): void {
+  const { run, warn } = inspectScenario(scenario);
+  const claims = verdicts.map(({ claim }) => claim);
+  const doubt = findEarlyCheck(run, claims);
+  if (doubt) warn(`${doubt} ${FINISH_OR_ACCEPT}`);
+}
+
+function checkDecided(verdict: Verdict, all: readonly Verdict[], { soFar }: HoldOptions): void {
+  if (isDecided(verdict, all) && (!verdict.soFar || soFar === true)) return;
   const { claim, outcome, code } = verdict;
   const failure = outcome === 'holds' ? all.find((one) => one.code === 'handler-error') : undefined;
   const advice =
     code === 'pending' || (verdict.soFar && !failure)
-      ? 'Call “await scenario.finish()” first.'
+      ? `${FINISH}.`
       : failure || code === 'claim-error'
         ? 'Fix the protocol’s code.'
         : 'Let the run go on for longer, with “advance” and “finish”.';
@@ -61,13 +151,13 @@ function checkDecided(verdict: Verdict, all: readonly Verdict[]): void {
 }
 
 /** One exercised claim is enough, because few runs exercise all the claims of a system. */
-function checkExercised(verdicts: readonly Verdict[]): void {
-  if (verdicts.some(({ exercised }) => exercised !== false)) return;
+function checkExercised(verdicts: readonly Verdict[], { allowUnexercised }: HoldOptions): void {
+  if (allowUnexercised === true || verdicts.some(({ exercised }) => exercised !== false)) return;
   const [only] = verdicts.length === 1 ? verdicts : [];
   if (!only) throw new Error('This run exercised no claim. Add commands or faults to the test.');
   throw new Error(
     `The claim “${only.claim}” holds only because this run never exercised it. ${only.sentence} ` +
-      `Exercise it, or write toHold('${only.claim}', { allowUnexercised: true }).`,
+      'Exercise it, or add { allowUnexercised: true } after its name.',
   );
 }
 

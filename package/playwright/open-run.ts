@@ -1,28 +1,35 @@
 /** Loading of what a test opens. The library's rules of trust apply. */
-import { suggest } from '../../sim-core/base/nearest.ts';
-import { quoted } from '../../sim-core/base/quoted.ts';
 import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
 import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
-import { prepareRun } from '../../sim-core/run/prepare.ts';
+import { findScenario, prepareRun } from '../../sim-core/run/prepare.ts';
 import type { LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import { compareReplay } from '../../sim-core/spec/replay.ts';
 import { InputError, unwrap } from '../input-error.ts';
 import { isProtocolInput, readProtocolSource } from '../protocol-input.ts';
 import { makeRun, type RunInput } from '../runs.ts';
 import { withRequest } from '../with-protocol.ts';
-import { checkFields, parseTime } from './arguments.ts';
+import { addOptions } from './add-options.ts';
+import { checkFields, checkFlag, parseTime } from './arguments.ts';
+import { describeUnknown } from './names.ts';
 import type { OpenOptions, ScenarioInput } from './scenario-types.ts';
 import { TestRun } from './test-run.ts';
 
 const SPEC_OPTIONS = ['variant', 'seed', 'parameters', 'interventions', 'ends', 'open'];
-const OPTIONS = ['until', 'allowUnmatched', 'show', 'trust', ...SPEC_OPTIONS];
+const OPTIONS = ['until', 'faults', 'allowUnmatched', 'show', 'trust', ...SPEC_OPTIONS];
 const PROTOCOL_PATH = /^[^#?]*\.[cm]?[jt]s$/i;
 
 export async function openRun(what: ScenarioInput, options: OpenOptions): Promise<TestRun> {
-  const { until, allowUnmatched, show: _, ...runOptions } = checkFields('open', options, OPTIONS);
+  const { until, allowUnmatched, show, faults, trust } = checkFields('open', options, OPTIONS);
+  checkFlag('show', show);
+  checkFlag('faults', faults);
   const input = await toRunInput(what);
-  const isTrusted = isProtocolInput(input) || options.trust === true;
-  return withRequest(input, runOptions, (request, scenarios) => {
+  const isTrusted = isProtocolInput(input) || trust === true;
+  return withRequest(input, { trust }, (given, scenarios) => {
+    const request = addOptions(
+      given,
+      options,
+      unwrap(findScenario(given.spec.scenario, scenarios)),
+    );
     const prepared = unwrap(prepareRun(scenarios, request.spec));
     const [skipped] = prepared.skipped;
     if (skipped) throw new InputError(skipped.sentence);
@@ -36,7 +43,7 @@ export async function openRun(what: ScenarioInput, options: OpenOptions): Promis
     const claims = prepared.cluster.claims.map(({ name }) => name);
     const { claim } = request.view;
     if (claim === undefined || claims.includes(claim) || run.hasVerdict(claim)) return run;
-    throw new InputError(`This run has no claim ${quoted(claim)}. ${suggest(claim, claims)}`);
+    throw new InputError(describeUnknown('claim', claim, claims));
   });
 }
 

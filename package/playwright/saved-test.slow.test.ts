@@ -10,22 +10,15 @@ import { runCluster } from '../../sim-core/run/run.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { unwrap } from '../input-error.ts';
 import { withRequest } from '../with-protocol.ts';
-import { toHold, toViolate } from './matchers.ts';
-import { createScenario } from './scenario.ts';
+import { createStrict } from './testing/strict.ts';
 
 /** Runs a saved test, and returns the spec that it ends with. */
 async function replay(text) {
-  const { scenario, checkEnd } = createScenario(async () => undefined);
-  const check =
-    (matcher) =>
-    (...args) =>
-      expect(matcher(scenario, ...args).pass).toBe(true);
-  const matchers = { toHold: check(toHold), toViolate: check(toViolate) };
+  const { scenario, checkEnd } = createStrict();
   let done;
-  new Function('test', 'expect', text.replace(/^import .*/, ''))(
-    (_, body) => (done = body({ scenario })),
-    (value) => (value === scenario ? matchers : expect(value)),
-  );
+  const declare = (_, body) => (done = body({ scenario }));
+  declare.use = (options) => expect(options).toEqual({ strict: true });
+  new Function('test', 'expect', text.replace(/^import .*/, ''))(declare, expect);
   await done;
   checkEnd();
   return unwrap(parseLink(scenario.link)).spec;
@@ -56,7 +49,8 @@ test('the title names no observation', () => {
   const player = startLive(SCENARIOS.find(({ lesson }) => lesson.id === 'live/store'));
   unwrap(player.act('put a 1; put a 2'));
   const text = writeSavedTest({ ...unwrap(player.finish()), spec: player.spec });
-  expect(text).toContain("toViolate('conflict-refused')");
+  expect(text).toContain("toHappen('conflict-refused')");
+  expect(text).toContain("toAvoid('acknowledged-write-lost'");
   expect(text).toContain('live/store violates no claim');
 });
 
@@ -71,20 +65,22 @@ test('an edited lesson has a line for each action, and its other edits in the sp
   expect(text).toMatchInlineSnapshot(`
     "import { expect, test } from 'lightcone/playwright';
 
-    test('store/counter violates update-lost', async ({ scenario }) => {
-      await scenario.open({
-        scenario: 'store/counter', variant: 'get-and-update', seed: 7,
+    test.use({ strict: true });
+
+    test('store/counter shows update-lost', async ({ scenario }) => {
+      await scenario.open('store/counter', {
+        variant: 'get-and-update', seed: 7, until: '1.999ms',
         interventions: [
           { do: 'delay', by: 500, from: 'A', to: 'server', type: 'get', n: 0, copy: 0 },
         ],
-      }, { until: '1.999ms' });
+      });
       await scenario.pause('B');
       await scenario.advance('7.499ms');
       await scenario.resume('B');
       await scenario.finish();
 
-      expect(scenario).toViolate('update-lost');
-      expect(scenario).toViolate('lost-silently');
+      expect(scenario).toHappen('update-lost');
+      expect(scenario).toHappen('lost-silently');
       expect(scenario).toHold('everybody-counts');
       expect(scenario).toHold('store-is-linearizable');
       expect(scenario).toHold('sessions-are-kept');
@@ -106,6 +102,8 @@ test.each([
     'a fault without effect',
     { interventions: [fault(9, 'heal'), fault(99, 'pause', { node: 'A' })] },
   ],
+  ['its own faults off', { scenario: 'raft/forgotten-vote', interventions: [{ do: 'noFaults' }] }],
+  ['a lesson that is still live', { ends: 5000, open: true }],
   ['its own end', { ends: 5000 }],
   [
     'a command that the console would refuse',

@@ -6,19 +6,21 @@ import type { RunOptions, RunSpec, Verdict } from '../runs.ts';
 /** Simulated time with its unit: `'250ms'`, `'1.5s'`. */
 export type Duration = `${number}${'us' | 'ms' | 's'}`;
 
-/** The time since the start of the run. A number is microseconds, as in all results. */
+/** The time since the start of the run. Use a number only for microseconds from a result. */
 export type Time = Duration | number;
 
 /** A link, a run spec, the path or `file:` URL of a protocol, or a protocol's source. */
 export type ScenarioInput = string | RunSpec | ProtocolSource | { readonly href: string };
 
-/** Only a protocol takes the fields of a spec as options. */
+/** The fields of a spec add to those of a link, and must not contradict them. */
 export interface OpenOptions extends RunOptions {
   /** Pauses the run at this time, so that the test can act before its end. */
   readonly until?: Time | undefined;
   /** Accepts interventions that match nothing. */
   readonly allowUnmatched?: boolean | undefined;
-  /** False leaves the test's `page` alone, which makes a long test much faster. */
+  /** False turns off the faults, the loss and the duplication that the protocol declares. */
+  readonly faults?: boolean | undefined;
+  /** False shows nothing, so that the test is much faster and needs no browser. */
   readonly show?: boolean | undefined;
 }
 
@@ -34,6 +36,19 @@ export interface MessageFilter {
   readonly copy?: number;
 }
 
+/** A protocol's data, in which sets and maps are `Set` and `Map`. */
+export type Data = { readonly [field: string]: unknown };
+
+/** A message in flight. `drop`, `hold` and `release` accept it. */
+export interface Message extends Required<MessageFilter> {
+  readonly body: Data;
+  /** True if the test holds it. */
+  readonly held: boolean;
+}
+
+/** Selects the messages that have all these fields. `body` needs only some of a body's fields. */
+export type MessageQuery = Partial<Message>;
+
 export interface NetworkChange {
   /** The percentage of messages that are lost. */
   readonly loss?: number;
@@ -48,15 +63,17 @@ export interface WaitOptions {
   readonly every?: Duration;
 }
 
-export interface PartState {
+export interface PartState<Fields = Data> {
   /** The state machine's state, such as `'leader'`. A nested state is an object. */
   readonly state: Json;
   /** The machine's data, or the `state` of a protocol's role. */
+  readonly data: Fields;
+  /** The same as JSON, in which a set is `{ $set: [1, 2] }`. */
   readonly context: { readonly [field: string]: Json };
 }
 
-/** `state` and `context` are those of the node's first part. */
-export interface NodeState extends PartState {
+/** `state`, `data` and `context` are those of the node's first part. */
+export interface NodeState<Fields = Data> extends PartState<Fields> {
   readonly name: string;
   readonly is: 'up' | 'down' | 'paused';
   readonly parts: { readonly [name: string]: PartState };
@@ -100,13 +117,20 @@ export interface Scenario {
   /** A single group is cut off from all other nodes. */
   partition(...groups: readonly (readonly string[])[]): Promise<void>;
   heal(): Promise<void>;
-  drop(message: MessageFilter): Promise<void>;
-  hold(message: MessageFilter): Promise<void>;
-  release(message: MessageFilter): Promise<void>;
+  /** Drops the oldest message that matches. If none is in flight, it first waits for one. */
+  drop(message: MessageQuery, options?: Pick<WaitOptions, 'within'>): Promise<void>;
+  /** Like `drop`, but keeps the message until `release`. */
+  hold(message: MessageQuery, options?: Pick<WaitOptions, 'within'>): Promise<void>;
+  release(message: MessageQuery): Promise<void>;
+  /** Advances until a message that matches is in flight, and returns it. */
+  waitForMessage(message: MessageQuery, options?: Pick<WaitOptions, 'within'>): Promise<Message>;
   network(change: NetworkChange): Promise<void>;
   advance(by: Duration): Promise<void>;
   advanceTo(time: Time): Promise<void>;
-  /** Advances until the condition is true, and rejects if the time runs out first. */
+  /**
+   * Advances until the condition is true, and rejects if the time runs out first. The condition
+   * counts as false while it reads an alias, such as `leader`, that names no node.
+   */
   advanceUntil(condition: () => boolean, options?: WaitOptions): Promise<void>;
   /**
    * Ends the run, so that its claims are decided. By default, a lesson or a protocol runs to its
@@ -122,7 +146,13 @@ export interface Scenario {
   /** Throws if the run has no such claim. */
   verdict(claim: string): ScenarioVerdict;
   /** Returns a node's state now, or at an earlier time. */
-  nodeState(node: string, at?: Time): NodeState;
+  nodeState<Fields = Data>(node: string, at?: Time): NodeState<Fields>;
+  /** The names of all nodes. */
+  readonly nodes: readonly string[];
+  /** Lists the messages in flight, oldest first. */
+  messages(query?: MessageQuery): readonly Message[];
+  /** Returns a text with the variants, parameters, nodes, commands, message types and claims. */
+  describe(): string;
   /** Lists the operations of one node or of all nodes, in the order in which they began. */
   operations(node?: string): readonly Operation[];
 }
@@ -130,6 +160,8 @@ export interface Scenario {
 export interface HoldOptions {
   /** Accepts a claim that holds only because its premise never occurred. */
   readonly allowUnexercised?: boolean;
+  /** Checks only the run so far, although the rest of the run may change the verdict. */
+  readonly soFar?: boolean;
 }
 
 export interface ScenarioVerdict extends Verdict {

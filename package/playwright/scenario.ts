@@ -1,13 +1,24 @@
-/** The fixture `scenario`, without a browser. It loads the engine when a test opens a run. */
-import { formatTime } from '../../sim-core/base/time.ts';
+/** The fixture `scenario`, without a browser. */
+import { formatTime, type Micros } from '../../sim-core/base/time.ts';
 import type { LiveAction } from '../../sim-core/run/live/actions.ts';
 import { InputError } from '../input-error.ts';
-import { checkFields, checkName, parseDuration, parseTime } from './arguments.ts';
-import type { MessageFilter, NetworkChange, Scenario, WaitOptions } from './scenario-types.ts';
+import { advanceUntil } from './advance-until.ts';
+import { checkFields, checkName, checkQuery, parseDuration, parseTime } from './arguments.ts';
+import { describeRun } from './describe-run.ts';
+import { listMessages, selectMessage, waitForMessage } from './messages.ts';
+import type { MessageQuery, NetworkChange, NodeState, Scenario } from './scenario-types.ts';
+import type { Time, WaitOptions } from './scenario-types.ts';
 import type { TestRun } from './test-run.ts';
 
 /** Shows a link, and rejects unless the page gets the same fingerprint. */
 export type ShowRun = (link: string, fingerprint: string) => Promise<void>;
+
+export interface ScenarioSettings {
+  /** The default of the option `show`. */
+  readonly shows?: boolean;
+  /** Reports a check that may pass by accident. It throws in a strict test. */
+  readonly warn?: (sentence: string) => void;
+}
 
 export interface ScenarioControl {
   readonly scenario: Scenario;
@@ -18,12 +29,35 @@ export interface ScenarioControl {
 
 const NOT_AWAITED = 'A call of the scenario has not finished. Put “await” in front of it.';
 
+/** The key under which the matchers find what is behind a scenario. */
+const CALLS = Symbol('calls');
+
+type Inspectable = Scenario & { readonly [CALLS]?: Calls };
+
 class Calls {
   run: TestRun | null = null;
   shows = true;
+  /** The times that the test has read from results. */
+  readonly knownTimes = new Set<Micros>();
   private isBusy = false;
 
-  constructor(private readonly show: ShowRun) {}
+  constructor(
+    private readonly show: ShowRun,
+    readonly warn: (sentence: string) => void,
+  ) {}
+
+  /** A number is surely meant as microseconds only if it is a result's time, or next to one. */
+  readTime(time: Time): Micros {
+    const micros = parseTime(time);
+    const isKnown = [-1, 0, 1].some((offset) => this.knownTimes.has(micros + offset));
+    if (typeof time === 'number' && time > 0 && !isKnown) {
+      this.warn(
+        `The time ${time} has no unit, so it counts microseconds and means ${formatTime(time)}. ` +
+          `Write '${time}ms' or '${time}us'.`,
+      );
+    }
+    return micros;
+  }
 
   checkIdle(): void {
     if (this.isBusy) throw new Error(NOT_AWAITED);
@@ -36,38 +70,52 @@ class Calls {
   }
 
   /** The work's synchronous part may read the scenario, as a condition does. */
-  async change(work: () => Promise<void> | void): Promise<void> {
+  async change<Value>(work: () => Promise<Value> | Value): Promise<Value> {
     this.checkIdle();
     try {
       // Even a refused call is busy until it rejects, so that a missing `await` is noticed.
       const done = (async () => work())();
       this.isBusy = true;
-      await done;
+      const value = await done;
       if (this.run && this.shows) await this.show(this.run.getLink(), this.run.getFingerprint());
+      return value;
     } finally {
       this.isBusy = false;
     }
   }
 }
 
-export function createScenario(show: ShowRun): ScenarioControl {
-  const calls = new Calls(show);
+export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): ScenarioControl {
+  const { shows = true, warn = console.warn } = settings;
+  const calls = new Calls(show, warn);
   const change = (work: (run: TestRun) => void) => calls.change(() => work(calls.getRun()));
-  const scenario: Scenario = {
+  const scenario: Inspectable = {
+    [CALLS]: calls,
+    ...createReaders(calls),
+    ...createMessageActions(calls),
     ...createActions((getActions) => change((run) => run.act(getActions()))),
     open: (what, options = {}) =>
       calls.change(async () => {
         calls.run = null;
+        if (options?.until !== undefined) calls.readTime(options.until);
         calls.run = await (await import('./open-run.ts')).openRun(what, options);
-        calls.shows = options.show !== false;
+        calls.shows = options.show ?? shows;
       }),
     advance: (by) => change((run) => run.advanceTo(run.getNow() + parseDuration(by))),
-    advanceTo: (time) => change((run) => run.advanceTo(parseTime(time))),
-    advanceUntil: (condition, options) => change((run) => advanceUntil(run, condition, options)),
+    advanceTo: (time) => change((run) => run.advanceTo(calls.readTime(time))),
+    advanceUntil: (condition, options) =>
+      change((run) =>
+        advanceUntil(run, condition, parseWait('advanceUntil', options, ['within', 'every'])),
+      ),
     finish: (after) =>
       change((run) => run.finish(after === undefined ? after : parseDuration(after))),
     get now() {
-      return calls.getRun().getNow();
+      const now = calls.getRun().getNow();
+      calls.knownTimes.add(now);
+      return now;
+    },
+    get nodes() {
+      return calls.getRun().prepared.cluster.nodes.map(({ name }) => name);
     },
     get fingerprint() {
       return calls.getRun().getFingerprint();
@@ -78,10 +126,6 @@ export function createScenario(show: ShowRun): ScenarioControl {
     get verdicts() {
       return calls.getRun().listVerdicts();
     },
-    verdict: (claim) => calls.getRun().findVerdict(checkName(claim, 'claim')),
-    nodeState: (node, at) =>
-      calls.getRun().readNode(checkName(node), at === undefined ? at : parseTime(at)),
-    operations: (node) => calls.getRun().listOperations(node),
   };
   return {
     scenario,
@@ -93,18 +137,75 @@ export function createScenario(show: ShowRun): ScenarioControl {
   };
 }
 
+/** Returns what the matchers need beyond a scenario's public members. */
+export function inspectScenario(scenario: Inspectable): { run: TestRun; warn: Calls['warn'] } {
+  const calls = scenario?.[CALLS];
+  if (calls) return { run: calls.getRun(), warn: calls.warn };
+  throw new Error('This matcher needs the fixture itself. Write “expect(scenario)”.');
+}
+
+type Reader = 'verdict' | 'nodeState' | 'operations' | 'messages' | 'describe';
+
+function createReaders(calls: Calls): Pick<Scenario, Reader> {
+  return {
+    verdict: (claim) => calls.getRun().findVerdict(checkName(claim, 'claim')),
+    nodeState<Fields>(node: string, at?: Time) {
+      const state = calls.getRun().readNode(node, at === undefined ? at : calls.readTime(at));
+      // Only the test knows the type of its protocol's data.
+      return state as NodeState<Fields>;
+    },
+    operations(node) {
+      const operations = calls.getRun().listOperations(node);
+      for (const { begun, ended } of operations) calls.knownTimes.add(begun).add(ended ?? begun);
+      return operations;
+    },
+    messages(query = {}) {
+      const run = calls.getRun();
+      run.hasListedMessages = true;
+      return listMessages(run, checkQuery('messages', query));
+    },
+    describe: () => describeRun(calls.getRun()),
+  };
+}
+
+type MessageVerb = 'drop' | 'hold' | 'release';
+
+function createMessageActions(calls: Calls): Pick<Scenario, MessageVerb | 'waitForMessage'> {
+  const onMessage = (type: MessageVerb) => (query: MessageQuery, options?: WaitOptions) =>
+    calls.change(() => {
+      const run = calls.getRun();
+      const { within } = parseWait(type, options);
+      run.undoOnError(() => {
+        run.act([{ ...selectMessage(run, type, checkQuery(type, query), within), type }]);
+      });
+    });
+  return {
+    drop: onMessage('drop'),
+    hold: onMessage('hold'),
+    release: onMessage('release'),
+    waitForMessage: (query, options) =>
+      calls.change(() => {
+        const { within } = parseWait('waitForMessage', options);
+        return waitForMessage(calls.getRun(), checkQuery('waitForMessage', query), within);
+      }),
+  };
+}
+
+function parseWait(
+  method: string,
+  options: WaitOptions = {},
+  fields: readonly string[] = ['within'],
+): Record<keyof WaitOptions, Micros> {
+  const { within = '10s', every = '10ms' } = checkFields(method, options, fields);
+  return { within: parseDuration(within), every: parseDuration(every) };
+}
+
 type Act = (getActions: () => readonly (LiveAction | string)[]) => Promise<void>;
+type Verb = Exclude<LiveAction['type'], MessageVerb> | 'perform';
 
-const FILTER_FIELDS = ['from', 'to', 'message', 'number', 'copy'];
-
-function createActions(act: Act): Pick<Scenario, LiveAction['type'] | 'perform'> {
+function createActions(act: Act): Pick<Scenario, Verb> {
   const onNode = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'isolate') => (node: string) =>
     act(() => [{ type, node: checkName(node) }]);
-  const onMessage = (type: 'drop' | 'hold' | 'release') => (filter: MessageFilter) =>
-    act(() => {
-      const { from, to } = checkFields(type, filter, FILTER_FIELDS);
-      return [{ ...filter, type, from: checkName(from, 'sender'), to: checkName(to, 'receiver') }];
-    });
   return {
     perform: (...lines) => act(() => [lines.join('; ')]),
     command: (node, name, ...args) =>
@@ -124,9 +225,6 @@ function createActions(act: Act): Pick<Scenario, LiveAction['type'] | 'perform'>
       }),
     partition: (...groups) => act(() => [{ type: 'partition', groups: groups.map(checkGroup) }]),
     heal: () => act(() => [{ type: 'heal' }]),
-    drop: onMessage('drop'),
-    hold: onMessage('hold'),
-    release: onMessage('release'),
     network: (change) => act(() => [toNetworkAction(change)]),
   };
 }
@@ -149,23 +247,4 @@ function toNetworkAction(change: NetworkChange): LiveAction {
     ...(loss !== undefined && { loss }),
     ...(range !== undefined && { latency: range }),
   };
-}
-
-function advanceUntil(run: TestRun, condition: () => boolean, options: WaitOptions = {}): void {
-  const { within = '10s', every = '10ms' } = checkFields('advanceUntil', options, [
-    'within',
-    'every',
-  ]);
-  const [deadline, step] = [run.getNow() + parseDuration(within), parseDuration(every)];
-  if (step === 0) throw new InputError('“every” should be longer than zero.');
-  for (;;) {
-    const isMet: unknown = condition();
-    // A promise would count as true.
-    if (typeof isMet !== 'boolean')
-      throw new InputError('A condition should return true or false.');
-    if (isMet) return;
-    if (run.getNow() >= deadline)
-      throw new Error(`The condition was still false at ${formatTime(deadline)}.`);
-    run.advanceTo(Math.min(run.getNow() + step, deadline));
-  }
 }

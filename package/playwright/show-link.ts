@@ -54,3 +54,8 @@ export async function checkFingerprint(page: Page, expected: string): Promise<vo
   const problems = (await listPageProblems(page)).join(' ');
   throw new Error(`The page shows ${shown ?? 'no run'} instead of ${expected}. ${problems}`.trim());
 }
+
+/** A scenario shows untrusted code as an embed, which needs no consent. */
+export function needsConsent(link: string): boolean {
+  return /[?&]code=/.test(link) && !/&embed&/.test(link);
+}

@@ -3,31 +3,44 @@
  * it goes on, a live player continues it. Once it has ended, it is an ordinary run.
  */
 import { assert } from '../../sim-core/base/assert.ts';
-import { suggest } from '../../sim-core/base/nearest.ts';
-import { quoted } from '../../sim-core/base/quoted.ts';
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
+import type { ClaimKind } from '../../sim-core/checkers/claim.ts';
 import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
-import { DEFAULT_SETTINGS, isLiveId } from '../../sim-core/lesson/live.ts';
 import { findClaimId } from '../../sim-core/lesson/protocol-names.ts';
 import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
-import { findNode, readNetwork, type LiveAction } from '../../sim-core/run/live/actions.ts';
+import { readNetwork, type LiveAction } from '../../sim-core/run/live/actions.ts';
 import { holdsOnlySoFar } from '../../sim-core/run/live/decided.ts';
 import { LivePlayer } from '../../sim-core/run/live/player.ts';
 import { readLastMoment, readStatus } from '../../sim-core/run/live/status.ts';
+import type { LiveStatus } from '../../sim-core/run/live/view.ts';
 import type { PreparedRun } from '../../sim-core/run/prepare.ts';
 import { runCluster, type RunResult } from '../../sim-core/run/run.ts';
-import { findSteps } from '../../sim-core/run/steps.ts';
 import { writeRunLink, type LinkView } from '../../sim-core/spec/link.ts';
 import { MAX_END, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { cutTrace } from '../../sim-core/trace/cut.ts';
+import type { EventKind, TraceEvent } from '../../sim-core/trace/event.ts';
+import type { Moment } from '../../sim-core/trace/moment.ts';
 import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
 import { InputError, unwrap } from '../input-error.ts';
+import { checkNode, describeUnknown, getNode } from './names.ts';
+import { planEnd } from './plan-end.ts';
+import { readData } from './read-data.ts';
 import type { NodeState, Operation, ScenarioVerdict } from './scenario-types.ts';
+
+/** The run at one time. */
+interface Snapshot {
+  readonly trace: Trace;
+  readonly moment: Moment;
+  readonly status: LiveStatus;
+}
 
 export class TestRun {
   /** True if the test has been told of an intervention that matched nothing. */
   hasReportedUnmatched = false;
+  /** Tells `advanceUntil` that its condition reads the messages in flight. */
+  hasListedMessages = false;
+  private readonly previews = new WeakMap<RunSpec, TestRun>();
   private player: LivePlayer | null = null;
   /** The spec while there is no player. */
   private resting: RunSpec;
@@ -36,7 +49,7 @@ export class TestRun {
   private areAllApplied: boolean;
 
   constructor(
-    private readonly prepared: PreparedRun,
+    readonly prepared: PreparedRun,
     private readonly view: LinkView,
     private readonly allowsUnmatched: boolean,
   ) {
@@ -55,6 +68,7 @@ export class TestRun {
 
   act(actions: readonly (LiveAction | string)[]): void {
     const player = this.resume();
+    for (const name of actions.flatMap(listNamedNodes)) checkNode(name, player.view.status);
     unwrap(player.act(...actions));
     this.player = player;
   }
@@ -69,10 +83,39 @@ export class TestRun {
     this.checkReached(time);
   }
 
+  /** Advances to the next event, but no further than a time. */
+  advanceToEvent(latest: Micros): void {
+    this.player = this.resume();
+    this.advanceTo(Math.min(this.player.view.nextAt ?? latest, latest));
+  }
+
+  undoOnError<Value>(work: () => Value): Value {
+    const { player } = this;
+    const before = player && { spec: player.spec, view: player.view };
+    try {
+      return work();
+    } catch (error) {
+      this.player = player && Object.assign(player, before);
+      throw error;
+    }
+  }
+
+  /** Returns the run as `finish()` would leave it. This run does not change. */
+  previewEnd(): TestRun {
+    const spec = this.getSpec();
+    if (!spec.open) return this;
+    const ended = this.previews.get(spec) ?? this.copy(planEnd(this.prepared, spec, this.getNow()));
+    this.previews.set(spec, ended);
+    return ended;
+  }
+
+  copy(spec: RunSpec): TestRun {
+    return new TestRun({ ...this.prepared, spec }, this.view, true);
+  }
+
   finish(after: Micros | undefined): void {
     if (after === undefined && !this.getSpec().open) return this.checkApplied();
-    this.resting =
-      after === undefined ? (this.findOwnEnd() ?? this.settle()) : this.endAfter(after);
+    this.resting = after === undefined ? this.previewEnd().getSpec() : this.endAfter(after);
     this.player = null;
     this.checkApplied();
   }
@@ -123,21 +166,33 @@ export class TestRun {
     const claims = verdicts.map(({ claim }) => claim);
     const found = verdicts[claims.includes(written) ? claims.indexOf(written) : claims.indexOf(id)];
     if (found) return found;
-    throw new InputError(`This run has no claim ${quoted(written)}. ${suggest(written, claims)}`);
+    throw new InputError(describeUnknown('claim', written, claims));
+  }
+
+  getKind(claim: string): ClaimKind {
+    const found = (this.player?.view ?? this.record()).verdicts.find((one) => one.claim === claim);
+    assert(found !== undefined, 'the claim has a verdict');
+    return found.kind;
+  }
+
+  listEvents(kind: EventKind): TraceEvent[] {
+    const trace = this.open();
+    const indexes = Array.from({ length: trace.length }, (_, index) => index);
+    return indexes.filter((index) => trace.kind(index) === kind).map((index) => trace.event(index));
   }
 
   readNode(written: string, at: Micros = this.getNow()): NodeState {
     const { moment, status } = this.look(at);
-    const { name, is } = unwrap(findNode(written, status));
+    const { name, is } = getNode(written, status);
     const snapshots = moment.nodes.find((node) => node.name === name)?.state?.parts ?? [];
     const parts = snapshots.map(({ name: part, value, context }) => {
-      return [part, { state: value, context }] as const;
+      return [part, { state: value, context, data: readData(context) }] as const;
     });
-    const first = parts[0]?.[1] ?? { state: null, context: {} };
+    const first = parts[0]?.[1] ?? { state: null, context: {}, data: {} };
     return { name, is, ...first, parts: Object.fromEntries(parts) };
   }
 
-  listOperations(written: string | undefined): Operation[] {
+  listOperations(written?: string): Operation[] {
     const now = this.getNow();
     const owner = written === undefined ? undefined : this.readNode(written).name;
     const trace = this.player ? openTrace(unwrap(this.player.look(now, now)).trace) : this.open();
@@ -151,13 +206,14 @@ export class TestRun {
     });
   }
 
-  private look(at: Micros) {
+  look(at: Micros = this.getNow()): Snapshot {
     const now = this.getNow();
     if (at > now)
       throw new InputError(`The run is only at ${formatTime(now)}, before ${formatTime(at)}.`);
     if (this.player) {
-      const { trace, status } = unwrap(this.player.look(at));
-      return { moment: readLastMoment(openTrace(trace)), status };
+      const view = at === now ? this.player.view : unwrap(this.player.look(at));
+      const trace = openTrace(view.trace);
+      return { trace, moment: readLastMoment(trace), status: view.status };
     }
     const whole = this.open();
     const trace = openTrace(cutTrace(whole.data, whole.lastBefore(at) + 1));
@@ -165,6 +221,7 @@ export class TestRun {
     const network = readNetwork(this.resting.interventions, at);
     const { cluster } = this.prepared;
     return {
+      trace,
       moment,
       status: readStatus(trace, moment, { cluster, network, findArrival: () => null }),
     };
@@ -173,22 +230,6 @@ export class TestRun {
   private endAfter(time: Micros): RunSpec {
     const { open: _, ...spec } = this.getSpec();
     return { ...spec, ends: Math.min(this.getNow() + time, MAX_END) };
-  }
-
-  private settle(): RunSpec {
-    // A list of steps has no player.
-    if (findSteps(this.getSpec()))
-      return this.endAfter(this.prepared.cluster.live?.settles ?? DEFAULT_SETTINGS.settles);
-    const player = this.resume();
-    unwrap(player.finish());
-    return player.spec;
-  }
-
-  /** Returns the spec without an end of its own, if the lesson's end is still to come. */
-  private findOwnEnd(): RunSpec | null {
-    const { ends: _, open: __, ...spec } = this.getSpec();
-    if (isLiveId(spec.scenario) || this.prepared.spec.ends !== undefined) return null;
-    return this.record(spec).ends >= this.getNow() ? spec : null;
   }
 
   /** A run that has ended goes on from its end. */
@@ -204,7 +245,8 @@ export class TestRun {
     throw new InputError(limit, { code: 'live-limit' });
   }
 
-  private record(spec = this.getSpec()): RunResult {
+  record(): RunResult {
+    const spec = this.getSpec();
     if (this.recorded?.spec !== spec)
       this.recorded = runCluster(this.prepared.cluster, spec, { record: true });
     return this.recorded;
@@ -215,4 +257,10 @@ export class TestRun {
     assert(trace !== null, 'the run was recorded');
     return openTrace(trace);
   }
+}
+
+function listNamedNodes(action: LiveAction | string): readonly string[] {
+  if (typeof action === 'string') return [];
+  if (action.type === 'partition') return action.groups.flat();
+  return 'node' in action ? [action.node] : [];
 }

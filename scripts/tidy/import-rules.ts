@@ -228,7 +228,13 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   'cli/bundler': ['sim-core/base', 'sim-core/spec', 'acorn', 'esbuild'],
   // The public API, which runs in Node and in browsers.
   package: [...FRONT_END, 'quickjs', 'scenarios', 'cli/bundler', 'programs'],
-  'package/playwright': [...FRONT_END, 'package', 'cli/page-server.ts', '@playwright/test'],
+  'package/playwright': [
+    ...FRONT_END,
+    'package',
+    'cli/page-server.ts',
+    '@playwright/test',
+    'node:',
+  ],
   e2e: [
     'node:',
     '@playwright/test',

@@ -8,9 +8,11 @@ import {
   hasWitness,
   writeMermaid,
 } from '../../../sim-core/formats/exports/mermaid/write.ts';
+import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
+import type { SavedRun } from '../../../sim-core/run/live/saved-test.ts';
 import { getContent } from '../../../sim-core/trace/annotations.ts';
 import { transcript } from '../../../sim-core/trace/transcript.ts';
-import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
+import { hasSpec, type OpenRecording, type OpenRun } from '../../model/run/open-run.ts';
 import { player } from '../../session/player.ts';
 import { imports } from '../../session/recording/import-state.ts';
 import { Choice } from './Choice.tsx';
@@ -44,7 +46,9 @@ export default function ExportTab({ run }: { readonly run: OpenRecording }) {
       {format === 'transcript' && <Transcript run={run} />}
       {format === 'mermaid' && <Mermaid run={run} />}
       {format === 'edn' && <Jepsen run={run} />}
-      {format === 'test' && hasSpec(run) && <SaveLiveTest {...run} />}
+      {format === 'test' && hasSpec(run) && (
+        <SaveLiveTest {...run} verdicts={markObservations(run)} />
+      )}
     </>
   );
 }
@@ -110,4 +114,10 @@ function Jepsen({ run }: { readonly run: OpenRecording }) {
 
 function Notes({ notes }: Pick<Exported, 'notes'>) {
   return notes.length > 0 && <p className={styles['hint']}>{notes.join(' ')}</p>;
+}
+
+function markObservations({ verdicts, lesson, variant }: OpenRun): SavedRun['verdicts'] {
+  return verdicts.map((one) => {
+    return { ...one, isObservation: isObservationIn(lesson, variant, one.claim, one.code) };
+  });
 }

@@ -1,5 +1,5 @@
 /** The verdicts that a test may rely on. The fixture's matchers and saved tests share this rule. */
-import type { Verdict } from '../../checkers/claim.ts';
+import type { ClaimKind, Verdict } from '../../checkers/claim.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 
 type Outcome = Pick<Verdict, 'outcome' | 'code'>;
@@ -16,4 +16,13 @@ export function holdsOnlySoFar({ kind, outcome }: Verdict, { open }: RunSpec): b
 export function isDecided({ outcome, code }: Outcome, all: readonly Outcome[]): boolean {
   if (outcome === 'holds') return !all.some((other) => other.code === 'handler-error');
   return outcome === 'violated' && (code === undefined || code === 'handler-error');
+}
+
+/** Returns the matcher with which the claim's name reads forwards. */
+export function chooseMatcher(
+  kind: ClaimKind,
+  isObservation: boolean,
+): 'toHold' | 'toAvoid' | 'toHappen' {
+  if (isObservation && kind !== 'always') return 'toHappen';
+  return kind === 'never' ? 'toAvoid' : 'toHold';
 }

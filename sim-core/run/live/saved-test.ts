@@ -12,7 +12,7 @@ import { writeRunLink } from '../../spec/link.ts';
 import { unpackCode } from '../../spec/protocol-code.ts';
 import { pickEnd, type Intervention, type RunSpec } from '../../spec/spec.ts';
 import type { LiveAction } from './actions.ts';
-import { holdsOnlySoFar, isDecided } from './decided.ts';
+import { chooseMatcher, isDecided } from './decided.ts';
 import { splitActions } from './split-actions.ts';
 
 export interface SavedRun {
@@ -33,7 +33,8 @@ export function writeSavedTest(run: SavedRun): string {
     (one) => one.outcome === 'violated' && !one.isObservation && isDecided(one, verdicts),
   );
   const subject = spec.code === undefined ? spec.scenario : 'my protocol';
-  const result = violated ? `violates ${violated.claim}` : 'violates no claim';
+  const verb = violated?.kind === 'never' ? 'shows' : 'violates';
+  const result = violated ? `${verb} ${violated.claim}` : 'violates no claim';
   const body = [
     ...writeCalls(run),
     '',
@@ -43,6 +44,8 @@ export function writeSavedTest(run: SavedRun): string {
   ];
   return [
     `import { expect, test } from 'lightcone/playwright';`,
+    '',
+    'test.use({ strict: true });',
     '',
     ...writeSource(spec),
     `test(${toSource(`${subject} ${result}`)}, async ({ scenario }) => {`,
@@ -84,7 +87,9 @@ function writeCalls({ spec, fingerprint, notApplied = [] }: SavedRun): string[] 
   const [first] = actions;
   if (!first && open && ends !== undefined && !interventions.some((one) => one.do === 'steps'))
     return writeOpen(spec, given, { until: formatDuration(ends), ...allowance });
-  if (!first || (open && ends === undefined))
+  // After a command, `finish()` may go beyond the lesson's own end.
+  const settles = spec.code === undefined && interventions.some((one) => one.do === 'command');
+  if (!first || (ends === undefined && (open || settles)))
     return writeOpen(spec, interventions, allowance, spec);
   const calls: string[] = [];
   let now = first.at - 1;
@@ -110,22 +115,21 @@ function writeCalls({ spec, fingerprint, notApplied = [] }: SavedRun): string[] 
 
 function writeOpen(
   { scenario, code, variant, seed, parameters }: RunSpec,
-  given: readonly Intervention[],
+  interventions: readonly Intervention[],
   options: object,
   end: Pick<RunSpec, 'ends' | 'open'> = {},
 ): string[] {
-  const isProtocol = code !== undefined;
+  const given = interventions.filter((one) => one.do !== 'noFaults');
   const fields = fieldsToSource({
-    ...(!isProtocol && { scenario }),
     variant,
     seed,
     ...(Object.keys(parameters).length > 0 && { parameters }),
     ...pickEnd(end),
-    ...(isProtocol && options),
+    ...(given.length < interventions.length && { faults: false }),
+    ...options,
   });
-  const start = `await scenario.open(${isProtocol ? '{ source }, ' : ''}{`;
-  const hasOptions = !isProtocol && Object.keys(options).length > 0;
-  const close = `}${hasOptions ? `, ${toSource(options)}` : ''});`;
+  const start = `await scenario.open(${code === undefined ? toSource(scenario) : '{ source }'}, {`;
+  const close = '});';
   const line = `${start} ${fields} ${close}`;
   if (given.length === 0) return line.length <= WIDTH ? [line] : [start, `  ${fields},`, close];
   const list = given.flatMap(writeIntervention).map((one) => `    ${one}`);
@@ -162,16 +166,26 @@ function writeCall(method: string, ...args: readonly string[]): string {
   return `await scenario.${method}(${args.join(', ')});`;
 }
 
-function writeAssertion(verdict: Verdict, { verdicts, spec }: SavedRun): string {
-  const { outcome, code } = verdict;
+function writeAssertion(
+  verdict: SavedRun['verdicts'][number],
+  { verdicts, spec }: SavedRun,
+): string {
+  const { kind, outcome, code, isObservation = false } = verdict;
   const claim = toSource(verdict.claim);
-  if (!isDecided(verdict, verdicts) || holdsOnlySoFar(verdict, spec)) {
+  if (!isDecided(verdict, verdicts)) {
     const expected = toSource(code ? { code } : { outcome });
     return `expect(scenario.verdict(${claim})).toMatchObject(${expected});`;
   }
-  if (outcome === 'violated') return `expect(scenario).toViolate(${claim});`;
-  const options = isExercised(verdict) ? '' : ', { allowUnexercised: true }';
-  return `expect(scenario).toHold(${claim}${options});`;
+  const matcher = chooseMatcher(kind, isObservation);
+  const observed = (outcome === 'violated') === (kind === 'never') ? 'toHappen' : 'not.toHappen';
+  if (outcome === 'violated')
+    return `expect(scenario).${matcher === 'toHold' ? 'toViolate' : observed}(${claim});`;
+  const options = {
+    ...(!isExercised(verdict) && { allowUnexercised: true }),
+    ...(spec.open && { soFar: true }),
+  };
+  const args = Object.keys(options).length > 0 ? `${claim}, ${toSource(options)}` : claim;
+  return `expect(scenario).${matcher === 'toHappen' ? observed : matcher}(${args});`;
 }
 
 function formatDuration(micros: Micros): string {

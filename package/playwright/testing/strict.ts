@@ -1,0 +1,26 @@
+/** The fixture in Vitest, without a browser. Both test runners call a matcher in the same way. */
+import { expect } from 'vitest';
+import { toAvoid, toHappen, toHold, toViolate } from '../matchers.ts';
+import type { OpenOptions, Scenario, ScenarioInput } from '../scenario-types.ts';
+import { createScenario, type ScenarioControl } from '../scenario.ts';
+
+expect.extend({ toHold, toViolate, toHappen, toAvoid });
+
+/** A warning is an error that starts with “Warning”. */
+export function createStrict(): ScenarioControl {
+  const warn = (sentence: string): never => {
+    throw new Error(`Warning: ${sentence}`);
+  };
+  return createScenario(async () => undefined, { warn });
+}
+
+export async function openStrict(what: ScenarioInput, options?: OpenOptions): Promise<Scenario> {
+  const { scenario } = createStrict();
+  await scenario.open(what, options);
+  return scenario;
+}
+
+export function toProtocol(body: string): ScenarioInput {
+  const protocol = `export default protocol('p', (sim) => { ${body} });`;
+  return { source: `import { protocol } from 'lightcone';\n${protocol}` };
+}
