@@ -27,6 +27,15 @@ test('a wait for a leader outlasts an election, but not a misspelt name', async 
   expect(scenario.nodeState('leader').is).toBe('up');
 });
 
+test('a Raft lesson has a leader too, which is the latest of two', async () => {
+  const scenario = await openStrict('raft/election', { until: 0, faults: false });
+  await scenario.advanceUntil(() => scenario.nodeState('leader').is === 'up');
+  const old = scenario.nodeState('leader').name;
+  await scenario.isolate('leader');
+  await scenario.advanceUntil(() => scenario.nodeState('leader').name !== old);
+  expect([old, 'leader'].map((one) => scenario.nodeState(one).state)).toEqual(['leader', 'leader']);
+});
+
 describe('messages', () => {
   test('no wait misses a flight of one microsecond', async () => {
     const scenario = await openStrict(createPings(''), { until: 0 });

@@ -22,7 +22,7 @@ const STEPS = {
   'no-disk': LOSE_PUT,
   'write-cache': LOSE_PUT,
   'blind-retry': ['update k 1', drop('server', 'A')],
-  'no-sync': ['put k 1', answer, 'crash rank0; restart rank0; put k 2'],
+  'no-sync': ['put k 1', answer, 'crash rank0; restart rank0', (one) => one.advance('1s'), 'get k'],
   'keys-in-memory': ['deposit 5', reply, 'crash S; restart S'],
   'late-reply': ['audit; balance'],
   'no-keys': ['submit', drop('Record', 'X')],

@@ -11,6 +11,7 @@ import { withRequest } from '../with-protocol.ts';
 import { addOptions } from './add-options.ts';
 import { checkFields, checkFlag, parseTime } from './arguments.ts';
 import { describeUnknown } from './names.ts';
+import { addRoleAliases } from './role-aliases.ts';
 import type { OpenOptions, ScenarioInput } from './scenario-types.ts';
 import { TestRun } from './test-run.ts';
 
@@ -25,12 +26,9 @@ export async function openRun(what: ScenarioInput, options: OpenOptions): Promis
   const input = await toRunInput(what);
   const isTrusted = isProtocolInput(input) || trust === true;
   return withRequest(input, { trust }, (given, scenarios) => {
-    const request = addOptions(
-      given,
-      options,
-      unwrap(findScenario(given.spec.scenario, scenarios)),
-    );
-    const prepared = unwrap(prepareRun(scenarios, request.spec));
+    const scenario = addRoleAliases(unwrap(findScenario(given.spec.scenario, scenarios)));
+    const request = addOptions(given, options, scenario);
+    const prepared = unwrap(prepareRun([scenario], request.spec));
     const [skipped] = prepared.skipped;
     if (skipped) throw new InputError(skipped.sentence);
     const run = new TestRun(prepared, chooseView(request, isTrusted), allowUnmatched === true);
