@@ -91,7 +91,7 @@ export function toAvoid(
   return { pass: !pass, message };
 }
 
-/** `pass` is true if the event happens. A `never` claim is named after the event that it forbids. */
+/** `pass` is true if the event happens. A `never` claim is named after what it forbids. */
 function judgeEvent(
   scenario: Scenario,
   written: string,
@@ -124,7 +124,7 @@ function warnOfObservation(scenario: Scenario, { claim, observation }: Verdict):
   const { run, warn } = inspectScenario(scenario);
   if (!observation || run.getKind(claim) !== 'never') return;
   warn(
-    `“${claim}” is an observation: toHold passes if it does not happen, and toViolate if it does. ` +
+    `“${claim}” is an observation: toHold passes if it never happens, and toViolate if it does. ` +
       `Write toHappen('${claim}') or not.toHappen('${claim}').`,
   );
 }
