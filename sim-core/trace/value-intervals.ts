@@ -86,7 +86,7 @@ function listFactChanges(data: TraceData, fact: Pattern, field: string): Machine
 }
 
 /** The index `-1` selects the last item of a list, and `*` selects every item. */
-function valueAt(value: Json, path: readonly string[]): Json {
+export function valueAt(value: Json, path: readonly string[]): Json {
   let here: Json | undefined = value;
   for (const [depth, step] of path.entries()) {
     if (step === '*' && Array.isArray(here))

@@ -10,6 +10,8 @@ import type { GrowingSpans } from '../../../sim-core/run/live/growing-spans.ts';
 
 export interface RunWindow {
   readonly view: LiveView;
+  /** True for a lesson or a user's protocol, and false for a live system. */
+  readonly isLesson: boolean;
   /** All views of a run share it. */
   readonly episodeSpans: GrowingSpans;
   readonly folds: LiveSetup['folds'];

@@ -72,9 +72,9 @@ function orderSides(
   moment: Pick<Moment, 'partitions'>,
   { minor, leader, active }: Past,
 ): Sides {
-  const { spares = [], callers = [], wiring = [] } = getWindow(trace) ?? {};
+  const { spares = [], callers = [], wiring = [], isLesson } = getWindow(trace) ?? {};
   const lanes = (
-    walkTree(wiring, callers) ??
+    (isLesson ? null : walkTree(wiring, callers)) ??
     trace.data.laneOrder ?? [...trace.nodes.keys()]
   ).filter((lane) => !spares.includes(lane) || active.has(lane));
   const found = listSides(trace, moment);
@@ -91,7 +91,8 @@ function orderSides(
       const isApart = index > 0 || all.some((other) => isCut(trace, moment, lane, other));
       return major.length === 0 || major.includes(lane) || isApart;
     });
-    if (wiring.length > 0 && lanes.length - callers.length > 1) return own;
+    if (isLesson ? sides.length === 1 : wiring.length > 0 && lanes.length - callers.length > 1)
+      return own;
     const clients = own.filter((lane) => callers.includes(lane));
     const servers = own.filter((lane) => !callers.includes(lane));
     const called = servers.filter(

@@ -41,8 +41,11 @@ export const screen = createStore<ScreenChoices>(() => ({
   dialog: null,
 }));
 
-/** `calls` is a live system whose cluster is one column, and whose timeline tells the most. */
-type Subject = 'logs' | 'ring' | 'calls' | 'other';
+/**
+ * `calls` is a live system whose cluster is one column, and whose timeline tells the most.
+ * `threads` is a single process.
+ */
+type Subject = 'logs' | 'ring' | 'calls' | 'threads' | 'other';
 
 const subjects = new WeakMap<object, Subject>();
 
@@ -51,6 +54,7 @@ export function findSubject({ run, setup }: LiveState): Subject {
   return memoize(subjects, setup, () => {
     if (findStoredData(run.trace)?.shape === 'ring') return 'ring';
     if (countLogs(run.trace) > 0) return 'logs';
+    if (run.trace.nodes.length === 1) return 'threads';
     return isLiveId(setup.lesson.id) ? 'calls' : 'other';
   });
 }

@@ -2,6 +2,7 @@
 import { assert } from '../../../sim-core/base/assert.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { classifyConflict } from '../../../sim-core/checkers/claim.ts';
+import { isLiveId } from '../../../sim-core/lesson/live.ts';
 import { GrowingSpans } from '../../../sim-core/run/live/growing-spans.ts';
 import { GrowingTables } from '../../../sim-core/run/live/growing-tables.ts';
 import type { LiveSetup, LiveView } from '../../../sim-core/run/live/view.ts';
@@ -39,6 +40,7 @@ export function openView(
   const clients = nodes.flatMap(({ group }, lane) => (group === 'clients' ? lane : []));
   attachWindow(trace, {
     view,
+    isLesson: !isLiveId(lesson.id),
     episodeSpans: readers.episodeSpans,
     folds: setup.folds,
     maxMissedChecks: setup.maxMissedChecks,

@@ -34,6 +34,8 @@ const SECONDS = {
   /** A change after such a silence starts an episode. */
   silence: 14,
   longest: 36,
+  /** Replaces both in a lesson, so that its script is one episode, with every timeout's cause. */
+  script: 60,
 } as const;
 /** A long episode coasts for this share of its length more. */
 const COAST_SHARE = 0.35;
@@ -63,11 +65,11 @@ export class Episodes {
   private sentAt = -Infinity;
   private faultAt = -Infinity;
 
-  /** @param hasFacts false if the protocol may make progress without recording a fact */
+  /** @param scriptEnds the end of a lesson's script */
   constructor(
     private readonly windows: Windows,
     private readonly pace: Micros,
-    private readonly hasFacts: boolean,
+    private readonly scriptEnds: Micros = 0,
   ) {
     this.changes.push({ at: 0, from: 0, until: SECONDS.wait * pace });
   }
@@ -113,7 +115,9 @@ export class Episodes {
       else if (isFaultEvent(kind) && kind !== 'command') this.faultAt = at;
       const isFresh = this.isFresh(trace, event);
       if (isFresh && revisions.at(-1) !== at) revisions.push(at);
-      const mayMatter = !this.hasFacts && (isFresh || changesAnyField(trace.data, event));
+      // A script or a user's protocol may make progress without recording a fact.
+      const mayLackFacts = at < this.scriptEnds || trace.data.guide?.words?.isLiteral;
+      const mayMatter = mayLackFacts && (isFresh || changesAnyField(trace.data, event));
       if (mayMatter || steps.has(event) || isChange(trace, event)) this.addChange(trace, at, false);
     }
     readActions(trace.ends);
@@ -141,9 +145,12 @@ export class Episodes {
   private addChange({ data }: Trace, at: Micros, isFirst: boolean): void {
     const { changes, revisions, pace } = this;
     const last = getItem(changes, changes.length - 1);
-    let from = isFirst || at - last.at > SECONDS.silence * pace ? at : last.from;
+    const { silence, longest } = this.windows.isLesson
+      ? { silence: SECONDS.script, longest: SECONDS.script }
+      : SECONDS;
+    let from = isFirst || at - last.at > silence * pace ? at : last.from;
     while (
-      at - from > SECONDS.longest * pace ||
+      at - from > longest * pace ||
       countBefore(data, at) - countBefore(data, from) > MAX_EVENTS
     )
       from = at - Math.floor((at - from) / 3);

@@ -86,7 +86,7 @@ const LOOKAHEAD = 5000;
 
 class Session {
   private readonly run: LiveRun;
-  private readonly windows = new Windows();
+  private readonly windows: Windows;
   private readonly spans = new GrowingSpans();
   private readonly episodes: Episodes;
   private readonly laneOrder: readonly number[];
@@ -106,8 +106,8 @@ class Session {
     this.laneOrder = findLaneOrder(prepared);
     this.settings = findLiveSettings(prepared);
     this.run = new LiveRun(prepared, known, narrateScript?.(prepared, this.settings.pace));
-    const hasFacts = isLiveId(requested.scenario);
-    this.episodes = new Episodes(this.windows, this.settings.pace, hasFacts);
+    this.windows = new Windows(!isLiveId(requested.scenario));
+    this.episodes = new Episodes(this.windows, this.settings.pace, this.settings.scriptEnds);
     this.spec = requested;
     this.key = identify(requested);
   }

@@ -14,9 +14,10 @@ import { bisect } from '../../base/lists.ts';
 import type { Instant, Micros } from '../../base/time.ts';
 import type { NarrowArray, StateTable, TraceData } from '../../trace/columns.ts';
 import { EVENT_KINDS, type EventKind } from '../../trace/event.ts';
-import { computeSpans } from '../../trace/spans.ts';
+import { computeSpans, type Spans } from '../../trace/spans.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
 import { listHighestApplied } from './applied.ts';
+import { listStandingFacts, MAX_HISTORY } from './standing.ts';
 
 interface Excerpt {
   readonly trace: TraceData;
@@ -49,6 +50,9 @@ export class Windows {
     { from: 0, kept: new Uint32Array(), values: new Uint32Array() },
   ];
 
+  /** @param isLesson true to keep the facts and calls that a lesson's state column reads */
+  constructor(readonly isLesson = false) {}
+
   /**
    * A quiet cluster's window starts earlier, so that it has as much of the last activity.
    * @param whole the trace so far; its tables of texts and values become the window's
@@ -70,7 +74,7 @@ export class Windows {
     const index = bisect(this.anchors.length, (n) => getItem(this.anchors, n).from <= start) - 1;
     let anchor = getItem(this.anchors, index);
     if (start - anchor.from > slack) {
-      anchor = createAnchor(buildWindow(whole, anchor, start), start);
+      anchor = createAnchor(buildWindow(whole, anchor, start), start, this.isLesson);
       this.anchors.splice(index + 1, 0, anchor);
     }
     const { trace, indexes } = buildWindow(whole, anchor, countBefore(whole, until + 1));
@@ -144,19 +148,25 @@ function selectStates(states: StateTable, { from, kept, values }: Anchor, end: n
 }
 
 /** @param window ends just before the event `from` */
-function createAnchor({ trace, indexes }: Excerpt, from: number): Anchor {
+function createAnchor({ trace, indexes }: Excerpt, from: number, isLesson: boolean): Anchor {
   const { slot, value } = trace.states;
   // Slots are numbered in the order of their first change, so the list has no gaps.
   const latest: number[] = [];
   slot.forEach((one, row) => (latest[one] = getUint(value, row)));
   const values = Uint32Array.from(latest);
-  const kept = Uint32Array.from(new Set(listKeptEvents(openTrace(trace)))).sort();
+  const open = openTrace(trace);
+  const spans = computeSpans(open);
+  const events = [
+    ...listKeptEvents(open, spans),
+    ...(isLesson ? listLessonEvents(open, spans) : []),
+  ];
+  const kept = Uint32Array.from(new Set(events.filter((event) => event >= 0))).sort();
   return { from, kept: kept.map((event) => getUint(indexes, event)), values };
 }
 
 /** Lists the node starts, the starts of all open spans, and the latest outputs. */
-function listKeptEvents(trace: Trace): number[] {
-  const { messages, operations, partitions, timers, intervals } = computeSpans(trace);
+function listKeptEvents(trace: Trace, spans: Spans): number[] {
+  const { messages, operations, partitions, timers, intervals } = spans;
   const [starts, outputs, executions]: [number[], number[], number[]] = [[], [], []];
   for (let event = 0; event < trace.length; event++) {
     const kind = trace.kind(event);
@@ -181,7 +191,24 @@ function listKeptEvents(trace: Trace): number[] {
     ...partitions.filter(({ healed }) => healed < 0).map(({ started }) => started),
     ...timers.filter(({ ended }) => ended < 0).map(({ set }) => set),
     ...intervals.filter(({ until }) => until < 0).map(({ from }) => from),
-  ].filter((event) => event >= 0);
+  ];
+}
+
+/** Lists each node's standing facts, its last crash, and its latest calls, drops and executions. */
+function listLessonEvents(trace: Trace, { operations, intervals }: Spans): number[] {
+  const facts = [...trace.data.at.keys()].filter((event) => trace.kind(event) === 'fact');
+  return listStandingFacts(trace).flatMap((standing, lane) => {
+    const own = facts.filter((event) => trace.lane(event) === lane);
+    const calls = operations.filter((call) => call.lane === lane);
+    const outage = intervals.findLast((one) => one.kind === 'down' && one.lane === lane);
+    return [
+      standing.map(({ index }) => index),
+      outage ? [outage.from, outage.until] : [],
+      calls.map(({ begun, ended }) => [begun, ended]),
+      own.filter((event) => trace.type(event) === 'dropped'),
+      own.filter((event) => trace.type(event) === 'executed'),
+    ].flatMap((events) => events.slice(-MAX_HISTORY).flat());
+  });
 }
 
 /** Lists the open instances and their watches, the last ended watches and the latest changes. */

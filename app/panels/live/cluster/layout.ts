@@ -2,7 +2,7 @@
 import { boxAround, type Box } from '../../../model/canvas/geometry.ts';
 import { withMoved, type NodeArrangement } from '../../topology/scene/arrangement.ts';
 import type { StageSize } from '../../topology/scene/layout.ts';
-import { buildLayout, listBands } from '../../topology/scene/seats.ts';
+import { buildLayout, listBands, measureHalfName } from '../../topology/scene/seats.ts';
 import type { Layout, Seat, Seating } from '../../topology/scene/seats.ts';
 import { seatOnSides } from '../../topology/scene/side-seats.ts';
 import type { ClusterPlan } from './plan.ts';
@@ -33,7 +33,11 @@ function placeButton({ width, height }: StageSize, divider: number | undefined):
 
 function seatAll(drawn: ClusterPlan['bands'], plan: ClusterPlan, frame: Frame): Seating {
   const { clients, shared, commanded, dividers, dial } = plan;
-  const rules = { ...frame, clients, shared, commanded };
+  const halfName = Math.max(
+    0,
+    ...plan.names.filter((_, lane) => !clients.includes(lane)).map(measureHalfName),
+  );
+  const rules = { ...frame, clients, shared, commanded, halfName };
   const { seats, ...parts } = seatOnSides(drawn, dividers, dial, rules);
   const corners = listBands(frame).map((box) => seatHidden(box, frame));
   const seatSpare = (lane: number): Seat => ({

@@ -43,8 +43,7 @@ export interface RowPlan {
 
 export function readPresent(run: OpenRecording): Present {
   const moment = run.momentAt(run.trace.length - 1);
-  const ring = findJobRing(run.trace, moment);
-  return { run, moment, ring: ring?.live ? ring : null };
+  return { run, moment, ring: findJobRing(run.trace, moment) };
 }
 
 export function planCluster(
@@ -99,7 +98,7 @@ function isInvolved({ run: { trace, spans }, moment, ring }: Present, lane: numb
   });
 }
 
-/** Returns null for three or more servers without declared links, which stand on an ellipse. */
+/** Returns null for an ellipse: without clients, or if three or more servers form no tree. */
 function planRows(
   { trace }: OpenRecording,
   rows: ReadonlyMap<number, number>,
@@ -108,7 +107,8 @@ function planRows(
   const wiring = getWindow(trace)?.wiring ?? [];
   const lanes = [...trace.nodes.keys()];
   const servers = lanes.filter((lane) => !clients.includes(lane));
-  if (wiring.length === 0 && servers.length > 2) return null;
+  const isTree = wiring.length === lanes.length - 1 && new Set(wiring.flat()).size === lanes.length;
+  if (clients.length === 0 || (servers.length > 2 && !isTree)) return null;
   const hops = new Map(servers.slice(0, 1).map((root) => [root, 0]));
   for (const [lane, count] of hops) {
     const neighbours = wiring.filter((pair) => pair.includes(lane)).flat();

@@ -8,7 +8,13 @@
  */
 import { distance, overlaps, type Box, type Point } from '../../../model/canvas/geometry.ts';
 import { BUTTON_HEIGHT } from '../../topology/scene/bands.ts';
-import { findBand, limit, type Seat, type Seating } from '../../topology/scene/seats.ts';
+import {
+  findBand,
+  limit,
+  measureHalfName,
+  type Seat,
+  type Seating,
+} from '../../topology/scene/seats.ts';
 import type { ClusterPlan, RowPlan } from './plan.ts';
 
 /** What is known of a seating before any node has a seat. */
@@ -25,16 +31,18 @@ export function seatInRows(rows: readonly RowPlan[], plan: ClusterPlan, frame: F
   const isInner = ({ y }: RowPlan): boolean =>
     rows.some((other) => other.y < y) && rows.some((other) => other.y > y);
   const isMirrored = commanded.some((lane) => isInner(rows[lane]!) || rows[lane]!.depth > 0);
-  const left = Math.max(0, width / 2 - 230) + (isMirrored ? NARROW + 44 : 44);
+  const halfNames = plan.names.map(measureHalfName);
+  const edge = Math.max(44, ...halfNames.map((half) => half + 8));
+  const left = Math.max(0, width / 2 - 230) + (isMirrored ? NARROW : 0) + edge;
   const reach = limit(
-    width - left - (isMirrored ? 44 : 150),
+    width - left - (isMirrored ? edge : 150),
     40,
     isMirrored || rows.length > 3 ? 200 : 120,
   );
   const points = rows.map(({ y, depth }) => {
-    const { top, bottom, left: edge } = frame.button;
+    const { top, bottom, left: heal } = frame.button;
     const isBesideHeal = frame.dividers.length > 0 && top - 20 < y && y < bottom + 20;
-    return { x: Math.min(left + depth * reach, isBesideHeal ? edge - 30 : width), y };
+    return { x: Math.min(left + depth * reach, isBesideHeal ? heal - 30 : width), y };
   });
   const buttons = points.filter((_, lane) => !isMirrored && commanded.includes(lane));
   const radii = points.map((point) => measureRadius(point, points, buttons, frame));
@@ -44,7 +52,8 @@ export function seatInRows(rows: readonly RowPlan[], plan: ClusterPlan, frame: F
     if (!commanded.includes(lane)) return { ...point, radius, facing: 'right' };
     const { x, y } = point;
     const half = Math.min(BUTTON_HEIGHT / 2, radius + 1, ...listHalfGaps(point, points));
-    const start = isMirrored ? left - radius - GAP - NARROW : x + radius + GAP;
+    const body = Math.max(radius, halfNames[lane]!);
+    const start = isMirrored ? Math.max(2, left - body - GAP - NARROW) : x + body + GAP;
     const right = Math.min(width - 10, start + (isMirrored ? NARROW : WIDE));
     const box: Box = { left: start, right, top: y - half, bottom: y + half };
     const commands = overlaps(box, frame.button) ? { ...box, right: frame.button.left - 4 } : box;

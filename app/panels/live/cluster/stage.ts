@@ -47,7 +47,8 @@ function adaptServer(look: NodeLook, lane: number, trace: Trace): NodeLook {
   const roles = new Map(Object.entries(data.guide?.lanes ?? {}));
   const role = roles.get(look.name) ?? roles.get(nodes[lane]?.group ?? '');
   // Only a system with fixed links has fixed roles. A lesson's “leader” may lose that role.
-  if (!role || !getWindow(trace)?.wiring.length) return { ...look, note: describeRest(look, []) };
+  const { isLesson, wiring = [] } = getWindow(trace) ?? {};
+  if (!role || isLesson || wiring.length === 0) return { ...look, note: describeRest(look, []) };
   const isFilled = role === 'leader';
   return { ...look, isFilled, note: { texts: [role], ink: isFilled ? 'ink' : 'soft' } };
 }
@@ -65,7 +66,8 @@ function describeCall(call: Operation, trace: Trace, { shape }: Layout): Note {
   return { texts: [...texts, nameOutcome(call, trace)], ink: INKS[outcome] };
 }
 
-function listCallTexts(call: Operation, trace: Trace): string[] {
+/** @param pending follows the name of a call that has not ended */
+export function listCallTexts(call: Operation, trace: Trace, pending = ' waits'): string[] {
   const { guide } = trace.data;
   const { name, args, ended, outcome } = call;
   const asked = getOperationLabels({ ...call, ended: -1, value: null, error: '' }, guide).filter(
@@ -74,7 +76,7 @@ function listCallTexts(call: Operation, trace: Trace): string[] {
   const verb = getOwn(guide?.steps?.calls ?? {}, name) ?? name;
   // A label of one word may be a bare value.
   const toSubject = (text: string): string => (text.includes(' ') ? text : verb);
-  if (ended < 0) return asked.map((text) => `${toSubject(text)} waits`);
+  if (ended < 0) return asked.map((text) => `${toSubject(text)}${pending}`);
   if (name === 'write' && outcome === 'ok' && typeof args['value'] === 'string')
     return [`wrote ${args['value']}`];
   // A bar in the timeline may show its outcome by colour alone.

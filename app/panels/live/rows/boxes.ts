@@ -75,7 +75,11 @@ function fitText({ plot, fontSize }: Drawing, box: Box, texts: readonly string[]
 }
 
 /** A follower's stripe has only its term's colour. */
-export function layOutStates(drawing: Drawing, { phase }: LiveFigure): BandMark[] {
+export function layOutStates(
+  drawing: Drawing,
+  { phase }: LiveFigure,
+  calls: readonly BarMark[],
+): BandMark[] {
   const { guide } = drawing.traceIndex.trace.data;
   return getLaneBoxes(drawing).states.map(({ row, box, interval }) => {
     const { term, stance, states, endStep } = interval;
@@ -89,15 +93,19 @@ export function layOutStates(drawing: Drawing, { phase }: LiveFigure): BandMark[
       stance === 'follows'
         ? []
         : [...tally, ...withTerm, ...names, ...names.map((name) => name.replace(/:.*/, ''))];
-    const label = fitAtEnd(drawing, findUncovered(drawing, row, box), texts);
+    const label = fitAtEnd(drawing, findUncovered(drawing, row, box, calls), texts);
     return { ...box, tone: 'state', term, stance, label, hasGround: stance === null };
   });
 }
 
-/** Returns a state's box after its last value, and before a pause that lasts to its end. */
-function findUncovered(drawing: Drawing, row: Row, box: Box): Box {
+/** Returns a state's box after its last value or call's label, and before a pause at its end. */
+function findUncovered(drawing: Drawing, row: Row, box: Box, calls: readonly BarMark[]): Box {
   const { plot, traceIndex } = drawing;
   let { left, right } = box;
+  for (const { label } of calls) {
+    if (label && Math.abs(label.y - row.y) < LINE_HEIGHT && label.x < right)
+      left = Math.max(left, label.x + textWidth(label.text, 'value', label.size) + PADDING);
+  }
   for (const value of getLaneBoxes(drawing).values) {
     if (value.row === row && value.box.left < right) left = Math.max(left, value.box.right);
   }

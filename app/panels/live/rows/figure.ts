@@ -6,6 +6,8 @@ import { assert } from '../../../../sim-core/base/assert.ts';
 import { formatList } from '../../../../sim-core/base/format.ts';
 import type { LiveEpisode, LiveView } from '../../../../sim-core/run/live/view.ts';
 import { openTrace, type Trace } from '../../../../sim-core/trace/trace.ts';
+import type { TimeScale } from '../../../model/axis/axis.ts';
+import { getTimeScale } from '../../../model/axis/time-scale.ts';
 import {
   attachWindow,
   getWindow,
@@ -17,12 +19,13 @@ import { getFolding, type Folding } from '../../../model/figure/fold/rule.ts';
 import { listFoldedWaits, type FoldedWait } from '../../../model/figure/fold/waits.ts';
 import { listEnds } from '../../../model/figure/plan.ts';
 import type { RaceMargin } from '../../../model/figure/race-margin.ts';
-import { plainLane, type Arrangement } from '../../../model/run/arrangement.ts';
+import { defaultArrangement, plainLane, type Arrangement } from '../../../model/run/arrangement.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { listLiveRows } from '../../../model/run/row-places.ts';
 import type { Sides } from '../../../model/run/sides.ts';
 import { getTraceIndex, type TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import type { Focus } from '../../../timeline/plot/focus.ts';
+import { createElasticScale, measureRoundTrip } from './elastic.ts';
 import { fillLanes } from './lane-contents.ts';
 import { findLiveRace } from './race.ts';
 import { findEnd, findStart, includeSteps, skipEmptyStart } from './range.ts';
@@ -38,6 +41,9 @@ export interface LiveFigure {
   /** True if the axis follows the heartbeats after the episode, to show all messages. */
   readonly isRolling: boolean;
   readonly pace: number;
+  /** The pace that sets the least length of the axis. A lesson's follows its messages. */
+  readonly axisPace: number;
+  readonly timeScale: TimeScale;
   /** The time of the first event that the axis must show. */
   readonly from: number;
   /** The time at which the axis ends once the episode is over. */
@@ -84,24 +90,30 @@ export function planLiveFigure(run: OpenRecording, mode: Mode, before?: LiveFigu
   const { traceIndex, bandKey, covered = [] } = fillLanes(whole, window, bare);
   const events = [...listEnds(front.map(({ span }) => span)), ...steps.map(({ event }) => event)];
   const times = events.map((event) => trace.at(event));
-  const start = findStart(trace, front, episode, pace);
+  const { axisPace, timeScale } = chooseAxis(whole, window, isRolling ? null : times);
+  const start = findStart(trace, front, episode, axisPace);
   const firstEffect = window.folds?.nodes
     ? skipEmptyStart(traceIndex, lanes, events, start)
     : start;
-  const from = includeSteps(trace, steps, firstEffect ?? start, window);
+  const from = includeSteps(trace, steps, firstEffect ?? start, { ...window, pace: axisPace });
   const remark = bandKey
     ? `Bands show ${bandKey}.`
-    : explainEmptiness(whole, episode, events, firstEffect);
+    : window.isLesson
+      ? explainAxis(timeScale)
+      : explainEmptiness(whole, episode, events, firstEffect);
   return {
     key,
     episode,
     isRolling,
     pace,
+    axisPace,
+    timeScale,
     from,
-    until: findEnd(episode, times, from, pace),
+    until: findEnd(episode, times, from, axisPace),
     traceIndex,
     sides,
-    arrangement: { lanes: lanes.map(plainLane) },
+    arrangement:
+      trace.nodes.length === 1 ? defaultArrangement(trace) : { lanes: lanes.map(plainLane) },
     focus,
     waits: [...listWaits(traceIndex, focus), ...covered],
     steps,
@@ -110,6 +122,22 @@ export function planLiveFigure(run: OpenRecording, mode: Mode, before?: LiveFigu
     race: findLiveRace(whole, steps),
     notes: listNotes(remark, [...folded, ...listFoldedNodes(window, lanes)]),
   };
+}
+
+/** @param times those of the arrows and the discs, or null if the axis follows the heartbeats */
+function chooseAxis(
+  whole: TraceIndex,
+  { isLesson, pace }: RunWindow,
+  times: readonly number[] | null,
+): Pick<LiveFigure, 'axisPace' | 'timeScale'> {
+  const { trace, spans } = whole;
+  const unit = isLesson ? measureRoundTrip(whole) : 0;
+  if (!times || unit === 0) return { axisPace: pace, timeScale: getTimeScale(trace) };
+  const calls = spans.operations.flatMap(({ begun, ended }) =>
+    ended < 0 ? begun : [begun, ended],
+  );
+  const all = [...times, ...calls.map((event) => trace.at(event))];
+  return { axisPace: Math.min(pace, unit), timeScale: createElasticScale(trace, all, unit) };
 }
 
 function identifyView({ episode, at, narration }: LiveView, { showsAll, isPlaying }: Mode) {
@@ -174,6 +202,10 @@ function explainEmptiness(
   return isSilent ? 'No message was sent in this time.' : null;
 }
 
+function explainAxis({ axis }: TimeScale): string | null {
+  return axis === 'warped' ? 'Waits are shortened.' : null;
+}
+
 const ROUTINE = ['routine messages'];
 
 /** The open spans reach beyond every frame, so that the frames can share one index. */
@@ -200,6 +232,8 @@ function joinsLanes(
   lanes: readonly number[],
 ): boolean {
   const ends = [trace.lane(sent), trace.peerLane(sent)];
+  // A single process has a row for each thread, and their calls are its arrows.
+  if (trace.nodes.length === 1) return true;
   return trace.kind(sent) === 'send' && ends.every((lane) => lanes.includes(lane));
 }
 

@@ -39,7 +39,8 @@ export function fillLanes(
   bare: number | null,
 ): LaneContents {
   const { trace } = whole;
-  const table = picture?.holds ? null : findStoredData(trace);
+  const stored = findStoredData(trace);
+  const table = picture?.holds && stored?.shape !== 'ring' ? null : stored;
   const key = findActiveKey(whole) ?? '';
   const withValues = (stays: readonly ValueInterval[], states: readonly StateInterval[] = []) => {
     const traceIndex = { ...whole, states, stateIntervals: indexTimes(states) };
@@ -49,7 +50,8 @@ export function fillLanes(
   };
   // A client's calls say more than its states.
   const states = whole.states.filter(
-    ({ lane, strand }) => strand === null && trace.nodes[lane]?.group !== 'clients',
+    ({ lane, strand }) =>
+      trace.nodes.length === 1 || (strand === null && trace.nodes[lane]?.group !== 'clients'),
   );
   const { starts } = view.episode;
   switch (table?.shape) {
@@ -66,6 +68,7 @@ export function fillLanes(
     }
     default: {
       const { stays, lanes } = getLaneValues(whole, picture ?? null);
+      if (trace.nodes.length === 1) return withValues(stays, states);
       const isShown = ({ lane, term }: StateInterval): boolean => term !== null || !lanes.has(lane);
       const covered = states
         .filter((one) => !isShown(one))

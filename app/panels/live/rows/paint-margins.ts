@@ -27,7 +27,8 @@ export function paintMargins(
   MARKS.partitions.paint(brush, { partitions: joints, arrows: [] }, palette);
   for (const cross of crosses) paintCross(brush, cross, palette);
   const room = ((left - NAME_LEFT) * FONT_SIZE) / FONT.name;
-  for (const { name, y } of plot.rows) {
+  for (const { name: node, strand, y } of plot.rows) {
+    const name = strand ?? node;
     const text = shorten(name, countFitting(name, 'value', room));
     drawLabel(brush, { text, x: NAME_LEFT, y, align: 'left', size: FONT.name }, strong);
   }

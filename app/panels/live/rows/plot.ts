@@ -1,5 +1,4 @@
 /** The live timeline's plot. Its rows are given, and its right edge is the present. */
-import { getTimeScale } from '../../../model/axis/time-scale.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import { textWidth } from '../../../model/canvas/label-placer.ts';
 import { createRowLookup, createScale, type Plot } from '../../../timeline/plot/plot.ts';
@@ -18,24 +17,35 @@ export interface Pose extends TimeView {
 
 export const FONT = { text: 15, name: 17 } as const;
 export const NAME_LEFT = 14;
-const MAX_GUTTER = 130;
+const MAX_GUTTER = 144;
 /** Room for the line above the lanes, and for the ticks below them. */
 const [TOP, BOTTOM] = [27, 28];
 
 export function createLivePlot(figure: LiveFigure, pose: Pose, { width, height }: Size): Plot {
-  const { traceIndex, arrangement, sides } = figure;
+  const { traceIndex, arrangement, timeScale } = figure;
   const { trace } = traceIndex;
-  const widest = Math.max(...trace.nodes.map(({ name }) => textWidth(name, 'value', FONT.name)));
+  const assignment = getRowAssignment(traceIndex, arrangement);
+  const widest = Math.max(
+    ...[
+      ...trace.nodes.map(({ name }) => name),
+      ...assignment.specs.flatMap(({ strand }) => strand ?? []),
+    ].map((name) => textWidth(name, 'value', FONT.name)),
+  );
   const left = Math.min(MAX_GUTTER, Math.ceil(widest) + 2 * NAME_LEFT);
   const area = { left, right: Math.max(2 * left, width - 1), top: TOP, bottom: height - BOTTOM };
   const stop = area.right - pose.cut;
-  const until = pose.from + ((pose.until - pose.from) * (area.right - left)) / (stop - left);
+  const start = timeScale.toAxis(pose.from);
+  const length = timeScale.toAxis(pose.until) - start;
+  const until = timeScale.at(start + (length * (area.right - left)) / (stop - left));
   const view = { from: pose.from, until };
-  const timeScale = getTimeScale(trace);
-  const assignment = getRowAssignment(traceIndex, arrangement);
-  const half = Math.round(fitHalf((area.bottom - area.top) / sides.flat().length));
+  const pitch = (area.bottom - area.top) / assignment.specs.length;
+  const half = Math.round(fitHalf(pitch));
   const rows = assignment.specs.map((spec, row): Row => {
-    const y = pose.rows.get(spec.lane) ?? 0;
+    // The threads of a single process share the height.
+    const y =
+      trace.nodes.length === 1
+        ? Math.round(area.top + (row + 0.5) * pitch)
+        : (pose.rows.get(spec.lane) ?? 0);
     return { ...spec, row, y, half, ceiling: y - half, floor: y, isOffscreen: false };
   });
   return {
@@ -53,7 +63,7 @@ export function createLivePlot(figure: LiveFigure, pose: Pose, { width, height }
     // No box is too narrow to draw, because it would appear late.
     pixel: 0,
     axis: area.bottom,
-    axisEnd: until,
+    axisEnd: timeScale.axis === 'warped' ? pose.until : until,
   };
 }
 

@@ -3,6 +3,7 @@ import { min } from 'd3-array';
 import type { LiveEpisode } from '../../../../sim-core/run/live/view.ts';
 import type { EventKind } from '../../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import type { TimeScale } from '../../../model/axis/axis.ts';
 import type { TimeView } from '../../../model/axis/view.ts';
 import type { RunWindow } from '../../../model/axis/window.ts';
 import type { Message } from '../../../model/figure/fold/exchanges.ts';
@@ -97,7 +98,8 @@ export function findEnd(
 }
 
 /** Returns the range from just before `from` to `until`. It never starts before the run. */
-export function fitRange({ from, until }: TimeView, pace: number): TimeView {
-  const length = Math.max(MIN_SECONDS * pace, (until - from) * (1 + MARGIN));
-  return { from: Math.min(until - 1, Math.max(0, until - length)), until };
+export function fitRange({ from, until }: TimeView, pace: number, scale: TimeScale): TimeView {
+  const end = scale.toAxis(until);
+  const length = Math.max(MIN_SECONDS * pace, (end - scale.toAxis(from)) * (1 + MARGIN));
+  return { from: Math.min(until - 1, Math.max(0, scale.at(end - length))), until };
 }

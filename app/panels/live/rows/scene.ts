@@ -61,6 +61,7 @@ export function layOutLiveScene(
 function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene | undefined) {
   const { stop, area } = drawing.plot;
   const isSystem = getWindow(drawing.traceIndex.trace)?.folds !== undefined;
+  const bars = layOutCalls(drawing, figure);
   const fixed = {
     breaks:
       stop !== null && stop < area.right ? [{ left: stop, right: stop + 12, label: null }] : [],
@@ -72,10 +73,10 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
       works: [],
       inbox: { tiles: [], surplus: [] },
     }),
-    bars: layOutCalls(drawing, figure),
+    bars,
     outages: layOutOutages(drawing),
     held: MARKS.held.layOut(drawing),
-    bands: layOutStates(drawing, figure),
+    bands: layOutStates(drawing, figure, bars),
     partitions: layOutDividers(drawing, figure),
     waits: layOutWaits(drawing, figure),
     faults: MARKS.faults.layOut(drawing),
@@ -88,7 +89,9 @@ function layOutOwnMarks(drawing: Drawing, figure: LiveFigure, before: LiveScene 
     margin: figure.race ? layOutBracket(drawing, figure.race) : null,
   };
   const isRiding =
-    before?.plot.rows.some(({ lane, y }) => (drawing.plot.rowsOf(lane)[0]?.y ?? y) !== y) ?? false;
+    before?.plot.rows.some(({ lane, strand, y }) =>
+      drawing.plot.rowsOf(lane).some((row) => row.strand === strand && row.y !== y),
+    ) ?? false;
   const explained = addReasons(drawing);
   const steps = layOutSteps(drawing, figure.steps, before?.steps ?? [], isRiding);
   const { tallies } = figure;

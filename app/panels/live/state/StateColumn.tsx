@@ -9,19 +9,20 @@ import controls from '../../../ui/style/controls.module.css';
 import terms from '../../../ui/style/terms.module.css';
 import styles from './state.module.css';
 
-interface StateColumnProps {
+export interface StateColumnProps {
   readonly run: OpenRecording;
   readonly places: RowPlaces;
   /** True if no timeline beside the column names the rows. */
   readonly hasNames: boolean;
+  readonly layOut?: typeof layOutState;
 }
 
-export function StateColumn({ run, places, hasNames }: StateColumnProps) {
+export function StateColumn({ run, places, hasNames, layOut = layOutState }: StateColumnProps) {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const layout = useMemo(
-    () => size && layOutState(run, places, size, hasNames),
-    [run, places, size, hasNames],
+    () => size && layOut(run, places, { ...size, hasNames }),
+    [run, places, size, hasNames, layOut],
   );
   return (
     <div ref={frame} className={styles['column']}>

@@ -1,6 +1,7 @@
 /** Layout of the state column: the sheet of a run, how much of it fits, and its rows. */
 import type { Moment } from '../../../../sim-core/trace/moment.ts';
 import { getWindow } from '../../../model/axis/window.ts';
+import { textWidth } from '../../../model/canvas/label-placer.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import type { RowPlaces } from '../../../model/run/row-places.ts';
 import { findLogPart } from '../../../model/trace-index/logs/log-parts.ts';
@@ -18,7 +19,8 @@ export interface StateLayout extends StateSheet {
   readonly rows: readonly PlacedRow[];
   readonly dividers: readonly number[];
   readonly height: number;
-  /** The height that each row may fill. */
+  /** The width and the height that each row may fill. */
+  readonly rowWidth: number;
   readonly pitch: number;
   /** Number of cells that fit side by side. */
   readonly columns: number;
@@ -33,9 +35,16 @@ export interface PlacedRow extends StateRow {
   readonly y: number;
 }
 
+export interface ColumnCell extends Size {
+  /** True if no timeline beside the column names the rows. */
+  readonly hasNames: boolean;
+}
+
 /** Sizes in CSS pixels, as in the style sheet. A cell's width includes its gap. */
 const CELL_WIDTHS = { logs: 60, values: 80, jobs: 40 };
-const [PADDING, LETTER, LINE, NOTE, DIVIDER] = [24, 10, 32, 20, 12];
+const [PADDING, LINE, NOTE, DIVIDER] = [24, 32, 20, 12];
+const NAME_SIZE = 16;
+const NAME_GAP = 13;
 export const TITLE_HEIGHT = 26;
 /** A lower column is below the cluster, so its partitions need not meet the cluster's. */
 const MIN_ALIGNED_HEIGHT = 260;
@@ -43,15 +52,17 @@ const MIN_ALIGNED_HEIGHT = 260;
 export function layOutState(
   run: OpenRecording,
   places: RowPlaces,
-  { width, height }: Size,
-  hasNames: boolean,
+  { width, height, hasNames }: ColumnCell,
+  describe = describeState,
 ): StateLayout {
   const moment = run.momentAt(run.trace.length - 1);
   const lanes = [...places.rows.keys()];
-  const letters = Math.max(0, ...lanes.map((lane) => moment.nodes[lane]?.name.length ?? 0));
-  const nameWidth = hasNames ? Math.min(width / 3, (letters + 1.5) * LETTER) : 0;
+  const names = lanes.map((lane) => textWidth(moment.nodes[lane]?.name ?? '', 'value', NAME_SIZE));
+  const nameWidth = hasNames
+    ? Math.min(0.4 * width, Math.ceil(Math.max(0, ...names)) + NAME_GAP)
+    : 0;
   const room = { width: width - PADDING - nameWidth, height: findPitch(places, height) };
-  const sheet = describeState(run, moment, lanes, room);
+  const sheet = describe(run, moment, lanes, room);
   // A client's row appears with its first call, which must not move the others.
   const keepsPlaces = !hasNames || (sheet.shape === 'fields' && height >= MIN_ALIGNED_HEIGHT);
   const own = keepsPlaces ? places : spreadRows(sheet, places, height);
@@ -65,12 +76,13 @@ export function layOutState(
     dividers: own.dividers,
     height,
     pitch: findPitch(own, height),
-    columns: countColumns(sheet.shape, room),
+    rowWidth: room.width,
+    columns: sheet.columns ?? countColumns(sheet.shape, room),
     nameWidth,
   };
 }
 
-function describeState(
+export function describeState(
   run: OpenRecording,
   moment: Moment,
   lanes: readonly number[],
@@ -91,7 +103,9 @@ function describeState(
 }
 
 function countColumns(shape: StateSheet['shape'], { width }: Size): number {
-  return shape === 'fields' ? 1 : Math.max(2, Math.floor(width / CELL_WIDTHS[shape]));
+  return shape === 'fields' || shape === 'items'
+    ? 1
+    : Math.max(2, Math.floor(width / CELL_WIDTHS[shape]));
 }
 
 /** Returns the greatest height at which no row touches another row, a partition or an edge. */

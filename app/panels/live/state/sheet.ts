@@ -1,8 +1,13 @@
 /** The content of the state column. It is plain data, so equal sheets need no new rendering. */
 
 export interface StateSheet {
-  /** `logs` and `values` have cells in columns, `jobs` has discs, and `fields` has one per line. */
-  readonly shape: 'logs' | 'values' | 'jobs' | 'fields';
+  /**
+   * `logs` and `values` have cells in columns, `jobs` has discs, and `fields` has one per line.
+   * `items` fills lines with cells that are as wide as their texts.
+   */
+  readonly shape: 'logs' | 'values' | 'jobs' | 'fields' | 'items';
+  /** Replaces the shape's usual number of columns. */
+  readonly columns?: number;
   readonly title: string;
   /** The log indexes above each column. */
   readonly heads?: readonly string[];

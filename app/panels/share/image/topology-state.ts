@@ -1,4 +1,5 @@
 /** State column of a live run's image. It paints the layout that the screen renders as HTML. */
+import { getWindow } from '../../../model/axis/window.ts';
 import { drawLabel, fillBox, strokeBox, type Brush } from '../../../model/canvas/brush.ts';
 import { boxAround, type Box, type Label } from '../../../model/canvas/geometry.ts';
 import { termColors, type Palette } from '../../../model/canvas/palette.ts';
@@ -6,6 +7,8 @@ import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { placeLiveRows } from '../../../model/run/row-places.ts';
 import type { Size } from '../../../ui/page/use-size.ts';
 import { layOutState, type PlacedRow, type StateLayout } from '../../live/state/layout.ts';
+import { measureHeight, placeItems } from '../../live/state/lessons/fit.ts';
+import { layOutLesson } from '../../live/state/lessons/layout.ts';
 import type { StateCell } from '../../live/state/sheet.ts';
 import { paintPartition } from '../../topology/scene/paint.ts';
 import type { ImageExtras } from './image-extras.ts';
@@ -18,7 +21,11 @@ const CELL_HEIGHTS = { logs: 46, values: 36, jobs: 36, fields: 36 };
 
 /** Returns null if no node has a state. */
 export function layOutLiveState(run: OpenRecording, size: Size): ImageExtras | null {
-  const sheet = { ...layOutState(run, placeLiveRows(run, size.height), size, true), ...size };
+  const layOut = getWindow(run.trace)?.isLesson ? layOutLesson : layOutState;
+  const sheet = {
+    ...layOut(run, placeLiveRows(run, size.height), { ...size, hasNames: true }),
+    ...size,
+  };
   const { title, heads = [], rows, dividers, width, height } = sheet;
   const [first] = rows;
   if (!first) return null;
@@ -45,6 +52,16 @@ export function layOutLiveState(run: OpenRecording, size: Size): ImageExtras | n
 /** A row's cells are at its centre, unless its heading or its note needs their room. */
 function getCellBox(sheet: Sheet, { y, cells, heading, note }: PlacedRow, place: number): Box {
   const { shape, width, nameWidth, columns, pitch } = sheet;
+  if (shape === 'items') {
+    const boxes = placeItems(cells, sheet.rowWidth);
+    const { left, right, top, bottom } = boxes[place]!;
+    const x = EDGE + nameWidth + (left + right) / 2;
+    return boxAround(
+      { x, y: y + (top + bottom - measureHeight(boxes)) / 2 },
+      right - left,
+      bottom - top - 2,
+    );
+  }
   const [above, below] = [heading ? LINE : 0, note ? LINE : 0];
   const lines = Math.ceil(cells.length / columns);
   const down = Math.min(CELL_HEIGHTS[shape] + GAP, Math.max(LINE, (pitch - above - below) / lines));
@@ -101,7 +118,7 @@ function paintCell(
     isDashed ? { color, width: 2, dash: [5, 3] } : { color: edge, width: 1 },
     corner,
   );
-  const lines = detail && bottom - top >= 2 * LINE ? [text, detail] : [brief];
+  const lines = detail && bottom - top >= 2 * LINE ? [text, detail] : brief.split('\n');
   lines.forEach((line, index) => {
     const face = index === 0 ? 'value' : 'words';
     const at = {

@@ -87,7 +87,7 @@ function listItems(
   return [...items.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function readSlots(fields: DataFields, table: SlotsSpec, node: string): Slots {
+export function readSlots(fields: DataFields, table: SlotsSpec, node: string): Slots {
   const names = (field: string) =>
     read([{ '*': 'string' }], fields[field]).map((one) => shortenName(one[table.name] ?? '', node));
   return {

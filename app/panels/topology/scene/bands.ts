@@ -27,6 +27,8 @@ export interface SeatingRules {
   readonly commanded: readonly number[];
   /** No node may stand here. */
   readonly button?: Box;
+  /** Half the width of the server with the longest name. */
+  readonly halfName?: number;
 }
 
 const MAX_RADIUS = 33;
@@ -76,7 +78,11 @@ export function keepFromDividers(box: Box, gap: number, { height }: StageSize): 
   };
 }
 
-function seatServers({ lanes, box }: Band, most: number, { button, room }: SeatingRules): Seats {
+function seatServers(
+  { lanes, box }: Band,
+  most: number,
+  { button, room, halfName = 0 }: SeatingRules,
+): Seats {
   if (lanes.length === 0) return [];
   const isInWay = button !== undefined && overlaps(button, box);
   // A button on a partition takes no more room than the notes. A button in the corner does.
@@ -85,17 +91,19 @@ function seatServers({ lanes, box }: Band, most: number, { button, room }: Seati
   // One or two nodes give up the room for their notes before they shrink much.
   const least = lanes.length > 2 ? MIN_ELLIPSE_RADIUS : 0.7 * most;
   for (let radius = most; radius >= least; radius--) {
-    const seats = seatOnEllipse({ lanes, box: free }, radius);
+    const seats = seatOnEllipse({ lanes, box: free }, radius, halfName);
     if (seats) return seats;
   }
   return seatInGrid({ lanes, box: isInWay ? { ...box, right: button.left } : box }, most);
 }
 
 /** Goes clockwise from the top. Returns null if the messages between two nodes have no room. */
-function seatOnEllipse({ lanes, box }: Band, radius: number): Seats | null {
+function seatOnEllipse({ lanes, box }: Band, radius: number, halfName: number): Seats | null {
   const { length } = lanes;
   const width =
-    box.right - box.left - 2 * Math.max(32, radius + HALO + ([2, 4].includes(length) ? 22 : 5));
+    box.right -
+    box.left -
+    2 * Math.max(32, halfName + HALO, radius + HALO + ([2, 4].includes(length) ? 22 : 5));
   const height = box.bottom - box.top - 2 * (radius + HALO + NOTE + 2);
   if (width < 0 || height < 0 || (length > 2 && height < 1.5 * radius)) return null;
   // An even number of nodes needs less height with two of them at the top.

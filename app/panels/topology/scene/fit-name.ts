@@ -16,5 +16,7 @@ export function fitName(name: string, { radius, stretch }: Body): FittedName {
     return { text, size: Math.min(most, 1.5 * radius, width / textWidth(text, 'value', 1)) };
   };
   if (name.length <= 3 || fit(name).size >= least) return fit(name);
+  if (textWidth(name, 'value', least) <= 2 * (radius + stretch) - 8)
+    return { text: name, size: least };
   return fit(`${Array.from(name)[0]}${/\d{1,2}$/.exec(name)?.[0] ?? ''}`);
 }

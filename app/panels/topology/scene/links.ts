@@ -126,7 +126,9 @@ function isSpoke({ looks }: Stage, pair: Pair): boolean {
 }
 
 function isChain({ trace, layout }: Stage): boolean {
-  return layout.shape === 'rows' && (getWindow(trace)?.wiring.length ?? 0) > 0;
+  const { length } = getWindow(trace)?.wiring ?? [];
+  const isSparse = layout.shape === 'ring' && length <= trace.nodes.length;
+  return length > 0 && (layout.shape === 'rows' || isSparse);
 }
 
 /** Lists each pair with its sender first. */

@@ -64,15 +64,17 @@ const MAX_HALF_WIDTH = 58;
 export function buildLayout(seating: Seating, names: readonly string[]): Layout {
   const controls = listControls(seating);
   const at = seating.at.map((seat, lane): Body => {
-    const wanted = Math.min(
-      MAX_HALF_WIDTH,
-      textWidth(names[lane] ?? '', 'value', FONT_SIZE) / 2 + 6,
-    );
+    const wanted = measureHalfName(names[lane] ?? '');
     if (seat.radius === 0 || wanted <= seat.radius) return { ...seat, stretch: 0 };
     const half = Math.min(wanted, measureHalfWidth(seat, seating, controls));
     return { ...seat, stretch: Math.max(0, half - seat.radius) };
   });
   return { ...seating, at };
+}
+
+/** Returns half the width of a node that has room for its name. */
+export function measureHalfName(name: string): number {
+  return Math.min(MAX_HALF_WIDTH, textWidth(name, 'value', FONT_SIZE) / 2 + 6);
 }
 
 export function getBodyBox(body: Body, margin = 0): Box {

@@ -2,7 +2,7 @@
 import { SCENARIOS } from '../../../../../scenarios/live/scenarios.ts';
 import { unwrap } from '../../../../../scenarios/live/testing/play.ts';
 import { createLiveServer } from '../../../../../sim-core/run/live/server.ts';
-import { applyView } from '../../../../../sim-core/run/live/view.ts';
+import { applyView, type LiveSetup, type LiveView } from '../../../../../sim-core/run/live/view.ts';
 import type { RunSpec } from '../../../../../sim-core/spec/spec.ts';
 import { WINDOW_SECONDS } from '../../../../model/axis/window.ts';
 import { openView } from '../../../../session/live/open-view.ts';
@@ -34,21 +34,27 @@ export function startCluster(system: string, parameters: RunSpec['parameters'] =
     }
     return draw({ width: 470, height: 583 });
   };
-  const draw = (room: StageSize) => {
-    const present = readPresent(openView(view, { spec, setup }, null));
-    const clients = listClientButtons(view.status, setup, []);
-    const plan = planCluster(
-      present,
-      room.height,
-      clients.map(({ lane }) => lane),
-    );
-    const stage = createLiveStage(present, layOutCluster(plan, room, {}));
-    const ground = computeGround(stage);
-    const texts = ground.notes.flatMap(({ lines }) => lines.map(({ text }) => text));
-    const traffic = computeTraffic(stage, view.at);
-    return { ...plan, ...ground, run: present.run, spec, view, clients, stage, texts, traffic };
-  };
+  const draw = (room: StageSize) => drawCluster(view, { spec, setup }, room);
   return { play, draw };
 }
 
-export type ClusterScene = ReturnType<ReturnType<typeof startCluster>['draw']>;
+export function drawCluster(
+  view: LiveView,
+  { spec, setup }: { readonly spec: RunSpec; readonly setup: LiveSetup },
+  room: StageSize,
+) {
+  const present = readPresent(openView(view, { spec, setup }, null));
+  const clients = listClientButtons(view.status, setup, []);
+  const plan = planCluster(
+    present,
+    room.height,
+    clients.map(({ lane }) => lane),
+  );
+  const stage = createLiveStage(present, layOutCluster(plan, room, {}));
+  const ground = computeGround(stage);
+  const texts = ground.notes.flatMap(({ lines }) => lines.map(({ text }) => text));
+  const traffic = computeTraffic(stage, view.at);
+  return { ...plan, ...ground, run: present.run, spec, view, clients, stage, texts, traffic };
+}
+
+export type ClusterScene = ReturnType<typeof drawCluster>;

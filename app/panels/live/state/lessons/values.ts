@@ -1,0 +1,93 @@
+/** The values of any node: those that its lesson or guide declares, its beliefs and its fields. */
+import { getFields, getOwn } from '../../../../../sim-core/base/fields.ts';
+import type { Json } from '../../../../../sim-core/base/json.ts';
+import { isOwnKey, formatKey } from '../../../../../sim-core/base/packed.ts';
+import { readFact } from '../../../../../sim-core/checkers/stated.ts';
+import { matchesFields } from '../../../../../sim-core/kernel/pattern.ts';
+import { displayValues } from '../../../../../sim-core/trace/display-message.ts';
+import { readDrawing } from '../../../../../sim-core/trace/drawings.ts';
+import {
+  formatOwnValue,
+  valueAt,
+  type HeldValue,
+} from '../../../../../sim-core/trace/value-intervals.ts';
+import { getWindow } from '../../../../model/axis/window.ts';
+import type { StateCell } from '../sheet.ts';
+import {
+  MINOR,
+  readFields,
+  toValueCell,
+  toValueCells,
+  WAITING,
+  type NodeSource,
+} from './source.ts';
+
+/** Lists the values that the lab draws on the node's lane. */
+export function listDeclaredValues(
+  source: NodeSource,
+  isWanted: (held: HeldValue) => boolean = () => true,
+): StateCell[] {
+  const { words } = source.run.trace.data.guide ?? {};
+  return listDeclared(source)
+    .filter(isWanted)
+    .flatMap((held) => {
+      const value = readHeld(source, held);
+      const isAbsent = words?.isLiteral ? value === undefined : String(value ?? '') === '';
+      return isAbsent ? [] : toValueCells(held.name, displayValues(value ?? null, words));
+    });
+}
+
+function listDeclared({ run: { trace }, node, lane }: NodeSource): HeldValue[] {
+  return (getWindow(trace)?.picture?.holds ?? []).filter(
+    ({ part, nodes }) =>
+      trace.nodes[lane]?.parts.includes(part) && (nodes?.includes(node.name) ?? true),
+  );
+}
+
+function readHeld(source: NodeSource, { part, path, fact }: HeldValue): Json | undefined {
+  const fields = fact
+    ? getFields(
+        source.facts.findLast((one) => matchesFields({ ...fact, kind: 'fact', part }, one))?.data ??
+          null,
+      )
+    : readFields(source, part);
+  return (path[0] ?? '') in fields ? valueAt(fields, path) : undefined;
+}
+
+/** Lists the latest belief first, but no declared value, and none that a later call may outdate. */
+export function listBeliefs(source: NodeSource): StateCell[] {
+  const patterns = listDeclared(source).flatMap(({ fact }) => fact ?? []);
+  const call = source.run.spans.operations.findLast(({ lane }) => lane === source.lane);
+  return source.facts.toReversed().flatMap((event) => {
+    const belief = readFact(event, 'believes');
+    const isDeclared = patterns.some((one) => matchesFields({ ...one, kind: 'fact' }, event));
+    if (!belief || isDeclared || event.index < (call?.begun ?? 0)) return [];
+    const value = displayValues(belief.value, source.run.trace.data.guide?.words);
+    return toValueCell(`believes ${belief.about}`, value);
+  });
+}
+
+/** Lists the open spans. The last drawn value stands in for a role's `show` fields. */
+export function listDrawings(source: NodeSource): StateCell[] {
+  return source.facts.map(readDrawing).flatMap((drawing): StateCell | StateCell[] => {
+    if (drawing?.shape === 'traitor') return { text: 'traitor', color: 'bad' };
+    if (drawing?.shape === 'span start') return { text: drawing.name, ...WAITING };
+    if (drawing?.shape !== 'value' || listDeclared(source).length > 0) return [];
+    const field = listFields(source).find(([, value]) => formatOwnValue(value) === drawing.text);
+    return toValueCell(...(field ?? ['', drawing.text]));
+  });
+}
+
+export function listAllFields(source: NodeSource): StateCell[] {
+  const style = listDeclared(source).length > 0 ? MINOR : {};
+  return listFields(source).flatMap(([name, value]) => toValueCells(name, value, style));
+}
+
+function listFields(source: NodeSource): [name: string, value: Json][] {
+  const { bookkeeping } = source.run.trace.data.guide ?? {};
+  return (source.node.state?.parts ?? []).flatMap(({ name }) =>
+    Object.entries(readFields(source, name))
+      .filter(([key]) => isOwnKey(key) && !getOwn(bookkeeping ?? {}, name)?.includes(key))
+      .map(([key, value]): [string, Json] => [formatKey(key), value]),
+  );
+}
