@@ -54,7 +54,8 @@ describe.each(CASES)('$id', ({ start }) => {
       expect.soft(faults, `at ${view.at}`).toEqual([]);
     }
     expect(Object.values(readRows(player, end)).join('')).not.toBe('');
-    expect(look(player, end).arrows.length).toBeGreaterThan(0);
+    const { arrows, bars } = look(player, end);
+    expect(arrows.length + bars.length).toBeGreaterThan(0);
   });
 
   it('shows the true state after random actions', () => {

@@ -91,11 +91,12 @@ export function planLiveFigure(run: OpenRecording, mode: Mode, before?: LiveFigu
   const events = [...listEnds(front.map(({ span }) => span)), ...steps.map(({ event }) => event)];
   const times = events.map((event) => trace.at(event));
   const { axisPace, timeScale } = chooseAxis(whole, window, isRolling ? null : times);
-  const start = findStart(trace, front, episode, axisPace);
+  const paced = { ...window, pace: axisPace };
+  const start = findStart(trace, front, paced);
   const firstEffect = window.folds?.nodes
     ? skipEmptyStart(traceIndex, lanes, events, start)
     : start;
-  const from = includeSteps(trace, steps, firstEffect ?? start, { ...window, pace: axisPace });
+  const from = includeSteps(trace, steps, firstEffect ?? start, paced);
   const remark = bandKey
     ? `Bands show ${bandKey}.`
     : window.isLesson
@@ -175,7 +176,8 @@ function foldMessages(
     joinsLanes(whole, one, lanes) &&
     trace.at(one.span.sent) <= window.view.episode.until &&
     !(writer && returnsTo(whole, one, writer));
-  const { messages, omitted } = selectLiveMessages(whole, folding);
+  const told = window.isLesson ? listLiveSteps(window.view).map(({ event }) => event) : [];
+  const { messages, omitted } = selectLiveMessages(whole, folding, told);
   const front = isRolling ? [] : messages.filter(isShown);
   const drawn = showsAll ? folding.messages.filter(isShown) : front;
   const usual = window.folds?.messages ?? (drawn.length < folding.messages.length ? ROUTINE : []);

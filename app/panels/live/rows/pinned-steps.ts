@@ -35,7 +35,8 @@ export function layOutSteps(
     const own = locateStep(drawing, step.event);
     // A step of a node without a row is above the lanes.
     const anchor = own ?? { x: drawing.plot.xOf(step.event), y: area.top };
-    if (anchor.x < area.left || anchor.x > area.right) return [];
+    // Rounding can put the present just beyond the edge.
+    if (anchor.x < area.left || anchor.x > area.right + 0.01) return [];
     const label = chooseLabel(drawing, steps, step, own !== null);
     const earlier = before.find((mark) => mark.step.number === step.number);
     const moved = earlier && movePlace(earlier, anchor, label);

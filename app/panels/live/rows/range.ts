@@ -13,6 +13,8 @@ import type { LiveStep } from './steps.ts';
 
 /** Earlier actions leave the view above the first number, and the latest one above the second. */
 const MAX_ARROWS = { usual: 26, ofOneAction: 36 } as const;
+/** A script's lanes also carry its values and its story. */
+const MAX_SCRIPT_ARROWS = 18;
 /** The axis shows at least this many seconds at normal speed. */
 const MIN_SECONDS = 1.5;
 /** Room before the first event, as a share of the rest. */
@@ -22,12 +24,13 @@ const MARGIN = 0.05;
 export function findStart(
   trace: Trace,
   drawn: readonly Message[],
-  { from, actions }: LiveEpisode,
-  pace: number,
+  { view, pace, isLesson }: RunWindow,
 ): number {
+  const { from, actions } = view.episode;
+  const most = isLesson && actions.length === 0 ? MAX_SCRIPT_ARROWS : MAX_ARROWS.usual;
   const countAfter = (at: number): number =>
     drawn.filter(({ span: { sent, until } }) => trace.at(until < 0 ? sent : until) >= at).length;
-  const fits = (at: number): boolean => countAfter(at) <= MAX_ARROWS.usual;
+  const fits = (at: number): boolean => countAfter(at) <= most;
   const last = actions.at(-1) ?? from;
   // Actions that were given together count as one.
   const latest = actions.find((at) => last - at < pace / 100) ?? from;

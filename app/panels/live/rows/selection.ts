@@ -21,11 +21,23 @@ import { isEditedByUser, type Folding } from '../../../model/figure/fold/rule.ts
 /** Of the tries that change something on one receiver, this many are drawn. */
 const MAX_TRIES = 2;
 
-/** Returns the drawn messages in the order of their sending, and the rarer kinds that it folds. */
-export function selectLiveMessages(traceIndex: TraceIndex, folding: Folding) {
+/**
+ * Returns the drawn messages in the order of their sending, and the rarer kinds that it folds.
+ * @param told the events of a story, whose messages are always drawn
+ */
+export function selectLiveMessages(
+  traceIndex: TraceIndex,
+  folding: Folding,
+  told: readonly number[],
+) {
   const selection = new LiveSelection(traceIndex, folding);
   for (const message of folding.messages) selection.decide(message);
-  const messages = addRequests(selection.drawn).sort((a, b) => a.span.from - b.span.from);
+  const key = folding.messages.filter(
+    ({ span }) => told.includes(span.sent) || told.includes(span.until),
+  );
+  const messages = addRequests(new Set([...selection.drawn, ...key])).sort(
+    (a, b) => a.span.from - b.span.from,
+  );
   return { messages, omitted: selection.omitted };
 }
 

@@ -2,6 +2,7 @@
 import type { Moment } from '../../../../../sim-core/trace/moment.ts';
 import type { OpenRecording } from '../../../../model/run/open-run.ts';
 import type { RowPlaces } from '../../../../model/run/row-places.ts';
+import { getPartFields } from '../../../../model/shapes/shape.ts';
 import { findLogPart } from '../../../../model/trace-index/logs/log-parts.ts';
 import { findStoredData } from '../../../../session/tabs.ts';
 import type { Size } from '../../../../ui/page/use-size.ts';
@@ -32,7 +33,8 @@ function describeLesson(
   const sources = listSources(run, moment);
   if (findStoredData(run.trace)?.shape === 'ring')
     return addValues(describeState(run, moment, lanes, room), sources, room);
-  if (moment.nodes.some(({ state }) => findLogPart(state)))
+  // Any protocol may call a list `log`, but only a log with terms is Raft's.
+  if (moment.nodes.some(({ state }) => 'currentTerm' in getPartFields(findLogPart(state))))
     return addValues(fitLogs(run, moment, lanes, room), sources, room);
   const rows = sources.map((source) => ({ lane: source.lane, cells: listItems(source) }));
   return { shape: 'items', title: '', rows };

@@ -94,7 +94,7 @@ export function listServerWork(source: NodeSource): StateCell[] {
     ({ name, value }) => name === 'server' && value === 'busy',
   );
   return [
-    ...toListCell('works for', isBusy && job.client ? [job.client] : []),
+    ...toListCell(isBusy ? 'works for' : 'last served', job.client ? [job.client] : []),
     ...toListCell('jobs done =', effects === null ? [] : [`${effects}`]),
   ];
 }

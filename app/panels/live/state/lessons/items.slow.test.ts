@@ -1,0 +1,50 @@
+/** The words of a lesson's state column, for each family. */
+import { expect, it } from 'vitest';
+import { SCENARIOS } from '../../../../../scenarios/all.ts';
+import { startLive, unwrap } from '../../../../../scenarios/live/testing/play.ts';
+import { readRows } from '../testing/lay-out.ts';
+
+function findScenario(id: string) {
+  return SCENARIOS.find(({ lesson }) => lesson.id === id);
+}
+
+it.each([
+  ['store/replica-read', 'N2', 'copy of car = sedan'],
+  ['store/one-copy', 'N1', 'down, on disk: | car = sedan'],
+  ['kvs/lost-setroot', 'rank0', 'power.limit = 200'],
+  ['kvs/blocked-reactor', 'rank1', 'jobs waits for rank2/nodes'],
+  ['raft/election', 'S2', 'no-op | votedFor = S5'],
+  ['rpc/call-cycle', 'A', 'waits for B | unread: g'],
+  ['pubsub/slow-subscriber', 'B', 'got 1–6, 8–10, 18–20'],
+  ['pubsub/slow-subscriber', 'P', 'dropped 8 | subscribers: A, B'],
+  ['ring/stale-ack', 'D', '9 | 14 | 21 | list = A, B, C, D'],
+  ['locks/reentrant', 'process', 'A holds lock | A and B wait for lock'],
+  ['queries/pool-deadlock', 'A', 'Q1 waits for D | 2 of 2 threads: Q1, Q2'],
+  ['proxy/crossed-sends', 'A', 'waits for B | cached: question | peers: B'],
+  ['classics/byzantine-generals', 'L2', 'traitor | heard = C: attack, L1: attack'],
+])('%s ends with the state of %s', (id, node, text) => {
+  const player = startLive(findScenario(id));
+  const { ends } = unwrap(player.finish());
+  expect(readRows(player, unwrap(player.look(ends)))[node]).toContain(text);
+});
+
+it('shows no holder or waiter once all have released the lock', () => {
+  const player = startLive(findScenario('locks/double-promote'));
+  expect(readRows(player, unwrap(player.finish())).process).not.toMatch(/hold|wait/);
+});
+
+it('shows no holder after a crash', () => {
+  const player = startLive(findScenario('locks/lock-order'));
+  unwrap(player.advance(player.setup.scriptEnds));
+  expect(readRows(player, unwrap(player.act('crash process')))).toEqual({ process: 'down' });
+});
+
+it('shows the fields of a family that declares nothing', () => {
+  const { lesson, family, ...rest } = findScenario('rpc/reconnect');
+  const player = startLive({
+    ...rest,
+    lesson: { ...lesson, picture: {} },
+    family: { ...family, guide: {} },
+  });
+  expect(readRows(player, unwrap(player.finish())).S).toContain('effects = 5');
+});
