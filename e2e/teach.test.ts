@@ -5,6 +5,7 @@ import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
 import { freshTest, test } from './fixtures.ts';
 import { waitForIdle, open, verdict } from './page-actions.ts';
+import { caption, press } from './live-page.ts';
 
 test('a teacher creates a course, and a student answers and submits it', async ({ page }) => {
   await open(page, '#/teach?make');
@@ -70,6 +71,10 @@ test('a lesson in a course omits what the teacher has hidden', async ({ page }) 
     story.getByRole('button', { name: 'Find a seed where the race occurs' }),
   ).toBeHidden();
   await expect(story.getByRole('heading', { name: 'Your turn' })).toBeHidden();
+  await page.getByRole('link', { name: 'Go live' }).click();
+  await press(page, 'More', 'Finish');
+  await expect(caption(page)).toHaveText('The run is finished.');
+  await expect(verdict(page, /^Verdict:/)).toBeHidden();
 
   await open(page, '#/teach');
   await page.getByRole('button', { name: 'Remove Mine' }).click();

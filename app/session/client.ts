@@ -13,6 +13,7 @@ import { FetchError, classifyLoadError, trackPending } from '../ui/page/loads.ts
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { WorkerRequest, Grade, SimulationWorker, WorkerResponse } from '../worker/messages.ts';
 import { isWorkerForbidden, nextWorker } from '../worker/start-worker.ts';
+import type { HiddenSection } from '../../sim-core/teaching/pack.ts';
 
 /** A pending request. The promise rejects only on an internal error. */
 export interface PendingRequest<T> {
@@ -39,8 +40,11 @@ export function requestRun(
   }));
 }
 
-export function requestLiveView(request: LiveRequest): PendingRequest<LiveView> {
-  return sendRequest<LiveView>((id) => ({ ...request, type: 'live', id }));
+export function requestLiveView(
+  request: LiveRequest,
+  hidden: readonly HiddenSection[],
+): PendingRequest<LiveView> {
+  return sendRequest<LiveView>((id) => ({ ...request, type: 'live', id, hidden }));
 }
 
 /** Requests the run of “How it works” for a lesson's system. */

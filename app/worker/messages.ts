@@ -11,6 +11,7 @@ import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { AttemptResult } from '../../sim-core/teaching/challenge.ts';
 import type { JobMessage, JobResponse } from './job-messages.ts';
+import type { HiddenSection } from '../../sim-core/teaching/pack.ts';
 
 /** The part of a `Worker` that the page uses. A sandbox offers the same. */
 export interface SimulationWorker {
@@ -40,8 +41,12 @@ export type WorkerRequest =
     }
   /** The run of “How it works” for a lesson's system. */
   | { readonly type: 'introduction'; readonly id: number; readonly scenario: string }
-  /** A view of a live run. */
-  | ({ readonly type: 'live'; readonly id: number } & LiveRequest)
+  /** A view of a live run, without what a course hides. */
+  | ({
+      readonly type: 'live';
+      readonly id: number;
+      readonly hidden?: readonly HiddenSection[];
+    } & LiveRequest)
   | JobMessage
   /** The lesson of a user's protocol, which has no card. */
   | {

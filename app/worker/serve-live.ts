@@ -6,6 +6,7 @@ import type { NarrateScript } from '../../sim-core/run/live/captions/telling.ts'
 import { createLiveServer } from '../../sim-core/run/live/server.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { WorkerRequest, WorkerResponse } from './messages.ts';
+import { hideInScenario, hideInView } from './hidden-answers.ts';
 
 const server = createLiveServer();
 
@@ -27,8 +28,12 @@ export function serveLive(
   scenarios: readonly Scenario[],
   request: Extract<WorkerRequest, { type: 'live' }>,
 ): WorkerResponse {
-  const [view, { id }] = [server(scenarios, request, narrateScript), request];
-  return view.ok
-    ? { type: 'live', id, live: view.value }
-    : { type: 'inputError', id, ...toProblem(view) };
+  const { id, spec, hidden = [] } = request;
+  const hides = hidden.length > 0;
+  const shown = scenarios.map((one) => {
+    return hides && one.lesson.id === spec.scenario ? hideInScenario(one, hidden) : one;
+  });
+  const view = server(shown, request, narrateScript);
+  if (!view.ok) return { type: 'inputError', id, ...toProblem(view) };
+  return { type: 'live', id, live: hides ? hideInView(view.value, hidden) : view.value };
 }

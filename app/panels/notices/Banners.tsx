@@ -85,8 +85,9 @@ function ChangedRun() {
   const showsRun = useStore(current, ({ place }) => ['lab', 'explore', 'live'].includes(place));
   // Hide the causes, the advice and the offered run while the outcome is hidden, because each of
   // them reveals it.
-  const isSecret = useStore(current, ({ asking, run }) => {
-    return isOutcomeSecret(asking) || (run !== null && hasSpec(run) && hidesVerdicts(run.spec));
+  const isSecret = useStore(current, ({ asking, run, outdated }) => {
+    const spec = run !== null && hasSpec(run) ? run.spec : outdated?.spec;
+    return isOutcomeSecret(asking) || (spec !== undefined && hidesVerdicts(spec));
   });
   if (!showsRun || !replay) return null;
   const { sentence, correction } = replay;

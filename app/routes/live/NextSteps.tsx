@@ -7,7 +7,13 @@ import { act, locate } from '../../panels/live/acting.ts';
 import { findProgress, startSuggestion, takeStep } from '../../panels/live/following.ts';
 import { showOtherOrder } from '../../panels/live/other-order.ts';
 import { useLiveData } from '../../panels/live/use-live.ts';
-import { playLive, seekLive, skipLive, skipToNextCaption } from '../../session/live/controls.ts';
+import {
+  finishLive,
+  playLive,
+  seekLive,
+  skipLive,
+  skipToNextCaption,
+} from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { shownCaption, skipReading } from '../../session/live/shown-caption.ts';
 import type { ClientPoint } from '../../timeline/props.ts';
@@ -87,6 +93,8 @@ async function take(step: NextStep, at: ClientPoint): Promise<void> {
       return skipLive(step.to);
     case 'step':
       return takeStep(at);
+    case 'finish':
+      return finishLive();
     case 'download':
       return downloadRunFile();
     case 'why':

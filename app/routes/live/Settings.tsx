@@ -33,7 +33,7 @@ export function Settings() {
         {parameters.map((parameter) => (
           <ParameterField key={parameter.name} parameter={parameter} />
         ))}
-        <Network pace={setup.pace} />
+        <Network pace={setup.messagePace ?? setup.pace} />
         <TypedField name="Seed" hint={REPEATS} value={String(seed)} onChange={changeSeed} />
       </div>
       {features.length > 0 && <Features features={features} />}

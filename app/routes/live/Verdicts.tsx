@@ -13,6 +13,7 @@ import { openInExplore, openInLab } from './lab-links.ts';
 import { isAlarm, isPending, summariseRun } from './verdicts.ts';
 import chip from '../../panels/verdicts/verdict-chip.module.css';
 import styles from './popups.module.css';
+import { hidesVerdicts } from '../../session/course.ts';
 
 function summarise({ run, view, spec }: LiveState) {
   return run && view && summariseRun(run, view, spec?.open === true);
@@ -21,6 +22,8 @@ function summarise({ run, view, spec }: LiveState) {
 export function Verdicts() {
   const tone = useStore(live, (state) => summarise(state)?.tone ?? 'holds');
   const words = useStore(live, (state) => summarise(state)?.words ?? '');
+  const isHidden = useStore(live, ({ spec }) => spec !== null && hidesVerdicts(spec));
+  if (isHidden) return null;
   const children = (
     <>
       <ToneIcon tone={tone} />

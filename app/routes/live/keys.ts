@@ -14,6 +14,7 @@ import { keyName } from '../../ui/page/key-name.ts';
 import { prefersReducedMotion } from '../../ui/page/motion.ts';
 import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
 import { screen } from './screen.ts';
+import { hasPlayedOut } from './next-steps.ts';
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 32] as const;
 
@@ -32,6 +33,11 @@ export async function startOver(): Promise<void> {
 export function openShare(): void {
   void pauseLive();
   screen.setState({ dialog: 'share' });
+}
+
+/** A clicker can lead through a whole lesson, whose last caption comes with Finish. */
+function goToNextCaption(): Promise<void> {
+  return hasPlayedOut(live.getState()) ? finishLive() : skipToNextCaption();
 }
 
 function changeSpeed(by: 1 | -1): void {
@@ -60,7 +66,7 @@ export const KEYS: readonly LiveKey[] = [
   { names: [' '], label: 'Space', does: 'Pause or play', act: togglePlay },
   { names: ['arrowright'], label: '→', does: 'Step', act: stepLive },
   { names: ['arrowleft'], label: '←', does: 'Step back', act: stepBackLive },
-  { names: ['pagedown'], label: 'PgDn', does: 'Go to the next caption', act: skipToNextCaption },
+  { names: ['pagedown'], label: 'PgDn', does: 'Go to the next caption', act: goToNextCaption },
   { names: ['pageup'], label: 'PgUp', does: 'Go to the previous caption', act: rewindToCaption },
   { names: ['end'], label: 'End', does: 'Go to the latest moment', act: () => seekLive(Infinity) },
   { names: ['['], label: '[', does: 'Play more slowly', act: () => changeSpeed(-1) },

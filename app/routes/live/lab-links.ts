@@ -1,21 +1,38 @@
 /** The ways from the live screen to the lab and to Explore. Each opens the same run. */
 import { useStore } from 'zustand';
-import type { LinkView } from '../../../sim-core/spec/link.ts';
+import { writeLink, type LinkView } from '../../../sim-core/spec/link.ts';
 import { toFullUrl } from '../../session/build-link.ts';
 import { current } from '../../session/current.ts';
 import { pauseLive } from '../../session/live/controls.ts';
-import { buildLiveHash, getLiveFields, live } from '../../session/live/live.ts';
+import {
+  buildLiveHash,
+  getLiveFields,
+  live,
+  withStage,
+  type LiveState,
+} from '../../session/live/live.ts';
 import { present } from '../../session/presenting.ts';
 import { toExploreHash } from '../../session/routes.ts';
 import { openPanel } from '../lab/keys/panels.ts';
+import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 
 /** The lab opens at the claim, or else at the time to which the user has rewound. */
 export function openInLab(view: LinkView = {}): Promise<void> {
   return leave(() => {
     const { time } = getLiveFields();
     const hasTime = time !== undefined && view.claim === undefined;
-    return buildLiveHash({ ...(hasTime && { time }), ...view, screen: 'lab' });
+    const fields = { ...(hasTime && { time }), ...view, screen: 'lab' } as const;
+    const spec = findOrdinarySpec(live.getState());
+    return spec ? writeLink({ spec, view: withStage(fields) }) : buildLiveHash(fields);
   });
+}
+
+/** A lesson that was only watched to its end needs no end, which could cut another seed short. */
+function findOrdinarySpec({ spec, setup, view }: LiveState): RunSpec | null {
+  if (!spec || spec.open || spec.interventions.length > 0) return null;
+  const [{ ends = 0 }, scriptEnds = Infinity] = [spec, setup?.scriptEnds];
+  const isSame = ends === scriptEnds || (ends > scriptEnds && view?.nextAt === null);
+  return isSame ? withoutEdits(spec) : null;
 }
 
 /** A lesson for students opens without the editor. */

@@ -1,11 +1,12 @@
 /** The next steps and the suggestions, against the real server. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/live/scenarios.ts';
+import { SCENARIOS as LESSONS } from '../../../scenarios/queries/scenarios.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { createLiveServer } from '../../../sim-core/run/live/server.ts';
 import { findProgress, startSuggestion, takeStep } from '../../panels/live/following.ts';
 import { getChosenSuggestion } from '../../session/live/chosen-suggestion.ts';
-import { perform, replayLive, restartLive } from '../../session/live/controls.ts';
+import { finishLive, perform, replayLive, restartLive } from '../../session/live/controls.ts';
 import { seekLive, skipLive, undoLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { moveTo, replaceRun, toRequest } from '../../session/live/requests.ts';
@@ -17,7 +18,7 @@ const server = createLiveServer();
 
 vi.mock('../../session/client.ts', () => ({
   requestLiveView: (request) => ({
-    answer: Promise.resolve(server(SCENARIOS, request)),
+    answer: Promise.resolve(server([...SCENARIOS, ...LESSONS], request)),
     stop: () => undefined,
   }),
 }));
@@ -147,4 +148,22 @@ test('a race that a held message decided has no other order', async () => {
   await takeStep(POINT);
   await wait(35);
   expect(listLabels()).toEqual(['Try: lose an acknowledged write', 'Why?']);
+});
+
+test('a lesson leads to Finish, and another variant then finishes at its own end', async () => {
+  const { lesson } = LESSONS.find((one) => one.lesson.id === 'queries/dead-owner');
+  const { id: scenario, seed, variants } = lesson;
+  const variant = variants.at(-1).id;
+  await replaceRun({ spec: { scenario, variant, seed, parameters: {}, interventions: [] } });
+  await wait(1500);
+  expect(live.getState().view.status.nodes.map(({ is }) => is)).toContain('down');
+  expect(listLabels()).toEqual(['Skip ahead']);
+  const { scriptEnds } = live.getState().setup;
+  await skipLive(scriptEnds);
+  expect(listLabels()).toEqual(['Next: end the run']);
+  await finishLive();
+  await replayLive(() => ({ variant: variants[0].id }));
+  const { spec, setup } = live.getState();
+  expect(spec.ends).toBe(setup.scriptEnds);
+  expect(spec.ends).toBeGreaterThan(scriptEnds);
 });

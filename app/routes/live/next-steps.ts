@@ -12,7 +12,7 @@ import type { Micros } from '../../../sim-core/base/time.ts';
 import { BACK, findOrigin } from './lesson-visit.ts';
 
 export type NextStep = { readonly label: string; readonly about?: string } & (
-  | { readonly type: 'now' | 'play' | 'skip' | 'latest' | 'step' | 'download' | 'more' }
+  | { readonly type: 'now' | 'play' | 'skip' | 'latest' | 'step' | 'finish' | 'download' | 'more' }
   | { readonly type: 'ahead'; readonly to: Micros }
   | { readonly type: 'back'; readonly system: string }
   | { readonly type: 'why'; readonly claim: string }
@@ -28,8 +28,9 @@ export function listNextSteps(state: LiveState, caption: Caption | null): NextSt
   if (hasUnreadResult(state, caption) && (steps.length === 0 || findProgress(state)))
     return [{ type: 'latest', label: 'Skip ahead' }];
   // A suggestion starts a new run, so it waits until this one has shown its effects.
-  if (steps.length === 0 && isUnfolding(state, caption))
+  if (steps.length === 0 && !hasPlayedOut(state) && isUnfolding(state, caption))
     steps.push({ type: 'skip', label: 'Skip ahead' });
+  if (steps.length === 0) steps.push(...listScriptSteps(state));
   const [main, other] = steps.length > 0 ? steps : listSuggestions(state);
   const why: NextStep | undefined =
     caption?.claim === undefined ? undefined : { type: 'why', label: 'Why?', claim: caption.claim };
@@ -37,6 +38,21 @@ export function listNextSteps(state: LiveState, caption: Caption | null): NextSt
   const back: NextStep | undefined = system ? { type: 'back', label: BACK, system } : undefined;
   const second = other?.type === 'reverse' ? other : (why ?? other);
   return [main, second, back].filter((one) => !!one).slice(0, 2);
+}
+
+/** True at the end of a lesson that the user has only watched. */
+export function hasPlayedOut(state: LiveState): boolean {
+  const { view, spec } = state;
+  if (view?.at !== view?.ends || spec?.interventions.length !== 0) return false;
+  return listScriptSteps(state)[0]?.type === 'finish';
+}
+
+/** A lesson leads through its script to Finish, which decides the claims that are pending. */
+function listScriptSteps({ view, spec, setup }: LiveState): NextStep[] {
+  if (!view || !spec?.open || setup?.scriptEnds === undefined) return [];
+  if (view.nextAt !== null && view.nextAt <= setup.scriptEnds)
+    return [{ type: 'skip', label: 'Skip ahead' }];
+  return [{ type: 'finish', label: 'Next: end the run', about: 'Finish, and decide every claim' }];
 }
 
 /** True if a result waits behind the caption on the screen. A step would hide it. */
@@ -76,6 +92,9 @@ function listContinuations(state: LiveState, caption: Caption | null): NextStep[
   if (caption?.isWait && !isGuided) steps.push({ type: 'skip', label: 'Skip the wait' });
   if (progress && view.nextAt !== null && view.at < progress.due)
     return steps.length > 0 ? steps : [{ type: 'ahead', label: 'Skip ahead', to: progress.due }];
+  // A script repairs its own faults, or means them to last.
+  const hasActed = spec.interventions.some((one) => 'at' in one && one.at <= view.at);
+  if (!hasActed) return steps;
   if (!progress?.next || !canTake(progress.next, view))
     return [...steps, ...listRepairs(view.status)];
   const { lines, title = lines.join('; '), watch } = progress.next;

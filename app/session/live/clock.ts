@@ -11,6 +11,7 @@ import { player } from '../player.ts';
 import { getLiveSnapshot, live, type LiveState } from './live.ts';
 import { findNextPlayhead } from './pace.ts';
 import { enqueue, fetchView, hasTasks, showView, toRequest } from './requests.ts';
+import { findUnreadBeat } from './shown-caption.ts';
 
 /** The most real milliseconds that one frame makes up for. A slow worker slows the clock. */
 const MAX_LEAD = 100;
@@ -43,7 +44,7 @@ function createTick(): (now: number) => boolean {
       written = now;
       replaceAddress();
     }
-    if (hasTasks()) return true;
+    if (hasTasks() || findUnreadBeat()) return true;
     // A finished run and a run at its limit play only up to their end.
     const end = spec.open && view.limit === null ? MAX_END : view.ends;
     const from = player.getState().at;

@@ -18,6 +18,7 @@ import { notifyNavigated } from '../visit.ts';
 import type { UndoHistory } from './left-runs.ts';
 import { buildLiveHash, getLiveSnapshot, live, type LiveSnapshot } from './live.ts';
 import { CLOSED, enqueue, fetchView, moveTo, replaceRun, showView, toRequest } from './requests.ts';
+import { isLiveId } from '../../../sim-core/lesson/live.ts';
 
 /** Acts at the playhead, as one step of Undo. An error is a hint, and changes nothing. */
 export function perform(...actions: readonly (LiveAction | string)[]): Promise<Result<LiveView>> {
@@ -169,7 +170,12 @@ export function replayLive(
   change: (spec: RunSpec) => Partial<Pick<RunSpec, 'variant' | 'seed' | 'parameters'>>,
 ): Promise<void> {
   return control((now) => {
-    return replace(now, toRequest({ ...now, spec: { ...now.spec, ...change(now.spec) } }));
+    const spec = { ...now.spec, ...change(now.spec) };
+    if (spec.open || isLiveId(spec.scenario)) return replace(now, toRequest({ ...now, spec }));
+    // The other run of a finished lesson may need longer.
+    const times = spec.interventions.map((one) => ('at' in one ? one.at : 0));
+    const ends = Math.min(spec.ends ?? 0, Math.max(0, ...times));
+    return replace(now, toFinishRequest({ ...spec, ends }));
   });
 }
 

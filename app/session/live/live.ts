@@ -97,9 +97,10 @@ export function getLiveFields(): LinkView {
 export function buildLiveHash(fields: LinkView = getLiveFields()): string | null {
   const [snapshot, { view }] = [getLiveSnapshot(), live.getState()];
   if (!snapshot || !view) return null;
-  const stage = current.getState().forStudents && { stage: LAB_STAGE };
-  return writeRunLink(
-    { spec: snapshot.spec, fingerprint: view.fingerprint },
-    { ...fields, ...stage },
-  );
+  return writeRunLink({ spec: snapshot.spec, fingerprint: view.fingerprint }, withStage(fields));
+}
+
+/** A lesson for students stays one, so that no link of the screen opens the editor. */
+export function withStage(fields: LinkView): LinkView {
+  return current.getState().forStudents ? { ...fields, stage: LAB_STAGE } : fields;
 }

@@ -13,6 +13,7 @@ import { requestLiveView } from '../client.ts';
 import { player } from '../player.ts';
 import { live, type LiveSnapshot } from './live.ts';
 import { openView } from './open-view.ts';
+import { findRunStop } from '../course.ts';
 
 interface Queue {
   last: Promise<unknown>;
@@ -59,7 +60,8 @@ export function cancelTasks(): void {
 }
 
 export function fetchView(request: LiveRequest): Promise<Result<LiveView>> {
-  const pending = requestLiveView({ span: { seconds: WINDOW_SECONDS }, ...request });
+  const hidden = findRunStop(request.spec)?.hide ?? [];
+  const pending = requestLiveView({ span: { seconds: WINDOW_SECONDS }, ...request }, hidden);
   queue.cancel = pending.stop;
   return pending.answer;
 }

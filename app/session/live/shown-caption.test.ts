@@ -1,10 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { resetState } from '../../ui/page/state.ts';
 import { live } from './live.ts';
-import { showIntro, shownCaption } from './shown-caption.ts';
+import { findUnreadBeat, showIntro, shownCaption } from './shown-caption.ts';
 
 function receive(text, changes = {}) {
-  live.setState({ view: { narration: { current: { text, reason: '' } } }, ...changes });
+  live.setState({
+    view: { narration: { current: { text, reason: '' }, history: [] } },
+    ...changes,
+  });
 }
 
 function readAfter(milliseconds) {
@@ -27,7 +30,9 @@ test('a caption stays to be read, and then gives way to the latest', () => {
 });
 
 test('the reason follows the run while its caption stays', () => {
-  live.setState({ view: { narration: { current: { text: 'first', reason: 'new' } } } });
+  live.setState({
+    view: { narration: { current: { text: 'first', reason: 'new' }, history: [] } },
+  });
   expect(shownCaption.getState().caption.reason).toBe('new');
 });
 
@@ -53,4 +58,22 @@ test('the introduction outlasts the first commands of a link', () => {
   receive('second');
   expect(readAfter(5000)).toBe('intro');
   expect(readAfter(2000)).toBe('second');
+});
+
+function receiveBeats(changes = {}) {
+  const history = ['one', 'two'].map((text, id) => ({ id, text, reason: '', isBeat: true }));
+  live.setState({ view: { narration: { history, current: history[1] } }, ...changes });
+}
+
+test('each sentence of a story is shown, and the clock waits for the last', () => {
+  receiveBeats();
+  expect([readAfter(1900), findUnreadBeat()?.text]).toEqual(['first', 'one']);
+  expect([readAfter(200), findUnreadBeat()?.text]).toEqual(['one', 'two']);
+  expect([readAfter(2000), findUnreadBeat()]).toEqual(['two', undefined]);
+});
+
+test.each([{ speed: 2 }, { isPlaying: false }])('%j does not wait for the story', (changes) => {
+  receiveBeats(changes);
+  expect(findUnreadBeat()).toBeUndefined();
+  expect(readAfter(2100)).toBe('two');
 });

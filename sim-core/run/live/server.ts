@@ -191,7 +191,9 @@ class Session {
   private moveToCaption(from: Micros, isFinished: boolean): Micros {
     const { run } = this;
     const known = run.captions.log.findNext(from);
-    if (known === null && !isFinished) run.advanceToCaption(this.settings.settles);
+    const { scriptEnds = 0, settles } = this.settings;
+    const longest = run.now < scriptEnds ? scriptEnds - run.now : settles;
+    if (known === null && !isFinished) run.advanceToCaption(longest);
     return known ?? run.now;
   }
 

@@ -53,6 +53,7 @@ const caption = objectOf<Caption>({
   mark: z.optional(z.object({ event: whole, label: text })),
   race: z.optional(z.object({ first: text, second: text })),
   isWait: mark,
+  isBeat: mark,
 });
 
 const narration = objectOf<Narration>({

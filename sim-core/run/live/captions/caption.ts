@@ -23,6 +23,8 @@ export interface Caption extends CaptionText {
   readonly race?: Race;
   /** True if only time has to pass until the next caption, as before a timeout. */
   readonly isWait?: true;
+  /** True for a sentence of a lesson's story. Playback waits until it can be read. */
+  readonly isBeat?: true;
 }
 
 /** Two overlapping calls on one key: their request ids, in the order of their execution. */

@@ -95,7 +95,8 @@ class LessonNarrator implements ScriptNarrator {
       if (!draft) return [];
       const line = lines.findLast(({ claim }) => claim === verdict.claim);
       causes.add(line);
-      return [fitFinding(draft, explainFinding(draft, verdict, line, this.telling))];
+      const finding = fitFinding(draft, explainFinding(draft, verdict, line, this.telling));
+      return [line ? { ...finding, isBeat: true } : finding];
     });
     // The last finding is the one on the screen.
     const isExplained = ({ claim }: Draft) => Number(lines.some((line) => line.claim === claim));
@@ -133,7 +134,14 @@ class LessonNarrator implements ScriptNarrator {
     const { text, reason } = breakLines(sentence);
     const own = this.news.find((one) => one.event.index === event)?.event;
     const cause = reason === '' && own?.kind === 'fact' ? explainEvent(own, this.telling) : '';
-    return { kind: 'result', text, reason: reason || cause, mark: { event, label }, isWhole: true };
+    return {
+      kind: 'result',
+      text,
+      reason: reason || cause,
+      mark: { event, label },
+      isWhole: true,
+      isBeat: true,
+    };
   }
 
   /** Tells faults, edits and the results of commands, unless a line of the story does. */
