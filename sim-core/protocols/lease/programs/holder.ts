@@ -5,8 +5,12 @@
  *   resting --> taking --> (numbering) --> reading --> thinking --> writing --> releasing
  *                ^  | rejected                 | rejected           | rejected
  *                +--+ retry later              +--------------------+--> turned away
+ *
+ * In a live run, each command is one more turn, which starts without a rest.
  */
 import type { Range } from '../../../base/integers.ts';
+import { ms } from '../../../base/time.ts';
+import type { CommandInput, CommandSpecs } from '../../../kernel/command-spec.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart, waits, type Path, type ProgramState } from '../../program/index.ts';
@@ -29,6 +33,10 @@ type Memory = {
   /** The fencing token. */
   readonly number: number;
   readonly count: number;
+  /** The names of all commands so far, and how many of them have started. */
+  readonly commands?: readonly string[];
+  readonly started?: number;
+  readonly isSlow?: boolean;
 };
 
 interface Result {
@@ -41,16 +49,27 @@ interface Result {
 
 const LOCK = 'lock';
 
+const COMMANDS: CommandSpecs = {
+  add: { about: 'Takes the lock, and adds one to the count', args: [] },
+  'slow-add': { about: 'Adds one, but stalls between its read and its write', args: [] },
+};
+
+/** A slow turn stalls for this many milliseconds more than the lease. */
+const OVERRUN = 100;
+
 export function holder(name: string, holding: HolderConfig, timers: HolderTimings): Part {
-  return programPart<Memory, Result>({
+  const stall = ms((holding.lease ?? 0) + OVERRUN);
+  const part = programPart<Memory, Result | CommandInput>({
     memory: { turn: 0, number: 0, count: 0 },
     begins: 'resting',
-    timers,
-    states: { ...createLockStates(name, holding), ...createFileStates(name), done: {} },
+    timers: { ...timers, stall: { low: stall, high: stall } },
+    states: { ...createLockStates(name, holding), ...createFileStates(name) },
+    always: { command: { learns: queueCommand } },
   });
+  return { ...part, commands: COMMANDS };
 }
 
-type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
+type States = Readonly<Record<string, ProgramState<Memory, Result | CommandInput>>>;
 
 /** States that acquire the lock and its token, and release the lock. */
 function createLockStates(name: string, { lease, numbered, turns }: HolderConfig): States {
@@ -66,20 +85,11 @@ function createLockStates(name: string, { lease, numbered, turns }: HolderConfig
     : { states: lockFact('holds', name) };
   const removeOwn = () =>
     redis({ type: 'EVAL', script: 'delete if mine', keys: [LOCK], args: [name] });
+  const command = beginTurn<CommandInput>(name, (memory, input) =>
+    takeCommand(queueCommand(memory, input)),
+  );
   return {
-    resting: {
-      waits: {
-        rest: {
-          states: lockFact('wants', name),
-          learns: ({ turn }) => ({ turn: turn + 1 }),
-          begins: (memory) => {
-            const request = getRequestId(name, memory);
-            return { operation: 'add', key: 'file', args: { by: 1 }, request };
-          },
-          go: 'taking',
-        },
-      },
-    },
+    resting: { waits: { rest: beginTurn(name, takeOwnTurn) }, on: { command } },
     taking: asks(
       take,
       { if: isRejected, go: 'waiting' },
@@ -99,9 +109,48 @@ function createLockStates(name: string, { lease, numbered, turns }: HolderConfig
     awaitingRedis: waits('again', 'numbering'),
     releasing: asks<Memory, Result>(
       removeOwn,
-      { if: ({ turn }) => turn >= turns, go: 'done' },
+      { if: hasQueuedCommand, ...beginTurn(name, takeCommand) },
+      { if: ({ turn, started = 0 }) => turn - started >= turns, go: 'done' },
       'resting',
     ),
+    done: { on: { command } },
+  };
+}
+
+function beginTurn<Input>(
+  name: string,
+  learns: (memory: Memory, input: Input) => Memory,
+): Path<Memory, Input> {
+  return {
+    states: lockFact('wants', name),
+    learns,
+    begins: (memory) => {
+      const request = getRequestId(name, memory);
+      return { operation: 'add', key: 'file', args: { by: 1 }, request };
+    },
+    go: 'taking',
+  };
+}
+
+function takeOwnTurn(memory: Memory): Memory {
+  return { ...memory, turn: memory.turn + 1, ...(memory.isSlow && { isSlow: false }) };
+}
+
+function queueCommand(memory: Memory, { name }: CommandInput): Memory {
+  return { ...memory, commands: [...(memory.commands ?? []), name] };
+}
+
+function hasQueuedCommand({ commands = [], started = 0 }: Memory): boolean {
+  return started < commands.length;
+}
+
+function takeCommand(memory: Memory): Memory {
+  const { turn, commands = [], started = 0 } = memory;
+  return {
+    ...memory,
+    turn: turn + 1,
+    started: started + 1,
+    isSlow: commands[started] === 'slow-add',
   };
 }
 
@@ -111,9 +160,11 @@ function createFileStates(name: string): States {
     reading: asks<Memory, Result>(
       (memory) => readFile(memory.number, getRequestId(name, memory)),
       { if: isRejected, go: 'turnedAway' },
-      { learns: (_memory, { value }) => ({ count: Number(value) }), go: 'thinking' },
+      { if: ({ isSlow }) => isSlow === true, learns: storeCount, go: 'stalling' },
+      { learns: storeCount, go: 'thinking' },
     ),
     thinking: waits('work', 'writing'),
+    stalling: waits('stall', 'writing'),
     writing: asks<Memory, Result>(
       (memory) => writeFile(memory.number, getRequestId(name, memory), memory.count + 1),
       {
@@ -155,6 +206,10 @@ function tokenFact(_memory: Memory, { value }: Result): Fact {
 
 function storeToken(_memory: Memory, { value }: Result): Partial<Memory> {
   return { number: Number(value) };
+}
+
+function storeCount(_memory: Memory, { value }: Result): Partial<Memory> {
+  return { count: Number(value) };
 }
 
 function isRejected(_memory: Memory, { value, error }: Result): boolean {
