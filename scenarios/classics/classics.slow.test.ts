@@ -15,7 +15,9 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
 
   it('imports only the public API, and is short', () => {
     expect(parseImports(path, source).map(({ specifier }) => specifier)).toEqual(['#lightcone']);
-    expect(algorithm.trimEnd().split('\n').length).toBeLessThanOrEqual(110);
+    // Commands bring their handlers, and claims that do not depend on the script.
+    const limit = algorithm.includes('.command(') ? 165 : 110;
+    expect(algorithm.trimEnd().split('\n').length).toBeLessThanOrEqual(limit);
     expect(readText(`scenarios/${id}/lesson.ts`)!.split('\n').length).toBeLessThanOrEqual(120);
   });
 

@@ -1,5 +1,5 @@
 /** A cart holds milk. The phone removes it and may add it again, while the laptop adds eggs. */
-import { protocol, type Node } from '#lightcone';
+import { protocol, type Mark, type Node, type ProtocolHistory } from '#lightcone';
 
 /** Each add has a unique tag, such as "milk#2". `time` is a Lamport clock. */
 type Cart = { added: string[]; removed: string[]; time: number; by: string };
@@ -9,7 +9,7 @@ const EQUAL = 'the carts converge';
 const KEPT = 'no add is lost';
 const GONE = 'a removed item stays removed';
 
-const itemOf = (tag: string): string => tag.split('#')[0]!;
+const itemOf = (tag: string): string => tag.slice(0, tag.lastIndexOf('#'));
 const union = (a: string[], b: string[]): string[] => [...new Set([...a, ...b])].sort();
 
 export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
@@ -31,6 +31,7 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
     if (twoPhase) return added.filter((tag) => !removed.map(itemOf).includes(itemOf(tag)));
     return added.filter((tag) => !removed.includes(tag));
   }
+  const tagsOf = (cart: Cart, item: string) => liveTags(cart).filter((t) => itemOf(t) === item);
 
   // The merge is commutative, associative and idempotent, so order and duplicates do not matter.
   function merge(a: Cart, b: Cart): Cart {
@@ -41,15 +42,20 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
 
   function store(me: Node<typeof devices>, cart: Cart): void {
     me.state.cart = cart;
-    const tags = cart.added.map((tag) => (liveTags(cart).includes(tag) ? tag : `†${tag}`));
+    const live = liveTags(cart);
+    const tags = cart.added.map((tag) => (live.includes(tag) ? tag : `†${tag}`));
     me.draw.value(tags.join(' ') || 'empty');
   }
 
-  function edit(me: Node<typeof devices>, action: 'add' | 'remove', item: string): void {
+  function edit(
+    me: Node<typeof devices>,
+    action: 'add' | 'remove',
+    item: string,
+    suffix = '',
+  ): void {
     const cart = { ...me.state.cart, time: me.state.cart.time + 1, by: me.name };
     const observed = cart.added.filter((tag) => itemOf(tag) === item);
-    // Only one device adds each item, so its time makes the tag unique.
-    if (action === 'add') cart.added = union(cart.added, [`${item}#${cart.time}`]);
+    if (action === 'add') cart.added = union(cart.added, [`${item}#${cart.time}${suffix}`]);
     // The bug: a removal without a tombstone looks like an add that has not arrived yet.
     else if (plainUnion || lastWins) cart.added = cart.added.filter((t) => !observed.includes(t));
     else cart.removed = union(cart.removed, observed);
@@ -82,21 +88,55 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
     me.reply('ack', { time: cart.time });
   });
 
+  // In a live run, both devices can add an item at one time, so the tag also names the device.
+  devices.command('add', { item: 'milk' }, (me, { item }) => {
+    me.invoke('add', { item });
+    edit(me, 'add', item, `@${me.name}`);
+    me.ok();
+  });
+  devices.command('remove', { item: 'milk' }, (me, { item }) => {
+    me.invoke('remove', { item });
+    const tags = tagsOf(me.state.cart, item);
+    if (tags.length === 0) return me.fail('not in this cart');
+    edit(me, 'remove', item);
+    me.ok(tags);
+  });
+
   sim.network({ latency: [4, 16], duplicationRate: 0.1 });
   sim.explore({ maxDuplicates: 1, maxTimeouts: 0 });
 
   const carts = () => devices.states.map(({ cart }) => [...new Set(liveTags(cart).map(itemOf))]);
-  sim.atEnd(EQUAL, () => new Set(carts().map(String)).size === 1);
-  // Only one device edits each item, so the item's last edit says what the user wants.
-  sim.atEnd<string>(KEPT, ({ marks }) =>
-    marks.every(({ data: item }) => {
-      const last = marks.findLast(({ data }) => data === item);
-      return last?.label !== 'add' || carts().every((cart) => cart.includes(item));
-    }),
-  );
-  sim.atEnd<string>(GONE, ({ marks }) => {
-    const last = marks.findLast(({ data }) => data === 'milk');
-    return last?.label !== 'remove' || carts().every((cart) => !cart.includes('milk'));
+  // An add wins over a concurrent remove, so only a later edit of the item can undo it.
+  function findLost({ marks }: ProtocolHistory<string>): string | undefined {
+    const undoes = (b: Mark, a: Mark) =>
+      a.data === b.data && (a.node === b.node || sim.happensBefore(a, b));
+    const adds = marks.filter(
+      (a, index) => a.label === 'add' && !marks.slice(index + 1).some((b) => undoes(b, a)),
+    );
+    return adds.find(({ data }) => carts().some((cart) => !cart.includes(data)))?.data;
+  }
+  // A removed item may return only by an add that neither its device nor a command has cancelled.
+  function findRevived({ marks, operations }: ProtocolHistory<string>): string | undefined {
+    const cancelled = operations.flatMap(({ value }) => value ?? []);
+    const removed = new Set(marks.filter((m) => m.label === 'remove').map((m) => m.data));
+    return [...removed].find((item) => {
+      const edits = marks.filter(({ data }) => data === item);
+      const isAdded = devices.names.some(
+        (d) => edits.findLast((m) => m.node === d)?.label === 'add',
+      );
+      const tags = devices.states.flatMap(({ cart }) => tagsOf(cart, item));
+      return tags.length > 0 && (!isAdded || tags.every((tag) => cancelled.includes(tag)));
+    });
+  }
+  const list = (device: number) => carts()[device]?.join(' + ') || 'nothing';
+  sim.atEnd(EQUAL, () => new Set(carts().map((cart) => JSON.stringify(cart.sort()))).size === 1, {
+    explain: () => `The phone has ${list(0)}, but the laptop has ${list(1)}`,
+  });
+  sim.atEnd<string>(KEPT, (history) => !findLost(history), {
+    explain: (history) => `A cart lacks “${findLost(history)}”, which was added and not removed`,
+  });
+  sim.atEnd<string>(GONE, (history) => !findRevived(history), {
+    explain: (history) => `A cart still has “${findRevived(history)}”, which was removed`,
   });
   sim.atEnd('both devices sync', () => devices.states.every(({ hasSynced }) => hasSynced));
 
@@ -176,16 +216,20 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
 
   sim.step('The phone removes the milk, and sends its cart.', {
     mark: 'remove',
+    node: 'phone',
+    data: 'milk',
     label: 'The phone removes milk',
   });
   sim.step('The laptop adds eggs, and sends its cart.', {
     mark: 'add',
     node: 'laptop',
+    data: 'eggs',
     label: 'The laptop adds eggs',
   });
   sim.step('The phone adds milk again, with a new tag.', {
     mark: 'add',
     node: 'phone',
+    data: 'milk',
     label: 'Milk is added again',
   });
   sim.step('The milk is still in a cart at the end, although the phone’s last edit removed it.', {

@@ -1,5 +1,5 @@
 /** Single-decree Paxos. P1 proposes x and P2 proposes y to three acceptors. */
-import { protocol, type Mark, type ProtocolHistory } from '#lightcone';
+import { protocol, type ProtocolHistory } from '#lightcone';
 
 type Ballot = { ballot: number };
 type Proposal = { ballot: number; value: string };
@@ -22,7 +22,7 @@ export default protocol<Phase1 & Phase2>('Paxos', (sim) => {
 
   const proposers = sim.role('proposer', {
     count: 2,
-    state: { ballot: 0, isDone: false },
+    state: { ballot: 0, isDone: false, requests: [] as string[] },
     durable: ['ballot'], // A proposer must never use a ballot twice.
     show: ['ballot'],
   });
@@ -35,35 +35,47 @@ export default protocol<Phase1 & Phase2>('Paxos', (sim) => {
   const learner = sim.role('learner', { state: { votes: {} as Record<number, string[]> } });
   const count = acceptors.majority;
 
-  proposers.repeat(
-    (me) => {
-      if (hasLeader) me.waitUntil(() => me.index === 0); // Only P1 proposes.
-      // P1 uses the odd ballots, and P2 the even ones.
-      const ballot = me.state.ballot === 0 ? me.index + 1 : me.state.ballot + 2;
-      if (me.state.ballot === 0) me.sleep([0, 50]);
-      else if (!duels) me.sleep([30, 90]);
-      me.state.ballot = ballot;
-      const timeout = 30 + 10 * ballot; // It grows until it suits even a slow network.
+  proposers.repeat((me) => {
+    const isFollower = hasLeader && me.index > 0; // Only P1 proposes.
+    const isOver = me.state.isDone || me.state.ballot + 2 > lastBallot;
+    if (isFollower || isOver) me.waitUntil(() => me.state.requests.length > 0);
+    // P1 uses the odd ballots, and P2 the even ones.
+    const ballot = me.state.ballot === 0 ? me.index + 1 : me.state.ballot + 2;
+    if (me.state.ballot === 0) me.sleep([0, 50]);
+    else if (!duels) me.sleep([30, 90]);
+    me.state.ballot = ballot;
+    const timeout = 30 + 10 * ballot; // It grows until it suits even a slow network.
 
-      // Phase 1: a majority must promise to accept no lower ballot.
-      const reply = ['promise', 'reject'] as const;
-      const answers = me.callMany(acceptors, 'prepare', { ballot }, { reply, count, timeout });
-      const promises = answers.filter((answer) => answer.type === 'promise');
-      if (promises.length < count) return;
-      me.draw.quorum(`ballot ${ballot}`, promises);
+    // Phase 1: a majority must promise to accept no lower ballot.
+    const reply = ['promise', 'reject'] as const;
+    const answers = me.callMany(acceptors, 'prepare', { ballot }, { reply, count, timeout });
+    const promises = answers.filter((answer) => answer.type === 'promise');
+    if (promises.length < count) return;
+    me.draw.quorum(`ballot ${ballot}`, promises);
 
-      // Phase 2: the accepted value with the highest ballot may be chosen already, so adopt it.
-      const reported = promises.flatMap(({ body }) => body.last ?? []);
-      const [highest] = reported.sort((a, b) => b.ballot - a.ballot);
-      const value = highest && !ownValue ? highest.value : me.index === 0 ? 'x' : 'y';
-      me.sleep(20); // A slow proposer gives its rival time to interrupt.
-      me.send(acceptors, 'accept', { ballot, value });
-      const where = ({ body }: { body: Ballot }) => body.ballot === ballot;
-      me.state.isDone = me.receive(['chosen', 'reject'], { where, timeout })?.type === 'chosen';
-    },
-    { until: ({ ballot, isDone }) => isDone || (ballot > 0 && ballot + 2 > lastBallot) },
-  );
+    // Phase 2: the accepted value with the highest ballot may be chosen already, so adopt it.
+    const reported = promises.flatMap(({ body }) => body.last ?? []);
+    const [highest] = reported.sort((a, b) => b.ballot - a.ballot);
+    const own = me.state.requests[0] ?? (me.index === 0 ? 'x' : 'y');
+    const value = highest && !ownValue ? highest.value : own;
+    if (me.state.requests[0] && value !== own)
+      me.note(`${me.name} must adopt ${value}, which an acceptor has already accepted`);
+    me.sleep(20); // A slow proposer gives its rival time to interrupt.
+    me.send(acceptors, 'accept', { ballot, value });
+    const where = ({ body }: { body: Ballot }) => body.ballot === ballot;
+    me.state.isDone = me.receive(['chosen', 'reject'], { where, timeout })?.type === 'chosen';
+
+    if (!me.state.isDone || !me.state.requests.shift()) return;
+    me.ok(value);
+    if (me.state.requests[0]) me.invoke('propose', { value: me.state.requests[0] });
+  });
   for (const late of ['chosen', 'reject'] as const) proposers.on(late, () => {});
+  // In a live run, a request replaces x or y. It returns the chosen value, which may be another.
+  proposers.command('propose', { value: 'v#' }, (me, { value }) => {
+    if (me.state.requests.length === 0) me.invoke('propose', { value });
+    if (hasLeader && me.index > 0) me.fail('only P1 proposes');
+    else me.state.requests.push(value);
+  });
 
   acceptors.on('prepare', (me, { ballot }) => {
     if (ballot < me.state.promised) return me.reply('reject', { ballot });
@@ -93,8 +105,12 @@ export default protocol<Phase1 & Phase2>('Paxos', (sim) => {
 
   // A value is chosen once a majority has accepted it in one ballot, even if they all forget it.
   function countChosen({ marks }: ProtocolHistory): number {
-    const votes = (a: Mark) => marks.filter((b) => a.label === b.label && a.data === b.data);
-    return new Set(marks.flatMap((a) => (a.data && votes(a).length >= count ? [a.data] : []))).size;
+    const votes: Record<string, number> = {};
+    const addVote = (proposal: string) => (votes[proposal] = (votes[proposal] ?? 0) + 1);
+    const deciding = marks.filter(
+      ({ label, data }) => data && addVote(`${label} ${data}`) === count,
+    );
+    return new Set(deciding.map(({ data }) => data)).size;
   }
   sim.always('agreement', (history) => countChosen(history) <= 1);
   // This claim relies on the latencies. By FLP, no protocol can guarantee it without them.

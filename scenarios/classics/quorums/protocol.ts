@@ -1,12 +1,18 @@
 /** One writer and one reader share a register on N = 3 replicas. A write waits for W = 2. */
 import { protocol, type ScriptNode } from '#lightcone';
 
-/** The writer writes 1, 2, 3 and so on, so a value is also its own version number. */
-type Copy = { value: number };
+/** The script writes 1, 2, 3, which are their own versions. A user’s word gets one: "4:tea". */
+type Versioned = number | string;
+type Copy = { value: Versioned };
 type Messages = { store: Copy; stored: object; query: object; copy: Copy };
 
 const FRESH = 'reads see completed writes';
 const W = 2;
+
+const versionOf = (value: Versioned): number => parseInt(String(value));
+const contentOf = (value: Versioned) =>
+  typeof value === 'number' ? value : value.replace(/^\d+:/, '');
+const newer = (a: Versioned, b: Versioned): Versioned => (versionOf(b) > versionOf(a) ? b : a);
 
 export default protocol<Messages>('Quorums and ABD', (sim) => {
   const readsOne = sim.variant('read one', { breaks: { [FRESH]: 0.17, linearizable: 0.37 } });
@@ -19,53 +25,52 @@ export default protocol<Messages>('Quorums and ABD', (sim) => {
 
   const register = sim.linearizable('register', { initial: 0 });
   const writer = sim.role('writer', { state: { done: 0 }, show: [] });
-  const replicas = sim.role('replica', { count: 3, state: { value: 0 } });
+  const replicas = sim.role('replica', { count: 3, state: { value: 0 } as Copy });
   const reader = sim.role('reader', { state: { done: 0 }, show: [] });
 
   // A replica keeps the newest value that it has seen.
   replicas.on('store', (me, { value }) => {
-    me.state.value = Math.max(me.state.value, value);
+    me.state.value = newer(me.state.value, value);
     me.reply('stored');
   });
   replicas.on('query', (me) => me.reply('copy', me.state));
 
-  function store(me: ScriptNode<typeof writer>, name: string, value: number): void {
+  function store(me: ScriptNode<typeof writer>, name: string, value: Versioned): void {
     me.draw.quorum(name, me.callMany(replicas, 'store', { value }, { reply: 'stored', count: W }));
   }
 
-  writer.repeat(
-    (me) => {
-      const value = me.state.done + 1;
-      me.invoke(register.write, { value });
-      store(me, `write ${value}`, value);
-      me.ok();
-      me.state.done++;
-    },
-    { until: ({ done }) => done === writes },
+  function write(me: ScriptNode<typeof writer>, value: Versioned): void {
+    me.invoke(register.write, { value: contentOf(value) });
+    store(me, `write ${value}`, value);
+    me.ok();
+    me.state.done++;
+  }
+  writer.repeat((me) => write(me, me.state.done + 1), { until: ({ done }) => done === writes });
+  writer.command('write', { value: 'v#' }, (me, { value }) =>
+    write(me, `${me.state.done + 1}:${value}`),
   );
 
-  reader.repeat(
-    (me) => {
-      // If R + W > N, these replicas include one from the quorum of every completed write.
-      me.invoke(register.read);
-      const copies = me.callMany(replicas, 'query', {}, { reply: 'copy', count: R });
-      const value = Math.max(...copies.map(({ body }) => body.value));
-      me.draw.quorum(`read ${value}`, copies);
+  function read(me: ScriptNode<typeof reader>): void {
+    // If R + W > N, these replicas include one from the quorum of every completed write.
+    me.invoke(register.read);
+    const copies = me.callMany(replicas, 'query', {}, { reply: 'copy', count: R });
+    const value = copies.map(({ body }) => body.value).reduce(newer);
+    me.draw.quorum(`read ${value}`, copies);
 
-      const stale = copies.filter(({ body }) => body.value < value).map(({ from }) => from);
-      // Read repair updates the stale replicas later, and the read does not wait for it.
-      if (repairs)
-        for (const replica of stale) me.setTimer('repair', [10, 60], `${replica} ${value}`);
-      // ABD returns a value only when W replicas have it. If R = W copies agree, they already do.
-      if (writesBack && stale.length > 0) store(me, `write back ${value}`, value);
-      me.ok(value);
-      me.state.done++;
-    },
-    { until: ({ done }) => done === reads },
-  );
+    const stale = copies.filter(({ body }) => body.value !== value).map(({ from }) => from);
+    // Read repair updates the stale replicas later, and the read does not wait for it.
+    if (repairs)
+      for (const replica of stale) me.setTimer('repair', [10, 60], `${replica} ${value}`);
+    // ABD returns a value only when W replicas have it. If R = W copies agree, they already do.
+    if (writesBack && stale.length > 0) store(me, `write back ${value}`, value);
+    me.ok(contentOf(value));
+    me.state.done++;
+  }
+  reader.repeat(read, { until: ({ done }) => done === reads });
+  reader.command('read', read);
   reader.onTimer('repair', (me, key) => {
-    const [replica = '', value] = key.split(' ');
-    me.send(replica, 'store', { value: Number(value) });
+    const [replica = '', value = ''] = key.split(/ (.*)/s);
+    me.send(replica, 'store', { value: Number(value) || value });
   });
   reader.on('stored', () => {});
 
@@ -75,12 +80,20 @@ export default protocol<Messages>('Quorums and ABD', (sim) => {
   sim.duration(5000);
   sim.explore({ maxTimeouts: 1 });
 
+  // A user can repeat a word, so a read is fresh if any write that is late enough has its value.
   sim.always(FRESH, ({ operations }) => {
     const allWrites = operations.filter(({ name }) => name === 'write');
+    const values = allWrites.map(({ args }) => args.value);
     const returned = operations.filter(({ name, outcome }) => name === 'read' && outcome === 'ok');
-    return returned.every((read) =>
-      allWrites.every((w) => !sim.precedes(w, read) || Number(read.value) >= Number(w.args.value)),
-    );
+    return returned.every((result) => {
+      const { value } = result;
+      const seen = values.lastIndexOf(value);
+      const isNewer = (other: unknown, index: number) =>
+        typeof other === 'number' && typeof value === 'number' ? other > value : index > seen;
+      return !allWrites.some(
+        (w, index) => isNewer(values[index], index) && sim.precedes(w, result),
+      );
+    });
   });
   // The crash of a client ends its open operation, with an unknown outcome.
   sim.atEnd('all operations return', ({ operations }) =>

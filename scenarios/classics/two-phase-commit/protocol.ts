@@ -1,13 +1,17 @@
 /** Two-phase commit. A coordinator collects votes and announces one outcome. It crashes once. */
-import { protocol, type Mark, type Node } from '#lightcone';
+import { protocol, type Mark, type Node, type ProtocolHistory } from '#lightcone';
 
 type Outcome = 'commit' | 'abort';
+/** Only a live run has several transactions. Messages name each one after the first. */
+type Tag = { transaction?: number };
 type Messages = {
-  prepare: object;
-  vote: { yes: boolean };
-  decision: { outcome: Outcome };
-  ack: object;
+  prepare: Tag;
+  vote: Tag & { yes: boolean };
+  decision: Tag & { outcome: Outcome };
+  ack: Tag;
 };
+
+const tag = ({ transaction = 1 }: Tag) => (transaction > 1 ? { transaction } : undefined);
 
 const ALIKE = 'all decide alike';
 const ALL_DECIDE = 'all decide';
@@ -20,31 +24,39 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
 
   const coordinator = sim.role('coordinator', {
     state: {
+      transaction: 1,
       prepared: new Set<string>(),
       acked: new Set<string>(),
       outcome: null as Outcome | null,
     },
-    durable: noLog ? [] : ['outcome'],
+    durable: noLog ? ['transaction'] : ['transaction', 'outcome'],
     show: [],
   });
   const participants = sim.role('participant', {
     count: sim.parameter('participants', 3, { min: 2, max: 6, explore: 2 }),
-    state: { vote: null as boolean | null, outcome: null as Outcome | null },
-    durable: ['vote', 'outcome'],
+    state: {
+      transaction: 1,
+      vote: null as boolean | null,
+      outcome: null as Outcome | null,
+      nextVote: null as boolean | null,
+    },
+    durable: ['transaction', 'vote', 'outcome', 'nextVote'],
     show: [],
   });
 
   // Phase 1: the coordinator asks for votes.
-  coordinator.onStart((me) => {
-    me.send(participants, 'prepare');
+  function prepare(me: Node<typeof coordinator>): void {
+    me.send(participants, 'prepare', tag(me.state));
     me.setTimer('deadline', 50);
-  });
-  participants.on('prepare', (me) => {
+  }
+  coordinator.onStart(prepare);
+  participants.on('prepare', (me, { transaction }) => {
+    if (!join(me, transaction)) return;
     // A participant votes once, and repeats that vote if the request is duplicated.
     const isFirst = me.state.vote === null;
-    const yes = (me.state.vote ??= me.state.outcome === null && me.chance(0.92, 'its vote'));
-    me.record(yes ? 'yes' : 'no');
-    me.reply('vote', { yes });
+    const yes = (me.state.vote ??= me.state.outcome === null && castVote(me));
+    me.record(yes ? 'yes' : 'no', tag(me.state));
+    me.reply('vote', { yes, ...tag(me.state) });
     if (!yes) finish(me, 'abort');
     else if (isFirst) awaitDecision(me);
   });
@@ -62,11 +74,11 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
     me.state.outcome = outcome;
     me.cancelTimer('deadline');
     for (const p of participants.names)
-      if (!me.state.acked.has(p)) me.send(p, 'decision', { outcome });
+      if (!me.state.acked.has(p)) me.send(p, 'decision', { outcome, ...tag(me.state) });
     me.setTimer('resend', 100);
   }
-  coordinator.on('vote', (me, { yes }, { from }) => {
-    if (me.state.outcome !== null) return;
+  coordinator.on('vote', (me, { yes, transaction = 1 }, { from }) => {
+    if (transaction !== me.state.transaction || me.state.outcome !== null) return;
     if (!yes) return decide(me, 'abort');
     me.state.prepared.add(from);
     if (me.state.prepared.size === participants.count) decide(me, 'commit');
@@ -75,22 +87,54 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
   // Recovery: if the log has no decision, no participant can have committed.
   coordinator.onRestart((me) => decide(me, me.state.outcome ?? 'abort'));
   coordinator.onTimer('resend', (me) => decide(me, me.state.outcome ?? 'abort'));
-  coordinator.on('ack', (me, _, { from }) => {
+  coordinator.on('ack', (me, { transaction = 1 }, { from }) => {
+    if (transaction !== me.state.transaction) return;
     if (me.state.acked.add(from).size === participants.count) me.cancelTimer('resend');
   });
 
   function finish(me: Node<typeof participants>, outcome: Outcome): void {
-    me.record(me.state.outcome ?? outcome);
+    me.record(me.state.outcome ?? outcome, tag(me.state));
     if (me.state.outcome !== null) return;
     me.state.outcome = outcome;
     me.draw.endSpan('in doubt');
     me.draw.flag(`${outcome}s`);
   }
-  participants.on('decision', (me, { outcome }) => {
+  participants.on('decision', (me, { outcome, transaction }) => {
+    if (!join(me, transaction)) return;
     finish(me, outcome);
-    me.reply('ack');
+    me.reply('ack', tag(me.state));
   });
   participants.onTimer('give up', (me) => finish(me, 'abort'));
+
+  // The commands of a live run. A transaction begins when all have acknowledged the previous one.
+  coordinator.command('transaction', (me) => {
+    me.invoke('transaction');
+    const isOver = () => me.state.acked.size === participants.count;
+    if (!isOver()) me.note('The coordinator waits until all acknowledge the previous transaction');
+    me.waitUntil(isOver);
+    const transaction = me.state.transaction + 1;
+    me.state = { transaction, prepared: new Set(), acked: new Set(), outcome: null };
+    me.record('begins', { transaction });
+    prepare(me);
+    me.waitUntil(() => me.state.outcome);
+    me.ok(me.state.outcome);
+  });
+  participants.command('vote', { answer: ['no', 'yes'] }, (me, { answer }) => {
+    me.state.nextVote = answer === 'yes';
+    me.note(`${me.name} will vote ${answer} when it is next asked`);
+  });
+  // The vote is a user’s choice. Otherwise it is yes, except by chance in the first transaction.
+  function castVote(me: Node<typeof participants>): boolean {
+    const { nextVote, transaction } = me.state;
+    me.state.nextVote = null;
+    return nextVote ?? (transaction > 1 || me.chance(0.92, 'its vote'));
+  }
+  // Moves on to a newer transaction. Returns false for a late message of an older one.
+  function join(me: Node<typeof participants>, transaction = 1): boolean {
+    if (transaction > me.state.transaction)
+      me.state = { ...me.state, transaction, vote: null, outcome: null };
+    return transaction === me.state.transaction;
+  }
 
   sim.network({ latency: [3, 14], tailLatency: { probability: 0.12, latency: [25, 40] } });
   sim.crash(coordinator, staysDown ? { at: [8, 45] } : { at: [8, 45], for: [2, 6] });
@@ -98,12 +142,20 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
 
   const count = (marks: readonly Mark[], ...labels: string[]) =>
     new Set(marks.filter(({ label }) => labels.includes(label)).map(({ node }) => node)).size;
-  sim.always(ALIKE, ({ marks }) => count(marks, 'commit') === 0 || count(marks, 'abort') === 0);
-  sim.always(
-    'a commit needs every yes',
-    ({ marks }) => count(marks, 'commit') === 0 || count(marks, 'yes') === participants.count,
-  );
-  sim.atEnd(ALL_DECIDE, ({ marks }) => count(marks, 'commit', 'abort') === participants.count);
+  const inEachTransaction =
+    (holds: (marks: Mark[]) => boolean) =>
+    ({ marks }: ProtocolHistory<Tag | null>) => {
+      const numberOf = ({ data }: Mark<Tag | null>) => data?.transaction ?? 1;
+      const numbers = [...new Set([1, ...marks.map(numberOf)])];
+      return numbers.every((n) => holds(marks.filter((mark) => numberOf(mark) === n)));
+    };
+  const isAlike = (marks: Mark[]) => count(marks, 'commit') === 0 || count(marks, 'abort') === 0;
+  const isValid = (marks: Mark[]) =>
+    count(marks, 'commit') === 0 || count(marks, 'yes') === participants.count;
+  const isDecided = (marks: Mark[]) => count(marks, 'commit', 'abort') === participants.count;
+  sim.always(ALIKE, inEachTransaction(isAlike));
+  sim.always('a commit needs every yes', inEachTransaction(isValid));
+  sim.atEnd(ALL_DECIDE, inEachTransaction(isDecided));
   const id = 'a-participant-votes';
   sim.atEnd('a participant votes or decides', ({ marks }) => marks.length > 0, { id });
 

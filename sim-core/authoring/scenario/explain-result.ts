@@ -2,6 +2,7 @@
  * The verdict of a user's claim. Its sentence quotes the fields that the condition read, and its
  * witness is the steps that last changed them.
  */
+import { getFields } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { formatKey } from '../../base/packed.ts';
@@ -74,7 +75,9 @@ export function explainResult(claim: UserClaim, answer: Answer, run: RunSoFar): 
   ];
   const because = texts.length === 0 ? '' : `: ${texts.join(', ')}`;
   const events = [...details.map(({ event }) => event), run.event].filter((event) => event >= 0);
-  const nodes = run.changes.flatMap((changes) => changes.at(-1)?.view ?? []);
+  const nodes = run.changes
+    .flatMap((changes) => changes.at(-1)?.view ?? [])
+    .filter((node) => !awaitsCommand(claim, node));
   const scripts = claim.kind === 'atEnd' ? describeWaitingScripts(nodes) : '';
   const headline = `“${claim.title}” ${RESULTS[claim.kind]}`;
   const own = evaluation.sentence?.replace(/[.?!]?$/, (end) => end || '.');
@@ -109,6 +112,14 @@ export function describeWaitingScripts(nodes: readonly NodeView[]): string {
   const rest = waiting.length - MAX_SCRIPTS;
   const others = rest > 1 ? [` ${count(rest, 'other script')} are still waiting.`] : [];
   return [...(rest > 1 ? waiting.slice(0, MAX_SCRIPTS) : waiting), ...others].join('');
+}
+
+/** An endless script that takes commands is idle, not stuck, while a round waits to begin. */
+function awaitsCommand({ build }: UserClaim, { name, fields }: NodeView): boolean {
+  const role = build.declaration.roles.find(({ nodes }) => nodes.includes(name));
+  if (!role?.commands || role.script?.rounds !== 'endless') return false;
+  const { journal, waiting = null } = getScript(fields[RUNTIME_FIELD] ?? null);
+  return Array.isArray(journal) && journal.length === 0 && 'hasCondition' in getFields(waiting);
 }
 
 function hasWaitingScript({ status, fields }: NodeView): boolean {
