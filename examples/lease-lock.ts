@@ -2,7 +2,7 @@
  * Clients increment a counter under a lock with a lease. A paused client can outlast its lease.
  * Fencing assumes that the lock and the storage keep their disks. No lost message is resent.
  */
-import { protocol, type Message, type Node } from 'lightcone';
+import { protocol, type Message, type Node, type ScriptNode } from 'lightcone';
 
 type Messages = {
   acquire: object;
@@ -57,17 +57,22 @@ export default protocol<Messages>('Lease lock with fencing', (sim) => {
   storage.on('write', (me, { token, value }) => serve(me, token, value));
 
   const replies = { reply: ['ok', 'fenced'] } as const;
-  clients.run((me) => {
+  function add(me: ScriptNode<typeof clients>, stall = 0): void {
     me.invoke(counter.add, { by: 1 });
     const { token } = me.call(lock, 'acquire', {}, { reply: 'granted' }).body;
     const expires = checksClock ? me.now() + lease : 0;
     const read = me.call(storage, 'read', { token }, replies);
     if (read.type === 'fenced' || (checksClock && me.now() > expires)) return me.fail('too late');
+    if (stall > 0) me.sleep(stall);
     const write = me.call(storage, 'write', { token, value: read.body.value + 1 }, replies);
     if (write.type === 'fenced') return me.unknown(); // A duplicate may have been applied.
     me.send(lock, 'release', { token });
     me.ok(write.body.value);
-  });
+  }
+  clients.run((me) => add(me));
+  // The commands of a live run. A slow add outlasts its lease between the read and the write.
+  clients.command('add', (me) => add(me));
+  clients.command('slow-add', (me) => add(me, lease + 100));
 
   sim.pause(clients, { at: [0, 40], for: [100, 200], probability: 0.5 });
   sim.explore({ maxTimeouts: 2 });

@@ -17,7 +17,7 @@ export default protocol<Messages>('Paxos', (sim) => {
 
   const proposers = sim.role('proposer', {
     count: 2,
-    state: { round: 0, decided: null as string | null },
+    state: { round: 0, decided: null as string | null, requests: [] as string[] },
     durable: ['round'], // A proposer must never use a ballot twice.
   });
   const acceptors = sim.role('acceptor', {
@@ -26,28 +26,28 @@ export default protocol<Messages>('Paxos', (sim) => {
     durable: ['promised', 'accepted'],
   });
 
-  proposers.repeat(
-    (me) => {
-      const ballot = me.state.round++ * proposers.count + me.index + 1;
-      const quorum = { count: acceptors.majority, timeout: [80, 150 + 10 * ballot] } as const;
-      const promises = me.callMany(
-        acceptors,
-        'prepare',
-        { ballot },
-        { reply: 'promise', ...quorum },
-      );
-      if (promises.length < quorum.count) return;
+  proposers.repeat((me) => {
+    if (me.state.decided !== null) me.waitUntil(() => me.state.requests.length > 0);
+    const ballot = me.state.round++ * proposers.count + me.index + 1;
+    const quorum = { count: acceptors.majority, timeout: [80, 150 + 10 * ballot] } as const;
+    const promises = me.callMany(acceptors, 'prepare', { ballot }, { reply: 'promise', ...quorum });
+    if (promises.length < quorum.count) return;
 
-      const earlier = promises.flatMap(({ body }) => body.accepted ?? []);
-      const value = earlier.sort((a, b) => b.ballot - a.ballot)[0]?.value ?? `value of ${me.name}`;
-      const proposal = { ballot, value };
-      const votes = me.callMany(acceptors, 'accept', proposal, { reply: 'accepted', ...quorum });
-      if (votes.length < quorum.count) return;
-      me.state.decided = value;
-      me.record('decides', value);
-    },
-    { until: (state) => state.decided !== null },
-  );
+    const earlier = promises.flatMap(({ body }) => body.accepted ?? []);
+    const own = me.state.requests[0] ?? `value of ${me.name}`;
+    const value = earlier.sort((a, b) => b.ballot - a.ballot)[0]?.value ?? own;
+    const proposal = { ballot, value };
+    const votes = me.callMany(acceptors, 'accept', proposal, { reply: 'accepted', ...quorum });
+    if (votes.length < quorum.count) return;
+    me.state.decided = value;
+    me.record('decides', value);
+    if (me.state.requests.shift()) me.ok(value);
+    if (me.state.requests[0]) me.invoke('propose', { value: me.state.requests[0] });
+  });
+  // In a live run, a request returns the chosen value, which may be another.
+  proposers.command('propose', { value: 'v#' }, (me, { value }) => {
+    if (me.state.requests.push(value) === 1) me.invoke('propose', { value });
+  });
 
   acceptors.on('prepare', (me, { ballot }) => {
     if (ballot <= me.state.promised) return;

@@ -24,7 +24,7 @@ test('checks, explores and shrinks a loaded file', async () => {
 
 test('names the line of a mistake, and a missing file', async () => {
   await expect(loadProtocol(SOURCE.replace('sim.network', 'sim.net'))).rejects.toThrow(
-    /^Line 35: /,
+    /^Line 47: /,
   );
   await expect(loadProtocol('./none.ts')).rejects.toThrow('./none.ts: The file does not exist.');
 });

@@ -159,10 +159,7 @@ describe('explore', () => {
   });
 
   test('exits with 2 if the protocol claims nothing', async () => {
-    const bare = STARTER.replace(/ {2}sim\.(?:always|atEnd).*\n/g, '').replace(
-      /, \{ breaks.*\}/,
-      '',
-    );
+    const bare = STARTER.replace(/sim\.always.*/s, '});').replace(/, \{ breaks.*\}/, '');
     expect(await lightcone('explore', save('bare.ts', bare))).toMatchObject({ exit: 2 });
   });
 });
@@ -182,7 +179,7 @@ describe('shrink', () => {
 
   test('shrinks an exception, and quotes its line', async () => {
     const file = save('throws.ts', STARTER.replace("me.reply('done')", 'me.state.x.y = 1'));
-    expect((await lightcone('shrink', file)).out).toMatch(/no-errors.*32 \| me\.state\.x\.y/s);
+    expect((await lightcone('shrink', file)).out).toMatch(/no-errors.*34 \| me\.state\.x\.y/s);
   });
 });
 

@@ -132,7 +132,7 @@ describe('the matchers', () => {
   });
 
   test.each([
-    ['bank.state.balance <= 10', 'bank.state.x.y'],
+    ['bank.state.balance <= deposited()', 'bank.state.x.y'],
     ["me.reply('done')", "throw new Error('Oops')"],
   ])('throw if the protocol’s code fails in place of %s', async (code, mistake) => {
     const { scenario } = await open({
