@@ -1,5 +1,5 @@
 /**
- * Random sequences of actions on a live system's correct variant. Most stay within the fault model,
+ * Random sequences of actions on a scenario's first variant. Most stay within the fault model,
  * and most are repaired before they are finished. A sequence's link must replay, and the fault
  * model must explain each of its violations. Within the model, every claim must be decided.
  */
@@ -37,6 +37,7 @@ export interface SequenceReport {
   readonly counts: Record<
     | 'sequences'
     | 'actions'
+    | 'commands'
     | 'events'
     /** Sequences that broke no assumption of a safety claim. */
     | 'safe'
@@ -70,7 +71,7 @@ export const SEEDS_PER_SEQUENCE = 20;
 
 /** Checks the sequences with the seeds from `first` on, until `count` were within the model. */
 export function checkSequences(scenario: Scenario, count: number, first = 1): SequenceReport {
-  const counts = { sequences: 0, actions: 0, events: 0, safe: 0, within: 0 };
+  const counts = { sequences: 0, actions: 0, commands: 0, events: 0, safe: 0, within: 0 };
   const report: SequenceReport = {
     counts: { ...counts, explained: 0, undecided: 0 },
     explained: {},
@@ -171,6 +172,7 @@ function addToReport(
   const isCovered = (claim: string) => findBreaches(tolerance, claim, faults, run).length === 0;
   const isSafe = tolerance.claims.safety.every(isCovered);
   counts.actions += result.spec.interventions.length;
+  counts.commands += result.spec.interventions.filter((one) => one.do === 'command').length;
   counts.events += result.events;
   counts.safe += Number(isSafe);
   const isWithin = isSafe && tolerance.claims.progress.every(isCovered);

@@ -14,8 +14,14 @@ export function unwrap<Value>(result: Result<Value>): Value {
 }
 
 export function startLive(scenario: Scenario, changes: Partial<RunSpec> = {}): LivePlayer {
-  const { id, seed, variants } = scenario.lesson;
-  const spec = { scenario: id, variant: variants[0]?.id ?? '', seed, parameters: {} };
+  const { id, seed, variants, code } = scenario.lesson;
+  const spec = {
+    scenario: id,
+    variant: variants[0]?.id ?? '',
+    seed,
+    parameters: {},
+    ...(code && { code }),
+  };
   return unwrap(LivePlayer.start([scenario], { ...spec, interventions: [], ...changes }));
 }
 
