@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readText } from '../../sim-core/testing/repository.ts';
 import { loadSource } from '../../sim-core/testing/user-protocol.ts';
 import { loadCommanded, ODD_WORDS } from '../testing/commanded.ts';
+import { runDiagnosed } from '../testing/diagnosed-run.ts';
 import { Session } from './testing/session.ts';
 
 /** Long enough for a script, or for a few commands, in milliseconds. */
@@ -94,6 +95,13 @@ it('reads back every word that is written to the quorums', () => {
     expect(session.do('read', WAIT)).toEqual([`reader read ${word}`]);
   }
   expect(finish(session)).toEqual([]);
+});
+
+it('blames the faults for a stuck write, although the run rests at once', () => {
+  const session = startAfterScript('classics/quorums', 'write-back');
+  expect(finish(session, ['crash R1; crash R2; write a; write b; write c'])).not.toEqual([]);
+  const { diagnoses } = runDiagnosed([loadCommanded('classics/quorums')], session.player.spec);
+  expect(diagnoses.map(({ assumption }) => assumption?.sentence).join()).toContain('majority');
 });
 
 it('keeps an add that a remove has not seen, even after an acknowledgement', () => {

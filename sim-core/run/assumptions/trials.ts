@@ -6,6 +6,7 @@ import { identifyViolation, type ViolationKeys } from '../../checkers/same-viola
 import { isBound } from '../../kernel/run-world.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { buildGuide } from '../../lesson/build-guide.ts';
+import { isLiveId } from '../../lesson/live.ts';
 import type { Tolerance } from '../../lesson/tolerance.ts';
 import type { Fault, Intervention } from '../../spec/spec.ts';
 import type { Trace } from '../../trace/trace.ts';
@@ -41,6 +42,10 @@ export function createReplayer(
 ): Replayer {
   const bounds = { ...(ended === 'events' && { events: ENDLESS_EVENTS }), ...cluster.bounds };
   const options = { stepper: standardStepper(), skipFingerprint: true };
+  // A live lesson is finished as soon as it rests. Without a fault, it may have more work to do.
+  const hasRested = ended === 'quiet' && !spec.open && !isLiveId(spec.scenario);
+  const later = hasRested &&
+    spec.ends !== undefined && { ends: spec.ends + (cluster.ends ?? RECOVERY) };
   const known = new Map<string, ReturnType<Replayer>>();
   let trace: Trace | undefined;
   const getTrace = (): Trace => {
@@ -53,7 +58,7 @@ export function createReplayer(
       nameMessage: (message) => nameEditedMessage(getTrace(), message),
       nameTimer: (timer) => nameEditedTimer(timer, buildGuide(scenario).words),
     });
-    const edited = { ...spec, interventions };
+    const edited = { ...spec, ...later, interventions };
     const result = runCluster({ ...cluster, bounds }, edited, { ...options, recorder });
     const [faults, run] = [listUserFaults(result, recorder), observeRun(result, recorder)];
     const { events } = run;
