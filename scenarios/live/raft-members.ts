@@ -31,7 +31,7 @@ export function readRaft(nodes: readonly NodeMoment[]): LiveReading {
       leader: leader?.self ?? '',
       follower: follower?.self ?? '',
       spare: spares[0] ?? '',
-      ...(crashed && { crashed: crashed.name }),
+      crashed: crashed?.name ?? '',
     },
     offers: [
       ...spares.map(offer('add', 'Add to the cluster')),
