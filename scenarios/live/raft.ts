@@ -67,13 +67,13 @@ const FEATURES: readonly LiveFeature[] = [
   {
     id: 'prevote',
     title: 'PreVote',
-    about: 'A server starts an election only if a majority would vote for it.',
+    about: 'A server starts an election only if it could win.',
     lesson: 'raft/disruptive-server',
   },
   {
     id: 'snapshots',
     title: 'Snapshots',
-    about: `A server compacts its log once it has applied ${SNAPSHOT_AFTER} more entries.`,
+    about: `A server compacts its log every ${SNAPSHOT_AFTER} applied entries.`,
     lesson: 'raft/snapshot',
   },
 ];

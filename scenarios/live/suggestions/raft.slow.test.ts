@@ -44,7 +44,7 @@ describe.each(LATENESSES)('with each step %i ms late', (lateness) => {
   test('a log is repaired', () => {
     const { shown, list } = follow('Repair', lateness);
     expect(list('truncated')).toMatchObject([{ node: 'S3' }]);
-    expect(shown[1]).toMatch(/^Log repair: S3 deleted A’s write of 1/);
+    expect(shown[2]).toMatch(/^Log repair: S3 deleted A’s write of 2/);
   });
 
   test('a server that rejoins deposes the leader', () => {
@@ -71,7 +71,7 @@ describe.each(LATENESSES)('with each step %i ms late', (lateness) => {
 test('Figure 8 overwrites a committed entry', () => {
   expect(find('Figure 8').lesson).toBe(figure8.lesson.id);
   const player = startLive(figure8);
-  expect(player.view.narration.intro.text).toContain('Figure 8');
+  expect(player.view.narration.intro.reason).toContain('Figure 8');
   const { verdicts } = unwrap(player.advance(player.setup.scriptEnds));
   const verdict = verdicts.find(({ claim }) => claim === 'committed-entry-overwritten');
   expect(verdict.outcome).toBe('violated');

@@ -8,16 +8,14 @@ const FIRST_WRITE = {
   takes: ms(200),
 };
 
-/** Losing the leader after this delay gives one candidate. At the start, it splits the vote. */
-const ONE_CANDIDATE = ms(50);
-
 const ISOLATE = { lines: ['isolate follower'], takes: ms(550) };
 const REJOIN = { title: 'let the follower rejoin', lines: ['heal'], takes: ms(250) };
 
 export const SUGGESTIONS: readonly Suggestion[] = [
   {
     title: 'Crash the leader',
-    delay: ONE_CANDIDATE,
+    // A crash at this moment has one candidate. A crash at the start splits the vote.
+    delay: ms(50),
     steps: [
       {
         lines: ['crash leader'],
@@ -93,18 +91,19 @@ export const SUGGESTIONS: readonly Suggestion[] = [
   },
   {
     title: 'Repair a log',
-    delay: ONE_CANDIDATE,
     steps: [
+      FIRST_WRITE,
       {
-        lines: ['partition leader A', 'A write 1', 'B write 2'],
+        title: 'make the logs differ',
+        // A crashes, because its retry would put the deleted write back at once.
+        lines: ['A write 2', 'crash A', 'partition leader A', 'B write 3'],
         watch:
           'The old leader stores A’s write and a new leader commits B’s, so their logs differ.',
-        takes: ms(550),
+        takes: ms(400),
       },
       {
-        // A's retry would put the deleted write back at once.
-        title: 'stop A, and heal the partition',
-        lines: ['crash A', 'heal'],
+        title: 'heal the partition',
+        lines: ['heal'],
         watch: 'The new leader overwrites the entries that the old leader could not commit.',
         takes: ms(200),
       },

@@ -19,8 +19,8 @@ export const lesson: Lesson = {
   alsoCalled: ['overwritten log entry', 'commit rule'],
   theme: 'consensus',
   level: 'advanced',
-  setting: prose`S1 to S5 are Raft servers, and A is a client that keeps writing. Each new leader
-    reaches only some of the others, and soon crashes and restarts.`,
+  setting: prose`S1 to S5 are Raft servers, and A is a client that keeps writing. As in Figure 8
+    of the paper, each new leader reaches only some of the others, and soon crashes and restarts.`,
   explanation: prose`Voters compare the term of the last log entry first, and length second. So an
     entry from an old term can be on a majority and still lose to a single entry from a newer term.
     Counting copies proves an entry safe only in the term that created it.`,

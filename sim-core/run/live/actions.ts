@@ -99,7 +99,7 @@ export function findNode(written: string, { nodes, aliases }: LiveStatus): Resul
     nodes.find(({ name }) => name === written) ??
     nodes.find(({ name }) => name === alias || name.toLowerCase() === lower);
   if (found) return ok(found);
-  if (alias === '') return err(`There is no ${lower} now.`);
+  if (alias === '') return err(`There is no ${lower === 'crashed' ? 'crashed node' : lower} now.`);
   const names = [...nodes.map(({ name }) => name), ...Object.keys(aliases)];
   return err(`There is no node ${quoted(written)}. ${suggest(written, names)}`);
 }

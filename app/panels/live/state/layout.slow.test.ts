@@ -66,7 +66,7 @@ describe('logs', () => {
     session.do('crash S1; crash leader; A write 2; A write 3', 20_000);
     expect(read(session).S1).toBe('no-op | x=1');
     session.do('restart S1; restart S3', 400);
-    expect(new Set(Object.values(read(session)))).toEqual(new Set(['snapshot | x=3']));
+    expect(new Set(Object.values(read(session)))).toEqual(new Set(['snap | x=3']));
   });
 
   it('draws a partition on a phone only between two logs', () => {

@@ -47,7 +47,8 @@ export function describeLogs(
     return { lane: server.lane, cells, note: leader ? describeRepair(leader, server) : retry };
   });
   const hasDashes = rows.some(({ cells }) => cells.some(({ isDashed }) => isDashed));
-  const title = hasDashes ? 'Logs. Dashed: not committed.' : 'Logs';
+  const plain = servers.some(({ first }) => first > 1) ? 'Logs. Snap: in a snapshot.' : 'Logs';
+  const title = hasDashes ? 'Logs. Dashed: not committed.' : plain;
   return { shape: 'logs', title, heads: columns.map(formatRange), rows };
 }
 
@@ -113,7 +114,7 @@ function describeColumn(log: Log, column: LogColumn): StateCell {
   const [from, to] = [column.from, Math.min(column.to, getLastIndex(log))];
   if (to < from) return FREE;
   const range = formatRange({ from, to });
-  if (to < log.first) return { text: 'snapshot', description: `${range}: in the snapshot` };
+  if (to < log.first) return { text: 'snap', description: `${range}: in the snapshot` };
   const { term, text } = labelEntry(getEntry(log, to));
   const size = to - from + 1;
   const isDashed = to > log.committed;

@@ -252,7 +252,6 @@ export class Elections {
   /** The wording has no term and no single candidate, so that it lasts while elections fail. */
   private describeHopeless(scene: Scene, server: Server): Wording {
     const { self, configuration } = server;
-    const leader = findWorkingLeader(scene);
     if (!listServers(scene).some((one) => reachesMajority(scene, one)))
       return {
         text: 'No candidate can win an election.',
@@ -265,16 +264,15 @@ export class Elections {
     const terms = this.hasPreVote
       ? 'With PreVote, a try raises no term.'
       : 'Each try raises the term.';
-    const others = `${terms}${leader ? ` ${leader.self} leads the majority.` : ''}`;
     const needs = `needs ${formatShare(getQuorum(server), server)} votes`;
     if (stranded.length > 1) {
       const text = `${formatList(stranded)} cannot win an election.`;
-      return { text, reason: `They reach too few servers, and a candidate ${needs}. ${others}` };
+      return { text, reason: `They reach too few servers, and a candidate ${needs}. ${terms}` };
     }
     const reached = countReached(scene, server);
     const reach = reached === 1 ? 'no other voter' : `only ${reached} voters`;
     const text = `${self} timed out, but cannot win an election.`;
-    return { text, reason: `It ${needs}, but reaches ${reach}. ${others}` };
+    return { text, reason: `It ${needs}, but reaches ${reach}. ${terms}` };
   }
 
   private tellSplit(scene: Scene, term: number): Draft | null {

@@ -41,6 +41,26 @@ test.each([
   expect(tell(steps)).toContain(expected);
 });
 
+test.each([
+  [
+    'S1’s pre-vote failed',
+    'recently heard from a leader',
+    ['partition S3 | S1; timeout S1', ms(40)],
+  ],
+  ['S1 passed the pre-vote', 'not yet a vote', ['crash leader', ms(185)]],
+  ['S6 installed a snapshot', 'S3 had compacted', ['write 1; write 2; write 3; add S6', ms(380)]],
+])('with PreVote and snapshots, tells “%s”', (text, reason, steps) => {
+  const { player } = playScript(scenario, steps, [], { prevote: 1, snapshots: 1 });
+  expect(player.view.narration.current?.text).toContain(text);
+  expect(player.view.narration.current?.reason).toContain(reason);
+});
+
+test('a leader that the majority has replaced is not deposed by a disruptive server', () => {
+  const steps = ['isolate S4', ms(2000), 'isolate S3', ms(700), 'heal', ms(100)];
+  const { history } = playScript(scenario, steps).player.view.narration;
+  expect(history.map(({ text }) => text)).toContain('S3 stepped down as the leader of term 1.');
+});
+
 test('a call does not wait for a held request that it has sent again', () => {
   expect(tell(['A write 1; hold A S1', ms(120)])).not.toContain('holding');
 });

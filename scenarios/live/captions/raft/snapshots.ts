@@ -1,7 +1,7 @@
 /** Captions of Raft's snapshots: compaction, and followers that need compacted entries. */
 import { getFields } from '../../../../sim-core/base/fields.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { snapshotIndex } from '../../../../sim-core/protocols/raft/log.ts';
+import { lastIndex, snapshotIndex } from '../../../../sim-core/protocols/raft/log.ts';
 import type { CaptionText } from '../../../../sim-core/run/live/captions/caption.ts';
 import type { Draft, Scene } from '../../../../sim-core/run/live/captions/narrator.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
@@ -49,13 +49,19 @@ export class Snapshots {
     if (!leader) return null;
     const last = snapshotIndex(leader);
     const node = leader.configuration.voters.find((voter) => {
-      return nodes.includes(voter) && this.logs.getLastIndex(voter) < last;
+      return nodes.includes(voter) && this.getLastIndex(scene, voter) < last;
     });
     if (node === undefined) return null;
-    const lacks = `${node} lacks entry ${this.logs.getLastIndex(node) + 1}`;
+    const lacks = `${node} lacks entry ${this.getLastIndex(scene, node) + 1}`;
     return {
       text: `${node} needs a snapshot.`,
       reason: `${lacks}, but ${leader.self} has compacted entries 1 to ${last} into a snapshot.`,
     };
+  }
+
+  /** A server that resumes may append entries later in the same instant. */
+  private getLastIndex(scene: Scene, node: NodeId): number {
+    const server = readServer(scene, node);
+    return server ? lastIndex(server) : this.logs.getLastIndex(node);
   }
 }
