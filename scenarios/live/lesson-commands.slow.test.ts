@@ -98,8 +98,8 @@ it('reads back every word that is written to the quorums', () => {
 });
 
 it('blames the faults for a stuck write, although the run rests at once', () => {
-  const session = startAfterScript('classics/quorums', 'write-back');
-  expect(finish(session, ['crash R1; crash R2; write a; write b; write c'])).not.toEqual([]);
+  const session = start('classics/quorums', 'write-back');
+  expect(finish(session, ['crash R1; crash R2; write a'])).not.toEqual([]);
   const { diagnoses } = runDiagnosed([loadCommanded('classics/quorums')], session.player.spec);
   expect(diagnoses.map(({ assumption }) => assumption?.sentence).join()).toContain('majority');
 });

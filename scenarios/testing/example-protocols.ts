@@ -4,6 +4,7 @@ import type { Assumption } from '../../sim-core/lesson/fault-model.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { readText } from '../../sim-core/testing/repository.ts';
 import { loadSource } from '../../sim-core/testing/user-protocol.ts';
+import { findMissingAcceptors } from '../classics/paxos/fault-model.ts';
 
 type Rule = Omit<Assumption, 'sentence' | 'source' | 'lesson'>;
 
@@ -12,11 +13,10 @@ const keepDisks = (...nodes: string[]): Rule => ({
   faults: ['disk-loss'],
   nodes,
 });
-const keepRunning = (nodes: string[], upTo = 0): Rule => ({
+const keepRunning = (nodes: string[]): Rule => ({
   neededFor: 'progress',
   faults: ['crash'],
   nodes,
-  upTo,
 });
 
 const DEPOSIT: readonly Rule[] = [
@@ -33,7 +33,11 @@ const ASSUMPTIONS: Readonly<Record<string, readonly Rule[]>> = {
   'election.ts': [keepDisks('*')],
   'lease-lock.ts': [keepDisks('lock', 'storage')],
   'lesson.ts': DEPOSIT,
-  'paxos.ts': [keepDisks('*'), keepRunning(['P*']), keepRunning(['A*'], 1)],
+  'paxos.ts': [
+    keepDisks('*'),
+    keepRunning(['P*']),
+    { ...keepRunning(['A*']), findEvidence: findMissingAcceptors },
+  ],
   'snapshot.ts': [
     { neededFor: 'safety', faults: ['loss', 'duplication', 'partition', 'restart', 'crash'] },
   ],

@@ -59,7 +59,8 @@ export const faultModel: FaultModel = {
   },
 };
 
-function findMissingAcceptors(run: FaultyRun): string | null {
+/** @internal */
+export function findMissingAcceptors(run: FaultyRun): string | null {
   const acceptors = selectNodes(run, 'A*');
   const { length } = acceptors.filter((node) => run.end.isRunning(node));
   return length < countMajority(acceptors)
