@@ -115,3 +115,13 @@ test('a paused lesson finishes with its ordinary verdicts, also from its link', 
     expect(scenario.verdicts).toEqual(verdicts);
   }
 });
+
+test('a command at the end of a lesson gets time to finish', async () => {
+  const { now } = await openStrict('classics/quorums');
+  const scenario = await openStrict('classics/quorums', { until: `${now - 5}us` });
+  await scenario.perform('write z');
+  await scenario.finish();
+  expect(scenario.operations().filter(({ begun }) => begun > now - 5)).toMatchObject([
+    { name: 'write', outcome: 'ok' },
+  ]);
+});

@@ -10,7 +10,7 @@ import { runCluster } from '../../sim-core/run/run.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { unwrap } from '../input-error.ts';
 import { withRequest } from '../with-protocol.ts';
-import { createStrict } from './testing/strict.ts';
+import { createStrict, openStrict } from './testing/strict.ts';
 
 /** Runs a saved test, and returns the spec that it ends with. */
 async function replay(text) {
@@ -42,6 +42,21 @@ test.each(SCENARIOS.map((one) => [one.lesson.id, one]))('%s at random', async (_
     const text = writeSavedTest({ ...player.view, spec: player.spec });
     expect(text).not.toContain('interventions');
     expect(await replay(text)).toEqual(player.spec);
+  }
+});
+
+test.each([
+  ['classics/quorums', 'write z'],
+  [new URL('../../examples/starter.ts', import.meta.url), 'deposit 5'],
+])('%s with a command, before and after its end', async (what, line) => {
+  const scenario = await openStrict(what, { until: '3ms' });
+  await scenario.perform(line);
+  const { link: early } = scenario;
+  await scenario.finish();
+  for (const link of [early, scenario.link]) {
+    // The saved source has one more line break.
+    const { code: _, ...spec } = unwrap(parseLink(link)).spec;
+    expect(await replay(await save(link, { trust: true }))).toMatchObject(spec);
   }
 });
 
