@@ -1,6 +1,7 @@
 /** The open calls of a live run, and the commands that have not begun theirs. */
 import { getFields } from '../../../base/fields.ts';
 import type { NodeId } from '../../../base/names.ts';
+import type { Micros } from '../../../base/time.ts';
 import type { Command } from '../../../spec/spec.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
 import type { Call } from './narrator.ts';
@@ -24,6 +25,9 @@ export class CallTracker {
   private ended: OpenCall[] = [];
   private given: GivenCommand[] = [];
   private readonly byEvent = new WeakMap<TraceEvent, OpenCall>();
+
+  /** @param countQueued reads a node's own queue of commands, which a user's protocol has */
+  constructor(private readonly countQueued: ((node: NodeId) => number) | null) {}
 
   listQueued(): GivenCommand[] {
     return this.given.filter(({ isQueued }) => isQueued);
@@ -54,8 +58,8 @@ export class CallTracker {
   see(event: TraceEvent): void {
     const { kind, node } = event;
     const latest = this.given.at(-1);
-    if (latest?.event.at === event.at && latest.node === node && SIGNS_OF_WORK.includes(kind))
-      latest.isQueued = false;
+    const isWork = !this.countQueued && SIGNS_OF_WORK.includes(kind);
+    if (isWork && latest?.event.at === event.at && latest.node === node) latest.isQueued = false;
     if (kind === 'command') this.give(event);
     else if (kind === 'begin') this.begin(event);
     else if (kind === 'end') this.end(event);
@@ -65,9 +69,28 @@ export class CallTracker {
   }
 
   /** A command waits only while its node is paused or busy. */
-  endInstant(isPaused: (node: NodeId) => boolean): void {
-    for (const one of this.given)
-      one.isQueued &&= isPaused(one.node) || this.open.some(({ node }) => node === one.node);
+  endInstant(now: Micros, isPaused: (node: NodeId) => boolean): void {
+    for (const node of new Set(this.listQueued().map((one) => one.node))) {
+      if (isPaused(node)) continue;
+      const own = this.listQueued().filter((one) => one.node === node);
+      const isBusy = this.open.some((call) => call.node === node);
+      const left = this.countQueued?.(node) ?? (isBusy ? own.length : 0);
+      for (const command of own.slice(0, own.length - left)) this.start(command, now);
+    }
+  }
+
+  private start(command: GivenCommand, now: Micros): void {
+    command.isQueued = false;
+    const call = [...this.ended, ...this.open].find((one) => {
+      return one.node === command.node && one.begin.at === now && !one.command;
+    });
+    if (call && this.countQueued) this.assign(command, call);
+  }
+
+  private assign(command: GivenCommand, call: OpenCall): void {
+    call.command = command;
+    this.given = this.given.filter((one) => one !== command);
+    this.byEvent.set(command.event, call);
   }
 
   private give(event: TraceEvent): void {
@@ -78,14 +101,14 @@ export class CallTracker {
   private begin(begin: TraceEvent): void {
     const { node, type: name } = begin;
     const { key = '', args = null } = getFields(begin.data);
-    const command = this.findCommand(begin) ?? null;
+    const command = this.findCommand(begin);
     const call: OpenCall = {
       node,
       name,
       key: String(key),
       args: getFields(args),
       begin,
-      command,
+      command: null,
       end: null,
       sent: null,
       attempts: 0,
@@ -96,16 +119,18 @@ export class CallTracker {
       rival: null,
     };
     this.open = [...this.open, call];
-    this.given = this.given.filter((one) => one !== command);
     this.byEvent.set(begin, call);
-    if (command) this.byEvent.set(command.event, call);
+    if (command) this.assign(command, call);
   }
 
   /** The chain of causes does not help, because the end of one call begins the next in a queue. */
   private findCommand({ node, at, type, data }: TraceEvent): GivenCommand | undefined {
-    const own = this.given.filter((one) => one.node === node);
+    const own = this.given.filter(
+      (one) => one.node === node && !(this.countQueued && one.isQueued),
+    );
     const text = JSON.stringify(data);
-    const hasName = ({ name }: Command) => type.toLowerCase().startsWith(name.toLowerCase());
+    const hasName = ({ name }: Command) =>
+      type.toLowerCase().startsWith(name.toLowerCase()) || name.endsWith(`-${type}`);
     const fitting = own.filter(({ args }) => {
       return args.every((word) => text.includes(JSON.stringify(word).slice(1, -1)));
     });

@@ -74,7 +74,8 @@ export class Captioner implements Telling {
     const options: NarratedOptions = cluster.live ?? {};
     const names = cluster.nodes.map(({ name }) => name);
     this.guide = (scenario.family ? buildGuide(scenario) : cluster.guide) ?? {};
-    this.scene = new RunScene(names, (index) => this.openTrace().event(index));
+    const isProtocol = this.guide.words?.isLiteral === true;
+    this.scene = new RunScene(names, (index) => this.openTrace().event(index), isProtocol);
     this.script = options.narrate ? undefined : narrateScript?.(this);
     this.narrator = options.narrate?.() ?? this.script ?? {};
     this.kinds = new Set([...ALWAYS_TOLD, ...(this.narrator.eventKinds ?? [])]);
@@ -102,7 +103,7 @@ export class Captioner implements Telling {
     const { scene, pending } = this;
     if (pending.size === 0 && breaches.length === 0 && !this.hasEnteredState) return;
     this.hasEnteredState = false;
-    scene.tracker.endInstant((node) => scene.getStatus(node) === 'paused');
+    scene.tracker.endInstant(scene.now, (node) => scene.getStatus(node) === 'paused');
     const told: Draft[] = [];
     for (const [event, action] of pending) told.push(...this.tell(event, action));
     for (const verdict of breaches) told.push(...this.tellBreach(verdict, told));

@@ -4,11 +4,15 @@ import type { NodeId } from '../../../base/names.ts';
 import type { Scene } from './narrator.ts';
 
 /** Spelling alone cannot tell such a noun from a name like `alice`. */
-const ROLE = /^(server|client|[mM]aster|coordinator|primary|backup|bank|sender|receiver)$/;
+const ROLES: ReadonlySet<string> = new Set([
+  ...'server client master Master coordinator primary backup bank sender receiver'.split(' '),
+  ...'reader writer learner producer controller phone laptop lock file admin clerk'.split(' '),
+  ...'miner attacker merchant machine keeper watchman governor scheduler process'.split(' '),
+]);
 
 /** "S1", "the server" */
 export function nameNode(node: NodeId): string {
-  return ROLE.test(node) ? `the ${node}` : node;
+  return ROLES.has(node) ? `the ${node}` : node;
 }
 
 export function nameNodes(nodes: readonly NodeId[]): string {

@@ -18,7 +18,7 @@ const MAX_CAUSES = 64;
 export class RunScene implements Scene {
   now: Micros = 0;
   held: readonly TraceEvent[] = [];
-  readonly tracker = new CallTracker();
+  readonly tracker: CallTracker;
   readonly parts = new Map<NodeId, readonly PartReading[]>();
   private readonly statuses = new Map<NodeId, Status>();
   private partitions: Partition[] = [];
@@ -30,7 +30,10 @@ export class RunScene implements Scene {
   constructor(
     readonly nodes: readonly NodeId[],
     private readonly readEvent: (index: number) => TraceEvent,
-  ) {}
+    isProtocol: boolean,
+  ) {
+    this.tracker = new CallTracker(isProtocol ? (node) => this.countQueued(node) : null);
+  }
 
   get calls(): readonly Call[] {
     return this.tracker.open;
@@ -103,6 +106,13 @@ export class RunScene implements Scene {
 
   findCall(event: TraceEvent): Call | undefined {
     return this.tracker.find(event);
+  }
+
+  private countQueued(node: NodeId): number {
+    const { queue } = getFields(
+      getFields(this.listParts(node)[0]?.context ?? null)['$runtime'] ?? null,
+    );
+    return Array.isArray(queue) ? queue.length : 0;
   }
 
   private release({ cause }: TraceEvent): void {

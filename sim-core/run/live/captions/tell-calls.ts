@@ -21,7 +21,8 @@ export function nameCall(call: Call, { narrator, guide }: Telling): string {
 /** @param actor the node, or its thread */
 export function nameCallOf(actor: string, call: Call, guide: Guide): string {
   const { command, key, args } = call;
-  const name = command?.name ?? getOwn(guide.steps?.calls ?? {}, call.name) ?? call.name;
+  const type = command?.name ?? call.name;
+  const name = getOwn(guide.steps?.calls ?? {}, type) ?? type;
   const isKeyed = key !== '' && (guide.words?.isLiteral || Object.values(args).includes(key));
   const subject = isKeyed ? key : (args['key'] ?? args['value']);
   const object = formatWords(command ? command.args[0] : subject, MAX_OBJECT_LENGTH);
@@ -73,7 +74,8 @@ function explainQueue({ node }: TraceEvent, telling: Telling): string {
   const { scene } = telling;
   const busy = scene.calls.find((call) => call.node === node);
   const paused = `${nameNode(node)} is paused`;
-  if (!busy) return `${paused}.`;
+  if (!busy)
+    return scene.getStatus(node) === 'paused' ? `${paused}.` : `${nameNode(node)} is still busy.`;
   const turn = `${nameCall(busy, telling)} has to end first.`;
   return scene.getStatus(node) === 'paused' ? `${paused}, and ${turn}` : turn;
 }

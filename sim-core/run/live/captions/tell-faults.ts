@@ -151,6 +151,10 @@ function describeCut(
     return { text: `A partition cuts ${nameNodes(side)} off from ${rest}.`, reason };
   };
   if (wall.type === 'isolate') return cutOff([wall.node]);
+  if (wall.type === 'oneWay') {
+    const text = `A one-way partition cuts ${nameNodes(wall.from)} off from ${nameNodes(wall.to.toSorted())}.`;
+    return { text, reason: `It stops only the messages from ${nameNodes(wall.from)}.` };
+  }
   const sides = wall.type === 'groups' ? wall.groups.toSorted((a, b) => a.length - b.length) : [];
   const [small, large] = sides;
   if (!small?.length || !large)

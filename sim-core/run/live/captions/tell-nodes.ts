@@ -1,6 +1,8 @@
 /** Generic captions of what nodes report: their roles, notes and messages, and the causes. */
-import { getFields } from '../../../base/fields.ts';
+import { getFields, isObject } from '../../../base/fields.ts';
+import { formatShortData } from '../../../base/packed.ts';
 import { displayTimer } from '../../../trace/display-message.ts';
+import { readDrawing } from '../../../trace/drawings.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
 import type { Guide } from '../../../trace/guide.ts';
 import { getActor, phraseFact } from '../../../trace/words/facts.ts';
@@ -26,7 +28,10 @@ export function tellFact(event: TraceEvent, guide: Guide): Draft | null {
       return tell('progress', `became a candidate in ${nameTerm()}`);
     case 'leads': {
       const mark = { event: index, label: 'leads' };
-      return { ...tell('result', `became the leader in ${nameTerm()}`), mark };
+      const { leadsAcrossTerms, ownTerms = {} } = guide.words ?? {};
+      const verb =
+        leadsAcrossTerms && !Object.hasOwn(ownTerms, node) ? 'started' : 'became the leader in';
+      return { ...tell('result', `${verb} ${nameTerm()}`), mark };
     }
     case 'resigns':
       return tell('result', `stepped down as the leader of ${nameTerm()}`);
@@ -39,12 +44,18 @@ export function tellFact(event: TraceEvent, guide: Guide): Draft | null {
 
 /** Other facts are too frequent, or read badly without their guide's phrase. */
 function describeReport(event: TraceEvent, guide: Guide): string | null {
+  const drawing = readDrawing(event);
+  if (drawing?.shape === 'flag') {
+    const { action, byGuide } = phraseFact(event, guide);
+    return byGuide === 'named' ? action : byGuide ? null : `reports “${drawing.text}”`;
+  }
   if (!['marked', 'believes', 'noticed'].includes(event.type)) return null;
   const { action, byGuide } = phraseFact(event, guide);
-  if (byGuide === 'named') return action;
-  if (event.type !== 'marked') return null;
-  const { label, data } = getFields(event.data);
+  const { label, data = null } = getFields(event.data);
   const details = formatWords(data);
+  const record = ` with ${formatShortData(data)}`;
+  if (byGuide === 'named') return isObject(data) ? action.replace(record, ` (${details})`) : action;
+  if (byGuide === 'omitted' || event.type !== 'marked') return null;
   return `recorded “${formatWords(label)}”${details && ` (${details})`}`;
 }
 

@@ -8,7 +8,7 @@ const BREAKS: readonly RegExp[] = [
   /(?<=\.) /g,
   /(?<=[:;]) |(?<=,) (?=(?:because|but|so|although) )/g,
   /(?<=,) (?=(?:and|which|while|whose) )| (?=(?:because|but|although) )/g,
-  /(?<=,) (?!the )| (?=(?:and|after|before|until|when|while|that|without) )/g,
+  /(?<=,) (?!the )| (?=(?:and|after|before|until|when|while|that|whose|without) )/g,
   / (?=(?:to|in|on|at|for|from|with) )/g,
   / (?!the )/g,
 ];
@@ -18,10 +18,13 @@ const MIN_TEXT_LENGTH = 14;
 /** Spreads a text over both lines if it needs them. Its last sentences go if they do not fit. */
 export function breakLines(whole: string): CaptionText {
   if (whole.length <= MAX_TEXT_LENGTH) return { text: whole, reason: '' };
+  // A break should neither split a quotation nor leave a sentence's last word alone.
+  const isAwkward = (index: number) =>
+    isEnclosed(whole, index) || /^[^.] \S+\.( |$)/.test(whole.slice(index - 1));
   const places = BREAKS.flatMap((pattern) => [...whole.matchAll(pattern)].toReversed())
     .map(({ index }) => index)
     .filter((index) => index >= MIN_TEXT_LENGTH && index <= MAX_TEXT_LENGTH)
-    .sort((a, b) => Number(isEnclosed(whole, a)) - Number(isEnclosed(whole, b)));
+    .sort((a, b) => Number(isAwkward(a)) - Number(isAwkward(b)));
   const fits = (index: number) => keepSentences(whole.slice(index + 1)) !== '';
   const place = places.find((index) => whole[index - 1] === '.' || fits(index)) ?? places[0];
   if (place === undefined) return { text: formatWords(whole, MAX_TEXT_LENGTH), reason: '' };

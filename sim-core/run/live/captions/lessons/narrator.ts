@@ -11,6 +11,7 @@ import type { PreparedRun } from '../../../prepare.ts';
 import { findCaller } from '../../../story/operations.ts';
 import type { CaptionText } from '../caption.ts';
 import type { Call, Draft, Scene } from '../narrator.ts';
+import { startSentence } from '../node-words.ts';
 import { nameCallOf } from '../tell-calls.ts';
 import { explainEvent } from '../tell-nodes.ts';
 import type { NarrateScript, ScriptNarrator, Telling } from '../telling.ts';
@@ -27,6 +28,7 @@ export const narrateLesson: NarrateScript = (prepared, pace) => (telling) =>
 const SECONDS = { reading: 3, beforeStart: 1 } as const;
 /** After this many captions since the latest fault or action, a series only fills long silences. */
 const MAX_REPEATS = 3;
+const MAX_LOSSES = 2;
 
 class LessonNarrator implements ScriptNarrator {
   readonly readingTime: Micros;
@@ -36,6 +38,8 @@ class LessonNarrator implements ScriptNarrator {
   private readonly decisive = new WeakSet<TraceEvent>();
   /** By series: the number of its captions since the latest fault or action, and the last one. */
   private readonly repeats = new Map<string, { readonly count: number; readonly text: string }>();
+  /** By claim: the line that explained its violation. */
+  private readonly causes = new Map<string, ScriptLine>();
   private news: News[] = [];
   private toldAt: Micros = -Infinity;
 
@@ -54,7 +58,8 @@ class LessonNarrator implements ScriptNarrator {
 
   see(event: TraceEvent, entered?: readonly string[]): boolean {
     const { kind, why } = event;
-    if (isFaultEvent(kind) && kind !== 'linkDown' && kind !== 'weather') this.repeats.clear();
+    const isTurn = isFaultEvent(kind) && kind !== 'linkDown' && kind !== 'weather';
+    if (isTurn && !this.script.isFollowed) this.repeats.clear();
     if (this.script.see(event, entered)) this.decisive.add(event);
     if (this.decisive.has(event) || why === 'you') return true;
     if (this.telling.guide.transport?.includes(event.type)) return false;
@@ -89,21 +94,15 @@ class LessonNarrator implements ScriptNarrator {
   tellInstant(told: readonly Draft[], breaches: readonly Verdict[]): Draft[] {
     const lines = this.script.takeLines(breaches);
     const actions = told.filter(({ kind }) => kind === 'action');
-    const causes = new Set<ScriptLine | undefined>();
-    const findings = breaches.flatMap((verdict): Draft[] => {
-      const draft = told.find(({ claim }) => claim === verdict.claim);
-      if (!draft) return [];
-      const line = lines.findLast(({ claim }) => claim === verdict.claim);
-      causes.add(line);
-      const finding = fitFinding(draft, explainFinding(draft, verdict, line, this.telling));
-      return [line ? { ...finding, isBeat: true } : finding];
-    });
-    // The last finding is the one on the screen.
-    const isExplained = ({ claim }: Draft) => Number(lines.some((line) => line.claim === claim));
-    findings.sort((a, b) => isExplained(a) - isExplained(b));
-    const beats = lines.filter((line) => !causes.has(line)).map((line) => this.tellLine(line));
+    const findings = this.tellFindings(told, breaches, lines);
+    const causes = [...this.causes.values()];
+    const beats = lines.filter((line) => !causes.includes(line)).map((line) => this.tellLine(line));
     const key = this.tellKeyNews(lines);
-    const hasRoom = actions.length + key.length + lines.length === 0;
+    // A command without a call has only its effects to show.
+    const isAnswered =
+      actions.every(({ call, mark, update }) => update && !call && !mark) &&
+      this.telling.scene.queued.length === 0;
+    const hasRoom = key.length + lines.length === 0 && (actions.length === 0 || isAnswered);
     const others = hasRoom ? this.tellOtherNews() : [];
     const drafts = [...actions, ...key, ...others, ...beats, ...findings];
     this.news = [];
@@ -118,7 +117,7 @@ class LessonNarrator implements ScriptNarrator {
   }
 
   explainEnd(draft: Draft, verdict: Verdict): Draft {
-    const line = this.script.findLastLine(verdict);
+    const line = this.causes.get(verdict.claim) ?? this.script.findLastLine(verdict);
     const fits = line && keepSentences(line.text) !== '';
     return {
       ...draft,
@@ -127,7 +126,26 @@ class LessonNarrator implements ScriptNarrator {
   }
 
   tellCleanEnd(verdicts: readonly Verdict[]): Draft {
-    return summariseVerdicts(verdicts, this.prepared, this.telling);
+    return summariseVerdicts(verdicts, this.prepared, this.script, this.telling);
+  }
+
+  /** A finding without a line of its own takes the one that tells its instant. */
+  private tellFindings(
+    told: readonly Draft[],
+    breaches: readonly Verdict[],
+    lines: readonly ScriptLine[],
+  ): Draft[] {
+    const findOwn = ({ claim }: Verdict) => lines.findLast((line) => line.claim === claim);
+    const isExplained = (verdict: Verdict) => Number(findOwn(verdict) !== undefined);
+    // The last finding is the one on the screen.
+    const sorted = breaches.toSorted((a, b) => isExplained(a) - isExplained(b));
+    return sorted.flatMap((verdict): Draft[] => {
+      const draft = told.find(({ claim }) => claim === verdict.claim);
+      if (!draft) return [];
+      const line = findOwn(verdict) ?? (verdict === sorted.at(-1) ? lines.at(-1) : undefined);
+      if (line) this.causes.set(verdict.claim, line);
+      return [fitFinding(draft, explainFinding(draft, verdict, line, this.telling))];
+    });
   }
 
   private tellLine({ event, text: sentence, label }: ScriptLine): Draft {
@@ -153,38 +171,48 @@ class LessonNarrator implements ScriptNarrator {
         ({ kind, node }) => kind === event.kind && node === event.node,
       );
       const draft = weight === WEIGHTS.key && !isCovered && word();
-      return draft ? [{ ...draft, kind: 'result' }] : [];
+      return draft ? [{ ...withoutTopic(draft), kind: 'result' }] : [];
     });
-    return [...new Map(drafts.map((draft) => [draft.text, draft])).values()];
+    const [first, ...others] = new Map(drafts.map((draft) => [draft.text, draft])).values();
+    if (!first) return [];
+    // Only one caption of an instant reaches the screen, so simultaneous faults share it.
+    const reason = others.map(({ text }) => startSentence(text)).join(' ');
+    const canShare =
+      reason !== '' && keepSentences(reason) === reason && !drafts.some((one) => one.call);
+    return canShare ? [{ ...others.at(-1), ...first, reason, isWhole: true }] : [first, ...others];
   }
 
   /** Tells the most important news that is no repeat. */
   private tellOtherNews(): Draft[] {
     const weigh = ({ event, weight }: News) => {
-      return this.decisive.has(event) ? Math.max(weight, WEIGHTS.step) : weight;
+      const isRaised =
+        this.decisive.has(event) && !['timerFired', 'deliver', 'step'].includes(event.kind);
+      return isRaised ? Math.max(weight, WEIGHTS.step) : weight;
     };
     // An outer call ends after its inner calls.
     const place = ({ event }: News) => (event.kind === 'end' ? -event.index : event.index);
     const order = (a: News, b: News) => weigh(b) - weigh(a) || place(a) - place(b);
+    const actors = this.news.flatMap(({ event }) => (this.decisive.has(event) ? event.node : []));
     for (const news of this.news.toSorted(order)) {
       const { event, series, weight } = news;
       const { count = 0, text = '' } = this.repeats.get(series) ?? {};
-      const worded = this.isDue(news, count) && news.word();
+      const isDecisive =
+        weight === WEIGHTS.none ? this.decisive.has(event) : actors.includes(event.node);
+      const worded = (isDecisive || this.isDue(news, count)) && news.word();
       if (!worded || worded.text === text) continue;
       this.repeats.set(series, { count: count + 1, text: worded.text });
-      const { topic: _, ...draft } = worded;
       const isResult = weight === WEIGHTS.outcome && !this.script.isFollowed;
-      const kind = isResult || this.decisive.has(event) ? 'result' : 'progress';
-      return [{ ...draft, kind, isWhole: true }];
+      const kind = isResult || isDecisive ? 'result' : 'progress';
+      return [{ ...withoutTopic(worded), kind, isWhole: true }];
     }
     return [];
   }
 
   private isDue({ event, weight }: News, repeats: number): boolean {
-    if (this.decisive.has(event)) return true;
     const silence = event.at - this.toldAt;
     const isSilent = silence >= this.readingTime;
     const { isFollowed } = this.script;
+    if (isInTransit(event.kind) && weight > WEIGHTS.detail) return repeats < MAX_LOSSES;
     if (weight === WEIGHTS.step && isFollowed) return repeats === 0;
     if (weight > WEIGHTS.detail) return repeats < MAX_REPEATS || isSilent;
     if (weight === WEIGHTS.none || repeats > 0) return false;
@@ -193,4 +221,9 @@ class LessonNarrator implements ScriptNarrator {
     if (this.telling.guide.words?.isLiteral) return !isFollowed || isSilent;
     return isSilent && !isFollowed && (event.kind !== 'send' || this.toldAt < 0);
   }
+}
+
+/** This narrator limits repeats itself, and each caption that it tells gets an entry. */
+function withoutTopic({ topic: _, ...draft }: Draft): Draft {
+  return draft;
 }

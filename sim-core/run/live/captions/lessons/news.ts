@@ -80,6 +80,7 @@ function weighFact(
 ): Pick<News, 'weight' | 'series'> {
   const { label, about, text, key, shape } = getFields(data);
   const series = [type, label, about, text, key].join();
+  if (type === 'leads') return { series, weight: WEIGHTS.key };
   if (generic?.kind === 'result' || shape === 'flag') return { series, weight: WEIGHTS.outcome };
   // Threads have little but their locks to report.
   const isLock = type === 'holds' && guide.unfolds !== undefined;
@@ -122,6 +123,7 @@ function tellScriptedFault(event: TraceEvent, generic: Draft, { scene }: Telling
 function tellPlainly({ index, kind }: TraceEvent, telling: Telling): Draft | null {
   const sentence = kind !== 'start' && describeEvent(telling.openTrace(), index)?.sentence;
   if (!sentence) return null;
-  const text = `${sentence.replace(/^\w+/, nameNode)}.`;
+  // A watcher has an id such as `A.1`.
+  const text = `${sentence.replace(/^(\S+)\.\d+ /, '$1’s watch ').replace(/^\w+/, nameNode)}.`;
   return { kind: 'progress', text, reason: '' };
 }

@@ -11,7 +11,7 @@ import { startSentence } from '../node-words.ts';
 import { explainEvent } from '../tell-nodes.ts';
 import type { Telling } from '../telling.ts';
 import { breakLines, keepSentences } from './lines.ts';
-import type { ScriptLine } from './script.ts';
+import type { Script, ScriptLine } from './script.ts';
 
 /** Gives a finding the author's sentence, or else the checker's. A broken assumption stays. */
 export function explainFinding(
@@ -36,6 +36,7 @@ export function fitFinding(draft: Draft, reason: string): Draft {
 export function summariseVerdicts(
   verdicts: readonly Verdict[],
   { scenario, spec }: PreparedRun,
+  script: Script,
   telling: Telling,
 ): Draft {
   const { guide } = telling;
@@ -44,11 +45,15 @@ export function summariseVerdicts(
   const end = { kind: 'result', text: 'The run is finished, with no violation.' } as const;
   const undecided = ranked.find(({ outcome }) => outcome === 'unknown');
   if (undecided) return { ...end, reason: `“${nameClaim(undecided, guide)}” is undecided.` };
-  const seen = ranked.filter(({ outcome, tone }) => outcome === 'violated' && tone !== 'absent');
-  if (seen[0]) {
-    const reason = seen.map((one) => `${describeVerdict(one, false, guide)}.`).join(' ');
-    const tone = seen[0].tone === 'refused' ? 'refused' : 'observed';
-    return { ...end, kind: 'finding', tone, claim: seen[0].claim, reason };
+  const [notable] = ranked.filter(({ outcome }) => outcome === 'violated');
+  if (notable) {
+    const { claim, tone } = notable;
+    const cause = script.findLastLine(notable)?.text ?? describeCause(notable, telling);
+    if (tone === 'absent')
+      return { ...end, reason: `Not observed: ${nameClaim(notable, guide)}. ${cause}` };
+    const seen = describeVerdict(notable, false, guide).replace(/^Observed: /, '');
+    const reason = `Observed: ${seen}. ${cause}`;
+    return { ...end, kind: 'finding', tone: tone === 'refused' ? tone : 'observed', claim, reason };
   }
   const held = ranked.filter(({ tone }) => tone !== 'absent' && tone !== 'untested').length;
   const absent = ranked.filter(({ tone }) => tone === 'absent');
@@ -60,8 +65,10 @@ export function summariseVerdicts(
 }
 
 /** A protocol's claim only lists the values that it read, so the last step has to say why. */
-function describeCause({ headline, sentence, witness, kind }: Verdict, telling: Telling): string {
-  if (headline === undefined) return sentence;
+function describeCause(verdict: Verdict, telling: Telling): string {
+  const { sentence, witness, kind } = verdict;
+  const headline = verdict.headline ?? describeVerdict(verdict, false, telling.guide);
+  if (!sentence.startsWith(`${headline}: `)) return sentence;
   const values = startSentence(sentence.slice(`${headline}: `.length));
   const last = kind === 'eventually' ? undefined : telling.scene.findEvent(witness.at(-1) ?? -1);
   const step = last ? startSentence(explainEvent(last, telling)) : '';
