@@ -44,6 +44,16 @@ export class RunPast {
     return this.all(kind, { ...filter, at: this.at });
   }
 
+  /** Lists the present events, and the earlier ones on the same node that led to them. */
+  listCauses(): FlatEvent[] {
+    const causes = new Set(this.events.filter(({ at }) => at === this.at));
+    for (const { cause, node } of causes) {
+      const event = this.events[cause];
+      if (event?.node === node) causes.add(event);
+    }
+    return [...causes];
+  }
+
   has(kind: string, filter: Filter = {}): boolean {
     return this.all(kind, filter).length > 0;
   }
