@@ -57,6 +57,7 @@ export const FAMILY: Family = {
   guide: {
     words: { isLiteral: true },
     steps: {
+      calls: { propose: 'proposal' },
       facts: {
         marked: '{name}',
         'marked promises': 'makes its first promise',

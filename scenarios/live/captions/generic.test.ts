@@ -1,4 +1,4 @@
-/** The caption engine without a narrator, as a lesson or a user's protocol has it. */
+/** The generic captions, and those of a user’s protocol. */
 import { expect, test } from 'vitest';
 import { loadTrustedScenario } from '../../../sim-core/authoring/source/load-trusted.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -90,4 +90,28 @@ test('a mark has the phrase of its guide, if there is one', () => {
   const guide = { steps: { facts: { 'marked promises': 'makes its first promise' } } };
   expect(tellFact(event, guide)?.text).toBe('A1 makes its first promise.');
   expect(tellFact(event, {})?.text).toBe('A1 recorded “promises”.');
+});
+
+const QUEUE = `import { protocol } from 'lightcone';
+export default protocol('Queue', (sim) => {
+  sim.role('client').command('pay', { amount: 1 }, (me, { amount }) => {
+    me.invoke('pay');
+    if (amount === 0) return me.fail('nothing to pay');
+    me.sleep(5);
+    me.ok();
+  });
+});`;
+
+test('each queued command of a protocol gets its own result', () => {
+  const player = startLive(unwrap(loadTrustedScenario(QUEUE)));
+  unwrap(player.act('pay 5; pay 0; pay 3'));
+  const { history } = unwrap(player.advance(ms(20))).narration;
+  expect(history.map(({ text }) => text.replace('The client’s ', ''))).toEqual([
+    'pay of 5 has started.',
+    '“pay 0” is queued.',
+    '“pay 3” is queued.',
+    'pay of 5 succeeds.',
+    'pay of 0 fails (nothing to pay).',
+    'pay of 3 succeeds.',
+  ]);
 });

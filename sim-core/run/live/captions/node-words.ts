@@ -6,7 +6,9 @@ import type { Scene } from './narrator.ts';
 /** Spelling alone cannot tell such a noun from a name like `alice`. */
 const ROLES: ReadonlySet<string> = new Set([
   ...'server client master Master coordinator primary backup bank sender receiver'.split(' '),
-  ...'reader writer learner producer controller phone laptop lock file admin clerk'.split(' '),
+  ...'reader writer learner producer controller phone laptop lock file admin clerk operator'.split(
+    ' ',
+  ),
   ...'miner attacker merchant machine keeper watchman governor scheduler process'.split(' '),
 ]);
 

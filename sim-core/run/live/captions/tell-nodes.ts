@@ -14,6 +14,8 @@ import { nameNode, nameNodes } from './node-words.ts';
 import type { Telling } from './telling.ts';
 
 const MAX_NOTE_LENGTH = 100;
+/** The caption of an input already names what the node acts on. */
+const INPUTS: readonly EventKind[] = ['deliver', 'timerFired', 'step', 'take'];
 const TRIGGERS: readonly EventKind[] = ['deliver', 'timerFired', 'start', 'restart', 'command'];
 
 export function tellFact(event: TraceEvent, guide: Guide): Draft | null {
@@ -69,11 +71,11 @@ export function explainEvent(event: TraceEvent, telling: Telling): string {
   const sent = ['command', 'begin'].includes(event.kind) && scene.findCall(event)?.sent;
   if (sent) return describeSend(sent, telling);
   const trigger = findTrigger(event, scene);
-  if (!trigger || event.kind === 'timerFired' || event.kind === 'deliver') return '';
+  if (!trigger || INPUTS.includes(event.kind)) return '';
   const { kind, type, peer } = trigger;
   const source = guide.unfolds ? telling.openTrace().event(trigger.index) : trigger;
   const node = nameNode(getActor(source));
-  if (kind === 'deliver' && peer === event.node) return '';
+  if (kind === 'deliver' && peer === event.node && guide.unfolds) return '';
   if (event.kind === 'begin' && kind !== 'deliver')
     return `It is the next step of ${node}’s program.`;
   if (kind === 'timerFired') return `${node}’s ${nameTimer(type, guide)} had fired.`;

@@ -40,6 +40,7 @@ class LessonNarrator implements ScriptNarrator {
   private readonly repeats = new Map<string, { readonly count: number; readonly text: string }>();
   /** By claim: the line that explained its violation. */
   private readonly causes = new Map<string, ScriptLine>();
+  private readonly announced = new WeakSet<Call>();
   private news: News[] = [];
   private toldAt: Micros = -Infinity;
 
@@ -198,14 +199,22 @@ class LessonNarrator implements ScriptNarrator {
       const { count = 0, text = '' } = this.repeats.get(series) ?? {};
       const isDecisive =
         weight === WEIGHTS.none ? this.decisive.has(event) : actors.includes(event.node);
-      const worded = (isDecisive || this.isDue(news, count)) && news.word();
-      if (!worded || worded.text === text) continue;
+      const isAwaited = this.isAwaited(event);
+      const worded = (isDecisive || isAwaited || this.isDue(news, count)) && news.word();
+      if (!worded || (worded.text === text && !isAwaited)) continue;
+      if (worded.call) this.announced.add(worded.call);
       this.repeats.set(series, { count: count + 1, text: worded.text });
       const isResult = weight === WEIGHTS.outcome && !this.script.isFollowed;
       const kind = isResult || isDecisive ? 'result' : 'progress';
       return [{ ...withoutTopic(worded), kind, isWhole: true }];
     }
     return [];
+  }
+
+  /** True for the end of a call whose start or retry was told. */
+  private isAwaited(event: TraceEvent): boolean {
+    const call = event.kind === 'end' && this.telling.scene.findCall(event);
+    return call ? this.announced.has(call) : false;
   }
 
   private isDue({ event, weight }: News, repeats: number): boolean {

@@ -85,7 +85,7 @@ function weighFact(
   // Threads have little but their locks to report.
   const isLock = type === 'holds' && guide.unfolds !== undefined;
   if (generic || isLock || STEP_FACTS.includes(type)) return { series, weight: WEIGHTS.step };
-  return { series, weight: DETAIL_FACTS.includes(type) ? WEIGHTS.detail : WEIGHTS.none };
+  return { series: type, weight: DETAIL_FACTS.includes(type) ? WEIGHTS.detail : WEIGHTS.none };
 }
 
 /** A fault that was told explains the losses that it causes. */
@@ -98,7 +98,9 @@ function weighFate({ kind, why }: TraceEvent): Pick<News, 'weight' | 'series'> {
 
 function tellFate(event: TraceEvent, telling: Telling): Draft {
   const { kind, why, index, node, peer } = event;
-  const message = `${nameNode(peer)}’s ${quoteMessage(index, telling)} to ${nameNode(node)}`;
+  const name = quoteMessage(index, telling);
+  const sender = name.startsWith(`“${peer}’s `) ? '' : `${nameNode(peer)}’s `;
+  const message = `${sender}${name} to ${nameNode(node)}`;
   if (why !== 'you') {
     const reason = why === 'loss' ? 'The network dropped it.' : '';
     return { kind: 'progress', text: `${message} ${describeFate(event)}.`, reason };
@@ -107,10 +109,13 @@ function tellFate(event: TraceEvent, telling: Telling): Draft {
   return { kind: 'result', text, reason: '', mark: { event: index, label: 'your edit' } };
 }
 
-/** A script changes the sides of a partition by healing it and starting another. */
 function tellScriptedFault(event: TraceEvent, generic: Draft, { scene }: Telling): Draft | null {
-  const isReplaced =
-    event.kind === 'heal' && scene.listAfter(event).some(({ kind }) => kind === 'partition');
+  const later = scene.listAfter(event);
+  const isOtherEnd = ({ kind, node, peer }: TraceEvent) =>
+    kind === 'linkDown' && node === event.peer && peer === event.node;
+  if (event.kind === 'linkDown' && later.some(isOtherEnd)) return null;
+  // A script changes the sides of a partition by healing it and starting another.
+  const isReplaced = event.kind === 'heal' && later.some(({ kind }) => kind === 'partition');
   if (!isReplaced) return generic;
   return {
     kind: 'progress',
@@ -120,10 +125,13 @@ function tellScriptedFault(event: TraceEvent, generic: Draft, { scene }: Telling
 }
 
 /** Uses the sentence that a story would have. */
-function tellPlainly({ index, kind }: TraceEvent, telling: Telling): Draft | null {
+function tellPlainly({ index, kind, node, data }: TraceEvent, telling: Telling): Draft | null {
   const sentence = kind !== 'start' && describeEvent(telling.openTrace(), index)?.sentence;
   if (!sentence) return null;
-  // A watcher has an id such as `A.1`.
-  const text = `${sentence.replace(/^(\S+)\.\d+ /, '$1’s watch ').replace(/^\w+/, nameNode)}.`;
+  // A watcher has an id such as `A.1`, and a job has no lane of its own.
+  const named = sentence.replace(/^(\S+)\.\d+ /, '$1’s watch ').replace(/^\w+/, nameNode);
+  const isJob =
+    kind === 'fact' && (getFields(data)['by'] ?? node) !== node && !telling.guide.unfolds;
+  const text = isJob ? `At ${nameNode(node)}, ${named}.` : `${named}.`;
   return { kind: 'progress', text, reason: '' };
 }

@@ -4,10 +4,9 @@ import type { Verdict } from '../../../../checkers/claim.ts';
 import type { PreparedRun } from '../../../prepare.ts';
 import { toClause } from '../../../story/beat.ts';
 import { rankVerdicts } from '../../../story/verdicts.ts';
-import { MAX_REASON_LENGTH } from '../caption.ts';
 import { describeVerdict, nameClaim } from '../findings.ts';
-import type { Draft } from '../narrator.ts';
-import { startSentence } from '../node-words.ts';
+import type { Draft, Scene } from '../narrator.ts';
+import { nameNodes, startSentence } from '../node-words.ts';
 import { explainEvent } from '../tell-nodes.ts';
 import type { Telling } from '../telling.ts';
 import { breakLines, keepSentences } from './lines.ts';
@@ -64,14 +63,32 @@ export function summariseVerdicts(
   return { ...end, reason: sentences.join(' ') };
 }
 
-/** A protocol's claim only lists the values that it read, so the last step has to say why. */
 function describeCause(verdict: Verdict, telling: Telling): string {
   const { sentence, witness, kind } = verdict;
-  const headline = verdict.headline ?? describeVerdict(verdict, false, telling.guide);
-  if (!sentence.startsWith(`${headline}: `)) return sentence;
-  const values = startSentence(sentence.slice(`${headline}: `.length));
-  const last = kind === 'eventually' ? undefined : telling.scene.findEvent(witness.at(-1) ?? -1);
-  const step = last ? startSentence(explainEvent(last, telling)) : '';
-  const both = `${step} ${values}`.trim();
-  return step === '' || (both.length <= MAX_REASON_LENGTH && !both.includes('{')) ? both : step;
+  const { scene, guide } = telling;
+  const outages = kind === 'eventually' ? listOutages(scene) : [];
+  const headline = `${verdict.headline ?? describeVerdict(verdict, false, guide)}: `;
+  if (!sentence.startsWith(headline)) return [sentence, ...outages].join(' ');
+  // A protocol's claim only lists the values that it read, so its last step has to say why.
+  const last = kind === 'eventually' ? undefined : scene.findEvent(witness.at(-1) ?? -1);
+  const step = last ? explainEvent(last, telling) : '';
+  const values = sentence.slice(headline.length);
+  const isPlain = !values.includes('{') && keepSentences(values) !== '';
+  const sentences = [step, isPlain ? values : '', ...outages].filter(Boolean);
+  return sentences.map(startSentence).join(' ') || 'Inspect shows the values that it read.';
+}
+
+/** Lists the faults that are still in force, which may be why something has not happened. */
+function listOutages(scene: Scene): string[] {
+  const { nodes, held } = scene;
+  const stopped = (['down', 'paused'] as const).flatMap((status) => {
+    const all = nodes.filter((node) => scene.getStatus(node) === status);
+    return all.length === 0 ? [] : `${nameNodes(all)} ${all.length > 1 ? 'are' : 'is'} ${status}.`;
+  });
+  const isCut = nodes.some((from) => nodes.some((to) => scene.isCut(from, to)));
+  return [
+    ...stopped.map(startSentence),
+    ...(isCut ? ['A partition has not healed.'] : []),
+    ...(held.length > 0 ? [`You still hold ${count(held.length, 'message')}.`] : []),
+  ];
 }
