@@ -5,8 +5,7 @@ import { SCENARIOS } from '../../all.ts';
 import { auditCaptions } from '../testing/audit-captions.ts';
 import { createDraw, playAtRandom, startLive, unwrap } from '../testing/play.ts';
 
-/** Figure 8 has about 60 faults and elections. */
-const MAX_CAPTIONS = 100;
+const MAX_CAPTIONS = 40;
 
 test.each(SCENARIOS)('$lesson.id tells its script truly and briefly', (scenario) => {
   const { id, variants } = scenario.lesson;

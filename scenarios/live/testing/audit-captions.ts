@@ -1,5 +1,4 @@
 /** The audit of a lesson's captions. It compares them with the ordinary run of the same spec. */
-import { stripMarkup } from '../../../sim-core/base/strip-markup.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { runForDisplay, type RunPayload } from '../../../sim-core/run/display-run.ts';
 import { MAX_REASON_LENGTH, MAX_TEXT_LENGTH } from '../../../sim-core/run/live/captions/caption.ts';
@@ -33,17 +32,16 @@ export function auditCaptions(scenario: Scenario, player: LivePlayer): Audit {
   const history = readHistory(player);
   const [told, last] = [history.slice(0, -1), history.slice(-1)];
   const run = display(scenario, player.spec);
-  const unedited = display(scenario, withoutEdits(player.spec));
   const trace = openTrace(run.trace);
   const events = flattenEvents(trace).filter(({ index }) => !isLeftOpen(trace.event(index)));
-  const isAuthored = createAuthorTest(unedited);
   const problems: string[] = [];
   const report = (problem: string, captions: readonly CaptionText[]): void => {
     problems.push(...captions.map((one) => `${problem}: ${join(one)}`));
   };
   let checked = 0;
   const check = (caption: Caption, at: number, statements: readonly Statement[]): void => {
-    if (isAuthored(caption) || caption.kind === 'finding') return;
+    // The stories' own tests check the author's sentences.
+    if (caption.isBeat || caption.kind === 'finding') return;
     for (const [pattern, isTrue] of statements) {
       const words = pattern.exec(join(caption))?.slice(1);
       if (words) checked++;
@@ -75,9 +73,16 @@ export function auditCaptions(scenario: Scenario, player: LivePlayer): Audit {
     last.filter((one) => !agreesWithVerdicts(one, run)),
   );
   const faults = events.filter((one) => FAULTS.includes(one['kind'])).map(({ at }) => at);
-  const steps = run.spec.interventions.length > 0 ? [] : listStepTimes(unedited);
-  for (const at of [...faults, ...steps])
-    if (!told.some((one) => one.at === at)) problems.push(`nothing is told at ${at}`);
+  const steps =
+    run.spec.interventions.length > 0
+      ? []
+      : listStepTimes(display(scenario, withoutEdits(player.spec)));
+  for (const at of new Set([...faults, ...steps])) {
+    // The history keeps only the latest of many scripted faults.
+    const isAt = (one: Caption) => one.at === at;
+    if (!told.some(isAt) && !unwrap(player.look(at)).narration.history.some(isAt))
+      problems.push(`nothing is told at ${at}`);
+  }
   return { history, checked, problems };
 }
 
@@ -103,18 +108,6 @@ function readHistory(player: LivePlayer): Caption[] {
     ({ history } = unwrap(player.look(history[1]?.at ?? 0)).narration);
   }
   return [...captions.values()].sort((a, b) => a.id - b.id);
-}
-
-/** The stories' own tests check the author's sentences. */
-function createAuthorTest({ beats, trace }: RunPayload): (caption: Caption) => boolean {
-  return ({ at, text, mark }) =>
-    beats.some((beat) => {
-      if (beat.authored === undefined || mark?.event !== beat.event) return false;
-      return (
-        trace.at[beat.event] === at &&
-        (mark.label === '' || stripMarkup(beat.text).startsWith(text))
-      );
-    });
 }
 
 /** A step about a claim or about the end of the run may have to wait for Finish. */

@@ -227,6 +227,7 @@ export class Captioner implements Telling {
 
   /** A wait gets no caption of its own if another caption of its instant will mention it. */
   private tellWaits(told: readonly Draft[]): Draft[] {
+    if (this.script?.isFollowed) return [];
     return [...this.waits].flatMap(([call, reason]): Draft[] => {
       const isOwn = told.at(-1)?.call === call;
       const start = isOwn && told.at(-1)?.kind === 'action' ? told.at(-1)?.topic : undefined;

@@ -152,8 +152,9 @@ function describeCut(
   };
   if (wall.type === 'isolate') return cutOff([wall.node]);
   if (wall.type === 'oneWay') {
-    const text = `A one-way partition cuts ${nameNodes(wall.from)} off from ${nameNodes(wall.to.toSorted())}.`;
-    return { text, reason: `It stops only the messages from ${nameNodes(wall.from)}.` };
+    const from = nameNodes(wall.from);
+    const text = `A one-way partition cuts ${from} off from ${nameNodes(wall.to.toSorted())}.`;
+    return { text, reason: `It stops only the messages from ${from}.` };
   }
   const sides = wall.type === 'groups' ? wall.groups.toSorted((a, b) => a.length - b.length) : [];
   const [small, large] = sides;

@@ -27,6 +27,8 @@ export type NarrateScript = (
 export interface ScriptNarrator extends Narrator {
   /** A caption outranks lesser ones only for this long. */
   readonly readingTime: Micros;
+  /** True while the lesson's story tells the run, and says which calls wait. */
+  readonly isFollowed: boolean;
   /** Returns the opening caption. */
   open(generic: CaptionText): CaptionText;
   /** Sees every event, and returns true if `tell` needs it. */

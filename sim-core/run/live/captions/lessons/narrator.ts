@@ -29,6 +29,7 @@ const SECONDS = { reading: 3, beforeStart: 1 } as const;
 /** After this many captions since the latest fault or action, a series only fills long silences. */
 const MAX_REPEATS = 3;
 const MAX_LOSSES = 2;
+const MAX_KEY_NEWS = 8;
 
 class LessonNarrator implements ScriptNarrator {
   readonly readingTime: Micros;
@@ -41,6 +42,7 @@ class LessonNarrator implements ScriptNarrator {
   /** By claim: the line that explained its violation. */
   private readonly causes = new Map<string, ScriptLine>();
   private readonly announced = new WeakSet<Call>();
+  private keyNews = 0;
   private news: News[] = [];
   private toldAt: Micros = -Infinity;
 
@@ -51,6 +53,10 @@ class LessonNarrator implements ScriptNarrator {
   ) {
     this.script = new Script(prepared);
     this.readingTime = SECONDS.reading * pace;
+  }
+
+  get isFollowed(): boolean {
+    return this.script.isFollowed;
   }
 
   open(generic: CaptionText): CaptionText {
@@ -66,7 +72,11 @@ class LessonNarrator implements ScriptNarrator {
     if (this.telling.guide.transport?.includes(event.type)) return false;
     const tellsSends = this.telling.guide.words?.isLiteral === true || this.toldAt < 0;
     if (kind === 'send')
-      return tellsSends && !this.repeats.has(nameSendSeries(event, this.telling));
+      return (
+        tellsSends &&
+        event.peer !== event.node &&
+        !this.repeats.has(nameSendSeries(event, this.telling))
+      );
     return isInTransit(kind);
   }
 
@@ -98,7 +108,7 @@ class LessonNarrator implements ScriptNarrator {
     const findings = this.tellFindings(told, breaches, lines);
     const causes = [...this.causes.values()];
     const beats = lines.filter((line) => !causes.includes(line)).map((line) => this.tellLine(line));
-    const key = this.tellKeyNews(lines);
+    const key = this.tellKeyNews(lines).map((draft) => this.foldRoutine(draft));
     // A command without a call has only its effects to show.
     const isAnswered =
       actions.every(({ call, mark, update }) => update && !call && !mark) &&
@@ -145,12 +155,16 @@ class LessonNarrator implements ScriptNarrator {
       if (!draft) return [];
       const line = findOwn(verdict) ?? (verdict === sorted.at(-1) ? lines.at(-1) : undefined);
       if (line) this.causes.set(verdict.claim, line);
-      return [fitFinding(draft, explainFinding(draft, verdict, line, this.telling))];
+      const finding = fitFinding(draft, explainFinding(draft, verdict, line, this.telling));
+      return [line ? { ...finding, isBeat: true } : finding];
     });
   }
 
-  private tellLine({ event, text: sentence, label }: ScriptLine): Draft {
-    const { text, reason } = breakLines(sentence);
+  private tellLine({ event, text: sentence, label, title }: ScriptLine): Draft {
+    const hasTitle = title !== '' && keepSentences(sentence) === sentence;
+    const { text, reason } = hasTitle
+      ? { text: `${title}.`, reason: sentence }
+      : breakLines(sentence);
     const own = this.news.find((one) => one.event.index === event)?.event;
     const cause = reason === '' && own?.kind === 'fact' ? explainEvent(own, this.telling) : '';
     return {
@@ -181,6 +195,13 @@ class LessonNarrator implements ScriptNarrator {
     const canShare =
       reason !== '' && keepSentences(reason) === reason && !drafts.some((one) => one.call);
     return canShare ? [{ ...others.at(-1), ...first, reason, isWhole: true }] : [first, ...others];
+  }
+
+  /** A long series of scripted faults shares one entry, which keeps the story in the history. */
+  private foldRoutine(draft: Draft): Draft {
+    if (!this.isFollowed || ++this.keyNews <= MAX_KEY_NEWS) return draft;
+    const { mark: _, ...unnumbered } = draft;
+    return { ...unnumbered, topic: 'routine', isTally: true };
   }
 
   /** Tells the most important news that is no repeat. */
@@ -222,10 +243,14 @@ class LessonNarrator implements ScriptNarrator {
     const isSilent = silence >= this.readingTime;
     const { isFollowed } = this.script;
     if (isInTransit(event.kind) && weight > WEIGHTS.detail) return repeats < MAX_LOSSES;
-    if (weight === WEIGHTS.step && isFollowed) return repeats === 0;
+    if (weight > WEIGHTS.detail && isFollowed) return repeats === 0;
     if (weight > WEIGHTS.detail) return repeats < MAX_REPEATS || isSilent;
     if (weight === WEIGHTS.none || repeats > 0) return false;
-    if (event.kind === 'begin') return silence >= SECONDS.beforeStart * this.pace;
+    if (event.kind === 'begin') {
+      const saysLittle =
+        isFollowed && this.toldAt >= 0 && !this.telling.scene.findCall(event)?.sent;
+      return !saysLittle && silence >= SECONDS.beforeStart * this.pace;
+    }
     // A protocol may report nothing but its messages.
     if (this.telling.guide.words?.isLiteral) return !isFollowed || isSilent;
     return isSilent && !isFollowed && (event.kind !== 'send' || this.toldAt < 0);

@@ -20,6 +20,8 @@ export interface ScriptLine {
   readonly event: number;
   readonly text: string;
   readonly label: string;
+  /** The caption of the lesson's picture of the logs at this step, or ''. */
+  readonly title: string;
   /** The claim whose violation the line tells. */
   readonly claim: string | null;
   /** True if the line must wait until its claim is known to be violated. */
@@ -105,7 +107,8 @@ function listLines(
       claim !== undefined && (looksBeyond || claim.kind === 'eventually' || canFailEarly(claim));
     const needsEnd = looksBeyond && !hasRewordings;
     const label = soFar ? '' : fill(beat.label);
-    return [{ event, text, label, claim: claim?.name ?? null, needsVerdict, needsEnd }];
+    const title = scenario.lesson.picture?.logs?.find(({ step }) => step === beat)?.caption ?? '';
+    return [{ event, text, label, title, claim: claim?.name ?? null, needsVerdict, needsEnd }];
   });
   return lines.sort((a, b) => a.event - b.event);
 }

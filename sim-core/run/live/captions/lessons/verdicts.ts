@@ -38,6 +38,8 @@ export function summariseVerdicts(
   script: Script,
   telling: Telling,
 ): Draft {
+  // A course may hide the verdicts.
+  if (verdicts.length === 0) return { kind: 'result', text: 'The run is finished.', reason: '' };
   const { guide } = telling;
   const trace = telling.openTrace();
   const ranked = rankVerdicts({ trace, verdicts }, scenario.lesson, spec.variant);
