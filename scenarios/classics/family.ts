@@ -57,7 +57,8 @@ export const FAMILY: Family = {
   guide: {
     words: { isLiteral: true },
     steps: {
-      calls: { propose: 'proposal' },
+      calls: { propose: 'proposal', remove: 'removal' },
+      results: { remove: ['succeeds'] },
       facts: {
         marked: '{name}',
         'marked promises': 'makes its first promise',
