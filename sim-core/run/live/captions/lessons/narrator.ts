@@ -150,10 +150,12 @@ class LessonNarrator implements ScriptNarrator {
     const isExplained = (verdict: Verdict) => Number(findOwn(verdict) !== undefined);
     // The last finding is the one on the screen.
     const sorted = breaches.toSorted((a, b) => isExplained(a) - isExplained(b));
+    // A longer line would replace the headline, without saying what is violated.
+    const brief = lines.findLast(({ text }) => keepSentences(text) === text);
     return sorted.flatMap((verdict): Draft[] => {
       const draft = told.find(({ claim }) => claim === verdict.claim);
       if (!draft) return [];
-      const line = findOwn(verdict) ?? (verdict === sorted.at(-1) ? lines.at(-1) : undefined);
+      const line = findOwn(verdict) ?? (verdict === sorted.at(-1) ? brief : undefined);
       if (line) this.causes.set(verdict.claim, line);
       const finding = fitFinding(draft, explainFinding(draft, verdict, line, this.telling));
       return [line ? { ...finding, isBeat: true } : finding];
