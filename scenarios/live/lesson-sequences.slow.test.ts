@@ -14,6 +14,17 @@ const FIRST_SEEDS = Array.from(
   (_, n) => 1 + n * BATCH * SEEDS_PER_SEQUENCE,
 );
 
+/** Bugs that need no precisely timed fault, and that a script does not always show by itself. */
+const COMMAND_BUGS = [
+  'abort-on-timeout',
+  'read-one',
+  'union',
+  'two-phase-set',
+  'lease',
+  'no-fencing',
+  'forgets-requests',
+];
+
 /** Makes a sequence draw each argument from a few odd values, so that values also repeat. */
 function offerOddArguments(part) {
   const commands = structuredClone(part.commands ?? {});
@@ -56,12 +67,15 @@ describe.each(chooseShare('commanded lessons', COMMANDED))('%s', (name) => {
     });
   });
 
-  it.each(variants.filter((one) => !isSound(one)))('commands expose the bug of $id', (bug) => {
-    const planted = select(scenario, sound.at(-1), bug);
-    const isCaught = FIRST_SEEDS.some((first) => {
-      const { failures } = checkSequences(planted, BATCH, first);
-      return failures.some(({ link }) => needsCommands(planted, link));
-    });
-    expect(isCaught).toBe(true);
-  });
+  it.each(variants.filter((one) => COMMAND_BUGS.includes(one.id)))(
+    'commands expose the bug of $id',
+    (bug) => {
+      const planted = select(scenario, sound.at(-1), bug);
+      const isCaught = FIRST_SEEDS.some((first) => {
+        const { failures } = checkSequences(planted, BATCH, first);
+        return failures.some(({ link }) => needsCommands(planted, link));
+      });
+      expect(isCaught).toBe(true);
+    },
+  );
 });
