@@ -22,6 +22,6 @@ export const MESSAGE_LABELS: LabelTemplates = {
     'mismatch at entry {conflict.prevLogIndex}',
   ],
   InstallSnapshot: ['snapshot of 1–{lastIndex}'],
-  InstallSnapshotReply: ['{matchIndex=0}rejected: term {term}', '{term}has 1–{matchIndex}'],
+  InstallSnapshotReply: ['{matchIndex=0}rejected', 'has the snapshot'],
   RequestVoteReply: ['{voteGranted=yes}vote', '{voteGranted=no}vote denied'],
 };
