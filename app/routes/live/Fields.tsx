@@ -1,4 +1,4 @@
-/** The rows of the settings. Each has a name, a control, and a hint that says what a change does. */
+/** Rows of the settings. Each has a name, a control, and a hint that says what a change does. */
 import { useId, type ComponentProps } from 'react';
 import controls from '../../ui/style/controls.module.css';
 import styles from './popups.module.css';

@@ -57,10 +57,11 @@ export class Elections {
     if (!reachesMajority(scene, server))
       return this.tellHopeless(request, scene, server, isHurried);
     const cause = this.explainTimeout(scene, node, server.currentTerm, isHurried);
+    const share = formatShare(getQuorum(server), server);
     return {
       kind: 'progress',
       text: `${node} timed out and asks for pre-votes.`,
-      reason: `${cause} ${node} raises its term only if ${formatShare(getQuorum(server), server)} would vote for it.`,
+      reason: `${cause} ${node} raises its term only if ${share} would vote for it.`,
       keepsReason: true,
       topic: this.limit('asks'),
       update: () => (readServer(scene, node, 'preCandidate') ? {} : null),
@@ -166,12 +167,12 @@ export class Elections {
     const disruptor = isDeposed && this.findDisruptor(scene, node, readTerm(message));
     if (!disruptor) return draft;
     this.deposer = disruptor;
-    const raised = `${disruptor} had missed the heartbeats and raised its term to ${readTerm(message)}`;
+    const raised = `had missed the heartbeats and raised its term to ${readTerm(message)}`;
     return {
       ...draft,
       kind: 'result',
       text: `A disruptive server: ${disruptor} made the leader ${node} step down.`,
-      reason: `${raised}. A newer term deposes even a working leader.`,
+      reason: `${disruptor} ${raised}. A newer term deposes even a working leader.`,
     };
   }
 

@@ -64,10 +64,11 @@ export class PreVotes {
       return isMember && readServer(scene, node)?.leaderId === peer;
     };
     if (!follows()) return null;
+    const { term } = round;
     return {
       kind: 'result',
       text: `PreVote prevented a disruption: ${node} follows ${peer} again.`,
-      reason: `${node} had timed out, but without a majority of pre-votes it kept term ${round.term}.`,
+      reason: `${node} had timed out, but without a majority of pre-votes it kept term ${term}.`,
       mark: { event: index, label: 'follows again' },
       topic: `return ${node}`,
       update: () => (follows() ? {} : null),

@@ -33,10 +33,11 @@ export class Snapshots {
     const last = Number(getFields(data)['index']);
     const leader = scene.findCause(event, 'deliver')?.peer ?? 'the leader';
     this.logs.noteInstalled(node, last);
+    const need = `${node} needed entries that ${leader} had compacted`;
     return {
       kind: 'result',
       text: `${node} installed a snapshot of entries 1 to ${last}.`,
-      reason: `${node} needed entries that ${leader} had compacted, so ${leader} sent their result instead.`,
+      reason: `${need}, so ${leader} sent their result instead.`,
       keepsReason: true,
       mark: { event: index, label: 'installs snapshot' },
       topic: `installed ${node}`,
