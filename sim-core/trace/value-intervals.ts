@@ -4,6 +4,7 @@ import { formatData, formatShortData, shorten } from '../base/packed.ts';
 import { matchesFields, type Pattern } from '../kernel/pattern.ts';
 import { listMachineChanges, type MachineChange } from './states.ts';
 import type { TraceData } from './columns.ts';
+import type { TraceEvent } from './event.ts';
 import { openTrace } from './trace.ts';
 
 /** A value read from a part's state. */
@@ -67,6 +68,11 @@ export function findValueIntervals(
     found.push(interval);
   }
   return found;
+}
+
+/** True if the event is a fact from which the value is read. */
+export function isFactOf({ part, fact }: HeldValue, event: TraceEvent): boolean {
+  return fact !== undefined && matchesFields({ ...fact, kind: 'fact', part }, event);
 }
 
 /** Treats each matching fact as a change of `field`. A crash erases the value. */

@@ -26,10 +26,10 @@ export function listWaiters({ facts, node }: NodeSource): StateCell[] {
 
 export function listAwaitedReplies({ facts, node }: NodeSource): StateCell[] {
   const calls = facts.flatMap((event) => readFact(event, 'awaits') ?? []);
-  return groups(calls, ({ by }) => by).map(([, own]) => ({
-    text: `${conjugate(own, node.name, 'wait')} for ${formatList([...new Set(own.map(({ of }) => of))])}`,
-    ...WAITING,
-  }));
+  return groups(calls, ({ by }) => by).map(([, own]) => {
+    const callees = formatList([...new Set(own.map(({ of }) => of))]);
+    return { text: `${conjugate(own, node.name, 'wait')} for ${callees}`, ...WAITING };
+  });
 }
 
 /** The row already names its node: `holds`, `T1 holds`, `T1 and T2 hold`. */

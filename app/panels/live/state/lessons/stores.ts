@@ -1,4 +1,4 @@
-/** The contents of the store, Flux's KVS, Redis and PostgreSQL, and the slots of FlowKit's pools. */
+/** The contents of the store, Flux's KVS, Redis and PostgreSQL, and of FlowKit's pools. */
 import type {
   FluxBroker,
   Postgres,

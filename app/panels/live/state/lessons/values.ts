@@ -3,11 +3,11 @@ import { getFields, getOwn } from '../../../../../sim-core/base/fields.ts';
 import type { Json } from '../../../../../sim-core/base/json.ts';
 import { isOwnKey, formatKey } from '../../../../../sim-core/base/packed.ts';
 import { readFact } from '../../../../../sim-core/checkers/stated.ts';
-import { matchesFields } from '../../../../../sim-core/kernel/pattern.ts';
 import { displayValues } from '../../../../../sim-core/trace/display-message.ts';
 import { readDrawing } from '../../../../../sim-core/trace/drawings.ts';
 import {
   formatOwnValue,
+  isFactOf,
   valueAt,
   type HeldValue,
 } from '../../../../../sim-core/trace/value-intervals.ts';
@@ -44,23 +44,21 @@ function listDeclared({ run: { trace }, node, lane }: NodeSource): HeldValue[] {
   );
 }
 
-function readHeld(source: NodeSource, { part, path, fact }: HeldValue): Json | undefined {
+function readHeld(source: NodeSource, held: HeldValue): Json | undefined {
+  const { part, path, fact } = held;
   const fields = fact
-    ? getFields(
-        source.facts.findLast((one) => matchesFields({ ...fact, kind: 'fact', part }, one))?.data ??
-          null,
-      )
+    ? getFields(source.facts.findLast((one) => isFactOf(held, one))?.data ?? null)
     : readFields(source, part);
   return (path[0] ?? '') in fields ? valueAt(fields, path) : undefined;
 }
 
 /** Lists the latest belief first, but no declared value, and none that a later call may outdate. */
 export function listBeliefs(source: NodeSource): StateCell[] {
-  const patterns = listDeclared(source).flatMap(({ fact }) => fact ?? []);
+  const declared = listDeclared(source);
   const call = source.run.spans.operations.findLast(({ lane }) => lane === source.lane);
   return source.facts.toReversed().flatMap((event) => {
     const belief = readFact(event, 'believes');
-    const isDeclared = patterns.some((one) => matchesFields({ ...one, kind: 'fact' }, event));
+    const isDeclared = declared.some((held) => isFactOf(held, event));
     if (!belief || isDeclared || event.index < (call?.begun ?? 0)) return [];
     const value = displayValues(belief.value, source.run.trace.data.guide?.words);
     return toValueCell(`believes ${belief.about}`, value);
