@@ -66,7 +66,7 @@ export function toListCell(
 }
 
 /** Formats a value without quotes or braces: `ballot: 2, voters: (A, B)`. */
-export function formatPlainly(value: Json, isInner = false): string {
+function formatPlainly(value: Json, isInner = false): string {
   if (value === null) return 'none';
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (typeof value !== 'object') return String(value).trim().replace(/\s+/g, ' ') || 'empty';
