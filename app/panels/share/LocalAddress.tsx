@@ -1,6 +1,6 @@
 /** A warning that the page's address leads nowhere on another machine. */
 import type { ReactNode } from 'react';
-import { isLoopback } from '../../worker/offline/requests.ts';
+import { isLoopback } from '../../ui/page/loopback.ts';
 import styles from './share.module.css';
 
 /** @param children what a recipient can do */

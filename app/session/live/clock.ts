@@ -1,6 +1,6 @@
 /**
- * The live clock. It moves the playhead at the run's pace, and asks the worker only when the playhead
- * reaches the next event. The run is never ahead of the playhead, so an action can happen now.
+ * The live clock. It moves the playhead, and asks the worker only when the playhead reaches the
+ * next event. The run is never ahead of the playhead, so an action can happen now.
  */
 import { ok } from '../../../sim-core/base/result.ts';
 import { MAX_END } from '../../../sim-core/spec/spec.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { classifyRequest, findPath, isLoopback, prefersServer } from './requests.ts';
+import { classifyRequest, findPath, prefersServer } from './requests.ts';
 import { sandboxResponse } from './requests.ts';
+import { isLoopback } from '../../ui/page/loopback.ts';
 
 const SCOPE = 'https://host.test/a/';
 const page = (build: string): string => `<meta name="lightcone-build" content="${build} 9" />`;

@@ -25,10 +25,6 @@ export function classifyRequest(
   return listed.has(path) || /^(?:assets|courses)\//.test(path) ? 'file' : null;
 }
 
-export function isLoopback(scope: string): boolean {
-  return /^(?:(?:.+\.)?localhost|127(?:\.\d+){3}|\[::1\])$/.test(new URL(scope).hostname);
-}
-
 /**
  * True if a tab should get the server's answer to a navigation instead of the saved page. The copy
  * stays in either case, because a captive portal looks like another project.

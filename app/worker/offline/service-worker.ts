@@ -8,9 +8,10 @@
  */
 import { download, type Build, type ExtendableEvent } from './download.ts';
 import { isOwnWorker, nameCopy, nameTabLock, type CopyStatus } from './messages.ts';
-import { classifyRequest, findPath, isLoopback, prefersServer } from './requests.ts';
+import { classifyRequest, findPath, prefersServer } from './requests.ts';
 import { sandboxResponse } from './requests.ts';
 import { SavedBuilds } from './saved-builds.ts';
+import { isLoopback } from '../../ui/page/loopback.ts';
 
 /** The first line of the worker's file defines it. */
 declare const LIGHTCONE_BUILD: Build;
