@@ -41,7 +41,7 @@ describe('messages', () => {
     const scenario = await openStrict(createPings(''), { until: 0 });
     await scenario.advanceUntil(() => scenario.messages().length > 0);
     await scenario.hold({ from: 'a' });
-    await scenario.drop({ body: { n: 2 } });
+    await scenario.drop(await scenario.waitForMessage({ body: { n: 2 } }));
     const third = await scenario.waitForMessage({ message: 'ping', held: false });
     expect(third).toMatchObject({ from: 'a', to: 'b', number: 3, body: { n: 3 } });
     await scenario.advance('1ms');
@@ -53,7 +53,10 @@ describe('messages', () => {
   test('a wait in vain lists the messages, and changes nothing', async () => {
     const scenario = await openStrict(createPings(''), { until: 0 });
     const { link } = scenario;
-    await expect(scenario.drop({ message: 'pong' })).rejects.toThrow('ping { n } from a to b');
+    await expect(scenario.waitForMessage({ message: 'pong' })).rejects.toThrow(
+      'ping { n } from a to b',
+    );
+    await expect(scenario.drop({ from: 'a', to: 'b' })).rejects.toThrow('To wait for one');
     await expect(scenario.drop({ from: undefined })).rejects.toThrow('“from” should');
     expect(scenario.link).toBe(link);
     expect(await scenario.waitForMessage({})).toMatchObject({ number: 1 });
@@ -61,7 +64,7 @@ describe('messages', () => {
 
   test('a wait explains a message without latency', async () => {
     const scenario = await openStrict(createPings('sim.network({ latency: 0 });'), { until: 0 });
-    await expect(scenario.drop({ message: 'ping' })).rejects.toThrow('without latency');
+    await expect(scenario.waitForMessage({ message: 'ping' })).rejects.toThrow('without latency');
   });
 });
 

@@ -11,7 +11,8 @@ const rows = [...guide.matchAll(ROW)].flatMap(([, system, variants, matcher, cla
 
 const answer = (scenario) =>
   scenario.advanceUntil(() => scenario.operations().every(({ outcome }) => outcome === 'ok'));
-const drop = (from, to) => (scenario) => scenario.drop({ from, to });
+const drop = (from, to) => async (scenario) =>
+  scenario.drop(await scenario.waitForMessage({ from, to }));
 const reply = (scenario) => scenario.waitForMessage({ message: 'reply' });
 const LOSE_PUT = ['put k 1', answer, 'crash server; restart server; get k'];
 

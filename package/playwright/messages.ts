@@ -52,13 +52,16 @@ export function selectMessage(
   run: TestRun,
   verb: 'drop' | 'hold' | 'release',
   query: MessageQuery,
-  within: Micros,
 ): MessageFilter {
-  const found =
-    verb === 'release'
-      ? listMessages(run, { ...query, held: true })[0]
-      : waitForMessage(run, verb === 'hold' ? { ...query, held: false } : query, within);
+  const [found] = listMessages(
+    run,
+    verb === 'drop' ? query : { ...query, held: verb === 'release' },
+  );
   if (found) return found;
+  if (verb !== 'release') {
+    const advice = `To wait for one, write ${verb}(await scenario.waitForMessage(…)).`;
+    throw new InputError(`No ${describeQuery(query)} is in flight. ${advice}`);
+  }
   const held = listMessages(run, { held: true }).map(({ body: _, ...one }) => describeQuery(one));
   const others = held.length > 0 ? ` The test holds ${formatList(held)}.` : '';
   throw new InputError(`No ${describeQuery(query)} is held.${others}`);

@@ -117,10 +117,10 @@ export interface Scenario {
   /** A single group is cut off from all other nodes. */
   partition(...groups: readonly (readonly string[])[]): Promise<void>;
   heal(): Promise<void>;
-  /** Drops the oldest message that matches. If none is in flight, it first waits for one. */
-  drop(message: MessageQuery, options?: Pick<WaitOptions, 'within'>): Promise<void>;
+  /** Drops the oldest message in flight that matches, such as the one from `waitForMessage`. */
+  drop(message: MessageQuery): Promise<void>;
   /** Like `drop`, but keeps the message until `release`. */
-  hold(message: MessageQuery, options?: Pick<WaitOptions, 'within'>): Promise<void>;
+  hold(message: MessageQuery): Promise<void>;
   release(message: MessageQuery): Promise<void>;
   /** Advances until a message that matches is in flight, and returns it. */
   waitForMessage(message: MessageQuery, options?: Pick<WaitOptions, 'within'>): Promise<Message>;

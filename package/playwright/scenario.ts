@@ -171,13 +171,10 @@ function createReaders(calls: Calls): Pick<Scenario, Reader> {
 type MessageVerb = 'drop' | 'hold' | 'release';
 
 function createMessageActions(calls: Calls): Pick<Scenario, MessageVerb | 'waitForMessage'> {
-  const onMessage = (type: MessageVerb) => (query: MessageQuery, options?: WaitOptions) =>
+  const onMessage = (type: MessageVerb) => (query: MessageQuery) =>
     calls.change(() => {
       const run = calls.getRun();
-      const { within } = parseWait(type, options);
-      run.undoOnError(() => {
-        run.act([{ ...selectMessage(run, type, checkQuery(type, query), within), type }]);
-      });
+      run.act([{ ...selectMessage(run, type, checkQuery(type, query)), type }]);
     });
   return {
     drop: onMessage('drop'),
