@@ -1,4 +1,5 @@
 /** The link from a lesson, the lab or the editor to the live screen. */
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
@@ -7,9 +8,16 @@ import { current } from '../../session/current.ts';
 import { player } from '../../session/player.ts';
 import controls from '../../ui/style/controls.module.css';
 import { findSelectedTime, planLiveStart } from './live-start.ts';
+import { readStep } from '../../model/run/opening-step.ts';
 
 export function GoLiveLink({ run }: { readonly run: OpenRun }) {
-  const time = useStore(player, (state) => findSelectedTime(state, run.trace));
+  const [arrived] = useState(player.getState);
+  const time = useStore(player, (state) => {
+    // A crowded lesson opens on a late step, which the user did not choose.
+    const isOpening =
+      state === arrived && state.step !== null && state.step === readStep(run, undefined);
+    return isOpening ? null : findSelectedTime(state, run.trace);
+  });
   const forStudents = useStore(current, (state) => state.forStudents);
   const { spec, view, about } = planLiveStart(run.spec, time);
   const href = writeLink({
