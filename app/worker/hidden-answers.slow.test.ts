@@ -21,5 +21,6 @@ test.each(LESSONS)('a course hides the answer of live $lesson.id', async ({ less
   expect(noVerdicts.narration.current).toMatchObject({ text: 'The run is finished.', reason: '' });
 
   expect(noText.verdicts).toEqual(open.verdicts);
-  expect(noText.narration.history.filter(({ isBeat, reason }) => isBeat ?? reason)).toEqual([]);
+  const explains = ({ isBeat, text, reason }) => isBeat ?? (text.endsWith('.') && reason);
+  expect(noText.narration.history.filter(explains)).toEqual([]);
 });

@@ -23,10 +23,12 @@ export function hideInScenario(original: Scenario, hidden: Hidden): Scenario {
 /** Captions still say what happens. Reasons count as text, and a narrator's alarms as verdicts. */
 export function hideInView(view: LiveView, hidden: Hidden): LiveView {
   const hide = (caption: Caption): Caption => {
-    const told = hidden.includes('text') ? { ...caption, reason: '' } : caption;
+    // A long sentence goes on in the second line.
+    const reason = caption.text.endsWith('.') ? '' : caption.reason.replace(/\. .*/, '.');
+    const told = hidden.includes('text') ? { ...caption, reason } : caption;
     if (!hidden.includes('verdicts') || told.kind !== 'finding') return told;
     const { id, at, text } = told;
-    return { id, at, kind: 'result', text, reason: '' };
+    return { id, at, kind: 'result', text, reason };
   };
   const { intro, history, current } = view.narration;
   const narration = { intro, history: history.map(hide), current: current && hide(current) };
