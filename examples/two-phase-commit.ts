@@ -93,6 +93,7 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
     me.record('begins', { transaction });
     prepare(me);
     me.waitUntil(() => me.state.outcome);
+    me.record(`${me.state.outcome}`, { transaction });
     me.ok(me.state.outcome);
   });
   participants.command('vote', { answer: ['no', 'yes'] }, (me, { answer }) => {
@@ -116,8 +117,7 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
   sim.crash(coordinator, staysDown ? { at: [0, 50] } : { at: [0, 50], for: [1, 5] });
   sim.explore({ longTimers: ['resend'] });
 
-  const count = (marks: readonly Mark[], by: 'label' | 'node') =>
-    new Set(marks.filter((m) => m.label !== 'begins').map((m) => m[by])).size;
+  const has = (marks: readonly Mark[], outcome: Outcome) => marks.some((m) => m.label === outcome);
   const inEachTransaction =
     (holds: (marks: Mark[]) => boolean) =>
     ({ marks }: ProtocolHistory<Tag | null>) => {
@@ -125,9 +125,10 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
       const numbers = [...new Set([1, ...marks.map(numberOf)])];
       return numbers.every((n) => holds(marks.filter((mark) => numberOf(mark) === n)));
     };
-  const isAlike = (marks: Mark[]) => count(marks, 'label') <= 1;
-  const isDecided = (marks: Mark[]) => count(marks, 'node') === participants.count;
+  const isAlike = (marks: Mark[]) => !has(marks, 'commit') || !has(marks, 'abort');
+  const isDecided = (marks: Mark[]) =>
+    participants.names.every((p) => marks.some(({ node }) => node === p));
   sim.always('all decide alike', inEachTransaction(isAlike));
   sim.atEnd('all decide', inEachTransaction(isDecided));
-  sim.possible('a commit', ({ marks }) => marks.some(({ label }) => label === 'commit'));
+  sim.possible('a commit', ({ marks }) => has(marks, 'commit'));
 });

@@ -9,7 +9,9 @@ export function describeRun(run: TestRun): string {
   const { variants, parameters } = run.prepared.scenario.lesson;
   const { nodes, aliases, commands } = run.look().status;
   const sections = {
-    Variants: variants.map(({ id }) => id),
+    Variants: variants.map(({ id, kind, rule }) =>
+      [id, kind && `(${kind})`, rule].filter(Boolean).join(' '),
+    ),
     Parameters: parameters.map(({ name, title, usual }) => `${name} = ${usual} (${title})`),
     Nodes: nodes.flatMap(({ name }) => describeNode(run.readNode(name))),
     Aliases: Object.keys(aliases),

@@ -166,3 +166,18 @@ describe.each([
     expect(finish(startAfterScript(name, fix), steps)).toEqual([]);
   });
 });
+
+it.each(['classics/two-phase-commit', 'two-phase-commit.ts'])(
+  '%s compares the reported outcome with the participants’',
+  (name) => {
+    const { player } = startAfterScript(name, 'no-log');
+    const listDecisions = () =>
+      player.view.status.messages.filter(({ type }) => type === 'decision');
+    player.act('latency 5 5; transaction');
+    for (let step = 0; step < 100 && listDecisions().length === 0; step++) player.advance(1000);
+    const drops = listDecisions().map(({ to }) => `drop coordinator ${to} decision`);
+    expect(player.act(...drops, 'crash coordinator', 'restart coordinator').ok).toBe(true);
+    const alike = player.finish().value.verdicts.find(({ claim }) => claim === 'all-decide-alike');
+    expect(alike.outcome).toBe('violated');
+  },
+);

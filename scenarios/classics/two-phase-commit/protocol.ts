@@ -117,6 +117,7 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
     me.record('begins', { transaction });
     prepare(me);
     me.waitUntil(() => me.state.outcome);
+    me.record(`reports ${me.state.outcome}`, { transaction });
     me.ok(me.state.outcome);
   });
   participants.command('vote', { answer: ['no', 'yes'] }, (me, { answer }) => {
@@ -149,7 +150,8 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
       const numbers = [...new Set([1, ...marks.map(numberOf)])];
       return numbers.every((n) => holds(marks.filter((mark) => numberOf(mark) === n)));
     };
-  const isAlike = (marks: Mark[]) => count(marks, 'commit') === 0 || count(marks, 'abort') === 0;
+  const isAlike = (marks: Mark[]) =>
+    count(marks, 'commit', 'reports commit') === 0 || count(marks, 'abort', 'reports abort') === 0;
   const isValid = (marks: Mark[]) =>
     count(marks, 'commit') === 0 || count(marks, 'yes') === participants.count;
   const isDecided = (marks: Mark[]) => count(marks, 'commit', 'abort') === participants.count;

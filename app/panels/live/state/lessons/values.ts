@@ -78,7 +78,11 @@ export function listDrawings(source: NodeSource): StateCell[] {
 
 export function listAllFields(source: NodeSource): StateCell[] {
   const style = listDeclared(source).length > 0 ? MINOR : {};
-  return listFields(source).flatMap(([name, value]) => toValueCells(name, value, style));
+  // An author who draws a value has summarised the node's structures.
+  const isDrawn = source.facts.some((fact) => readDrawing(fact)?.shape === 'value');
+  return listFields(source)
+    .map(([name, value]) => toValueCells(name, value, style))
+    .flatMap((cells) => (isDrawn && cells.length > 1 ? [] : cells));
 }
 
 function listFields(source: NodeSource): [name: string, value: Json][] {
