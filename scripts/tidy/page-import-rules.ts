@@ -62,7 +62,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'scenarios/assignments',
   ],
   // The service worker, which serves the offline copy.
-  'app/worker/offline': ['workbox-precaching'],
+  'app/worker/offline': ['workbox-precaching', 'app/ui/page/loopback.ts'],
   // The page's side of the sandbox for a user's protocol, which validates every response.
   'app/worker/sandbox': [
     ...ENGINE,

@@ -59,6 +59,8 @@ export interface LiveSettings {
   readonly messagePace?: Micros;
   /** The end of a lesson's ordinary run. */
   readonly scriptEnds?: Micros;
+  /** True if that run ends at a set time, and not because it comes to rest. */
+  readonly isBusyAtEnd?: true;
   /** The time at which a new live run opens. The cluster has started by then. */
   readonly starts: Micros;
   /** A time in which the cluster recovers from a fault. Finishing adds it once or more. */

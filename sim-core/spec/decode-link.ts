@@ -63,8 +63,9 @@ function parseQuery(query: string): Result<Fields> {
     if (!PARAMETER.test(name) && !isReserved(name) && !isExploreField(name)) {
       return err(`This link has an invalid field name ${quoted(name)}.`);
     }
-    if (fields.has(name)) return err(`This link sets ${quoted(name)} twice.`);
-    fields.set(name, equals < 0 ? '' : decodeText(written.slice(equals + 1)));
+    const value = equals < 0 ? '' : decodeText(written.slice(equals + 1));
+    if ((fields.get(name) ?? value) !== value) return err(`This link sets ${quoted(name)} twice.`);
+    fields.set(name, value);
   }
   return ok(fields);
 }

@@ -46,9 +46,20 @@ test.each(['\n', '\r\n', ' \r\n', '\n    ', '\n> > ', '%0D%0A', '%0A%20'])(
   },
 );
 
+test.each(['\n  ', '\n> '])('a break with %j is repaired after a browser has read it', (gap) => {
+  const link = '#/a/b?variant=cd&seed=17';
+  for (let at = 2; at < link.length; at++) {
+    const { hash: read } = new URL(
+      `https://example.org/${link.slice(0, at)}${gap}${link.slice(at)}`,
+    );
+    expect(parseLink(read), read).toEqual(parseLink(link));
+  }
+});
+
 test('a second query joins the first', () => {
   expect(parseLink(`${LINK}?utm_source=x&utm_medium=y?fbclid=z`)).toEqual(PARSED);
   expect(parseLink('#/a/b%3Fseed%3D7?utm_source=x')).toEqual(parseLink('#/a/b?seed=7'));
+  expect(parseLink('#/a/b?seed=7?seed=7')).toEqual(parseLink('#/a/b?seed=7'));
   expect(parseLink('a/b?seed=7?present').value.view).toEqual({ present: true });
   expect(repairLink('#/teach?course=1.ab\ncd?gclid=1')).toBe('#/teach?course=1.abcd&gclid=1');
 });

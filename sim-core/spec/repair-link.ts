@@ -26,6 +26,14 @@ export function readFragment(link: string): string {
   return restoreQuery(link.replace(/^[a-z]+:[^#]*$|^[^#]*#/, ''));
 }
 
+/**
+ * A browser removes a line break, but encodes the indentation or the quote marks after it. A text
+ * may have the same characters, so this is only for a link that is invalid with them.
+ */
+export function removeIndents(link: string): string {
+  return link.replace(/(?:%20|%3e){2,}|%3e|%20(?=[?&=])|(?<=[?&=])%20/gi, '');
+}
+
 /** One break with its indentation or quote marks. An empty line or another link ends a link. */
 const LINE_BREAK = /(?<![\s>])[ \t]*(?:\r\n?|\n)[ \t>]*(?![\s>]|https?:\/\/)/g;
 const ENCODED_BREAK = /(?:%20)?(?:%0d%0a|%0[ad])(?:%20|%09|%3e)*/gi;

@@ -15,6 +15,7 @@ import { MAX_END, PARAMETER, type Settings, type PartialSpec } from './spec.ts';
 import { validateText } from './typed-text.ts';
 import { decodeLink } from './decode-link.ts';
 import type { LinkView, ParsedLink } from './link.ts';
+import { removeIndents } from './repair-link.ts';
 
 export { quoted } from '../base/quoted.ts';
 export { PARAMETER, type PartialSpec } from './spec.ts';
@@ -150,7 +151,10 @@ export const viewSchema = z.strictObject(
  * @param link a full URL, or its fragment with or without the `#`
  */
 export function parseLink(link: string): Result<ParsedLink> {
-  return decodeLink(link, { parseSpec, parseView, parseInterventions });
+  const schemas = { parseSpec, parseView, parseInterventions };
+  const decoded = decodeLink(link, schemas);
+  const joined = decoded.ok ? decoded : decodeLink(removeIndents(link), schemas);
+  return joined.ok ? joined : decoded;
 }
 
 /** Parses an untrusted run spec from a link, a command-line flag or a script on the page. */

@@ -9,7 +9,7 @@ import { replaceAddress } from '../address.ts';
 import { addNotices, current } from '../current.ts';
 import { player } from '../player.ts';
 import { getLiveSnapshot, live, type LiveState } from './live.ts';
-import { findNextPlayhead } from './pace.ts';
+import { findLessonEnd, findNextPlayhead } from './pace.ts';
 import { enqueue, fetchView, hasTasks, showView, toRequest } from './requests.ts';
 import { findUnreadBeat } from './shown-caption.ts';
 
@@ -17,6 +17,8 @@ import { findUnreadBeat } from './shown-caption.ts';
 const MAX_LEAD = 100;
 /** Real milliseconds between writes of the URL while the run plays. */
 const ADDRESS_INTERVAL = 1000;
+
+const LESSON_ENDS = 'The lesson ends here. End the run for its verdicts, or play on.';
 
 /** Runs the clock whenever the store says so. */
 export function startClock(): void {
@@ -48,9 +50,12 @@ function createTick(): (now: number) => boolean {
     // A finished run and a run at its limit play only up to their end.
     const end = spec.open && view.limit === null ? MAX_END : view.ends;
     const from = player.getState().at;
-    const goal = stopsAt !== null && from < stopsAt ? stopsAt : Infinity;
+    const lessonEnds = findLessonEnd(view, setup, spec);
+    const stop = stopsAt ?? lessonEnds;
+    const goal = stop !== null && from < stop ? stop : Infinity;
     const at = Math.min(end, goal, findNextPlayhead(view, setup, from, (lead * speed) / 1000));
     if (at === goal) live.setState({ isPlaying: false });
+    if (at === goal && goal === lessonEnds) current.setState(addNotices([LESSON_ENDS]));
     lead = 0;
     if (at < Math.min(end, goal, view.nextAt ?? end)) player.setState({ at });
     else void enqueue(() => advanceTo(at));

@@ -19,8 +19,9 @@ import { skipLive, rewindToCaption, skipToNextCaption } from './controls.ts';
 import { recallRun, rememberRun } from './left-runs.ts';
 import { buildLiveHash, getLiveFields, getLiveSnapshot, live } from './live.ts';
 import { enqueue, replaceRun } from './requests.ts';
+import { SCENARIOS } from '../../../scenarios/classics/scenarios.ts';
 
-const scenarios = [toScenario(raft)];
+const scenarios = [toScenario(raft), ...SCENARIOS];
 const server = createLiveServer();
 const requests: LiveRequest[] = [];
 const frames = new Set<Advance>();
@@ -232,4 +233,17 @@ it('names the screen in the link of a lesson', () => {
   expect(getLiveFields().screen).toBeUndefined();
   live.setState({ spec: { ...NEW_RUN, scenario: 'store/counter' } });
   expect(getLiveFields().screen).toBe('live');
+});
+
+it('pauses at the end of a busy lesson, so that Finish gives its verdicts', async () => {
+  const paxos = { scenario: 'classics/paxos', variant: 'retries-at-once', seed: 18 };
+  await replaceRun({ spec: { ...NEW_RUN, ...paxos } });
+  live.setState({ speed: 32 });
+  await play(100);
+  expect(live.getState()).toMatchObject({ isPlaying: false, view: { ends: 170_000 } });
+  await finishLive();
+  expect(live.getState().view.verdicts.map(({ outcome }) => outcome)).toContain('violated');
+  await undoLive();
+  await play(10);
+  expect(player.getState().at).toBeGreaterThan(170_000);
 });

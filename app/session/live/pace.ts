@@ -1,6 +1,7 @@
 /** The pace of playback. A lesson with long waits slows down while a message is in flight. */
 import type { LiveSettings } from '../../../sim-core/lesson/live.ts';
 import type { LiveView } from '../../../sim-core/run/live/view.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 
 /** @param seconds of playback at normal speed */
 export function findNextPlayhead(
@@ -15,6 +16,19 @@ export function findNextPlayhead(
   if (isBusy) return slowly;
   // The next event may send a message, which one quick frame would skip.
   return Math.max(slowly, Math.min(from + seconds * pace, nextAt ?? Infinity));
+}
+
+/**
+ * Returns the time at which playback pauses, or null. A lesson that is still busy at its end could
+ * get other verdicts in a longer run. A run with commands is the user's own, and goes on.
+ */
+export function findLessonEnd(
+  { nextAt }: Pick<LiveView, 'nextAt'>,
+  { scriptEnds, isBusyAtEnd }: LiveSettings,
+  { open, interventions }: RunSpec,
+): number | null {
+  if (!open || nextAt === null || interventions.some((one) => one.do === 'command')) return null;
+  return isBusyAtEnd ? (scriptEnds ?? null) : null;
 }
 
 /** Seconds before a message's arrival in which playback is slow. */

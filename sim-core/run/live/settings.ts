@@ -39,6 +39,7 @@ export function findLiveSettings(prepared: PreparedRun): LiveSettings {
     wiring: traffic.listPairs(cluster.nodes.map(({ name }) => name)),
     ...declared,
     ...(!isEndless && ends > 0 && { ...choosePaces(traffic, ends), scriptEnds: ends }),
+    ...(ended === 'planned' && { isBusyAtEnd: true }),
   };
 }
 

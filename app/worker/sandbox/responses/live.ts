@@ -142,6 +142,7 @@ function createSetupSchema(code: string | undefined): z.ZodMiniType<Live.LiveSet
     starts: time,
     settles: whole,
     messagePace: z.exactOptional(whole.check(z.minimum(1))),
+    isBusyAtEnd: mark,
     scriptEnds: z.exactOptional(whole),
     bugs: emptyList,
     suggestions: emptyList,
