@@ -9,12 +9,8 @@ import { formatList } from '../base/format.ts';
 import { isExercised } from '../checkers/claim.ts';
 import { createMatcher } from '../kernel/pattern.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
-import {
-  findCorrections,
-  RELEASES,
-  VERDICT_CORRECTIONS,
-  type Correction,
-} from '../lesson/corrections.ts';
+import { findCorrections, VERDICT_CORRECTIONS, type Correction } from '../lesson/corrections.ts';
+import { RELEASES } from '../lesson/corrections/releases.ts';
 import { writeRunLink, type LinkView, type ParsedLink } from '../spec/link.ts';
 import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nearest-seed.ts';
 import { prepareRun, type PreparedRun } from './prepare.ts';

@@ -3,7 +3,8 @@
  * that the link still opens. Edits that the old release would also have rejected remain errors.
  */
 import { findInvalidEdit, type RunNodes } from '../lesson/check-script.ts';
-import { findCorrections } from '../lesson/corrections.ts';
+import { CLUSTER_CORRECTIONS } from '../lesson/corrections/clusters.ts';
+import { filterCorrections } from '../lesson/corrections/releases.ts';
 import type { Cluster } from '../lesson/scenario.ts';
 import type { Intervention, RunSpec } from '../spec/spec.ts';
 import { describeIntervention } from '../lesson/describe-fault.ts';
@@ -33,7 +34,7 @@ export function findStaleEdits(spec: RunSpec, cluster: Cluster): readonly Skippe
 
 /** Checks the edits against the lesson as it was before its corrections. */
 function wasValid(spec: RunSpec, { nodes, script }: Cluster): boolean {
-  const corrections = findCorrections(spec);
+  const corrections = filterCorrections(CLUSTER_CORRECTIONS, spec);
   const removed = corrections.flatMap(({ removedParts = [] }) => removedParts);
   const formerNodes: RunNodes = nodes.map(({ name, parts }) => {
     return { name, parts: [...parts, ...removed.filter(({ node }) => node === name)] };

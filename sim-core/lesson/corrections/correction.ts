@@ -1,7 +1,6 @@
 /** A correction of a rule or a claim, which changed released runs or their verdicts. */
 import type { Pattern } from '../../kernel/pattern.ts';
-import type { ScriptedFault } from '../../kernel/script.ts';
-import type { Intervention, RunSpec } from '../../spec/spec.ts';
+import type { Intervention } from '../../spec/spec.ts';
 
 /** A correction applies to a run that meets all of its conditions. */
 export interface Correction {
@@ -24,16 +23,4 @@ export interface Correction {
   readonly isUnexercised?: true;
   /** User-facing description of the correction. */
   readonly sentence: string;
-  /** Parts that no longer exist. An old link may name them in an edit. */
-  readonly removedParts?: readonly RemovedPart[];
-  /** The lesson's faults before the correction. An old link's edits were checked against them. */
-  readonly formerScript?: (spec: RunSpec, script: Script) => Script;
-}
-
-type Script = readonly ScriptedFault[];
-
-interface RemovedPart {
-  readonly node: string;
-  readonly name: string;
-  readonly timers: Readonly<Record<string, true>>;
 }

@@ -1,7 +1,5 @@
 /** Corrections after release 45537a2. */
-import { ms } from '../../base/time.ts';
-import { at, when } from '../../kernel/script.ts';
-import { crash, restart } from '../../network/faults.ts';
+import { LONGER_OUTAGE, NO_HEARTBEAT, NO_SECOND_CRASH } from './clusters.ts';
 import type { Correction } from './correction.ts';
 
 /** The store lessons of release 45537a2. */
@@ -158,41 +156,13 @@ export const FIRST_RELEASE_CORRECTIONS: readonly Correction[] = [
     lessons: ['kvs/replacement-updates', 'kvs/commit-merge'],
     sentence: 'Rank 0 now replies to lookups while it stores a transaction, instead of afterwards.',
   },
-  {
-    after: '45537a2',
-    lessons: ['kvs/replacement-updates'],
-    variants: ['watcher-restarts', 'appended'],
-    sentence: 'The scheduler now stays down three times as long, until the jobs are stored.',
-    formerScript: ({ parameters }) => {
-      const think = ms(Number(parameters['think'] ?? 30));
-      return [
-        at(Math.floor(think / 3), crash('scheduler')),
-        at(Math.floor((2 * think) / 3), restart('scheduler')),
-      ];
-    },
-  },
+  LONGER_OUTAGE,
   {
     after: '45537a2',
     lessons: ['kvs/stale-follower'],
     events: [{ kind: 'timerSet', type: 'again', nth: 2 }],
     sentence: 'The reader now keeps polling for several seconds until it reads the new value.',
   },
-  {
-    after: '45537a2',
-    lessons: ['kvs/broker-dies'],
-    sentence:
-      'Rank 0 no longer has a heartbeat module, so the run ends when its work is done instead ' +
-      'of at a fixed time.',
-    removedParts: [{ node: 'rank0', name: 'heartbeat', timers: { period: true } }],
-  },
-  {
-    after: '45537a2',
-    lessons: ['kvs/broker-dies'],
-    variants: ['interior', 'mid-commit'],
-    sentence: 'The lesson no longer crashes rank 3 itself, and restarts rank 1 after every crash.',
-    formerScript: (_, script) => [
-      ...script,
-      when({ kind: 'linkDown', node: 'rank3', peer: 'rank1' }, crash('rank3')),
-    ],
-  },
+  NO_HEARTBEAT,
+  NO_SECOND_CRASH,
 ];
