@@ -7,6 +7,7 @@ const CHUNKS = [
   'cards',
   'page',
   'radix',
+  'radix-presence',
   'gallery',
   'lab',
   'radix-overlays',
@@ -58,6 +59,8 @@ function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | nul
   if (LAZY_MODULES.test(id)) return null;
   if (OVERLAY_MODULES.test(id)) return 'radix-overlays';
   if (GALLERY_MODULES.test(id)) return 'gallery';
+  // Tabs and overlays need this, but the gallery does not.
+  if (id.includes('/@radix-ui/react-presence/')) return 'radix-presence';
   if (id.includes('/@radix-ui/')) return 'radix';
   const [route, another] = Object.entries(ENTRY_MODULES)
     .filter(([, entry]) => isNeededBy(entry, id, graph))
