@@ -4,14 +4,16 @@ import { chooseMatcher } from '../../sim-core/run/live/decided.ts';
 import { describeMessageTypes } from './messages.ts';
 import type { NodeState, PartState } from './scenario-types.ts';
 import type { TestRun } from './test-run.ts';
+import { listVariantBugs } from '../../sim-core/lesson/live.ts';
 
 export function describeRun(run: TestRun): string {
   const { variants, parameters } = run.prepared.scenario.lesson;
   const { nodes, aliases, commands } = run.look().status;
   const sections = {
-    Variants: variants.map(({ id, kind, rule }) =>
-      [id, kind && `(${kind})`, rule].filter(Boolean).join(' '),
-    ),
+    // A live system also has a variant for each combination of its bugs.
+    Variants: variants
+      .filter(({ id }) => listVariantBugs(id).length < 2)
+      .map(({ id, kind, rule }) => [id, kind && `(${kind})`, rule].filter(Boolean).join(' ')),
     Parameters: parameters.map(({ name, title, usual }) => `${name} = ${usual} (${title})`),
     Nodes: nodes.flatMap(({ name }) => describeNode(run.readNode(name))),
     Aliases: Object.keys(aliases),

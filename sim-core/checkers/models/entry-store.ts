@@ -41,7 +41,7 @@ export const entryStore: Model<Content> = {
       object: (call) =>
         ['comparand', 'content'].map((name) => formatValue(getArgument(call, name))).join(' → '),
     },
-    remove: nullaryOperation('removed', [MISSING]),
+    remove: { ...nullaryOperation('removed', [MISSING]), object: () => 'the entry' },
     remove_if: {
       takes: { comparand: 'text' },
       refusals: [MISSING, UNMATCHED],
