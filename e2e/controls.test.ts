@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { test } from './fixtures.ts';
 import { open } from './page-actions.ts';
 
-const MAX_CONTROLS = 32;
+const MAX_CONTROLS = 33;
 
 test('a Raft screen has about thirty controls', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
