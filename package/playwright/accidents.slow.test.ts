@@ -41,6 +41,39 @@ describe('toHappen and toAvoid', () => {
     }
     expect(scenario).toAvoid('executed-twice', { allowUnexercised: true });
   });
+
+  test.each([
+    ['no read', 'crash server; restart server'],
+    ['a read of another key', 'crash server; restart server; put j 2; get j'],
+    ['a read that gets no answer', 'crash server; get k'],
+  ])('refuse to vouch for a write after a crash and %s', async (_, line) => {
+    const scenario = await openStrict('live/store');
+    await scenario.perform('put k 1');
+    await scenario.advance('1s');
+    await scenario.crash('B');
+    expect(scenario).toAvoid('acknowledged-write-lost');
+    await scenario.perform(line);
+    await scenario.finish();
+    expect(() => expect(scenario).toAvoid('acknowledged-write-lost')).toThrow('has read “k”');
+    expect(scenario).toAvoid('acknowledged-write-lost', { allowUnexercised: true });
+    expect(scenario).toHold('acknowledged-write-lost');
+    if (scenario.nodeState('server').is === 'down') await scenario.restart('server');
+    await scenario.perform('get k');
+    await scenario.finish();
+    expect(scenario).toAvoid('acknowledged-write-lost');
+  });
+
+  test('read an eventual claim alike, whether or not the variant guarantees it', async () => {
+    const flags = [];
+    for (const variant of ['coordinator-stays-down', 'log-and-resend']) {
+      const scenario = await openStrict('classics/two-phase-commit', { variant, faults: false });
+      flags.push(scenario.verdict('all-decide').observation);
+      expect(scenario).toHappen('all-decide');
+      expect(scenario).toHold('all-decide');
+      expect(() => expect(scenario).toAvoid('all-decide')).toThrow('names no bug');
+    }
+    expect(flags).toEqual([true, undefined]);
+  });
 });
 
 describe('a check before the end', () => {

@@ -8,6 +8,7 @@ import { checkFields } from './arguments.ts';
 import { findEarlyCheck, findEndlessWait } from './doubts.ts';
 import type { HoldOptions, Scenario, ScenarioVerdict as Verdict } from './scenario-types.ts';
 import { inspectScenario } from './scenario.ts';
+import type { TestRun } from './test-run.ts';
 
 export interface MatcherResult {
   readonly pass: boolean;
@@ -65,7 +66,7 @@ export function toViolate(
   return { pass, message: () => describe([verdict]) };
 }
 
-/** Passes if an observation, a `sim.possible` or the bug in a claim's name happens. */
+/** Passes if an observation, a `sim.possible`, a `sim.atEnd` or the bug in a name happens. */
 export function toHappen(
   this: Context,
   scenario: Scenario,
@@ -84,9 +85,9 @@ export function toAvoid(
 ): MatcherResult {
   checkFields('toAvoid', options, OPTIONS);
   const { run } = inspectScenario(scenario);
-  const { claim: id, observation } = scenario.verdict(claim);
-  if (observation && run.getKind(id) !== 'never')
-    throw new Error(`“${id}” names no bug. Write toHappen('${id}') or not.toHappen('${id}').`);
+  const { claim: id } = scenario.verdict(claim);
+  if (run.getKind(id) !== 'never')
+    throw new Error(`“${id}” names no bug. Write toHold('${id}') or toViolate('${id}').`);
   const { pass, message } = judgeEvent(scenario, claim, options, this?.isNot === true);
   return { pass: !pass, message };
 }
@@ -102,7 +103,8 @@ function judgeEvent(
   const verdict = scenario.verdict(written);
   const { claim, outcome, sentence } = verdict;
   const isNever = run.getKind(claim) === 'never';
-  if (!isNever && !verdict.observation) {
+  // Only some variants may guarantee what happens eventually, and one test can open them all.
+  if (run.getKind(claim) === 'always' && !verdict.observation) {
     throw new Error(
       `The claim “${claim}” names a guarantee, and not an event or a bug. ` +
         `Write toHold('${claim}') or toViolate('${claim}').`,
@@ -114,6 +116,7 @@ function judgeEvent(
     const doubt = options.soFar === true ? null : findEarlyCheck(run, [claim]);
     if (doubt) throw new Error(`${doubt} ${FINISH_OR_ACCEPT}`);
     checkExercised([verdict], options);
+    checkBlindSpot(run, claim, options);
   }
   const absence = run.getSpec().open ? `has not happened yet. ${FINISH}` : 'does not happen';
   const message = `“${claim}” ${happens ? 'happens' : absence}. ${sentence}`;
@@ -148,6 +151,16 @@ function checkDecided(verdict: Verdict, all: readonly Verdict[], { soFar }: Hold
         : 'Let the run go on for longer, with “advance” and “finish”.';
   const { sentence } = failure ?? verdict;
   throw new Error(`The claim “${claim}” is not decided. ${sentence} ${advice}`);
+}
+
+function checkBlindSpot(run: TestRun, claim: string, options: HoldOptions): void {
+  if (options.allowUnexercised === true || options.soFar === true) return;
+  const blindSpot = run.record().verdicts.find((one) => one.claim === claim)?.blindSpot;
+  if (blindSpot === undefined) return;
+  throw new Error(
+    `“${claim}” may have happened unseen. ${blindSpot} ` +
+      'Add such a call, or add { allowUnexercised: true } after the claim’s name.',
+  );
 }
 
 /** One exercised claim is enough, because few runs exercise all the claims of a system. */

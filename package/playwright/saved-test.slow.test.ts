@@ -69,6 +69,16 @@ test('the title names no observation', () => {
   expect(text).toContain('live/store violates no claim');
 });
 
+test('a write that nobody reads after a crash is saved as unexercised', async () => {
+  const player = startLive(SCENARIOS.find(({ lesson }) => lesson.id === 'live/store'));
+  unwrap(player.act('put a 1'));
+  unwrap(player.advance(1_000_000));
+  unwrap(player.act('crash server'));
+  const text = writeSavedTest({ ...unwrap(player.finish()), spec: player.spec });
+  expect(text).toContain("toAvoid('acknowledged-write-lost', { allowUnexercised: true })");
+  await replay(text);
+});
+
 test('an edited lesson has a line for each action, and its other edits in the spec', async () => {
   const message = { from: 'A', to: 'server', n: 0, copy: 0 };
   const interventions = [

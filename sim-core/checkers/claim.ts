@@ -156,6 +156,8 @@ export interface Judgement extends VerdictDetails {
   readonly subjects?: readonly string[];
   /** Number of times that the premise was met. Zero means that the claim held vacuously. */
   readonly premises: number;
+  /** Present if the claim holds, but nothing has looked where a violation would show. */
+  readonly blindSpot?: string;
   /** Data for the diagram in addition to the witness. */
   readonly evidence?: Evidence;
 }

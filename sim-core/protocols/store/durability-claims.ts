@@ -41,13 +41,17 @@ class LostMonitor implements Monitor {
    */
   private readonly newest = new Map<string, AcknowledgedWrite>();
   private readonly floors = new Map<string, AcknowledgedWrite>();
+  /** The aliases that each node has written. */
+  private readonly stored = new Map<string, Set<string>>();
+  /** The aliases of the node that crashed last, until a call finds one of them. */
+  private unread: readonly string[] = [];
   private crash = -1;
   private writes = 0;
   private broken: Judgement | null = null;
 
   see(event: TraceEvent): void {
-    if (event.kind === 'crash') this.crash = event.index;
-    if (isFact(event, 'committed')) this.made.set(event.request, getVersion(event));
+    if (event.kind === 'crash') this.noteCrash(event);
+    if (isFact(event, 'committed')) this.noteCommit(event);
     if (isFact(event, 'committed') || isFact(event, 'read')) this.compare(event);
     const ended = this.history.see(event);
     if (event.kind === 'begin') {
@@ -68,7 +72,20 @@ class LostMonitor implements Monitor {
   verdict(): Judgement {
     const summary = `${count(this.writes, 'write')} acknowledged, none lost.`;
     const sentence = this.writes === 0 ? 'No write was acknowledged.' : summary;
-    return this.broken ?? holds(sentence, this.writes);
+    const key = this.unread.find((one) => this.newest.has(one));
+    const blindSpot = `No call has read “${key}” since the crash.`;
+    return this.broken ?? { ...holds(sentence, this.writes), ...(key && { blindSpot }) };
+  }
+
+  private noteCrash({ index, node }: TraceEvent): void {
+    this.crash = index;
+    this.unread = [...(this.stored.get(node) ?? this.unread)];
+  }
+
+  private noteCommit(event: TraceEvent): void {
+    this.made.set(event.request, getVersion(event));
+    const keys = this.stored.get(event.node) ?? new Set();
+    this.stored.set(event.node, keys.add(getField(event, 'key')));
   }
 
   private acknowledge(done: AcknowledgedWrite): void {
@@ -81,6 +98,7 @@ class LostMonitor implements Monitor {
   private compare(event: TraceEvent): void {
     const floor = this.floors.get(event.request);
     const found = isFact(event, 'read') ? getVersion(event) : getVersion(event) - 1;
+    if (floor && this.unread.includes(floor.write.key)) this.unread = [];
     if (!floor || floor.version <= found) return;
     const { node, name, key, ended } = floor.write;
     const acknowledged = `${node}'s ${name} of ${key} was acknowledged`;

@@ -180,8 +180,9 @@ function writeAssertion(
   const observed = (outcome === 'violated') === (kind === 'never') ? 'toHappen' : 'not.toHappen';
   if (outcome === 'violated')
     return `expect(scenario).${matcher === 'toHold' ? 'toViolate' : observed}(${claim});`;
+  const isUntested = !isExercised(verdict) || verdict.blindSpot !== undefined;
   const options = {
-    ...(!isExercised(verdict) && { allowUnexercised: true }),
+    ...(isUntested && { allowUnexercised: true }),
     ...(spec.open && { soFar: true }),
   };
   const args = Object.keys(options).length > 0 ? `${claim}, ${toSource(options)}` : claim;

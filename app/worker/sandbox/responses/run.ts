@@ -118,6 +118,7 @@ export function createVerdictSchema(event: z.ZodMiniType<number>): z.ZodMiniType
     witness: listOf(event),
     subjects: z.exactOptional(texts),
     premises: whole,
+    blindSpot: z.exactOptional(text),
     ...verdictDetails,
     lasso: z.optional(objectOf<Lasso>({ from: event, title: text, label: text })),
     evidence: z.optional(
