@@ -3,7 +3,7 @@
  * claims, so no caption can tell them. Neither affects the events or the fingerprint.
  */
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import type { Caption } from '../../sim-core/run/live/captions/caption.ts';
+import { readContinuation, type Caption } from '../../sim-core/run/live/captions/caption.ts';
 import type { LiveView } from '../../sim-core/run/live/view.ts';
 import type { HiddenSection } from '../../sim-core/teaching/pack.ts';
 
@@ -23,8 +23,7 @@ export function hideInScenario(original: Scenario, hidden: Hidden): Scenario {
 /** Captions still say what happens. Reasons count as text, and a narrator's alarms as verdicts. */
 export function hideInView(view: LiveView, hidden: Hidden): LiveView {
   const hide = (caption: Caption): Caption => {
-    // A long sentence goes on in the second line.
-    const reason = caption.text.endsWith('.') ? '' : caption.reason.replace(/\. .*/, '.');
+    const reason = readContinuation(caption);
     const told = hidden.includes('text') ? { ...caption, reason } : caption;
     if (!hidden.includes('verdicts') || told.kind !== 'finding') return told;
     const { id, at, text } = told;

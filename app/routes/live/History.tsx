@@ -1,7 +1,11 @@
 /** The history of captions. Each entry rewinds to its moment. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { MAX_HISTORY, type Caption } from '../../../sim-core/run/live/captions/caption.ts';
+import {
+  MAX_HISTORY,
+  readContinuation,
+  type Caption,
+} from '../../../sim-core/run/live/captions/caption.ts';
 import { holdLive, seekLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
@@ -59,7 +63,7 @@ function History() {
 export function EarlierCaptions({ shown }: { readonly shown: Caption['id'] | undefined }) {
   const text = useStore(live, ({ view }) => {
     const earlier = view?.narration.history.filter(({ id }) => id !== shown) ?? [];
-    return earlier.map((caption) => `${caption.text} `).join('');
+    return earlier.map((one) => `${one.text} ${readContinuation(one)} `).join('');
   });
   return (
     <div className={controls['hidden']} aria-live="off">

@@ -5,7 +5,7 @@ import type { FlatEvent, RunPast, Statement } from './run-past.ts';
 /** `@` stands for a node or a thread. A sentence starts a caption or follows another. */
 function says(sentence: string, isTrue: Statement[1]): Statement {
   return [
-    new RegExp(`(?:^|\\. )${sentence.replaceAll('@', '(?:[Tt]he )?([\\w-]+(?: \\d)?)')}`),
+    new RegExp(`(?:^|\\. |Also: )${sentence.replaceAll('@', '(?:[Tt]he )?([\\w-]+(?: \\d)?)')}`),
     isTrue,
   ];
 }

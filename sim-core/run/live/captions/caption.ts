@@ -49,3 +49,8 @@ export interface Narration {
   /** One of the history's captions, worded for the view's time. Null until something happens. */
   readonly current: Caption | null;
 }
+
+/** Returns the rest of a sentence that is too long for the first line, or ''. */
+export function readContinuation({ text, reason }: CaptionText): string {
+  return text.endsWith('.') ? '' : reason.replace(/\. .*/, '.');
+}

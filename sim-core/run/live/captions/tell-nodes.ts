@@ -5,6 +5,7 @@ import { displayTimer } from '../../../trace/display-message.ts';
 import { readDrawing } from '../../../trace/drawings.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
 import type { Guide } from '../../../trace/guide.ts';
+import { SLEEP_TIMER } from '../../../trace/user-events.ts';
 import { getActor, phraseFact } from '../../../trace/words/facts.ts';
 import { nameMessage } from '../../../trace/words/messages.ts';
 import { getTermName } from '../../../trace/words/term.ts';
@@ -76,7 +77,8 @@ export function explainEvent(event: TraceEvent, telling: Telling): string {
   const source = guide.unfolds ? telling.openTrace().event(trigger.index) : trigger;
   const node = nameNode(getActor(source));
   if (kind === 'deliver' && peer === event.node && guide.unfolds) return '';
-  if (event.kind === 'begin' && kind !== 'deliver')
+  const hasSlept = kind === 'timerFired' && type === SLEEP_TIMER && guide.words?.isLiteral;
+  if (hasSlept || (event.kind === 'begin' && kind !== 'deliver'))
     return `It is the next step of ${node}’s program.`;
   if (kind === 'timerFired') return `${node}’s ${nameTimer(type, guide)} had fired.`;
   if (kind === 'command') return `You had given ${node} a command.`;

@@ -193,9 +193,10 @@ class LessonNarrator implements ScriptNarrator {
     const [first, ...others] = new Map(drafts.map((draft) => [draft.text, draft])).values();
     if (!first) return [];
     // Only one caption of an instant reaches the screen, so simultaneous faults share it.
-    const reason = others.map(({ text }) => startSentence(text)).join(' ');
+    // The second line usually gives the cause, which these are not.
+    const reason = `Also: ${others.map(({ text }) => startSentence(text)).join(' ')}`;
     const canShare =
-      reason !== '' && keepSentences(reason) === reason && !drafts.some((one) => one.call);
+      others.length > 0 && keepSentences(reason) === reason && !drafts.some((one) => one.call);
     return canShare ? [{ ...others.at(-1), ...first, reason, isWhole: true }] : [first, ...others];
   }
 
