@@ -78,7 +78,8 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
   devices.run((me) => {
     me.sleep([2, 30]);
     if (me.name === 'laptop') return edit(me, 'add', 'eggs');
-    edit(me, 'remove', 'milk');
+    if (tagsOf(me.state.cart, 'milk').some((tag) => tag.includes('@'))) remove(me, 'milk');
+    else edit(me, 'remove', 'milk');
     me.sleep([8, 30]);
     if (me.chance(0.5, 'adds the milk again')) edit(me, 'add', 'milk');
   });
@@ -94,13 +95,15 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
     edit(me, 'add', item, `@${me.name}`);
     me.ok();
   });
-  devices.command('remove', { item: 'milk' }, (me, { item }) => {
+  devices.command('remove', { item: 'milk' }, (me, { item }) => remove(me, item));
+  // A removal that involves a command returns the tags that it cancels, for the claims.
+  function remove(me: Node<typeof devices>, item: string): void {
     me.invoke('remove', { item });
     const tags = tagsOf(me.state.cart, item);
     if (tags.length === 0) return me.fail('not in this cart');
     edit(me, 'remove', item);
     me.ok(tags);
-  });
+  }
 
   sim.network({ latency: [4, 16], duplicationRate: 0.1 });
   sim.explore({ maxDuplicates: 1, maxTimeouts: 0 });
@@ -115,7 +118,7 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
     );
     return adds.find(({ data }) => carts().some((cart) => !cart.includes(data)))?.data;
   }
-  // A removed item may return only by an add that neither its device nor a command has cancelled.
+  // A removed item may return only by an add that no removal has cancelled.
   function findRevived({ marks, operations }: ProtocolHistory<string>): string | undefined {
     const cancelled = operations.flatMap(({ value }) => value ?? []);
     const removed = new Set(marks.filter((m) => m.label === 'remove').map((m) => m.data));
