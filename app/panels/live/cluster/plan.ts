@@ -106,7 +106,12 @@ function planRows(
 ): RowPlan[] | null {
   const wiring = getWindow(trace)?.wiring ?? [];
   const lanes = [...trace.nodes.keys()];
-  const servers = lanes.filter((lane) => !clients.includes(lane));
+  const isHub = (lane: number): boolean =>
+    wiring.length > 1 && wiring.every((pair) => pair.includes(lane));
+  // If every node takes commands, a hub such as a coordinator stands where a server would.
+  const servers = lanes.filter((lane) =>
+    clients.length < lanes.length ? !clients.includes(lane) : isHub(lane),
+  );
   const isTree = wiring.length === lanes.length - 1 && new Set(wiring.flat()).size === lanes.length;
   if (clients.length === 0 || (servers.length > 2 && !isTree)) return null;
   const hops = new Map(servers.slice(0, 1).map((root) => [root, 0]));
@@ -119,8 +124,8 @@ function planRows(
   const order = [...rows.keys()];
   const getDepth = (lane: number): number => {
     // Equal peers zigzag, so that their links do not coincide.
-    if (servers.length === 0) return order.indexOf(lane) % 2;
-    return clients.includes(lane) ? 0 : 1 - (hops.get(lane) ?? 0) / levels;
+    if (servers.length === 0) return lanes.length > 2 ? order.indexOf(lane) % 2 : 0;
+    return servers.includes(lane) ? 1 - (hops.get(lane) ?? 0) / levels : 0;
   };
   return lanes.map((lane) => ({ y: rows.get(lane)!, depth: getDepth(lane) }));
 }

@@ -53,7 +53,9 @@ export function seatInRows(rows: readonly RowPlan[], plan: ClusterPlan, frame: F
     const { x, y } = point;
     const half = Math.min(BUTTON_HEIGHT / 2, radius + 1, ...listHalfGaps(point, points));
     const body = Math.max(radius, halfNames[lane]!);
-    const start = isMirrored ? Math.max(2, left - body - GAP - NARROW) : x + body + GAP;
+    // Links cross the inner rows, so only an outer row's buttons can follow their node inwards.
+    const anchor = isInner(rows[lane]!) ? left : x;
+    const start = isMirrored ? Math.max(2, anchor - body - GAP - NARROW) : x + body + GAP;
     const right = Math.min(width - 10, start + (isMirrored ? NARROW : WIDE));
     const box: Box = { left: start, right, top: y - half, bottom: y + half };
     const commands = overlaps(box, frame.button) ? { ...box, right: frame.button.left - 4 } : box;
