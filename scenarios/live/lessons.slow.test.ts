@@ -1,6 +1,7 @@
 /** Every lesson as a live run: its verdicts after Finish, and its derived settings. */
 import { expect, test } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
+import { isBound } from '../../sim-core/kernel/run-world.ts';
 import { crash } from '../../sim-core/network/faults.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
@@ -42,9 +43,13 @@ test.each(LESSONS)('$lesson.id goes live with an edit that is still to come', (s
     const player = startLive(scenario, { ...one, ends: 0, open: true });
     expect(player.setup.pace).toBe(setup.pace);
     const [finished, ordinary] = [unwrap(player.finish()), run(scenario, one)];
-    expect(finished.ends).toBe(ordinary.ends);
     // The lab cuts off endless polling and leaves its claims unknown. Finish decides them.
-    if (ordinary.ended !== 'repeats') expect(summarise(finished)).toEqual(summarise(ordinary));
+    const isCut = isBound(ordinary.ended);
+    const verdicts = ordinary.verdicts.filter(({ claim, outcome }) => {
+      return !isCut || (outcome !== 'unknown' && claim !== 'run-is-bounded');
+    });
+    expect(summarise(finished)).toEqual(expect.arrayContaining(summarise({ verdicts })));
+    if (!isCut) expect(finished.fingerprint).toBe(ordinary.fingerprint);
   }
 });
 

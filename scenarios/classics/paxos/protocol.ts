@@ -114,7 +114,10 @@ export default protocol<Phase1 & Phase2>('Paxos', (sim) => {
   }
   sim.always('agreement', (history) => countChosen(history) <= 1);
   // This claim relies on the latencies. By FLP, no protocol can guarantee it without them.
-  sim.atEnd(CHOSEN, (history) => countChosen(history) > 0, { timed: true });
+  sim.atEnd(CHOSEN, (history) => countChosen(history) > 0, {
+    timed: true,
+    explain: () => 'No majority has accepted a value in one ballot',
+  });
   // An acceptance is a promise too.
   const hasMajority = ({ marks }: ProtocolHistory) =>
     new Set(marks.map((m) => m.node)).size >= count;

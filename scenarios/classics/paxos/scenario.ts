@@ -6,15 +6,18 @@ import { lesson } from './lesson.ts';
 import sampled from './outcomes.json' with { type: 'json' };
 import protocol from './protocol.ts';
 
-/** The lesson’s deadline is too short for a live run, in which a proposal may need many ballots. */
+/** After a fault, a proposer that backs off needs longer than the lesson's deadline. */
 const SETTLES = ms(3000);
+/** A duel gets only the deadline again, because it would end once its ballots run out. */
+const DUEL = 'retries-at-once';
 
 const scripted = defineScenario(protocol, lesson, sampled);
 
 export const scenario: Scenario = {
   ...scripted,
-  build(...args) {
-    const cluster = scripted.build(...args);
-    return { ...cluster, live: { ...cluster.live, settles: SETTLES } };
+  build(variant, ...settings) {
+    const cluster = scripted.build(variant, ...settings);
+    const settles = (variant === DUEL && cluster.ends) || SETTLES;
+    return { ...cluster, live: { ...cluster.live, settles } };
   },
 };

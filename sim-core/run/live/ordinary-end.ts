@@ -3,9 +3,10 @@
  * ends, so that both have the same verdicts. Only an action that needs more time moves the end.
  */
 import type { Micros } from '../../base/time.ts';
+import type { Verdict } from '../../checkers/claim.ts';
 import { isLiveId } from '../../lesson/live.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
-import type { RunSpec } from '../../spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../spec/spec.ts';
 import { runCluster } from '../run.ts';
 
 /**
@@ -19,6 +20,17 @@ export function findOrdinaryEnd(cluster: Cluster, live: RunSpec): Micros | null 
   if (ended === 'quiet') return Math.max(now, ends);
   if (ends < now || (ended !== 'planned' && ended !== 'repeats')) return null;
   const actions = spec.interventions.filter((one) => 'at' in one && one.at <= now);
-  const isTooEarly = verdicts.some(({ code }) => code === 'ended-early' || code === 'still-busy');
-  return actions.some((one) => one.do === 'command' || isTooEarly) ? null : ends;
+  const unmet = verdicts.filter(({ code }) => code === 'ended-early' || code === 'still-busy');
+  if (!actions.some((one) => one.do === 'command' || unmet.length > 0)) return ends;
+  return hasMissedOwnDeadline(cluster, spec, unmet) ? ends : null;
+}
+
+/** True if a claim is unmet without the edits too. More time would hide the lesson's own bug. */
+function hasMissedOwnDeadline(cluster: Cluster, spec: RunSpec, unmet: readonly Verdict[]): boolean {
+  // A user's protocol may wait for the commands that meet its claims.
+  if (unmet.length === 0 || spec.code !== undefined) return false;
+  const { verdicts } = runCluster(cluster, withoutEdits(spec), { skipFingerprint: true });
+  return verdicts.some(({ claim, outcome }) => {
+    return outcome === 'violated' && unmet.some((one) => one.claim === claim);
+  });
 }
