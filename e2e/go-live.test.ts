@@ -6,6 +6,7 @@ import { button, caption, press } from './live-page.ts';
 import { expectFingerprint, getFingerprint, open, waitForIdle } from './page-actions.ts';
 
 const goLive = (page: Page) => page.getByRole('link', { name: 'Go live' });
+const isFinished = async (page: Page) => /finished/i.test(await caption(page).innerText());
 
 test('an edited lesson goes live at the selected moment, and finishes alike', async ({ page }) => {
   const crash = { do: 'fault', at: 130_000, fault: { type: 'crash', node: 'B' } };
@@ -17,7 +18,11 @@ test('an edited lesson goes live at the selected moment, and finishes alike', as
   await waitForIdle(page);
   const state = await page.evaluate(() => window.lightcone.state());
   expect(state).toMatchObject({ place: 'live', at: 50_000 });
-  await press(page, 'More', 'Finish');
+  for (let presses = 0; presses < 20 && !(await isFinished(page)); presses++) {
+    await page.keyboard.press('PageDown');
+    await waitForIdle(page);
+  }
+  expect(await isFinished(page)).toBe(true);
   await expectFingerprint(page, fingerprint);
   await press(page, 'Share');
   await expect(page.getByRole('note')).toContainText(/only on this machine.*lightcone open/);

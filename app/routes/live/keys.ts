@@ -36,8 +36,14 @@ export function openShare(): void {
 }
 
 /** A clicker can lead through a whole lesson, whose last caption comes with Finish. */
-function goToNextCaption(): Promise<void> {
-  return hasPlayedOut(live.getState()) ? finishLive() : skipToNextCaption();
+async function goToNextCaption(): Promise<void> {
+  const before = live.getState();
+  // Only an action can add captions after the script.
+  if (hasPlayedOut(before) && before.spec?.interventions.length === 0) return finishLive();
+  await skipToNextCaption();
+  const after = live.getState();
+  const [old, latest] = [before, after].map(({ view }) => view?.narration.history.at(-1));
+  if (hasPlayedOut(after) && old?.id === latest?.id && old?.at === latest?.at) await finishLive();
 }
 
 function changeSpeed(by: 1 | -1): void {

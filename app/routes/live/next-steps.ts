@@ -28,7 +28,8 @@ export function listNextSteps(state: LiveState, caption: Caption | null): NextSt
   if (hasUnreadResult(state, caption) && (steps.length === 0 || findProgress(state)))
     return [{ type: 'latest', label: 'Skip ahead' }];
   // A suggestion starts a new run, so it waits until this one has shown its effects.
-  if (steps.length === 0 && !hasPlayedOut(state) && isUnfolding(state, caption))
+  const isWatchedOut = hasPlayedOut(state) && state.spec?.interventions.length === 0;
+  if (steps.length === 0 && !isWatchedOut && isUnfolding(state, caption))
     steps.push({ type: 'skip', label: 'Skip ahead' });
   if (steps.length === 0) steps.push(...listScriptSteps(state));
   const [main, other] = steps.length > 0 ? steps : listSuggestions(state);
@@ -40,11 +41,10 @@ export function listNextSteps(state: LiveState, caption: Caption | null): NextSt
   return [main, second, back].filter((one) => !!one).slice(0, 2);
 }
 
-/** True at the end of a lesson that the user has only watched. */
+/** True at the end of a lesson's script, or later. */
 export function hasPlayedOut(state: LiveState): boolean {
-  const { view, spec } = state;
-  if (view?.at !== view?.ends || spec?.interventions.length !== 0) return false;
-  return listScriptSteps(state)[0]?.type === 'finish';
+  const { view } = state;
+  return view?.at === view?.ends && listScriptSteps(state)[0]?.type === 'finish';
 }
 
 /** A lesson leads through its script to Finish, which decides the claims that are pending. */
