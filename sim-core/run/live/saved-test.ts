@@ -34,7 +34,9 @@ export function writeSavedTest(run: SavedRun): string {
   );
   const subject = spec.code === undefined ? spec.scenario : 'my protocol';
   const verb = violated?.kind === 'never' ? 'shows' : 'violates';
-  const result = violated ? `${verb} ${violated.claim}` : 'violates no claim';
+  // A course may have hidden the verdicts.
+  const clean = verdicts.length > 0 ? 'violates no claim' : 'repeats its run';
+  const result = violated ? `${verb} ${violated.claim}` : clean;
   const body = [
     ...writeCalls(run),
     '',
