@@ -88,6 +88,38 @@ it('lets one proposer that ignores reported values break agreement', () => {
   expect(finish(session, ['propose z'])).toEqual(['agreement']);
 });
 
+it.each([
+  [0, 'P1 propose tea'],
+  [160, 'latency default'],
+  [400, 'P2 propose tea'],
+])('gives a duel no time to run out of ballots, at %i ms after “%s”', (at, line) => {
+  const session = start('classics/paxos', 'retries-at-once', 18);
+  expect(finish(session, [at, line])).toEqual(['a-value-is-chosen-in-time']);
+  if (at < 170) expect(session.player.view.ends).toBe(170_000);
+});
+
+it('tells each abort once, although a participant records it again', () => {
+  const session = startAfterScript('classics/two-phase-commit', 'abort-on-timeout');
+  finish(session, ['latency 5 5; P2 vote no; transaction']);
+  const told = session.player.view.narration.history.filter(({ at }) => at > WAIT * 1000);
+  const aborters = told.flatMap(({ text }) => /^(P\d) aborts/.exec(text)?.[1] ?? []);
+  expect(aborters).toContain('P2');
+  expect(aborters).toEqual([...new Set(aborters)]);
+});
+
+it('names a long assumption in full', () => {
+  const session = startAfterScript('classics/quorums', 'write-back');
+  const restart = 'crash writer; restart writer';
+  finish(session, ['write a; write b', WAIT, restart, WAIT, 'write c', WAIT, 'read']);
+  expect(session.player.view.narration.current.reason).toMatch(/^Outside.*writer stays down\.$/);
+});
+
+it('reports an item that returns after the script has removed a user’s add', () => {
+  const session = start('classics/crdts', 'union', 3);
+  expect(finish(session, ['laptop add milk'])).toContain('a-removed-item-stays-removed');
+  expect(finish(start('classics/crdts', 'or-set', 3), ['laptop add milk'])).toEqual([]);
+});
+
 it('reads back every word that is written to the quorums', () => {
   const session = startAfterScript('classics/quorums', 'write-back');
   for (const word of [...ODD_WORDS, '0']) {

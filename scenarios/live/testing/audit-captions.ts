@@ -23,6 +23,7 @@ const RAW = /undefined|NaN|\[object|\{"|`|\b[A-Z]\w*#\d|\bE(?:NO|HOST|CONN|AGAIN
 /** Words of a sentence that needs a `soFar`. */
 const FUTURE = /waits? forever|idle forever|will n?ever|never (?:will|comes|learns)|s later\./;
 const FAULTS: readonly unknown[] = ['crash', 'restart', 'pause', 'resume', 'partition', 'heal'];
+const OUTSIDE = 'Outside the fault model.';
 /** The number of moments at which the caption on the screen is checked. */
 const LOOKS = 8;
 
@@ -95,6 +96,8 @@ function join({ text, reason }: CaptionText): string {
 }
 
 function isTooLong({ text, reason }: CaptionText): boolean {
+  // An assumption is never cut.
+  if (reason.startsWith(OUTSIDE)) return false;
   return text.length > MAX_TEXT_LENGTH || reason.length > MAX_REASON_LENGTH;
 }
 
@@ -124,7 +127,7 @@ function agreesWithVerdicts({ tone, claim, text, reason }: Caption, run: RunPayl
   const violated = ranked.filter((one) => one.tone === 'violated');
   if (violated.length > 0) {
     const isOutside = diagnoses.some((one) => one.assumption && one.claims.includes(claim ?? ''));
-    const saysOutside = `${text} ${reason}`.includes('Outside the fault model');
+    const saysOutside = reason.startsWith(OUTSIDE) && reason !== OUTSIDE;
     return (
       tone === 'violated' &&
       violated.some((one) => one.claim === claim) &&

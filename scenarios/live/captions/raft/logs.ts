@@ -103,7 +103,7 @@ export class Logs {
       text: `Log repair: ${node} deleted ${what} from its log.`,
       reason: commit
         ? `${commit.by} had committed it, but ${conflict}.`
-        : `That entry was not committed, and ${conflict}.`,
+        : `${others > 0 ? 'They were' : 'That entry was'} not committed, and ${conflict}.`,
       ...(isFirst && { mark: { event: event.index, label: 'repairs its log' } }),
     };
   }

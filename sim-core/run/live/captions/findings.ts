@@ -41,7 +41,7 @@ export function blameAssumption(draft: Draft, prepared: PreparedRun, result: Run
   const sentence = diagnosis?.assumption?.sentence;
   if (!sentence) return draft;
   const text = draft.reason.length <= MAX_SENTENCE_LENGTH ? draft.reason : draft.text;
-  return { ...draft, text, reason: `Outside the fault model. ${sentence}` };
+  return { ...draft, text, reason: `Outside the fault model. ${sentence}`, isUncut: true };
 }
 
 /** Tells the end of a run that has no violation. A finding or a race stays on the screen. */

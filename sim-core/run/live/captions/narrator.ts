@@ -59,6 +59,8 @@ export interface Draft extends Omit<Caption, 'id' | 'at'> {
   readonly keepsReason?: boolean;
   /** True if the caption never mentions a call that waits. */
   readonly isWhole?: boolean;
+  /** True if a lesson's narrator must not shorten the caption. The screen then shrinks it. */
+  readonly isUncut?: boolean;
   /** Rewords the caption for a later scene. Null means that it is out of date then. */
   readonly update?: (scene: Scene) => Partial<Wording> | null;
 }

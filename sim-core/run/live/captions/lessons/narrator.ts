@@ -2,6 +2,7 @@
  * The narrator of every lesson and protocol. It tells the story's own sentences while they apply,
  * and chooses among generated ones. A script does not wait for a reader, so most events go untold.
  */
+import { canonical } from '../../../../base/json.ts';
 import type { Micros } from '../../../../base/time.ts';
 import type { Verdict } from '../../../../checkers/claim.ts';
 import { isInTransit, type TraceEvent } from '../../../../trace/event.ts';
@@ -42,6 +43,8 @@ class LessonNarrator implements ScriptNarrator {
   /** By claim: the line that explained its violation. */
   private readonly causes = new Map<string, ScriptLine>();
   private readonly announced = new WeakSet<Call>();
+  /** By node: its latest mark. */
+  private readonly marks = new Map<string, string>();
   private keyNews = 0;
   private news: News[] = [];
   private toldAt: Micros = -Infinity;
@@ -98,7 +101,7 @@ class LessonNarrator implements ScriptNarrator {
       this.repeats.clear();
       return generic;
     }
-    this.news.push(toNews(event, generic, this.telling));
+    if (!this.isRepeatedMark(event)) this.news.push(toNews(event, generic, this.telling));
     return null;
   }
 
@@ -122,6 +125,7 @@ class LessonNarrator implements ScriptNarrator {
   }
 
   reword<Words extends CaptionText>(words: Words): Words {
+    if ('isUncut' in words) return words;
     if (this.telling.guide.words?.isLiteral) return { ...words, ...fitLines(words) };
     const plain = { text: toPlainWords(words.text), reason: toPlainWords(words.reason) };
     return { ...words, ...fitLines(plain) };
@@ -138,6 +142,15 @@ class LessonNarrator implements ScriptNarrator {
 
   tellCleanEnd(verdicts: readonly Verdict[]): Draft {
     return summariseVerdicts(verdicts, this.prepared, this.script, this.telling);
+  }
+
+  /** A node may record its decision again, as for each copy of a request. That decides nothing. */
+  private isRepeatedMark(event: TraceEvent): boolean {
+    if (event.kind !== 'fact' || event.type !== 'marked') return false;
+    const mark = canonical(event.data);
+    const isRepeat = this.marks.get(event.node) === mark;
+    this.marks.set(event.node, mark);
+    return isRepeat && !this.decisive.has(event);
   }
 
   /** A finding without a line of its own takes the one that tells its instant. */
