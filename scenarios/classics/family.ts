@@ -56,6 +56,7 @@ export const FAMILY: Family = {
   protocols: [],
   guide: {
     words: { isLiteral: true },
+    bookkeeping: { participant: ['nextVote'], device: ['hasSynced', 'sent'] },
     steps: {
       calls: { propose: 'proposal', remove: 'removal' },
       results: { remove: ['succeeds'] },

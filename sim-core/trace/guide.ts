@@ -42,7 +42,7 @@ export interface Guide {
    */
   readonly terms?: Names;
   readonly steps?: StepPhrases;
-  /** By role: the fields in which an assignment's grader keeps its records. Steps omit them. */
+  /** By role: fields that only keep records, as a grader's do. Steps and live rows omit them. */
   readonly bookkeeping?: { readonly [role: string]: readonly string[] };
 }
 
