@@ -62,6 +62,20 @@ describe('messages', () => {
     expect(await scenario.waitForMessage({})).toMatchObject({ number: 1 });
   });
 
+  test('drop waits for the first reply to a pending call, and for nothing else', async () => {
+    const scenario = await openStrict('live/rpc', { variant: 'no-keys' });
+    const reply = { from: 'S', to: 'A' };
+    await expect(scenario.drop(reply)).rejects.toThrow('To wait for one');
+    await scenario.command('A', 'deposit', 5);
+    const { link } = scenario;
+    await expect(scenario.drop({ ...reply, message: 'x' })).rejects.toThrow('None followed');
+    expect(scenario.link).toBe(link);
+    await scenario.drop(reply);
+    await expect(scenario.drop(reply)).rejects.toThrow('To wait for one');
+    await scenario.finish();
+    expect(scenario).toHappen('executed-twice');
+  });
+
   test('a wait explains a message without latency', async () => {
     const scenario = await openStrict(createPings('sim.network({ latency: 0 });'), { until: 0 });
     await expect(scenario.waitForMessage({ message: 'ping' })).rejects.toThrow('without latency');

@@ -47,11 +47,12 @@ export function waitForMessage(run: TestRun, query: MessageQuery, within: Micros
   });
 }
 
-/** Returns the exact name of the message that an action should take. */
+/** Returns the exact name of the message that an action should take. It may wait for a reply. */
 export function selectMessage(
   run: TestRun,
   verb: 'drop' | 'hold' | 'release',
   query: MessageQuery,
+  within: Micros,
 ): MessageFilter {
   const [found] = listMessages(
     run,
@@ -59,6 +60,7 @@ export function selectMessage(
   );
   if (found) return found;
   if (verb !== 'release') {
+    if (awaitsFirstReply(run, query)) return waitForMessage(run, query, within);
     const advice = `To wait for one, write ${verb}(await scenario.waitForMessage(…)).`;
     throw new InputError(`No ${describeQuery(query)} is in flight. ${advice}`);
   }
@@ -76,6 +78,18 @@ export function describeMessageTypes(sends: readonly TraceEvent[]): string[] {
     const to = join(own.map(({ peer }) => peer));
     const fields = join(own.flatMap((one) => Object.keys(readBody(one))));
     return `${type}${fields && ` { ${fields} }`} from ${from} to ${to}`;
+  });
+}
+
+/** Only such a message is worth a wait. For any other, tests for 0.3.0 rely on a rejection. */
+function awaitsFirstReply(run: TestRun, { from, to, message }: MessageQuery): boolean {
+  if (to === undefined) return false;
+  const call = run.listOperations(to).findLast(({ outcome }) => outcome === 'pending');
+  if (!call) return false;
+  const sender = from && getNode(from, run.look().status).name;
+  return !run.listEvents('send').some(({ at, node, peer, type }) => {
+    const isOfType = type.toLowerCase() === (message ?? type).toLowerCase();
+    return at >= call.begun && peer === call.node && node === (sender ?? node) && isOfType;
   });
 }
 

@@ -117,7 +117,10 @@ export interface Scenario {
   /** A single group is cut off from all other nodes. */
   partition(...groups: readonly (readonly string[])[]): Promise<void>;
   heal(): Promise<void>;
-  /** Drops the oldest message in flight that matches, such as the one from `waitForMessage`. */
+  /**
+   * Drops the oldest message in flight that matches, such as the one from `waitForMessage`. It
+   * waits only for the first reply to the receiver's pending operation.
+   */
   drop(message: MessageQuery): Promise<void>;
   /** Like `drop`, but keeps the message until `release`. */
   hold(message: MessageQuery): Promise<void>;

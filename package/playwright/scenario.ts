@@ -174,7 +174,8 @@ function createMessageActions(calls: Calls): Pick<Scenario, MessageVerb | 'waitF
   const onMessage = (type: MessageVerb) => (query: MessageQuery) =>
     calls.change(() => {
       const run = calls.getRun();
-      run.act([{ ...selectMessage(run, type, checkQuery(type, query)), type }]);
+      const { within } = parseWait(type);
+      run.act([{ ...selectMessage(run, type, checkQuery(type, query), within), type }]);
     });
   return {
     drop: onMessage('drop'),
