@@ -99,7 +99,8 @@ export const SUGGESTIONS: readonly Suggestion[] = [
         lines: ['A write 2', 'crash A', 'partition leader A', 'B write 3'],
         watch:
           'The old leader stores A’s write and a new leader commits B’s, so their logs differ.',
-        takes: ms(400),
+        // The election may need a second term.
+        takes: ms(700),
       },
       {
         title: 'heal the partition',
