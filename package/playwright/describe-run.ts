@@ -20,7 +20,9 @@ export function describeRun(run: TestRun): string {
     Commands: commands.map((one) => `${one.node} ${formatUsage(one)}`),
     Messages: describeMessageTypes(run.previewEnd().listEvents('send')),
     Claims: run.listVerdicts().map(({ claim, observation }) => {
-      return `${chooseMatcher(run.getKind(claim), observation === true)}('${claim}')`;
+      // An eventual claim reads alike in the variants that do not guarantee it.
+      const kind = run.getKind(claim);
+      return `${chooseMatcher(kind, observation === true && kind === 'never')}('${claim}')`;
     }),
   };
   return Object.entries(sections)
@@ -36,5 +38,11 @@ function describeNode(node: NodeState): string[] {
 }
 
 function describePart({ state, data }: PartState): string {
-  return `state ${JSON.stringify(state)}, data { ${Object.keys(data).join(', ')} }`;
+  const fields = Object.entries(data).map(([name, value]) => `${name}: ${nameType(value)}`);
+  return `state ${JSON.stringify(state)}, data { ${fields.join(', ')} }`;
+}
+
+function nameType(value: unknown): string {
+  if (value === null) return 'null';
+  return [Set, Map, Array].find((type) => value instanceof type)?.name ?? typeof value;
 }

@@ -36,6 +36,20 @@ test('a Raft lesson has a leader too, which is the latest of two', async () => {
   expect([old, 'leader'].map((one) => scenario.nodeState(one).state)).toEqual(['leader', 'leader']);
 });
 
+test('describe() gives each field’s type', async () => {
+  const state = '{ s: new Set(), m: new Map(), l: [], o: {}, n: 0, x: null }';
+  const scenario = await openStrict(toProtocol(`sim.role('a', { state: ${state} });`));
+  const fields = scenario.describe().match(/\b\w: \w+(?=,| })/g);
+  expect(fields.sort()).toEqual([
+    'l: Array',
+    'm: Map',
+    'n: number',
+    'o: object',
+    's: Set',
+    'x: null',
+  ]);
+});
+
 describe('messages', () => {
   test('no wait misses a flight of one microsecond', async () => {
     const scenario = await openStrict(createPings(''), { until: 0 });
