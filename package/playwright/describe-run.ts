@@ -1,34 +1,80 @@
 /** `scenario.describe()`: the names that a test of this run can use. */
+import { formatList } from '../../sim-core/base/format.ts';
 import { formatUsage } from '../../sim-core/lesson/commands.ts';
+import type { Variant } from '../../sim-core/lesson/lesson.ts';
+import { isLiveId, listVariantBugs } from '../../sim-core/lesson/live.ts';
 import { chooseMatcher } from '../../sim-core/run/live/decided.ts';
+import { prepareRun } from '../../sim-core/run/prepare.ts';
+import { withoutEdits } from '../../sim-core/spec/spec.ts';
+import type { TraceEvent } from '../../sim-core/trace/event.ts';
+import { InputError } from '../input-error.ts';
 import { describeMessageTypes } from './messages.ts';
 import type { NodeState, PartState } from './scenario-types.ts';
-import type { TestRun } from './test-run.ts';
-import { listVariantBugs } from '../../sim-core/lesson/live.ts';
+import { TestRun } from './test-run.ts';
 
 export function describeRun(run: TestRun): string {
-  const { variants, parameters } = run.prepared.scenario.lesson;
+  const { variants: all, parameters } = run.prepared.scenario.lesson;
+  // A live system also has a variant for each combination of its bugs.
+  const variants = all.filter(({ id }) => listVariantBugs(id).length < 2);
   const { nodes, aliases, commands } = run.look().status;
   const sections = {
-    // A live system also has a variant for each combination of its bugs.
-    Variants: variants
-      .filter(({ id }) => listVariantBugs(id).length < 2)
-      .map(({ id, kind, rule }) => [id, kind && `(${kind})`, rule].filter(Boolean).join(' ')),
+    Variants: variants.map(({ id, kind, rule }) =>
+      [id, kind && `(${kind})`, rule].filter(Boolean).join(' '),
+    ),
     Parameters: parameters.map(({ name, title, usual }) => `${name} = ${usual} (${title})`),
     Nodes: nodes.flatMap(({ name }) => describeNode(run.readNode(name))),
     Aliases: Object.keys(aliases),
     Commands: commands.map((one) => `${one.node} ${formatUsage(one)}`),
-    Messages: describeMessageTypes(run.previewEnd().listEvents('send')),
-    Claims: run.listVerdicts().map(({ claim, observation }) => {
-      // An eventual claim reads alike in the variants that do not guarantee it.
-      const kind = run.getKind(claim);
-      return `${chooseMatcher(kind, observation === true && kind === 'never')}('${claim}')`;
-    }),
+    Messages: describeMessageTypes(listSampleSends(run, variants)),
+    Claims: describeClaims(run, variants),
   };
   return Object.entries(sections)
     .filter(([, lines]) => lines.length > 0)
     .map(([title, lines]) => [title, ...lines].join('\n  '))
     .join('\n');
+}
+
+/** A test often opens another variant than the one that its author has described. */
+function describeClaims(run: TestRun, variants: readonly Variant[]): string[] {
+  const own = run.listVerdicts().map(({ claim: name, observation }) => {
+    return { name, kind: run.getKind(name), observation };
+  });
+  const others = run.prepared.scenario.lesson.claims
+    .filter(({ name }) => !run.hasVerdict(name))
+    .map(({ name, kind }) => ({ name, kind, observation: undefined }));
+  return [...own, ...others].map(({ name, kind, observation }) => {
+    // An eventual claim reads alike in the variants that do not guarantee it.
+    const matcher = chooseMatcher(kind, observation === true && kind === 'never');
+    const ids = variants.filter(({ expect }) => Object.hasOwn(expect, name)).map(({ id }) => id);
+    // A live system's variants share all claims, but expect only those that their bugs break.
+    const isShared = isLiveId(run.getSpec().scenario) || [0, variants.length].includes(ids.length);
+    return `${matcher}('${name}')${isShared ? '' : `, only in ${formatList(ids)}`}`;
+  });
+}
+
+/** One run may end before it sends every type, and a live system waits for commands. */
+function listSampleSends(run: TestRun, variants: readonly Variant[]): TraceEvent[] {
+  const spec = withoutEdits(run.getSpec());
+  const samples = isLiveId(spec.scenario)
+    ? [giveEachCommand(run.copy(spec))]
+    : variants.flatMap(({ id: variant }) => {
+        const prepared = prepareRun([run.prepared.scenario], { ...spec, variant });
+        return prepared.ok ? new TestRun(prepared.value, {}, true) : [];
+      });
+  return [run, ...samples].flatMap((one) => one.previewEnd().listEvents('send'));
+}
+
+function giveEachCommand(run: TestRun): TestRun {
+  const commands = new Map(run.look().status.commands.map((one) => [one.name, one]));
+  for (const { node, name, args } of commands.values()) {
+    try {
+      run.act([{ type: 'command', node, name, args: args.map(({ example }) => example) }]);
+    } catch (error) {
+      // A system may refuse an example, such as the removal of a node that is no member.
+      if (!(error instanceof InputError)) throw error;
+    }
+  }
+  return run;
 }
 
 function describeNode(node: NodeState): string[] {

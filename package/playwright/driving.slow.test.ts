@@ -50,6 +50,18 @@ test('describe() gives each field’s type', async () => {
   ]);
 });
 
+test.each([
+  ['classics/two-phase-commit', /decision { outcome } from coordinator/],
+  ['live/store', /get_update {.*} from [AB] to server/],
+  ['live/rpc', /toAvoid\('executed-twice'\)$/m],
+  ['store/counter', /'cas-loop-ends'\), only in .*compare-and-swap/],
+])('describe() of %s goes beyond the open run, and leaves it alone', async (id, line) => {
+  const scenario = await openStrict(id);
+  const { link } = scenario;
+  expect(scenario.describe()).toMatch(line);
+  expect(scenario.link).toBe(link);
+});
+
 describe('messages', () => {
   test('no wait misses a flight of one microsecond', async () => {
     const scenario = await openStrict(createPings(''), { until: 0 });
