@@ -61,6 +61,15 @@ test('a fault after a lesson’s end gets time to recover', () => {
   expect(unwrap(player.finish()).ends).toBeGreaterThanOrEqual(2 * scriptEnds);
 });
 
+test('a link keeps the restart of a node that has exited by itself', () => {
+  const scenario = find('kvs/broker-dies');
+  const player = startLive(scenario, { variant: 'mid-commit', seed: 1 });
+  const isDown = () => player.view.status.nodes.find(({ name }) => name === 'rank3').is === 'down';
+  while (!isDown()) unwrap(player.advance(player.view.nextAt - player.view.ends));
+  unwrap(player.act('restart rank3'));
+  expect(unwrap(prepareRun([scenario], player.spec)).skipped).toEqual([]);
+});
+
 test('only the nodes that talk are wired', () => {
   const { wiring } = startLive(find('locks/lease')).setup;
   const pairs = wiring.map((pair) => pair.toSorted().join(' '));

@@ -16,6 +16,8 @@ export interface SkippedEdit {
 }
 
 export function findStaleEdits(spec: RunSpec, cluster: Cluster): readonly SkippedEdit[] {
+  // Runs with an end of their own, such as live ones, are newer than these corrections.
+  if (spec.ends !== undefined) return [];
   const { nodes, script } = cluster;
   let invalid = findInvalidEdit(spec.interventions, nodes, script);
   if (invalid === null || !wasValid(spec, cluster)) return [];
