@@ -10,6 +10,8 @@ interface Hop {
   readonly event: TraceEvent;
   /** An end of the link that was down at that event. */
   readonly down: NodeId | undefined;
+  /** True if the event's node was paused then. */
+  readonly wasPaused: boolean;
 }
 
 export class RequestLog {
@@ -21,7 +23,7 @@ export class RequestLog {
     if (kind === 'crash') this.crashes.set(node, index);
     if (request === '' || !MESSAGE_EVENTS.includes(kind)) return;
     const down = [node, peer].find((one) => scene.getStatus(one) === 'down');
-    this.hops.set(request, { event, down });
+    this.hops.set(request, { event, down, wasPaused: scene.getStatus(node) === 'paused' });
   }
 
   findLatest(request: string): TraceEvent | undefined {
@@ -43,7 +45,9 @@ export class RequestLog {
     if (kind === 'lose') return explainLoss(hop, message);
     if (kind !== 'deliver') return explainDelay(hop.event, message, scene);
     if (this.isForgotten(request)) return `${nameNode(node)} crashed after ${message} arrived`;
-    const isPaused = scene.getStatus(node) === 'paused';
+    // A client times out only once it has resumed.
+    const isPaused =
+      (hop.wasPaused && message === 'the reply') || scene.getStatus(node) === 'paused';
     return isPaused ? `${message} arrived, but ${nameNode(node)} was paused` : '';
   }
 }

@@ -58,9 +58,15 @@ export class RunPast {
     return this.all(kind, filter).length > 0;
   }
 
-  /** Returns the request of the client's call that ends now, or else of its latest call. */
-  findRequest(node?: string): string | undefined {
-    const [end] = this.now('end', { node });
+  /**
+   * Returns the request of the client's call that ends now, or else of its latest call.
+   * @param error selects one of several calls that end now
+   */
+  findRequest(node?: string, error?: string): string | undefined {
+    const [end] = [
+      ...(error ? this.now('end', { node, error }) : []),
+      ...this.now('end', { node }),
+    ];
     return this.all('begin', { node, ...(end && { n: end.n }) }).at(-1)?.request;
   }
 

@@ -48,9 +48,9 @@ const TIMEOUTS: readonly Statement[] = [
     (past, [node]) => past.has('delay', { request: past.findRequest(node), why: 'partition' }),
   ],
   [
-    /^(\w)’s .*(?:timed out|cut off by).* had (not |already |)(?:executed|committed)/,
-    (past, [node, not]) => {
-      const request = past.findRequest(node);
+    /^(\w)’s .*(timed out|cut off by).* had (not |already |)(?:executed|committed)/,
+    (past, [node, fate, not]) => {
+      const request = past.findRequest(node, fate === 'cut off by' ? 'ECONNRESET' : undefined);
       const begun = past.all('begin', { request }).at(-1)?.index ?? 0;
       return (
         past.all('executed', { request }).some(({ index }) => index > begun) === (not !== 'not ')
