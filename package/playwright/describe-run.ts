@@ -68,7 +68,7 @@ function giveEachCommand(run: TestRun): TestRun {
   const commands = new Map(run.look().status.commands.map((one) => [one.name, one]));
   for (const { node, name, args } of commands.values()) {
     try {
-      run.act([{ type: 'command', node, name, args: args.map(({ example }) => example) }]);
+      run.act([{ type: 'command', node, name, args: args.map(({ example = '' }) => example) }]);
     } catch (error) {
       // A system may refuse an example, such as the removal of a node that is no member.
       if (!(error instanceof InputError)) throw error;

@@ -31,7 +31,7 @@ test('a run that was live keeps its end', () => {
   expect(planLiveStart(spec, 300)).toMatchObject({ spec, view: { time: 300 } });
 });
 
-test('a counterexample starts anew, and says so', () => {
+test('a counterexample starts a new run, and says so', () => {
   const start = planLiveStart({ ...SPEC, interventions: [{ do: 'steps', steps: [] }] }, 3);
   expect(start).toEqual({ spec: SPEC, about: expect.stringContaining('without') });
 });
