@@ -97,13 +97,14 @@ export class Logs {
     const others = deleted.filter((one) => nameEntry(one) !== nameEntry(named)).length;
     const what = `${nameEntry(named)}${others > 0 ? ` and ${count(others, 'other entry')}` : ''}`;
     const commit = this.findCommit(named);
+    const isTrueOfAll = others > 0 && !deleted.some((one) => this.findCommit(one));
     const conflict = `${leader} won a later term with a log that differs from entry ${index} on`;
     return {
       kind: 'result',
       text: `Log repair: ${node} deleted ${what} from its log.`,
       reason: commit
         ? `${commit.by} had committed it, but ${conflict}.`
-        : `${others > 0 ? 'They were' : 'That entry was'} not committed, and ${conflict}.`,
+        : `${isTrueOfAll ? 'They were' : 'That entry was'} not committed, and ${conflict}.`,
       ...(isFirst && { mark: { event: event.index, label: 'repairs its log' } }),
     };
   }
