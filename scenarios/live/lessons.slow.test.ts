@@ -49,6 +49,7 @@ test.each(LESSONS)('$lesson.id goes live with an edit that is still to come', (s
       return !isCut || (outcome !== 'unknown' && claim !== 'run-is-bounded');
     });
     expect(summarise(finished)).toEqual(expect.arrayContaining(summarise({ verdicts })));
+    if (ordinary.ended !== 'time') expect(finished.ends).toBe(ordinary.ends);
     if (!isCut) expect(finished.fingerprint).toBe(ordinary.fingerprint);
   }
 });

@@ -28,8 +28,8 @@ export function listNextSteps(state: LiveState, caption: Caption | null): NextSt
   if (hasUnreadResult(state, caption) && (steps.length === 0 || findProgress(state)))
     return [{ type: 'latest', label: 'Skip ahead' }];
   // A suggestion starts a new run, so it waits until this one has shown its effects.
-  const isWatchedOut = hasPlayedOut(state) && state.spec?.interventions.length === 0;
-  if (steps.length === 0 && !isWatchedOut && isUnfolding(state, caption))
+  const isScriptOver = hasPlayedOut(state) && state.spec?.interventions.length === 0;
+  if (steps.length === 0 && !isScriptOver && isUnfolding(state, caption))
     steps.push({ type: 'skip', label: 'Skip ahead' });
   if (steps.length === 0) steps.push(...listScriptSteps(state));
   const [main, other] = steps.length > 0 ? steps : listSuggestions(state);
