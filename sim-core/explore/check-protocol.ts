@@ -8,6 +8,7 @@ import { NO_ERRORS } from '../base/no-errors.ts';
 import type { Step } from '../kernel/interventions.ts';
 import type { CheckRow, ClaimSearch } from '../lesson/check-row.ts';
 import { isObservation } from '../lesson/observation.ts';
+import { MAX_USAGE_SEEDS } from '../lesson/coverage.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { runExample, toSeedSpec } from '../run/example.ts';
 import { checkRows } from './check.ts';
@@ -63,15 +64,17 @@ export function checkProtocolRows(
   const report = compared.search && applyDoubts(compared.search, doubts);
   const searches = readSearches(scenario, variant, { ...results, search: report });
   const unused = scenario.findWarnings?.(variant, tally.runs) ?? [];
+  const unusedHandlers = listUnusedHandlers(scenario, variant, results);
   const { answers = [], warnings: ofLesson = [] } = scenario.reviewLesson?.(variant) ?? {};
   const warnings = [...compared.warnings.values(), ...unused, ...undone, ...ofLesson];
   const rows = checkRows(scenario.lesson, variant, tally).map((row, index): CheckRow => {
     const { claim } = row;
-    const { search, steps } = searches(claim);
+    const { search, counterexample } = searches(claim);
+    const steps = counterexample?.steps ?? null;
     const { violated, unknown } = tally.claims[claim] ?? {};
     const seed = violated?.first ?? unknown?.first ?? null;
-    const spec = steps
-      ? toModelSpec(scenario, variant, { claim, steps })
+    const spec = counterexample
+      ? toModelSpec(scenario, variant, counterexample)
       : seed !== null && toSeedSpec(scenario, variant, seed);
     const example = spec && runExample(scenario, spec, claim);
     const found = { ...row, ...(example && { example }) };
@@ -91,6 +94,7 @@ export function checkProtocolRows(
       ...(disagreement && { disagreement }),
       ...(compared.warnings.has(claim) && { differs: true }),
       ...(index === 0 && warnings.length > 0 && { warnings }),
+      ...(index === 0 && unusedHandlers.length > 0 && { unusedHandlers }),
       ...(index === 0 && answers.length > 0 && { answers }),
     };
   });
@@ -104,6 +108,17 @@ export function checkProtocolRows(
 
 const UNDONE = 'Lightcone undoes a change outside the nodes, as the warning explains.';
 const STALL_SEEDS = 10;
+
+function listUnusedHandlers(
+  scenario: Scenario,
+  variant: string,
+  results: VariantResults,
+): string[] {
+  const { search, tally } = results;
+  const among = search ? (search.unusedHandlers ?? []) : undefined;
+  const seeds = Math.min(tally.runs, MAX_USAGE_SEEDS);
+  return scenario.findUnusedHandlers?.(variant, seeds, among) ?? [];
+}
 
 /** The first seeds, and the first one that leaves an operation open. */
 function listStallSeeds({ runs, claims }: Tally): number[] {
@@ -126,22 +141,20 @@ function readSearches(
   scenario: Scenario,
   variant: string,
   { search: report, guided }: VariantResults,
-): (claim: string) => { search: ClaimSearch | null; steps: readonly Step[] | null } {
-  if (!report) return () => ({ search: null, steps: null });
+): (claim: string) => { search: ClaimSearch | null; counterexample: FoundSteps | null } {
+  if (!report) return () => ({ search: null, counterexample: null });
   const model = getModel(scenario, variant);
   const targets = guided.length > 0 ? listOpenClaims(scenario, variant, report) : [];
   const { extent, violations } = reportSearches(model, guided);
   return (claim) => {
     const deep = violations.find((one) => one.claim === claim);
-    const finding: Finding = deep
-      ? { claim, outcome: 'violated', steps: deep.steps }
-      : findClaim(report, claim);
+    const finding: Finding = deep ? { ...deep, outcome: 'violated' } : findClaim(report, claim);
     const search = {
       ...toClaimSearch(model, report, finding),
       ...(targets.includes(claim) && { guided: extent }),
       ...(deep && { isGuided: true as const }),
     };
-    return { search, steps: finding.outcome === 'violated' ? finding.steps : null };
+    return { search, counterexample: finding.outcome === 'violated' ? finding : null };
   };
 }
 
@@ -159,6 +172,7 @@ function explainDisagreement(
 ): string | null {
   if (row.violated > 0 && search.outcome === 'holds') {
     const start = 'Only the seeds found such a run.';
+    if (search.canRecover) return `${start} ${NO_RECOVERY_IN_TIME}`;
     if (row.example?.code === 'still-busy') return `${start} ${STILL_BUSY}`;
     if (!search.isComplete) return `${start} The search stopped early, so raise its state limit.`;
     const changed = Object.entries(search.parameters).filter(([name, value]) =>
@@ -175,5 +189,9 @@ function explainDisagreement(
   const start = `Only the ${search.isGuided ? 'guided ' : ''}search found such a run.`;
   return `${start} ${explainSearchOnly(getModel(scenario, row.variant), row, steps)}`.trimEnd();
 }
+
+const NO_RECOVERY_IN_TIME =
+  'It may need a longer sim.duration, or other parameters or budgets than the search has. It may ' +
+  'also be a livelock, which explore --liveness looks for.';
 
 const STILL_BUSY = 'It was still busy when it ended, so it may need a longer sim.duration.';

@@ -58,6 +58,7 @@ function findSearchedError(
   const finding = search?.findings.find((one) => one.claim === claim);
   const error = finding?.outcome === 'holds' ? undefined : finding?.error;
   return [...(error ? [error] : []), ...deep.filter((one) => one.claim === claim)]
+    .filter((one) => !('continuation' in one))
     .map(({ steps }) =>
       runExample(scenario, toModelSpec(scenario, variant, { claim, steps }), claim),
     )

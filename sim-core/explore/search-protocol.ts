@@ -2,12 +2,13 @@
 import { assert } from '../base/assert.ts';
 import { mapInterim, type Computation } from '../base/computation.ts';
 import { formatList, formatNumber } from '../base/format.ts';
-import type { Step } from '../kernel/interventions.ts';
+import type { Step, Steps } from '../kernel/interventions.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import { getSearchSeed } from '../lesson/search-seed.ts';
 import { withSteps } from '../run/steps.ts';
 import type { RunSpec } from '../spec/spec.ts';
-import { describeVarying, type SearchOptions, type SearchReport } from '../reports/search.ts';
+import { describeVarying, type Continuation } from '../reports/search.ts';
+import type { SearchOptions, SearchReport } from '../reports/search.ts';
 import { toSeedSpec } from '../run/example.ts';
 import { auditSearch } from './states/audit.ts';
 import { searchStates, type StateSearch } from './states/search.ts';
@@ -93,14 +94,21 @@ export function toModelSpec(scenario: Scenario, variant: string, found: FoundSte
 export interface FoundSteps {
   readonly claim: string;
   readonly steps: readonly Step[];
+  readonly continuation?: Continuation | undefined;
 }
 
 /** Only the full cluster has a verdict for a claim about rest. It gets the model's parameters. */
 export function withModelSteps(spec: RunSpec, model: MinimalModel, found: FoundSteps): RunSpec {
   const { predicate } = model.claims.find(({ name }) => name === found.claim) ?? {};
-  const smallest = withSteps(spec, found.steps, { smallest: true });
+  const smallest = withSteps(spec, found.steps, { smallest: true, ...getEnding(found) });
   if (predicate?.when !== 'at rest') return smallest;
   return withSteps({ ...smallest, parameters: model.derived?.parameters ?? {} }, found.steps);
+}
+
+/** Returns the options that make a run continue as its finding does. */
+export function getEnding({ continuation }: FoundSteps): Pick<Steps, 'loop' | 'goesOn'> {
+  const { from: _, ...ending } = continuation ?? { from: 0 };
+  return ending;
 }
 
 function describeProgress(search: StateSearch): string {

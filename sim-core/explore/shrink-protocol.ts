@@ -15,7 +15,6 @@ import { isLiveSpec } from '../lesson/live.ts';
 import { isObservation, isObservationInSearch } from '../lesson/observation.ts';
 import { resolveSpec } from '../lesson/resolve.ts';
 import type { Scenario } from '../lesson/scenario.ts';
-import type { GuidedViolation } from '../reports/guided.ts';
 import {
   DEFAULT_STATES,
   describeParameters,
@@ -30,7 +29,7 @@ import type { RunSpec } from '../spec/spec.ts';
 import { findDeepViolation } from './deep-violation.ts';
 import { startMinimizing } from './minimize.ts';
 import type { MinimizeOptions } from './minimize.ts';
-import { getModel, searchProtocol, toModelSpec } from './search-protocol.ts';
+import { getModel, searchProtocol, toModelSpec, type FoundSteps } from './search-protocol.ts';
 import { compactRun } from './shrink.ts';
 import { describeBudgets } from '../lesson/describe-budgets.ts';
 
@@ -79,7 +78,7 @@ export function* shrinkProtocol(
   for (const [variant, search] of searches) {
     const deep = yield* findDeepViolation(scenario, variant, search, { states, effort });
     const found = deep && reportFinding(scenario, variant, search, deep);
-    if (found) return ok({ ...found, ...describeGuided(search) });
+    if (found) return ok({ ...found, ...describeGuided(search, deep.claim) });
   }
   return ok(null);
 }
@@ -129,7 +128,7 @@ function reportFinding(
   scenario: Scenario,
   variant: string,
   search: SearchReport,
-  finding: Pick<GuidedViolation, 'claim' | 'steps'>,
+  finding: FoundSteps,
 ): MinimizeReport | null {
   const spec = toModelSpec(scenario, variant, finding);
   const steps = findSteps(spec)?.steps ?? [];
@@ -149,9 +148,9 @@ function reportFinding(
     progress: 1,
     stage: 'done',
     search,
-    isProven: true,
+    isProven: !finding.continuation,
     isGivenUp: false,
-    shorter: describeShortest(scenario, variant, search),
+    shorter: describeShortest(scenario, variant, search, finding.claim),
   };
 }
 
@@ -159,15 +158,20 @@ export function describeShortest(
   scenario: Scenario,
   variant: string,
   search: SearchReport,
+  claim: string,
 ): string {
+  const finding = search.findings.find((one) => one.claim === claim);
+  if (finding?.outcome === 'violated' && finding.continuation) return 'There may be a shorter run.';
   const parameters = describeParameters(getModel(scenario, variant).derived?.parameters);
   const within = `within these budgets: ${describeBudgets(search.budgets)}`;
   return `No shorter run exists ${parameters && `with ${parameters}, `}${within}.`;
 }
 
-function describeGuided({ reach, depth, budgets }: SearchReport): Partial<MinimizeReport> {
+function describeGuided(search: SearchReport, claim: string): Partial<MinimizeReport> {
+  const { reach, depth, budgets, findings } = search;
   const isGivenUp = reach !== 'all';
-  const none = isGivenUp ? `none of up to ${count(depth, 'step')}` : 'none';
+  const hasDepth = !findings.some((one) => one.claim === claim && 'hasNoDepth' in one);
+  const none = isGivenUp && hasDepth ? `none of up to ${count(depth, 'step')}` : 'none';
   const within = `within these budgets: ${describeBudgets(budgets)}`;
   const shorter = `There may be a shorter run. The model checker found ${none} ${within}.`;
   return { isGuided: true, isProven: false, isGivenUp, shorter };

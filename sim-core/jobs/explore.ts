@@ -96,9 +96,9 @@ export function toExamples(
   violations: readonly FoundSteps[],
   model: MinimalModel | null,
 ) {
-  return violations.map(({ claim, steps }) => ({
-    claim,
-    spec: model ? withModelSteps(spec, model, { claim, steps }) : withSteps(spec, steps),
+  return violations.map((found) => ({
+    claim: found.claim,
+    spec: model ? withModelSteps(spec, model, found) : withSteps(spec, found.steps),
   }));
 }
 

@@ -43,6 +43,8 @@ export interface CheckRow {
   readonly example?: ExampleRun;
   /** For a user's protocol, in a variant's first row: what the seeds never exercised. */
   readonly warnings?: readonly string[];
+  /** In a variant's first row: the handlers that neither the seeds nor the model checker ran. */
+  readonly unusedHandlers?: readonly string[];
   /** Present if a warning says that plain TypeScript gives this claim another verdict. */
   readonly differs?: true;
   /** In the first row of a variant that has a `sim.question`: which outcomes can happen. */
@@ -70,8 +72,14 @@ export type Unchecked = 'skipped' | 'incomplete' | 'not judged' | 'not exercised
 /** The model checker's result for one claim. For a possibility, `violated` means reached. */
 export interface ClaimSearch {
   readonly outcome: 'holds' | 'violated' | 'not judged';
-  /** The length of the counterexample. It is a shortest one unless `isGuided` is set. */
+  /** The length of the counterexample. With `isGuided` or `continuation`, a shorter may exist. */
   readonly steps?: number;
+  /** Present if the run has no faults from the step with index `from`, and the claim stays false. */
+  readonly continuation?: { readonly from: number; readonly loop?: number; readonly goesOn?: true };
+  /** Present if some runs never end, and the search has shown only that every state can recover. */
+  readonly canRecover?: true;
+  /** Present if `depth` says nothing about this claim, because its runs have not ended. */
+  readonly hasNoDepth?: true;
   /** The reason why the claim was not checked. */
   readonly why?: string;
   /** Present if only the search's limit or a default budget left the claim not checked. */

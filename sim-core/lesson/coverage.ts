@@ -9,6 +9,9 @@ export const DEFAULT_CHECK_SEEDS = 200;
 /** Default state limit of its search of a user's protocol. */
 export const DEFAULT_CHECK_STATES = 100_000;
 
+/** The number of seeds in which `check` looks for what a protocol never exercises. */
+export const MAX_USAGE_SEEDS = 200;
+
 export type Coverage =
   /** Exhaustive: every reachable state of the minimal model was checked, within the budgets. */
   | ({ readonly on: 'all states' } & SearchExtent)

@@ -19,6 +19,12 @@ export interface DerivedModel {
   readonly crashLimits: readonly CrashLimit[];
   /** Nodes that never restart. */
   readonly stayDown: readonly NodeId[];
+  /** The nodes whose call ids a search must tell apart. The set grows as the code runs. */
+  readonly exactCallers: Set<string>;
+  /** Names the handlers that no step of this model has run so far. */
+  listUnusedHandlers(): string[];
+  /** Present if a search must leave a claim about the end open, unless every run comes to rest. */
+  readonly judgesOnlyRest?: true;
   /** True if the protocol declares a rate for this fault on any link. */
   hasRate(fault: 'losses' | 'duplicates'): boolean;
   /** True if the fault can occur on this link. */
@@ -71,6 +77,8 @@ export interface Gap {
   readonly isPartial?: true;
   /** A timer's budget stopped a run while the claim was still false. */
   readonly isCutOff?: true;
+  /** The claim was not judged in all runs up to any depth. Unless `isPartial`, it never will be. */
+  readonly hasNoDepth?: true;
 }
 
 /** Returns the model for a search whose budgets may allow faults that the protocol does not. */

@@ -58,6 +58,12 @@ export interface Scenario {
   readonly findError?: (variant: string, parameters: Parameters) => Problem | string | null;
   /** For a user's protocol: warns of crashes, timers and operations that no seed exercises. */
   readonly findWarnings?: (variant: string, seeds: number) => string[];
+  /** For a user's protocol: names the handlers, among these or all, that no seed runs. */
+  readonly findUnusedHandlers?: (
+    variant: string,
+    seeds: number,
+    among?: readonly string[],
+  ) => string[];
   /** For a user's protocol that is a lesson: works out a variant's answers, and warns of gaps. */
   readonly reviewLesson?: (variant: string) => LessonReview;
   /** For a user's protocol: warns of a change outside the nodes that Lightcone has undone. */

@@ -18,6 +18,7 @@ import {
   word,
 } from './fields.ts';
 import { guidedExtentSchema } from './guided.ts';
+import { continuationSchema } from './search.ts';
 
 const exercised = z.exactOptional(z.literal(false));
 const extent = {
@@ -37,6 +38,9 @@ export const coverageSchema: z.ZodMiniType<Coverage> = z.discriminatedUnion('on'
 const search = objectOf<ClaimSearch>({
   outcome: z.enum(['holds', 'violated', 'not judged']),
   steps: z.optional(whole),
+  continuation: z.optional(continuationSchema),
+  canRecover: mark,
+  hasNoDepth: mark,
   why: z.optional(text),
   isPartial: mark,
   limit: z.optional(text),
@@ -109,6 +113,7 @@ export const checkRowSchema = objectOf<CheckRow>({
   disagreement: z.optional(text),
   example: z.optional(example),
   warnings: z.optional(texts),
+  unusedHandlers: z.optional(texts),
   differs: mark,
   answers: z.optional(listOf(answer)),
   unchecked: z.optional(z.enum(['skipped', 'incomplete', 'not judged', 'not exercised'])),

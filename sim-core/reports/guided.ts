@@ -11,6 +11,7 @@ import {
   word,
   type Infer,
 } from './fields.ts';
+import { continuationSchema } from './search.ts';
 
 export const DEFAULT_EFFORT = 1;
 export const MAX_EFFORT = 10_000;
@@ -30,7 +31,12 @@ export const guidedExtentSchema = objectOf<GuidedExtent>({
 });
 
 /** A shortened run, which a timed run has confirmed. `search` is the search that found it. */
-const violationSchema = z.object({ claim: word, search: whole, steps: stepsSchema });
+const violationSchema = z.object({
+  claim: word,
+  search: whole,
+  steps: stepsSchema,
+  continuation: z.exactOptional(continuationSchema),
+});
 export type GuidedViolation = Infer<typeof violationSchema>;
 
 /** The result of one search. */

@@ -71,6 +71,18 @@ export type Vacuity = Infer<typeof vacuitySchema>;
 /** A run in which the code of a user's claim fails. */
 const claimError = z.exactOptional(z.object({ message: text, steps: stepsSchema }));
 
+/**
+ * The part of a counterexample that has no faults, and shows that a claim about the end stays false.
+ * It begins at the step with the index `from`. The run then comes to rest, repeats its steps from
+ * the index `loop`, or goes on in time until its planned end. A shorter run may exist.
+ */
+export const continuationSchema = z.object({
+  from: whole,
+  loop: z.exactOptional(whole),
+  goesOn: mark,
+});
+export type Continuation = Infer<typeof continuationSchema>;
+
 /** The result for one claim. */
 const findingSchema = z.discriminatedUnion('outcome', [
   /**
@@ -81,6 +93,8 @@ const findingSchema = z.discriminatedUnion('outcome', [
     claim: word,
     outcome: z.literal('holds'),
     atRest: mark,
+    /** Present if some runs do not finish, and a run without faults can make the claim true. */
+    canRecover: mark,
     /** Present if the claim was not exercised, so it holds only vacuously. */
     vacuity: z.exactOptional(vacuitySchema),
     /** A likely cause of the vacuity, for the claim's author. */
@@ -99,6 +113,7 @@ const findingSchema = z.discriminatedUnion('outcome', [
     outcome: z.literal('violated'),
     steps: stepsSchema,
     atRest: mark,
+    continuation: z.exactOptional(continuationSchema),
     /** A cross-check found this violation and the search did not, so a shorter run may exist. */
     missedBySearch: mark,
     error: claimError,
@@ -111,6 +126,8 @@ const findingSchema = z.discriminatedUnion('outcome', [
     outcome: z.literal('not judged'),
     why: text,
     isPartial: mark,
+    /** Present if the search's depth says nothing about this claim. */
+    hasNoDepth: mark,
     error: claimError,
   }),
 ]);
@@ -143,6 +160,8 @@ export const searchReportSchema = z.object({
   hasPrompt: flag,
   /** Present if a timer's budget that the protocol does not declare has held back a step. */
   isCutOff: mark,
+  /** For a user's protocol: the handlers that no step of the search has run. */
+  unusedHandlers: z.exactOptional(texts),
   findings: listOf(findingSchema, MAX_ITEMS),
 });
 export type SearchReport = Infer<typeof searchReportSchema>;
@@ -164,6 +183,17 @@ const VACUITIES: Readonly<Record<Vacuity, string>> = {
   'hidden events':
     'Its eventKinds omits events that it depends on, so the search could not check it.',
 };
+
+/** All that a complete search shows about the end of a system that never rests. */
+export const CAN_RECOVER =
+  'Every state can recover: some run without further faults makes the claim true.';
+
+/** Says how a counterexample shows that its damage lasts. */
+export function describeContinuation({ loop, goesOn }: Continuation): string {
+  if (loop !== undefined) return 'The claim stays false in a loop without faults.';
+  if (goesOn) return 'The run then goes on without faults, and the claim stays false.';
+  return 'The run comes to rest with the claim false.';
+}
 
 export const MISSED_BY_SEARCH =
   'A cross-check found this violation, but the search missed it. The claim’s eventKinds or ' +
@@ -289,6 +319,10 @@ export function toClaimSearch(
   return {
     outcome: finding.outcome,
     ...(finding.outcome === 'violated' && { steps: countSteps(finding.steps) }),
+    ...(finding.outcome === 'violated' &&
+      finding.continuation && { continuation: finding.continuation }),
+    ...(finding.outcome === 'holds' && finding.canRecover && { canRecover: true }),
+    ...(finding.outcome === 'not judged' && finding.hasNoDepth && { hasNoDepth: true }),
     ...(finding.outcome === 'not judged' && { why: finding.why }),
     ...(finding.outcome === 'not judged' && finding.isPartial && { isPartial: true }),
     ...(finding.outcome === 'holds' && finding.limit !== undefined && { limit: finding.limit }),

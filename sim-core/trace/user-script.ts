@@ -36,6 +36,12 @@ export function describeProgress(runtime: Json): Json {
   return [steps, types, Object.keys(getFields(received))];
 }
 
+/** Returns the id of the call whose replies the script awaits. */
+export function getAwaitedCall(runtime: Json = null): string | undefined {
+  const { callId } = getFields(getScript(runtime)['waiting'] ?? null);
+  return typeof callId === 'string' ? callId : undefined;
+}
+
 /** Returns the messages that no handler and no wait has taken. */
 export function listMailbox(runtime: Json = null): Fields[] {
   const { mailbox } = getScript(runtime);

@@ -1,10 +1,12 @@
 /** Text output of `lightcone check ./mine.ts`: a section for each variant, and then the summary. */
 import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
-import { capitalise, count, formatNumber } from '../../../sim-core/base/format.ts';
+import { capitalise, count, formatList, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import type { AnswerRow, CheckRow, ClaimSearch } from '../../../sim-core/lesson/check-row.ts';
+import { MAX_USAGE_SEEDS } from '../../../sim-core/lesson/coverage.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { describeExtent, describeRaisedTimers } from '../../../sim-core/reports/guided-text.ts';
+import { CAN_RECOVER, describeContinuation } from '../../../sim-core/reports/search.ts';
 import { describeParameters, describeVarying } from '../../../sim-core/reports/search.ts';
 import { formatBlock, formatFacts, type Fact, type Ink, type Terminal } from '../../terminal.ts';
 import { replaceLongLink } from './long-link.ts';
@@ -57,8 +59,17 @@ function formatVariant(rows: readonly CheckRow[], texts: VariantTexts, terminal:
   const claims = rows.flatMap((row) => formatClaim(row, rows, ink));
   const answers = texts.answers.map((one): Fact => ['answer', printable(one)]);
   const warnings = texts.warnings.map((one): Fact => [ink.unsure('warning'), printable(one)]);
-  const facts = formatFacts([...describeSearches(rows), ...answers, ...warnings], terminal);
+  const notes = [...describeSearches(rows), describeUnused(rows), ...answers, ...warnings];
+  const facts = formatFacts(notes, terminal);
   return `${formatBlock(claims, width)}\n\n${facts}`;
+}
+
+/** A handler may be meant for another variant, so this is no warning. */
+function describeUnused([row]: readonly CheckRow[]): Fact {
+  if (!row?.unusedHandlers) return ['never ran', null];
+  const seeds = count(Math.min(row.runs, MAX_USAGE_SEEDS), 'seed');
+  const where = row.search ? `${seeds} and the model checker` : seeds;
+  return ['never ran', printable(`${formatList(row.unusedHandlers)} (tried: ${where})`)];
 }
 
 function formatClaim(row: CheckRow, rows: readonly CheckRow[], ink: Ink): string[][] {
@@ -91,15 +102,19 @@ function describeExhaustive(row: CheckRow, search: ClaimSearch, rows: readonly C
   const first = rows.find((one) => printsNote(one) && getNote(one) === getNote(row));
   const same = first && first !== row ? first.claim : null;
   if (outcome === 'not judged' && printsNote(row)) {
+    if (isPartial && search.hasNoDepth) return `Stopped early. ${why}`;
     if (isPartial)
       return same ? `No violation was found, with the same limit as ${same}.` : `${why}`;
-    const early = search.guided && !isComplete ? ` The search stopped at depth ${depth}.` : '';
+    const hasDepth = search.guided && !isComplete && !search.hasNoDepth;
+    const early = hasDepth ? ` The search stopped at depth ${depth}.` : '';
     return `Not checked. ${same ? `The reason is the same as for ${same}.` : why}${early}`;
   }
   if (exercised === false) return 'Not exercised.';
   const absent = isPossibility(row) ? 'Not reached' : 'No violation';
+  if (!isComplete && search.hasNoDepth) return 'Stopped early.';
   if (!isComplete) return `Stopped early. ${absent} in runs of up to ${count(depth, 'step')}.`;
   const bounds = same ? `The bounds are the same as for ${same}.` : (limit ?? '');
+  if (search.canRecover && !isGuided) return `${CAN_RECOVER} ${bounds}`.trimEnd();
   return `${absent} ${isGuided ? 'within the budgets' : 'in any state'}. ${bounds}`.trimEnd();
 }
 
@@ -108,7 +123,8 @@ function getNote({ search }: CheckRow): string | undefined {
 }
 
 function printsNote({ search }: CheckRow): boolean {
-  if (search?.outcome === 'not judged') return search.isComplete || !search.isPartial;
+  if (search?.outcome === 'not judged')
+    return search.isComplete || !search.isPartial || search.hasNoDepth === true;
   return search?.limit !== undefined && search.isComplete && search.exercised !== false;
 }
 
@@ -131,13 +147,14 @@ function describeTiming({ example, violated, claim, failingSeed }: CheckRow, ink
   return [ink.unsure('timing'), `${sentence}${seeds}`];
 }
 
-function describeViolation(row: CheckRow, { steps = 0 }: ClaimSearch): string {
+function describeViolation(row: CheckRow, { steps = 0, continuation }: ClaimSearch): string {
   const { ok, observation, expect, example } = row;
   const thrown = example?.seed === null && describeThrow(row);
   if (thrown) return `${capitalise(thrown)}.`;
   const when = steps === 0 ? 'at the start' : `in ${count(steps, 'step')}`;
   const intended = !ok || observation || expect === 'holds' ? '' : ', as the variant declares';
-  return `${observation ? 'Reached' : 'Violated'} ${when}${intended}.`;
+  const ending = continuation ? ` ${describeContinuation(continuation)}` : '';
+  return `${observation ? 'Reached' : 'Violated'} ${when}${intended}.${ending}`;
 }
 
 function describeSearches(rows: readonly CheckRow[]): Fact[] {

@@ -113,10 +113,13 @@ function describeEvidence({ search, violated, runs, unchecked }: CheckRow): stri
   const states = `${formatNumber(search.states)} ${search.states === 1 ? 'state' : 'states'}`;
   if (unchecked === 'not exercised') return `not exercised in ${states}`;
   const bounds = search.isConstrained ? 'budgets and constraints' : 'budgets';
-  if (search.outcome === 'holds' && search.isComplete) return `${states}, within the ${bounds}`;
+  const shown = search.canRecover ? `each of ${states} can recover` : states;
+  if (search.outcome === 'holds' && search.isComplete) return `${shown}, within the ${bounds}`;
   const exhaustive = search.isComplete
     ? `${states} within default budgets`
-    : `model checking to depth ${search.depth}`;
+    : search.hasNoDepth
+      ? `an incomplete search of ${states}`
+      : `model checking to depth ${search.depth}`;
   return [seeds, exhaustive, ...guided].join('; ');
 }
 
@@ -152,7 +155,8 @@ function listNotes(byProtocol: readonly (readonly PlacedRow[])[]): string[] {
   const canSearchHarder = rows.some(({ ok, unchecked, search, expect, claim, violated }) => {
     const isMissed = !ok && expect !== 'holds' && violated === 0 && search?.outcome !== 'violated';
     const isOwn = claim !== NO_ERRORS && claim !== CALLS_RETURN;
-    const isSearchable = search?.guided || (search?.isComplete === false && isOwn);
+    const isHopeless = search?.hasNoDepth && !search.isPartial;
+    const isSearchable = search?.guided || (search?.isComplete === false && isOwn && !isHopeless);
     return (unchecked === 'incomplete' || isMissed) && isSearchable;
   });
   const bare = byProtocol.filter((own) => own.every(({ claim }) => claim === NO_ERRORS));
@@ -193,7 +197,7 @@ function formatFailure(row: PlacedRow, limits: Limits, { width }: Terminal) {
   }
   // In place of an error in a claim, `shrink` would show the variant's bug or the possibility.
   const isViolated = expect === 'holds' && (row.violated > 0 || example.seed === null);
-  const label = search?.isGuided ? 'Its steps' : 'Shortest run';
+  const label = search?.isGuided || search?.continuation ? 'Its steps' : 'Shortest run';
   // Only `check` has this claim, unless the protocol has one about its history.
   const isKnown = claim !== CALLS_RETURN || example.link.includes(`claim=${claim}`);
   const lines = [

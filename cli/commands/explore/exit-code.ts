@@ -55,9 +55,13 @@ export function concludeProtocol(
   { variant, options }: ExploreRequest,
 ): CommandResult {
   const expect = lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
-  const warnings = findings.flatMap(({ claim, outcome }) => {
+  const warnings = findings.flatMap((finding) => {
+    const { claim } = finding;
     const wanted = expect[claim];
-    if (reach !== 'all' || outcome !== 'holds' || !wanted || wanted.is === 'holds') return [];
+    if (reach !== 'all' || finding.outcome !== 'holds' || !wanted || wanted.is === 'holds')
+      return [];
+    // A state that can recover may still be in a livelock.
+    if (finding.canRecover) return [];
     if (claim === CALLS_RETURN || (wanted.is === 'sometimes' && wanted.isOptional)) return [];
     const problem = isObservationInSearch(lesson, variant, claim)
       ? `${claim} should be possible, but no state reaches it.`

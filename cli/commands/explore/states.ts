@@ -9,6 +9,8 @@ import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { ClaimKind, VerdictDetails } from '../../../sim-core/checkers/claim.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import {
+  CAN_RECOVER,
+  describeContinuation,
   describeParameters,
   describeVacuity,
   describeVarying,
@@ -203,6 +205,8 @@ function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreConte
     const where = one.atRest ? ' in a terminal state' : '';
     const minimal = `${verdict}${where} (minimal counterexample within the budgets: ${steps})`;
     const missed = `${verdict} (counterexample: ${steps}). ${MISSED_BY_SEARCH}`;
+    const ending = one.continuation && describeContinuation(one.continuation);
+    if (ending) return [ink.bad('✕'), claim, `${verdict} (counterexample: ${steps}). ${ending}`];
     return [ink.bad('✕'), claim, one.missedBySearch ? missed : minimal];
   }
   const { reach, states, depth, budgets } = found;
@@ -217,7 +221,9 @@ function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreConte
 }
 
 function describeLimit(finding: Finding): string {
-  return finding.outcome === 'holds' && finding.limit ? `. ${printable(finding.limit)}` : '';
+  if (finding.outcome !== 'holds') return '';
+  const notes = [finding.canRecover && CAN_RECOVER, finding.limit].filter(Boolean).join(' ');
+  return notes && `. ${printable(notes)}`;
 }
 
 /** The limits of a model, which every search of it has. */
@@ -259,7 +265,9 @@ function describeSearch(found: SearchOutcome, context: ExploreContext): Fact[] {
 
 function hasOpenLivenessClaim({ findings }: SearchOutcome, { subject }: ExploreContext): boolean {
   const isOpen = (name: string): boolean =>
-    findings.some(({ claim, outcome }) => claim === name && outcome === 'not judged');
+    findings.some(
+      (one) => one.claim === name && (one.outcome === 'not judged' || 'canRecover' in one),
+    );
   const { isMinimalModel, config } = subject;
   return (
     isMinimalModel && config.claims.some(({ name, kind }) => kind === 'eventually' && isOpen(name))

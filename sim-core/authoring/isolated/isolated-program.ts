@@ -14,6 +14,7 @@ import { createCallParser } from './parse-machine.ts';
 import { createStepParser } from './parse-step.ts';
 import { READS, type GuestRequest, type Reader, type Sandbox } from './sandbox.ts';
 import {
+  CALLERS,
   integer,
   list,
   matching,
@@ -123,7 +124,8 @@ const EVALUATION: Schema<Evaluation> = z.union([
     reads: z.optional(list(z.tuple([NAME, z.string().check(z.regex(/^\P{Cc}*$/u))]), 10_000)),
     sentence: z.optional(matching(/^\P{Cc}+$/u, MAX_SENTENCE_LENGTH)),
     pair: z.optional(list(z.tuple([NAME, integer()]), 2)),
+    readsCallsOf: CALLERS,
   }),
-  object<EvaluationOf<'needs time'>>({ type: z.literal('needs time') }),
+  object<EvaluationOf<'needs time'>>({ type: z.literal('needs time'), readsCallsOf: CALLERS }),
   object<EvaluationOf<'error'>>({ type: z.literal('error'), ...PROBLEM }),
 ]);

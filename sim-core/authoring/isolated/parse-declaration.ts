@@ -113,6 +113,7 @@ const ROLE = object<Declared.RoleDeclaration>({
     }),
   ),
   hasOnStart: z.optional(z.literal(true)),
+  restartLine: z.optional(LINE),
   mayWaitForever: z.optional(z.literal(true)),
   commands: z.optional(list(COMMAND, MAX_ITEMS, 1)),
   machine: z.nullable(MACHINE),

@@ -11,6 +11,7 @@ import { createUserMachine } from '../scenario/machine.ts';
 import { createPart } from '../scenario/part.ts';
 import { createEffectSchema, fieldsAmong, findExactProblem, LOSSES } from './parse-step.ts';
 import {
+  CALLERS,
   DATA,
   FIELDS,
   INPUT_TYPE,
@@ -91,6 +92,7 @@ export function createCallParser(declaration: Declaration, role: RoleDeclaration
       effects: list(createEffectSchema(declaration, role), MAX_EFFECTS),
       lines: list(LINE, MAX_EFFECTS + 1),
       losses: z.optional(LOSSES),
+      readsCallsOf: CALLERS,
     }),
   ]);
   const delays = Object.entries(role.machine?.delays ?? {});

@@ -22,6 +22,7 @@ import { listMessages } from '../scenario/faithful/describe-reply.ts';
 import { listTimers } from '../scenario/part.ts';
 import { createDrawingSchema } from './parse-drawing.ts';
 import {
+  CALLERS,
   DATA,
   FIELDS,
   INPUT_TYPE,
@@ -52,6 +53,7 @@ export function createStepParser(declaration: Declaration, role: RoleDeclaration
     lines: z.optional(list(LINE, MAX_EFFECTS + 1)),
     losses: z.optional(LOSSES),
     isAtLoopStart: z.optional(z.boolean()),
+    readsCallsOf: CALLERS,
   });
   return (text, request) => {
     const reply = parseReply(text, schema);

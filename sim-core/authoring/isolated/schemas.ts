@@ -64,6 +64,7 @@ export const NAME = matching(/^[\p{L}\p{N}][\p{L}\p{N} _-]*$/u, 40);
 export const INPUT_TYPE = matching(/^(?!xstate\.)[\p{L}\p{N}][\p{L}\p{N} ._-]*$/u, 64);
 export const TITLE = matching(/^[^\p{Cc}\p{Cs}]+$/u, 240);
 export const LINE = integer();
+export const CALLERS = z.optional(list(z.string(), 100_000));
 
 /** The fields of an error. The other codes are the host's, so the guest cannot claim them. */
 export const PROBLEM = {

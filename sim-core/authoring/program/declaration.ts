@@ -75,6 +75,8 @@ export interface RoleDeclaration extends Located {
   readonly timers: readonly HandlerDeclaration[];
   readonly script: ScriptDeclaration | null;
   readonly hasOnStart?: true;
+  /** The line of `onRestart`, if the role has that handler. */
+  readonly restartLine?: number;
   /** Present if the role's scripts never count as deadlocked. */
   readonly mayWaitForever?: true;
   /** Omitted if the role has none. */

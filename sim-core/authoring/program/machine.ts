@@ -5,6 +5,7 @@ import type { Problem } from '../../base/result.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import type { Fidelity, Loss } from './fidelity.ts';
+import type { CallIdReads } from './program.ts';
 
 export interface MachineDeclaration {
   readonly root: StateDeclaration;
@@ -66,7 +67,7 @@ export interface MachineRequest {
 
 export type MachineReply =
   | Problem
-  | {
+  | (CallIdReads & {
       /** The result of a guard, or the packed output of a final state. Otherwise null. */
       readonly result: Json;
       /** The context fields that change, or null if none does. */
@@ -76,4 +77,4 @@ export type MachineReply =
       /** The line of the function or 0, and then one line per effect. */
       readonly lines: readonly number[];
       readonly losses?: readonly Loss[];
-    };
+    });

@@ -83,7 +83,13 @@ export interface StepRequest {
   readonly fidelity?: Fidelity;
 }
 
-export interface StepReply {
+/** Any reply may have this field (`call-id-reads.ts`). */
+export interface CallIdReads {
+  /** The nodes whose call ids the code has read. */
+  readonly readsCallsOf?: readonly string[];
+}
+
+export interface StepReply extends CallIdReads {
   /** The context fields that change, or null if none does. */
   readonly changes: Fields | null;
   readonly effects: readonly Effect[];
@@ -123,7 +129,7 @@ export interface ClaimSource {
 export const MAX_SENTENCE_LENGTH = 500;
 
 export type Evaluation =
-  | {
+  | (CallIdReads & {
       readonly type: 'value';
       readonly value: boolean;
       /** If requested: the fields that the claim read, including `$up` and `$traitor`. */
@@ -132,8 +138,8 @@ export type Evaluation =
       readonly sentence?: string;
       /** The marks for which a `forAllPairs` claim is false, or an outcome's own mark. */
       readonly pair?: readonly (readonly [node: string, index: number])[];
-    }
-  | { readonly type: 'needs time' }
+    })
+  | (CallIdReads & { readonly type: 'needs time' })
   | ({ readonly type: 'error' } & Problem);
 
 /** Operations and marks by node, so that equal partial orders are equal data. */

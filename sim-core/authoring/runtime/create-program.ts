@@ -4,6 +4,7 @@ import { assert } from '../../base/assert.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isInPackage } from '../../base/source-line.ts';
 import type { Protocol } from '../api/protocol.ts';
+import { reportReads } from '../program/call-id-reads.ts';
 import { ClassTable, collectClasses } from '../program/classes.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { failStep, type Build, type Program, type Setup } from '../program/program.ts';
@@ -93,7 +94,8 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
       const { node } = request;
       const { reply, problem } = file.call({
         kind: 'a handler',
-        run: (one) => stepWithFidelity(getSite(one, node), request, one.variables, takeStep),
+        run: (one) =>
+          reportReads(() => stepWithFidelity(getSite(one, node), request, one.variables, takeStep)),
         findLine: (one) =>
           takeStep(getSite(one, node), { ...request, tracesLines: true }).lines?.[0] ?? 0,
       });
@@ -103,7 +105,10 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
       const { node } = request;
       const { reply, problem } = file.call({
         kind: 'a machine',
-        run: (one) => stepWithFidelity(getSite(one, node), request, one.variables, callMachine),
+        run: (one) =>
+          reportReads(() =>
+            stepWithFidelity(getSite(one, node), request, one.variables, callMachine),
+          ),
         findLine: (one) => getSite(one, node).role.line,
       });
       return problem ?? reply;
@@ -112,8 +117,10 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
       const { reply, problem } = file.call({
         kind: 'a claim',
         run: (one) =>
-          evaluateWithFidelity(one, source, fidelity, (read) =>
-            evaluateClaim(one.definition, getClaim(one, index), read, explains),
+          reportReads(() =>
+            evaluateWithFidelity(one, source, fidelity, (read) =>
+              evaluateClaim(one.definition, getClaim(one, index), read, explains),
+            ),
           ),
         findLine: (one) => getClaim(one, index).line,
       });

@@ -300,6 +300,7 @@ function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
         }
       : null,
     ...(hooks.has('onStart') && { hasOnStart: true }),
+    ...(hooks.has('onRestart') && { restartLine: hooks.get('onRestart')?.line ?? 0 }),
     ...(commands.size > 0 && {
       commands: [...commands.values()].map(({ name, line, args }) => ({ name, line, args })),
     }),

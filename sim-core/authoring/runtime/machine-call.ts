@@ -3,6 +3,7 @@ import { and, matchesState, type StateValue } from 'xstate';
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { Input } from '../../kernel/stepper.ts';
+import { watchCallId } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
@@ -89,7 +90,8 @@ class MachineCall {
     if (from === undefined)
       return output === undefined ? { type } : { type, output: unpack(output) };
     const body = unpackBody(toBody(input), input[EXACT_FIELD]);
-    return { ...Object(body), type, from, ...(request && { callId: request }) };
+    const event: object = { ...Object(body), type, from };
+    return request ? watchCallId(event, request) : event;
   }
 
   private receive(): void {

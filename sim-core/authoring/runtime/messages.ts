@@ -1,6 +1,7 @@
 /** Sending and receiving: conversion between the user's messages and the kernel's. */
 import { isObject, type Fields } from '../../base/fields.ts';
 import type { Input } from '../../kernel/stepper.ts';
+import { watchCallId } from '../program/call-id-reads.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
 import { OWN_REPLY_FIELD, PAST_FIELD, toBody, toPayload } from '../program/payload.ts';
@@ -85,7 +86,7 @@ export function isReplyToCall(node: string, input: Input): boolean {
 export function unpackMessage(message: MessageData): Omit<MessageData, 'body'> & { body: unknown } {
   const { type, from, callId } = message;
   const body = unpackBody(message.body, message.exact);
-  return callId === undefined ? { type, from, body } : { type, from, body, callId };
+  return callId === undefined ? { type, from, body } : watchCallId({ type, from, body }, callId);
 }
 
 function mergeClocks(own: VectorClock, other: Fields): VectorClock {

@@ -1,5 +1,6 @@
 /** The `me` of a handler. `api/node.ts` documents each member. */
 import type { HandlerContext } from '../api/node.ts';
+import { peekCallId } from '../program/call-id-reads.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import type { Activation } from './activation.ts';
@@ -66,7 +67,7 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
         'There is no single message to reply to here. Use me.send or me.replyTo.',
       );
     }
-    this.replyTo(replyTarget, type, body);
+    this.#sendReply(replyTarget.from, replyTarget.callId ?? '', type, body);
   }
 
   replyTo(request: unknown, type: unknown, body?: unknown): void {
@@ -74,10 +75,7 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
     if (typeof request !== 'object' || request === null || !('from' in request)) {
       throw new UsageError(`me.replyTo takes a received message first, not ${show(request)}.`);
     }
-    const given = 'callId' in request && request.callId ? String(request.callId) : '';
-    // A call ends with its reply, so a reply to that reply is an ordinary message.
-    const callId = request.from !== this.name && given.startsWith(`${this.name}#`) ? '' : given;
-    sendMessage(this.#activation, request.from, { type, body, callId, isReply: true });
+    this.#sendReply(request.from, String(peekCallId(request) || ''), type, body);
   }
 
   setTimer(name: unknown, after: unknown, key: unknown = ''): void {
@@ -194,6 +192,12 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
 
   sleepUntil(_: unknown): void {
     refuseWait('sleepUntil');
+  }
+
+  #sendReply(to: unknown, given: string, type: unknown, body: unknown): void {
+    // A call ends with its reply, so a reply to that reply is an ordinary message.
+    const callId = to !== this.name && given.startsWith(`${this.name}#`) ? '' : given;
+    sendMessage(this.#activation, to, { type, body, callId, isReply: true });
   }
 
   #findTimer(given: unknown, key: unknown): { name: string; key: string; fires: string } {

@@ -11,6 +11,7 @@ import type { Build, Program, Setup } from '../program/program.ts';
 import { createClaims } from './claims.ts';
 import { createCluster, type LineTracer } from './cluster.ts';
 import { watchDeadlocks } from './deadlock.ts';
+import { findUnusedHandlers } from './handler-usage.ts';
 import { createFamily, createLesson, type BuiltVariant } from './lesson.ts';
 import { createModel } from './model.ts';
 import { createSemantics } from './faithful/semantics.ts';
@@ -130,6 +131,7 @@ function assemble(program: Program, code: string | null, findKey?: KeyFinder): S
       return build.ok ? null : build;
     },
     findWarnings: (variant, seeds) => findWarnings(unwrap(find(variant, {})), seeds),
+    findUnusedHandlers: (variant, ...runs) => findUnusedHandlers(getBuild(variant, {}), ...runs),
     findUndoneChanges: (variant, seeds) => findUndoneChanges(unwrap(find(variant, {})), seeds),
     findStall: (variant, seeds) =>
       findStall(unwrap(find(variant, {})), seeds, listBroken(scenario, variant)),

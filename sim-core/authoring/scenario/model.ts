@@ -7,11 +7,12 @@ import type { CrashLimit, DerivedModel } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Declaration, FaultDeclaration } from '../program/declaration.ts';
 import { countOccurrences } from '../program/fault-rounds.ts';
-import { SLEEP_TIMER, type Build } from '../program/program.ts';
+import { SLEEP_TIMER, type Build, type CallIdReads } from '../program/program.ts';
 import { createClaims } from './claims.ts';
 import { createCluster, type LineTracer } from './cluster.ts';
 import { createConstraints } from './constraints.ts';
 import { findGap } from './gaps.ts';
+import { HandlerUsage } from './handler-usage.ts';
 import { getLinkSettings } from './network.ts';
 import { toStuckClaim } from './operations-return.ts';
 import { listTimers } from './part.ts';
@@ -21,8 +22,11 @@ const RATES = { losses: 'lossRate', duplicates: 'duplicationRate' } as const;
 /** The search tries every permutation of the symmetric nodes, and allows no more than this many. */
 const MAX_PERMUTATIONS = 720;
 
-export function createModel(build: Build, tracer: LineTracer | null): MinimalModel {
-  const { declaration } = build;
+export function createModel(plain: Build, tracer: LineTracer | null): MinimalModel {
+  const { declaration } = plain;
+  const usage = new HandlerUsage(declaration);
+  const exactCallers = new Set<string>();
+  const build = usage.watch(watchCallIds(plain, exactCallers));
   const { drawFaults: _, ...cluster } = createCluster(build, tracer);
   const crashes = declaration.faults.filter(
     ({ type, chance }) => type === 'crash' && chance.num > 0,
@@ -38,6 +42,8 @@ export function createModel(build: Build, tracer: LineTracer | null): MinimalMod
     stayDown: (budgets.mortal ?? []).filter((node) =>
       crashes.every(({ nodes, lasts }) => lasts === null || !nodes.includes(node)),
     ),
+    exactCallers,
+    listUnusedHandlers: () => usage.listUnused(),
     hasRate: (fault) => hasRate(declaration, fault),
     canOccur: (fault, from, to) =>
       hasRate(declaration, fault)
@@ -70,6 +76,21 @@ export function createModel(build: Build, tracer: LineTracer | null): MinimalMod
     symmetric: guessSymmetricGroups(declaration, crashes),
     ...(constraints.length > 0 && { constraints }),
     derived,
+  };
+}
+
+/** Collects the callers whose ids the code reads. */
+function watchCallIds(build: Build, callers: Set<string>): Build {
+  const nodes = new Set(build.declaration.roles.flatMap((role) => role.nodes));
+  const see = <Reply extends object>(reply: Reply & CallIdReads): Reply => {
+    for (const caller of reply.readsCallsOf ?? []) if (nodes.has(caller)) callers.add(caller);
+    return reply;
+  };
+  return {
+    ...build,
+    step: (request) => see(build.step(request)),
+    callMachine: (request) => see(build.callMachine(request)),
+    evaluate: (...args) => see(build.evaluate(...args)),
   };
 }
 

@@ -6,6 +6,7 @@
 import { getFields } from '../../base/fields.ts';
 import { count } from '../../base/format.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
+import { MAX_USAGE_SEEDS } from '../../lesson/coverage.ts';
 import { runCluster } from '../../run/run.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Declaration } from '../program/declaration.ts';
@@ -14,7 +15,7 @@ import { createCluster } from './cluster.ts';
 import { describeLine } from '../../base/source-line.ts';
 
 /** The first seeds always run. The others run only while a warning remains. */
-const [MIN_SEEDS, MAX_SEEDS] = [10, 200];
+const MIN_SEEDS = 10;
 
 export function findWarnings(build: Build, seeds: number): string[] {
   const cluster = { ...createCluster(build, null), claims: [] };
@@ -22,7 +23,11 @@ export function findWarnings(build: Build, seeds: number): string[] {
   const recorder = { event: (event: TraceEvent) => usage.see(event) };
   const options = { recorder, stepper: standardStepper(), skipFingerprint: true };
   let warnings: string[] = [];
-  for (let seed = 1; seed <= Math.min(seeds, warnings.length > 0 ? MAX_SEEDS : MIN_SEEDS); seed++) {
+  for (
+    let seed = 1;
+    seed <= Math.min(seeds, warnings.length > 0 ? MAX_USAGE_SEEDS : MIN_SEEDS);
+    seed++
+  ) {
     const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };
     const { ended } = runCluster(cluster, spec, options);
     // A run that hits a bound is slow, and has a verdict of its own.

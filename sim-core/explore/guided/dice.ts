@@ -12,6 +12,11 @@ export class Dice {
     this.state = keyedRng(searchSeed).u32('guided', 'order', search) | 0;
   }
 
+  /** Makes the following choices depend only on this number. */
+  restart(state: number): void {
+    this.state = state;
+  }
+
   below(count: number): number {
     this.state = (this.state + GOLDEN_RATIO) | 0;
     return (mix32(this.state) >>> 2) % count;

@@ -12,6 +12,9 @@ import type { Violations } from './violations.ts';
 const WORK = { kernelStep: 26, replayedStep: 4, messageRead: 1 };
 const PER_WORK = { views: 50, bytes: 200, nodeReads: 5 };
 
+/** The tests of whether a state can recover get at most this share of the work. */
+const RECOVERY_SHARE = 1 / 3;
+
 const MAX_DEPTH = 200;
 const BURSTS_PER_RUN = 3;
 const MIN_IDLE_RUNS = 8;
@@ -48,10 +51,11 @@ export class Explorer {
   }
 
   get work(): number {
-    const { walk, reads, replayedSteps } = this.violations;
+    const { walk, reads, replayedSteps, recovery } = this.violations;
     const { stage, values, memories } = walk.space;
     return (
       this.steps +
+      (recovery?.work ?? 0) +
       WORK.kernelStep * stage.kernelSteps +
       WORK.replayedStep * replayedSteps +
       WORK.messageRead * reads.messages +
@@ -62,7 +66,8 @@ export class Explorer {
   }
 
   get bytes(): number {
-    return this.violations.walk.space.bytes + this.corpus.bytes;
+    const { walk, recovery } = this.violations;
+    return walk.space.bytes + this.corpus.bytes + (recovery?.bytes ?? 0);
   }
 
   get isExhausted(): boolean {
@@ -86,9 +91,17 @@ export class Explorer {
       isOpen = bursts.takeBurst(this.style.patience, messageType);
       if (isOpen) corpus.record(walk);
     }
-    if (isOpen && violations.needsRest && dice.isOneIn(this.restRarity)) bursts.finishRun();
+    const finishes = isOpen && violations.needsRest && dice.isOneIn(this.restRarity);
+    if (isOpen && violations.recovery?.isRestless) this.checkRecovery();
+    if (finishes) bursts.finishRun();
+    if (finishes && !walk.isAtRest) this.checkRecovery();
     if (this.countKnown() > known) this.lastNews = this.steps;
     if (corpus.cells.length > cells) this.lastNewCell = this.runs;
+  }
+
+  private checkRecovery(): void {
+    const { violations } = this;
+    if ((violations.recovery?.work ?? 0) <= RECOVERY_SHARE * this.work) violations.checkRecovery();
   }
 
   /** Returns false if the run must end. */

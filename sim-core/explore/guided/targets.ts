@@ -48,7 +48,7 @@ function isDone({ claims, expectedToHold, observations }: Targets, found: readon
 
 /**
  * Lists the claims that an exhaustive search has left open, because it stopped early or because a
- * default budget of a timer ended some runs early.
+ * default budget of a timer ended some runs early. It omits those that no search can judge.
  */
 export function listOpenClaims(
   scenario: Scenario,
@@ -60,6 +60,11 @@ export function listOpenClaims(
     outcome === 'violated' ? claim : [],
   );
   const isComplete = report.reach === 'all' && !report.isCutOff;
-  if (isComplete || isDone(targets, found)) return [];
-  return targets.claims.filter((claim) => !found.includes(claim));
+  if (isComplete) return [];
+  const hopeless = report.findings.flatMap((one) =>
+    one.outcome === 'not judged' && one.hasNoDepth && !one.isPartial ? one.claim : [],
+  );
+  const claims = targets.claims.filter((claim) => !hopeless.includes(claim));
+  if (isDone({ ...targets, claims }, found)) return [];
+  return claims.filter((claim) => !found.includes(claim));
 }

@@ -1,13 +1,17 @@
 /** The claims along a walk. A violation counts if a timed run repeats it, and is then shortened. */
 import { assert } from '../../base/assert.ts';
+import { getItem } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { GuidedViolation } from '../../reports/guided.ts';
+import { Recovery } from '../recovery/recovery.ts';
+import { CallIds } from '../states/call-ids.ts';
 import { Findings } from '../states/findings.ts';
-import type { RowView } from '../states/predicates.ts';
+import type { RowView, StatePredicate } from '../states/predicates.ts';
 import { replayPath } from '../states/replay-path.ts';
+import type { Row } from '../states/rows.ts';
 import { SearchPath, type PathMove, type SwarmContext } from '../swarm/path.ts';
 import { shorten } from '../swarm/shorten.ts';
 import { SharedSpaces } from '../swarm/spaces.ts';
@@ -22,9 +26,12 @@ export class Violations {
   readonly walk: Walk;
   /** True if a claim judges only finished runs. */
   readonly needsRest: boolean;
+  /** Null unless the protocol has a claim about the end of a run. */
+  readonly recovery: Recovery | null;
   private readonly context: SwarmContext;
   private readonly path: SearchPath;
   private findings: Findings;
+  private readonly atEnd: readonly StatePredicate[];
   private readonly reported = new Set<string>();
   private unconfirmed = 0;
   /** The steps that were repeated for claims that judge only a whole run. */
@@ -47,6 +54,13 @@ export class Violations {
     this.needsRest =
       claims.some(({ predicate }) => predicate?.when === 'at rest') ||
       this.findings.known.some(({ needsRest }) => needsRest);
+    const [{ derived }, { space }, { predicates, judged }] = [config, this.path, this.findings];
+    this.atEnd = predicates.ofStates.filter(({ when }) => when === 'at end');
+    const callIds = derived && !derived.judgesOnlyRest && new CallIds(space, derived);
+    this.recovery =
+      callIds && this.atEnd.length > 0
+        ? new Recovery({ config, seed, space, claims: judged, predicates, callIds })
+        : null;
   }
 
   get hasRested(): boolean {
@@ -86,14 +100,42 @@ export class Violations {
     return false;
   }
 
-  /** Returns false if a timed run of the walk's steps does not violate the claim. */
-  private report(claim: string): boolean {
+  /** Reports each claim about the end that can no longer recover in the walk's state. */
+  checkRecovery(): void {
+    const { recovery, walk, path } = this;
+    for (const predicate of this.atEnd) {
+      const { name: claim } = getItem(this.findings.judged, predicate.index);
+      if (!recovery || this.reported.has(claim) || recovery.isGivenUp(predicate)) continue;
+      const found = recovery.judge(predicate, walk.row, () => walk.listSteps().map(toMove));
+      if (typeof found === 'string') continue;
+      this.reported.add(claim);
+      const isViolated = (row: Row): boolean => !recovery.recovers(predicate, row);
+      const task = { path, claim, isViolated, isConfirmed: () => true, isOutOfMemory: () => false };
+      const moves = shorten(task, this.followWalk());
+      path.truncate(0);
+      for (const move of moves) path.push(move);
+      const short =
+        moves.length < walk.depth && recovery.judge(predicate, path.row, () => moves.map(toMove));
+      const { steps, continuation } = typeof short === 'object' ? short : found;
+      this.onViolation({ claim, steps, continuation });
+    }
+  }
+
+  /** Makes the path take the walk's steps, and returns them. */
+  private followWalk(): PathMove[] {
     const { context, path } = this;
     path.truncate(0);
     for (const { move, position } of this.walk.listSteps()) {
       const traits = context.spaces.getTraits(path.space, path.row, move, position);
       assert(path.push({ move, position, traits }), 'a path takes the steps of a walk');
     }
+    return [...path.moves];
+  }
+
+  /** Returns false if a timed run of the walk's steps does not violate the claim. */
+  private report(claim: string): boolean {
+    const { context, path } = this;
+    this.followWalk();
     const isConfirmed = (moves: readonly PathMove[]): boolean =>
       confirmViolation(context, claim, moves) !== null;
     if (!isConfirmed(path.moves)) return false;
@@ -110,7 +152,7 @@ export class Violations {
       depthOf: () => this.walk.depth,
       violationAt: () => ((this.hasNews = true), { moves: [], steps: [] }),
       outcomeAt: (_: number, claim: Claim) => {
-        const path = this.walk.listSteps().map(({ move }) => move);
+        const path = this.walk.listSteps().map(toMove);
         this.replayedSteps += path.length;
         const { verdicts } = replayPath(config, path, { seed, stepper, claims: [claim] });
         return verdicts()[0] ?? { outcome: 'unknown' as const, premises: 0 };
@@ -118,4 +160,8 @@ export class Violations {
     };
     return new Findings(claims, this.walk.space, resolver, null);
   }
+}
+
+function toMove({ move }: Pick<PathMove, 'move'>): PathMove['move'] {
+  return move;
 }

@@ -52,6 +52,10 @@ export class Walk {
     this.changedNode = changedNode;
   }
 
+  get isAtRest(): boolean {
+    return this.space.isAtRest(this.row, this.enabled);
+  }
+
   /** Lists the enabled moves without their alternatives. The next call reuses the list. */
   listMoves(): MoveList {
     this.space.listMoves(this.row, this.enabled);

@@ -74,7 +74,7 @@ export class StateGraph implements Graph<MoveEdge> {
   readonly expanded: number[] = [];
   readonly space: StateSpace;
   private edgeCount = 0;
-  private readonly rows = new StateSet(1);
+  private readonly rows = new StateSet();
   /** Each state's offset in `rows`, and the inverse. */
   private readonly offsets: number[] = [];
   private readonly numbers = new Map<number, number>();

@@ -25,6 +25,7 @@ interface Spending {
   readonly counts: Counts;
   /** Indexed by account: the value number of the spending after one more move. */
   readonly after: number[];
+  outages?: number;
 }
 
 export class Accounts {
@@ -121,6 +122,15 @@ export class Accounts {
   /** True if a run has spent anything but timeouts, whose keys alone have a slash. */
   hasFault(spent: number): boolean {
     return Object.keys(this.known.get(spent).counts).some((key) => !key.includes('/'));
+  }
+
+  /** Returns the spending with only what a restart or a heal needs. */
+  keepOutages(spent: number): number {
+    const spending = this.known.get(spent);
+    const isOutage = ([key]: [string, number]) => /^(down [^/]*|partitioned)$/.test(key);
+    return (spending.outages ??= this.valueOf(
+      Object.fromEntries(Object.entries(spending.counts).filter(isOutage)),
+    ));
   }
 
   /** The budgets that the moves so far draw on. */

@@ -108,7 +108,13 @@ function trackCoverage(cluster: Cluster, known: KnownStates | null): Coverage {
  */
 function enumerateStates(config: MinimalModel): HashSet | null {
   const budgets = { crashes: 0, losses: 0, duplicates: 0, partitions: 0 };
-  const search = searchStates(config, { claims: [], budgets, mostBytes: MAX_BYTES });
+  // A depth limit keeps the call ids exact, as they are in a run.
+  const search = searchStates(config, {
+    claims: [],
+    budgets,
+    mostBytes: MAX_BYTES,
+    depth: Infinity,
+  });
   search.advance(Infinity);
   const { reach, hasReadings } = search.report();
   if (reach !== 'all' || hasReadings || config.messages === 'kept') return null;

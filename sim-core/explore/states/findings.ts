@@ -2,13 +2,13 @@
 import type { Claim, Judgement } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
 import type { PredicateResult } from '../../checkers/predicate.ts';
-import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import type { Step } from '../../kernel/interventions.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
 import { CONSTRAINED, CUT_OFF, CYCLE } from './gaps.ts';
 import { hasCycle, type StateGraph } from './livelock.ts';
 import type { Exercise } from './memories.ts';
 import { Predicates } from './predicates.ts';
-import type { Finding, Vacuity } from '../../reports/search.ts';
+import type { Continuation, Finding, Vacuity } from '../../reports/search.ts';
 import { getValue, type Row } from './rows.ts';
 import { createMoveList, type StateSpace } from './space.ts';
 import type { Symmetry } from './symmetry.ts';
@@ -23,6 +23,8 @@ export interface ClaimStatus extends Exercise {
    */
   readonly needsRest: boolean;
   readonly restsAfter: number | null;
+  /** Present if some runs do not finish, and every state can recover (`recovery-check.ts`). */
+  readonly canRecover?: true;
   /** True if the claim's checker gave up on some run. */
   readonly isUnknown: boolean;
   /** What the search left out that the claim may depend on. */
@@ -36,7 +38,8 @@ export interface ClaimStatus extends Exercise {
 export interface FoundRun {
   /** The index of the move taken in each state. It breaks ties between runs of equal length. */
   readonly moves: readonly number[];
-  readonly steps: readonly ScheduledChoice[];
+  readonly steps: readonly Step[];
+  readonly continuation?: Continuation;
 }
 
 /** Conversion from a state to a real run. */
@@ -53,7 +56,7 @@ export function isModelCheckable({ memory }: Claim): boolean {
 }
 
 export class Findings {
-  private readonly judged: readonly Claim[];
+  readonly judged: readonly Claim[];
   /** Keyed by the claim's index in `judged`. */
   private readonly violations = new Map<number, FoundRun>();
   private readonly errors = new Map<number, NonNullable<ClaimStatus['error']>>();
@@ -83,6 +86,18 @@ export class Findings {
   /** True once a run has come to rest. */
   get hasRested(): boolean {
     return this.restsAfter !== null;
+  }
+
+  isViolated(index: number): boolean {
+    return this.violations.has(index);
+  }
+
+  getGap(index: number): Gap | undefined {
+    return this.gaps.get(index);
+  }
+
+  addViolation(index: number, run: FoundRun): void {
+    this.violations.set(index, run);
   }
 
   /** States arrive in order of depth, so the first violating state has a shortest run. */
@@ -120,7 +135,7 @@ export class Findings {
       const { index, when } = predicate;
       if (when !== 'at end' || this.violations.has(index) || this.gaps.has(index)) continue;
       const isFalse = (row: Row): boolean => this.predicates.testState(predicate, row) !== true;
-      if (hasCycle(graph, roots, isFalse)) this.gaps.set(index, { why: CYCLE, isDeclared: false });
+      if (hasCycle(graph, roots, isFalse)) this.gaps.set(index, CYCLE);
     }
   }
 
@@ -208,27 +223,36 @@ export function toFinding(status: ClaimStatus): Finding {
 }
 
 function toOutcome(status: ClaimStatus): Finding {
-  const { claim, needsTime, needsRest, restsAfter, isUnknown, gap, violation } = status;
-  const notChecked = (why: string): Finding => ({ claim, outcome: 'not judged', why });
+  const { claim, needsTime, needsRest, restsAfter, canRecover, isUnknown, gap, violation } = status;
+  const notChecked = (why: string) => ({ claim, outcome: 'not judged', why }) as const;
   if (violation) {
     return {
       claim,
       outcome: 'violated',
       steps: violation.steps,
-      ...(needsRest && { atRest: true }),
+      ...(violation.continuation
+        ? { continuation: violation.continuation }
+        : needsRest && { atRest: true }),
       ...(violation.isError && { isError: true }),
     };
   }
   if (needsTime)
     return notChecked('This claim depends on elapsed time, which model checking ignores.');
   if (isUnknown) return notChecked('The claim’s checker could not decide some runs.');
-  if (gap?.isPartial) return { claim, outcome: 'not judged', why: gap.why, isPartial: true };
-  if (gap && !gap.isDeclared) return notChecked(gap.why);
+  if (gap && !gap.isDeclared) {
+    const { why, isPartial, hasNoDepth } = gap;
+    return {
+      ...notChecked(why),
+      ...(isPartial && { isPartial }),
+      ...(hasNoDepth && { hasNoDepth }),
+    };
+  }
   const limit = gap && {
     limit: gap.why,
     ...(gap.isConstrained && { isConstrained: true as const }),
   };
   const holds = { claim, outcome: 'holds', ...findVacuity(status), ...limit } as const;
+  if (canRecover) return { ...holds, canRecover };
   if (!needsRest) return holds;
   if (restsAfter !== null) return { ...holds, atRest: true };
   return notChecked('This claim depends on how a run ends, and no run finished.');

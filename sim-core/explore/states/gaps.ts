@@ -1,6 +1,6 @@
 /** Gaps of a search of a derived model: the reasons why a claim is *not checked*. */
 import type { Claim, Verdict } from '../../checkers/claim.ts';
-import type { ScheduledChoice } from '../../kernel/scheduler.ts';
+import type { Step } from '../../kernel/interventions.ts';
 import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
@@ -23,15 +23,45 @@ export const CONSTRAINED: Gap = {
     'The run may never make it true.',
 };
 
-export const CYCLE =
-  'The claim is false on a cycle of states, so a run may never settle with it true. ' +
-  'The liveness search decides whether such a cycle is fair.';
+export const CYCLE: Gap = {
+  why:
+    'The claim is false on a cycle of states, so a run may never settle with it true. ' +
+    'The liveness search decides whether such a cycle is fair.',
+  isDeclared: false,
+};
+
+const UNJUDGED = { isDeclared: false, hasNoDepth: true } as const;
+
+export const NO_END: Gap = {
+  ...UNJUDGED,
+  why: 'This claim depends on how a run ends, and the system never comes to rest.',
+};
+
+export const READS_TIME_AT_END: Gap = {
+  ...UNJUDGED,
+  why: 'The claim reads a time, which model checking ignores.',
+};
+
+export const UNDECIDED: Gap = {
+  ...UNJUDGED,
+  why:
+    'The claim stays false for long in a run without faults, and the search cannot tell a slow ' +
+    'recovery from lasting damage. Make the recovery shorter, with a parameter’s “explore” value.',
+};
+
+export const UNPROVED: Gap = {
+  ...UNJUDGED,
+  why: 'No lasting damage was found, but only a complete search shows that every state can recover.',
+  isPartial: true,
+};
 
 const UNFINISHED: Gap = {
   why: 'No violation was found, but the search has not finished.',
   isDeclared: false,
   isPartial: true,
 };
+
+const NONE_ENDED = 'This claim depends on how a run ends, and the search has not got that far.';
 
 const UNTIMED_ONLY =
   'The search ignores time and found a violation, but the same steps do not violate the claim ' +
@@ -55,15 +85,16 @@ export function addGap(
   if (!config.derived || !claim) return plain;
   // Only a claim about a history has a premise. Any state exercises the others.
   const exercise = !claim.historyModel && { hasSeenEvent: true, hasMetPremise: true };
-  const judge = (steps: readonly ScheduledChoice[]) =>
-    judgeInTime(config, claim, steps, extent.seed);
+  const judge = (steps: readonly Step[]) => judgeInTime(config, claim, steps, extent.seed);
   const isUnreal = plain.error && judge(plain.error.steps)?.code !== 'claim-error';
   const status = { ...plain, ...exercise, ...(isUnreal && { error: undefined }) };
   if (status.violation) {
     if (extent.hasReadings && config.hasDeclaredClocks?.(status.violation.steps) === false) {
       return { ...status, violation: null, gap: { why: OTHER_CLOCKS, isDeclared: false } };
     }
-    if (judge(status.violation.steps)?.outcome === 'violated') return status;
+    const { steps, continuation } = status.violation;
+    // Real runs have confirmed a continuation already.
+    if (continuation || judge(steps)?.outcome === 'violated') return status;
     return { ...status, violation: null, gap: { why: UNTIMED_ONLY, isDeclared: false } };
   }
   const { constraintProblem: why } = extent;
@@ -71,21 +102,23 @@ export function addGap(
   const gap = status.gap ?? findUnfinished(status, extent.reach);
   const found = gap ?? config.derived.findGap(claim.name, extent);
   // To declare a budget would not help a search that does not even finish within it.
-  if (found?.isPartial && extent.reach === 'under way') return { ...status, gap: UNFINISHED };
+  const isEarly = found?.isPartial && !found.hasNoDepth && extent.reach === 'under way';
+  if (isEarly) return { ...status, gap: UNFINISHED };
   return found ? { ...status, gap: found } : status;
 }
 
 function findUnfinished({ needsRest, restsAfter }: ClaimStatus, reach: Reach): ClaimStatus['gap'] {
-  if (reach === 'under way' && needsRest && restsAfter === null) return UNFINISHED;
+  const unjudged = needsRest && restsAfter === null && ({ hasNoDepth: true } as const);
+  if (reach === 'under way' && unjudged) return { ...UNFINISHED, ...unjudged, why: NONE_ENDED };
   if (reach !== 'memory' && !(reach === 'depth' && needsRest)) return undefined;
   const why = `No violation was found, but the search stopped at its ${reach} limit.`;
-  return { why, isDeclared: false, isPartial: true };
+  return { why, isDeclared: false, isPartial: true, ...unjudged };
 }
 
 function judgeInTime(
   config: MinimalModel,
   claim: Claim,
-  steps: readonly ScheduledChoice[],
+  steps: readonly Step[],
   seed: number,
 ): Verdict | undefined {
   const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };

@@ -11,6 +11,8 @@ export interface StateGraph {
   readonly space: StateSpace;
   readonly rows: StateSet;
   readonly symmetry: Symmetry | null;
+  /** Returns the row by which a state is compared. The next call reuses it. */
+  toKey(row: Row): Row;
 }
 
 /**
@@ -20,17 +22,16 @@ export interface StateGraph {
  * @param roots states that include at least one of each cycle
  */
 export function hasCycle(
-  { space, rows, symmetry }: StateGraph,
+  { space, rows, toKey }: StateGraph,
   roots: Iterable<number>,
   isWanted: (row: Row) => boolean,
 ): boolean {
-  const [row, next, key, moves] = [newRow(), newRow(), newRow(), createMoveList()];
+  const [row, next, moves] = [newRow(), newRow(), createMoveList()];
   const listSuccessors = (): number[] => {
     space.listAllMoves(row, moves);
     return moves.moves.slice(0, moves.count).map((move, i) => {
       if (space.take(row, move, getPosition(moves, i), next).isTakenBack) return -1;
-      symmetry?.canonicalize(next, key);
-      return rows.find(symmetry ? key : next);
+      return rows.find(toKey(next));
     });
   };
   /** The states of unfinished components. */

@@ -1,6 +1,7 @@
 /**
  * Moves: the possible next steps for each piece of a state (a node, a message or the environment).
  */
+import type { Range } from '../../base/integers.ts';
 import { canonical, type LooseJson } from '../../base/json.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 import type { Decisions } from '../../kernel/interventions.ts';
@@ -12,6 +13,7 @@ import { describeMessage } from '../../kernel/saved/message.ts';
 import { getOwner, type Entry } from '../../kernel/saved/node.ts';
 import { describeEnvironmentAction, describeGroups } from '../../kernel/saved/environment.ts';
 import { awaitsEarlierTimer } from '../../kernel/saved/timer-order.ts';
+import type { TimerSlot } from '../../kernel/timers.ts';
 import type { NodeState, World } from '../../kernel/world.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
@@ -40,6 +42,8 @@ export interface Move {
   readonly priority: number;
   /** The budget that pays for the move (`accounts.ts`). */
   readonly account: number;
+  /** For a timer: the range of its duration. */
+  readonly duration?: Range | undefined;
   /** Memoized results, keyed by the node's state and the environment. */
   readonly steps: Map<number, LocalStep>;
   /** The same for steps that involve other nodes or messages (`split-steps.ts`). */
@@ -60,6 +64,8 @@ export interface LocalStep {
   readonly node: number;
   readonly surroundings: number;
   readonly sent: readonly number[];
+  /** The timers that the step has set, as the `text` of their moves. */
+  readonly timers: readonly string[];
   /** Value number of the events that claims observe (`memories.ts`). */
   readonly told: number;
   readonly decided: DecisionResult | null;
@@ -167,6 +173,7 @@ export class Moves {
           node,
           priority,
           account,
+          duration: action.happens === 'timer' ? getDuration(action) : undefined,
           steps: new Map(),
         },
       ];
@@ -189,6 +196,11 @@ export class Moves {
     if (disabled(entry)) return null;
     return whenIdle(entry) ? PRIORITY.whenIdle : PRIORITY.ordinary;
   }
+}
+
+/** No time passes in a search, so a timer's deadline is its duration. */
+function getDuration({ range, due }: TimerSlot): Range {
+  return range ?? { low: due, high: due };
 }
 
 /** @param subject identifies the move among those of its piece, under any renaming of nodes */

@@ -94,7 +94,8 @@ export class Predicates {
     });
   }
 
-  private testRow({ index, test }: StatePredicate, row: Row): PredicateResult {
+  /** Tests this state alone. */
+  testRow({ index, test }: StatePredicate, row: Row): PredicateResult {
     const { space, system } = this;
     system.row = row;
     const memory: Json = space.memories.stateOf(getValue(row, space.memory), index);

@@ -36,6 +36,9 @@ const SHIFT = 16;
 const BLOCK = 1 << SHIFT;
 const HEADER_WORDS = 2;
 
+/** A flag beside the length: the row to expand follows the row that is compared. */
+const HAS_COPY = BLOCK >> 1;
+
 export class StateSet {
   count = 0;
   private block = new Int32Array(BLOCK);
@@ -46,9 +49,6 @@ export class StateSet {
    * its hash.
    */
   private table = new Int32Array(BLOCK);
-
-  /** @param copies 2 if the row to expand differs from the row that is compared */
-  constructor(private readonly copies: 1 | 2) {}
 
   get bytes(): number {
     return 4 * (this.blocks.length * BLOCK + this.table.length);
@@ -73,19 +73,19 @@ export class StateSet {
     const hash = hashRow(key);
     const slot = this.findSlot(key, hash);
     if (this.table[slot] !== 0) return -1;
-    const { length } = key;
+    const [{ length }, hasCopy] = [key, key !== row];
     // A block ends with a zero, and no state starts with one.
-    if (this.used + HEADER_WORDS + this.copies * length >= BLOCK) {
+    if (this.used + HEADER_WORDS + (hasCopy ? 2 : 1) * length >= BLOCK) {
       this.blocks.push((this.block = new Int32Array(BLOCK)));
       this.used = 0;
     }
     const { block } = this;
     const state = ((this.blocks.length - 1) << SHIFT) | this.used;
     let at = this.used;
-    block[at++] = length | (move << SHIFT);
+    block[at++] = length | (hasCopy ? HAS_COPY : 0) | (move << SHIFT);
     block[at++] = parent;
     for (let i = 0; i < length; i++) block[at++] = key.values[i] ?? 0;
-    if (this.copies === 2) for (let i = 0; i < length; i++) block[at++] = row.values[i] ?? 0;
+    if (hasCopy) for (let i = 0; i < length; i++) block[at++] = row.values[i] ?? 0;
     this.used = at;
     this.table[slot] = state + 1;
     this.table[slot + 1] = hash;
@@ -101,8 +101,9 @@ export class StateSet {
   /** Reads the row to expand. */
   read(state: number, into: Row): void {
     const block = this.getBlock(state);
-    const length = (into.length = this.word(state) & (BLOCK - 1));
-    const from = (state & (BLOCK - 1)) + HEADER_WORDS + (this.copies - 1) * length;
+    const header = this.word(state);
+    const length = (into.length = header & (HAS_COPY - 1));
+    const from = (state & (BLOCK - 1)) + HEADER_WORDS + (header & HAS_COPY ? length : 0);
     for (let i = 0; i < length; i++) into.values[i] = block[from + i] ?? 0;
   }
 
@@ -110,7 +111,8 @@ export class StateSet {
    * Returns the next state in discovery order, which must exist. The first state is at offset 0.
    */
   after(state: number): number {
-    const next = state + HEADER_WORDS + this.copies * (this.word(state) & (BLOCK - 1));
+    const header = this.word(state);
+    const next = state + HEADER_WORDS + (header & HAS_COPY ? 2 : 1) * (header & (HAS_COPY - 1));
     return this.word(next) === 0 ? ((state >> SHIFT) + 1) << SHIFT : next;
   }
 
@@ -139,7 +141,7 @@ export class StateSet {
     for (let slot = (hash << 1) & mask; ; slot = (slot + 2) & mask) {
       const state = (table[slot] ?? 0) - 1;
       if (state < 0) return slot;
-      if (table[slot + 1] !== hash || (this.word(state) & (BLOCK - 1)) !== length) continue;
+      if (table[slot + 1] !== hash || (this.word(state) & (HAS_COPY - 1)) !== length) continue;
       const block = this.getBlock(state);
       const from = (state & (BLOCK - 1)) + HEADER_WORDS;
       let same = 0;
@@ -173,7 +175,7 @@ export class StateSet {
 
 /** A set of states identified only by hash, for counting states that cannot be compared. */
 export class HashSet {
-  private readonly rows = new StateSet(1);
+  private readonly rows = new StateSet();
   private readonly row: Row = { values: new Int32Array(2), length: 2 };
 
   get count(): number {

@@ -7,23 +7,25 @@
  *       for each message that can arrive, each timer that is set, each fault within its budget
  *         if the successor is new, store it with its parent and check the claims
  *
- * A search with symmetry verifies it at every step, and restarts without it if the check fails.
+ * A search with symmetry verifies it at every step, and restarts without it if the check fails. It
+ * also restarts if a user's code turns out to read call ids (`call-ids.ts`).
  *
  * All limits are counts and not times, so the result is the same on every machine.
  */
 import { assert } from '../../base/assert.ts';
 import type { Claim } from '../../checkers/claim.ts';
-import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
-import { standardStepper } from '../../kernel/stepper.ts';
 import { NO_FAULTS, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { getLimits } from '../limits.ts';
+import { Recovery } from '../recovery/recovery.ts';
+import { CallIds } from './call-ids.ts';
 import { estimateStates } from './estimate.ts';
 import { toFinding, Findings, isModelCheckable } from './findings.ts';
-import type { ClaimStatus, PathResolver } from './findings.ts';
-import { addGap } from './gaps.ts';
-import { replayPath } from './replay-path.ts';
+import type { ClaimStatus } from './findings.ts';
 import type { Move } from './moves.ts';
+import { addGap } from './gaps.ts';
+import { RecoveryCheck } from './recovery-check.ts';
+import { createPathResolver, resolvePath } from './resolve-path.ts';
 import { MAX_BYTES, type Reach } from '../../reports/search.ts';
 import type { SearchOptions, SearchReport } from '../../reports/search.ts';
 import { newRow, NO_PARENT, StateSet, type Row } from './rows.ts';
@@ -57,6 +59,9 @@ const STATES_PER_SHARD = 32;
 
 const MEMOIZED_STEPS_PER_STATE = 100;
 
+/** The cost of a node's new state, in memoized steps. */
+const WORK_PER_NODE_STATE = 30;
+
 export class StateSearch implements Search {
   readonly space: StateSpace;
   rows: StateSet;
@@ -68,6 +73,9 @@ export class StateSearch implements Search {
   private groups: readonly (readonly string[])[];
   private symmetry: Symmetry | null = null;
   private check: SymmetryCheck | null = null;
+  /** Null unless this is a search of a user's protocol without a depth limit. */
+  private readonly callIds: CallIds | null;
+  private recovery: RecoveryCheck | null = null;
   /** States that a move reached from a later state. Each cycle has one. Null if not needed. */
   private revisited: Set<number> | null = null;
   /** The reason why symmetry was discarded. */
@@ -108,6 +116,9 @@ export class StateSearch implements Search {
     });
     this.groups = symmetry ? findSymmetricGroups(config, budgets) : [];
     this.claims = claims;
+    // Shards must agree on their states, and one might miss the step that reads an id.
+    const { derived } = config;
+    this.callIds = derived && depth === undefined ? new CallIds(this.space, derived) : null;
     [this.rows, this.findings] = this.reset();
     this.begin();
   }
@@ -119,14 +130,13 @@ export class StateSearch implements Search {
   }
 
   advance(states: number, maxDrawCost = Infinity): boolean {
-    const { space, options } = this;
+    const { options } = this;
     const { mostBytes = MAX_BYTES } = options;
     for (let remaining = states; remaining > 0 && this.reach === 'under way'; remaining--) {
       if (options.endsAtViolation && this.findings.areAllViolated) this.end('violation');
-      else if (!this.rows.makeRoom(mostBytes - space.bytes) || !this.expandNext())
+      else if (!this.rows.makeRoom(mostBytes - this.otherBytes) || !this.expandNext())
         this.end('memory');
-      else if (this.check?.asymmetry) this.restartWithLessSymmetry(this.check);
-      else if (++this.done === this.widths[this.depth]) {
+      else if (!this.restartIfUnsound() && ++this.done === this.widths[this.depth]) {
         this.depth++;
         this.beginDepth();
       }
@@ -142,6 +152,7 @@ export class StateSearch implements Search {
     const isCutOff = space.limitsMet.usedUp.some((one) =>
       this.config.derived?.hasDefaultBudget(one),
     );
+    const unusedHandlers = this.config.derived?.listUnusedHandlers() ?? [];
     return {
       reach,
       budgets: this.config.derived ? withoutUnusedTimers(this.budgets, space) : this.budgets,
@@ -153,20 +164,28 @@ export class StateSearch implements Search {
       depth: widths.length - 1,
       widths,
       expected: estimate !== null && estimate >= rows.count ? estimate : null,
-      bytes: rows.bytes + space.bytes,
+      bytes: rows.bytes + this.otherBytes,
       mostBytes: options.mostBytes ?? MAX_BYTES,
       varying,
       hasReadings: space.stage.hasReadings,
       hasPrompt: this.config.keepsEager === true && (this.config.eager ?? []).length > 0,
       ...(isCutOff && { isCutOff }),
+      ...(unusedHandlers.length > 0 && { unusedHandlers }),
       findings: this.listStatuses().map(toFinding),
     };
   }
 
   listStatuses(): ClaimStatus[] {
-    const { config, budgets, reach, space, options } = this;
+    const { config, budgets, reach, space, options, findings, recovery } = this;
     const extent = { budgets, ...space.limitsMet, reach, seed: options.seed ?? 0 };
-    return this.findings.known.map((status) => addGap(config, status, extent));
+    return findings.known.map((status) => {
+      const index = findings.judged.findIndex(({ name }) => name === status.claim);
+      return addGap(config, recovery?.complete(status, index) ?? status, extent);
+    });
+  }
+
+  private get otherBytes(): number {
+    return this.space.bytes + (this.recovery?.bytes ?? 0);
   }
 
   /** Prepares a search with the current symmetric groups. */
@@ -181,8 +200,24 @@ export class StateSearch implements Search {
     this.widths = [1];
     this.state = NO_PARENT;
     this.steps = this.depth = 0;
-    const rows = new StateSet(symmetry ? 2 : 1);
-    return [rows, new Findings(claims, space, this.paths(rows), symmetry)];
+    this.callIds?.reset();
+    const rows = new StateSet();
+    const paths = createPathResolver(config, space, rows, this.options.seed ?? 0);
+    const findings = new Findings(claims, space, paths, symmetry);
+    this.recovery = this.createRecoveryCheck(rows, findings);
+    return [rows, findings];
+  }
+
+  private createRecoveryCheck(rows: StateSet, findings: Findings): RecoveryCheck | null {
+    const { config, space, callIds } = this;
+    const isNeeded = findings.known.some(({ needsRest, needsTime }) => needsRest && !needsTime);
+    if (!callIds || !isNeeded || config.derived?.judgesOnlyRest) return null;
+    const { judged: claims, predicates } = findings;
+    const seed = this.options.seed ?? 0;
+    const recovery = new Recovery({ config, seed, space, claims, predicates, callIds });
+    return new RecoveryCheck(recovery, findings, (state) =>
+      resolvePath(space, rows.movesTo(state)),
+    );
   }
 
   private begin(): void {
@@ -191,21 +226,30 @@ export class StateSearch implements Search {
     if (next.length < 0) return this.end('memory');
     check?.checkFirst(next);
     if (!check?.asymmetry) this.visit(NO_PARENT, 0);
-    if (check?.asymmetry) this.restartWithLessSymmetry(check);
-    else this.beginDepth();
+    if (!this.restartIfUnsound()) this.beginDepth();
   }
 
   /**
-   * Restarts the search. Only the memoized steps are kept, since they do not depend on symmetry.
+   * Restarts the search if it may have merged states that differ. Only the memoized steps are kept,
+   * since they do not depend on the keys.
    */
-  private restartWithLessSymmetry({ asymmetry, failedRenaming }: SymmetryCheck): void {
+  private restartIfUnsound(): boolean {
+    const { check, callIds } = this;
+    const renaming = this.findings.predicates.asymmetry;
+    if (renaming) check?.fail(renaming, 'a claim distinguishes them');
+    if (check?.asymmetry) this.reduceSymmetry(check);
+    else if (!callIds?.isOutdated) return false;
+    [this.rows, this.findings] = this.reset();
+    this.begin();
+    return true;
+  }
+
+  private reduceSymmetry({ asymmetry, failedRenaming }: SymmetryCheck): void {
     const isFixed = (node: string): boolean => failedRenaming?.names.get(node) === node;
     const rest = this.groups.filter((group) => group.every(isFixed));
     const keepsRest = this.config.derived !== undefined && rest.length < this.groups.length;
     this.groups = keepsRest ? rest : [];
     if (!this.config.derived) this.asymmetry = asymmetry;
-    [this.rows, this.findings] = this.reset();
-    this.begin();
   }
 
   /** Called once all states of this depth have been discovered. */
@@ -221,9 +265,13 @@ export class StateSearch implements Search {
 
   private end(reach: Reach): void {
     const { space, rows, symmetry, revisited } = this;
+    if (reach === 'all' && revisited) {
+      const graph = { space, rows, symmetry, toKey: (row: Row) => this.toKey(row) };
+      this.findings.findCycles(graph, revisited);
+      this.recovery?.prove(graph, revisited);
+      if (this.restartIfUnsound()) return;
+    }
     this.reach = reach;
-    if (reach === 'all' && revisited)
-      this.findings.findCycles({ space, rows, symmetry }, revisited);
     if (reach === 'memory' || reach === 'depth') this.varying = findMostVarying(this.space);
   }
 
@@ -263,40 +311,29 @@ export class StateSearch implements Search {
   }
 
   private visit(parent: number, move: number): void {
-    const { symmetry, next, key } = this;
-    symmetry?.canonicalize(next, key);
-    const state = this.rows.add(symmetry ? key : next, next, parent, move);
+    const { symmetry, next } = this;
+    const key = this.toKey(next);
+    const state = this.rows.add(key, next, parent, move);
     if (state >= 0) {
       this.findings.see(state, next);
       this.check?.checkVerdicts(next);
       this.check?.checkConstraints(next);
+      const nodeStates = this.space.stage.nodeValues.length;
+      this.recovery?.see(state, next, this.steps + WORK_PER_NODE_STATE * nodeStates);
     } else if (this.revisited) {
-      const known = this.rows.find(symmetry ? key : next);
+      const known = this.rows.find(key);
       if (known <= parent) this.revisited.add(known);
     }
     const asymmetry = symmetry && this.findings.predicates.asymmetry;
     if (asymmetry) this.check?.fail(asymmetry, 'a claim distinguishes them');
   }
 
-  private paths(rows: StateSet): PathResolver {
-    const { config, space } = this;
-    const { seed = 0 } = this.options;
-    const stepper = memoizeStepper(standardStepper());
-    return {
-      depthOf: (state) => rows.movesTo(state).length,
-      violationAt(state, move) {
-        const moves = [...rows.movesTo(state), ...(move === undefined ? [] : [move])];
-        return {
-          moves,
-          steps: replayPath(config, resolvePath(space, moves), { seed, stepper }).steps,
-        };
-      },
-      outcomeAt(state, claim) {
-        const path = resolvePath(space, rows.movesTo(state));
-        const { verdicts } = replayPath(config, path, { seed, stepper, claims: [claim] });
-        return verdicts()[0] ?? { outcome: 'unknown', premises: 0 };
-      },
-    };
+  /** Returns the row by which a state is compared. */
+  private toKey(row: Row): Row {
+    const { symmetry, callIds, key } = this;
+    if (!symmetry) return callIds?.toKey(row) ?? row;
+    symmetry.canonicalize(row, key, callIds?.toPieceKeys(row));
+    return key;
   }
 }
 
@@ -307,22 +344,4 @@ function withoutUnusedTimers(budgets: Budgets, { accounts }: StateSpace): Budget
   const isUsed = (key: string) => key === '*' || used.includes(dropNode(key));
   const timeouts = Object.entries(budgets.timeouts).filter(([key]) => isUsed(key));
   return { ...budgets, timeouts: Object.fromEntries(timeouts) };
-}
-
-/** @param chosen index of the move taken in each state, starting at the initial state */
-function resolvePath(space: StateSpace, chosen: readonly number[]): Move[] {
-  const enabledMoves = createMoveList();
-  let [row, next]: [Row, Row] = [newRow(), newRow()];
-  space.first(row);
-  return chosen.map((i) => {
-    space.listAllMoves(row, enabledMoves);
-    const move = enabledMoves.moves[i];
-    assert(
-      move !== undefined && i < enabledMoves.count,
-      'a replayed state must have the same moves',
-    );
-    space.take(row, move, getPosition(enabledMoves, i), next);
-    [row, next] = [next, row];
-    return move;
-  });
 }

@@ -42,7 +42,8 @@ export interface MoveList {
 }
 
 /** A step that may read or change any piece. It holds all pieces of the next state. */
-export interface GlobalStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told' | 'decided'> {
+export interface GlobalStep
+  extends Pieces, Pick<LocalStep, 'isTakenBack' | 'timers' | 'told' | 'decided'> {
   readonly isLocal: false;
 }
 
@@ -169,6 +170,33 @@ export class StateSpace {
     }
   }
 
+  /** Lists the moves that are not faults, whatever their priorities and the timers' budgets. */
+  listCalmMoves(row: Row, into: MoveList): void {
+    this.collectMoves(row, into);
+    let count = 0;
+    for (let i = 0; i < into.count; i++) {
+      const move = into.moves[i];
+      if (!move || move.priority === PRIORITY.fault) continue;
+      if ('fault' in move.does && !this.isWithinBudget(row, move)) continue;
+      into.moves[count] = move;
+      into.positions[count++] = into.positions[i] ?? 0;
+    }
+    into.count = count;
+  }
+
+  /** Takes one of those moves. No constraint applies, and only a repair changes the spending. */
+  takeCalmly(row: Row, move: Move, position: number, into: Row): Step {
+    const step = this.findStep(row, move, position);
+    if (step.isLocal) this.apply(row, step, { move, place: position }, into);
+    else this.write(step, getValue(row, this.memory), into);
+    const spent = getValue(row, this.spentAt);
+    const isRepair = 'fault' in move.does;
+    into.values[this.spentAt] = this.accounts.keepOutages(
+      isRepair ? this.accounts.after(spent, move.account) : spent,
+    );
+    return step;
+  }
+
   /** True if the run has not ended here, but budgets hold back every step that is not a fault. */
   isCutOff(row: Row, scratch: MoveList): boolean {
     return this.collectMoves(row, scratch) === PRIORITY.fault && !this.isAtRest(row, scratch);
@@ -258,14 +286,14 @@ export class StateSpace {
 
   /** Has the kernel take a step with every piece of the state. Nothing is memoized. */
   private takeWhole(before: Pieces, move: Move, message: number): GlobalStep {
-    const { nodes, surroundings, messages, events, decided } = this.stage.take(
+    const { nodes, surroundings, messages, timers, events, decided } = this.stage.take(
       before,
       move,
       message,
     );
     const isTakenBack = events.some(this.stateConstraint);
     const told = this.memories.internEvents(isTakenBack ? [] : events);
-    return { isLocal: false, isTakenBack, nodes, surroundings, messages, told, decided };
+    return { isLocal: false, isTakenBack, nodes, surroundings, messages, timers, told, decided };
   }
 
   /** Inserts a message into a row: after the others on its ordered link, or else sorted by hash. */

@@ -186,9 +186,9 @@ export class SplitSteps {
       told = this.memories.concatEvents(told, share.told);
       isTakenBack ||= share.isTakenBack;
     }
-    const { decided } = first;
+    const { timers, decided } = first;
     if (isTakenBack) told = this.memories.internEvents([]);
-    return { isLocal: false, isTakenBack, nodes, surroundings, messages, told, decided };
+    return { isLocal: false, isTakenBack, nodes, surroundings, messages, timers, told, decided };
   }
 
   /** Returns the messages after a share. A broken connection has none. */
@@ -257,7 +257,7 @@ export class SplitSteps {
   }
 
   private toShare(result: StepResult, node: number, readsAllMessages: boolean): Share {
-    const { nodes, surroundings, messages, sent, events, postponed, decided } = result;
+    const { nodes, surroundings, messages, sent, timers, events, postponed, decided } = result;
     const { stateConstraint } = this.config;
     const isTakenBack = stateConstraint !== undefined && events.some(stateConstraint);
     this.bytes += (readsAllMessages ? 6 : 4) * ENTRY_BYTES;
@@ -267,6 +267,7 @@ export class SplitSteps {
       node: nodes[node] ?? -1,
       surroundings,
       sent,
+      timers,
       told: this.memories.internEvents(isTakenBack ? [] : events),
       decided,
       messages: readsAllMessages ? messages : null,

@@ -25,7 +25,7 @@ import { standardStepper } from '../../kernel/stepper.ts';
 import { BOUNDS, type LinkInputType, type NodeState, type World } from '../../kernel/world.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { findAlternatives, type DecisionResult } from './alternatives.ts';
-import type { Move, Moves } from './moves.ts';
+import { identifyAction, type Move, type Moves } from './moves.ts';
 import { PieceStore } from './pieces.ts';
 import {
   affectsBehaviour,
@@ -57,6 +57,8 @@ export interface StepResult extends Pieces {
   readonly events: readonly TraceEvent[];
   /** The messages that the step sent. */
   readonly sent: readonly number[];
+  /** The timers that the step has set, as the `text` of their moves. */
+  readonly timers: readonly string[];
   /** The link inputs that other nodes have yet to receive, in order. */
   readonly postponed: readonly LinkInput[];
   readonly decided: DecisionResult | null;
@@ -240,7 +242,10 @@ export class Stage extends PieceStore {
       const own = mergeEntries(loaded.entries, (action) => getOwner(action) === node);
       return this.readNode(world, node, own);
     });
-    return { nodes, surroundings, messages, sent, events, postponed, decided };
+    const timers = fresh.flatMap(({ action }) =>
+      action.happens === 'timer' ? identifyAction(action) : [],
+    );
+    return { nodes, surroundings, messages, sent, timers, events, postponed, decided };
   }
 }
 

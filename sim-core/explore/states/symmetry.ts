@@ -56,20 +56,23 @@ export class Symmetry {
     }));
   }
 
-  /** Writes the canonical representative of a row. */
-  canonicalize(row: Row, into: Row): void {
+  /**
+   * Writes the canonical representative of a row.
+   * @param keys stand for the row's pieces, each in its place (`call-ids.ts`)
+   */
+  canonicalize(row: Row, into: Row, keys = row): void {
     let [best] = this.renamings;
     let least = Infinity;
     for (const renaming of this.renamings) {
-      const sum = this.sumHashes(row, renaming);
+      const sum = this.sumHashes(row, keys, renaming);
       if (sum >= least) continue;
       least = sum;
       best = renaming;
     }
-    if (best) this.write(row, best, into);
+    if (best) this.write(row, best, into, keys);
   }
 
-  private sumHashes({ values, length }: Row, renaming: Renaming): number {
+  private sumHashes({ values, length }: Row, keys: Row, renaming: Renaming): number {
     const { messages, isOrdered, stage } = this.space;
     const { high } = this.space.values;
     let sum = 0;
@@ -80,20 +83,21 @@ export class Symmetry {
         const [a, b] = [stage.messages.get(values[position - 1] ?? 0), stage.messages.get(value)];
         behind = a.from === b.from && a.to === b.to ? behind + 1 : 0;
       }
-      const hash = high[this.renamed(value, renaming)] ?? 0;
+      const hash = high[this.renamed(keys.values[position] ?? 0, renaming)] ?? 0;
       sum = (sum + (behind === 0 ? hash : mix32(hash + behind))) | 0;
     }
     return sum;
   }
 
   /** Writes the renamed row. */
-  write({ values, length }: Row, renaming: Renaming, into: Row): void {
+  write(row: Row, renaming: Renaming, into: Row, keys = row): void {
+    const { values, length } = row;
     const { surroundings, messages, isOrdered, stage } = this.space;
     const { places } = renaming;
     const { ranks } = this;
     into.length = length;
     for (let position = 0; position < length; position++) {
-      const value = this.renamed(values[position] ?? 0, renaming);
+      const value = this.renamed(keys.values[position] ?? 0, renaming);
       if (position < messages) {
         into.values[position < surroundings ? (places[position] ?? 0) : position] = value;
         continue;

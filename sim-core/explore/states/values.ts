@@ -23,7 +23,11 @@ export class Values {
   private readonly pairs = new PairTable();
 
   of(data: LooseJson): number {
-    const text = canonical(data);
+    return this.ofText(canonical(data));
+  }
+
+  /** @param text JSON */
+  ofText(text: string): number {
     const known = this.known.get(text);
     if (known !== undefined) return known;
     this.bytes += text.length;

@@ -3,6 +3,7 @@
  * candidates are paths in the search's own state space. Their steps are therefore mostly memoized,
  * they respect the search's budgets, and a violation in a terminal state stays in a terminal state.
  */
+import type { Row } from '../states/rows.ts';
 import type { MoveTraits } from './move-traits.ts';
 import type { PathMove, SearchPath } from './path.ts';
 
@@ -15,6 +16,8 @@ export interface ShorteningTask {
   /** True if a real run of these moves violates the claim. */
   isConfirmed(moves: readonly PathMove[]): boolean;
   isOutOfMemory(): boolean;
+  /** If present, this decides whether a path's last state is a violation. */
+  isViolated?(row: Row): boolean;
 }
 
 /** A step of a candidate. If the move is not possible, one with the same outline replaces it. */
@@ -27,7 +30,7 @@ export function shorten(task: ShorteningTask, moves: readonly PathMove[]): reado
   let best = moves;
   let steps = 0;
   // An error in the claim's code and a real violation never replace each other.
-  const isError = follow(task, moves, moves.length, true);
+  const isError = !task.isViolated && follow(task, moves, moves.length, true);
   const attempt = (candidate: readonly Wanted[], maxLength = best.length - 1): boolean => {
     if (steps > MAX_STEPS) return false;
     const isViolated = follow(task, candidate, maxLength, isError);
@@ -93,6 +96,7 @@ function follow(
         moves.find((one) => one.traits.outline === traits.outline),
     );
   }
+  if (task.isViolated) return task.isViolated(path.row);
   while (take(path.listMoves(false).find(({ traits }) => traits.kind !== 'fault')));
   return isViolated;
 }

@@ -74,7 +74,7 @@ class SingleSearch implements Traversal {
   readonly order: MoveOrder;
   readonly depth: number;
   private readonly findings;
-  private visited = new StateSet(1);
+  private visited = new StateSet();
   /** The claims that the search has violated, with the moves if a real run has confirmed them. */
   private readonly violated = new Map<string, readonly PathMove[] | null>();
   private steps = 0;
@@ -117,7 +117,7 @@ class SingleSearch implements Traversal {
 
   restart(): void {
     this.path.truncate(0);
-    this.visited = new StateSet(1);
+    this.visited = new StateSet();
     this.visit();
   }
 

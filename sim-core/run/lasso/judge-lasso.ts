@@ -155,7 +155,12 @@ function judgeAsEnded(cluster: LassoCluster, seed: number, steps: Omit<Steps, 'd
   return { events, verdicts: monitors.verdicts({ events, cut: false }) };
 }
 
-function createWorldSpec(cluster: LassoCluster, seed: number, { recorder }: Monitors): WorldSpec {
+/** Returns a world without faults, whose run may last far beyond the cluster's planned end. */
+export function createWorldSpec(
+  cluster: LassoCluster,
+  seed: number,
+  { recorder }: Monitors,
+): WorldSpec {
   const { nodes, network, script, disks } = cluster;
   return {
     nodes,

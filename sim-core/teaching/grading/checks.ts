@@ -9,7 +9,7 @@ import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import { searchGuided } from '../../explore/guided/search.ts';
 import { listTargets } from '../../explore/guided/targets.ts';
-import { getModel, toModelSpec } from '../../explore/search-protocol.ts';
+import { getEnding, getModel, toModelSpec } from '../../explore/search-protocol.ts';
 import { searchStates } from '../../explore/states/search.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { isObservation } from '../../lesson/observation.ts';
@@ -17,7 +17,7 @@ import type { MinimalModel, Scenario } from '../../lesson/scenario.ts';
 import type { SearchOptions, SearchReport } from '../../reports/search.ts';
 import { toSeedSpec } from '../../run/example.ts';
 import { createSeedRunner, getExceededBound, run } from '../../run/run.ts';
-import { withSteps } from '../../run/steps.ts';
+import { findSteps, withSteps } from '../../run/steps.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Budget } from './budget.ts';
 
@@ -131,8 +131,9 @@ export class Checks {
     const found = next.value.violations.filter(({ claim }) => this.isFailure(claim));
     const spec = toSeedSpec(scenario, variant, seed);
     return (
-      found.map(({ claim, steps }) => this.replay(withSteps(spec, steps), claim)).find(Boolean) ??
-      null
+      found
+        .map((one) => this.replay(withSteps(spec, one.steps, getEnding(one)), one.claim))
+        .find(Boolean) ?? null
     );
   }
 
@@ -153,7 +154,9 @@ export class Checks {
   }
 
   private replay(spec: RunSpec, claim: string): Violation | null {
-    const { verdicts } = run(this.subject.scenario, spec, { skipFingerprint: true });
+    // Only a full run verifies a loop.
+    const skipFingerprint = findSteps(spec)?.loop === undefined;
+    const { verdicts } = run(this.subject.scenario, spec, { skipFingerprint });
     const verdict = verdicts.find((one) => one.claim === claim && one.outcome === 'violated');
     return verdict && !this.subject.budget.isExhausted ? { verdict, spec } : null;
   }

@@ -88,7 +88,7 @@ function* shorten(
   const only = { claims: [claim], ...raiseBudgets(subject, claim) };
   const small = violation.search ? null : yield* new Checks(subject).searchSmall(states, only);
   const { spec, search } = small ?? violation;
-  if (search) return { spec, shorter: describeShortest(scenario, spec.variant, search) };
+  if (search) return { spec, shorter: describeShortest(scenario, spec.variant, search, claim) };
   budget.grant(Math.max(1.5 * SECOND, 7 * SECOND - budget.spent));
   const task = startMinimizing(scenario, spec, {
     claim,

@@ -1,6 +1,7 @@
 /** Progress and results of a state-space search. */
 import { count } from '../../../../sim-core/base/format.ts';
 import {
+  describeContinuation,
   MISSED_BY_SEARCH,
   type ModelSummary,
   type SearchReport,
@@ -155,6 +156,10 @@ function Violation({ short, report, configuration, control }: ViolationProps) {
   const finding = report.findings.find(({ claim }) => claim === short.claim);
   if (finding?.outcome === 'violated' && finding.missedBySearch) {
     return <ShortRunView short={short} caption={MISSED_BY_SEARCH} control={control} />;
+  }
+  if (finding?.outcome === 'violated' && finding.continuation) {
+    const caption = `${describeContinuation(finding.continuation)} A shorter run may exist.`;
+    return <ShortRunView short={short} caption={caption} control={control} />;
   }
   const isExample = configuration.parameters && configuration.observations.includes(short.claim);
   const noun = isExample ? 'example' : 'counterexample';

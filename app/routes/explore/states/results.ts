@@ -7,6 +7,8 @@ import { capitalise, formatList, count, formatNumber } from '../../../../sim-cor
 import type { ClaimKind } from '../../../../sim-core/checkers/claim.ts';
 import type { ClaimTally } from '../../../../sim-core/reports/sample.ts';
 import {
+  CAN_RECOVER,
+  describeContinuation,
   describeVacuity,
   MISSED_BY_SEARCH,
   type ModelSummary,
@@ -61,12 +63,13 @@ export function getSearchResults(report: SearchReport): readonly ClaimResult[] {
       return { claim, is: 'not exercised', why: describeVacuity(finding.vacuity, finding.hint) };
     }
     if (finding.outcome === 'holds') {
+      const why = [finding.canRecover && CAN_RECOVER, finding.limit].filter(Boolean).join(' ');
       return {
         claim,
         is: 'never',
         coverage: getCoverage(report),
         atRest: finding.atRest === true,
-        ...(finding.limit && { why: finding.limit }),
+        ...(why && { why }),
       };
     }
     if (finding.outcome === 'not judged') return { claim, is: 'not judged', why: finding.why };
@@ -77,6 +80,7 @@ export function getSearchResults(report: SearchReport): readonly ClaimResult[] {
       how,
       seed: null,
       ...(finding.missedBySearch && { why: MISSED_BY_SEARCH }),
+      ...(finding.continuation && { why: describeContinuation(finding.continuation) }),
     };
   });
 }

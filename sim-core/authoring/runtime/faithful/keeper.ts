@@ -2,6 +2,7 @@
 import { getFields, type Fields } from '../../../base/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { CLASS, formatKey } from '../../../base/packed.ts';
+import { ignoreReads } from '../../program/call-id-reads.ts';
 import { pack, unpack } from '../../program/data.ts';
 import { isReference } from './entries.ts';
 import { EXACT_FIELD, nameLoss } from '../../program/fidelity.ts';
@@ -70,7 +71,8 @@ export class Keeper {
   keepBody(body: unknown, type: string, line: number): Json | undefined {
     const { isFaithful, listsKeys, accepted } = this.fidelity;
     const heap = new Heap({ constants: NO_CONSTANTS, listsKeys });
-    if (!heap.survey({ body }, !isFaithful).losses.get('body')?.has('order')) return undefined;
+    const { losses } = ignoreReads(() => heap.survey({ body }, !isFaithful));
+    if (!losses.get('body')?.has('order')) return undefined;
     const loss: Loss = { kind: 'order', subject: `the body of “${type}”`, line };
     this.report(loss);
     if (!isFaithful || accepted.includes(nameLoss(loss))) return undefined;
@@ -129,7 +131,7 @@ export class Keeper {
       !accepted.includes(nameLoss({ kind, subject: nameField(role, field) }));
     const { losses, exact } = isFaithful
       ? heap.write(state, keeps)
-      : { ...heap.survey(state, true), exact: {} };
+      : { ...ignoreReads(() => heap.survey(state, true)), exact: {} };
     for (const [field, kinds] of losses)
       for (const kind of kinds) this.reportField(kind, role, field, line);
     return exact;

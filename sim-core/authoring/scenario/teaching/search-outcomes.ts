@@ -58,7 +58,12 @@ export class OutcomeSearch {
       callMachine: (request) => (this.calls++, build.callMachine(request)),
       evaluate: (...args) => ((this.calls += getWeight(args[0])), build.evaluate(...args)),
     });
-    this.model = requireEvents(build, createModel(this.searched, null));
+    const model = requireEvents(build, createModel(this.searched, null));
+    // An outcome that a run can leave again may still be the one in which it ends.
+    this.model = {
+      ...model,
+      ...(model.derived && { derived: { ...model.derived, judgesOnlyRest: true } }),
+    };
   }
 
   *checkStates(): Computation<void, never> {

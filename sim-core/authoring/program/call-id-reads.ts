@@ -1,0 +1,52 @@
+/**
+ * Reads of call ids. A search may treat all old ids of a caller as equal only if the user's code
+ * never looks at one. Each `callId` that the code gets is therefore an accessor, which notes a read.
+ * The code can keep a message, forward it and reply to it without reading its id.
+ */
+export const CALL_ID = 'callId';
+
+/** The nodes whose ids the current request has read. */
+const callers = new Set<string>();
+
+/** The getters that `watchCallId` has made, with their ids. */
+const WATCHED = new WeakMap<object, string>();
+
+/** Gives the object the field `callId`. */
+export function watchCallId<Target extends object>(target: Target, id: string): Target {
+  const get = (): string => (noteRead(id), id);
+  WATCHED.set(get, id);
+  return Object.defineProperty(target, CALL_ID, { get, set, enumerable: true, configurable: true });
+}
+
+/** Reads `callId` for the runtime. An id that the code has made up counts as one that it knows. */
+export function peekCallId(target: object): unknown {
+  const { get } = Object.getOwnPropertyDescriptor(target, CALL_ID) ?? {};
+  const id: unknown = (get && WATCHED.get(get)) ?? Reflect.get(target, CALL_ID);
+  if (!get && typeof id === 'string') noteRead(id);
+  return id;
+}
+
+/** Does work of the runtime that visits every field. */
+export function ignoreReads<Value>(work: () => Value): Value {
+  const before = [...callers];
+  const value = work();
+  for (const caller of callers) if (!before.includes(caller)) callers.delete(caller);
+  return value;
+}
+
+/** Runs a request, and adds the callers whose ids it has read to its reply. */
+export function reportReads<Reply extends object>(run: () => Reply): Reply {
+  if (callers.size > 0) callers.clear();
+  const reply = run();
+  return callers.size === 0 || 'error' in reply ? reply : { ...reply, readsCallsOf: [...callers] };
+}
+
+function noteRead(id: string): void {
+  const end = id.lastIndexOf('#');
+  if (end > 0) callers.add(id.slice(0, end));
+}
+
+function set(this: object, value: unknown): void {
+  const field = { value, writable: true, enumerable: true, configurable: true };
+  Object.defineProperty(this, CALL_ID, field);
+}

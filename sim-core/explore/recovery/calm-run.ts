@@ -1,0 +1,114 @@
+/**
+ * The continuation of a state without faults. It takes memoized steps, but in the order of a healthy
+ * timed run: repairs come first, then messages, and then the timer that is due next. A timeout that
+ * a heartbeat keeps restarting therefore never fires, and cannot hide a stuck node.
+ *
+ * Budgets and constraints only keep a search finite, so they do not apply. The random draws depend
+ * only on the first state, so the same run can be taken again.
+ */
+import { getItem } from '../../base/checked.ts';
+import { Dice } from '../guided/dice.ts';
+import { PRIORITY, type Move } from '../states/moves.ts';
+import { copyRow, newRow, type Row } from '../states/rows.ts';
+import { createMoveList, getPosition, type StateSpace, type Step } from '../states/space.ts';
+
+/** A timer that has waited for this many steps fires next, however long its duration is. */
+const PATIENCE = 100;
+
+interface Deadline {
+  readonly due: number;
+  /** The number of steps before the timer was set. */
+  readonly since: number;
+}
+
+export interface CalmStep {
+  readonly move: Move;
+  readonly position: number;
+  readonly step: Step;
+}
+
+export class CalmRun {
+  row: Row = newRow();
+  /** The steps of the current run. */
+  length = 0;
+  /** The moves that were possible before the last step. */
+  readonly enabled = createMoveList();
+  private next: Row = newRow();
+  private dice = new Dice(0, 0);
+  private now = 0;
+  /** By the text of each timer's move. */
+  private deadlines = new Map<string, Deadline>();
+
+  constructor(readonly space: StateSpace) {}
+
+  /** @param attempt other values give other runs */
+  start(from: Row, attempt = 0): void {
+    copyRow(from, this.row);
+    let hash = attempt;
+    for (let i = 0; i < from.length; i++) {
+      hash = (Math.imul(hash, 31) + (this.space.values.low[from.values[i] ?? 0] ?? 0)) | 0;
+    }
+    this.dice.restart(hash);
+    this.now = this.length = 0;
+    this.deadlines.clear();
+  }
+
+  /** Returns null if the run is at rest, or if its next state would be too large. */
+  advance(): CalmStep | null {
+    const { space, row, next, enabled } = this;
+    space.listCalmMoves(row, enabled);
+    if (enabled.count === 0) return null;
+    const index = this.pick();
+    const position = getPosition(enabled, index);
+    const move = this.decide(getItem(enabled.moves, index), position);
+    const step = space.takeCalmly(row, move, position, next);
+    if (next.length < 0) return null;
+    for (const timer of step.timers) this.deadlines.delete(timer);
+    [this.row, this.next] = [next, row];
+    this.length++;
+    return { move, position, step };
+  }
+
+  get isAtRest(): boolean {
+    return this.enabled.count === 0;
+  }
+
+  private pick(): number {
+    const { enabled, dice } = this;
+    let [timer, due, overdue] = [-1, Infinity, -1];
+    let [other, candidates] = [-1, 0];
+    for (let i = 0; i < enabled.count; i++) {
+      const move = getItem(enabled.moves, i);
+      if (move.priority === PRIORITY.eager || 'fault' in move.does) return i;
+      const deadline = this.findDeadline(move);
+      if (!deadline) other = dice.isOneIn(++candidates) ? i : other;
+      else if (this.length - deadline.since >= PATIENCE) overdue = i;
+      else if (deadline.due < due) [timer, due] = [i, deadline.due];
+    }
+    if (overdue < 0 && other >= 0) return other;
+    if (overdue < 0) this.now = Math.max(this.now, due);
+    const fired = overdue < 0 ? timer : overdue;
+    this.deadlines.delete(getItem(enabled.moves, fired).text);
+    return fired;
+  }
+
+  /** Returns null for a move that is no timer. */
+  private findDeadline({ text, duration }: Move): Deadline | null {
+    if (!duration) return null;
+    const known = this.deadlines.get(text);
+    if (known) return known;
+    const length = duration.low + this.dice.below(duration.high - duration.low + 1);
+    const deadline = { due: this.now + length, since: this.length };
+    this.deadlines.set(text, deadline);
+    return deadline;
+  }
+
+  /** Every option of a choice has a good chance, however rare it is in a timed run. */
+  private decide(move: Move, position: number): Move {
+    const { decided } = this.space.findStep(this.row, move, position);
+    if (!decided) return move;
+    const others = decided.alternatives.filter(({ decisions }) => decisions?.crashAt === undefined);
+    const chosen = others[this.dice.below(others.length + 1)];
+    return chosen ? this.decide(chosen, position) : move;
+  }
+}

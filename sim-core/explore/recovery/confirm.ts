@@ -1,0 +1,127 @@
+/**
+ * Confirmation of lasting damage by real runs. A calm run that leaves a claim false is only a
+ * suspicion, because it ignores clocks and ends after a few hundred steps. A violation needs one of:
+ *
+ * - a timed run that comes to rest with the claim false;
+ * - a fair loop in which no field grows;
+ * - a long timed run in which the claim stays false, and nothing suggests a slow recovery.
+ */
+import type { Claim } from '../../checkers/claim.ts';
+import type { Step } from '../../kernel/interventions.ts';
+import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
+import { standardStepper } from '../../kernel/stepper.ts';
+import { getLivenessModel, type MinimalModel } from '../../lesson/scenario.ts';
+import type { Continuation } from '../../reports/search.ts';
+import { verifyLasso } from '../../run/lasso/judge-lasso.ts';
+import { runLong, type LongRun } from '../../run/lasso/long-run.ts';
+import { runCluster } from '../../run/run.ts';
+import { withSteps } from '../../run/steps.ts';
+import { MAX_STEPS } from '../../spec/intervention-schema.ts';
+import type { Move } from '../states/moves.ts';
+import { replayPath } from '../states/replay-path.ts';
+import { listLoops, type RecordedStep } from './loops.ts';
+
+/** A run whose last steps have no fault, and show that the damage lasts. */
+export interface LastingRun {
+  readonly steps: readonly Step[];
+  readonly continuation: Continuation;
+}
+
+/** `recovers` means that a timed run makes the claim true after all steps of the calm run. */
+export type Confirmation = LastingRun | 'recovers' | 'undecided';
+
+/** A calm run in which a claim stays false, and the moves that lead to its first state. */
+export interface Suspicion {
+  readonly claim: Claim;
+  readonly stem: readonly Move[];
+  readonly calm: readonly RecordedStep[];
+  readonly isAtRest: boolean;
+}
+
+/** The lengths of the timed runs. A seeded run is cut off at the longer one. */
+const EVENTS = { short: 2000, long: 100_000 };
+
+const MAX_LOOPS_TRIED = 8;
+
+export class Confirmer {
+  /** The events of all timed runs so far. */
+  events = 0;
+  private readonly stepper = memoizeStepper(standardStepper());
+
+  constructor(
+    private readonly config: MinimalModel,
+    private readonly seed: number,
+  ) {}
+
+  confirm(suspicion: Suspicion): Confirmation {
+    const { claim, calm, isAtRest } = suspicion;
+    const steps = this.toSteps(suspicion, calm.length);
+    const from = this.toSteps(suspicion, 0).length;
+    if (isAtRest && this.isViolated(claim, steps, {})) return { steps, continuation: { from } };
+    const short = this.runLong(claim, steps, EVENTS.short);
+    if (short === 'recovers') return short;
+    if (short === 'invalid') return 'undecided';
+    const lasso = this.findLasso(suspicion, from);
+    if (lasso && !lasso.hasCounters) return lasso.run;
+    const long = this.runLong(claim, steps, EVENTS.long);
+    if (long !== 'stays false') return long === 'recovers' ? long : 'undecided';
+    return lasso?.run ?? this.findBusyRun(suspicion, from) ?? 'undecided';
+  }
+
+  /** Verifies each loop in the model in which its link would run. */
+  private findLasso(suspicion: Suspicion, from: number) {
+    const model = getLivenessModel(this.config);
+    if (!model.ok) return null;
+    const claims = model.value.claims.filter(({ name }) => name === suspicion.claim.name);
+    let tried = 0;
+    for (const part of listLoops(suspicion.calm)) {
+      const steps = this.toSteps(suspicion, part.to);
+      const loop = this.toSteps(suspicion, part.from).length;
+      if (++tried > MAX_LOOPS_TRIED || steps.length > MAX_STEPS) break;
+      const verified = verifyLasso({ ...model.value, claims }, this.seed, { steps, loop });
+      const [livelock] = verified.ok ? verified.value : [];
+      if (!livelock) continue;
+      if (livelock.escapes) break;
+      const run = { steps, continuation: { from, loop } };
+      return { run, hasCounters: livelock.counters.length > 0 };
+    }
+    return null;
+  }
+
+  /** Returns the stem, if it goes on to fail as a seeded run does. Otherwise all steps. */
+  private findBusyRun(suspicion: Suspicion, from: number): LastingRun | null {
+    const { claim, calm } = suspicion;
+    const repairs = calm.findLastIndex(({ move }) => 'fault' in move.does) + 1;
+    const quiet = calm.findIndex(({ move }, index) => index >= repairs && move.duration);
+    for (const length of new Set([Math.max(repairs, quiet), calm.length])) {
+      const steps = this.toSteps(suspicion, length);
+      if (!this.isViolated(claim, steps, { goesOn: true })) continue;
+      if (length === calm.length || this.runLong(claim, steps, EVENTS.long) === 'stays false')
+        return { steps, continuation: { from, goesOn: true } };
+    }
+    return null;
+  }
+
+  private isViolated(claim: Claim, steps: readonly Step[], end: { goesOn?: true }): boolean {
+    const spec = { scenario: '', variant: '', parameters: {}, seed: this.seed, interventions: [] };
+    const cluster = { ...this.config, claims: [claim] };
+    const run = runCluster(cluster, withSteps(spec, steps, end), { skipFingerprint: true });
+    const { outcome, code } = run.verdicts[0] ?? {};
+    const isValid = steps.length <= MAX_STEPS && run.notApplied.length === 0;
+    this.events += run.events;
+    return isValid && outcome === 'violated' && code !== 'claim-error';
+  }
+
+  private runLong(claim: Claim, steps: readonly Step[], events: number): LongRun['result'] {
+    const run = runLong({ ...this.config, claims: [claim] }, this.seed, steps, events);
+    this.events += run.events;
+    return run.result;
+  }
+
+  /** @param length the number of calm steps to include */
+  private toSteps({ stem, calm }: Suspicion, length: number): readonly Step[] {
+    const { config, seed, stepper } = this;
+    const path = [...stem, ...calm.slice(0, length).map(({ move }) => move)];
+    return replayPath(config, path, { seed, stepper }).steps;
+  }
+}

@@ -1,0 +1,137 @@
+/**
+ * Claims about the end of a run, in a system that never rests. Such a claim may be false for a
+ * while, so the question is whether a state can *recover*: whether some continuation without faults
+ * makes the claim true. A calm run (`calm-run.ts`) answers yes, usually within a few steps, because
+ * it soon meets a state that is known to recover. Only real runs answer no (`confirm.ts`).
+ */
+import { getItem } from '../../base/checked.ts';
+import type { Claim } from '../../checkers/claim.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { MEGABYTE } from '../../reports/search.ts';
+import type { CallIds } from '../states/call-ids.ts';
+import type { Move } from '../states/moves.ts';
+import type { Predicates, StatePredicate } from '../states/predicates.ts';
+import { newRow, NO_PARENT, StateSet, type Row } from '../states/rows.ts';
+import type { StateSpace } from '../states/space.ts';
+import { CalmRun } from './calm-run.ts';
+import { Confirmer, type Confirmation } from './confirm.ts';
+import { recordSteps } from './loops.ts';
+
+/** The length of a calm run. */
+const MAX_CALM_STEPS = 300;
+
+/** A system is restless if none of this many calm runs from its start comes to rest. */
+const RESTLESS_RUNS = 3;
+
+/** After this many events of timed runs, or this many without a result, a claim is given up. */
+const [MAX_EVENTS, MAX_UNDECIDED] = [500_000, 3];
+
+/** The limit on the states that are known to recover, for each claim. */
+const MAX_BYTES = 64 * MEGABYTE;
+
+/** Costs in memoized steps. */
+const WORK = { nodeState: 30, event: 2 };
+
+export interface RecoveryContext {
+  readonly config: MinimalModel;
+  readonly seed: number;
+  readonly space: StateSpace;
+  /** The claims that `predicates` refers to. */
+  readonly claims: readonly Claim[];
+  readonly predicates: Predicates;
+  readonly callIds: CallIds;
+}
+
+export class Recovery {
+  /** True if the system does not come to rest by itself, as with a heartbeat or a poller. */
+  readonly isRestless: boolean;
+  private readonly run: CalmRun;
+  private readonly confirmer: Confirmer;
+  /** By the claim's index. */
+  private readonly recovering = new Map<number, StateSet>();
+  private readonly undecided = new Map<number, number>();
+  /** The keys of the current calm run's states. Later entries are spare. */
+  private readonly keys: Row[] = [];
+  private calmWork = 0;
+
+  constructor(private readonly context: RecoveryContext) {
+    const { config, seed, space } = context;
+    const run = (this.run = new CalmRun(space));
+    this.confirmer = new Confirmer(config, seed);
+    const first = newRow();
+    space.first(first);
+    const isBusy = (attempt: number): boolean => {
+      run.start(first, attempt);
+      while (run.length < MAX_CALM_STEPS && run.advance());
+      return !run.isAtRest;
+    };
+    const attempts = Array.from({ length: RESTLESS_RUNS }, (_, attempt) => attempt);
+    this.isRestless = first.length >= 0 && attempts.every(isBusy);
+  }
+
+  /** The cost so far, in memoized steps. */
+  get work(): number {
+    return this.calmWork + WORK.event * this.confirmer.events;
+  }
+
+  get bytes(): number {
+    let bytes = 0;
+    for (const states of this.recovering.values()) bytes += states.bytes;
+    return bytes;
+  }
+
+  isGivenUp({ index }: StatePredicate): boolean {
+    return (this.undecided.get(index) ?? 0) >= MAX_UNDECIDED;
+  }
+
+  /** True if a calm run from this state makes the claim true. */
+  recovers(predicate: StatePredicate, from: Row): boolean {
+    const { run } = this;
+    const { predicates, space } = this.context;
+    if (predicates.testRow(predicate, from) === true) return true;
+    const [known, nodeStates] = [this.getRecovering(predicate), space.stage.nodeValues.length];
+    run.start(from);
+    let isRecovered = false;
+    while (!isRecovered) {
+      isRecovered = known.find(this.keepKey()) >= 0;
+      if (isRecovered || run.length === MAX_CALM_STEPS || !run.advance()) break;
+      isRecovered = predicates.testRow(predicate, run.row) === true;
+    }
+    this.calmWork += 1 + run.length + WORK.nodeState * (space.stage.nodeValues.length - nodeStates);
+    if (isRecovered) this.remember(known, run.length);
+    return isRecovered;
+  }
+
+  /** @param getStem returns the moves that lead to the state */
+  judge(predicate: StatePredicate, from: Row, getStem: () => readonly Move[]): Confirmation {
+    if (this.recovers(predicate, from)) return 'recovers';
+    const { run, confirmer, undecided } = this;
+    const { index } = predicate;
+    if (confirmer.events > MAX_EVENTS) undecided.set(index, MAX_UNDECIDED);
+    if (this.isGivenUp(predicate)) return 'undecided';
+    run.start(from);
+    const calm = recordSteps(run, MAX_CALM_STEPS);
+    const claim = getItem(this.context.claims, index);
+    const result = confirmer.confirm({ claim, stem: getStem(), calm, isAtRest: run.isAtRest });
+    if (result === 'recovers') this.remember(this.getRecovering(predicate), calm.length + 1);
+    if (result === 'undecided') undecided.set(index, (undecided.get(index) ?? 0) + 1);
+    return result;
+  }
+
+  private getRecovering({ index }: StatePredicate): StateSet {
+    const states = this.recovering.get(index) ?? new StateSet();
+    this.recovering.set(index, states);
+    return states;
+  }
+
+  /** Stores the key of the calm run's state. */
+  private keepKey(): Row {
+    const { values, length } = this.context.callIds.toKey(this.run.row);
+    return (this.keys[this.run.length] = { values: values.slice(0, length), length });
+  }
+
+  private remember(known: StateSet, count: number): void {
+    if (!known.makeRoom(MAX_BYTES)) return;
+    for (const key of this.keys.slice(0, count)) known.add(key, key, NO_PARENT, 0);
+  }
+}

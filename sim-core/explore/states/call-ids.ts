@@ -1,0 +1,175 @@
+/**
+ * Call ids in the key of a state. Each call of a user's protocol gets a new id, so a poller would
+ * never repeat a state. The runtime only asks whether an id is the one that its caller awaits, and
+ * an id that is not awaited now never will be. A key therefore says only that, and omits the counter:
+ *
+ *     calls: 7, awaits A#7 | reply A#7, reply A#5     becomes     awaits A#! | reply A#!, reply A#-
+ *
+ * As with symmetry, the search expands the state as it was reached, so every path is a real run.
+ *
+ * A caller keeps its exact ids if the user's code reads one (`authoring/program/call-id-reads.ts`),
+ * or if the user's own data has a text that looks like one. The keys so far are then outdated.
+ */
+import { getItem } from '../../base/checked.ts';
+import { SET } from '../../base/packed.ts';
+import type { DerivedModel } from '../../lesson/derived-model.ts';
+import { getAwaitedCall } from '../../trace/user-script.ts';
+import { newRow, type Row } from './rows.ts';
+import type { StateSpace } from './space.ts';
+import { ENTRY_BYTES, ValueMap } from './values.ts';
+
+type CallId = readonly [caller: string, number: number];
+
+/** The call ids of one node or message. */
+interface PieceIds {
+  /** The piece's own node, or -1 for a message. */
+  readonly node: number;
+  /** The number of the call that this node awaits, or 0. */
+  readonly awaited: number;
+  /** The distinct ids of other nodes, as each caller's index followed by the call's number. */
+  readonly foreign: readonly number[];
+  /** Indexed by a bit mask of the foreign ids that are awaited. */
+  readonly keys: number[];
+}
+
+/** An id is a whole string. Its quotes are escaped in the key of a multiset. */
+const ID = /"([^"\\#]+)#(\d+)(?=\\*")/g;
+const LABELLED_ID = /"callId":"[^"]*"/g;
+const LONE_COUNTER = /,"\$ghost":\{"calls":\d+\}|"\$ghost":\{"calls":\d+\},?/g;
+const COUNTER = /(?<="\$ghost":\{)"calls":\d+,/g;
+
+/** A mask has one bit for each foreign id. A piece with more keeps them all exact. */
+const MAX_FOREIGN_IDS = 30;
+
+export class CallIds {
+  private pieces = new ValueMap<PieceIds>();
+  private readonly indices: ReadonlyMap<string, number>;
+  private readonly awaited: Int32Array;
+  private readonly key = newRow();
+  private readonly exact: Set<string>;
+  /** The number of exact callers when the keys were last begun. */
+  private exactBefore: number;
+
+  constructor(
+    private readonly space: StateSpace,
+    { exactCallers }: DerivedModel,
+  ) {
+    const { first, nodes } = space.stage;
+    this.indices = new Map(first.nodes.map((value, index) => [nodes.get(value).view.name, index]));
+    this.awaited = new Int32Array(space.surroundings);
+    this.exact = exactCallers;
+    this.exactBefore = exactCallers.size;
+  }
+
+  /** True if the keys so far may have merged states that the code tells apart. */
+  get isOutdated(): boolean {
+    return this.exact.size > this.exactBefore;
+  }
+
+  reset(): void {
+    this.pieces = new ValueMap();
+    this.exactBefore = this.exact.size;
+  }
+
+  /** Returns the key of each piece in its place, or the row itself if it has no ids. */
+  toPieceKeys(row: Row): Row {
+    const [{ surroundings, messages }, { values, length }, { key }] = [this.space, row, this];
+    let isSame = true;
+    for (let node = 0; node < surroundings; node++) {
+      const ids = this.getIds(values[node] ?? 0, node);
+      this.awaited[node] = ids.awaited;
+      isSame &&= ids.keys[0] === values[node] && ids.foreign.length === 0;
+    }
+    // No node has made a call, so no message has an id.
+    if (isSame) return row;
+    for (let position = 0; position < length; position++) {
+      const value = values[position] ?? 0;
+      const hasIds = position < surroundings || position >= messages;
+      key.values[position] = hasIds
+        ? this.getKey(value, position < messages ? position : -1)
+        : value;
+    }
+    key.length = length;
+    return key;
+  }
+
+  /** Returns the key of a state, for a search without symmetry. The next call reuses it. */
+  toKey(row: Row): Row {
+    const [key, { messages, isOrdered }] = [this.toPieceKeys(row), this.space];
+    if (key === row || isOrdered) return key;
+    const [{ values }, { high }] = [key, this.space.values];
+    for (let next = messages + 1; next < key.length; next++) {
+      const value = values[next] ?? 0;
+      let at = next;
+      for (; at > messages && (high[values[at - 1] ?? 0] ?? 0) > (high[value] ?? 0); at--) {
+        values[at] = values[at - 1] ?? 0;
+      }
+      values[at] = value;
+    }
+    return key;
+  }
+
+  private getKey(value: number, node: number): number {
+    const ids = this.getIds(value, node);
+    const { foreign, keys } = ids;
+    let mask = 0;
+    for (let i = 0; i < foreign.length; i += 2) {
+      if (this.awaited[foreign[i] ?? 0] === foreign[i + 1]) mask |= 1 << (i >> 1);
+    }
+    return (keys[mask] ??= this.createKey(value, ids));
+  }
+
+  private createKey(value: number, { node }: PieceIds): number {
+    const { values, stage } = this.space;
+    const text = values.textOf(value);
+    let key = text.replace(ID, (id, caller: string, number: string) => {
+      const index = this.findCaller(caller);
+      if (index < 0) return id;
+      return `"${caller}#${this.awaited[index] === Number(number) ? '!' : '-'}`;
+    });
+    if (node >= 0 && this.findCaller(stage.nodes.get(value).view.name) >= 0) {
+      key = key.replace(LONE_COUNTER, '').replace(COUNTER, '');
+    }
+    return key === text ? value : values.ofText(key);
+  }
+
+  private getIds(value: number, node: number): PieceIds {
+    if (this.pieces.has(value)) return this.pieces.get(value);
+    const { values, stage } = this.space;
+    const text = values.textOf(value);
+    const found = text.includes('#') ? listIds(text) : [];
+    const fields = node < 0 ? null : stage.nodes.get(value).view.fields;
+    if (found.length > 0) {
+      const data = JSON.stringify(fields ?? stage.messages.get(value).view.payload);
+      this.keepExact(listIds(data.replace(LABELLED_ID, '')));
+    }
+    const others = found.filter(([caller]) => ![-1, node].includes(this.findCaller(caller)));
+    // Two members of a set could become equal.
+    if (others.length > MAX_FOREIGN_IDS || (text.includes(`"${SET}"`) && /#\d+\\/.test(text))) {
+      this.keepExact(found);
+    }
+    const ids = {
+      node,
+      awaited: Number(getAwaitedCall(fields?.['$runtime'])?.split('#')[1] ?? 0),
+      foreign: others.flatMap(([caller, number]) => [this.findCaller(caller), number]),
+      keys: [],
+    };
+    this.pieces.set(value, ids);
+    values.bytes += 3 * ENTRY_BYTES;
+    return ids;
+  }
+
+  private keepExact(ids: readonly CallId[]): void {
+    for (const [caller] of ids) if (this.indices.has(caller)) this.exact.add(caller);
+  }
+
+  /** Returns -1 for a text that is no node's name, and for a caller whose ids are exact. */
+  private findCaller(name: string): number {
+    return this.exact.has(name) ? -1 : (this.indices.get(name) ?? -1);
+  }
+}
+
+function listIds(text: string): CallId[] {
+  const distinct = new Map([...text.matchAll(ID)].map((match) => [match[0], match]));
+  return [...distinct.values()].map((match) => [getItem(match, 1), Number(match[2])]);
+}

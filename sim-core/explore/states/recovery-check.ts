@@ -1,0 +1,119 @@
+/**
+ * The states from which the model checker tests recovery (`recovery/recovery.ts`).
+ *
+ * In a restless system it tests new states as far as a share of its work allows. Lasting damage
+ * passes to a state's successors, so a sample finds it. That proves nothing.
+ *
+ * The proof follows a complete search. Without faults, every state leads to a state at rest, to a
+ * cycle, or to a state in which a budget or a constraint stops the run. If one state of each such
+ * end can recover, then all states can.
+ */
+import type { Gap } from '../../lesson/derived-model.ts';
+import type { Recovery } from '../recovery/recovery.ts';
+import type { ClaimStatus, Findings } from './findings.ts';
+import { CYCLE, NO_END, READS_TIME_AT_END, UNDECIDED, UNPROVED } from './gaps.ts';
+import type { StateGraph } from './livelock.ts';
+import type { Move } from './moves.ts';
+import type { StatePredicate } from './predicates.ts';
+import { newRow, type Row } from './rows.ts';
+import { createMoveList } from './space.ts';
+
+/** The work for a sample, in memoized steps: a fixed amount, and a share of the search's own. */
+const SAMPLE = { least: 20_000, share: 0.5 };
+
+export class RecoveryCheck {
+  private readonly atEnd: readonly StatePredicate[];
+  /** Indices of the claims for which every state can recover. */
+  private readonly proved = new Set<number>();
+  /** The gaps that replace those of the search, by the claim's index. */
+  private readonly gaps = new Map<number, Gap>();
+
+  constructor(
+    private readonly recovery: Recovery,
+    private readonly findings: Findings,
+    private readonly getPath: (state: number) => readonly Move[],
+  ) {
+    this.atEnd = findings.predicates.ofStates.filter(({ when }) => when === 'at end');
+  }
+
+  get bytes(): number {
+    return this.recovery.bytes;
+  }
+
+  /** @param work the cost of the search so far, including that of the recovery */
+  see(state: number, row: Row, work: number): void {
+    const { recovery, findings } = this;
+    if (!recovery.isRestless) return;
+    for (const predicate of this.atEnd) {
+      if (recovery.work > SAMPLE.least + SAMPLE.share * work) return;
+      if (findings.isViolated(predicate.index) || recovery.isGivenUp(predicate)) continue;
+      if (!this.gaps.has(predicate.index)) this.judge(predicate, state, row);
+    }
+  }
+
+  /** Call this once all states are known. `cycles` must include a state of each cycle. */
+  prove(graph: StateGraph, cycles: ReadonlySet<number>): void {
+    const { findings, recovery } = this;
+    for (const predicate of this.atEnd) {
+      const { index } = predicate;
+      if (findings.isViolated(index) || this.gaps.has(index)) continue;
+      const gap = findings.getGap(index);
+      if (!gap && recovery.isRestless) this.proved.add(index);
+      if (!gap?.isCutOff && gap !== CYCLE) continue;
+      if (this.proveEnds(predicate, graph, cycles)) this.proved.add(index);
+      else if (!this.gaps.has(index)) this.gaps.set(index, UNDECIDED);
+    }
+  }
+
+  /** Completes the status of a claim that the search has not violated. */
+  complete(status: ClaimStatus, index: number): ClaimStatus {
+    const { recovery, gaps } = this;
+    const { gap, needsRest, restsAfter, violation, needsTime } = status;
+    if (violation || needsTime || status.error) return status;
+    const predicate = this.atEnd.find((one) => one.index === index);
+    const isEndless = recovery.isRestless && restsAfter === null;
+    if (!predicate) return needsRest && isEndless && !gap ? { ...status, gap: NO_END } : status;
+    if (this.proved.has(index)) return { ...status, gap: undefined, canRecover: true };
+    const own = gaps.get(index) ?? (recovery.isGivenUp(predicate) ? UNDECIDED : undefined);
+    const isOpen = gap ? gap.isCutOff : recovery.isRestless;
+    return own || isOpen ? { ...status, gap: own ?? UNPROVED } : status;
+  }
+
+  private proveEnds(predicate: StatePredicate, graph: StateGraph, cycles: ReadonlySet<number>) {
+    const { space, rows, symmetry } = graph;
+    const { findings, recovery } = this;
+    const [row, twin, scratch] = [newRow(), newRow(), createMoveList()];
+    let isProved = true;
+    for (let n = 0, state = 0; n < rows.count; n++) {
+      if (n > 0) state = rows.after(state);
+      rows.read(state, row);
+      const isEnd = () => space.isCutOff(row, scratch) || space.constraints?.stopsRun(row, scratch);
+      if (findings.predicates.testRow(predicate, row) === true) continue;
+      if (!cycles.has(state) && !isEnd()) continue;
+      isProved = this.judge(predicate, state, row) && isProved;
+      if (findings.isViolated(predicate.index) || this.gaps.has(predicate.index)) return false;
+      if (recovery.isGivenUp(predicate) && !isProved) return false;
+      // Nothing has verified the symmetry of the steps beyond the budgets.
+      for (const renaming of isProved ? (symmetry?.renamings.slice(1) ?? []) : []) {
+        symmetry?.write(row, renaming, twin);
+        if (recovery.recovers(predicate, twin)) continue;
+        findings.predicates.asymmetry = renaming;
+        return false;
+      }
+    }
+    return isProved;
+  }
+
+  /** Returns true if the state can recover. */
+  private judge(predicate: StatePredicate, state: number, row: Row): boolean {
+    const { findings, recovery } = this;
+    if (typeof findings.predicates.testRow(predicate, row) === 'string') {
+      this.gaps.set(predicate.index, READS_TIME_AT_END);
+      return false;
+    }
+    const result = recovery.judge(predicate, row, () => this.getPath(state));
+    if (typeof result === 'object')
+      findings.addViolation(predicate.index, { ...result, moves: [] });
+    return result === 'recovers';
+  }
+}

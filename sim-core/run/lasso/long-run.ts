@@ -1,0 +1,90 @@
+/**
+ * A timed run that continues from some steps, far beyond its planned end. It tells lasting damage
+ * from a slow recovery where no loop repeats exactly, as when each heartbeat has a higher number.
+ */
+import { canonical } from '../../base/json.ts';
+import { createMonitors, type Monitors } from '../../checkers/claim.ts';
+import type { Step } from '../../kernel/interventions.ts';
+import { runWorld } from '../../kernel/run-world.ts';
+import { armedTimers } from '../../kernel/timers.ts';
+import { viewNode } from '../../kernel/view-world.ts';
+import type { World } from '../../kernel/world.ts';
+import { createWorldSpec } from './judge-lasso.ts';
+import type { LassoCluster } from './repeat-loop.ts';
+
+export interface LongRun {
+  /**
+   * `may recover` means that the claim is still false, but that the second half of the run has
+   * changed a field that the claim reads, or has waited for one timer. An `invalid` run cannot take
+   * its steps, or ends with an error in the claim's code.
+   */
+  readonly result: 'recovers' | 'stays false' | 'may recover' | 'invalid';
+  readonly events: number;
+}
+
+/** The claim is evaluated whenever the run has grown by this factor. */
+const GROWTH = 1.05;
+
+/**
+ * @param cluster has one claim, which is about the end of a run
+ * @param length the number of events after the steps
+ */
+export function runLong(
+  cluster: LassoCluster,
+  seed: number,
+  steps: readonly Step[],
+  length: number,
+): LongRun {
+  const monitors = createMonitors(cluster.claims);
+  const watcher = new Watcher(monitors, length);
+  const { events, followed, ended } = runWorld({
+    ...createWorldSpec(cluster, seed, monitors),
+    interventions: [{ do: 'steps', steps, goesOn: true }],
+    afterStep: (world) => watcher.see(world),
+  });
+  const { outcome, code } = monitors.verdicts({ events, cut: false })[0] ?? {};
+  if (followed?.taken.includes(null) || code === 'claim-error')
+    return { result: 'invalid', events };
+  if (outcome === 'holds') return { result: 'recovers', events };
+  const isSettled = ended === 'quiet' || (ended === 'order' && watcher.isSteady);
+  return { result: isSettled ? 'stays false' : 'may recover', events };
+}
+
+class Watcher {
+  isSteady = true;
+  private first: number | null = null;
+  private due = 0;
+  /** The values that the claim has read in the middle of the run. */
+  private middle: string | null = null;
+
+  constructor(
+    private readonly monitors: Monitors,
+    private readonly length: number,
+  ) {}
+
+  /** Returns false to end the run. */
+  see(world: World): boolean {
+    const { monitors, length } = this;
+    const { events, nodes } = world;
+    const done = events - (this.first ??= events);
+    if (done < this.due) return true;
+    this.due = Math.min(length, done * GROWTH + 1);
+    if (monitors.verdicts({ events, cut: false })[0]?.outcome === 'holds') return false;
+    if (done < length / 2) return true;
+    const values = describeReads(world, monitors);
+    this.isSteady &&= values === (this.middle ??= values);
+    if (done < length) return true;
+    const timers = nodes.flatMap(({ parts }) => parts.flatMap(armedTimers));
+    this.isSteady &&= timers.every(({ set }) => set >= events - length / 2);
+    return false;
+  }
+}
+
+function describeReads({ byName }: World, monitors: Monitors): string {
+  const values = monitors.listReads().map(({ node, field }) => {
+    const state = byName.get(node);
+    const view = state && viewNode(state);
+    return [node, field, field === '' ? view?.value : view?.fields[field]];
+  });
+  return canonical(values);
+}
