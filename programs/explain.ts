@@ -1,12 +1,14 @@
 /** A closer look at the run that decides a test: its repetition, its shrinking and its figure. */
-import { count, countLarge } from '../sim-core/base/format.ts';
+import { capitalise, count, countLarge } from '../sim-core/base/format.ts';
 import type { Result } from '../sim-core/base/result.ts';
 import { drawFigure } from './figure/figure.ts';
 import type { Plan } from './options.ts';
 import type { Conclusion, Explanation } from './report.ts';
 import { executePlan, type FinishedRun } from './run/execute.ts';
+import { HARD_SEED, nameSeed } from './run/hard-plan.ts';
 import { Journal } from './run/journal.ts';
 import { toRequestVerdict } from './run/judge.ts';
+import { toMicros } from './run/plan.ts';
 import type { RunOptions, Subject } from './run/run.ts';
 import { shrinkPlan } from './shrink/shrink-plan.ts';
 import type { Work } from './work.ts';
@@ -41,7 +43,7 @@ export function* explainRun(
   if (!isDrawn && (cutOff || (outcome === 'holds' && steps > MAX_REPEATED_STEPS))) return plain;
   const shrinks = options.shrinks && type !== null && verdict.type === type && verdict.isShrinkable;
   const again = yield* executePlan(subject, plan, {
-    title: `Repeating seed ${seed}`,
+    title: `Repeating ${nameSeed(seed)}`,
     isFullLength: !options.plan,
     journal: isDrawn && !shrinks ? new Journal() : undefined,
     cutOff,
@@ -51,7 +53,9 @@ export function* explainRun(
     return { ...plain, repeats, recording: drawRun(again, conclusion, options.title) };
 
   const { run, summary } = yield* shrinkPlan(subject, again);
-  const shrunk = { ...summary.size, plan: { ...run.plan, requests: run.made } };
+  const { settings } = subject;
+  const wait = settings.seed === HARD_SEED && { recovery: toMicros(settings.recovery) };
+  const shrunk = { ...summary.size, plan: { ...run.plan, requests: run.made, ...wait } };
   const explanation = { ...plain, repeats, shrunk, shown: summary };
   if (!isDrawn) return explanation;
   const drawing = { ...run.options, title: 'Drawing', journal: new Journal() };
@@ -74,7 +78,7 @@ export function drawRun(
     : finished.verdicts;
   const { nodes, operations } = original.size;
   const size = `${countLarge(operations, 'operation')} on ${count(nodes, 'node')}`;
-  const time = `Seed ${original.seed}, in ${subject.runtime.time} time`;
+  const time = `${capitalise(nameSeed(original.seed))}, in ${subject.runtime.time} time`;
   const summary = `${time}${isShrunk ? `, shrunk from ${size}` : ''}.`;
   return drawFigure({ ...finished, verdicts }, options.journal, { title, summary, isShrunk });
 }

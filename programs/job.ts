@@ -9,6 +9,7 @@ import type { TestReport } from './options.ts';
 import { concludeRuns, endsTest, mergeParts, toReport } from './report.ts';
 import type { Conclusion, TestPart } from './report.ts';
 import { executePlan } from './run/execute.ts';
+import { HARD_SEED } from './run/hard-plan.ts';
 import { Journal } from './run/journal.ts';
 import { drawPlan, listIndices } from './run/plan.ts';
 import type { Subject } from './run/run.ts';
@@ -31,11 +32,7 @@ const EFFORT = { javascript: 100_000, go: 30_000, executable: 0 };
 
 export function createTestJob(subject: Subject, spec: TestSpec): TestJob {
   const { settings, workload, runtime } = subject;
-  const seeds = spec.plan
-    ? [spec.plan.seed]
-    : listIndices(countRuns(settings, spec.runtime))
-        .map((index) => settings.seed + index)
-        .filter((seed) => seed <= MAX_SEED);
+  const seeds = spec.plan ? [spec.plan.seed] : listSeeds(settings, spec.runtime);
   const getPlan = (seed: number) => spec.plan ?? drawPlan(settings, workload, seed);
 
   function* runSeed(seed: number): Work<TestPart> {
@@ -43,7 +40,7 @@ export function createTestJob(subject: Subject, spec: TestSpec): TestJob {
     const title = `Run ${seeds.indexOf(seed) + 1} of ${seeds.length}`;
     const options = { title, journal, isFullLength: !spec.plan };
     const finished = yield* executePlan(subject, getPlan(seed), options);
-    const runs = [finished.summary];
+    const runs = [{ ...finished.summary, seed }];
     const conclusion = journal && concludeRuns(runs);
     if (!conclusion || (conclusion.outcome === 'holds' && seed !== seeds[0]))
       return { runs, explanations: [] };
@@ -70,6 +67,12 @@ export function createTestJob(subject: Subject, spec: TestSpec): TestJob {
     },
     conclude: (part) => toReport(part, spec.runtime),
   };
+}
+
+function listSeeds(settings: Settings, runtime: TestReport['runtime']): number[] {
+  const indices = listIndices(countRuns(settings, runtime));
+  if (settings.seed === HARD_SEED) return indices.with(0, HARD_SEED);
+  return indices.map((index) => settings.seed + index).filter((seed) => seed <= MAX_SEED);
 }
 
 function countRuns(settings: Settings, runtime: TestReport['runtime']): number {

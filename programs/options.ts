@@ -30,7 +30,7 @@ export interface TestOptions {
   readonly maxTxnLength?: number | undefined;
   readonly maxWritesPerKey?: number | undefined;
   readonly testCount?: number | undefined;
-  /** The first seed. */
+  /** The first seed. Without one, a test with faults starts with the hard plan. */
   readonly seed?: number | undefined;
   readonly realTime?: boolean | undefined;
   readonly noShrink?: boolean | undefined;
@@ -50,6 +50,8 @@ export interface Plan {
   /** In order of time. */
   readonly requests: readonly PlannedRequest[];
   readonly faults: readonly PlannedFault[];
+  /** The wait before the final reads, unless the options give one. The default is 10 s. */
+  readonly recovery?: number | undefined;
 }
 
 export interface PlannedRequest {
@@ -82,13 +84,15 @@ export interface TestReport {
   readonly runtime: 'javascript' | 'go' | 'executable';
   /** The number of runs. A test stops at its first failure. */
   readonly runs: number;
-  /** The seed that failed, or else the first. */
+  /** The seed that failed, or else the first. The hard plan has the number -1. */
   readonly seed: number;
   /** True if a second run of that seed was identical. Null if there was none. */
   readonly repeats: boolean | null;
   /** One per run. */
   readonly fingerprints: readonly string[];
   readonly simulatedSeconds: number;
+  /** The time with any fault in place, over all runs, and the length of the longest fault. */
+  readonly faultSeconds: { readonly total: number; readonly longest: number };
   /** Messages between nodes and services, divided by requests, as Maelstrom counts them. */
   readonly messagesPerOperation: number | null;
   /** Of successful operations. */

@@ -4,12 +4,13 @@ import { isObject, type Fields } from '../sim-core/base/fields.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { MAX_SEED } from '../sim-core/base/rng.ts';
 import type { Plan } from './options.ts';
+import { MAX_RECOVERY_SECONDS, TAIL_SECONDS } from './run/hard-plan.ts';
 import { SECOND } from './run/plan.ts';
 import { MAX_CLIENTS, MAX_NODES, MAX_SECONDS, NEMESES } from './settings.ts';
 
 export function readPlan(given: unknown): Result<Plan> {
   const upTo = (low: number, high: number) => z.int().check(z.gte(low), z.lte(high));
-  const time = upTo(0, MAX_SECONDS * SECOND);
+  const time = upTo(0, (MAX_SECONDS + TAIL_SECONDS) * SECOND);
   const request = z.custom<Fields>((value) => isObject(value as Fields));
   const parsed = z
     .object({
@@ -27,6 +28,7 @@ export function readPlan(given: unknown): Result<Plan> {
           by: z.optional(z.int()),
         }),
       ),
+      recovery: z.optional(upTo(0, MAX_RECOVERY_SECONDS * SECOND)),
     })
     .safeParse(given);
   const advice = 'Pass the shrunk.plan of a report.';

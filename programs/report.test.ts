@@ -3,7 +3,7 @@ import { toReport } from './report.ts';
 
 function listWarnings(...warned) {
   const passed = { verdict: { outcome: 'holds' }, isExercised: true, outcomes: [], size: {} };
-  const runs = warned.map((fields, seed) => ({ ...passed, seed, ...fields }));
+  const runs = warned.map((fields, seed) => ({ ...passed, seed, faultMicros: {}, ...fields }));
   return toReport({ runs, explanations: [] }, 'javascript').value.warnings;
 }
 

@@ -94,6 +94,10 @@ export function toReport(
     repeats: explanation?.repeats ?? null,
     fingerprints: runs.map(({ fingerprint }) => fingerprint),
     simulatedSeconds: sum(runs.map(({ micros }) => micros)) / 1e6,
+    faultSeconds: {
+      total: sum(runs.map(({ faultMicros }) => faultMicros.total)) / 1e6,
+      longest: runs.reduce((most, one) => Math.max(most, one.faultMicros.longest), 0) / 1e6,
+    },
     messagesPerOperation: requests === 0 ? null : Math.round((100 * messages) / requests) / 100,
     latenciesMs: mergeLatencies(runs.flatMap(({ latencies }) => latencies ?? [])),
     stableLatenciesMs: mergeLatencies(runs.flatMap(({ stableLatencies }) => stableLatencies ?? [])),

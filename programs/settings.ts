@@ -4,6 +4,8 @@ import { quoted } from '../sim-core/base/quoted.ts';
 import { err, ok, ProblemError, type Result } from '../sim-core/base/result.ts';
 import { MAX_SEED } from '../sim-core/base/rng.ts';
 import type { Nemesis } from './options.ts';
+import { getLongRecovery, HARD_SEED, listEffective } from './run/hard-plan.ts';
+import { MAX_RECOVERY_SECONDS } from './run/hard-plan.ts';
 import { TOPOLOGIES, type WorkloadSettings } from './workloads/workload.ts';
 
 export const NEMESES = ['partition', 'kill', 'pause', 'loss', 'duplicate', 'clock'] as const;
@@ -30,6 +32,7 @@ export interface Settings extends WorkloadSettings {
   readonly availability: number | null;
   /** Null if it depends on the size of a run. */
   readonly testCount: number | null;
+  /** The first seed, or `HARD_SEED`, which seed 1 follows. */
   readonly seed: number;
 }
 
@@ -85,16 +88,19 @@ function readAll(read: SettingReader): Settings {
   const nodeCount = read.integer('nodeCount', 1, MAX_NODES) ?? 5;
   const nemesis = read.list('nemesis').map((one) => read.choose('nemesis', one, NEMESES));
   const models = read.list('consistencyModels');
+  const timeLimit = read.number('timeLimit', 0.001, MAX_SECONDS) ?? 60;
+  const seed = read.seed() ?? (listEffective(nemesis, nodeCount).length > 0 ? HARD_SEED : 1);
+  const recovery = seed === HARD_SEED ? getLongRecovery(timeLimit) : 10;
   return {
     nodeCount,
     concurrency: read.concurrency(nodeCount),
-    timeLimit: read.number('timeLimit', 0.001, MAX_SECONDS) ?? 60,
+    timeLimit,
     rate: read.number('rate', 0, 100_000) ?? 5,
     latency: read.number('latency', 0, 10_000) ?? 0,
     latencyDist: read.keyword('latencyDist', DISTRIBUTIONS) ?? 'constant',
     nemesis: NEMESES.filter((one) => nemesis.includes(one)),
     nemesisInterval: read.number('nemesisInterval', 0.01, MAX_SECONDS) ?? 10,
-    recovery: read.number('recovery', 0, 300) ?? 10,
+    recovery: read.number('recovery', 0, MAX_RECOVERY_SECONDS) ?? recovery,
     topology: read.keyword('topology', TOPOLOGIES) ?? 'grid',
     consistencyModels: models.length > 0 ? models : ['strict-serializable'],
     availability: read.availability(),
@@ -102,7 +108,7 @@ function readAll(read: SettingReader): Settings {
     maxTxnLength: read.integer('maxTxnLength', 1, 100) ?? 4,
     maxWritesPerKey: read.integer('maxWritesPerKey', 1, 1_000_000) ?? 16,
     testCount: read.integer('testCount', 1, 100_000),
-    seed: read.integer('seed', 0, MAX_SEED) ?? 1,
+    seed,
   };
 }
 
@@ -139,6 +145,11 @@ class SettingReader {
     const items: unknown = typeof value === 'string' ? value.split(',') : value;
     if (!Array.isArray(items)) return this.refuse(name, 'a list');
     return items.map((item) => String(item).trim()).filter((item) => item !== '');
+  }
+
+  /** The hard plan's number, as a report gives it, means the same as no seed. */
+  seed(): number | null {
+    return String(this.given.seed) === String(HARD_SEED) ? null : this.integer('seed', 0, MAX_SEED);
   }
 
   availability(): number | null {

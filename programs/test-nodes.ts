@@ -2,9 +2,10 @@
 import { fileURLToPath } from 'node:url';
 import { checkUnknownFields } from '../sim-core/base/fields.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
-import type { TestOptions, TestResult } from './options.ts';
+import type { Plan, TestOptions, TestResult } from './options.ts';
 import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline, type TestInput } from './prepare.ts';
 import { readPlan } from './read-plan.ts';
+import { SECOND } from './run/plan.ts';
 import { readSettings, SETTING_NAMES } from './settings.ts';
 import { adaptWorkload } from './workloads/custom.ts';
 
@@ -36,12 +37,12 @@ function readOptions(options: TestOptions): Result<TestInput> {
   if (unknown !== null) return err(unknown);
   if (!Array.isArray(args) || args.some((arg) => typeof arg !== 'string'))
     return err('args should be a list of strings.');
-  const settings = readSettings(options, (name) => name);
+  const plan = options.plan === undefined ? null : readPlan(options.plan);
+  if (plan?.ok === false) return plan;
+  const settings = readSettings(plan ? applyPlan(options, plan.value) : options, (name) => name);
   if (!settings.ok) return settings;
   const workload = typeof named === 'string' ? ok(named) : adaptWorkload(named);
   if (!workload.ok) return workload;
-  const plan = options.plan === undefined ? null : readPlan(options.plan);
-  if (plan?.ok === false) return plan;
   return ok({
     bin: bin.startsWith('file:') ? fileURLToPath(bin) : bin,
     args,
@@ -52,4 +53,10 @@ function readOptions(options: TestOptions): Result<TestInput> {
     draws: 'failures',
     ...(plan && { plan: plan.value }),
   });
+}
+
+/** A plan has its own seed, so it gets the hard plan's recovery only if it says so. */
+function applyPlan(options: TestOptions, { seed, recovery }: Plan): TestOptions {
+  const planned = recovery === undefined ? undefined : recovery / SECOND;
+  return { ...options, seed, testCount: 1, recovery: options.recovery ?? planned };
 }

@@ -15,11 +15,18 @@ import { throttleProgress, type Terminal } from '../terminal.ts';
 import { findWorker, MAX_CORES, ThreadPool } from '../threads/pool.ts';
 import { readTestArguments, toTypedCommand } from './test/arguments.ts';
 import type { TestArguments } from './test/arguments.ts';
-import { formatTest, type TestQuestion } from './test/text.ts';
+import { formatFinding, formatTest, type TestQuestion } from './test/text.ts';
 
 /** A thread that needs more ends by itself, before the system has to end the whole process. */
 const MAX_HEAP_MB = 2048;
 const SHORT_WATCHDOG_MILLIS = 700;
+
+interface Execution {
+  readonly cores: number;
+  readonly shard: Shard | undefined;
+  readonly terminal: Terminal;
+  readonly asked: TestQuestion;
+}
 
 export async function test(
   args: readonly string[],
@@ -51,11 +58,12 @@ export async function test(
   const usual = program.kind === 'executable' ? 1 : availableCores;
   const cores = readCount(read.value, 'cores', MAX_CORES, Math.min(usual, MAX_CORES));
   if (!cores.ok) return inputError(cores);
-  const part = await runTest(request.value, cores.value, sharding.value?.shard, terminal);
-  if (!part.ok) return inputError(part);
   const digest = program.kind === 'executable' ? null : program.digest;
   const command = toTypedCommand(read.value);
   const asked: TestQuestion = { workload, settings, runtime: program.kind, digest, command };
+  const shard = sharding.value?.shard;
+  const part = await runTest(request.value, { cores: cores.value, shard, terminal, asked });
+  if (!part.ok) return inputError(part);
   if (sharding.value)
     return writeShard(sharding.value, { command: 'test', asked, found: part.value });
   const result = formatTest(part.value, asked, switches.has('json'), terminal);
@@ -73,17 +81,13 @@ function findRefusal({ bin, names, values, switches }: TestArguments): string | 
   return out === undefined ? null : checkWritable(out);
 }
 
-async function runTest(
-  request: TestRequest,
-  cores: number,
-  shard: Shard | undefined,
-  terminal: Terminal,
-): Promise<Result<TestPart>> {
+async function runTest(request: TestRequest, execution: Execution): Promise<Result<TestPart>> {
+  const { cores, shard, terminal } = execution;
   const job = await openTest(request);
   if (!job.ok) return job;
   try {
     if (request.program.kind !== 'executable')
-      return await runOnThreads({ ...job.value, request }, cores, shard, terminal);
+      return await runOnThreads({ ...announceFailure(job.value, execution), request }, execution);
     const onProgress = throttleProgress(terminal);
     return ok(await runInline(job.value, { shard, width: cores, onProgress }));
   } finally {
@@ -92,13 +96,25 @@ async function runTest(
   }
 }
 
+/** Shrinking can take minutes, so a failure goes to standard error first. */
+function announceFailure(job: OpenTest, { shard, terminal, asked }: Execution): OpenTest {
+  return {
+    ...job,
+    planFollowUps(part) {
+      const finding = shard ? null : formatFinding(part, asked);
+      terminal.progress('');
+      if (finding !== null) process.stderr.write(`${finding}\n`);
+      return job.planFollowUps?.(part) ?? [];
+    },
+  };
+}
+
 /** One core also gets a thread, so that a program that exhausts the memory gets a message. */
 async function runOnThreads(
   job: OpenTest & { readonly request: TestRequest },
-  cores: number,
-  shard: Shard | undefined,
-  terminal: Terminal,
+  execution: Execution,
 ): Promise<Result<TestPart>> {
+  const { cores, shard, terminal } = execution;
   tuneV8();
   const pool = new ThreadPool({
     cores,
@@ -115,7 +131,7 @@ async function runOnThreads(
     // A loop that allocates is faster than the watchdog. A shorter one finds its node.
     if (job.request.watchdogMillis === undefined) {
       const request = { ...job.request, watchdogMillis: SHORT_WATCHDOG_MILLIS };
-      return await runOnThreads({ ...job, request }, cores, shard, terminal);
+      return await runOnThreads({ ...job, request }, execution);
     }
     return err(
       `The nodes of one run used more than ${MAX_HEAP_MB} MB of memory. Look for a loop that ` +

@@ -4,9 +4,11 @@ import { countLarge, formatNumber } from '../../sim-core/base/format.ts';
 import { groupBy } from '../../sim-core/checkers/linearizability-parts.ts';
 import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
-import type { Latencies, NodeOutput, RunSize, TestReport } from '../options.ts';
+import type { Latencies, NodeOutput, Plan, PlannedFault } from '../options.ts';
+import type { RunSize, TestReport } from '../options.ts';
 import type { WorkloadCheck } from '../workloads/workload.ts';
 import { NO_REPLY, type ClientOperation } from './client.ts';
+import { toMicros } from './plan.ts';
 import type { NodeError, NodeErrorType } from './run-state.ts';
 import type { Run } from './run.ts';
 
@@ -37,6 +39,7 @@ export interface RunSummary {
   readonly requests: number;
   readonly steps: number;
   readonly micros: number;
+  readonly faultMicros: TestReport['faultSeconds'];
   readonly latencies: Latencies | null;
   readonly stableLatencies: Latencies | null;
   readonly outcomes: readonly OperationCounts[];
@@ -130,16 +133,21 @@ function judgeError({ type, node, sentence, signature }: NodeError): Omit<Judged
   };
 }
 
-function judgeAvailability({ subject, history }: Run): Omit<Judged, 'summary'> | null {
+function judgeAvailability(run: Run): Omit<Judged, 'summary'> | null {
+  const { subject, history } = run;
   const { availability, nemesis } = subject.settings;
   const isStopped = nemesis.includes('kill') || nemesis.includes('pause');
   const required = availability ?? (subject.workload.needsEveryReply && !isStopped ? 1 : 0);
-  const calls = history.operations.filter(({ request }) => request !== null);
+  // A share is meant for faults that come and go, and the long one would decide it alone.
+  const end = required < 1 ? findLongFault(run) : undefined;
+  const calls = history.operations.filter(
+    ({ request, planned }) => request !== null && (!end || (planned && planned.at < end.at)),
+  );
   const failed = calls.filter(({ outcome }) => outcome !== 'ok');
   const [first] = failed;
   if (!first || (calls.length - failed.length) / calls.length >= required) return null;
   const done = formatNumber(calls.length - failed.length);
-  const share = `${done} of ${countLarge(calls.length, 'request')}`;
+  const share = `${done} of ${countLarge(calls.length, 'request')}${end ? ' before the long fault' : ''}`;
   const percent = Math.round(required * 1e4) / 100;
   const sentence =
     required === 1
@@ -155,6 +163,24 @@ function judgeAvailability({ subject, history }: Run): Omit<Judged, 'summary'> |
     isShrinkable: required === 1,
   };
   return { verdict, verdicts: [toRequestVerdict(sentence, first)], findings: [] };
+}
+
+/** Only the hard plan has a fault that outlasts the time limit. */
+function findLongFault({ plan, subject, options }: Run): PlannedFault | undefined {
+  const end = toMicros(subject.settings.timeLimit);
+  return options.isFullLength ? plan.faults.find(({ until }) => until > end) : undefined;
+}
+
+/** Faults that overlap count once. An error may have ended the run before the plan's end. */
+function measureFaults({ faults }: Plan, elapsed: number): RunSummary['faultMicros'] {
+  let [total, longest, covered] = [0, 0, 0];
+  for (const { at, until } of faults.toSorted((a, b) => a.at - b.at)) {
+    const end = Math.min(until, elapsed);
+    total += Math.max(0, end - Math.max(at, covered));
+    longest = Math.max(longest, end - at);
+    covered = Math.max(covered, end);
+  }
+  return { total, longest };
 }
 
 function describeFailure(operation: ClientOperation): string {
@@ -195,6 +221,7 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
     requests: state.requests,
     steps: state.steps,
     micros: cluster.now,
+    faultMicros: measureFaults(plan, run.elapsed),
     latencies: measureLatencies(durations),
     stableLatencies: median === undefined ? null : stable,
     outcomes: [...groupBy(calls, ({ name }) => name)].map(([name, all]) =>

@@ -4,14 +4,21 @@ import { createDraw, type Draw } from '../draw.ts';
 import type { Nemesis, Plan, PlannedFault, PlannedRequest } from '../options.ts';
 import type { Settings } from '../settings.ts';
 import type { TestWorkload } from '../workloads/workload.ts';
+import { getLongFault, HARD_SEED, listEffective, listShortFaults } from './hard-plan.ts';
+import type { Interval } from './hard-plan.ts';
 
 export type NamedWorkload = TestWorkload & { readonly name: string };
 
+type Target = Omit<PlannedFault, 'at' | 'until'>;
+
 export const SECOND = 1_000_000;
 const MAX_CLOCK_JUMP = 2 * SECOND;
+/** The hard plan's random numbers. The seeds that follow it start at 1. */
+const HARD_DRAWS = 0;
 
 /** As in Jepsen's `stagger`, each gap is uniform between zero and twice its mean. */
-export function drawPlan(settings: Settings, workload: NamedWorkload, seed: number): Plan {
+export function drawPlan(settings: Settings, workload: NamedWorkload, number: number): Plan {
+  const seed = number === HARD_SEED ? HARD_DRAWS : number;
   const { nodeCount, concurrency: clientCount, rate } = settings;
   const end = toMicros(settings.timeLimit);
   const draw = createDraw(seed, 'schedule');
@@ -19,7 +26,11 @@ export function drawPlan(settings: Settings, workload: NamedWorkload, seed: numb
   const requests: PlannedRequest[] = [];
   for (let at = 0; rate > 0 && at < end; at += drawGap(draw, SECOND / rate))
     requests.push({ at, client: draw(clientCount), request: generate() });
-  const faults = settings.nemesis.flatMap((nemesis) => drawFaults(nemesis, settings, seed));
+  const nemeses = listEffective(settings.nemesis, nodeCount);
+  const faults =
+    number === HARD_SEED
+      ? drawHardFaults(nemeses, settings)
+      : nemeses.flatMap((nemesis) => drawFaults(nemesis, settings, seed));
   return {
     workload: workload.name,
     seed,
@@ -47,7 +58,6 @@ function drawFaults(nemesis: Nemesis, settings: Settings, seed: number): Planned
   const draw = createDraw(seed, nemesis);
   const [end, interval] = [toMicros(settings.timeLimit), toMicros(settings.nemesisInterval)];
   const faults: PlannedFault[] = [];
-  if (settings.nodeCount === 1 && ['partition', 'loss', 'duplicate'].includes(nemesis)) return [];
   for (let at = drawGap(draw, Math.min(interval / 2, end / 4)); at < end;) {
     const until = Math.min(end, at + drawGap(draw, interval));
     faults.push({ ...drawTarget(nemesis, settings.nodeCount, draw), at, until });
@@ -56,8 +66,37 @@ function drawFaults(nemesis: Nemesis, settings: Settings, seed: number): Planned
   return faults;
 }
 
+function drawHardFaults(nemeses: readonly Nemesis[], settings: Settings): PlannedFault[] {
+  const { nodeCount, timeLimit, nemesisInterval } = settings;
+  const place = (target: Target, { from, until }: Interval): PlannedFault => ({
+    ...target,
+    at: toMicros(from),
+    until: toMicros(until),
+  });
+  return nemeses.flatMap((type, rank) => {
+    const draw = createDraw(HARD_DRAWS, type);
+    // Only the loss of every node shows that nothing was stored.
+    const pick = (index: number): Target =>
+      type === 'kill' && index === 0
+        ? { type, nodes: listIndices(nodeCount) }
+        : drawTarget(type, nodeCount, draw);
+    const short = listShortFaults(timeLimit, nemesisInterval, rank / nemeses.length);
+    return [
+      ...short.map((interval, index) => place(pick(index), interval)),
+      place(getLongTarget(type, nodeCount, rank), getLongFault(timeLimit)),
+    ];
+  });
+}
+
+/** Gossip would get around a ring. The other nemeses take one node each, so the rest can work. */
+function getLongTarget(type: Nemesis, count: number, rank: number): Target {
+  if (type === 'partition') return { type, nodes: listIndices(count >> 1) };
+  if (type === 'loss' || type === 'duplicate') return { type, nodes: [] };
+  return { type, nodes: [rank % count], ...(type === 'clock' && { by: -MAX_CLOCK_JUMP }) };
+}
+
 /** Jepsen's targets: one node, a minority, a majority, all nodes, or a ring of majorities. */
-function drawTarget(type: Nemesis, count: number, draw: Draw): Omit<PlannedFault, 'at' | 'until'> {
+function drawTarget(type: Nemesis, count: number, draw: Draw): Target {
   const rest = listIndices(count);
   const shuffled = listIndices(count).flatMap(() => rest.splice(draw(rest.length), 1));
   const pick = (sizes: readonly number[]) =>

@@ -62,6 +62,8 @@ export class Run {
   /** The server that took the latest step in virtual time. */
   current: Server | null = null;
   onOutput: (server: Server) => void = () => undefined;
+  /** The time at which the plan started, after the set-up. */
+  private origin = Infinity;
   private readonly clients: readonly Client[];
   private readonly nodes: readonly string[];
 
@@ -101,10 +103,15 @@ export class Run {
     this.cluster = new Cluster({ choices, actors, rules, recorder: options.journal ?? null });
   }
 
+  /** The time within the plan. */
+  get elapsed(): Micros {
+    return Math.max(0, this.cluster.now - this.origin);
+  }
+
   /** The caller stops at the run's first error. */
   *schedule(): Generator<Wait, void> {
     yield* this.setUp();
-    const origin = this.cluster.now;
+    const origin = (this.origin = this.cluster.now);
     for (const { at, act } of this.listActions()) {
       yield { until: origin + at };
       act();

@@ -8,6 +8,7 @@ import { count } from '../../sim-core/base/format.ts';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
 import type { Plan } from '../options.ts';
 import { executePlan, type FinishedRun } from '../run/execute.ts';
+import { HARD_SEED } from '../run/hard-plan.ts';
 import { drawPlan, listIndices, SECOND } from '../run/plan.ts';
 import type { Subject } from '../run/run.ts';
 import type { Work } from '../work.ts';
@@ -100,9 +101,10 @@ class Shrinker {
   private *redraw(): Work<void> {
     const { settings, workload } = this.subject;
     const timeLimit = Math.min(settings.timeLimit, REDRAWN_REQUESTS / settings.rate);
+    const seeds = [...(settings.seed === HARD_SEED ? [HARD_SEED] : []), 1, 2, 3];
     for (let nodeCount = 2; nodeCount <= 3 && nodeCount < this.plan.nodeCount; nodeCount++) {
       const concurrency = Math.ceil(settings.concurrency / settings.nodeCount) * nodeCount;
-      for (let seed = 1; seed <= 3; seed++) {
+      for (const seed of seeds) {
         const plan = drawPlan({ ...settings, nodeCount, concurrency, timeLimit }, workload, seed);
         if (yield* this.attempt(plan)) return yield* this.keepWitness();
       }

@@ -1,8 +1,9 @@
 /** The output of `lightcone test`, and of a merge of its shards. */
 import type { Latencies, NodeOutput, RunSize, TestReport } from '../../../programs/options.ts';
 import { mergeParts, toReport, type TestPart } from '../../../programs/report.ts';
+import { HARD_SEED, nameSeed } from '../../../programs/run/hard-plan.ts';
 import type { Settings } from '../../../programs/settings.ts';
-import { countLarge, formatNumber } from '../../../sim-core/base/format.ts';
+import { capitalise, countLarge, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import { commandResult, inputError, toJson, type CommandResult } from '../../command-result.ts';
 import type { ShardSet, ShardWork } from '../../shard-file.ts';
@@ -48,10 +49,7 @@ export function formatTest(
   if (!concluded.ok) return inputError(concluded);
   const report = concluded.value;
   const { workload, settings } = question;
-  // That no call succeeded is a verdict on all runs together.
-  const [seed, runs] =
-    report.type === 'never-succeeds' ? [settings.seed, report.runs] : [report.seed, 1];
-  const command = formatVariant(question.command, { seed, 'test-count': runs });
+  const command = formatRepeat(report, question);
   if (isJson)
     return commandResult(toJson({ ...report, workload, settings, command }), EXITS[report.outcome]);
   const harsher = formatVariant(question.command, suggestFlags(question, report.runs));
@@ -66,18 +64,41 @@ export function formatTest(
   return commandResult(sections.filter((one) => one !== '').join('\n\n'), EXITS[report.outcome]);
 }
 
+/** Announces a failure before it is repeated and shrunk. Returns null if no run has failed. */
+export function formatFinding(part: TestPart, question: TestQuestion): string | null {
+  const report = toReport(part, question.runtime);
+  if (!report.ok || report.value.type === null) return null;
+  const { outcome, claim, seed, sentence } = report.value;
+  return [
+    `Found ${outcome === 'violated' ? `a violation of ${claim}` : 'a problem'}, with ${nameSeed(seed)}:`,
+    indent(sentence.split('\n').map(printable).join('\n'), 2),
+    `  ${formatRepeat(report.value, question)}`,
+    'The full report follows. Ctrl+C skips it.\n',
+  ].join('\n');
+}
+
 export function mergeTest({ asked, found }: TestShards, isJson: boolean, terminal: Terminal) {
   return formatTest(mergeParts(found), asked, isJson, terminal);
+}
+
+function formatRepeat(report: TestReport, { settings, command }: TestQuestion): string {
+  // That no call succeeded is a verdict on all runs together.
+  const [seed, runs] =
+    report.type === 'never-succeeds' ? [settings.seed, report.runs] : [report.seed, 1];
+  if (seed === HARD_SEED) return formatVariant(command, { 'test-count': runs });
+  // The seeds that follow the hard plan have its recovery.
+  const wait = settings.seed === HARD_SEED && { recovery: settings.recovery };
+  return formatVariant(command, { ...wait, seed, 'test-count': runs });
 }
 
 function formatVerdict(report: TestReport, { ink, width }: Terminal): string {
   const { outcome, claim, sentence, runs, seed } = report;
   const heading = {
     holds: ink.good(`✓ ${claim} holds in ${countLarge(runs, 'run')}.`),
-    violated: ink.bad(`✗ ${claim} is violated, with seed ${seed}.`),
-    unknown: ink.unsure(`? ${claim} has no verdict, with seed ${seed}.`),
+    violated: ink.bad(`✗ ${claim} is violated, with ${nameSeed(seed)}.`),
+    unknown: ink.unsure(`? ${claim} has no verdict, with ${nameSeed(seed)}.`),
   }[outcome];
-  const prefix = outcome === 'holds' && runs > 1 ? `Seed ${seed}: ` : '';
+  const prefix = outcome === 'holds' && runs > 1 ? `${capitalise(nameSeed(seed))}: ` : '';
   const lines = (prefix + sentence).split('\n').map((line) => [printable(line)]);
   return `${heading}\n${indent(formatTable(lines, width - 2), 2)}`;
 }
@@ -107,9 +128,10 @@ function listFacts(report: TestReport, { workload, settings }: TestQuestion): Fa
     nemesis.length === 0 ? 'no faults' : `nemesis ${nemesis.join(',')}`,
   ];
   return [
-    [`seed ${report.seed}`, isFailed && formatSize(original)],
+    [nameSeed(report.seed), isFailed && formatSize(original)],
     ['shrunk to', shrunk && formatSize(shrunk)],
     ['test', test.join(', ')],
+    ['faults', !isFailed && nemesis.length > 0 && describeFaults(report)],
     ...(['no-errors', 'run-is-bounded'].includes(report.claim) ? [] : listFigures(report)),
     ['ran as', WAYS[report.runtime]],
     ['advice', report.type === 'endless-loop' && report.runtime === 'go' && SPINNING],
@@ -119,6 +141,14 @@ function listFacts(report: TestReport, { workload, settings }: TestQuestion): Fa
     ],
     ...report.warnings.map((warning): Fact => ['warning', printable(warning)]),
   ];
+}
+
+function describeFaults({ faultSeconds, simulatedSeconds }: TestReport): string {
+  if (faultSeconds.total === 0) return 'none, because a single node has no network';
+  const format = (seconds: number) =>
+    `${seconds < 100 ? Number(seconds.toPrecision(3)) : formatNumber(Math.round(seconds))} s`;
+  const share = `${format(faultSeconds.total)} of ${format(simulatedSeconds)}`;
+  return `in place for ${share}; the longest lasted ${format(faultSeconds.longest)}`;
 }
 
 function listFigures(report: TestReport): Fact[] {
