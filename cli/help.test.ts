@@ -70,7 +70,8 @@ describe('the command table', () => {
         .map(({ name, usual }) => [`${command} --${name}`, usual]),
     );
     const ofTest = SETTING_NAMES.filter(
-      (name) => typeof settings[name] === 'number' && name !== 'concurrency',
+      (name) =>
+        typeof settings[name] === 'number' && !['concurrency', 'recovery', 'seed'].includes(name),
     ).map((name) => [`test --${toFlagName(name)}`, settings[name]]);
     expect(Object.fromEntries(stated)).toEqual({
       'serve --port': DEFAULT_PORT,
@@ -97,10 +98,11 @@ describe('the command table', () => {
   test('states the other defaults of test', () => {
     expect(find('test', 'workload').usual).toBe(DEFAULT_WORKLOAD);
     // The other settings have no default, or one that depends on the run.
-    const stated = SETTING_NAMES.filter((name) => settings[name] !== null).map((name) => [
-      name,
-      find('test', toFlagName(name)).usual,
-    ]);
+    const stated = SETTING_NAMES.filter((name) => settings[name] !== null).map((name) => {
+      const { usual } = find('test', toFlagName(name));
+      // These also state their default with a nemesis.
+      return [name, ['recovery', 'seed'].includes(name) ? parseInt(usual) : usual];
+    });
     expect(readSettings(Object.fromEntries(stated), String).value).toEqual(settings);
   });
 

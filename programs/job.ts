@@ -18,6 +18,8 @@ import type { Work } from './work.ts';
 
 export interface TestSpec extends ExplainOptions {
   readonly runtime: TestReport['runtime'];
+  /** True to print the nodes' standard error in the first run. */
+  readonly printsLog?: boolean | undefined;
 }
 
 export type TestTask = { readonly seed: number } | { readonly explains: Conclusion };
@@ -38,7 +40,8 @@ export function createTestJob(subject: Subject, spec: TestSpec): TestJob {
   function* runSeed(seed: number): Work<TestPart> {
     const journal = runtime.time === 'real' && spec.draws !== 'none' ? new Journal() : undefined;
     const title = `Run ${seeds.indexOf(seed) + 1} of ${seeds.length}`;
-    const options = { title, journal, isFullLength: !spec.plan };
+    const printsLog = spec.printsLog === true && seed === seeds[0];
+    const options = { title, journal, printsLog, isFullLength: !spec.plan };
     const finished = yield* executePlan(subject, getPlan(seed), options);
     const runs = [{ ...finished.summary, seed }];
     const conclusion = journal && concludeRuns(runs);

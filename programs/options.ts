@@ -11,6 +11,8 @@ export interface TestOptions {
   readonly args?: readonly string[] | undefined;
   readonly workload?: string | CustomWorkload | undefined;
   readonly nodeCount?: number | undefined;
+  /** The names of the nodes, unless `nodeCount` is given. */
+  readonly nodes?: readonly string[] | undefined;
   /** The number of clients, or a multiple of the nodes such as `'2n'`. */
   readonly concurrency?: number | string | undefined;
   /** In seconds, like `nemesisInterval` and `recovery`. */

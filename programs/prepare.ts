@@ -17,7 +17,7 @@ import type { TestWorkload } from './workloads/workload.ts';
 /** As in Maelstrom. */
 export const DEFAULT_WORKLOAD = 'lin-kv';
 
-export interface TestInput extends Pick<TestSpec, 'shrinks' | 'draws'> {
+export interface TestInput extends Pick<TestSpec, 'shrinks' | 'draws' | 'printsLog'> {
   readonly bin: string;
   readonly args: readonly string[];
   readonly workload: string | TestWorkload;
@@ -51,14 +51,14 @@ export async function prepareTest(input: TestInput): Promise<Result<TestRequest>
 }
 
 export async function openTest(request: TestRequest): Promise<Result<OpenTest>> {
-  const { bin, args, settings, program, shrinks, draws, plan, watchdogMillis } = request;
+  const { bin, args, settings, program, shrinks, draws, printsLog, plan, watchdogMillis } = request;
   const workload = createWorkload(request);
   if (!workload.ok) return workload;
   const opened = await openRuntime(program, args);
   if (!opened.ok) return opened;
   const runtime = opened.value;
   const title = [basename(bin), ...args].join(' ');
-  const spec = { title, runtime: program.kind, shrinks, draws, ...(plan && { plan }) };
+  const spec = { title, runtime: program.kind, shrinks, draws, printsLog, ...(plan && { plan }) };
   const job = createTestJob({ settings, workload: workload.value, runtime, watchdogMillis }, spec);
   return ok({ ...job, close: async () => (runtime.time === 'real' ? runtime.close() : undefined) });
 }

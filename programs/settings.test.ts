@@ -29,7 +29,22 @@ it('reads flags and the library’s values alike', () => {
   expect(read(flags)).toMatchObject({ value: values });
 });
 
+it('takes the names of nodes, unless their number is given', () => {
+  const named = { nodeCount: 2, nodes: ['n1', 'b'], concurrency: 2 };
+  expect(read({ nodes: 'n1, b' })).toMatchObject({ value: named });
+  expect(read({ nodes: 'n1', nodeCount: 3 })).toMatchObject({ value: { nodeCount: 3, nodes: [] } });
+});
+
+it('takes a limit on writes that is never reached', () => {
+  expect(read({ maxWritesPerKey: '10000000' }).ok).toBe(true);
+});
+
 it.each([
+  [{ nodes: '3' }, 'For a number of nodes, use --node-count.'],
+  [{ nodes: 'n1,c1' }, 'not “c1”'],
+  [{ nodes: 'lin-kv' }, 'not “lin-kv”'],
+  [{ nodes: 'n1,n1' }, 'different names'],
+  [{ nodes: '' }, 'different names'],
   [{ nodeCount: '0' }, '--node-count should be a whole number from 1 to 100, not “0”.'],
   [{ rate: '' }, '--rate should be a number'],
   [{ latency: Number.NaN }, '--latency should be a number'],

@@ -6,6 +6,7 @@ import { MAX_SEED } from '../sim-core/base/rng.ts';
 import type { Nemesis } from './options.ts';
 import { getLongRecovery, HARD_SEED, listEffective } from './run/hard-plan.ts';
 import { MAX_RECOVERY_SECONDS } from './run/hard-plan.ts';
+import { SERVICES } from './services/all.ts';
 import { TOPOLOGIES, type WorkloadSettings } from './workloads/workload.ts';
 
 export const NEMESES = ['partition', 'kill', 'pause', 'loss', 'duplicate', 'clock'] as const;
@@ -19,6 +20,8 @@ const MAX_REQUESTS = 1_000_000;
 
 export interface Settings extends WorkloadSettings {
   readonly nodeCount: number;
+  /** The names of the nodes. Empty for `n0`, `n1` and so on. */
+  readonly nodes: readonly string[];
   /** The number of clients. */
   readonly concurrency: number;
   /** In seconds, like `nemesisInterval` and `recovery`. */
@@ -38,6 +41,7 @@ export interface Settings extends WorkloadSettings {
 
 export const SETTING_NAMES: readonly (keyof Settings)[] = [
   'nodeCount',
+  'nodes',
   'concurrency',
   'timeLimit',
   'rate',
@@ -85,7 +89,10 @@ export function toFlagName(name: string): string {
 }
 
 function readAll(read: SettingReader): Settings {
-  const nodeCount = read.integer('nodeCount', 1, MAX_NODES) ?? 5;
+  const [count, named] = [read.integer('nodeCount', 1, MAX_NODES), read.nodes()];
+  // As in Maelstrom, a count overrides the names.
+  const nodes = count === null ? named : [];
+  const nodeCount = count ?? (nodes.length || 5);
   const nemesis = read.list('nemesis').map((one) => read.choose('nemesis', one, NEMESES));
   const models = read.list('consistencyModels');
   const timeLimit = read.number('timeLimit', 0.001, MAX_SECONDS) ?? 60;
@@ -93,6 +100,7 @@ function readAll(read: SettingReader): Settings {
   const recovery = seed === HARD_SEED ? getLongRecovery(timeLimit) : 10;
   return {
     nodeCount,
+    nodes,
     concurrency: read.concurrency(nodeCount),
     timeLimit,
     rate: read.number('rate', 0, 100_000) ?? 5,
@@ -106,7 +114,7 @@ function readAll(read: SettingReader): Settings {
     availability: read.availability(),
     keyCount: read.integer('keyCount', 1, 1000),
     maxTxnLength: read.integer('maxTxnLength', 1, 100) ?? 4,
-    maxWritesPerKey: read.integer('maxWritesPerKey', 1, 1_000_000) ?? 16,
+    maxWritesPerKey: read.integer('maxWritesPerKey', 1, Number.MAX_SAFE_INTEGER) ?? 16,
     testCount: read.integer('testCount', 1, 100_000),
     seed,
   };
@@ -150,6 +158,21 @@ class SettingReader {
   /** The hard plan's number, as a report gives it, means the same as no seed. */
   seed(): number | null {
     return String(this.given.seed) === String(HARD_SEED) ? null : this.integer('seed', 0, MAX_SEED);
+  }
+
+  nodes(): string[] {
+    const names = this.list('nodes');
+    const isEmpty = names.length === 0 && typeof this.given.nodes === 'string';
+    if (isEmpty || names.length > MAX_NODES || new Set(names).size < names.length)
+      return this.refuse('nodes', `1 to ${MAX_NODES} different names, such as n1,n2,n3`);
+    const wrong = names.find(
+      (name) => !/^(?!c)[a-zA-Z][\w.-]{0,62}$/.test(name) || SERVICES.has(name),
+    );
+    if (wrong === undefined) return names;
+    throw new ProblemError(
+      `${this.nameOption('nodes')} takes names such as n1, not ${quoted(wrong)}. A name starts with ` +
+        `a letter other than the clients’ c, and is not a service’s. For a number of nodes, use ${this.nameOption('nodeCount')}.`,
+    );
   }
 
   availability(): number | null {

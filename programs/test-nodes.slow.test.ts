@@ -27,6 +27,19 @@ it('shrinks a lost broadcast to a figure, and a correct program passes that plan
   expect(other.error).toMatch(/^The plan is for the workload broadcast, not lin-kv\./);
 });
 
+it('leaves the lines that repeat a message to the inspector, and keeps the names', async () => {
+  const options = { workload: 'broadcast', nemesis: ['partition'], timeLimit: 3 };
+  const { recording } = await testNode('logs.mjs once', { ...options, nodes: ['a', 'b', 'd'] });
+  expect(readRecording(recording)).toMatchObject({ ok: true, value: { notices: [] } });
+  const { events, verdicts } = JSON.parse(recording);
+  const notes = events.filter(({ kind }) => kind === 'note');
+  expect(notes).toMatchObject([
+    { node: expect.stringMatching(/^[ab]$/), data: expect.stringMatching(/^sharing \d+$/) },
+  ]);
+  expect(events[notes[0].cause].details.log).toMatch(/^Received .*\nsharing \d+\nSending /);
+  expect(verdicts[0].witness.map((id) => events[id].kind)).toContain('lose');
+});
+
 it('reads every node at the end, even with one client', async () => {
   const options = { ...SHORT, workload: 'broadcast', concurrency: 1, noShrink: true };
   const report = await testNode('broadcast.mts once', { ...options, nemesis: ['partition'] });
@@ -101,7 +114,7 @@ it('runs and shrinks a custom workload', async () => {
 });
 
 it.each([
-  [{ nodes: 3 }, 'testNodes has no option “nodes”.'],
+  [{ servers: 3 }, 'testNodes has no option “servers”.'],
   [{ workload: 'ecko' }, 'Did you mean echo'],
   [{ plan: { seed: 1 } }, 'plan.workload is invalid.'],
   [{ realTime: true, nemesis: ['clock'] }, 'needs virtual time'],

@@ -169,7 +169,7 @@ function describeDiagram({ trace, isFixed, verdicts }: TimelineProps): string {
   // A log's edges belong to its entries.
   const isLog = getContent(trace.data) === 'log';
   const length = isLog
-    ? getNotes(trace).reduce((sum, notes) => sum + notes.length, 0)
+    ? getNotes({ trace }).reduce((sum, notes) => sum + notes.length, 0)
     : trace.length;
   const names = nodes.map(({ name }) => name).join(', ');
   const duration = formatTraceDuration(trace, ends);

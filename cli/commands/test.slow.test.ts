@@ -42,6 +42,34 @@ it('prints a command that repeats a failure, and writes the same figure', async 
   expect(readFileSync(files[1], 'utf8')).toBe(readFileSync(files[0], 'utf8'));
 });
 
+it.each([
+  ['the hard plan', 'broadcast.mts --nemesis partition --node-count 2 --time-limit 2 -- once'],
+  ['seed 1', 'retries.mjs --nemesis loss --node-count 2 --time-limit 2 --rate 1 -- on-change'],
+])('prints a command that repeats %s of a test without a seed', async (name, flags) => {
+  const first = await run(`test --json --cores 1 --no-shrink -w broadcast --bin ${flags}`);
+  const { command, fingerprints } = JSON.parse(first.out);
+  expect(first.error).toContain(`with ${name}:`);
+  expect(first.error).toContain(command);
+  const again = await run(command.replace(/^.*lightcone test/, 'test --json'));
+  expect(JSON.parse(again.out).fingerprints).toEqual(fingerprints.slice(-1));
+});
+
+it('prints a failure before it shrinks it', async () => {
+  const line = 'test -w g-counter --bin stores.mjs --node-count 3 --rate 100 --time-limit 5 seq-kv';
+  const child = spawn(process.execPath, [COMMAND, ...line.split(' ')], { cwd: NODES });
+  const closed = once(child, 'close');
+  for await (const text of createInterface(child.stderr))
+    if (text.includes('--seed 1 --test-count 1')) child.kill('SIGINT');
+  expect(await closed).toEqual([null, 'SIGINT']);
+});
+
+it.each(['', ' --real-time'])('prints the log of named nodes without requests%s', async (time) => {
+  const line = 'test --bin logs.mjs --nodes n1,n2 -n n5 --time-limit 0.1 --rate 0 --log-stderr';
+  const { exit, error } = await run(time ? `${line.replace('logs', 'echo')}${time}` : line);
+  expect(exit).toBe(2);
+  expect(error.match(/^ +[\d.]+ n5 {2}(?:Received|request)/gm)).toHaveLength(1);
+});
+
 it('serves the figure until Ctrl+C, and then exits with the verdict', async () => {
   const child = spawn(process.execPath, [COMMAND, ...LOSS.split(' '), '--open'], { cwd: NODES });
   const closed = once(child, 'close');

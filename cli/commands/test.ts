@@ -51,6 +51,7 @@ export async function test(
     isRealTime: switches.has('real-time'),
     shrinks: !switches.has('no-shrink'),
     draws: isDrawn ? 'all' : 'none',
+    printsLog: switches.has('log-stderr'),
   });
   if (!request.ok) return inputError(request);
   const { program } = request.value;
@@ -62,7 +63,9 @@ export async function test(
   const command = toTypedCommand(read.value);
   const asked: TestQuestion = { workload, settings, runtime: program.kind, digest, command };
   const shard = sharding.value?.shard;
-  const part = await runTest(request.value, { cores: cores.value, shard, terminal, asked });
+  // The log would break into the line of progress.
+  const shown = request.value.printsLog ? { ...terminal, progress: () => undefined } : terminal;
+  const part = await runTest(request.value, { cores: cores.value, shard, terminal: shown, asked });
   if (!part.ok) return inputError(part);
   if (sharding.value)
     return writeShard(sharding.value, { command: 'test', asked, found: part.value });

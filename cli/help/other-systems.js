@@ -1,5 +1,5 @@
 /** Entries of the command table: the commands for other systems' files and programs. */
-import { CORES, flag, JSON_OUTPUT, PORT, SHARD, value } from './entry.js';
+import { CORES, flag, JSON_OUTPUT, list, PORT, SHARD, value } from './entry.js';
 
 /** @import { Entry } from './entry.js' */
 
@@ -93,6 +93,8 @@ export const TEST = {
       letter: 'w',
     },
     value('node-count', 'n', 'The nodes', 5),
+    list('nodes', 'a,b', 'The names of the nodes, if there is no `--node-count`'),
+    { ...list('node', 'name', 'One more name'), letter: 'n' },
     value('concurrency', 'n', 'The clients; `2n` is two per node', '1n'),
     value('time-limit', 's', 'The seconds of requests', 60),
     value('rate', 'n', 'Requests per second', 5),
@@ -100,22 +102,26 @@ export const TEST = {
     value('latency-dist', 'd', 'constant, uniform or exponential', 'constant'),
     value('nemesis', 'a,b', 'Any of partition, kill, pause, loss, duplicate and clock'),
     value('nemesis-interval', 's', 'The mean time between faults and repairs', 10),
-    value('recovery', 's', 'The wait before the final reads', 10),
+    value(
+      'recovery',
+      's',
+      'The wait before the final reads',
+      '10; with the hard plan, the time limit plus 10, up to 300',
+    ),
     value('topology', 't', 'grid, line, total, tree, tree2, tree3 or tree4', 'grid'),
     value('availability', 'x', 'The share of requests that must succeed: `total`, or 0 to 1'),
     value('consistency-models', 'a,b', 'Isolation levels', 'strict-serializable'),
     value('key-count', 'n', 'The keys in use', '10, or 2 for lin-kv'),
     value('max-txn-length', 'n', 'Operations per transaction', 4),
     value('max-writes-per-key', 'n', 'Writes per key', 16),
-    value('test-count', 'n', 'The seeds', 'up to 20, or 1 in real time'),
-    value('seed', 'n', 'The first seed', 1),
+    value('test-count', 'n', 'The runs', 'up to 20, or 1 in real time'),
+    value('seed', 'n', 'The first seed', '1, after the hard plan if there is a nemesis'),
     flag('real-time', 'Runs source as processes too'),
     flag('no-shrink', 'Skips shrinking'),
     flag('open', "Serves the figure, with each node's log"),
     value('out', 'file', 'Writes the figure as a recording, or the shard'),
-    ...['log-stderr', 'log-net-send', 'log-net-recv'].map((name) =>
-      flag(name, 'Accepted, and ignored'),
-    ),
+    flag('log-stderr', "Prints the nodes' logs of the first run"),
+    ...['log-net-send', 'log-net-recv'].map((name) => flag(name, 'Accepted, and ignored')),
     CORES,
     SHARD,
     JSON_OUTPUT,

@@ -15,6 +15,8 @@ parentPort?.on('message', ({ request, task }: { request: TestRequest; task: Test
   void (opening ??= openTest(request)).then(async (job) => {
     assert(job.ok, 'a test that the main thread has opened also opens in a worker');
     const part = await completeWork(job.value.run(task), show);
+    // A thread's output waits for the main thread, and would be lost when the pool closes.
+    if (request.printsLog) await new Promise((resolve) => process.stderr.write('', resolve));
     post({ part, isFinal: job.value.isFinal?.(part) ?? false });
   });
 });

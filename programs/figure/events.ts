@@ -58,8 +58,9 @@ function show(value: Json | undefined): string {
 }
 
 function toEvent(entry: JournalEntry, cause: DraftEvent | undefined): DraftEvent {
-  const { message, ...fields } = entry;
+  const { message, log, ...fields } = entry;
   const { kind, data } = entry;
+  if (log !== null) return { ...fields, details: { log } };
   if (message) return { ...fields, ...describeMessage(message) };
   if (kind === 'deliver' || kind === 'duplicate') {
     // These inherit the body of their send.

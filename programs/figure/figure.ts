@@ -12,6 +12,7 @@ import type { Journal } from '../run/journal.ts';
 import { isClient } from '../run/run-state.ts';
 import type { Operation } from '../workloads/workload.ts';
 import { listEvents } from './events.ts';
+import { moveRepeatedLogs } from './logs.ts';
 import { keepNearWitness, omitFinalPhase, omitRepeats } from './trim.ts';
 import { addAllLosses, addCarriers, addNodeFaults, addOperations, showError } from './witness.ts';
 
@@ -70,6 +71,7 @@ export function drawFigure(
   if (caption.isShrunk && !error) draft = addNodeFaults(draft);
   const lost = findings[0]?.lost;
   if (lost !== undefined && isUnexplained()) draft = addCarriers(draft, lost);
+  draft = moveRepeatedLogs(draft, error !== null);
   if (caption.isShrunk) draft = omitRepeats(draft);
   // The page opens a run without a violation at its start.
   draft = keepNearWitness(draft, error?.type === 'endless-loop' ? LOOP_EVENTS : undefined);

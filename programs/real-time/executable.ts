@@ -56,14 +56,29 @@ const FORMATS = [
 function explainShebang(name: string, { words, hasCarriageReturn }: Shebang): string | null {
   if (hasCarriageReturn)
     return `The first line of ${name} ends in CRLF. Save the file with Unix line endings (LF).`;
-  const [interpreter = '', command = '-'] = words;
-  const isLookedUp = basename(interpreter) === 'env' && !/^-|=/.test(command);
-  const missing = [resolve(interpreter), ...(isLookedUp ? [command] : [])].find(
+  const [interpreter = '', ...args] = words;
+  const command = basename(interpreter) === 'env' ? findEnvCommand(args) : null;
+  const missing = [resolve(interpreter), ...(command === null ? [] : [command])].find(
     (needed) => findCommand(needed) === null,
   );
   if (missing === undefined) return null;
   const shown = missing === command ? command : interpreter;
   return `${name} asks for “${shown}”, which is missing. Install it, or correct the “#!” line.`;
+}
+
+/** Returns the command that `env` looks up on our PATH, or null if that is not certain. */
+function findEnvCommand(args: readonly string[]): string | null {
+  const words = args
+    .join(' ')
+    .replace(/^(?:-v?S|--split-string=?) ?/, '')
+    .split(' ');
+  for (let word = words.shift(); word; word = words.shift()) {
+    if (word === '-u' || word === '--unset') word = `${words.shift()}=`;
+    if (/^(?:-u|--unset=)?PATH(?:=|$)/.test(word)) return null;
+    if (/^(?:\w+=[^'"\\]*|\w+=(['"])[^'"]*\1|-u\w+|--unset=\w+|-v|--)$/.test(word)) continue;
+    return /^(['"]?)(?!-)([\w./+-]+)\1$/.exec(word)?.[2] ?? null;
+  }
+  return null;
 }
 
 function isExecutableFile(path: string): boolean {

@@ -1,6 +1,7 @@
 /** Programs in real time that misbehave, cannot start, or need compiling. They need a shell. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { explainCannotStart } from './executable.ts';
 import { createRealRuntime } from './runtime.ts';
 import { createFolder } from './testing/folder.ts';
 import { readState } from './testing/process-state.ts';
@@ -67,6 +68,9 @@ describe('a process', () => {
 it.each([
   ['#!/missing/python\n', /asks for “\/missing\/python”, which is missing/],
   ['#!/usr/bin/env missing-python\n', /asks for “missing-python”/],
+  ['#!/usr/bin/env -S missing-deno run -A\n', /asks for “missing-deno”/],
+  ['#!/usr/bin/env -Smissing-deno run\n', /asks for “missing-deno”/],
+  ['#!/usr/bin/env -S -u A B=1 "missing-deno" run\n', /asks for “missing-deno”/],
   ['#!/bin/sh\r\n', /CRLF/],
   ['\uFEFF#!/bin/sh\n', /byte order mark/],
   ['import sys\n', /does not start with a line such as “#!/],
@@ -76,6 +80,17 @@ it.each([
 ])('explains why %j cannot start', async (text, error) => {
   const path = join(createFolder({ node: text }, 0o755), 'node');
   expect((await createRealRuntime({ kind: 'executable', path }, [])).error).toMatch(error);
+});
+
+it.each([
+  '-S sh -e',
+  '-S PATH=/opt/bin elsewhere',
+  '-S A="b c" sh',
+  '-S ${SHELL}',
+  '-S -C /tmp sh',
+])('lets env try %j', (args) => {
+  const path = join(createFolder({ node: `#!/usr/bin/env ${args}\n` }, 0o755), 'node');
+  expect(explainCannotStart(path)).toBeNull();
 });
 
 describe('TypeScript', () => {

@@ -3,6 +3,7 @@ import type { Json } from '../../sim-core/base/json.ts';
 import type { Effect } from '../../sim-core/kernel/effects.ts';
 import type { OperationOutcome } from '../../sim-core/trace/event.ts';
 import type { PlannedRequest } from '../options.ts';
+import { SERVICES } from '../services/all.ts';
 import type { Body, Call, Operation, Reading } from '../workloads/workload.ts';
 import type { Script, TestWorkload } from '../workloads/workload.ts';
 import { clearTimer, setTimer, type Actor } from './cluster.ts';
@@ -216,7 +217,7 @@ export class Client {
     const request = quote(this.open?.call.body ?? null);
     const reason = problem.replace(/\.$/, '');
     const sentence = `${from} answered ${request} with ${quote(reply)}, but ${reason}.`;
-    const node = from.startsWith('n') ? from : this.server;
+    const node = SERVICES.has(from) ? this.server : from;
     const { name, replyFields = [] } = this.open?.call ?? {};
     const shape = [name, reply['type'], ...replyFields.filter((field) => field in reply)];
     this.context.state.fail('invalid-reply', node, sentence, JSON.stringify(shape));

@@ -25,8 +25,14 @@ export function* executePlan(
   const { runtime } = subject;
   const text = () =>
     `${options.title}: ${Math.floor(run.cluster.now / SECOND)} s of ${runtime.time} time`;
-  yield* runtime.time === 'virtual'
-    ? runInVirtualTime(run, runtime, text)
-    : runInRealTime(run, text);
+  const work =
+    runtime.time === 'virtual' ? runInVirtualTime(run, runtime, text) : runInRealTime(run, text);
+  // A write within a step would count as the program's work.
+  const printLog = () => run.log.length > 0 && process.stderr.write(run.log.splice(0).join(''));
+  for (const progress of work) {
+    printLog();
+    yield progress;
+  }
+  printLog();
   return { run, ...judgeRun(run) };
 }

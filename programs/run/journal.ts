@@ -6,6 +6,7 @@ import type { TraceEvent } from '../../sim-core/kernel/event.ts';
 import type { Recorder } from '../../sim-core/kernel/recorder.ts';
 import { isClient } from './run-state.ts';
 import { TIMER } from './server.ts';
+import { readStepLog } from './step-log.ts';
 import { rereadMessage, type Message } from './wire.ts';
 
 export interface JournalEntry extends Pick<TraceEvent, 'kind' | 'node' | 'peer' | 'why' | 'copy'> {
@@ -14,6 +15,8 @@ export interface JournalEntry extends Pick<TraceEvent, 'kind' | 'node' | 'peer' 
   readonly cause: number;
   /** The data of a fault, or the text of a note. */
   readonly data: Json;
+  /** The whole text of a note whose `data` omits the lines that repeat a message. */
+  readonly log: string | null;
   /** For a send or a loss. */
   readonly message: Message | null;
 }
@@ -79,8 +82,12 @@ export class Journal implements Recorder {
     const { line } = getFields(event.data);
     const hasMessage = typeof line === 'string' && (kind === 'send' || kind === 'lose');
     const message = hasMessage ? keepMessage(line, kind === 'lose') : null;
-    const data = line === undefined ? event.data : null;
-    return this.entries.push({ at, kind, node, peer, why, copy, cause, data, message }) - 1;
+    const note = kind === 'note' ? readStepLog(String(event.data)) : null;
+    const [data, log] = [
+      note?.own ?? (line === undefined ? event.data : null),
+      note?.whole ?? null,
+    ];
+    return this.entries.push({ at, kind, node, peer, why, copy, cause, data, log, message }) - 1;
   }
 }
 

@@ -35,6 +35,8 @@ export interface Subject {
 
 export interface RunOptions {
   readonly journal?: Journal | undefined;
+  /** True to collect the nodes' standard error in `log`. */
+  readonly printsLog?: boolean;
   /** True to go on until the time limit, even if the plan ends earlier. */
   readonly isFullLength?: boolean;
   /** Ends the run before this step, with an error that is already known. */
@@ -57,6 +59,8 @@ export class Run {
   readonly servers: readonly Server[];
   /** The requests that were made, with the clients that made them. */
   readonly made: PlannedRequest[] = [];
+  /** The lines of standard error that have not been printed yet. */
+  readonly log: string[] = [];
   /** The faults that are in place. */
   readonly active = new Set<PlannedFault>();
   /** The server that took the latest step in virtual time. */
@@ -75,11 +79,13 @@ export class Run {
     const { settings, workload, runtime } = subject;
     const { seed, nodeCount, clientCount } = plan;
     const state = (this.state = new RunState(nodeCount, () => this.cluster.now));
-    const nodes = (this.nodes = listIndices(nodeCount).map((index) => `n${index}`));
+    const names = settings.nodes.length >= nodeCount ? settings.nodes : [];
+    const getName = (index: number) => names[index] ?? `n${index}`;
+    const nodes = (this.nodes = listIndices(nodeCount).map(getName));
     const shared = { state, workload, history: this.history };
     // Every node gets a final request, even one that has no client before.
     this.clients = listIndices(Math.max(clientCount, nodeCount)).map(
-      (index) => new Client(`c${index + 1}`, `n${index % nodeCount}`, shared),
+      (index) => new Client(`c${index + 1}`, getName(index % nodeCount), shared),
     );
     const clients = this.clients.map(({ name }) => name);
     const context: ServerContext = {
@@ -90,6 +96,7 @@ export class Run {
       setUp: workload.createSetUp?.(nodes) ?? null,
       keepsLog: options.journal !== undefined,
       readWallClock: (node) => this.cluster.readWallClock(node),
+      onLog: (node, lines) => this.addToLog(node, lines),
       beforeStep: (server) => this.beforeStep(server),
       onOutput: (server) => this.onOutput(server),
     };
@@ -201,6 +208,12 @@ export class Run {
       server.silentSince = null;
     } else if (fault.type === 'pause') server.real?.pause();
     else if (fault.type === 'resume') server.real?.resume();
+  }
+
+  private addToLog(node: string, lines: readonly string[]): void {
+    if (!this.options.printsLog) return;
+    const time = (this.cluster.now / SECOND).toFixed(3).padStart(8);
+    for (const line of lines) this.log.push(`${time} ${node}  ${line}\n`);
   }
 
   private beforeStep(server: Server): boolean {

@@ -2,7 +2,6 @@
  * A server: one node of the program, through all its restarts. Each new process first gets `init`
  * and the workload's set-up, which bypass the network. One kernel timer stands for all its timers.
  */
-import { shorten } from '../../sim-core/base/packed.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { Effect } from '../../sim-core/kernel/effects.ts';
 import type { Input } from '../../sim-core/kernel/stepper.ts';
@@ -29,6 +28,7 @@ export interface ServerContext {
   /** True if standard error goes into the run's events. */
   readonly keepsLog: boolean;
   readWallClock(node: string): Micros;
+  onLog(node: string, lines: readonly string[]): void;
   /** Is called before each step in virtual time. It returns false to skip the step. */
   beforeStep(server: Server): boolean;
   /** Is called in real time when a process has output. */
@@ -136,7 +136,8 @@ export class Server {
     if (log.length > 0) {
       state.charge(activity, 'logLines', log.length);
       for (const line of log) state.charge(activity, 'characters', line.length);
-      if (keepsLog) this.effects.push({ type: 'note', params: abridgeLog(log) });
+      if (keepsLog) this.effects.push({ type: 'note', params: log.join('\n') });
+      this.context.onLog(name, log);
     }
     for (const line of output.stdout.take()) {
       if (state.error) return;
@@ -215,13 +216,4 @@ function describeEnd(node: string, { kind, text, location }: ProcessEnd): string
   const place = location ? ` (${location})` : '';
   if (kind === 'crash') return `${node} ${text.replace(/\.$/, '')}${place}.`;
   return `The program uses ${text}${place}, which virtual time does not have.`;
-}
-
-const MAX_LOG_LINES = 20;
-const MAX_LOG_WIDTH = 500;
-
-function abridgeLog(lines: readonly string[]): string {
-  const more = lines.length - MAX_LOG_LINES;
-  const shown = lines.slice(0, MAX_LOG_LINES).map((line) => shorten(line, MAX_LOG_WIDTH));
-  return [...shown, ...(more > 0 ? [`… and ${more} more lines`] : [])].join('\n');
 }

@@ -44,6 +44,8 @@ export interface TraceIndex {
   readonly outages: readonly Outage[];
   /** Network-wide faults. */
   readonly faults: readonly FaultSpan[];
+  /** The timers and notes that an excerpt omits. */
+  readonly omitted?: ReadonlySet<number>;
 }
 
 /** The events of one strand (thread or part), or of a whole node that has only one strand. */
@@ -77,12 +79,14 @@ export function getTraceIndex(trace: Trace, spans: Spans): TraceIndex {
 }
 
 /** Indexes spans that omit some of the trace's messages. Their events then get no marks either. */
-export function indexExcerpt(trace: Trace, spans: Spans): TraceIndex {
+export function indexExcerpt(trace: Trace, spans: Spans, omitted: ReadonlySet<number>): TraceIndex {
   const index = buildTraceIndex(trace, spans);
   const isKept = (event: number): boolean =>
-    index.spanByEvent[event] !== -1 || !['send', 'deliver'].includes(trace.kind(event));
+    ['send', 'deliver'].includes(trace.kind(event))
+      ? index.spanByEvent[event] !== -1
+      : !omitted.has(event);
   const tracks = index.tracks.map((track) => ({ ...track, events: track.events.filter(isKept) }));
-  return memoize(cache, spans, () => ({ ...index, tracks }));
+  return memoize(cache, spans, () => ({ ...index, tracks, omitted }));
 }
 
 /** Indexes the start of a run. Its lanes keep room for the whole run's bars, and so stay put. */

@@ -3,6 +3,7 @@ import { readRecording } from '../../../sim-core/formats/exchange/recording/read
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { fit } from '../../model/axis/view.ts';
 import { contains, distanceTo } from '../../model/canvas/geometry.ts';
+import { createExcerpt } from '../../model/figure/recording/excerpt.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';
 import { openRecording } from '../../model/run/open-recording.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
@@ -11,6 +12,7 @@ import { computeLayout } from '../../timeline/layout.ts';
 import { layOutMinimap } from '../../timeline/marks/overview/minimap.ts';
 import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
 import { DEFAULT_DISPLAY } from '../../timeline/plot/drawing.ts';
+import { getNotes } from '../../timeline/plot/notes.ts';
 import type { Scene } from '../../timeline/scene.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { goTo, START, type Player } from '../../session/player.ts';
@@ -258,4 +260,28 @@ it('among many servers, starts with the witness’s clients and the servers that
   const run = open(events, [violate('lost', witness, { culprit: 'bc1' })]);
   const names = draw(run, arrive(run)).plot.rows.map(({ name }) => name);
   expect(names.slice(0, 4)).toEqual(['c1', 'c2', 'n1', 'n2']);
+});
+
+it('shows only the logs and timers of the witness’s steps', () => {
+  const step = (id: string, at: number) => [
+    { at, kind: 'timerFired', node: 'a', id: `t${id}` },
+    { at, kind: 'note', node: 'a', cause: `t${id}`, data: `sending ${id}` },
+    { at, kind: 'send', node: 'a', peer: 'b', type: 'ping', cause: `t${id}`, id },
+    { at: at + 1, kind: 'deliver', node: 'b', cause: id, id: `d${id}` },
+    { at: at + 1, kind: 'note', node: 'b', cause: `d${id}`, data: `got ${id}` },
+  ];
+  const events = [
+    { at: 0, kind: 'note', node: 'a', data: 'started' },
+    { at: 0, kind: 'note', node: 'nemesis', data: 'partition' },
+    { at: 0, kind: 'send', node: 'b', peer: 'a', type: 'hello' },
+    ...step('x', 10),
+    ...step('y', 20),
+  ];
+  const run = open(events, [violate('c', ['y'], { culprit: 'y' })]);
+  const { trace, spans } = createExcerpt(run, { by: 'witness', name: 'c' });
+  const index = getTraceIndex(trace, spans);
+  const notes = getNotes(index).flatMap((lane) => [...lane].map((one) => trace.event(one).data));
+  expect(notes.sort()).toEqual(['got y', 'partition', 'sending y']);
+  const marked = index.tracks.flatMap((track) => [...track.events]);
+  expect(marked.filter((one) => trace.kind(one) === 'timerFired')).toHaveLength(1);
 });

@@ -255,6 +255,23 @@ it('shows what a node logged in a step, at its input and at its effects', () => 
   expect(findWaits(run.trace, run.spans)).toEqual([]);
 });
 
+it('shows the whole log of a step whose notes omit some lines', () => {
+  const run = open('messages', [
+    { at: 0, kind: 'send', node: 'n0', peer: 'n1', type: 'cas' },
+    {
+      at: 1,
+      kind: 'deliver',
+      node: 'n1',
+      type: 'cas',
+      cause: 0,
+      details: { log: 'Got cas\nno x' },
+    },
+    { at: 1, kind: 'note', node: 'n1', cause: 1, data: 'no x' },
+  ]);
+  const readLog = (event: number) => listRows(run, event).filter((row) => /^(?:log)?: /.test(row));
+  for (const event of [1, 2]) expect(readLog(event)).toEqual([': Got cas', ': no x']);
+});
+
 it('does not cut a text inside a surrogate pair', () => {
   expect(shorten('a😀😀😀', 5)).toBe('a😀…');
 });

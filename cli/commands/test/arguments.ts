@@ -12,8 +12,8 @@ import { getOptions } from '../../command-options.ts';
 import { formatCommand } from '../../protocol/format-command.ts';
 import { SHARD_OPTIONS } from '../../shard-file.ts';
 
-/** Maelstrom prints what these ask for. Here, the figure has every message and log line. */
-const LOG_FLAGS = ['log-stderr', 'log-net-send', 'log-net-recv'];
+/** Maelstrom prints what these ask for. Here, the figure has every message. */
+const LOG_FLAGS = ['log-net-send', 'log-net-recv'];
 
 /** These flags do not change a run. */
 const NOT_REPEATED = [
@@ -26,9 +26,6 @@ const NOT_REPEATED = [
   ...LOG_FLAGS,
 ];
 
-const NO_NODE_LIST = 'The nodes are always n0, n1 and so on. Give their number with --node-count.';
-const isNodeList = (arg: string): boolean => /^(?:-n|--nodes?|--nodes-file)(?:=|$)/.test(arg);
-
 export interface TestArguments extends Arguments {
   readonly bin: string;
   readonly settings: Settings;
@@ -40,8 +37,11 @@ export function readTestArguments(typed: readonly string[]): Result<TestArgument
   // The text of the last Gossip Glomers challenge has an en dash in front of “nemesis”.
   const args = typed.map((arg, n) => (n < end ? arg.replace(/^[–—]-?(?=[a-z])/, '--') : arg));
   const read = readArguments(args, getOptions('test'));
-  if (!read.ok) return args.some(isNodeList) ? err(NO_NODE_LIST) : read;
-  const { values, names, switches } = read.value;
+  if (!read.ok) return read;
+  const { lists, names, switches } = read.value;
+  const values = new Map(read.value.values);
+  const nodes = ['nodes', 'node'].flatMap((flag) => lists.get(flag) ?? []);
+  if (nodes.length > 0) values.set('nodes', nodes.join(','));
   const bin = values.get('bin');
   if (bin === undefined)
     return err('Name the program with --bin, as in: lightcone test -w echo --bin ./echo.js');
@@ -56,7 +56,7 @@ export function readTestArguments(typed: readonly string[]): Result<TestArgument
     ...(stray ? [`${quoted(stray)} belongs to no flag, so it goes to the program.`] : []),
     ...(ignored ? [`--${ignored} prints nothing here. The figure of --open has that log.`] : []),
   ];
-  return ok({ ...read.value, bin, settings: settings.value, notices });
+  return ok({ ...read.value, values, bin, settings: settings.value, notices });
 }
 
 /** The flags that decide the runs, and the program's arguments. */

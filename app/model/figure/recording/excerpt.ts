@@ -14,7 +14,7 @@ export interface Filter {
 /** Its trace is a copy of the recording's, because time scales are cached per trace. */
 export interface Excerpt extends AxisSource {
   readonly filter: Filter;
-  /** False for the events of the operations and messages that the filter removes. */
+  /** False for the events of the operations, messages and steps that the filter removes. */
   has(event: number): boolean;
 }
 
@@ -35,13 +35,36 @@ export function createExcerpt(run: AxisSource, filter: Filter): Excerpt {
     return culprit === undefined || witness.has(culprit) || shown.has(owners[culprit]!);
   });
   const [trace, spans] = [{ ...run.trace }, { ...run.spans, operations, messages }];
-  const { spanByEvent } = indexExcerpt(trace, spans);
+  const omitted = isKey ? new Set<number>() : findUnrelated(run, messages, witness);
+  const { spanByEvent } = indexExcerpt(trace, spans, omitted);
   const whole = getTraceIndex(run.trace, run.spans);
   const events = new Set(operations.flatMap(({ begun, ended }) => [begun, ended]));
   const has = (event: number): boolean => {
+    if (omitted.has(event)) return false;
     if (whole.spanByEvent[event] !== -1) return spanByEvent[event] !== -1;
     return events.has(event) || !['begin', 'end'].includes(trace.kind(event));
   };
   attachLabelAxis({ trace, spans, verdicts });
   return { filter, trace, spans, verdicts, has };
+}
+
+/** Returns the timers and notes of the steps that neither receive nor send a shown message. */
+function findUnrelated(
+  { trace, spans }: AxisSource,
+  shown: AxisSource['spans']['messages'],
+  witness: ReadonlySet<number | undefined>,
+): Set<number> {
+  const inputs = new Set(shown.flatMap(({ sent, until }) => [trace.cause(sent), until]));
+  for (const event of witness) if (event !== undefined) inputs.add(event).add(trace.cause(event));
+  inputs.delete(-1);
+  // The notes on any other lane, such as a nemesis's, are about the whole run.
+  const senders = new Set(spans.messages.map(({ sent }) => trace.lane(sent)));
+  const unrelated = new Set<number>();
+  for (let event = 0; event < trace.length; event++) {
+    const kind = trace.kind(event);
+    if ((kind !== 'note' && kind !== 'timerFired') || !senders.has(trace.lane(event))) continue;
+    const isRelated = inputs.has(event) || (kind === 'note' && inputs.has(trace.cause(event)));
+    if (!isRelated) unrelated.add(event);
+  }
+  return unrelated;
 }

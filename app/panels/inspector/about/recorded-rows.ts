@@ -45,11 +45,16 @@ export const LOG: DetailGroup['title'] = 'Log of this step';
 /** The number of events after an input in which to look for its notes. */
 const MAX_LOG_SEARCH = 5000;
 
-/** Returns the lines that a node logged for one input, given the input or any of its effects. */
+/**
+ * Returns the lines that a node logged for one input, given the input or any of its effects. The
+ * input has them all as its detail `log` if its notes omit some.
+ */
 function getLogRows(trace: Trace, event: number): readonly DetailRow[] {
   const isInput = (one: number) => one >= 0 && ['deliver', 'timerFired'].includes(trace.kind(one));
   const input = [event, trace.cause(event)].find(isInput);
   if (input === undefined) return [];
+  const { log } = readAnnotation(trace.data, input).details ?? {};
+  if (typeof log === 'string') return log.split('\n').map((line) => row('', line));
   const rows: DetailRow[] = [];
   for (let one = input; one < Math.min(trace.length, input + MAX_LOG_SEARCH); one++) {
     if (trace.kind(one) !== 'note' || trace.cause(one) !== input) continue;
@@ -119,8 +124,8 @@ function getFileRows(trace: Trace, event: number, isInLog: boolean): readonly De
   const text = kind === 'note' && recorded?.content !== 'log' && !isInLog ? formatValue(data) : '';
   return [
     ...(shorten(text) === text ? [] : [row('text', text)]),
-    ...Object.entries({ ...inherited, ...details }).map(([name, value]) =>
-      row(name, formatRawValue(value)),
-    ),
+    ...Object.entries({ ...inherited, ...details })
+      .filter(([name, value]) => !(isInLog && name === 'log' && typeof value === 'string'))
+      .map(([name, value]) => row(name, formatRawValue(value))),
   ];
 }

@@ -42,7 +42,7 @@ interface NoteLayer {
 
 export const logNotes = {
   layOut(drawing: Drawing): readonly NoteMark[] {
-    const notes = getNotes(drawing.traceIndex.trace);
+    const notes = getNotes(drawing.traceIndex);
     if (notes.every(({ length }) => length === 0)) return [];
     const edges = findCellEdges(drawing);
     const rows = drawing.plot.rows.filter(({ first, isOffscreen }) => first && !isOffscreen);
@@ -84,7 +84,7 @@ export const logNotes = {
       label: 'log entry',
       swatch: [{ path: discPath(13, 3), color: 'ink', fill: 'ink' }],
       isPresent: ({ logNotes }) => logNotes.some(({ events }) => events.length === 1),
-      findEvents: ({ trace }) => getNotes(trace).flatMap((events) => [...events]),
+      findEvents: (index) => getNotes(index).flatMap((events) => [...events]),
     },
     {
       kind: 'foldedNotes',

@@ -49,7 +49,7 @@ export function placeNoteTexts(drawing: Drawing, row: Row, marks: readonly Ancho
     const right = Math.min(area.right, ((marks[i + stride]?.x ?? Infinity) + x) / 2) - SPACE / 2;
     if (right - left < COLUMNS.least * CHARACTER_WIDTH) return [];
     // The note's number on its lane chooses the side, so that a pan moves no text.
-    const isBelow = before(getNotes(trace)[trace.lane(event)]!, event) % stride === 1;
+    const isBelow = before(getNotes(traceIndex)[trace.lane(event)]!, event) % stride === 1;
     const { data, type } = trace.event(event);
     const text = typeof data === 'string' ? data : data === null ? type : JSON.stringify(data);
     const body = text.replace(PREAMBLE, '') || text;
