@@ -17,12 +17,12 @@ it.each(['gives-up', 'on-change'])('fails %s in the first run, unlike seed 1', a
 
 it('waits for exponential back-off in every run, unless the recovery is given', async () => {
   const nemesis = ['partition', 'loss', 'duplicate', 'pause', 'clock'];
-  const slow = 'retries.mjs backs-off 1000';
+  const slow = 'retries.mjs backs-off 2000';
   expect(await testNode(slow, { ...SMALL, nemesis, testCount: 4 })).toMatchObject({
     outcome: 'holds',
     runs: 4,
   });
-  expect((await testNode(slow, { ...SMALL, recovery: 10 })).outcome).toBe('violated');
+  expect((await testNode(slow, { ...SMALL, recovery: 2 })).outcome).toBe('violated');
 });
 
 it('says how long the faults lasted, and counts an overlap once', async () => {
@@ -46,8 +46,16 @@ it('restarts a killed node while requests go on', async () => {
 });
 
 it('measures a share of requests before the long fault', async () => {
-  const options = { ...SMALL, workload: 'lin-kv', nodeCount: 1, nemesis: ['kill'], rate: 5 };
-  const run = (availability) => testNode('stores.mjs lin-kv', { ...options, availability });
-  expect((await run(0.75)).outcome).toBe('holds');
+  const options = { ...SMALL, workload: 'echo', nodeCount: 1, concurrency: 50, nemesis: ['kill'] };
+  const run = (availability) => testNode('echo.mjs', { ...options, availability });
+  expect((await run(0.45)).outcome).toBe('holds');
   expect((await run(0.99)).sentence).toContain('requests before the long fault succeeded');
+});
+
+it('does not blame a node for the calls that its faults made fail', async () => {
+  const nemesis = ['partition', 'kill', 'pause'];
+  const options = { ...SMALL, workload: 'lin-kv', nodeCount: 3, timeLimit: 10, rate: 5, nemesis };
+  expect((await testNode('stores.mjs lin-kv', options)).outcome).toBe('holds');
+  const refusing = await testNode('echo.mjs', { ...SMALL, workload: 'unique-ids', rate: 5 });
+  expect(refusing.type).toBe('never-succeeds');
 });

@@ -112,14 +112,14 @@ export function toReport(
 function findRefusal(runs: readonly RunSummary[], first: RunSummary): Conclusion | null {
   const all = countAll(runs);
   const common = { claim: REQUESTS_SUCCEED, run: first };
-  const isMismatch = ({ name, calls, ordinary }: OperationCounts) =>
-    name === 'cas' && ordinary === calls;
-  const isByChance = (one: OperationCounts) => isMismatch(one) && one.calls < MISMATCHES.often;
+  const isMismatch = ({ name, calls, ordinary, excused }: OperationCounts) =>
+    name === 'cas' && ordinary > 0 && ordinary + excused === calls;
+  const isByChance = (one: OperationCounts) => isMismatch(one) && one.ordinary < MISMATCHES.often;
   const refused = all.filter((one) => one.succeeded === 0 && !isByChance(one));
   const [worst] = refused.sort((a, b) => b.calls - a.calls);
   if (!worst) return null;
-  const { name, calls, example } = worst;
-  const isSure = calls >= (isMismatch(worst) ? MISMATCHES.rarely : ENOUGH_CALLS);
+  const { name, calls, excused, example } = worst;
+  const isSure = calls - excused >= (isMismatch(worst) ? MISMATCHES.rarely : ENOUGH_CALLS);
   return {
     ...common,
     outcome: isSure ? 'violated' : 'unknown',
@@ -140,6 +140,7 @@ function countAll(runs: readonly RunSummary[]): OperationCounts[] {
     calls: sum(all.map(({ calls }) => calls)),
     succeeded: sum(all.map(({ succeeded }) => succeeded)),
     ordinary: sum(all.map(({ ordinary }) => ordinary)),
+    excused: sum(all.map(({ excused }) => excused)),
     example: all.find(({ example }) => example !== '')?.example ?? '',
   }));
 }

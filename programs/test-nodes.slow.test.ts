@@ -29,7 +29,7 @@ it('shrinks a lost broadcast to a figure, and a correct program passes that plan
 
 it('leaves the lines that repeat a message to the inspector, and keeps the names', async () => {
   const options = { workload: 'broadcast', nemesis: ['partition'], timeLimit: 3 };
-  const { recording } = await testNode('logs.mjs once', { ...options, nodes: ['a', 'b', 'd'] });
+  const { recording } = await testNode('logs.mjs', { ...options, nodes: ['a', 'b', 'd'] });
   expect(readRecording(recording)).toMatchObject({ ok: true, value: { notices: [] } });
   const { events, verdicts } = JSON.parse(recording);
   const notes = events.filter(({ kind }) => kind === 'note');

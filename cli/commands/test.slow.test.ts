@@ -44,7 +44,7 @@ it('prints a command that repeats a failure, and writes the same figure', async 
 
 it.each([
   ['the hard plan', 'broadcast.mts --nemesis partition --node-count 2 --time-limit 2 -- once'],
-  ['seed 1', 'retries.mjs --nemesis loss --node-count 2 --time-limit 2 --rate 1 -- on-change'],
+  ['seed 1', 'broadcast.mts --nemesis loss --node-count 2 --time-limit 2 --rate 1 -- once'],
 ])('prints a command that repeats %s of a test without a seed', async (name, flags) => {
   const first = await run(`test --json --cores 1 --no-shrink -w broadcast --bin ${flags}`);
   const { command, fingerprints } = JSON.parse(first.out);
@@ -65,9 +65,9 @@ it('prints a failure before it shrinks it', async () => {
 
 it.each(['', ' --real-time'])('prints the log of named nodes without requests%s', async (time) => {
   const line = 'test --bin logs.mjs --nodes n1,n2 -n n5 --time-limit 0.1 --rate 0 --log-stderr';
-  const { exit, error } = await run(time ? `${line.replace('logs', 'echo')}${time}` : line);
+  const { exit, error } = await run(line + time);
   expect(exit).toBe(2);
-  expect(error.match(/^ +[\d.]+ n5 {2}(?:Received|request)/gm)).toHaveLength(1);
+  expect(error.match(/^ +[\d.]+ n5 {2}Received/gm)).toHaveLength(1);
 });
 
 it('serves the figure until Ctrl+C, and then exits with the verdict', async () => {

@@ -131,4 +131,17 @@ export const TEST = {
     2: 'there is no verdict, as after an endless loop or an unsupported API',
   },
   guide: 'docs/guide/testing-programs.md',
+  notes: [
+    `The flags have Maelstrom's meanings and defaults, but a test in virtual time has several runs,
+    and [the hard plan](../guide/testing-programs.md#the-hard-plan) waits longer than Maelstrom's
+    10 s for the final reads. Nodes start at \`n0\`; without \`--node-count\`, Maelstrom's are \`n1\` to
+    \`n5\`. \`--rate 0 --log-stderr\` shows what idle nodes do until the time limit, and gives no
+    verdict.`,
+    `Lightcone rejects some programs that Maelstrom accepts. Every node's final read must be
+    complete, every read must be possible, and error 20 claims that the key is absent. Maelstrom's
+    Elle accepts a register's value that nobody wrote. Its \`kafka\` client asks for the committed
+    offsets but starts a new key at 0, so a wrong list fails only here.`,
+    `Lightcone only warns about extra fields, empty lines and stale committed offsets. Its \`lww-kv\`
+    honours \`create_if_not_exists\` and merges its replicas; Maelstrom's in effect does neither.`,
+  ],
 };

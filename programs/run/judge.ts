@@ -55,6 +55,8 @@ export interface OperationCounts {
   readonly succeeded: number;
   /** Errors that a correct node gives in normal use. */
   readonly ordinary: number;
+  /** Other failures during a fault of the hard plan, which leaves a node little time to work. */
+  readonly excused: number;
   /** Describes a call that did not succeed, or is ''. */
   readonly example: string;
 }
@@ -205,6 +207,7 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
     state.error?.node ?? calls.find((one) => one.outcome !== 'ok' && !one.isOrdinary)?.server;
   const server = run.servers.find(({ name }) => name === suspect);
   const warnings = [...state.warnings.values(), ...(check?.warnings ?? [])];
+  const excuses = findLongFault(run) ? plan.faults : [];
   return {
     seed: plan.seed,
     verdict,
@@ -225,7 +228,7 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
     latencies: measureLatencies(durations),
     stableLatencies: median === undefined ? null : stable,
     outcomes: [...groupBy(calls, ({ name }) => name)].map(([name, all]) =>
-      countOutcomes(name, all),
+      countOutcomes(name, all, excuses),
     ),
     lastOutput: server ? { node: server.name, ...server.output.readLast() } : null,
     warnings: warnings.map(({ sentence }) => sentence),
@@ -233,14 +236,24 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
   };
 }
 
-function countOutcomes(name: string, calls: readonly ClientOperation[]): OperationCounts {
+function countOutcomes(
+  name: string,
+  calls: readonly ClientOperation[],
+  excuses: readonly PlannedFault[],
+): OperationCounts {
   const failed = calls.filter(({ outcome }) => outcome !== 'ok');
+  const isExcused = ({ isOrdinary, planned, begunAt, endedAt }: ClientOperation): boolean => {
+    if (isOrdinary || !planned) return false;
+    const end = planned.at + (endedAt ?? 0) - (begunAt ?? 0);
+    return excuses.some(({ at, until }) => at <= end && planned.at <= until);
+  };
   const example = failed.find(({ isOrdinary }) => !isOrdinary) ?? failed[0];
   return {
     name,
     calls: calls.length,
     succeeded: calls.length - failed.length,
     ordinary: failed.filter(({ isOrdinary }) => isOrdinary).length,
+    excused: failed.filter(isExcused).length,
     example: example ? describeFailure(example) : '',
   };
 }

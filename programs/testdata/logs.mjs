@@ -1,5 +1,6 @@
-// The wrong broadcast, with a library that logs every message.
+// A broadcast that tells each peer once, with a library that logs every message.
 import { createInterface } from 'node:readline';
+import { self, send, serve } from './node.mjs';
 
 const print = console.log;
 console.log = (line) => {
@@ -7,4 +8,14 @@ console.log = (line) => {
   print(line);
 };
 createInterface({ input: process.stdin }).on('line', (line) => console.error('Received', line));
-await import('./broadcast.mts');
+
+const values = new Set();
+serve({
+  broadcast({ message }) {
+    console.error(`sharing ${message}`);
+    values.add(message);
+    for (const peer of self.peers) send(peer, { type: 'share', message });
+  },
+  share: ({ message }) => void values.add(message),
+  read: () => ({ messages: [...values] }),
+});

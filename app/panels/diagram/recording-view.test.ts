@@ -264,7 +264,7 @@ it('among many servers, starts with the witness’s clients and the servers that
 
 it('shows only the logs and timers of the witness’s steps', () => {
   const step = (id: string, at: number) => [
-    { at, kind: 'timerFired', node: 'a', id: `t${id}` },
+    { at, kind: 'timerFired', node: 'a', type: 'tick', id: `t${id}` },
     { at, kind: 'note', node: 'a', cause: `t${id}`, data: `sending ${id}` },
     { at, kind: 'send', node: 'a', peer: 'b', type: 'ping', cause: `t${id}`, id },
     { at: at + 1, kind: 'deliver', node: 'b', cause: id, id: `d${id}` },
@@ -273,7 +273,7 @@ it('shows only the logs and timers of the witness’s steps', () => {
   const events = [
     { at: 0, kind: 'note', node: 'a', data: 'started' },
     { at: 0, kind: 'note', node: 'nemesis', data: 'partition' },
-    { at: 0, kind: 'send', node: 'b', peer: 'a', type: 'hello' },
+    { at: 0, kind: 'send', node: 'b', peer: 'a', type: 'hello', label: 'hi', id: 'h' },
     ...step('x', 10),
     ...step('y', 20),
   ];
