@@ -170,8 +170,9 @@ class SettingReader {
     );
     if (wrong === undefined) return names;
     throw new ProblemError(
-      `${this.nameOption('nodes')} takes names such as n1, not ${quoted(wrong)}. A name starts with ` +
-        `a letter other than the clients’ c, and is not a service’s. For a number of nodes, use ${this.nameOption('nodeCount')}.`,
+      `${this.nameOption('nodes')} takes names such as n1, not ${quoted(wrong)}. ` +
+        'A name starts with a letter other than the clients’ c, and is not a service’s. ' +
+        `For a number of nodes, use ${this.nameOption('nodeCount')}.`,
     );
   }
 

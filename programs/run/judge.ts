@@ -148,8 +148,9 @@ function judgeAvailability(run: Run): Omit<Judged, 'summary'> | null {
   const failed = calls.filter(({ outcome }) => outcome !== 'ok');
   const [first] = failed;
   if (!first || (calls.length - failed.length) / calls.length >= required) return null;
+  const when = end ? ' before the long fault' : '';
   const done = formatNumber(calls.length - failed.length);
-  const share = `${done} of ${countLarge(calls.length, 'request')}${end ? ' before the long fault' : ''}`;
+  const share = `${done} of ${countLarge(calls.length, 'request')}${when}`;
   const percent = Math.round(required * 1e4) / 100;
   const sentence =
     required === 1

@@ -19,8 +19,10 @@ const MAX_WIDTH = 500;
 const MAX_ENTRY_LINES = 200;
 /** More words beside a message say something new, and so do these. */
 const MAX_WORDS = 4;
-const TROUBLE =
-  /\b(?:err|fail|warn|panic|fatal|exception|time[ds]? ?out|drop|ignor|retr|reject|refus|invalid|stale|duplicate|un(?:known|expected|handled|supported)|no\b|not\b|can(?:not|'t))/i;
+const TROUBLE = [
+  /\b(?:err|fail|warn|panic|fatal|exception|time[ds]? ?out|drop|ignor|retr|reject|refus)/i,
+  /\b(?:invalid|stale|duplicate|un(?:known|expected|handled|supported)|not?\b|can(?:not|'t))/i,
+];
 /** A time, a level, a module, a place in the source, or a node. */
 const NOISE = /\b(?:info|debug|trace|level|time|msg)\b|\w+(?:(?:\.|::)\w+)+|\w*\d\w*/gi;
 /** Python's `pformat` starts a message on the line after its verb. */
@@ -73,7 +75,7 @@ function isRepeat(entry: string): boolean {
   const rest = `${text.slice(0, found.start)} ${text.slice(found.end)}`;
   if (rest.length > MAX_WIDTH) return false;
   const words = rest.replace(NOISE, '').match(/\p{L}{2,}/gu) ?? [];
-  return words.length <= MAX_WORDS && !TROUBLE.test(rest);
+  return words.length <= MAX_WORDS && !TROUBLE.some((signs) => signs.test(rest));
 }
 
 /** Returns the last message or body to close, so the outermost. One in a list is a node's state. */

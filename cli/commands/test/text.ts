@@ -69,8 +69,9 @@ export function formatFinding(part: TestPart, question: TestQuestion): string | 
   const report = toReport(part, question.runtime);
   if (!report.ok || report.value.type === null) return null;
   const { outcome, claim, seed, sentence } = report.value;
+  const found = outcome === 'violated' ? `a violation of ${claim}` : 'a problem';
   return [
-    `Found ${outcome === 'violated' ? `a violation of ${claim}` : 'a problem'}, with ${nameSeed(seed)}:`,
+    `Found ${found}, with ${nameSeed(seed)}:`,
     indent(sentence.split('\n').map(printable).join('\n'), 2),
     `  ${formatRepeat(report.value, question)}`,
     'The full report follows. Ctrl+C skips it.\n',
