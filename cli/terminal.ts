@@ -17,6 +17,8 @@ export interface Terminal {
   readonly width: number;
   /** Replaces the progress line; '' clears it. */
   progress(line: string): void;
+  /** Prints a line that stays above the progress, for a result that should not wait for the rest. */
+  announce?(line: string): void;
 }
 
 export type Fact = readonly [name: string, words: string | false | null | undefined];
@@ -28,6 +30,11 @@ const MIN_WIDTH = 60;
 const LOG_INTERVAL = 5000;
 const UPDATE_INTERVAL = 500;
 
+/** A command that ends within this many milliseconds needs no notice before its result. */
+const NOTICE_DELAY = 2000;
+
+const CLEAR_LINE = '\r\u001b[K';
+
 /** @param logsProgress if standard error is not a terminal, prints an occasional line to it */
 export function openTerminal(
   out: WriteStream,
@@ -35,19 +42,30 @@ export function openTerminal(
   environment: Readonly<Record<string, string | undefined>>,
   logsProgress = false,
 ): Terminal {
-  let loggedAt = performance.now();
+  const openedAt = performance.now();
+  let loggedAt = openedAt;
+  const notices: string[] = [];
+  const printNotices = (): void => {
+    if (performance.now() - openedAt < NOTICE_DELAY) return;
+    for (const line of notices.splice(0)) error.write(`${error.isTTY ? CLEAR_LINE : ''}${line}\n`);
+  };
   const coloured = out.isTTY && !environment['NO_COLOR'] && environment['TERM'] !== 'dumb';
   return {
     ink: coloured ? COLOURS : PLAIN,
     width: Math.max(MIN_WIDTH, out.isTTY ? out.columns : PIPED_WIDTH),
     progress(line) {
+      if (line !== '') printNotices();
       // A line that wraps could not be replaced.
       if (error.isTTY)
-        error.write(`\r\u001b[K${line.slice(0, (error.columns || PIPED_WIDTH) - 1)}`);
+        error.write(`${CLEAR_LINE}${line.slice(0, (error.columns || PIPED_WIDTH) - 1)}`);
       else if (logsProgress && line !== '' && performance.now() - loggedAt >= LOG_INTERVAL) {
         loggedAt = performance.now();
         error.write(`${line}\n`);
       }
+    },
+    announce(line) {
+      if (error.isTTY || logsProgress) notices.push(line);
+      printNotices();
     },
   };
 }

@@ -6,7 +6,7 @@ import { runTask, TaskQueue } from '../../sim-core/jobs/job.ts';
 import type { Job, Shard, TaskResult } from '../../sim-core/jobs/job.ts';
 import type { ProtocolOrigin } from '../protocol/load.ts';
 import { throttleProgress } from '../terminal.ts';
-import type { TaskMessage } from './serve-tasks.ts';
+import type { TaskMessage, ThreadReply } from './serve-tasks.ts';
 
 export const MAX_CORES = 256;
 
@@ -20,6 +20,7 @@ export interface PoolOptions {
   readonly maxHeapMb?: number;
   /** Receives the progress of one long task at a time, and '' when that task has ended. */
   readonly onProgress?: (text: string) => void;
+  readonly onNotice?: (notice: string) => void;
 }
 
 interface PooledJob extends Job<unknown> {
@@ -60,7 +61,7 @@ export class ThreadPool {
     onPart?: (part: unknown) => void,
   ): Promise<unknown> {
     const queue = new TaskQueue(tasks);
-    const { cores, script, onProgress } = this.options;
+    const { cores, script, onProgress, onNotice } = this.options;
     // A single thread would only load the same code again.
     const isInline = cores === 1 && !script;
     const show = throttleProgress({ progress: (text) => onProgress?.(text) });
@@ -70,7 +71,10 @@ export class ThreadPool {
       for (const [task, complete] of queue) {
         if (this.isClosed) throw new Error('The thread pool is closed.');
         const result = isInline
-          ? finish(runTask(job, task), ({ text }) => text && show(text))
+          ? finish(runTask(job, task), ({ text, notice }) => {
+              if (notice) onNotice?.(notice);
+              if (text) show(text);
+            })
           : await this.send((worker ??= this.idle.pop() ?? this.start()), {
               request: job.request,
               origin: job.origin ?? null,
@@ -115,11 +119,12 @@ export class ThreadPool {
 
   private send(worker: Worker, message: TaskMessage<object>): Promise<TaskResult> {
     return new Promise((resolve, reject) => {
-      const receive = (reply: TaskResult | string): void => {
+      const receive = (reply: ThreadReply): void => {
         if (typeof reply === 'string') {
           if ((this.reporter ??= worker) === worker) this.options.onProgress?.(reply);
           return;
         }
+        if ('notice' in reply) return this.options.onNotice?.(reply.notice);
         worker.off('message', receive).off('error', reject);
         resolve(reply);
       };

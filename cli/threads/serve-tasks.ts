@@ -16,18 +16,24 @@ export interface TaskMessage<Request = OpenJob['request']> {
   readonly task: unknown;
 }
 
+/** A text is a line of progress. */
+export type ThreadReply = TaskResult | string | { readonly notice: string };
+
 /** An error ends the thread, and reaches the pool as an `error` event. */
 export function serveTasks(
   load: (lesson: string, origin: ProtocolOrigin | null) => Promise<readonly Scenario[]>,
   guard = (work: () => Promise<TaskResult>) => work(),
 ): void {
-  const post = (reply: TaskResult | string): void => parentPort?.postMessage(reply);
+  const post = (reply: ThreadReply): void => parentPort?.postMessage(reply);
   parentPort?.on('message', ({ request, origin, task }: TaskMessage) => {
     void guard(async () => {
       const job = reopenJob(request as JobRequest, await load(request.spec.scenario, origin));
       assert(job.ok, 'a job that the main thread has opened also opens in a worker');
       const show = throttleProgress({ progress: post });
-      return finish(runTask(job.value, task), ({ text }) => text && show(text));
+      return finish(runTask(job.value, task), ({ text, notice }) => {
+        if (notice) post({ notice });
+        if (text) show(text);
+      });
     }).then(post);
   });
 }

@@ -9,6 +9,8 @@ export type Computation<Value, Interim = unknown> = Generator<Progress<Interim>,
 interface Progress<Interim = unknown> {
   /** One line for the user. */
   readonly text?: (() => string) | undefined;
+  /** A line that should stay on the screen, such as a finding. It may be repeated. */
+  readonly notice?: string | undefined;
   /** The result so far. */
   readonly result?: (() => Interim) | undefined;
 }
@@ -33,7 +35,7 @@ export function* mapInterim<Value, From, To = never>(
 ): Computation<Value, To> {
   for (let next = computation.next(); ; next = computation.next()) {
     if (next.done) return next.value;
-    const { text, result } = next.value;
-    yield { text, result: result && convert && (() => convert(result())) };
+    const { text, notice, result } = next.value;
+    yield { text, notice, result: result && convert && (() => convert(result())) };
   }
 }

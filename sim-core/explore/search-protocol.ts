@@ -3,6 +3,7 @@ import { assert } from '../base/assert.ts';
 import { mapInterim, type Computation } from '../base/computation.ts';
 import { formatList, formatNumber } from '../base/format.ts';
 import type { Step, Steps } from '../kernel/interventions.ts';
+import { isObservation } from '../lesson/observation.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import { getSearchSeed } from '../lesson/search-seed.ts';
 import { withSteps } from '../run/steps.ts';
@@ -21,6 +22,8 @@ export interface SearchLimits {
   readonly until?: number | undefined;
   /** Stops as soon as one of the claims is violated. */
   readonly endsAtFirst?: boolean;
+  /** Returns the lines that tell of these violated claims at once. */
+  readonly toNotices?: (claims: readonly string[]) => string[];
 }
 
 export interface SearchSnapshot {
@@ -34,7 +37,7 @@ const STATES_PER_ADVANCE = { limited: 500, unlimited: 100 };
 export function* advanceSearch(
   search: StateSearch,
   variant: string,
-  { states, until = Infinity, endsAtFirst }: SearchLimits,
+  { states, until = Infinity, endsAtFirst, toNotices }: SearchLimits,
 ): Computation<SearchSnapshot, SearchSnapshot> {
   const batch = states
     ? Math.min(states, STATES_PER_ADVANCE.limited)
@@ -43,10 +46,18 @@ export function* advanceSearch(
   const isFound = (): boolean =>
     search.findings.known.some(({ violation }) => violation && !violation.isError) &&
     search.report().findings.some((one) => one.outcome === 'violated' && !one.isError);
+  let told = 0;
+  function* tell(): Computation<void, never> {
+    const { length } = toNotices ? search.findings.known.filter(({ violation }) => violation) : [];
+    if (length === told) return;
+    told = length;
+    for (const notice of toNotices?.(listViolated(search.report())) ?? []) yield { notice };
+  }
   for (let expanded = 0; ;) {
     const more = Math.min(batch, until - expanded);
     expanded += more;
     const isUnderWay = search.advance(more, maxDrawCost);
+    yield* tell();
     if (!isUnderWay || expanded === until) return { report: search.report(), expanded };
     const isFull = search.rows.count >= (states ?? Infinity) || search.drawCost >= maxDrawCost;
     if (isFull || (endsAtFirst && isFound())) {
@@ -75,8 +86,24 @@ export function* checkModel(
   variant: string,
   states: number,
 ): Computation<SearchReport, never> {
-  const report = yield* searchProtocol(scenario, variant, { states });
+  const toNotices = (claims: readonly string[]) => describeFindings(scenario, variant, claims);
+  const report = yield* searchProtocol(scenario, variant, { states, toNotices });
   return auditSearch(getModel(scenario, variant), report);
+}
+
+/** Returns one line for each claim whose violation is a bug. */
+export function describeFindings(
+  { lesson }: Scenario,
+  variant: string,
+  claims: readonly string[],
+): string[] {
+  const expect = lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
+  return claims
+    .filter((claim) => claim in expect && !isObservation(lesson, variant, claim))
+    .map(
+      (claim) =>
+        `${variant} violates ${claim}${expect[claim]?.is === 'holds' ? '' : ', as it declares'}.`,
+    );
 }
 
 export function getModel(scenario: Scenario, variant: string): MinimalModel {
@@ -111,9 +138,13 @@ export function getEnding({ continuation }: FoundSteps): Pick<Steps, 'loop' | 'g
   return ending;
 }
 
+function listViolated({ findings }: SearchReport): string[] {
+  return findings.filter(({ outcome }) => outcome === 'violated').map(({ claim }) => claim);
+}
+
 function describeProgress(search: StateSearch): string {
-  const { states, depth, findings } = search.report();
-  const found = findings.filter(({ outcome }) => outcome === 'violated').map(({ claim }) => claim);
+  const report = search.report();
+  const [{ states, depth }, found] = [report, listViolated(report)];
   const varying = search.config.derived && findMostVarying(search.space);
   return [
     `${formatNumber(states)} states, depth ${depth}`,

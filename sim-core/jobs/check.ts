@@ -12,9 +12,10 @@ import type { FaithfulSearch, SeedDifference } from '../explore/faithful/runs.ts
 import { planSearchesAfter, type GuidedTask } from '../explore/guided/plan.ts';
 import { listOpenClaims } from '../explore/guided/targets.ts';
 import { lessonRows, listBatches, type RunBatch } from '../explore/lesson-rows.ts';
-import { checkModel } from '../explore/search-protocol.ts';
+import { checkModel, describeFindings } from '../explore/search-protocol.ts';
 import { serializeTally, sumTallies, type SerializedTally } from '../explore/serialized-tally.ts';
 import { NO_RUNS, tallyRuns } from '../explore/tally.ts';
+import { listBugClaims } from '../lesson/bug.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { SeedRange } from '../reports/sample.ts';
@@ -47,8 +48,12 @@ interface BatchPart {
 export const openCheck: JobFactory<'check'> = ({ scenario, given }, options) => {
   const { seeds, states, effort, strict } = options;
   const batches = listCheckBatches(scenario.lesson, given.variant);
-  const tasks = batches.map((batch, index) => ({ ...batch, index }));
   const isProtocol = scenario.lesson.id === PROTOCOL_ID;
+  // The author waits for the planted bugs, and the search of a correct variant takes longest.
+  const rank = ({ variant }: RunBatch): number => (isProtocol && hasBug(scenario, variant) ? 0 : 1);
+  const tasks = batches
+    .map((batch, index) => ({ ...batch, index }))
+    .sort((a, b) => rank(a) - rank(b));
   if (strict && !isProtocol) return err(STRICT_NEEDS_PROTOCOL);
   const empty = { tally: serializeTally(NO_RUNS), search: null };
   return ok<Job<JobResult<'check'>, CheckTask, CheckPart>>({
@@ -73,6 +78,7 @@ export const openCheck: JobFactory<'check'> = ({ scenario, given }, options) => 
     *run(task) {
       yield {};
       const found = yield* runCheckTask(scenario, task, states);
+      for (const notice of isProtocol ? listNotices(scenario, task, found) : []) yield { notice };
       return batches.map((_, index) => (index === task.index ? { ...empty, ...found } : empty));
     },
     isFinal: (part) => part.some(({ guided }) => guided?.some(({ isFinal }) => isFinal)),
@@ -121,6 +127,26 @@ function* runCheckTask(
     return { search: report, ...(faithful && { faithful }) };
   }
   return { guided: [yield* compareGuided(watched, variant, guided)] };
+}
+
+/** Tells of the violations that a task has found. */
+function listNotices(
+  scenario: Scenario,
+  { variant }: CheckTask,
+  part: Partial<BatchPart>,
+): string[] {
+  const { tally, guided = [] } = part;
+  const seeded = tally ? Object.entries(sumTallies([tally]).claims) : [];
+  const claims = [
+    ...seeded.flatMap(([claim, { violated }]) => (violated.times > 0 ? claim : [])),
+    ...guided.flatMap(({ violations }) => violations.map(({ claim }) => claim)),
+  ];
+  return describeFindings(scenario, variant, claims);
+}
+
+function hasBug({ lesson }: Scenario, id: string): boolean {
+  const variant = lesson.variants.find((one) => one.id === id);
+  return variant !== undefined && listBugClaims(lesson, variant).length > 0;
 }
 
 /** The check of a user's protocol also looks for deadlocks and stuck operations. */

@@ -8,6 +8,7 @@
  */
 import { isDrawHit, uniformBelow } from '../base/integers.ts';
 import { canonical } from '../base/json.ts';
+import { at, type Instant } from '../base/time.ts';
 import { wallClock } from './clock.ts';
 import { CONFLICTING_CHOICE, DRAWN } from './effects.ts';
 import type { Answers, Effect, Payload, Request } from './effects.ts';
@@ -16,12 +17,17 @@ import { nextCount } from './inbox.ts';
 import type { Decisions } from './interventions.ts';
 import type { PartState, World } from './world.ts';
 
+/** No time passes in a search, but it may decide the time that a step reads. */
+export interface SearchDecisions extends Decisions {
+  readonly at?: number;
+}
+
 /** The decisions of the current action. */
 export interface DecisionLog {
   /** The value of `World.happened` during the action. */
   readonly action: number;
   /** The decisions of the action's step, or null in a timed run. */
-  readonly given: Decisions | null;
+  readonly given: SearchDecisions | null;
   /** True if a choice that is not given takes its first option. Otherwise it is drawn. */
   readonly takesFirst: boolean;
   readonly choices: { readonly options: readonly string[]; readonly picked: string }[];
@@ -41,7 +47,11 @@ export type SharedChoices = {
 };
 
 /** Sets the decisions of the action that is about to be performed. */
-export function giveDecisions(world: World, given: Decisions | null, takesFirst = false): void {
+export function giveDecisions(
+  world: World,
+  given: SearchDecisions | null,
+  takesFirst = false,
+): void {
   world.decisions = { action: world.happened, given, takesFirst, choices: [], crashPoints: 0 };
 }
 
@@ -67,15 +77,20 @@ export function answerRequest(
     case 'choice':
       return { ...answers, choices: [...(answers.choices ?? []), choose(world, part, request)] };
     case 'clock':
-      return { ...answers, clock: wallClock(node.clock, world.now) };
+      return { ...answers, clock: wallClock(node.clock, readTime(world)) };
     case 'trueTime':
-      return { ...answers, trueTime: world.now };
+      return { ...answers, trueTime: readTime(world) };
     case 'random': {
       if (!answers.enumerates && enumerates(getLog(world))) return { ...answers, enumerates: true };
       const n = nextCount(node, `${RANDOM_COUNTER}${address}`);
       return { ...answers, random: world.choices.u32('random', address, n) };
     }
   }
+}
+
+function readTime(world: World): Instant {
+  const { takesFirst, given } = getLog(world);
+  return takesFirst && given?.at !== undefined ? at(given.at) : world.now;
 }
 
 /** A search enumerates small random ranges. Its steps list the values, and other runs draw them. */

@@ -9,9 +9,18 @@ export class CheckProgress {
   /** The text of the long task that the pool reports on, or ''. */
   private detail = '';
   private readonly show: (line: string) => void;
+  private readonly announce: (notice: string) => void;
+  private readonly notices = new Set<string>();
 
-  constructor(show: (line: string) => void) {
+  constructor(show: (line: string) => void, announce: (notice: string) => void) {
     this.show = show;
+    this.announce = announce;
+  }
+
+  /** Seeds and searches often find the same bug. */
+  addNotice(notice: string): void {
+    if (!this.notices.has(notice)) this.announce(notice);
+    this.notices.add(notice);
   }
 
   addTasks(tasks: readonly CheckTask[]): void {

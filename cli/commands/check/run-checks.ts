@@ -36,7 +36,11 @@ export class CheckRunner {
   private progress: CheckProgress | null = null;
 
   constructor(cores: number, terminal: Terminal) {
-    this.pool = new ThreadPool({ cores, onProgress: (text) => this.progress?.setDetail(text) });
+    this.pool = new ThreadPool({
+      cores,
+      onProgress: (text) => this.progress?.setDetail(text),
+      onNotice: (notice) => this.progress?.addNotice(notice),
+    });
     this.terminal = terminal;
   }
 
@@ -47,7 +51,10 @@ export class CheckRunner {
     { part, of }: Shard = { part: 1, of: 1 },
   ): Promise<CheckPart[]> {
     const file = origin?.file ? `${printable(origin.file)}: ` : '';
-    const progress = new CheckProgress((line) => this.terminal.progress(file + line));
+    const progress = new CheckProgress(
+      (line) => this.terminal.progress(file + line),
+      (notice) => this.terminal.announce?.(`Found: ${file}${printable(notice)}`),
+    );
     this.progress = progress;
     let planned = 0;
     // The casts are safe because these are `check` jobs.

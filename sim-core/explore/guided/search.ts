@@ -37,6 +37,9 @@ export interface GuidedOptions extends Targets {
 const MAX_BYTES = 160 * MEGABYTE;
 const WORK_PER_YIELD = 1000;
 
+/** If a node reads its clock, this much more work goes to runs in which the clock advances. */
+const CLOCK_SHARE = 0.5;
+
 /** Yields the share of the budget that it has spent. */
 export function* searchGuided(
   config: MinimalModel,
@@ -48,30 +51,39 @@ export function* searchGuided(
   const found: GuidedViolation[] = [];
   const listFound = (): string[] => found.map(({ claim }) => claim);
   const done = { work: 0, steps: 0, depth: 0 };
-  let [isFinal, isFull, isOver] = [false, true, false];
-  while (isFull && !isFinal && !isOver && done.work < work) {
-    const claims = options.claims.filter((claim) => !listFound().includes(claim));
-    const violations = new Violations(config, claims, seed, (violation) => {
-      found.push({ ...violation, search });
-      isFinal = isSettled(options, listFound());
-    });
-    const explorer = new Explorer(config, violations, dice, getStyle(search));
-    const { walk } = violations;
-    const result = (): number => (done.work + explorer.work) / work;
-    const text = (): string => `search ${search} is ${Math.floor(100 * result())}% done`;
-    let due = 0;
-    do {
-      if (explorer.work >= due) {
-        due = explorer.work + WORK_PER_YIELD;
-        yield { text, result };
-      }
-      explorer.takeRun();
-      isFull = explorer.bytes > mostBytes;
-      isOver = options.isOver?.(done.work + explorer.work) ?? false;
-    } while (!isFull && !isFinal && !isOver && !explorer.isExhausted && result() < 1);
-    done.work += explorer.work;
-    done.steps += walk.steps;
-    done.depth = Math.max(done.depth, walk.maxDepth);
+  let [isFinal, isOver, hasReadClock] = [false, false, false];
+  function* explore(hasClock: boolean, limit: number): Computation<void, number> {
+    for (let isFull = true; isFull && !isFinal && !isOver && done.work < limit;) {
+      const claims = options.claims.filter((claim) => !listFound().includes(claim));
+      const violations = new Violations(config, claims, { seed, hasClock }, (violation) => {
+        found.push({ ...violation, search });
+        isFinal = isSettled(options, listFound());
+      });
+      const explorer = new Explorer(config, violations, dice, getStyle(search));
+      const { walk } = violations;
+      const getSpent = (): number => done.work + explorer.work;
+      const result = (): number => {
+        const isExtended = hasClock || walk.space.stage.hasReadClock;
+        return Math.min(1, getSpent() / (isExtended ? work * (1 + CLOCK_SHARE) : work));
+      };
+      const text = (): string => `search ${search} is ${Math.floor(100 * result())}% done`;
+      let due = 0;
+      do {
+        if (explorer.work >= due) {
+          due = explorer.work + WORK_PER_YIELD;
+          yield { text, result };
+        }
+        explorer.takeRun();
+        isFull = explorer.bytes > mostBytes;
+        isOver = options.isOver?.(getSpent()) ?? false;
+      } while (!isFull && !isFinal && !isOver && !explorer.isExhausted && getSpent() < limit);
+      done.work += explorer.work;
+      done.steps += walk.steps;
+      done.depth = Math.max(done.depth, walk.maxDepth);
+      hasReadClock ||= walk.space.stage.hasReadClock;
+    }
   }
+  yield* explore(false, work);
+  if (hasReadClock) yield* explore(true, work * (1 + CLOCK_SHARE));
   return { search, steps: done.steps, depth: done.depth, violations: found, isFinal };
 }

@@ -11,12 +11,13 @@ import { CallIds } from '../states/call-ids.ts';
 import { Findings } from '../states/findings.ts';
 import type { RowView, StatePredicate } from '../states/predicates.ts';
 import { replayPath } from '../states/replay-path.ts';
-import type { Row } from '../states/rows.ts';
+import { createPace, STOPPED_CLOCK } from '../states/running-clock.ts';
 import { SearchPath, type PathMove, type SwarmContext } from '../swarm/path.ts';
-import { shorten } from '../swarm/shorten.ts';
+import { shorten, type ShorteningTask } from '../swarm/shorten.ts';
 import { SharedSpaces } from '../swarm/spaces.ts';
 import { confirmViolation } from '../swarm/violation.ts';
 import { getGuidedBudgets } from './plan.ts';
+import { listReorderings } from './reorder.ts';
 import { Walk } from './walk.ts';
 
 /** After this many violations that no timed run repeats, the search gives a claim up. */
@@ -41,15 +42,16 @@ export class Violations {
   constructor(
     config: MinimalModel,
     names: readonly string[],
-    seed: number,
+    { seed, hasClock }: { readonly seed: number; readonly hasClock: boolean },
     private readonly onViolation: (violation: Omit<GuidedViolation, 'search'>) => void,
   ) {
     const claims = config.claims.filter(({ name }) => names.includes(name));
     const budgets = getGuidedBudgets(config);
     const spaces = new SharedSpaces(config, { own: budgets, budgets }, claims, seed);
-    this.context = { config, claims, seed, spaces, stepper: memoizeStepper(standardStepper()) };
+    const [stepper, pace] = [memoizeStepper(standardStepper()), hasClock && createPace(config)];
+    this.context = { config, claims, seed, spaces, stepper, ...(pace && { pace }) };
     this.path = new SearchPath(this.context, { budgets, cutLinks: [], enabled: [] });
-    this.walk = new Walk(this.path.space);
+    this.walk = new Walk(this.path.space, pace || STOPPED_CLOCK);
     this.findings = this.createFindings();
     this.needsRest =
       claims.some(({ predicate }) => predicate?.when === 'at rest') ||
@@ -106,18 +108,20 @@ export class Violations {
     for (const predicate of this.atEnd) {
       const { name: claim } = getItem(this.findings.judged, predicate.index);
       if (!recovery || this.reported.has(claim) || recovery.isGivenUp(predicate)) continue;
-      const found = recovery.judge(predicate, walk.row, () => walk.listSteps().map(toMove));
+      const getStem = () => walk.listSteps().map(toMove);
+      const found = recovery.judge(predicate, { row: walk.row, now: walk.now, getStem }, () => {
+        const isViolated = (): boolean => !recovery.recovers(predicate, path);
+        const moves = this.shorten(
+          { claim, isViolated, isConfirmed: () => true },
+          this.followWalk(),
+        );
+        path.truncate(0);
+        for (const move of moves) path.push(move);
+        return { row: path.row, now: path.now, getStem: () => path.moves.map(toMove) };
+      });
       if (typeof found === 'string') continue;
       this.reported.add(claim);
-      const isViolated = (row: Row): boolean => !recovery.recovers(predicate, row);
-      const task = { path, claim, isViolated, isConfirmed: () => true, isOutOfMemory: () => false };
-      const moves = shorten(task, this.followWalk());
-      path.truncate(0);
-      for (const move of moves) path.push(move);
-      const short =
-        moves.length < walk.depth && recovery.judge(predicate, path.row, () => moves.map(toMove));
-      const { steps, continuation } = typeof short === 'object' ? short : found;
-      this.onViolation({ claim, steps, continuation });
+      this.onViolation({ claim, ...found });
     }
   }
 
@@ -134,16 +138,35 @@ export class Violations {
 
   /** Returns false if a timed run of the walk's steps does not violate the claim. */
   private report(claim: string): boolean {
-    const { context, path } = this;
-    this.followWalk();
+    const { context } = this;
     const isConfirmed = (moves: readonly PathMove[]): boolean =>
       confirmViolation(context, claim, moves) !== null;
-    if (!isConfirmed(path.moves)) return false;
-    const moves = shorten({ path, claim, isConfirmed, isOutOfMemory: () => false }, [
-      ...path.moves,
-    ]);
+    const found = this.followWalk();
+    const real = isConfirmed(found) ? found : this.reorder(claim, found, isConfirmed);
+    if (!real) return false;
+    const moves = this.shorten({ claim, isConfirmed }, real);
     this.onViolation({ claim, steps: confirmViolation(context, claim, moves) ?? [] });
     return true;
+  }
+
+  /** Returns another order of the moves that a timed run confirms, if the clock may be the cause. */
+  private reorder(
+    claim: string,
+    found: readonly PathMove[],
+    isConfirmed: ShorteningTask['isConfirmed'],
+  ): readonly PathMove[] | null {
+    if (!this.walk.space.stage.hasReadClock || this.context.pace) return null;
+    const short = this.shorten({ claim, isConfirmed: () => true }, found);
+    if (isConfirmed(short)) return short;
+    for (const moves of listReorderings(this.path, short)) if (isConfirmed(moves)) return moves;
+    return null;
+  }
+
+  private shorten(
+    task: Omit<ShorteningTask, 'path' | 'isOutOfMemory'>,
+    moves: readonly PathMove[],
+  ) {
+    return shorten({ ...task, path: this.path, isOutOfMemory: () => false }, moves);
   }
 
   private createFindings(): Findings {

@@ -7,9 +7,11 @@
  * only on the first state, so the same run can be taken again.
  */
 import { getItem } from '../../base/checked.ts';
+import { getShape } from '../../run/lasso/counters.ts';
 import { Dice } from '../guided/dice.ts';
 import { PRIORITY, type Move } from '../states/moves.ts';
 import { copyRow, newRow, type Row } from '../states/rows.ts';
+import { toTimedMove } from '../states/running-clock.ts';
 import { createMoveList, getPosition, type StateSpace, type Step } from '../states/space.ts';
 
 /** A timer that has waited for this many steps fires next, however long its duration is. */
@@ -20,6 +22,15 @@ interface Deadline {
   /** The number of steps before the timer was set. */
   readonly since: number;
 }
+
+/** A state, and the time at which a run has reached it. */
+export interface Origin {
+  readonly row: Row;
+  readonly now: number;
+}
+
+/** The attempt that draws nothing and takes options in turn, so that its loops are short. */
+export const REGULAR = -1;
 
 export interface CalmStep {
   readonly move: Move;
@@ -38,18 +49,21 @@ export class CalmRun {
   private now = 0;
   /** By the text of each timer's move. */
   private deadlines = new Map<string, Deadline>();
+  /** In a regular run: how often each choice has been made. Otherwise null. */
+  private turns: Map<string, number> | null = null;
 
   constructor(readonly space: StateSpace) {}
 
   /** @param attempt other values give other runs */
-  start(from: Row, attempt = 0): void {
+  start({ row: from, now }: Origin, attempt = 0): void {
     copyRow(from, this.row);
     let hash = attempt;
     for (let i = 0; i < from.length; i++) {
       hash = (Math.imul(hash, 31) + (this.space.values.low[from.values[i] ?? 0] ?? 0)) | 0;
     }
     this.dice.restart(hash);
-    this.now = this.length = 0;
+    [this.now, this.length] = [now, 0];
+    this.turns = attempt === REGULAR ? new Map() : null;
     this.deadlines.clear();
   }
 
@@ -74,14 +88,14 @@ export class CalmRun {
   }
 
   private pick(): number {
-    const { enabled, dice } = this;
+    const { enabled } = this;
     let [timer, due, overdue] = [-1, Infinity, -1];
     let [other, candidates] = [-1, 0];
     for (let i = 0; i < enabled.count; i++) {
       const move = getItem(enabled.moves, i);
       if (move.priority === PRIORITY.eager || 'fault' in move.does) return i;
       const deadline = this.findDeadline(move);
-      if (!deadline) other = dice.isOneIn(++candidates) ? i : other;
+      if (!deadline) other = this.draw(++candidates) === 0 ? i : other;
       else if (this.length - deadline.since >= PATIENCE) overdue = i;
       else if (deadline.due < due) [timer, due] = [i, deadline.due];
     }
@@ -97,7 +111,7 @@ export class CalmRun {
     if (!duration) return null;
     const known = this.deadlines.get(text);
     if (known) return known;
-    const length = duration.low + this.dice.below(duration.high - duration.low + 1);
+    const length = duration.low + this.draw(duration.high - duration.low + 1);
     const deadline = { due: this.now + length, since: this.length };
     this.deadlines.set(text, deadline);
     return deadline;
@@ -105,10 +119,24 @@ export class CalmRun {
 
   /** Every option of a choice has a good chance, however rare it is in a timed run. */
   private decide(move: Move, position: number): Move {
-    const { decided } = this.space.findStep(this.row, move, position);
-    if (!decided) return move;
-    const others = decided.alternatives.filter(({ decisions }) => decisions?.crashAt === undefined);
-    const chosen = others[this.dice.below(others.length + 1)];
+    const step = this.space.findStep(this.row, move, position);
+    const timed = toTimedMove(move, step, this.now);
+    if (timed !== move) return this.decide(timed, position);
+    if (!step.decided) return move;
+    const others = step.decided.alternatives.filter((one) => one.decisions?.crashAt === undefined);
+    const chosen = others[this.takeTurn(move, others.length + 1)];
     return chosen ? this.decide(chosen, position) : move;
+  }
+
+  private takeTurn({ text, decisions }: Move, count: number): number {
+    if (!this.turns) return this.draw(count);
+    const key = `${getShape(text)} ${decisions?.choices ?? ''}`;
+    const turn = this.turns.get(key) ?? 0;
+    this.turns.set(key, turn + 1);
+    return turn % count;
+  }
+
+  private draw(count: number): number {
+    return this.turns ? count - 1 : this.dice.below(count);
   }
 }

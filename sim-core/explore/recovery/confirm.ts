@@ -36,6 +36,8 @@ export interface Suspicion {
   readonly stem: readonly Move[];
   readonly calm: readonly RecordedStep[];
   readonly isAtRest: boolean;
+  /** Another continuation, which draws nothing. */
+  readonly regular: readonly RecordedStep[];
 }
 
 /** The lengths of the timed runs. A seeded run is cut off at the longer one. */
@@ -53,15 +55,20 @@ export class Confirmer {
     private readonly seed: number,
   ) {}
 
+  /** Takes only a short timed run, which clears most suspicions. Returns null if it does not. */
+  screen(suspicion: Suspicion): 'recovers' | 'undecided' | null {
+    const { claim, calm } = suspicion;
+    const result = this.runLong(claim, this.toSteps(suspicion, calm.length), EVENTS.short);
+    return result === 'recovers' ? result : result === 'invalid' ? 'undecided' : null;
+  }
+
   confirm(suspicion: Suspicion): Confirmation {
-    const { claim, calm, isAtRest } = suspicion;
+    const { claim, calm, regular, isAtRest } = suspicion;
     const steps = this.toSteps(suspicion, calm.length);
     const from = this.toSteps(suspicion, 0).length;
     if (isAtRest && this.isViolated(claim, steps, {})) return { steps, continuation: { from } };
-    const short = this.runLong(claim, steps, EVENTS.short);
-    if (short === 'recovers') return short;
-    if (short === 'invalid') return 'undecided';
-    const lasso = this.findLasso(suspicion, from);
+    const lasso =
+      this.findLasso({ ...suspicion, calm: regular }, from) ?? this.findLasso(suspicion, from);
     if (lasso && !lasso.hasCounters) return lasso.run;
     const long = this.runLong(claim, steps, EVENTS.long);
     if (long !== 'stays false') return long === 'recovers' ? long : 'undecided';

@@ -13,8 +13,8 @@ import type { Move } from '../states/moves.ts';
 import type { Predicates, StatePredicate } from '../states/predicates.ts';
 import { newRow, NO_PARENT, StateSet, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
-import { CalmRun } from './calm-run.ts';
-import { Confirmer, type Confirmation } from './confirm.ts';
+import { CalmRun, REGULAR, type Origin } from './calm-run.ts';
+import { Confirmer, type Confirmation, type Suspicion } from './confirm.ts';
 import { recordSteps } from './loops.ts';
 
 /** The length of a calm run. */
@@ -42,6 +42,11 @@ export interface RecoveryContext {
   readonly callIds: CallIds;
 }
 
+/** A state that a search has reached. */
+export interface Reached extends Origin {
+  getStem(): readonly Move[];
+}
+
 export class Recovery {
   /** True if the system does not come to rest by itself, as with a heartbeat or a poller. */
   readonly isRestless: boolean;
@@ -61,7 +66,7 @@ export class Recovery {
     const first = newRow();
     space.first(first);
     const isBusy = (attempt: number): boolean => {
-      run.start(first, attempt);
+      run.start({ row: first, now: 0 }, attempt);
       while (run.length < MAX_CALM_STEPS && run.advance());
       return !run.isAtRest;
     };
@@ -85,10 +90,10 @@ export class Recovery {
   }
 
   /** True if a calm run from this state makes the claim true. */
-  recovers(predicate: StatePredicate, from: Row): boolean {
+  recovers(predicate: StatePredicate, from: Origin): boolean {
     const { run } = this;
     const { predicates, space } = this.context;
-    if (predicates.testRow(predicate, from) === true) return true;
+    if (predicates.testRow(predicate, from.row) === true) return true;
     const [known, nodeStates] = [this.getRecovering(predicate), space.stage.nodeValues.length];
     run.start(from);
     let isRecovered = false;
@@ -98,24 +103,34 @@ export class Recovery {
       isRecovered = predicates.testRow(predicate, run.row) === true;
     }
     this.calmWork += 1 + run.length + WORK.nodeState * (space.stage.nodeValues.length - nodeStates);
-    if (isRecovered) this.remember(known, run.length);
+    if (isRecovered) this.remember(predicate, this.keys.slice(0, run.length));
     return isRecovered;
   }
 
-  /** @param getStem returns the moves that lead to the state */
-  judge(predicate: StatePredicate, from: Row, getStem: () => readonly Move[]): Confirmation {
+  /** @param shorten returns a state with a shorter run, from which no calm run recovers either */
+  judge(predicate: StatePredicate, from: Reached, shorten?: () => Reached): Confirmation {
     if (this.recovers(predicate, from)) return 'recovers';
-    const { run, confirmer, undecided } = this;
+    const { confirmer, undecided } = this;
     const { index } = predicate;
     if (confirmer.events > MAX_EVENTS) undecided.set(index, MAX_UNDECIDED);
     if (this.isGivenUp(predicate)) return 'undecided';
+    const [suspicion, keys] = [this.suspect(predicate, from), this.keys.slice()];
+    const cleared = confirmer.screen(suspicion);
+    const short = !cleared && shorten && confirmer.confirm(this.suspect(predicate, shorten()));
+    const result = typeof short === 'object' ? short : (cleared ?? confirmer.confirm(suspicion));
+    if (result === 'recovers') this.remember(predicate, keys.slice(0, suspicion.calm.length + 1));
+    if (result === 'undecided') undecided.set(index, (undecided.get(index) ?? 0) + 1);
+    return result;
+  }
+
+  private suspect({ index }: StatePredicate, from: Reached): Suspicion {
+    const { run } = this;
+    run.start(from, REGULAR);
+    const regular = recordSteps(run, MAX_CALM_STEPS);
     run.start(from);
     const calm = recordSteps(run, MAX_CALM_STEPS);
     const claim = getItem(this.context.claims, index);
-    const result = confirmer.confirm({ claim, stem: getStem(), calm, isAtRest: run.isAtRest });
-    if (result === 'recovers') this.remember(this.getRecovering(predicate), calm.length + 1);
-    if (result === 'undecided') undecided.set(index, (undecided.get(index) ?? 0) + 1);
-    return result;
+    return { claim, stem: from.getStem(), calm, isAtRest: run.isAtRest, regular };
   }
 
   private getRecovering({ index }: StatePredicate): StateSet {
@@ -130,8 +145,9 @@ export class Recovery {
     return (this.keys[this.run.length] = { values: values.slice(0, length), length });
   }
 
-  private remember(known: StateSet, count: number): void {
+  private remember(predicate: StatePredicate, keys: readonly Row[]): void {
+    const known = this.getRecovering(predicate);
     if (!known.makeRoom(MAX_BYTES)) return;
-    for (const key of this.keys.slice(0, count)) known.add(key, key, NO_PARENT, 0);
+    for (const key of keys) known.add(key, key, NO_PARENT, 0);
   }
 }

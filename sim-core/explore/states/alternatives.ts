@@ -4,8 +4,7 @@
  * other options, and each of those may reveal further choices.
  */
 import { canonical } from '../../base/json.ts';
-import type { DecisionLog } from '../../kernel/decisions.ts';
-import type { Decisions } from '../../kernel/interventions.ts';
+import type { DecisionLog, SearchDecisions } from '../../kernel/decisions.ts';
 import type { Move } from './moves.ts';
 
 /** What a step decided, and the moves that decide otherwise. */
@@ -33,18 +32,24 @@ export function findAlternatives(
   const fixed = move.decisions?.choices?.length ?? 0;
   const others = log.choices.flatMap(({ options, picked }, index) => {
     const rest = index < fixed ? [] : options.filter((option) => option !== picked);
-    return rest.map((option) => varyMove(move, { choices: [...choices.slice(0, index), option] }));
+    return rest.map((option) =>
+      varyMove(move, { ...move.decisions, choices: [...choices.slice(0, index), option] }),
+    );
   });
   const crashes = Array.from({ length: crashPoints }, (_, index) =>
-    varyMove(move, { choices, crashAt: index + 1 }, crashAccount ?? move.account),
+    varyMove(
+      move,
+      { ...move.decisions, choices, crashAt: index + 1 },
+      crashAccount ?? move.account,
+    ),
   );
   return { choices, widths, alternatives: [...others, ...crashes] };
 }
 
 /** Returns the move with these decisions. Equal decisions give the same object. */
-export function varyMove(move: Move, decisions: Decisions, account = move.account): Move {
+export function varyMove(move: Move, decisions: SearchDecisions, account = move.account): Move {
   const plain = move.plain ?? move;
-  const key = canonical([decisions.choices ?? [], decisions.crashAt, account]);
+  const key = canonical([decisions.choices ?? [], decisions.crashAt, account, decisions.at]);
   const known = (plain.variants ??= new Map<string, Move>()).get(key);
   if (known) return known;
   const { does, text, node, priority } = plain;

@@ -4,7 +4,7 @@
 import type { Range } from '../../base/integers.ts';
 import { canonical, type LooseJson } from '../../base/json.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
-import type { Decisions } from '../../kernel/interventions.ts';
+import type { SearchDecisions } from '../../kernel/decisions.ts';
 import type { Flight } from '../../kernel/links.ts';
 import type { ChosenOutcome } from '../../kernel/scheduler.ts';
 import { getActionName, type PendingAction } from '../../kernel/perform.ts';
@@ -51,7 +51,7 @@ export interface Move {
   /** Results that also hold in other environments (`split-steps.ts`). */
   portableSteps?: PortableShares;
   /** For an alternative (`alternatives.ts`): its decisions, and the move without them. */
-  readonly decisions?: Decisions;
+  readonly decisions?: SearchDecisions;
   readonly plain?: Move;
   /** The alternatives of a plain move that have been met. */
   variants?: Map<string, Move>;
@@ -66,6 +66,7 @@ export interface LocalStep {
   readonly sent: readonly number[];
   /** The timers that the step has set, as the `text` of their moves. */
   readonly timers: readonly string[];
+  readonly readsClock: boolean;
   /** Value number of the events that claims observe (`memories.ts`). */
   readonly told: number;
   readonly decided: DecisionResult | null;

@@ -96,7 +96,7 @@ export class RecoveryCheck {
       // Nothing has verified the symmetry of the steps beyond the budgets.
       for (const renaming of isProved ? (symmetry?.renamings.slice(1) ?? []) : []) {
         symmetry?.write(row, renaming, twin);
-        if (recovery.recovers(predicate, twin)) continue;
+        if (recovery.recovers(predicate, { row: twin, now: 0 })) continue;
         findings.predicates.asymmetry = renaming;
         return false;
       }
@@ -111,7 +111,7 @@ export class RecoveryCheck {
       this.gaps.set(predicate.index, READS_TIME_AT_END);
       return false;
     }
-    const result = recovery.judge(predicate, row, () => this.getPath(state));
+    const result = recovery.judge(predicate, { row, now: 0, getStem: () => this.getPath(state) });
     if (typeof result === 'object')
       findings.addViolation(predicate.index, { ...result, moves: [] });
     return result === 'recovers';

@@ -75,7 +75,8 @@ export function replayPath(
 
 /** Executes a move. Among equal messages, it takes the one that was sent first. */
 function executeMove(world: World, move: Move): ScheduledChoice {
-  return { ...executePlainMove(world, move), ...readDecisions(world) };
+  const { at } = move.decisions ?? {};
+  return { ...executePlainMove(world, move), ...readDecisions(world), ...(at && { at }) };
 }
 
 function executePlainMove(world: World, { does, text, decisions }: Move): ScheduledChoice {

@@ -43,7 +43,7 @@ export interface MoveList {
 
 /** A step that may read or change any piece. It holds all pieces of the next state. */
 export interface GlobalStep
-  extends Pieces, Pick<LocalStep, 'isTakenBack' | 'timers' | 'told' | 'decided'> {
+  extends Pieces, Pick<LocalStep, 'isTakenBack' | 'timers' | 'readsClock' | 'told' | 'decided'> {
   readonly isLocal: false;
 }
 
@@ -286,14 +286,10 @@ export class StateSpace {
 
   /** Has the kernel take a step with every piece of the state. Nothing is memoized. */
   private takeWhole(before: Pieces, move: Move, message: number): GlobalStep {
-    const { nodes, surroundings, messages, timers, events, decided } = this.stage.take(
-      before,
-      move,
-      message,
-    );
+    const { events, ...result } = this.stage.take(before, move, message);
     const isTakenBack = events.some(this.stateConstraint);
     const told = this.memories.internEvents(isTakenBack ? [] : events);
-    return { isLocal: false, isTakenBack, nodes, surroundings, messages, timers, told, decided };
+    return { ...result, isLocal: false, isTakenBack, told };
   }
 
   /** Inserts a message into a row: after the others on its ordered link, or else sorted by hash. */

@@ -186,9 +186,10 @@ export class SplitSteps {
       told = this.memories.concatEvents(told, share.told);
       isTakenBack ||= share.isTakenBack;
     }
-    const { timers, decided } = first;
+    const { timers, readsClock, decided } = first;
+    const own = { timers, readsClock, decided };
     if (isTakenBack) told = this.memories.internEvents([]);
-    return { isLocal: false, isTakenBack, nodes, surroundings, messages, timers, told, decided };
+    return { isLocal: false, isTakenBack, nodes, surroundings, messages, told, ...own };
   }
 
   /** Returns the messages after a share. A broken connection has none. */
@@ -268,6 +269,7 @@ export class SplitSteps {
       surroundings,
       sent,
       timers,
+      readsClock: result.readsClock,
       told: this.memories.internEvents(isTakenBack ? [] : events),
       decided,
       messages: readsAllMessages ? messages : null,

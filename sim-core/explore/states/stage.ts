@@ -59,6 +59,7 @@ export interface StepResult extends Pieces {
   readonly sent: readonly number[];
   /** The timers that the step has set, as the `text` of their moves. */
   readonly timers: readonly string[];
+  readonly readsClock: boolean;
   /** The link inputs that other nodes have yet to receive, in order. */
   readonly postponed: readonly LinkInput[];
   readonly decided: DecisionResult | null;
@@ -74,9 +75,12 @@ interface Loaded {
 /** A step with more events than this means that parts are calling each other in a cycle. */
 const MAX_STEP_EVENTS = 100_000;
 
+const CLOCKS = ['clock', 'trueTime'];
+
 export class Stage extends PieceStore {
   readonly first: StepResult;
   hasReadings = false;
+  hasReadClock = false;
   /** The number of times that the kernel has taken a step, or a share of one. */
   kernelSteps = 0;
   /** The number of steps that the kernel has taken for the values of random ranges. */
@@ -210,7 +214,10 @@ export class Stage extends PieceStore {
     decided: DecisionResult | null,
   ): StepResult {
     const { world, events, postponed } = this;
-    this.hasReadings ||= events.some(hasReading);
+    const readings = events.filter(hasReading);
+    const readsClock = readings.some(({ data }) => CLOCKS.some((one) => one in getFields(data)));
+    this.hasReadings ||= readings.length > 0;
+    this.hasReadClock ||= readsClock;
     const fresh = world.queue.pending();
     const mergeEntries = (old: readonly Entry[], isOwn: (action: PendingAction) => boolean) => [
       ...old.filter(({ cancelled }) => !cancelled),
@@ -245,7 +252,7 @@ export class Stage extends PieceStore {
     const timers = fresh.flatMap(({ action }) =>
       action.happens === 'timer' ? identifyAction(action) : [],
     );
-    return { nodes, surroundings, messages, sent, timers, events, postponed, decided };
+    return { nodes, surroundings, messages, sent, timers, readsClock, events, postponed, decided };
   }
 }
 

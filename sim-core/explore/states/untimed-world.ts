@@ -2,8 +2,7 @@
 import type { Choices } from '../../base/choices.ts';
 import { keyedRng } from '../../base/rng.ts';
 import { restoreConnection } from '../../kernel/connections.ts';
-import { giveDecisions } from '../../kernel/decisions.ts';
-import type { Decisions } from '../../kernel/interventions.ts';
+import { giveDecisions, type SearchDecisions } from '../../kernel/decisions.ts';
 import { getLink } from '../../kernel/links.ts';
 import type { ChosenOutcome } from '../../kernel/scheduler.ts';
 import { deliverLinkInput } from '../../kernel/inbox.ts';
@@ -100,7 +99,7 @@ export function executeAction(
   world: World,
   action: PendingAction,
   fate: ChosenOutcome = 'deliver',
-  decisions: Decisions = {},
+  decisions: SearchDecisions = {},
 ): void {
   giveDecisions(world, decisions, true);
   if (fate === 'deliver') perform(world, action);

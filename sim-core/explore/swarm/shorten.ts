@@ -3,7 +3,6 @@
  * candidates are paths in the search's own state space. Their steps are therefore mostly memoized,
  * they respect the search's budgets, and a violation in a terminal state stays in a terminal state.
  */
-import type { Row } from '../states/rows.ts';
 import type { MoveTraits } from './move-traits.ts';
 import type { PathMove, SearchPath } from './path.ts';
 
@@ -16,8 +15,8 @@ export interface ShorteningTask {
   /** True if a real run of these moves violates the claim. */
   isConfirmed(moves: readonly PathMove[]): boolean;
   isOutOfMemory(): boolean;
-  /** If present, this decides whether a path's last state is a violation. */
-  isViolated?(row: Row): boolean;
+  /** If present, this decides whether the path's last state is a violation. */
+  isViolated?(): boolean;
 }
 
 /** A step of a candidate. If the move is not possible, one with the same outline replaces it. */
@@ -96,7 +95,7 @@ function follow(
         moves.find((one) => one.traits.outline === traits.outline),
     );
   }
-  if (task.isViolated) return task.isViolated(path.row);
+  if (task.isViolated) return task.isViolated();
   while (take(path.listMoves(false).find(({ traits }) => traits.kind !== 'fault')));
   return isViolated;
 }
