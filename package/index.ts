@@ -16,6 +16,7 @@ import type { Converted, ConvertOptions, FileContent, NamedFile } from './files.
 import type { Followed, FollowOptions } from './follow.ts';
 import {
   judgeHistory,
+  type AnyJudgeOptions,
   type Consistency,
   type History,
   type HistoryInput,
@@ -186,7 +187,12 @@ export function judge(
   files: readonly NamedFile[],
   options?: JudgeOptions<Consistency>,
 ): Judgement | MaelstromJudgement;
-export function judge(history: HistoryInput, options: JudgeOptions<Consistency> = {}): Judgement {
+/** Checks transactions against any of Elle's models, such as `repeatable-read`. */
+export function judge(
+  history: FileContent | readonly NamedFile[],
+  options: AnyJudgeOptions,
+): Judgement | MaelstromJudgement;
+export function judge(history: HistoryInput, options: AnyJudgeOptions = {}): Judgement {
   return judgeHistory(history, options);
 }
 

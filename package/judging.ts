@@ -78,6 +78,11 @@ export interface JudgeOptions<Checked extends Consistency = 'linearizable'> {
   readonly budget?: number | undefined;
 }
 
+export interface AnyJudgeOptions extends Omit<JudgeOptions, 'consistency'> {
+  /** One or more models, separated by commas. */
+  readonly consistency?: string | undefined;
+}
+
 export interface Judgement<Checked extends keyof Properties = keyof Properties> {
   /** `unknown` if the search used up its budget without a result. */
   readonly verdict: Properties[Checked] | `not ${Properties[Checked]}` | 'unknown';
@@ -143,7 +148,7 @@ export type HistoryInput = History | FileContent | readonly NamedFile[];
 
 export function judgeHistory(
   history: HistoryInput,
-  given: JudgeOptions<Consistency>,
+  given: AnyJudgeOptions,
 ): Judgement | MaelstromJudgement {
   const options = toOverrides(given);
   const judged = judgeInput(unwrap(readHistory(history, options)), options);
@@ -170,7 +175,7 @@ function quoteBigInt(field: string, value: unknown): unknown {
   return field === 'time' && typeof value === 'bigint' ? String(value) : value;
 }
 
-function toOverrides(given: JudgeOptions<Consistency>): ImportOptions {
+function toOverrides(given: AnyJudgeOptions): ImportOptions {
   const { model, initial, budget, nilMeansEmpty = false } = given;
   const consistency = unwrap(findConsistency(given.consistency));
   return {

@@ -4,6 +4,7 @@ import { countLarge, formatNumber } from '../sim-core/base/format.ts';
 import { sum } from '../sim-core/base/lists.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { groupBy } from '../sim-core/checkers/linearizability-parts.ts';
+import { isUntested, mergeUntested } from '../sim-core/checkers/transactions/untested.ts';
 import type { Warning } from '../sim-core/checkers/workloads/workload.ts';
 import type { Latencies, TestReport } from './options.ts';
 import { measureLatencies, REQUESTS_SUCCEED } from './run/judge.ts';
@@ -153,7 +154,10 @@ function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion)
     const share = `${formatNumber(failed || calls)} of ${countLarge(calls, `${name} request`)}`;
     return { kind: `failed ${name}`, sentence: `${share} failed or timed out. ${example}` };
   });
-  const all = [...(outcome === 'holds' ? runs : [run]).flatMap(getWarnings), ...failing];
+  const shown = outcome === 'holds' ? runs : [run];
+  const untested = mergeUntested(shown.filter(({ isExercised }) => isExercised).map(getWarnings));
+  const others = shown.flatMap(getWarnings).filter((one) => !isUntested(one));
+  const all = [...untested, ...others, ...failing];
   const kinds = groupBy(all, ({ kind }) => kind);
   return [...kinds.values()].flatMap(([first]) => first?.sentence ?? []).slice(0, MAX_WARNINGS);
 }

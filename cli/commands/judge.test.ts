@@ -59,7 +59,7 @@ describe('--consistency', () => {
   });
 
   test.each([
-    [['strong'], 'Use one of: linearizable, sequential, causal, read-uncommitted,'],
+    [['strong'], 'are: linearizable, sequential, causal, read-uncommitted,'],
     [['causal', '--model', 'queue'], 'the model cannot be queue'],
   ])('rejects %j', async (args, message) => {
     const { exit, errors } = await runJudgeWithInput(history([]), '--consistency', ...args, '-');

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { Fields } from '../../sim-core/base/fields.ts';
 import { createDraw } from '../draw.ts';
 import { WORKLOADS } from './all.ts';
-import { chooseLevel } from './consistency-models.ts';
 import { createReadStore } from './set-reads.ts';
 import { CLUSTERS, createDatabase, separate } from './testing/clusters.ts';
 import { createWorkload, drawRequests, drive, type Cluster } from './testing/drive.ts';
@@ -149,23 +148,10 @@ describe('transactions', () => {
     );
   });
 
-  it('only warns of a missed own write at the levels at which Maelstrom accepts it', () => {
-    const txn = [
-      ['w', 1, 1],
-      ['r', 1, null],
-    ];
-    const run = (model: string) => check('txn-rw-register', (body) => body, [{ txn }], [model]);
-    expect(run('read-committed')).toMatchObject({ outcome: 'holds', warnings: { length: 1 } });
-    expect(run('read-atomic').outcome).toBe('violated');
-  });
-
-  it('suggests a model, and warns of an approximated one', () => {
-    expect(chooseLevel(['serialisable'])).toMatchObject({
-      error: expect.stringContaining('mean serializable'),
-    });
-    expect(chooseLevel(['update-serializable'])).toMatchObject({
-      value: { level: 'read-committed', warnings: { length: 1 } },
-    });
+  it('suggests a model', () => {
+    expect(() => check('txn-rw-register', createDatabase(), [], ['serialisable'])).toThrow(
+      'mean serializable',
+    );
   });
 
   it('keeps to the limits on keys and steps, and writes no value twice', () => {

@@ -4,13 +4,14 @@ import { formatList } from '../../sim-core/base/format.ts';
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { isList } from '../../sim-core/checkers/models/model.ts';
+import { chooseLevel, findUnknownModel } from '../../sim-core/checkers/transactions/levels.ts';
+import type { LevelChoice } from '../../sim-core/checkers/transactions/levels.ts';
 import { listSteps } from '../../sim-core/checkers/transactions/steps.ts';
 import { createTransactionWorkload } from '../../sim-core/checkers/transactions/workload.ts';
 import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';
 import { callOnce, DEFAULT_TIMEOUT } from './calls.ts';
-import { chooseLevel, type LevelChoice } from './consistency-models.ts';
 import { createKeyPool } from './key-pool.ts';
-import { findServer, omitFindings, report } from './report.ts';
+import { findServer, report } from './report.ts';
 import type { Call, Operation, TestWorkload, WorkloadCheck } from './workload.ts';
 import type { WorkloadSettings } from './workload.ts';
 
@@ -23,8 +24,9 @@ const MAX_NAMED = 4;
 type Write = 'append' | 'w';
 
 export function createTransactions(write: Write, settings: WorkloadSettings): Result<TestWorkload> {
+  const unknown = findUnknownModel(settings.consistencyModels);
+  if (unknown) return err(unknown);
   const choice = chooseLevel(settings.consistencyModels);
-  if (!choice.ok) return choice;
   return ok({
     claim: CLAIM,
     timeout: DEFAULT_TIMEOUT,
@@ -46,7 +48,7 @@ export function createTransactions(write: Write, settings: WorkloadSettings): Re
       return steps.map((_, index) => ({ ...request, txn: steps.toSpliced(index, 1) }));
     },
     createClient: () => callOnce((request) => toCall(request, write)),
-    check: (history) => check(history, choice.value),
+    check: (history) => check(history, choice),
   });
 }
 
@@ -86,33 +88,20 @@ function findExpected(asked: readonly Json[], step: Json, write: Write): string 
 const ZERO = 'A key without a value is read as 0. The protocol asks for null.';
 
 function check(history: readonly Operation[], choice: LevelChoice): WorkloadCheck {
-  const { level } = choice;
-  const checker = createTransactionWorkload(level);
-  const checked = checker.check(history, {});
-  const allowed = choice.needsOwnWrites ? [] : ['internal'];
-  const result = omitFindings(checked, allowed, `The history satisfies ${level}.`);
-  const excused = checked.findings.find(({ type }) => allowed.includes(type));
+  const checker = createTransactionWorkload(choice.level);
+  const result = checker.check(history, {});
   const warnings = [
-    ...choice.warnings.map((sentence, index) => ({ kind: `unchecked-model-${index}`, sentence })),
-    // The replies are validated, so the checker's only warning is its guess of the initial value.
-    ...checked.warnings.map(({ kind }) => ({ kind, sentence: ZERO })),
+    ...choice.warnings,
+    // A test has no `--initial`, which the checker's own sentence suggests.
+    ...result.warnings.map((one) =>
+      one.kind === 'guessed-initial' ? { ...one, sentence: ZERO } : one,
+    ),
   ];
-  if (excused) {
-    const sentence = `${omitLevels(excused)} Maelstrom accepts that at ${level}.`;
-    warnings.push({ kind: excused.type, sentence });
-  }
   const findings = result.findings.map((finding) => ({
     ...finding,
     sentence: explain(finding, omitLevels(finding), history),
   }));
-  const { figures } = result;
-  const isExcused = excused !== undefined && findings.length === 0;
-  const reported = report(CLAIM, checker, {
-    ...result,
-    findings,
-    warnings,
-    figures: isExcused ? { ...figures, satisfies: level } : figures,
-  });
+  const reported = report(CLAIM, checker, { ...result, findings, warnings });
   // The page shows a cycle's edges beside the verdict, and a terminal needs them in the sentence.
   const [first] = result.findings;
   if (!first?.cycle || first.cycle.length > MAX_NAMED) return reported;

@@ -1,6 +1,5 @@
 /** The consistency models that `judge` can check a history against. */
 import { assert } from '../base/assert.ts';
-import { quoted } from '../base/quoted.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { validateCausal } from './causal/check.ts';
 import { judgeCausal } from './causal/judge.ts';
@@ -10,7 +9,7 @@ import type { LinearizabilityOptions } from './linearizability.ts';
 import { judgeHistory, type HistoryJudgement } from './linearizable.ts';
 import type { AnyModel } from './models/all.ts';
 import { judgeSequential } from './sequentially-consistent.ts';
-import { LEVELS } from './transactions/levels.ts';
+import { findUnknownModel, LEVELS, splitModels } from './transactions/levels.ts';
 
 type Property = 'linearizable' | 'sequentially consistent' | 'causally consistent';
 
@@ -33,12 +32,18 @@ const CHECKERS = new Map<string, ConsistencyChecker>([
   ['causal', { property: 'causally consistent', judge: judgeCausal, validate: validateCausal }],
 ]);
 
-/** Validates the name of a consistency model of objects, or of an isolation level. */
+/** Validates a consistency model of objects, or a list of models of transactions. */
 export function findConsistency(name: string | undefined): Result<string | undefined> {
-  const names = [...CHECKERS.keys(), ...LEVELS];
-  if (name === undefined || names.includes(name)) return ok(name);
-  const known = names.join(', ');
-  return err(`There is no consistency model ${quoted(String(name))}. Use one of: ${known}.`);
+  if (name === undefined) return ok(name);
+  const models = splitModels(String(name));
+  const unknown = findUnknownModel(models.length > 0 ? models : [name]);
+  const usual = [...CHECKERS.keys(), ...LEVELS].join(', ');
+  return unknown ? err(`${unknown} The usual ones are: ${usual}.`) : ok(models.join());
+}
+
+/** False for the models that only transactions have. */
+export function appliesToObjects(name: string): boolean {
+  return CHECKERS.has(name);
 }
 
 export function getChecker(name = 'linearizable'): ConsistencyChecker {

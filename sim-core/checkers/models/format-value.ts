@@ -25,6 +25,19 @@ export function formatValue(value: Json): string {
   return needsQuotes(value) ? quote(value) : truncate(value);
 }
 
+/** Like `formatValue`, but quotes a string that looks like another type, such as `"4"`. */
+export function formatTyped(value: Json): string {
+  return typeof value === 'string' && looksLikeOtherType(value) ? quote(value) : formatValue(value);
+}
+
+/** An integer that a double cannot hold is kept as its digits, so those count as a number. */
+export function looksLikeOtherType(text: string): boolean {
+  const isLargeInteger = /^-?\d+$/.test(text) && !Number.isSafeInteger(Number(text));
+  return NULLS.includes(text) || (looksLikeJson(text) && !isLargeInteger);
+}
+
+const NULLS = ['null', 'nil'];
+
 /** Writes JSON, unless the value comes from a user's protocol and has more than JSON can hold. */
 function formatOther(value: Json): string {
   const text = canonical(value);
@@ -104,7 +117,7 @@ const INVISIBLE = /[\u007f-\u00a0\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\uf
 
 /** True if the string would be ambiguous without quotes. */
 function needsQuotes(text: string): boolean {
-  return text === 'nothing' || AMBIGUOUS.test(text);
+  return text === 'nothing' || NULLS.includes(text) || AMBIGUOUS.test(text);
 }
 
 /** Matches an empty string, or one with spaces, commas or invisible characters. */
@@ -113,7 +126,7 @@ const AMBIGUOUS = /^$|[\s,]|[\p{Cc}\p{Cs}\u200b\u200e\u200f\u2028-\u202e\u2060-\
 /** True if the string looks like a number, boolean, list, object or quoted string. */
 function looksLikeJson(text: string): boolean {
   const isNumber = /\S/.test(text) && !Number.isNaN(Number(text));
-  return isNumber || /^(?:true|false|null)$|^[[{"]/.test(text);
+  return isNumber || /^(?:true|false)$|^[[{"]/.test(text);
 }
 
 function quote(text: string): string {

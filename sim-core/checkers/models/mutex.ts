@@ -5,7 +5,7 @@
 import type { Json } from '../../base/json.ts';
 import { getArgument, becomes, isEqualJson } from './model.ts';
 import type { Model, ModelCall, NextState, OperationModel } from './model.ts';
-import { formatValue } from './format-value.ts';
+import { formatTyped } from './format-value.ts';
 import { mergeCellStates, createCellSupply, type CellCall } from './supply.ts';
 
 /** Null if the lock is free. Otherwise `owner` is the holder, or null for an anonymous one. */
@@ -23,7 +23,7 @@ export const mutex: Model<Holder> = {
     call.name === 'acquire' ? acquire(holder, call) : release(holder, call),
   words: (holder) => {
     if (holder === null) return 'is free';
-    return holder.owner === null ? 'is held' : `is held by ${formatValue(holder.owner)}`;
+    return holder.owner === null ? 'is held' : `is held by ${formatTyped(holder.owner)}`;
   },
   supply: (holder) => createCellSupply(toCellCall, holder),
   // The cast is safe because the function returns one of the states that it was given.

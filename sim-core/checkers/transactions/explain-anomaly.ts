@@ -2,8 +2,8 @@
 import { unreachable } from '../../base/assert.ts';
 import { capitalise } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
-import { formatValue } from '../models/format-value.ts';
-import { isList } from '../models/model.ts';
+import { formatTyped, formatValue } from '../models/format-value.ts';
+import { isEqualJson, isList } from '../models/model.ts';
 import type { Access, Anomaly, Cycle, CycleAnomaly, Dependency } from './transaction.ts';
 import type { ReadAnomaly, Step, Transaction } from './transaction.ts';
 
@@ -173,7 +173,7 @@ export function describeWrongRead({ type, read, other, element }: ReadAnomaly): 
 /** Shows both lists around their first difference. */
 function describeDivergence(read: Access, other: Access): string {
   const [a = [], b = []] = [other, read].map(({ step }) => (isList(step.value) ? step.value : []));
-  const index = a.findIndex((item, at) => formatItem(item) !== formatItem(b[at] ?? null));
+  const index = a.findIndex((item, at) => !isEqualJson(item, b[at] ?? null));
   const [first, second] = [a, b].map((list) => formatItems(list, index + 2));
   const key = nameKey(read.step.key);
   return `${getName(other)} read ${key} = ${first}, and ${getName(read)} read ${second}.`;
@@ -218,7 +218,7 @@ const MAX_ITEMS = 8;
 
 function formatItem(value: Json): string {
   if (value === null) return 'nil';
-  return isList(value) ? formatItems(value, value.length) : formatValue(value);
+  return isList(value) ? formatItems(value, value.length) : formatTyped(value);
 }
 
 /** Shows the items before an index, because a list changes at its end. */

@@ -1,7 +1,11 @@
 /**
  * Isolation levels, and the anomalies that rule them out (Adya, "Weak Consistency: A Generalized
  * Theory and Optimistic Implementations for Distributed Transactions", 1999).
+ * This file has the only table of their names, which `test`, `judge` and a run's log share.
  */
+import { suggest } from '../../base/nearest.ts';
+import { quoted } from '../../base/quoted.ts';
+import type { Warning } from '../workloads/workload.ts';
 
 /** From the weakest. Each level forbids every anomaly that an earlier level forbids. */
 export const LEVELS = [
@@ -16,8 +20,72 @@ export type Level = (typeof LEVELS)[number];
 
 export const DEFAULT_LEVEL: Level = 'strict-serializable';
 
-export function isLevel(name: string): name is Level {
-  return LEVELS.some((level) => level === name);
+/** Elle's models that equal each level. Repeatable read is one, because there are no predicates. */
+const EQUAL: Record<Level, string> = {
+  'read-uncommitted': 'read-uncommitted PL-1',
+  'read-committed': 'read-committed PL-2',
+  'snapshot-isolation': 'snapshot-isolation PL-SI',
+  serializable: 'serializable conflict-serializable repeatable-read PL-2.99 PL-3',
+  'strict-serializable': 'strict-serializable strong-serializable linearizable PL-SS',
+};
+
+/** Elle's other models, by the strongest level that Lightcone can check for each. */
+const STRONGER: Record<Level, string> = {
+  'read-uncommitted':
+    'strong-read-uncommitted strong-session-read-uncommitted strong-PL-1 strong-session-PL-1 ' +
+    'sequential causal PRAM monotonic-reads monotonic-writes read-your-writes writes-follow-reads',
+  'read-committed':
+    'read-atomic update-atomic causal-cerone prefix parallel-snapshot-isolation ' +
+    'consistent-view cursor-stability forward-consistent-view monotonic-atomic-view ' +
+    'monotonic-snapshot-read monotonic-view strong-read-committed strong-session-read-committed ' +
+    'update-serializable view-serializable session-serializable 1SR strong-PL-2 ' +
+    'strong-session-PL-2 PL-2+ PL-2L PL-3U PL-CS PL-FCV PL-MSR',
+  'snapshot-isolation': 'strong-session-snapshot-isolation strong-snapshot-isolation',
+  serializable: 'strong-session-serializable',
+  'strict-serializable': '',
+};
+
+export interface LevelChoice {
+  readonly level: Level;
+  /** One for each model that the level only approximates. */
+  readonly warnings: readonly Warning[];
+}
+
+/** Returns the strongest level that one of the models implies. An unknown model implies none. */
+export function chooseLevel(models: readonly string[]): LevelChoice {
+  const isAsked = (model: string): boolean => models.includes(model);
+  const level = LEVELS.findLast((one) => listModels(one).some(isAsked)) ?? DEFAULT_LEVEL;
+  const exact = Object.values(EQUAL).flatMap(splitModels);
+  const approximated = [...new Set(models)].filter((model) => !exact.includes(model));
+  return {
+    level,
+    warnings: (level === 'strict-serializable' ? [] : approximated).map((model) => ({
+      kind: `unchecked ${model}`,
+      sentence: `Only ${level} was checked, so a violation of ${model} may be missed.`,
+    })),
+  };
+}
+
+/** Returns an error message if one of the models is unknown. */
+export function findUnknownModel(models: readonly string[]): string | null {
+  const known = listAllModels();
+  const unknown = models.find((model) => !known.includes(model));
+  if (unknown === undefined) return null;
+  const names = known.filter((name) => !/[A-Z]/.test(name));
+  return `There is no consistency model ${quoted(unknown)}. ${suggest(unknown, names)}`;
+}
+
+export function listAllModels(): string[] {
+  return LEVELS.flatMap(listModels);
+}
+
+/** Splits a list of models, as a flag has it. */
+export function splitModels(names: string): string[] {
+  return names.match(/[^\s,:]+/g) ?? [];
+}
+
+function listModels(level: Level): string[] {
+  return splitModels(`${EQUAL[level]} ${STRONGER[level]}`);
 }
 
 export function isAtLeast(level: Level, other: Level): boolean {

@@ -4,7 +4,7 @@
  */
 import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { formatValue } from '../models/format-value.ts';
+import { formatTyped, formatValue } from '../models/format-value.ts';
 import { becomes, getArgument, isEqualJson, isList } from '../models/model.ts';
 import type { Model, ModelCall, NextState } from '../models/model.ts';
 
@@ -66,5 +66,5 @@ function toAccess(step: Json): Access | null {
 }
 
 export function describeAccess({ is, key, value }: Access): string {
-  return `${is} ${key} = ${formatValue(value)}`;
+  return `${is} ${key} = ${formatTyped(value)}`;
 }

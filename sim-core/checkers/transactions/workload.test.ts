@@ -2,11 +2,13 @@ import { expect, it } from 'vitest';
 import { createCrossedReads } from '../../testing/any-transactions.ts';
 import { checkIsolation } from './isolation.ts';
 import { LEVELS } from './levels.ts';
+import { mergeUntested } from './untested.ts';
 import { createTransactionWorkload } from './workload.ts';
 
 /**
  * One transaction per text: `x+1` appends, `x=1` writes, and `x?1` or `x?[1,2]` reads. A final `!`
  * aborts, and a final `~` has an unknown outcome. All overlap, except that `|` waits for the rest.
+ * `@1` names the node.
  */
 function parse(...texts) {
   let round = 0;
@@ -18,7 +20,8 @@ function parse(...texts) {
     const outcome = { '!': 'fail', '~': 'info' }[text.at(-1)] ?? 'ok';
     const begun = 2 * texts.length * round + index;
     const result = outcome === 'ok' ? value : null;
-    return { outcome, input: value, value: result, begun, ended: begun + texts.length };
+    const server = /@\d/.exec(text)?.[0];
+    return { server, outcome, input: value, value: result, begun, ended: begun + texts.length };
   });
 }
 
@@ -67,7 +70,7 @@ it.each([
 
 it.each([
   ['an unknown outcome that was read', ['x+1 ~', '| x?[]', '| x?[1]']],
-  ['an unknown outcome that was not', ['x=1 y=1 ~', '| x? y?']],
+  ['an unknown outcome that was not', ['x=1 y=1 ~', 'z=1', '| x? y? z?1']],
   ['a retry with the same values', ['x+1 !', '| x+1', '| x?[1]']],
   ['repeated values', ['x=1', '| x=2', '| x=1', '| x?1']],
 ])('accepts %s', (_, texts) => {
@@ -126,4 +129,35 @@ it('finds a serial order that takes many guesses', () => {
     const { outcome } = checkIsolation(createCrossedReads(seed, 80, 0), 'serializable');
     expect(outcome, `seed ${seed}`).toBe('holds');
   }
+});
+
+it.each([
+  ['untested-transactions', ['x=1 x?1', '| x?']],
+  ['untested-transactions', ['x+1', '| x+2 x?[2]', '| x?[]']],
+  ['untested-transactions', ['x=1', '| x=1 x?1']],
+  ['untested-transactions', ['x=1', '| y?']],
+  ['untested-nodes', ['@0 x=1', '@1 x=2', '| @0 x?1', '@1 x?2']],
+  ['untested-nodes', ['@0 x+1', '@1 y+2', '| @0 x?[1] y?[]', '@1 y?[2]']],
+  [undefined, ['@0 x+1', '| @1 x+2 x?[1,2]']],
+  [undefined, ['@0 x=[1] ~', '@1 y=1', '| @1 x?[1]']],
+  [undefined, ['@0 x=1', '| @0 x?1', '@1 x=2 !']],
+  [undefined, ['x=1', '| x?1']],
+  [undefined, ['x=1 x?']],
+])('gives the warning %s for %j', (kind, texts) => {
+  const { warnings } = check(texts, 'read-committed');
+  expect(warnings.map((one) => one.kind)).toEqual(kind ? [kind] : []);
+});
+
+it('says that nothing was tested only if that is true of every run', () => {
+  const [none, local] = [['x?'], ['@0 x=1', '@0 x?1', '@1 x?']].map((one) => check(one).warnings);
+  expect(mergeUntested([none, none])).toEqual(none);
+  expect(mergeUntested([none, local])).toEqual(local);
+  expect(mergeUntested([none, [], local])).toEqual([]);
+});
+
+it.each(['null', 'nil', '4', 'true', '[]'])('quotes the text %s', (text) => {
+  const [register, list] = [`x?"${text}"`, `x?["${text}"]`].map((one) => check([one]).findings[0]);
+  expect(register.sentence).toContain(`read x = "${text}", but`);
+  expect(register.labels[0].text).toBe(`read x = "${text}"`);
+  expect(list.sentence).toContain(`appended "${text}" to`);
 });

@@ -13,6 +13,7 @@ import { isAtLeast, LEVELS, listFrom, type Level } from './levels.ts';
 import { getRow } from './model.ts';
 import { isAltered, isTransaction, listSteps, toTransactions } from './steps.ts';
 import type { Anomaly, Transaction } from './transaction.ts';
+import { warnOfUntested } from './untested.ts';
 
 const PROPERTIES: Record<Level, string> = {
   'read-uncommitted': 'The writes of committed transactions are in one order on all keys.',
@@ -38,7 +39,9 @@ export function createTransactionWorkload(level: Level, budget?: number): Worklo
       const isGuessed = initial === undefined && startsAsZero(transactions);
       const rows = toRows(transactions, isGuessed ? 0 : initial);
       const result = checkIsolation(transactions, level, { initial: rows, budget });
+      const servers = operations.map(({ server }) => server);
       const warnings = [
+        ...(result.outcome === 'holds' ? warnOfUntested(transactions, servers) : []),
         ...(isGuessed ? [{ kind: 'guessed-initial', sentence: ZERO }] : []),
         ...(ignoresInitial(transactions, rows)
           ? [{ kind: 'ignored-initial', sentence: NOT_A_LIST }]
@@ -133,7 +136,7 @@ function report(
   return {
     outcome,
     sentence: sentence.join(' '),
-    findings: forbidden.map((anomaly) => toFinding(anomaly, operations)),
+    findings: forbidden.map((anomaly) => toFinding(anomaly, history)),
     premises: readers.length,
     witness: readers.slice(-1).map(({ id }) => operations[id]!),
     figures: {
@@ -164,7 +167,7 @@ function explainUnknown({ ambiguous }: IsolationResult, level: Level): string {
   );
 }
 
-function toFinding(anomaly: Anomaly, operations: readonly WorkloadOperation[]): Finding {
+function toFinding(anomaly: Anomaly, { operations, level }: CheckedHistory): Finding {
   const getOperation = ({ id }: Transaction): WorkloadOperation => operations[id]!;
   const members =
     'cycle' in anomaly
@@ -177,11 +180,14 @@ function toFinding(anomaly: Anomaly, operations: readonly WorkloadOperation[]): 
     ? ' Values repeat, and every other choice of sources fails too.'
     : '';
   const description = 'cycle' in anomaly ? describeCycle(anomaly) : describeWrongRead(anomaly);
-  const reason = description + choices;
+  const isInternal = anomaly.type === 'missed-own-write' || anomaly.type === 'future-read';
+  const isMissed = isInternal && !isAtLeast(level, 'snapshot-isolation');
+  const remark = isMissed ? ` Maelstrom and Elle miss this anomaly at ${level}.` : '';
+  const reason = description + choices + remark;
   const finding = {
     type: getPublicType(anomaly),
     title: nameAnomaly(anomaly),
-    sentence: `${reason} This rules out ${levels}.`,
+    sentence: `${description}${choices} This rules out ${levels}.${remark}`,
     reason,
     rulesOut,
     witness,

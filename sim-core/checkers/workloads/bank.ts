@@ -9,7 +9,7 @@
  * begun. Each read therefore confines each initial balance to an interval, and those intervals must
  * overlap. The cost is one sort, and one pass over the balances.
  */
-import { isList } from '../models/model.ts';
+import { isEqualJson, isList } from '../models/model.ts';
 import { getFields, isObject } from '../../base/fields.ts';
 import { countLarge, formatNumber } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
@@ -139,6 +139,7 @@ function checkBank(operations: readonly WorkloadOperation[], initial: Json): Wor
         `A balance is negative in ${countLarge(overdrawn.length, 'read')}. Jepsen rejects that ` +
         'unless the test allows it, which the history does not say.',
     });
+  if (findings.length === 0 && ignoresTransfers(reads, effective)) warnings.push(NO_TRANSFER_SEEN);
   const [all, wrong] = [countLarge(reads.length, 'read'), violations.count('wrong-total')];
   // An inferred total cannot contradict the first read.
   const compared = total === null ? 0 : reads.length - (stated === null ? 1 : 0);
@@ -159,6 +160,27 @@ function checkBank(operations: readonly WorkloadOperation[], initial: Json): Wor
       negativeReads: overdrawn.length,
     },
   });
+}
+
+const NO_TRANSFER_SEEN: Warning = {
+  kind: 'unseen-transfers',
+  sentence:
+    'Nothing was tested: every read has the same balances, so none saw a transfer. Check that ' +
+    'transfers are stored.',
+};
+
+/** True if all reads are equal, although a transfer succeeded between two of them. */
+function ignoresTransfers(reads: readonly Read[], transfers: readonly Transfer[]): boolean {
+  const [first, last] = [reads[0]?.operation, reads.at(-1)?.operation];
+  if (!first || !last) return false;
+  const isBetween = ({ operation, from, to, amount }: Transfer): boolean =>
+    isOk(operation) &&
+    from !== to &&
+    amount > 0 &&
+    first.ended < operation.begun &&
+    operation.ended < last.begun;
+  const isSame = ({ operation }: Read): boolean => isEqualJson(operation.value, first.value);
+  return reads.every(isSame) && transfers.some(isBetween);
 }
 
 /** Returns the most common total of the first reads that have balances. Ties go to the earliest. */

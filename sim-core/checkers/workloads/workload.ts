@@ -14,6 +14,8 @@ export interface WorkloadOperation {
   readonly lane: string;
   /** Jepsen's process. A client becomes a new process after an unknown outcome. */
   readonly process: string;
+  /** The node that the client called, if that is known. */
+  readonly server?: string;
   /** Jepsen's `:f`. */
   readonly name: string;
   /** The invocation's value. */

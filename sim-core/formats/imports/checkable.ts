@@ -20,6 +20,10 @@ export interface WorkloadFile {
   readonly origin: HistoryOrigin;
 }
 
+export function hasTransactions(file: Checkable): boolean {
+  return 'workload' in file && file.level !== null;
+}
+
 interface Doubts {
   /** Parts of the file that were skipped, and could change any verdict. */
   readonly warnings: readonly string[];

@@ -55,10 +55,10 @@ function detectJson(text: string): Detected | null {
   if (has('at') && RECORDED_KIND.test(text)) return { is: 'recording' };
   if (
     /"type"\s*:\s*":?(?:invoke|ok|fail|info)"/i.test(text) &&
-    has('(?:process|f|operation)') &&
+    (has('(?:process|f|operation)') || hasJsonSteps(text)) &&
     !has('(?:spanID|spanId|traceId)')
   ) {
-    const isOurs = has('(?:operation|model)') && !has('f');
+    const isOurs = !has('f') && (has('operation') || (has('model') && !hasJsonSteps(text)));
     return { is: 'history', syntax: isOurs ? 'lightcone' : 'json' };
   }
   const spans = detectSpans(text);
@@ -71,6 +71,11 @@ function detectJson(text: string): Detected | null {
   if (has('event') && has('nid')) return refuse('etcd-raft');
   if (/"(?:state|action)"\s*:\s*\[\s*\[\s*(?:\[\s*)?\d+\s*,\s*\{/.test(text)) return refuse('tlc');
   return has('at') && has('kind') ? { is: 'recording' } : null;
+}
+
+/** True if JSON has a step of a transaction. Such an entry needs no `f` and no `process`. */
+export function hasJsonSteps(text: string): boolean {
+  return /\[\s*\[\s*":?(?:r|w|append|read|write|send|poll)"\s*[,\]]/.test(text);
 }
 
 /** Recognises spans by fields that a log does not have, so other output may surround them. */

@@ -2,7 +2,7 @@ import { strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { readAnnotation } from '../../trace/annotation-columns.ts';
 import { toInputFile } from './given.ts';
-import { judgeInput, readForJudging } from './judge-files.ts';
+import { isForeign, judgeInput, readForJudging } from './judge-files.ts';
 import { openFiles } from './open.ts';
 
 const entry = (process, type, f, value, more = '') =>
@@ -12,6 +12,7 @@ const call = (f, input, output = input, process = 0) =>
 const write = (input, output = input) => call('write', input, output);
 const read = (value, input = 'nil') => call('read', input, value, 1);
 const GOOD = write(1) + read(1);
+const SEEN = call('txn', '[[:w :z 1]]') + call('txn', '[[:r :z 1]]');
 const SKEW = call('txn', '[[:r :x nil] [:w :y 1]]') + call('txn', '[[:r :y nil] [:w :x 2]]');
 
 describe('a verdict without a warning', () => {
@@ -23,7 +24,7 @@ describe('a verdict without a warning', () => {
     ['an echo of a pair', call('echo', '[1 2]'), 'valid'],
     [
       'the keys 1 and "1"',
-      call('txn', '[[:w 1 5]]') + call('txn', '[[:r "1" nil]]'),
+      call('txn', '[[:w 1 5]]') + call('txn', '[[:r "1" nil] [:r 1 5]]'),
       'strict-serializable',
     ],
     [
@@ -48,6 +49,18 @@ describe('a verdict without a warning', () => {
           )
           .join(''),
       'not valid',
+    ],
+    [
+      'an error or a comment after a value',
+      '0 :invoke :write 1 ; first\n0 :ok :write 1\t:retried\n0 :invoke :write 2\n0 :fail :write 2 no leader\n0 :invoke :read nil\n0 :ok :read 1\n',
+      'linearizable',
+    ],
+    [
+      'a key on which nothing was tested, beside another',
+      call('txn', '[1 [[:w :x 1]]]') +
+        call('txn', '[1 [[:r :x 1]]]') +
+        call('txn', '[2 [[:r :x nil]]]'),
+      'strict-serializable',
     ],
     ['a read of nil before the first write', read('nil') + GOOD, 'linearizable'],
     ['a harmless step back in time', stamp(GOOD, ':time', [1, 4, 3, 6]), 'linearizable'],
@@ -108,7 +121,7 @@ describe('a warning', () => {
       'owners of one lock',
     ],
     [
-      call('txn', '[[:w :x 1] [:w :y 1]]', '[[:w :x 1]]') + call('txn', '[[:r :y nil]]'),
+      call('txn', '[[:w :x 1] [:w :y 1]]', '[[:w :x 1]]') + call('txn', '[[:r :x 1]]'),
       'strict-serializable',
       'T1 does not repeat',
     ],
@@ -147,11 +160,39 @@ describe('a warning', () => {
     [`${log}INFO jepsen.util - 1 :okay :read 7\n`, 'linearizable', 'Line 5 seems to have an entry'],
     [`${log}INFO jepsen.core - Running test\n${log}`, 'linearizable', 'second test'],
     [
-      entry(0, 'ok', 'txn', '[[:w :x 1]]') + entry(0, 'ok', 'txn', '[[:r :x nil]]'),
+      entry(0, 'ok', 'txn', '[[:w :x 1]]') + entry(0, 'ok', 'txn', '[[:r :x 1]]'),
       'strict-serializable',
       'Real time was not checked',
     ],
-    [call('txn', '[[:r :x nil]]', '[[:r :x 0]]'), 'strict-serializable', 'value 0 is a guess'],
+    [
+      SEEN + call('txn', '[[:r :x nil]]', '[[:r :x 0]]'),
+      'strict-serializable',
+      'value 0 is a guess',
+    ],
+    [
+      call('txn', '[[:w :x 1]]') + call('txn', '[[:r :y nil]]'),
+      'strict-serializable',
+      'another transaction',
+    ],
+    [
+      call('txn', '[[:w :x 1]], :node "a"') +
+        call('txn', '[[:r :x 1]], :node "a"') +
+        call('txn', '[[:r :y nil]], :node "b"'),
+      'strict-serializable',
+      'another node',
+    ],
+    [
+      read('{0 100, 1 0}') + call('transfer', '{:from 0, :to 1, :amount 1}') + read('{0 100, 1 0}'),
+      'valid',
+      'none saw a transfer',
+    ],
+    [
+      '0 :invoke :write x 1\n0 :ok :write x 1\n1 :invoke :read x\n1 :ok :read x 2\n',
+      'linearizable',
+      'Line 1 (and 2 similar lines) has text after its value',
+    ],
+    [lines.replace(':read 1', ':read\t1\t2'), 'linearizable', 'Line 4 has text after'],
+    [log.replace(':read 1', ':read 1,5'), 'linearizable', 'Line 4 has text after'],
   ])('comes with the verdict, and is shown in the page: case %#', (text, verdict, part) => {
     const warning = expect.stringContaining(part);
     expect(judge({ history: text })).toMatchObject({ verdict, warnings: [warning] });
@@ -170,6 +211,41 @@ it('the transactions of a wrong read have their names in the diagram', () => {
   const { trace, verdicts } = openFiles(toFiles({ history })).value.convert({}).value.recording;
   expect(verdicts[0].sentence).toMatch(/^T2 read x = 1/);
   expect(readAnnotation(trace, verdicts[0].culprit).label).toBe('T2: r x 1');
+});
+
+it('text that looks like another type has quotes, in sentences and in labels', () => {
+  const history = call('txn', '[[:r 4 nil]]', '[[:r 4 "null"]]');
+  const { trace, verdicts } = openFiles(toFiles({ history })).value.convert({}).value.recording;
+  expect(verdicts[0].sentence).toMatch(/^T1 read key 4 = "null", but/);
+  expect(readAnnotation(trace, verdicts[0].culprit).label).toBe('T1: r 4 "null"');
+  expect(judge({ history: write('"a"') + read('"null"') }).sentence).toContain('read "null"');
+  expect(judge({ history: read('"4"') + write(1) }).sentence).toContain('starts as "4"');
+  const counter = toFiles({ history: call('add', '"5"') });
+  expect(readForJudging(counter, { model: 'pn-counter' }).error).toContain('of "5"');
+});
+
+it.each([{}, { model: 'kafka' }])('two steps or keys are not [key value], with %j', (options) => {
+  const send = (process, value, offset) =>
+    call(
+      'send',
+      `[[:send "a" ${value}] [:send "a" ${value + 1}]]`,
+      `[[:send "a" [${offset} ${value}]] [:send "a" [${offset + 1} ${value + 1}]]]`,
+      process,
+    );
+  const sends = send(0, 10, 0) + send(1, 12, 1);
+  for (const history of [sends, call('assign', '["a" "b"]') + sends])
+    expect(judge({ history }, options).failures[0].type).toBe('offset-conflict');
+});
+
+it.each([{ process: 0 }, {}])('transactions in JSON need no f: %j', (fields) => {
+  const history = JSON.stringify([
+    { ...fields, type: 'invoke', value: [['append', 7, 1]] },
+    { ...fields, type: 'ok', value: [['append', 7, 1]] },
+    { ...fields, type: 'invoke', value: [['r', 7, null]] },
+    { ...fields, type: 'ok', value: [['r', 7, []]] },
+  ]);
+  expect(toFiles({ history }).every(isForeign)).toBe(true);
+  expect(judge({ history }).failures[0].title).toContain('stale read');
 });
 
 it('a bank has transfers, and a read before them gives its total', () => {
@@ -208,6 +284,17 @@ describe('a run’s folder', () => {
     expect(judged.verdicts.map((one) => one.checker)).toEqual(['lightcone', 'maelstrom']);
   });
 
+  it.each([{ 'results.edn': maelstrom(false) }, { 'jepsen.log': 'maelstrom.net Starting' }])(
+    'has no guess of an initial 0, if it is Maelstrom’s: %j',
+    (others) => {
+      const files = { 'history.edn': read('[1 0]', '[1 nil]') + write('[1 2]'), ...others };
+      const judged = judge(files);
+      expect(judged).toMatchObject({ verdict: 'not linearizable', warnings: [] });
+      expect(judged.sentence).not.toContain('assumed');
+      expect(judge(files, { initial: 0 }).warnings).toEqual([]);
+    },
+  );
+
   it('fails by its results even if a model is named', () => {
     const files = { 'history.edn': GOOD, 'results.edn': '{:valid? false}' };
     expect(judge(files, { model: 'register' })).toMatchObject({ outcome: 'violated' });
@@ -224,8 +311,8 @@ describe('a run’s folder', () => {
   });
 
   it('warns of a model in its log that is not checked in full', () => {
-    const files = { 'history.edn': SKEW, 'jepsen.log': '--consistency-models read-atomic' };
-    const warnings = [expect.stringContaining('“read-atomic”, but only read-committed')];
+    const files = { 'history.edn': SEEN, 'jepsen.log': '--consistency-models read-atomic' };
+    const warnings = [expect.stringContaining('a violation of read-atomic may be missed')];
     expect(judge(files)).toMatchObject({ verdict: 'read-committed', warnings });
   });
 
@@ -248,7 +335,7 @@ describe('a run’s folder', () => {
 
 it.each([
   [GOOD, 'serializable', 'applies to transactions'],
-  [SKEW, 'causal', 'against an isolation level'],
+  [GOOD, 'repeatable-read', 'applies to transactions'],
   [call('add', 2) + read(2), 'sequential', 'no choice of consistency'],
 ])('refuses a consistency model that does not apply: case %#', (history, consistency, message) => {
   const files = toFiles({ history });

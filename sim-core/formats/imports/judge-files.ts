@@ -1,9 +1,10 @@
 /** Verdicts on histories and on the folders of runs, for the `judge` command and the library. */
 import { err, ok, type Result } from '../../base/result.ts';
-import { isLevel } from '../../checkers/transactions/levels.ts';
+import { appliesToObjects } from '../../checkers/consistency.ts';
 import { findModel, parseHistory, readInitial } from '../exchange/history-file.ts';
 import type { HistoryFile } from '../exchange/history-file.ts';
 import { TOOLS, type Checkable, type PublishedVerdicts, type Tool } from './checkable.ts';
+import { hasJsonSteps } from './detect.ts';
 import { detectFile, findInput, IGNORE_PROGRESS, listNames } from './find-input.ts';
 import { findUnsupported, judgeCheckable, VALIDITY } from './history/verdict.ts';
 import type { HistoryVerdict, JudgeSettings } from './history/verdict.ts';
@@ -46,7 +47,8 @@ export function isForeign(file: InputFile): boolean {
     return detected.reason !== 'empty' && detected.reason !== 'lightcone';
   }
   if (detected.is !== 'history') return detected.is !== 'recording';
-  return detected.syntax === 'json' ? /"f"\s*:/.test(text) : detected.syntax !== 'lightcone';
+  if (detected.syntax === 'json') return /"f"\s*:/.test(text) || hasJsonSteps(text);
+  return detected.syntax !== 'lightcone';
 }
 
 /** Parses a history in Lightcone's own format. */
@@ -107,7 +109,7 @@ export function readForJudging(
   const isDefault = published && isWorkload && consistency === 'linearizable';
   const history = isDefault ? read : validate(read, options);
   if (history.ok) return ok({ history: history.value, published });
-  const isAsked = model !== undefined || isLevel(consistency) || (read.ok && !isWorkload);
+  const isAsked = model !== undefined || !appliesToObjects(consistency) || (read.ok && !isWorkload);
   return published && !isAsked ? ok({ refusal: history.error, published }) : history;
 }
 

@@ -63,10 +63,10 @@ export interface ImportOptions {
   readonly input?: string;
   /** The name of a model or a workload, or `NO_MODEL`. By default, the operations' names decide. */
   readonly model?: string;
-  /** For transactions, the isolation level. For `judge`, also a consistency model of objects. */
+  /** Models of transactions, separated by commas. For `judge`, also a model of objects. */
   readonly consistency?: string;
-  /** For transactions: the level of the run's own test, and its models that this level omits. */
-  readonly logged?: { readonly level: string; readonly others: readonly string[] };
+  /** For a run's folder. Its reader sets this. */
+  readonly run?: RunSettings;
   /** The initial value of every key that `initialByKey` does not name. */
   readonly initial?: Json;
   readonly initialByKey?: InitialStates;
@@ -83,6 +83,16 @@ export interface ImportOptions {
   /** The stretch of time to show, in microseconds after the first event. */
   readonly from?: number;
   readonly until?: number;
+}
+
+/** What a run's folder says about its own test. */
+export interface RunSettings {
+  /** The consistency models in its log. */
+  readonly models: readonly string[];
+  /** True for Maelstrom, whose keys have no value before their first write. */
+  readonly startsEmpty: boolean;
+  /** If known: process p calls node `p % concurrency % nodes`. */
+  readonly clients: { readonly concurrency: number; readonly nodes: number } | null;
 }
 
 /** The `model` that draws a history without checking it. */

@@ -72,7 +72,8 @@ function prepareModel(history: History, model: AnyModel, options: ImportOptions)
   const input = toCheckerInput(history, model, nilMeansEmpty);
   if (!input.ok) return input;
   const { operations, nilReads } = input.value;
-  const isInitialAssumed = options.initial === undefined && Object.keys(initialByKey).length === 0;
+  const isInitialGiven = options.initial !== undefined || Object.keys(initialByKey).length > 0;
+  const isInitialAssumed = !isInitialGiven && !options.run?.startsEmpty;
   const zero = isInitialAssumed ? findInitialZero(history, model) : null;
   const { initial: common = zero ? 0 : model.initial } = options;
   const keys = [...history.keys];

@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../../base/result.ts';
 import { findConsistency } from '../../../checkers/consistency.ts';
 import type { Finding, WorkloadOperation } from '../../../checkers/workloads/workload.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
-import type { WorkloadFile } from '../checkable.ts';
+import { hasTransactions, type WorkloadFile } from '../checkable.ts';
 import type { DraftEvent } from '../draft.ts';
 import { NO_MODEL, type Conversion, type ImportOptions, type ReportProgress } from '../source.ts';
 import { explainUnchecked, listOffered, prepareCheck, type Check } from './check.ts';
@@ -41,6 +41,7 @@ export function refuseConsistency(
   if (!known.ok) return known;
   const unsupported = check && findUnsupported(check.file, consistency);
   if (unsupported) return err(unsupported);
+  if (check && hasTransactions(check.file)) return null;
   return consistency === 'sequential' || consistency === 'causal'
     ? err(`A diagram does not show ${consistency} consistency. Use “judge” to check it.`)
     : null;

@@ -2,6 +2,7 @@
 import { countLarge } from '../../../base/format.ts';
 import { shorten } from '../../../base/packed.ts';
 import { groupBy } from '../../../checkers/linearizability-parts.ts';
+import { isUntested, mergeUntested } from '../../../checkers/transactions/untested.ts';
 import type { Finding, WorkloadResult } from '../../../checkers/workloads/workload.ts';
 import type { WorkloadFile } from '../checkable.ts';
 
@@ -24,8 +25,9 @@ export function judgeWorkload({ workload, operations, initial }: WorkloadFile): 
     return {
       ...result,
       findings,
+      untested: result.warnings.filter(isUntested),
       warnings: [
-        ...result.warnings.map(({ sentence }) => sentence),
+        ...result.warnings.filter((one) => !isUntested(one)).map(({ sentence }) => sentence),
         ...(isVacuous ? [NOTHING_CHECKED] : []),
       ].map(name),
       sentence: name(result.extent || result.sentence),
@@ -36,12 +38,17 @@ export function judgeWorkload({ workload, operations, initial }: WorkloadFile): 
   const worst = find('violated') ?? find('unknown') ?? results[0]!;
   const premises = results.reduce((sum, one) => sum + one.premises, 0);
   const all = `The property holds for all ${countLarge(results.length, 'key')}.`;
+  const exercised = results.filter((one) => one.premises > 0 || one.outcome !== 'holds');
+  const untested = mergeUntested(exercised.map((one) => one.untested));
   return {
     ...worst,
     ...(worst.outcome === 'holds' && results.length > 1 && { sentence: all, figures: {} }),
     findings: results.flatMap(({ findings }) => findings),
     premises,
-    warnings: results.flatMap(({ warnings }) => warnings).slice(0, MAX_WARNINGS),
+    warnings: [
+      ...untested.map(({ sentence }) => sentence),
+      ...results.flatMap(({ warnings }) => warnings),
+    ].slice(0, MAX_WARNINGS),
   };
 }
 

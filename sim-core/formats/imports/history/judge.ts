@@ -6,7 +6,7 @@ import { getInitialState, type LinearizabilityOptions } from '../../../checkers/
 import { groupBy } from '../../../checkers/linearizability-parts.ts';
 import { judgeWithCulprit, type HistoryJudgement } from '../../../checkers/linearizable.ts';
 import type { AnyModel } from '../../../checkers/models/all.ts';
-import { formatValue } from '../../../checkers/models/format-value.ts';
+import { formatTyped, formatValue } from '../../../checkers/models/format-value.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
 import { reviewHistory } from '../../exchange/history-warnings.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
@@ -51,7 +51,7 @@ export function judgeKeys(
     if (isCandidate && judge(needed).judgement.outcome === 'holds') {
       sentence +=
         ` This depends on the assumed initial value: ${object} is linearizable if it starts ` +
-        `as ${formatValue(needed)}.`;
+        `as ${formatTyped(needed)}.`;
     }
     return { ...judgement, key, title, sentence, culprit };
   });

@@ -3,7 +3,7 @@ import type { Json } from '../../../base/json.ts';
 import { isEqualJson, isList } from '../../../checkers/models/model.ts';
 import { isTransaction } from '../../../checkers/transactions/steps.ts';
 import { toText } from '../edn/atoms.ts';
-import { isPair, type Call } from './operations.ts';
+import { isPair, STEP_LISTS, type Call } from './operations.ts';
 
 /**
  * - `field`: the entry's `:key`, if any.
@@ -25,10 +25,13 @@ export function findKeySource(calls: readonly Call[]): KeySource {
   return isTelling && !swapsPairs(calls) ? 'results' : findLockSource(calls);
 }
 
+const KEY_LISTS = /^(?:assign|subscribe|list.committed.offsets|debug-topic-partitions)$/;
+
 function hasKeyedInput({ invocation: { name, value } }: Call): boolean {
   if (!isPair(value) || name === 'echo') return false;
-  // A transaction of two steps is a pair too.
-  if (isList(value[0]) && (name === 'txn' || isTransaction(value))) return false;
+  // Two steps of a transaction or a log are a pair too, and so are two keys of a log.
+  if (isList(value[0]) && (STEP_LISTS.has(name) || isTransaction(value))) return false;
+  if (!isList(value[1]) && KEY_LISTS.test(name)) return false;
   return name !== 'cas' || isPair(value[1]);
 }
 

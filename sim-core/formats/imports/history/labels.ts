@@ -3,19 +3,18 @@ import { shorten } from '../../../base/packed.ts';
 import { isObject } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
+import { looksLikeOtherType } from '../../../checkers/models/format-value.ts';
 import { isList } from '../../../checkers/models/model.ts';
 import { isTransaction } from '../../../checkers/transactions/steps.ts';
 import { toText } from '../edn/atoms.ts';
 import type { Operation } from './history.ts';
-import { isPair } from './operations.ts';
+import { isPair, STEP_LISTS } from './operations.ts';
 
 const MAX_LABEL = 24;
 /** A label with a list or a map may be this long. The diagram cuts it to the room in its bar. */
 const MAX_LONG_LABEL = 160;
 /** In a transaction that is too long, a read shows only this many elements, the latest. */
 const READ_TAIL = 3;
-/** The operations of Elle and of Kafka's tests. */
-const STEP_LISTS = new Set(['txn', 'send', 'poll']);
 const MAX_ERROR = 60;
 const ABBREVIATIONS = new Map(Object.entries({ read: 'r', write: 'w' }));
 
@@ -50,13 +49,22 @@ export function nameError(error: Json): string {
 /** Formats the start of a value, much as Clojure prints it. */
 export function format(value: Json): string {
   if (isList(value)) return `[${formatItems(value)}]`;
-  if (isObject(value)) return `{${Object.entries(value).map(formatItems).join(', ')}}`;
-  return value === '' ? '""' : String(value ?? 'nil');
+  if (isObject(value)) {
+    const fields = Object.entries(value).map(([key, one]) => `${formatKey(key)} ${format(one)}`);
+    return `{${fields.join(', ')}}`;
+  }
+  const isQuoted = typeof value === 'string' && (value === '' || looksLikeOtherType(value));
+  return isQuoted ? `"${value}"` : String(value ?? 'nil');
 }
 
 /** Puts "n2" before "n10". */
 export function compareNumbered(a: string, b: string): number {
   return a.length - b.length || compareNames(a, b);
+}
+
+/** JSON has only text as a map's key, so quotes around a key would say nothing. */
+function formatKey(key: Json): string {
+  return typeof key === 'string' && key !== '' ? key : format(key);
 }
 
 function getLimit(value: Json): number {
@@ -69,16 +77,17 @@ function labelTransaction(steps: readonly Json[]): string {
       isList(value) && value.length > most
         ? `[… ${formatItems(value.slice(-READ_TAIL))}]`
         : format(value);
+    const formatPart = (part: Json, index: number): string =>
+      index === 1 && !isList(part) ? formatKey(part) : formatTail(part);
     const formatStep = (step: Json): string =>
-      isList(step) ? step.slice(0, MAX_LABEL).map(formatTail).join(' ') : format(step);
+      isList(step) ? step.slice(0, MAX_LABEL).map(formatPart).join(' ') : format(step);
     return steps.map(formatStep).join(', ');
   };
   const whole = join(MAX_LABEL / 2);
   return whole.length <= MAX_LONG_LABEL ? whole : shorten(join(READ_TAIL + 1), MAX_LONG_LABEL);
 }
 
-function formatItems(value: Json): string {
-  if (!isList(value)) return format(value);
+function formatItems(value: readonly Json[]): string {
   const more = value.length > MAX_LABEL ? ' …' : '';
   return value.slice(0, MAX_LABEL).map(format).join(' ') + more;
 }

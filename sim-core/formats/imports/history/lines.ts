@@ -46,8 +46,14 @@ export function readLines(file: TextFile): Result<{ values: Located[]; warnings:
   const lines = file.text.split('\n');
   const values: Located[] = [];
   const skipped: number[] = [];
-  const finish = (...others: string[]) =>
-    ok({ values, warnings: [...describeSkipped(skipped, lines), ...others] });
+  const overlong: number[] = [];
+  const finish = (...others: string[]) => {
+    const unread = [
+      ...describeLines(skipped, lines, SKIPPED),
+      ...describeLines(overlong, lines, OVERLONG),
+    ];
+    return ok({ values, warnings: [...unread, ...others] });
+  };
   let isCut = file.isCut ?? false;
   let isAnalysis = false;
   for (const [index, text] of lines.entries()) {
@@ -57,17 +63,19 @@ export function readLines(file: TextFile): Result<{ values: Located[]; warnings:
       return finish(`A second test starts on line ${line}. It was not read.`);
     }
     isAnalysis = !match && pattern === LOGGED && (isAnalysis || ANALYSIS.test(text));
-    const value = match && readLine(match, pattern === BARE ? values.length : null);
+    const read = match && readLine(match, pattern === BARE ? values.length : null);
     // The last line has no line break, so it may be incomplete.
-    if (line === lines.length && (isCut || value === null)) {
+    if (line === lines.length && (isCut || read === null)) {
       isCut ||= match !== null || (text.trim() !== '' && values.at(-1)?.line === index);
-    } else if (value !== null) values.push({ value, line });
+    } else if (read !== null) values.push({ value: read.value, line });
     else if (match) {
       const rest = text.slice(match.index + match[0].length).trim();
       return err(withLine(line, `the value must be EDN, such as [1 2], not ${quoted(rest)}.`));
     }
     const isExplained = isAnalysis || (isCut && line === lines.length);
-    if (!isExplained && hasUnreadEntry(text, match, pattern === BARE)) skipped.push(line);
+    if (isExplained) continue;
+    if (hasUnreadEntry(text, match, pattern === BARE)) skipped.push(line);
+    else if (read?.hasExtraText) overlong.push(line);
   }
   const last = values.at(-1)?.line ?? 0;
   const mayBeCut = last === lines.length && /\d$/.test(lines.at(-1) ?? '');
@@ -81,22 +89,41 @@ function hasUnreadEntry(text: string, match: RegExpExecArray | null, isBare: boo
   return ALMOST.some((pattern) => pattern.test(message)) || (isBare && AS_MAP.test(message));
 }
 
-function describeSkipped(skipped: readonly number[], lines: readonly string[]): string[] {
-  const [first] = skipped;
+const SKIPPED = {
+  problem: 'seems to have an entry that was not read',
+  advice: 'An entry is like “0 :ok :read 1”.',
+};
+
+const OVERLONG = {
+  problem: 'has text after its value, which was not checked',
+  advice: 'Write a key and a value as [x 1], and put text with spaces in quotes.',
+};
+
+function describeLines(
+  numbers: readonly number[],
+  lines: readonly string[],
+  { problem, advice }: typeof SKIPPED,
+): string[] {
+  const [first] = numbers;
   if (first === undefined) return [];
   const others =
-    skipped.length > 1 ? ` (and ${countLarge(skipped.length - 1, 'similar line')})` : '';
-  return [
-    `Line ${first}${others} seems to have an entry that was not read: ` +
-      `${quoted(lines[first - 1]!.trim().replace(/\s+/g, ' '))}. An entry is like “0 :ok :read 1”.`,
-  ];
+    numbers.length > 1 ? ` (and ${countLarge(numbers.length - 1, 'similar line')})` : '';
+  const text = quoted(lines[first - 1]!.trim().replace(/\s+/g, ' '));
+  return [`Line ${first}${others} ${problem}: ${text}. ${advice}`];
 }
+
+/** Jepsen prints an error after a tab. Even a call that succeeded may have one, such as a miss. */
+const LOGGED_ERROR = /^\t(?::|\[:|\{:)/;
+const COMMENT = /^\s+(?:;|#\s|\/\/)/;
 
 /**
  * Returns null if the entry needs a value and has none that can be read.
  * @param index null for a log, whose threads may write in another order than the history's
  */
-function readLine(match: RegExpExecArray, index: number | null): Json {
+function readLine(
+  match: RegExpExecArray,
+  index: number | null,
+): { value: Json; hasExtraText: boolean } | null {
   const [fields, process = '', type = '', f = ''] = match;
   const text = match.input.slice(match.index + fields.length).trim();
   const read = readEdnPrefix(text);
@@ -106,7 +133,7 @@ function readLine(match: RegExpExecArray, index: number | null): Json {
   const rest = isFreeText ? '' : read.rest.trim();
   const error = readEdnPrefix(rest);
   const [time] = TIME.exec(match.input.slice(0, match.index)) ?? [];
-  return {
+  const value = {
     process: convertAtom(process),
     type,
     f: f === 'nil' ? null : f,
@@ -117,4 +144,8 @@ function readLine(match: RegExpExecArray, index: number | null): Json {
     // A line does not show whether a Kafka consumer rewinds.
     ...(f === ':assign' && { 'seek-to-beginning?': 'unknown' }),
   };
+  const after = read?.rest ?? '';
+  const mayHaveError =
+    type === 'fail' || type === 'info' || (type === 'ok' && LOGGED_ERROR.test(after));
+  return { value, hasExtraText: rest !== '' && !mayHaveError && !COMMENT.test(after) };
 }

@@ -93,6 +93,9 @@ function isMismatched({ invocation: { name, key }, completion }: Call): boolean 
 /** The operations whose invocation's value is only a placeholder for the result. */
 export const READS: ReadonlySet<string> = new Set(['read', 'get', 'dequeue']);
 
+/** The operations of Elle and of Kafka's tests, whose value is a list of steps. */
+export const STEP_LISTS: ReadonlySet<string> = new Set(['txn', 'send', 'poll']);
+
 /** False if the completion only repeats the invocation's value. */
 export function hasResult({ name, outcome, input, value }: WorkloadOperation): boolean {
   return outcome === 'ok' && (READS.has(name) || (value !== null && !isEqualJson(input, value)));

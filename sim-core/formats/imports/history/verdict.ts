@@ -1,13 +1,13 @@
 /** Lightcone's verdict on one history, with its warnings, as `judge` reports it. */
 import type { Fields } from '../../../base/fields.ts';
 import type { Judgement } from '../../../checkers/claim.ts';
-import { getChecker, nameVerdict } from '../../../checkers/consistency.ts';
+import { appliesToObjects, getChecker, nameVerdict } from '../../../checkers/consistency.ts';
 import type { ConsistencyVerdict } from '../../../checkers/consistency.ts';
 import type { HistoryJudgement } from '../../../checkers/linearizable.ts';
-import { isLevel, type Level } from '../../../checkers/transactions/levels.ts';
+import type { Level } from '../../../checkers/transactions/levels.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
 import { reviewHistory } from '../../exchange/history-warnings.ts';
-import type { Checkable, WorkloadFile } from '../checkable.ts';
+import { hasTransactions, type Checkable, type WorkloadFile } from '../checkable.ts';
 import type { ImportOptions, ReportProgress } from '../source.ts';
 import { judgeKeys } from './judge.ts';
 import { judgeWorkload, type KeyFinding } from './judge-workload.ts';
@@ -60,13 +60,9 @@ interface WitnessedOperation {
 
 /** Returns an error message if the consistency model does not apply to the history. */
 export function findUnsupported(file: Checkable, consistency: string | undefined): string | null {
-  if (consistency === undefined) return null;
-  const isOfTransactions = isLevel(consistency);
-  if ('workload' in file && file.level) {
-    if (isOfTransactions || consistency === 'linearizable') return null;
-    return 'Transactions are checked against an isolation level, such as serializable.';
-  }
-  if (isOfTransactions) return `${consistency} applies to transactions, and this history has none.`;
+  if (consistency === undefined || hasTransactions(file)) return null;
+  if (!appliesToObjects(consistency))
+    return `${consistency} applies to transactions, and this history has none.`;
   if ('model' in file)
     return getChecker(consistency).validate?.(file.model, file.operations) ?? null;
   return (

@@ -2,12 +2,13 @@
 import { shorten } from '../../../base/packed.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
-import { DEFAULT_LEVEL, isLevel, LEVELS } from '../../../checkers/transactions/levels.ts';
-import type { Level } from '../../../checkers/transactions/levels.ts';
+import { chooseLevel, DEFAULT_LEVEL, LEVELS } from '../../../checkers/transactions/levels.ts';
+import { splitModels } from '../../../checkers/transactions/levels.ts';
 import { createTransactionWorkload } from '../../../checkers/transactions/workload.ts';
 import { WORKLOADS } from '../../../checkers/workloads/all.ts';
 import type { Workload } from '../../../checkers/workloads/workload.ts';
-import type { ImportOptions } from '../source.ts';
+import { toText } from '../edn/atoms.ts';
+import type { ImportOptions, RunSettings } from '../source.ts';
 import type { Check } from './check.ts';
 import type { History, Operation } from './history.ts';
 import { format } from './labels.ts';
@@ -72,23 +73,23 @@ export function prepareWorkload(history: History, options: ImportOptions): Resul
     const problem = `${describeMisfit(found, misfit)}. Choose another model.`;
     return err(withLine(history.lineOf(misfit.begun), problem));
   }
-  const level = found === TRANSACTIONS ? chooseLevel(options) : null;
+  const { consistency, run } = options;
+  const models = consistency === undefined ? (run?.models ?? []) : splitModels(consistency);
+  const chosen = found === TRANSACTIONS ? chooseLevel(models) : null;
+  const level = chosen?.level ?? null;
   const workload = level ? createTransactionWorkload(level, options.budget) : found;
-  const logged = level && !options.consistency ? options.logged : undefined;
+  const isLogged = level && consistency === undefined && models.length > 0;
   const summary =
     `${describeHistory(history)}, checked as ${workload.noun}.` +
-    (logged ? ' The level is taken from jepsen.log.' : '');
+    (isLogged ? ' The level is taken from jepsen.log.' : '');
   const { lineOf, notices, keySource, keys } = history;
   // As in Elle, only the steps of a transaction have keys, unless its value is `[key steps]`.
   const isOneDatabase = level && keySource === 'field' && keys.size > 1;
-  const operations = isOneDatabase
-    ? select(found).map((one) => ({ ...one, key: '' }))
-    : select(found);
+  const selected = level ? addServers(select(found), run) : select(found);
+  const operations = isOneDatabase ? selected.map((one) => ({ ...one, key: '' })) : selected;
   const warnings = [
     ...warnOfSkipped(found, all, lineOf),
-    ...(logged?.others ?? []).map(
-      (other) => `jepsen.log asks for ${quoted(other)}, but only ${level} was checked.`,
-    ),
+    ...(chosen?.warnings ?? []).map(({ sentence }) => sentence),
   ];
   const origin = { summary, operations: all.length, isInitialAssumed: false, lineOf };
   const initial = options.initialByKey ?? options.initial;
@@ -128,8 +129,13 @@ function warnOfSkipped(
   return [`Operations without a value were not checked, such as ${example}.`];
 }
 
-/** For transactions, linearizability is strict serializability. */
-function chooseLevel({ consistency, logged }: ImportOptions): Level {
-  const name = consistency ?? logged?.level ?? '';
-  return isLevel(name) ? name : DEFAULT_LEVEL;
+/** Adds the node that each operation called, if its `:node` or the run's settings show it. */
+function addServers(operations: Operation[], run: RunSettings | undefined): Operation[] {
+  const clients = run?.clients;
+  return operations.map((one) => {
+    const { node = null } = one.details;
+    if (node !== null) return { ...one, server: toText(node) };
+    if (!clients || !/^\d+$/.test(one.process)) return one;
+    return { ...one, server: `${(Number(one.process) % clients.concurrency) % clients.nodes}` };
+  });
 }

@@ -17,7 +17,7 @@ import { joinJournal } from './join.ts';
 import { isClient, readJournal, type Journal } from './journal.ts';
 import { addLostMessages } from './losses.ts';
 import { listTraffic } from './messages.ts';
-import { findLoggedLevel, readResults } from './results.ts';
+import { readResults, readRunSettings } from './results.ts';
 
 export interface RunFiles {
   readonly tool: Tool;
@@ -65,8 +65,8 @@ export function readRun(files: RunFiles, report: ReportProgress): Result<Source>
     ...(tool === 'maelstrom' && { title: TITLE }),
     warnings: [...read.value.warnings, ...unread],
   };
-  const logged = findLoggedLevel(files.log);
-  const complete = (options: ImportOptions) => (logged ? { ...options, logged } : options);
+  const run = readRunSettings(files.log, tool);
+  const complete = (options: ImportOptions) => ({ ...options, run });
   const [operations, warnings] = [history?.operations.length ?? 0, history?.warnings ?? []];
   return ok({
     format: tool,

@@ -1,13 +1,12 @@
-/** What a Jepsen or Maelstrom run says about itself: its verdicts, and the level that it tested. */
+/** What a Jepsen or Maelstrom run says about itself: its verdicts, and the settings of its test. */
 import { isObject, type Fields } from '../../../base/fields.ts';
 import { countLarge, formatList } from '../../../base/format.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
-import { isLevel, LEVELS, type Level } from '../../../checkers/transactions/levels.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
 import { TOOLS, type Tool } from '../checkable.ts';
 import { toText } from '../edn/atoms.ts';
 import { readEdn } from '../edn/read.ts';
-import type { ImportOptions, TextFile } from '../source.ts';
+import type { RunSettings, TextFile } from '../source.ts';
 import { toList } from './journal.ts';
 
 const WORDS = { holds: 'valid', violated: 'invalid', unknown: 'undecided' } as const;
@@ -62,26 +61,22 @@ function createVerdict(name: string, section: Fields, tool: Tool): RecordedVerdi
   };
 }
 
-/** Elle's consistency models, by the strongest of our levels that each implies. */
-const MODELS: Record<Level, RegExp> = {
-  'read-uncommitted': /read-uncommitted/,
-  'read-committed': /read-committed|read-atomic|monotonic-atomic-view|cursor-stability|parallel-/,
-  'snapshot-isolation': /(?<!parallel-)snapshot-isolation/,
-  serializable: /serializable|repeatable-read/,
-  'strict-serializable': /(?:strict|strong)-serializable/,
-};
-
-const FLAG = /--consistency-models?[ =]["']?([\w,-]+)/;
-const FIELD = /:(?:consistency-models|expected-consistency-model)\s+(:[\w-]+|#?[[({][^\])}]*)/;
+const FLAG = /--consistency-models?[ =]["']?([\w,.+-]+)/;
+const FIELD = /:(?:consistency-models|expected-consistency-model)\s+(:[\w.+-]+|#?[[({][^\])}]*)/;
 
 /** Jepsen logs its command line and the test's options before the first operation. */
-export function findLoggedLevel(log: string): ImportOptions['logged'] {
+export function readRunSettings(log: string, tool: Tool): RunSettings {
   const [options = ''] = log.split(/:invoke\s/, 1);
   const [, names = ''] = FLAG.exec(options) ?? FIELD.exec(options) ?? [];
-  const level = LEVELS.findLast((one) => MODELS[one].test(names));
-  const isChecked = (name: string): boolean =>
-    level === 'strict-serializable' || isLevel(name) || name === 'repeatable-read';
-  return (
-    level && { level, others: (names.match(/\w[\w-]*/g) ?? []).filter((one) => !isChecked(one)) }
-  );
+  const isMaelstrom = tool === 'maelstrom' || /\bmaelstrom\.(?:net|db)\b/.test(options);
+  const named = /:nodes\s+\[([^\]]*)/.exec(options)?.[1]?.match(/"[^"]*"/g)?.length;
+  const nodes = named ?? Number(/(?::|--)node-count[\s=]+(\d+)/.exec(options)?.[1]);
+  const [, number = '1', perNode = 'n'] = /(?::|--)concurrency[\s=]+(\d+)(n?)/.exec(options) ?? [];
+  const concurrency = Number(number) * (perNode ? nodes : 1);
+  return {
+    models: names.match(/\w[\w.+-]*/g) ?? [],
+    startsEmpty: isMaelstrom,
+    // A client of another Jepsen test may call any node.
+    clients: isMaelstrom && nodes > 0 && concurrency > 0 ? { concurrency, nodes } : null,
+  };
 }
