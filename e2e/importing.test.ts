@@ -101,6 +101,27 @@ test('several files give a list of traces, and skew correction can be off', asyn
   await expect(page.getByRole('grid')).toContainText(/20(\.0+)? ms.*30(\.0+)? ms/);
 });
 
+freshTest('a spreadsheet’s CSV opens by a drop and by the picker', async ({ page }, info) => {
+  const text = EXAMPLES.get('events.csv')!;
+  const saved = `Run 1;;;;\n;;;;\n${text.toUpperCase().replace(/,(?! )/g, ';')}`;
+  writeFileSync(info.outputPath('events.csv'), `\ufeff${saved}`, 'utf16le');
+  // This page also takes a class's download as CSV.
+  await open(page, '#/teach');
+  const browser = await page.context().newCDPSession(page);
+  const data = { items: [], files: [info.outputPath('events.csv')], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
+    await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 300, data });
+  }
+  await expect(verdict(page, 'Key X is not linearizable')).toBeVisible();
+
+  const forgetful = ['0\tok\t[[:w 1 1]]', '1\tok\t[[:r 1 nil]]'];
+  await page.goto('./#/');
+  await page
+    .getByLabel('Run file')
+    .setInputFiles(toUpload('a.tsv', ['process\ttype\tvalue', ...forgetful].join('\r\n')));
+  await expect(page.getByText('no read saw another transaction’s write')).toBeVisible();
+});
+
 test('an error names the line, and a refusal names the format', async ({ page }) => {
   const broken = EXAMPLES.get('history.edn')!.replace('[:x 2]}', '[:x 2}}');
   await open(page, '#/');

@@ -7,7 +7,7 @@ const HISTORY_OPTIONS = [
   value(
     'consistency',
     'c',
-    '`sequential`, `causal`, or an isolation level such as `serializable`',
+    '`sequential`, `causal`, or isolation levels such as `repeatable-read`',
     'linearizable; strict-serializable for transactions',
   ),
   value('model', 'm', "Overrides the history's model or workload"),
@@ -31,8 +31,8 @@ export const JUDGE = {
   summary: 'Checks histories for linearizability and other guarantees',
   examples: ['run store/counter --history > counter.json', 'judge counter.json'],
   operands: '<files…>',
-  description: `Checks histories in Lightcone's or Jepsen's formats, and Jepsen or Maelstrom folders.
-    It also recognises transactions and other workloads.`,
+  description: `Checks histories in Lightcone's or Jepsen's formats or in CSV, and Jepsen or Maelstrom
+    folders. It also recognises transactions and other workloads.`,
   options: [...HISTORY_OPTIONS, flag('strict', 'Exits with 2 on a warning'), JSON_OUTPUT],
   exits: {
     1: 'a history is not valid, or its `results.edn` rejects it',

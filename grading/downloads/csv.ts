@@ -1,12 +1,11 @@
 /** CSV input: detects the separator, and splits a text into rows. */
-import { CsvError, parse } from 'csv-parse/browser/esm/sync';
+import { parseRecords } from '../../sim-core/formats/imports/csv/records.ts';
+import { readDirective, SEPARATORS } from '../../sim-core/formats/imports/csv/separators.ts';
 import { classifyHeading } from './columns.ts';
 import type { Entry } from './entry.ts';
 import { hasSubmissionLink } from './links.ts';
 import { findHeader, readTable, type Row } from './table.ts';
 import { isChatLog } from './text.ts';
-
-const SEPARATORS = ['\t', ';', ',', '|'];
 
 /** Any other punctuation directly before or after a link may be the separator too. */
 const BESIDE_LINK =
@@ -18,8 +17,7 @@ const BESIDE_LINK =
  * @param isDeclared whether the file's extension says that it is a table
  */
 export function readCsv(text: string, isDeclared: boolean): readonly Entry[] | null {
-  const [directive = '', stated] = /^"?sep=(.)"?[^\n]*/i.exec(text) ?? [];
-  const body = text.slice(directive.length);
+  const { stated, body } = readDirective(text);
   if (stated !== undefined) return readTable(splitRows(body, stated), stated);
   const common = SEPARATORS.filter((separator) => separator === ',' || body.includes(separator));
   const [best] = [...new Set([...common, ...(BESIDE_LINK.exec(body) ?? [])])]
@@ -62,7 +60,7 @@ function scoreRows(rows: readonly Row[]): number {
 
 function splitRows(text: string, separator: string): readonly Row[] {
   let line = 1;
-  return parseRecords(text, separator).map((cells, index) => {
+  return readRecords(text, separator).map((cells, index) => {
     // An editor shows lines and a spreadsheet shows rows. They differ after a multi-line cell.
     const where = line === index + 1 ? `line ${line}` : `line ${line} (row ${index + 1})`;
     line += cells.join('').split('\n').length;
@@ -79,31 +77,16 @@ function rejoinAddresses(cells: readonly string[]): readonly string[] {
 }
 
 /** An unbalanced quote would swallow the rows after it, so such a text is read line by line. */
-function parseRecords(text: string, separator: string): readonly (readonly string[])[] {
-  const whole = tryParse(text, separator, false);
+function readRecords(text: string, separator: string): readonly (readonly string[])[] {
+  const whole = parseRecords(text, separator, false);
   if (Array.isArray(whole)) return whole;
-  const relaxed = whole.code === 'INVALID_OPENING_QUOTE' ? tryParse(text, separator, true) : null;
+  const relaxed =
+    whole.code === 'INVALID_OPENING_QUOTE' ? parseRecords(text, separator, true) : null;
   if (Array.isArray(relaxed) && !relaxed.flat().some((cell) => /^"[^]*\n/.test(cell))) {
     return relaxed;
   }
   return text.split('\n').map((line) => {
-    const records = line.includes('"') ? tryParse(line, separator, true) : null;
+    const records = line.includes('"') ? parseRecords(line, separator, true) : null;
     return (Array.isArray(records) && records[0]) || line.replaceAll('"', '').split(separator);
   });
-}
-
-function tryParse(text: string, separator: string, isRelaxed: boolean): string[][] | CsvError {
-  try {
-    return parse(text, {
-      delimiter: separator,
-      record_delimiter: '\n',
-      relax_column_count: true,
-      relax_quotes: isRelaxed,
-      // Trimming would remove empty cells between tabs.
-      trim: separator !== '\t',
-    });
-  } catch (error) {
-    if (error instanceof CsvError) return error;
-    throw error;
-  }
 }

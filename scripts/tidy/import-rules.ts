@@ -155,6 +155,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/trace',
     'sim-core/checkers',
     'sim-core/formats/exchange',
+    'csv-parse',
     'fflate',
     'jsonc-parser',
     're2js',
@@ -209,7 +210,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'scenarios/assignments',
     '@lezer/javascript',
   ],
-  'grading/downloads': [...FRONT_END, 'csv-parse', 'entities', 'fflate'],
+  'grading/downloads': [...FRONT_END, 'entities', 'fflate'],
   // The test of real node programs. It runs only in Node, and loads on demand.
   programs: [...FRONT_END, 'node:', 'esbuild', 'xstate', 'zod'],
   cli: [

@@ -1,5 +1,6 @@
 /** Recognition of a file's format by its content. The first test that fits decides. */
 import { EVENT_KINDS } from '../../trace/event.ts';
+import { findHeader, hasInvocationRow } from './csv/header.ts';
 import { hasHistoryLines } from './history/lines.ts';
 import type { HistorySyntax } from './history/read.ts';
 import { isShivizLog } from './shiviz/detect.ts';
@@ -102,6 +103,7 @@ const PRINTED_SPAN =
   /Activity\.TraceId:|\[tracer: |SDK::Trace::SpanData|\bSpan #\d+\r?$|^ {2}parent_span_id: /m;
 
 function detectLog(text: string): Detected {
+  if (findHeader(text)) return { is: 'history', syntax: 'csv' };
   if (hasHistoryLines(text)) return { is: 'history', syntax: 'lines' };
   const hasHeader = text.trimStart().split('\n', 1)[0]!.includes('(?<clock>');
   const isTlc = /TLC2 Version|^(?:State )?1: <Initial predicate>/m.test(text);
@@ -110,6 +112,7 @@ function detectLog(text: string): Detected {
   if (spans) return spans;
   if (isShivizLog(text)) return { is: 'shiviz' };
   if (PRINTED_SPAN.test(text)) return refuse('console-spans');
+  if (hasInvocationRow(text)) return refuse('no-header');
   const isProtobuf = text.startsWith('\n') && text.includes('\x0cservice.name\x12');
   return refuse(isProtobuf ? 'protobuf' : 'unknown');
 }

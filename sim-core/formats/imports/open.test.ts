@@ -37,6 +37,7 @@ function open(files: readonly InputFile[], options: ImportOptions = {}) {
 describe.each([
   ['history.edn', 'jepsen'],
   ['history.txt', 'jepsen'],
+  ['events.csv', 'jepsen'],
   ['otlp.json', 'otlp'],
   ['jaeger.json', 'jaeger'],
   ['zipkin.json', 'zipkin'],

@@ -22,8 +22,12 @@ export const REFUSALS = {
     'These are the results of a Jepsen test, without its history. Open the history.edn beside ' +
     'them, or the whole folder.',
   'jepsen-store': 'This is Jepsen’s binary store. Open the history.edn beside it, or its folder.',
+  'no-header':
+    'This table has no header that names its columns. Add a first row with process, type, f and ' +
+    'value, in the order of the columns.',
   archive:
-    'This is an archive. Unpack it, and open its files or its folder. Plain gzip also works.',
+    'This is an archive. Unpack it, and open its files or its folder. Plain gzip also works. ' +
+    'Save a spreadsheet as CSV.',
   lightcone:
     'This is a run file, a course pack or an answers file of Lightcone. Drop it onto the page ' +
     'uncompressed and without other files.',

@@ -109,7 +109,7 @@ export interface Conversion {
 
 /** The text of a Jepsen history. The EDN export needs it, because JSON loses the values' form. */
 export interface OriginalHistory extends TextFile {
-  readonly syntax: 'edn' | 'json' | 'lines';
+  readonly syntax: 'edn' | 'json' | 'csv' | 'lines';
 }
 
 /** The options that apply to a file, with their current values. */

@@ -71,18 +71,8 @@ const READERS: Readonly<Record<OriginalHistory['syntax'], FieldReader>> = {
     const fields = forms.slice(0, entries.length).map(listFields);
     return { fields, notes: reader.hasQuotedAtoms ? [QUOTED_ATOMS] : [] };
   },
-  json(_text, entries) {
-    const strings = new Set(entries.flatMap(listNames));
-    return {
-      fields: entries.map((entry) => {
-        const fields = convertFields(entry);
-        return fields.has(':value') ? fields.set(':value', toForm(entry.value, strings)) : fields;
-      }),
-      notes: [
-        'The names of fields, functions and steps are keywords, and integer keys are numbers.',
-      ],
-    };
-  },
+  json: convertValues,
+  csv: convertValues,
   lines(text, entries) {
     const lines = text.split('\n');
     const start = entries.find(({ at }) => at !== null)?.at ?? 0;
@@ -104,6 +94,18 @@ const READERS: Readonly<Record<OriginalHistory['syntax'], FieldReader>> = {
     return { fields, notes: [...notes] };
   },
 };
+
+/** For a syntax that has no keywords and no sets. */
+function convertValues(_text: string, entries: readonly Entry[]): ReturnType<FieldReader> {
+  const strings = new Set(entries.flatMap(listNames));
+  return {
+    fields: entries.map((entry) => {
+      const fields = convertFields(entry);
+      return fields.has(':value') ? fields.set(':value', toForm(entry.value, strings)) : fields;
+    }),
+    notes: ['The names of fields, functions and steps are keywords, and integer keys are numbers.'],
+  };
+}
 
 /** Returns the strings that name a bank's accounts or a log's keys. Results have them as keys. */
 function listNames({ name, value }: Entry): string[] {

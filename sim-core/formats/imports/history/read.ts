@@ -1,8 +1,9 @@
-/** Reader of histories: Jepsen's in EDN, JSON or log lines, Porcupine's, and Lightcone's own. */
+/** Reader of histories: Jepsen's in EDN, JSON, CSV or lines, Porcupine's, and Lightcone's own. */
 import { formatNumber } from '../../../base/format.ts';
 import type { Json } from '../../../base/json.ts';
 import { err, ok, withLine, type Problem, type Result } from '../../../base/result.ts';
 import { MAX_EVENTS } from '../../exchange/recording/recording.ts';
+import { readCsvEntries } from '../csv/read.ts';
 import { visitEdn } from '../edn/read.ts';
 import { readJsonDocuments } from '../json-documents.ts';
 import type { ReportProgress, Source, TextFile } from '../source.ts';
@@ -16,7 +17,7 @@ import { buildHistory, type History } from './history.ts';
 import { readLightconeHistory } from './lightcone.ts';
 import { readLines } from './lines.ts';
 
-export type HistorySyntax = 'edn' | 'json' | 'lines' | 'lightcone';
+export type HistorySyntax = 'edn' | 'json' | 'csv' | 'lines' | 'lightcone';
 export type JepsenSyntax = Exclude<HistorySyntax, 'lightcone'>;
 
 export function readHistory(
@@ -54,6 +55,7 @@ export function readJepsenHistory(file: TextFile, syntax: JepsenSyntax): Result<
 /** Returns the entries as they are in the file. */
 export function readJepsenEntries(file: TextFile, syntax: JepsenSyntax): Result<Entries> {
   if (syntax === 'edn') return readEdnEntries(file);
+  if (syntax === 'csv') return readCsvEntries(file);
   const read = syntax === 'lines' ? readLines(file) : readJsonValues(file);
   if (!read.ok) return read;
   const { values, warnings } = read.value;

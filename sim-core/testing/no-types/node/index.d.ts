@@ -1,0 +1,4 @@
+/**
+ * An empty stand-in for Node's types. csv-parse refers to them, which would otherwise let the
+ * engine compile with `setTimeout`, `console` and `fetch`.
+ */
