@@ -52,7 +52,8 @@ describe('a verdict without a warning', () => {
     ],
     [
       'an error or a comment after a value',
-      '0 :invoke :write 1 ; first\n0 :ok :write 1\t:retried\n0 :invoke :write 2\n0 :fail :write 2 no leader\n0 :invoke :read nil\n0 :ok :read 1\n',
+      '0 :invoke :write 1 ; first\n0 :ok :write 1\t:retried\n0 :invoke :write 2\n' +
+        '0 :fail :write 2 no leader\n0 :invoke :read nil\n0 :ok :read 1\n',
       'linearizable',
     ],
     [

@@ -47,7 +47,7 @@ export function readNumber(cell: string, decimalMark: DecimalMark | null): Resul
 
 const ADVICE = 'Save the numbers without thousands separators, and not with three decimals.';
 
-/** Returns an error for a number such as 1.23457E+15, whose last digits a spreadsheet has dropped. */
+/** Refuses a number such as 1.23457E+15, whose last digits a spreadsheet has dropped. */
 export function refuseRounded(cell: string): Result<never> | null {
   const [, fraction = '', exponent = '0'] = /^[-+−]?\d(?:[.,](\d+))?E\+(\d+)$/.exec(cell) ?? [];
   return Number(exponent) > fraction.length

@@ -99,12 +99,14 @@ it.each([
 it.each([
   [
     'keys',
-    `key,${HEADER}a,0,invoke,write,1\na,0,ok,write,1\nb,0,invoke,write,2\nb,0,ok,write,2\na,0,invoke,read\na,0,ok,read,1\n`,
+    `key,${HEADER}a,0,invoke,write,1\na,0,ok,write,1\nb,0,invoke,write,2\nb,0,ok,write,2\n` +
+      `a,0,invoke,read\na,0,ok,read,1\n`,
     'linearizable',
   ],
   [
     'digits that are appended',
-    `${HEADER}0,invoke,put,1\n0,ok,put,1\n0,invoke,append,2\n0,ok,append,2\n0,invoke,get,\n0,ok,get,12\n`,
+    `${HEADER}0,invoke,put,1\n0,ok,put,1\n0,invoke,append,2\n0,ok,append,2\n0,invoke,get,\n` +
+      `0,ok,get,12\n`,
     'linearizable',
   ],
   [
@@ -114,7 +116,8 @@ it.each([
   ],
   [
     'transactions',
-    'process,type,value\n0,invoke,[[:w "x" 1]]\n0,ok,[[:w "x" 1]]\n0,invoke,[[:r "x" nil]]\n0,ok,[[:r "x" nil]]\n',
+    'process,type,value\n0,invoke,[[:w "x" 1]]\n0,ok,[[:w "x" 1]]\n0,invoke,[[:r "x" nil]]\n' +
+      '0,ok,[[:r "x" nil]]\n',
     'not strict-serializable',
   ],
   [

@@ -27,8 +27,10 @@ const KNOWN = [
 ];
 
 /** Headings under which a part of an operation may be. */
-const OPERANDS =
-  /^(?:keys?|k|v|val|values?|args?|arguments?|input|output|result|returns?|from|to|old|new|expected|register|object|account|amount)(?:[\W_\d]|$)/;
+const OPERANDS = new RegExp(
+  '^(?:keys?|k|v|val|values?|args?|arguments?|input|output|result|returns?|from|to|old|new|' +
+    'expected|register|object|account|amount)(?:[^a-z]|$)',
+);
 
 export function readCsvEntries(file: TextFile): Result<Entries> {
   const read = readTable(file);

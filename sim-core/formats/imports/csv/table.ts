@@ -17,7 +17,7 @@ export interface Table {
   readonly warnings: readonly string[];
 }
 
-export interface Row {
+interface Row {
   readonly line: number;
   /** Trimmed. */
   readonly cells: readonly string[];

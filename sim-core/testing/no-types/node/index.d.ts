@@ -1,4 +1,5 @@
 /**
- * An empty stand-in for Node's types. csv-parse refers to them, which would otherwise let the
+ * A stand-in for Node's types. csv-parse refers to them, which would otherwise let the
  * engine compile with `setTimeout`, `console` and `fetch`.
  */
+type Buffer = never;
