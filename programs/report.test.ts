@@ -15,3 +15,10 @@ it('reports the first warning of each kind, whatever its words', () => {
   };
   expect(listWarnings(first, second)).toEqual(['1 poll is late.', 'A line is empty.']);
 });
+
+it('warns that nothing was tested only if no full run tested anything', () => {
+  const untested = { warnings: [''], warningKinds: ['untested-nodes'] };
+  expect(listWarnings(untested, untested)).toEqual([expect.stringContaining('another node')]);
+  expect(listWarnings(untested, { warnings: [], warningKinds: [] })).toEqual([]);
+  expect(listWarnings({ ...untested, isPlanGiven: true })).toEqual([]);
+});

@@ -155,7 +155,9 @@ function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion)
     return { kind: `failed ${name}`, sentence: `${share} failed or timed out. ${example}` };
   });
   const shown = outcome === 'holds' ? runs : [run];
-  const untested = mergeUntested(shown.filter(({ isExercised }) => isExercised).map(getWarnings));
+  // A shrunk plan is too short to show that a program stores or replicates its writes.
+  const full = shown.filter(({ isExercised, isPlanGiven }) => isExercised && !isPlanGiven);
+  const untested = mergeUntested(full.map(getWarnings));
   const others = shown.flatMap(getWarnings).filter((one) => !isUntested(one));
   const all = [...untested, ...others, ...failing];
   const kinds = groupBy(all, ({ kind }) => kind);
