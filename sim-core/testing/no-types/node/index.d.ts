@@ -2,4 +2,4 @@
  * A stand-in for Node's types. csv-parse refers to them, which would otherwise let the
  * engine compile with `setTimeout`, `console` and `fetch`.
  */
-type Buffer = never;
+type NoNodeTypes = never;
