@@ -70,7 +70,12 @@ export function repeatLoop(
   seen.hasDraw = seen.hasClock = false;
   const fieldsBefore = listFields(world);
   const rounds = new Rounds(world, loop);
-  const isExact = (): boolean => rounds.isExact && !seen.hasClock;
+  const listChanged = () =>
+    [...listFields(world)].filter(([key, text]) => fieldsBefore.get(key) !== text);
+  // Call ids make no difference to code that neither reads nor keeps them.
+  const ignoresIds = () => cluster.derived?.exactCallers.size === 0 && listChanged().length === 0;
+  const isExact = (): boolean =>
+    !seen.hasClock && (rounds.isExact || (rounds.isExactButForIds && ignoresIds()));
   while (rounds.count < MIN_ROUNDS || (!isExact() && rounds.count * loop.length < MIN_STEPS)) {
     const problem = rounds.takeNext();
     if (problem !== null) return err(`${problem} in round ${rounds.count}`);
@@ -78,8 +83,7 @@ export function repeatLoop(
   const starved = findStarved(cluster, world, pending);
   if (starved !== undefined) return err(`the loop is unfair: it postpones ${starved} forever`);
   if (rounds.hasUnusedOption) return err('the loop is unfair: it never picks one of its options');
-  const changed = [...listFields(world)].filter(([key, text]) => fieldsBefore.get(key) !== text);
-  const fields = new Set(changed.map(([key]) => key.slice(key.indexOf('\n') + 1)));
+  const fields = new Set(listChanged().map(([key]) => key.slice(key.indexOf('\n') + 1)));
   return ok({
     isExact: isExact(),
     rounds: rounds.count,
@@ -114,6 +118,7 @@ interface Position {
 class Rounds {
   count = 0;
   isExact = true;
+  isExactButForIds = true;
   private state: readonly string[];
   private readonly positions: Position[] = [];
   private readonly offered = new Set<string>();
@@ -150,6 +155,7 @@ class Rounds {
     }
     const state = describeWorld(world);
     const order = compareStates(this.state, state);
+    this.isExactButForIds &&= withoutCallIds(this.state) === withoutCallIds(state);
     this.state = state;
     this.isExact &&= order === 'equal';
     return order === 'different' ? 'the loop does not return to its first state' : null;
@@ -211,6 +217,13 @@ function describeWorld(world: World): string[] {
   });
   const planned = entries.filter(({ action }) => isEnvironmentAction(action));
   return [...nodes, ...messages, describeEnvironment(world, planned)].map((one) => canonical(one));
+}
+
+function withoutCallIds(pieces: readonly string[]): string {
+  const texts = pieces.map((text) =>
+    text.replace(/#\d+(?=\\*")|(?<="\$ghost":\{"calls":)\d+/g, ''),
+  );
+  return texts.sort().join();
 }
 
 /** Returns the text of each field, by its part's address and its name. `$` marks hidden fields. */
