@@ -31,7 +31,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'programs/javascript/guest/main.ts!',
     'scripts/bench/paxos-protocol.ts!',
     // The playground and `init` read these files as text.
-    'examples/{,real-bugs/,unseen-bugs/}*.ts!',
+    'examples/{,real-bugs/,hidden-bugs/,unseen-bugs/}*.ts!',
     // All of its exports are public API for outside families.
     'scenarios/vocabulary.ts!',
     ...RELEASED_PATHS.filter(isDeprecatedPath).map((path) => `${path}!`),

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { chooseShare, isDue } from '../sim-core/testing/depth.ts';
-import { getVerdict, loadSource, replayLink } from '../sim-core/testing/user-protocol.ts';
+import { getVerdict, loadSource, replayLink, toLink } from '../sim-core/testing/user-protocol.ts';
 
 function load(file, variant?) {
   return loadSource(readFileSync(new URL(`real-bugs/${file}`, import.meta.url), 'utf8'), variant);
@@ -47,9 +47,53 @@ it.each(['restarts-at-once', 'clock-jump'])('seeds find the bug of redlock.ts, %
   expect(rows.find(({ claim }) => claim === 'mutual-exclusion').violated).toBeGreaterThan(0);
 });
 
+const HIDDEN_BUGS = [
+  ['dns-enactors.ts', 'checks-once'],
+  ['kafka-transactions.ts', 'one-epoch'],
+  ['outbox-gap.ts', 'cursor-by-id'],
+  ['swim.ts', 'drops-stale-alive'],
+  ['tcc.ts', 'no-fence'],
+];
+
+it.each(chooseShare('hidden bugs', HIDDEN_BUGS))(
+  'the model checker finds the bug of %s, %s',
+  (file, variant) => {
+    const rows = load(`../hidden-bugs/${file}`, variant).check(1, 10_000);
+    const [{ claim, search, example }] = rows.filter((row) => row.expect !== 'holds');
+    expect(search.outcome).toBe('violated');
+    expect(getVerdict(replayLink(example.link), claim).outcome).toBe('violated');
+  },
+);
+
+it('the fixes of outbox-gap.ts and tcc.ts are searched completely', () => {
+  expect(load('../hidden-bugs/outbox-gap.ts').search()).toMatchObject({
+    reach: 'all',
+    findings: [{ outcome: 'holds' }, { outcome: 'holds', canRecover: true }],
+  });
+  // With declared budgets, the retries that they cut off no longer leave the claim open.
+  const source = readFileSync(new URL('hidden-bugs/tcc.ts', import.meta.url), 'utf8');
+  const budgets = 'sim.explore({ maxTimeouts: 1, maxLosses: 1 }); sim.network(';
+  expect(loadSource(source.replace('sim.network(', budgets)).search()).toMatchObject({
+    reach: 'all',
+    findings: [{ outcome: 'holds' }, { outcome: 'holds', canRecover: true }],
+  });
+});
+
+// With a stopped clock, the search first meets this bug in an order that no timed run confirms.
+it('the guided search finds the bug of mongodb-optimes.ts', () => {
+  const protocol = load('../hidden-bugs/mongodb-optimes.ts', 'v0');
+  const [claim] = protocol.scenario.lesson.claims.slice(1).map(({ name }) => name);
+  const options = { claims: [claim], effort: 0.1, searchSeed: 3 };
+  const [{ spec }] = protocol.runJob('guided', options).examples;
+  expect(spec.interventions[0].steps.filter(({ at }) => at)).toEqual([]);
+  expect(getVerdict(replayLink(toLink(spec)), claim).outcome).toBe('violated');
+});
+
 const FILES = [
   ...readdirSync(new URL('real-bugs', import.meta.url)),
-  ...readdirSync(new URL('unseen-bugs', import.meta.url)).map((file) => `../unseen-bugs/${file}`),
+  ...['hidden-bugs', 'unseen-bugs'].flatMap((folder) =>
+    readdirSync(new URL(folder, import.meta.url)).map((file) => `../${folder}/${file}`),
+  ),
 ];
 
 it.each(chooseShare('fixes', FILES))('the fix of %s passes', (file) => {

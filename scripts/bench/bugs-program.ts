@@ -1,6 +1,7 @@
 /**
- * Time to each published bug of `examples/real-bugs`, in CPU seconds of one thread: for the guided
- * search and for the swarm, each with five search seeds. A timed claim is found only by seeds.
+ * Time to each published bug in a folder, in CPU seconds of one thread: for the model checker with
+ * the limit of `check`, and for the guided search and the swarm with five search seeds each. A timed
+ * claim is found only by seeds.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,11 +10,11 @@ import { finish } from '../../sim-core/base/computation.ts';
 import { planSearches } from '../../sim-core/explore/guided/plan.ts';
 import { searchGuided } from '../../sim-core/explore/guided/search.ts';
 import { listTargets } from '../../sim-core/explore/guided/targets.ts';
-import { getModel } from '../../sim-core/explore/search-protocol.ts';
+import { getModel, searchProtocol } from '../../sim-core/explore/search-protocol.ts';
 import { findFailingSeed } from '../../sim-core/explore/shrink-protocol.ts';
 import { Swarm } from '../../sim-core/explore/swarm/swarm.ts';
 import { listBugClaims } from '../../sim-core/lesson/bug.ts';
-import { DEFAULT_CHECK_SEEDS } from '../../sim-core/lesson/coverage.ts';
+import { DEFAULT_CHECK_SEEDS, DEFAULT_CHECK_STATES } from '../../sim-core/lesson/coverage.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { DEFAULT_EFFORT } from '../../sim-core/reports/guided.ts';
 import { SWARM_DEFAULTS } from '../../sim-core/reports/swarm.ts';
@@ -34,7 +35,13 @@ interface Bug {
   readonly claims: readonly string[];
 }
 
-for (const file of pickSize(readdirSync(folder).sort(), ['redlock.ts', 'three-phase.ts'])) {
+const FILES = readdirSync(folder).sort();
+const QUICK = ['redlock.ts', 'three-phase.ts', 'tcc.ts'];
+
+for (const file of pickSize(
+  FILES,
+  FILES.filter((name) => QUICK.includes(name)),
+)) {
   for (const bug of listBugs(file)) {
     if (listTargets(bug.scenario, bug.variant, bug.claims).claims.length === 0) benchSeeds(bug);
     else benchSearches(bug);
@@ -60,7 +67,16 @@ function benchSeeds({ name, scenario, variant, claims }: Bug): void {
   printFigures({ [`${name}.seeds.firstFailing`]: seed ?? 0, [`${name}.seeds.seconds`]: elapsed() });
 }
 
+function benchModelChecker({ name, scenario, variant, claims }: Bug): void {
+  const elapsed = cpuStopwatch();
+  const options = { claims, states: pickSize(DEFAULT_CHECK_STATES, 500), endsAtFirst: true };
+  const { findings } = finish(searchProtocol(scenario, variant, options));
+  const found = Number(findings.some(({ outcome }) => outcome === 'violated'));
+  printFigures({ [`${name}.exhaustive.found`]: found, [`${name}.exhaustive.seconds`]: elapsed() });
+}
+
 function benchSearches(bug: Bug): void {
+  benchModelChecker(bug);
   const guided = SEARCH_SEEDS.flatMap((seed) => timeGuided(bug, seed) ?? []);
   printTimes(
     `${bug.name}.guided`,

@@ -52,7 +52,11 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
     yield* runProgram('shrink');
     yield* runProgram('seeds');
   },
-  bugs: ({ seed }) => runProgram('bugs', join(ROOT, 'examples/real-bugs'), String(seed)),
+  async *bugs({ seed }) {
+    for (const folder of ['hidden-bugs', 'real-bugs']) {
+      yield* runProgram('bugs', join(ROOT, 'examples', folder), String(seed));
+    }
+  },
   programs: benchPrograms,
   async *page() {
     yield* runProgram('layout');

@@ -3,6 +3,7 @@ import { loadTrustedScenario } from '../authoring/source/load-trusted.ts';
 import type { Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import type { Finding, SearchOptions, SearchReport } from '../reports/search.ts';
+import { getEnding } from '../explore/search-protocol.ts';
 import { searchAll } from '../explore/states/search.ts';
 import { runJob } from '../jobs/execute.ts';
 import type { JobName, JobRequest, JobResult } from '../jobs/schemas.ts';
@@ -134,7 +135,11 @@ export class TestProtocol {
   /** Searches for a counterexample, and runs it from its link. */
   replayCounterexample(claim: string, finding = this.find(claim)): RunResult {
     if (finding.outcome !== 'violated') throw new Error(`Found ${JSON.stringify(finding)}.`);
-    return replayLink(toLink(withSteps({ ...this.spec, seed: 0 }, finding.steps, SMALLEST)));
+    return replayLink(
+      toLink(
+        withSteps({ ...this.spec, seed: 0 }, finding.steps, { ...SMALLEST, ...getEnding(finding) }),
+      ),
+    );
   }
 }
 

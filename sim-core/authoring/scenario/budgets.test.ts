@@ -65,7 +65,9 @@ it('a run does not end while a budget holds back a timer', () => {
     a.onTimer('t', (me) => { if (++me.state.count < 2) me.setTimer('t', 5); });
     sim.explore({ maxTimeouts: 1 });
     sim.atEnd('twice', () => a.state.count === 2);`);
-  expect(protocol.find('twice')).toMatchObject({
+  expect(protocol.find('twice')).toMatchObject({ outcome: 'holds', canRecover: true });
+  // A search with a depth limit does not go beyond the budgets.
+  expect(protocol.find('twice', { depth: 99 })).toMatchObject({
     outcome: 'not judged',
     why: expect.stringContaining('only a timer’s budget stops the run'),
   });

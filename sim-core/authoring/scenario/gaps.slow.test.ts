@@ -11,7 +11,7 @@ function holdsWithin(limit: RegExp) {
 }
 
 describe('a claim about the end of a run', () => {
-  it('is not checked if a client may poll forever', () => {
+  it('is violated if a client polls forever, beyond its budget', () => {
     const protocol = loadBody(`
       const client = sim.role('client', { state: { done: false } });
       const server = sim.role('server', { state: { isSpent: false } });
@@ -27,7 +27,7 @@ describe('a claim about the end of a run', () => {
       sim.explore({ maxTimeouts: 2, maxLosses: 1 });
       sim.atEnd('done', () => client.state.done);`);
     expect(protocol.countViolations('done', 20)).toBeGreaterThan(0);
-    expect(protocol.find('done')).toMatchObject(notChecked(/only a timer’s budget stops/));
+    expect(getVerdict(protocol.replayCounterexample('done'), 'done').outcome).toBe('violated');
   });
 
   const rally = (handler: string) => `
@@ -38,12 +38,13 @@ describe('a claim about the end of a run', () => {
     sim.atEnd('done', () => players.states[0].done);`;
 
   it.each([
-    ['stays false', 'me.state.done = false'],
-    ['is false again and again', 'me.state.done = !me.state.done'],
-  ])('is not checked if messages circulate while it %s', (_, handler) => {
+    ['stays false', 'me.state.done = false', { outcome: 'violated' }],
+    ['is false again and again', 'me.state.done = !me.state.done', { canRecover: true }],
+  ])('does not simply hold if messages circulate while it %s', (_, handler, finding) => {
     const protocol = loadBody(rally(handler));
     expect(protocol.countViolations('done', 20)).toBeGreaterThan(0);
-    expect(protocol.find('done')).toMatchObject(notChecked(/cycle/));
+    expect(protocol.find('done')).toMatchObject(finding);
+    expect(protocol.find('done', { depth: 99 })).toMatchObject(notChecked(/cycle/));
   });
 
   it('holds if it is true throughout every cycle', () => {

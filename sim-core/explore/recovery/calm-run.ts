@@ -57,6 +57,7 @@ export class CalmRun {
   /** @param attempt other values give other runs */
   start({ row: from, now }: Origin, attempt = 0): void {
     copyRow(from, this.row);
+    this.space.forgetSpending(this.row);
     let hash = attempt;
     for (let i = 0; i < from.length; i++) {
       hash = (Math.imul(hash, 31) + (this.space.values.low[from.values[i] ?? 0] ?? 0)) | 0;

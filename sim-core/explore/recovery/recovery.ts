@@ -85,6 +85,11 @@ export class Recovery {
     return bytes;
   }
 
+  /** True if real runs could not tell whether some state recovers. */
+  hasUndecided({ index }: StatePredicate): boolean {
+    return this.undecided.has(index);
+  }
+
   isGivenUp({ index }: StatePredicate): boolean {
     return (this.undecided.get(index) ?? 0) >= MAX_UNDECIDED;
   }

@@ -124,12 +124,10 @@ function takeWalks(config: MinimalModel, result: SearchResult, claims: readonly 
   const limits = getLimits(config.keepsEager ? config : { ...config, eager: [] });
   const space = new StateSpace(config, { budgets, limits, claims: [], seed });
   const stepper = memoizeStepper(standardStepper());
+  // Each round of a user's poller has new call ids, so its steps are never memoized.
+  const length = reach !== 'all' ? depth : config.derived ? 2 * depth : Infinity;
   return Array.from({ length: WALKS }, (_, key) => {
-    const { path, isOver } = drawPath(
-      space,
-      key,
-      reach === 'all' ? MAX_WALK_LENGTH : Math.min(depth, MAX_WALK_LENGTH),
-    );
+    const { path, isOver } = drawPath(space, key, Math.min(length, MAX_WALK_LENGTH));
     const events: TraceEvent[] = [];
     const onEvent = (event: TraceEvent): void => void events.push(event);
     const run = replayPath(config, path, { seed, claims, stepper, onEvent });

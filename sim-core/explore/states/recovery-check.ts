@@ -74,7 +74,7 @@ export class RecoveryCheck {
     const isEndless = recovery.isRestless && restsAfter === null;
     if (!predicate) return needsRest && isEndless && !gap ? { ...status, gap: NO_END } : status;
     if (this.proved.has(index)) return { ...status, gap: undefined, canRecover: true };
-    const own = gaps.get(index) ?? (recovery.isGivenUp(predicate) ? UNDECIDED : undefined);
+    const own = gaps.get(index) ?? (recovery.hasUndecided(predicate) ? UNDECIDED : undefined);
     const isOpen = gap ? gap.isCutOff : recovery.isRestless;
     return own || isOpen ? { ...status, gap: own ?? UNPROVED } : status;
   }

@@ -191,10 +191,13 @@ export class StateSpace {
     else this.write(step, getValue(row, this.memory), into);
     const spent = getValue(row, this.spentAt);
     const isRepair = 'fault' in move.does;
-    into.values[this.spentAt] = this.accounts.keepOutages(
-      isRepair ? this.accounts.after(spent, move.account) : spent,
-    );
+    into.values[this.spentAt] = isRepair ? this.accounts.after(spent, move.account) : spent;
     return step;
+  }
+
+  /** Removes what a state has spent, except for the outages that it must still repair. */
+  forgetSpending(row: Row): void {
+    row.values[this.spentAt] = this.accounts.keepOutages(getValue(row, this.spentAt));
   }
 
   /** True if the run has not ended here, but budgets hold back every step that is not a fault. */

@@ -1,0 +1,36 @@
+/** The guided search of protocols whose nodes read a clock. */
+import { expect, it } from 'vitest';
+import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
+
+function search(body) {
+  const { examples } = loadBody(body).runJob('guided', { claims: ['safe'], effort: 0.02 });
+  return examples.map(({ spec }) => replayLink(toLink(spec)));
+}
+
+const toLease = (fences) => `
+  const clients = sim.role('client', { count: 2 });
+  const lock = sim.role('lock', { state: { expires: 0, token: 0 } });
+  const store = sim.role('store', { state: { token: 0, stale: false } });
+  clients.run((me) => {
+    me.sleep([0, 400]);
+    const { token } = me.call(lock, 'acquire', {}, { reply: 'answer' }).body;
+    if (token) me.send(store, 'write', { token });
+  });
+  lock.on('acquire', (me) => {
+    if (me.state.token > 0 && me.now() < me.state.expires) return me.reply('answer', { token: 0 });
+    me.state.expires = me.now() + 200;
+    me.reply('answer', { token: ++me.state.token });
+  });
+  store.on('write', (me, { token }) => {
+    if (token < me.state.token && ${fences}) return;
+    me.state.stale ||= token < me.state.token;
+    me.state.token = token;
+  });
+  sim.always('safe', () => !store.state.stale);`;
+
+it('a lease expires, and the counterexample has the times that the search gave it', () => {
+  const [result] = search(toLease(false));
+  expect(result.notApplied).toEqual([]);
+  expect(getVerdict(result, 'safe').outcome).toBe('violated');
+  expect(search(toLease(true))).toEqual([]);
+});
