@@ -17,7 +17,9 @@ export interface Terminal {
   readonly width: number;
   /** Replaces the progress line; '' clears it. */
   progress(line: string): void;
-  /** Prints a line that stays above the progress, for a result that should not wait for the rest. */
+  /**
+   * Prints a line that stays above the progress, for a result that should not wait for the rest.
+   */
   announce?(line: string): void;
 }
 

@@ -61,7 +61,7 @@ export function* advanceSearch(
     if (!isUnderWay || expanded === until) return { report: search.report(), expanded };
     const isFull = search.rows.count >= (states ?? Infinity) || search.drawCost >= maxDrawCost;
     if (isFull || (endsAtFirst && isFound())) {
-      return { report: { ...search.report(), varying: findMostVarying(search.space) }, expanded };
+      return { report: { ...search.report(), varying: findMostVarying(search) }, expanded };
     }
     yield {
       text: () => `Searching ${variant}: ${describeProgress(search)}`,
@@ -145,7 +145,7 @@ function listViolated({ findings }: SearchReport): string[] {
 function describeProgress(search: StateSearch): string {
   const report = search.report();
   const [{ states, depth }, found] = [report, listViolated(report)];
-  const varying = search.config.derived && findMostVarying(search.space);
+  const varying = search.config.derived && findMostVarying(search);
   return [
     `${formatNumber(states)} states, depth ${depth}`,
     ...(varying ? [`growing most: ${describeVarying(varying)}`] : []),

@@ -74,7 +74,9 @@ export interface ClaimSearch {
   readonly outcome: 'holds' | 'violated' | 'not judged';
   /** The length of the counterexample. With `isGuided` or `continuation`, a shorter may exist. */
   readonly steps?: number;
-  /** Present if the run has no faults from the step with index `from`, and the claim stays false. */
+  /**
+   * Present if the run has no faults from the step with index `from`, and the claim stays false.
+   */
   readonly continuation?: { readonly from: number; readonly loop?: number; readonly goesOn?: true };
   /** Present if some runs never end, and the search has shown only that every state can recover. */
   readonly canRecover?: true;
@@ -91,6 +93,8 @@ export interface ClaimSearch {
   readonly exercised?: false;
   /** False if the search stopped early. It has then checked all runs of up to `depth` steps. */
   readonly isComplete: boolean;
+  /** Present if it stopped at its memory limit, so that a higher limit on states does not help. */
+  readonly isOutOfMemory?: true;
   readonly states: number;
   readonly depth: number;
   readonly parameters: { readonly [name: string]: number };

@@ -47,6 +47,7 @@ const search = objectOf<ClaimSearch>({
   isConstrained: mark,
   exercised,
   isComplete: flag,
+  isOutOfMemory: mark,
   states: whole,
   depth: number,
   parameters: recordOf(number),

@@ -1,6 +1,6 @@
 /** Options and results of model checking and shrinking, and their wording. */
 import * as z from 'zod/mini';
-import { count, formatList } from '../base/format.ts';
+import { count, formatList, formatNumber } from '../base/format.ts';
 import type { Step } from '../kernel/interventions.ts';
 import type { ClaimSearch } from '../lesson/check-row.ts';
 import { OMISSION_CODES, type Omission } from '../lesson/coverage.ts';
@@ -72,9 +72,9 @@ export type Vacuity = Infer<typeof vacuitySchema>;
 const claimError = z.exactOptional(z.object({ message: text, steps: stepsSchema }));
 
 /**
- * The part of a counterexample that has no faults, and shows that a claim about the end stays false.
- * It begins at the step with the index `from`. The run then comes to rest, repeats its steps from
- * the index `loop`, or goes on in time until its planned end. A shorter run may exist.
+ * The part of a counterexample that has no faults, and shows that a claim about the end stays
+ * false. It begins at the step with the index `from`. The run then comes to rest, repeats its steps
+ * from the index `loop`, or goes on in time until its planned end. A shorter run may exist.
  */
 export const continuationSchema = z.object({
   from: whole,
@@ -189,10 +189,11 @@ export const CAN_RECOVER =
   'Every state can recover: some run without further faults makes the claim true.';
 
 /** Says how a counterexample shows that its damage lasts. */
-export function describeContinuation({ loop, goesOn }: Continuation): string {
-  if (loop !== undefined) return 'The claim stays false in a loop without faults.';
-  if (goesOn) return 'The run then goes on without faults, and the claim stays false.';
-  return 'The run comes to rest with the claim false.';
+export function describeContinuation({ from, loop, goesOn }: Continuation): string {
+  const start = from === 0 ? 'The run' : `After step ${from}, the run`;
+  const end =
+    loop !== undefined ? 'stays false in a loop' : goesOn ? 'stays false' : 'is false at rest';
+  return `${start} goes on without faults or timer budgets, and the claim ${end}.`;
 }
 
 export const MISSED_BY_SEARCH =
@@ -303,8 +304,12 @@ export function describeParameters(parameters: { readonly [name: string]: number
   return settings.length === 0 ? '' : formatList(settings);
 }
 
+/** The `field` of `varying` if messages pile up. Its `values` is then their largest number. */
+export const IN_FLIGHT = 'the messages in flight';
+
 /** "server.log (1,200 values)". A field that starts with `$` belongs to the runtime. */
 export function describeVarying({ field, values }: NonNullable<SearchReport['varying']>): string {
+  if (field === IN_FLIGHT) return `${field} (up to ${formatNumber(values)} at once)`;
   const name = field
     .replace(/^(.*)\.\$runtime$/, 'the script, mailbox and timers of $1')
     .replace(/^(.*)\.\$.*$/, 'the history of $1');
@@ -329,6 +334,7 @@ export function toClaimSearch(
     ...(finding.outcome === 'holds' && finding.isConstrained && { isConstrained: true }),
     ...(finding.outcome === 'holds' && finding.vacuity && { exercised: false }),
     isComplete: reach === 'all',
+    ...(reach === 'memory' && { isOutOfMemory: true }),
     states,
     depth,
     parameters: model.derived?.parameters ?? {},

@@ -162,8 +162,9 @@ function describeSearches(rows: readonly CheckRow[]): Fact[] {
   if (!search) return [['search', 'skipped']];
   const { states, depth, isComplete, varying, budgets } = search;
   const grows = varying ? ` Growing most: ${describeVarying(varying)}.` : '';
+  const advice = `${search.isOutOfMemory ? NO_MEMORY : MORE_STATES} ${BOUND}`;
   const early = rows.some(needsMoreStates)
-    ? `; the search stopped early, at depth ${depth}.${grows} ${MORE_STATES}`
+    ? `; the search stopped early, at depth ${depth}.${grows} ${advice}`
     : '; the search ended, because no claim was left to check';
   const extent = isComplete ? ', all within the budgets explored' : early;
   const guided = rows.find((row) => row.search?.guided)?.search?.guided;
@@ -181,3 +182,5 @@ function needsMoreStates({ search }: CheckRow): boolean {
 }
 
 const MORE_STATES = 'Raise --states, or make the model smaller.';
+const NO_MEMORY = 'It has used up its memory, so make the model smaller.';
+const BOUND = 'If something grows without end, only sim.constraint makes the search complete.';

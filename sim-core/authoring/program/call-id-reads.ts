@@ -1,7 +1,7 @@
 /**
  * Reads of call ids. A search may treat all old ids of a caller as equal only if the user's code
- * never looks at one. Each `callId` that the code gets is therefore an accessor, which notes a read.
- * The code can keep a message, forward it and reply to it without reading its id.
+ * never looks at one. Each `callId` that the code gets is therefore an accessor, which notes a
+ * read. The code can keep a message, forward it and reply to it without reading its id.
  */
 export const CALL_ID = 'callId';
 

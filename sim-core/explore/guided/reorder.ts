@@ -1,7 +1,7 @@
 /**
  * Other orders of a run that reads a stopped clock. Steps on different nodes then commute, so the
- * search keeps only one of their orders. In time, the order decides which timestamp is the later one,
- * and only one order may violate the claim.
+ * search keeps only one of their orders. In time, the order decides which timestamp is the later
+ * one, and only one order may violate the claim.
  */
 import type { PathMove, SearchPath } from '../swarm/path.ts';
 

@@ -149,7 +149,9 @@ export class Violations {
     return true;
   }
 
-  /** Returns another order of the moves that a timed run confirms, if the clock may be the cause. */
+  /**
+   * Returns another order of the moves that a timed run confirms, if the clock may be the cause.
+   */
   private reorder(
     claim: string,
     found: readonly PathMove[],

@@ -1,7 +1,7 @@
 /**
- * The continuation of a state without faults. It takes memoized steps, but in the order of a healthy
- * timed run: repairs come first, then messages, and then the timer that is due next. A timeout that
- * a heartbeat keeps restarting therefore never fires, and cannot hide a stuck node.
+ * The continuation of a state without faults. It takes memoized steps, but in the order of a
+ * healthy timed run: repairs come first, then messages, and then the timer that is due next. A
+ * timeout that a heartbeat keeps restarting therefore never fires, and cannot hide a stuck node.
  *
  * Budgets and constraints only keep a search finite, so they do not apply. The random draws depend
  * only on the first state, so the same run can be taken again.
@@ -66,6 +66,11 @@ export class CalmRun {
     [this.now, this.length] = [now, 0];
     this.turns = attempt === REGULAR ? new Map() : null;
     this.deadlines.clear();
+  }
+
+  /** The state before the last step. */
+  get previous(): Row {
+    return this.next;
   }
 
   /** Returns null if the run is at rest, or if its next state would be too large. */

@@ -1,6 +1,7 @@
 /**
  * Confirmation of lasting damage by real runs. A calm run that leaves a claim false is only a
- * suspicion, because it ignores clocks and ends after a few hundred steps. A violation needs one of:
+ * suspicion, because it ignores clocks and ends after a few hundred steps. A violation needs one
+ * of:
  *
  * - a timed run that comes to rest with the claim false;
  * - a fair loop in which no field grows;

@@ -13,6 +13,7 @@ import type { Move } from '../states/moves.ts';
 import type { Predicates, StatePredicate } from '../states/predicates.ts';
 import { newRow, NO_PARENT, StateSet, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
+import type { SymmetryCheck } from '../states/symmetry-check.ts';
 import { CalmRun, REGULAR, type Origin } from './calm-run.ts';
 import { Confirmer, type Confirmation, type Suspicion } from './confirm.ts';
 import { recordSteps } from './loops.ts';
@@ -58,6 +59,8 @@ export class Recovery {
   /** The keys of the current calm run's states. Later entries are spare. */
   private readonly keys: Row[] = [];
   private calmWork = 0;
+  /** Null until a proof with symmetry begins. */
+  private check: SymmetryCheck | null = null;
 
   constructor(private readonly context: RecoveryContext) {
     const { config, seed, space } = context;
@@ -94,6 +97,15 @@ export class Recovery {
     return (this.undecided.get(index) ?? 0) >= MAX_UNDECIDED;
   }
 
+  /**
+   * From now on, a calm run also stands for its renamings. The search has verified the symmetry
+   * only within its budgets, so each step is verified here.
+   */
+  verifySymmetry(check: SymmetryCheck): void {
+    this.check = check;
+    this.recovering.clear();
+  }
+
   /** True if a calm run from this state makes the claim true. */
   recovers(predicate: StatePredicate, from: Origin): boolean {
     const { run } = this;
@@ -104,8 +116,13 @@ export class Recovery {
     let isRecovered = false;
     while (!isRecovered) {
       isRecovered = known.find(this.keepKey()) >= 0;
-      if (isRecovered || run.length === MAX_CALM_STEPS || !run.advance()) break;
+      const taken = !isRecovered && run.length < MAX_CALM_STEPS && run.advance();
+      if (!taken) break;
+      // A search that has read a clock proves nothing.
+      const check = space.stage.hasReadings || this.check?.asymmetry ? null : this.check;
+      check?.checkStep(run.previous, taken.move, taken.position, taken.step);
       isRecovered = predicates.testRow(predicate, run.row) === true;
+      if (isRecovered && check && !check.asymmetry) predicates.testState(predicate, run.row);
     }
     this.calmWork += 1 + run.length + WORK.nodeState * (space.stage.nodeValues.length - nodeStates);
     if (isRecovered) this.remember(predicate, this.keys.slice(0, run.length));
@@ -119,7 +136,7 @@ export class Recovery {
     const { index } = predicate;
     if (confirmer.events > MAX_EVENTS) undecided.set(index, MAX_UNDECIDED);
     if (this.isGivenUp(predicate)) return 'undecided';
-    const [suspicion, keys] = [this.suspect(predicate, from), this.keys.slice()];
+    const [suspicion, keys] = [this.suspect(predicate, from), this.keys.splice(0)];
     const cleared = confirmer.screen(suspicion);
     const short = !cleared && shorten && confirmer.confirm(this.suspect(predicate, shorten()));
     const result = typeof short === 'object' ? short : (cleared ?? confirmer.confirm(suspicion));
@@ -147,7 +164,13 @@ export class Recovery {
   /** Stores the key of the calm run's state. */
   private keepKey(): Row {
     const { values, length } = this.context.callIds.toKey(this.run.row);
-    return (this.keys[this.run.length] = { values: values.slice(0, length), length });
+    let key = this.keys[this.run.length];
+    if (!key || key.values.length < length) {
+      key = this.keys[this.run.length] = { values: new Int32Array(2 * length), length };
+    }
+    for (let i = 0; i < length; i++) key.values[i] = values[i] ?? 0;
+    key.length = length;
+    return key;
   }
 
   private remember(predicate: StatePredicate, keys: readonly Row[]): void {

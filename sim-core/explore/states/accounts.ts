@@ -126,8 +126,6 @@ export class Accounts {
 
   /** Returns the spending with only what a restart or a heal needs. */
   keepOutages(spent: number): number {
-    // A state under another renaming of its nodes has a spending that no run has had.
-    if (!this.known.has(spent)) this.valueOf(JSON.parse(this.values.textOf(spent)).spent);
     const spending = this.known.get(spent);
     const isOutage = ([key]: [string, number]) => /^(down [^/]*|partitioned)$/.test(key);
     return (spending.outages ??= this.valueOf(

@@ -1,7 +1,8 @@
 /**
  * Call ids in the key of a state. Each call of a user's protocol gets a new id, so a poller would
  * never repeat a state. The runtime only asks whether an id is the one that its caller awaits, and
- * an id that is not awaited now never will be. A key therefore says only that, and omits the counter:
+ * an id that is not awaited now never will be. A key therefore says only that, and omits the
+ * counter:
  *
  *     calls: 7, awaits A#7 | reply A#7, reply A#5     becomes     awaits A#! | reply A#!, reply A#-
  *
@@ -11,6 +12,7 @@
  * or if the user's own data has a text that looks like one. The keys so far are then outdated.
  */
 import { getItem } from '../../base/checked.ts';
+import { getFields } from '../../base/fields.ts';
 import { SET } from '../../base/packed.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
 import { getAwaitedCall } from '../../trace/user-script.ts';
@@ -41,8 +43,21 @@ const COUNTER = /(?<="\$ghost":\{)"calls":\d+,/g;
 /** A mask has one bit for each foreign id. A piece with more keeps them all exact. */
 const MAX_FOREIGN_IDS = 30;
 
+/**
+ * Most pieces have at most one foreign id. For speed, a table has these columns for each value: the
+ * awaited call, the caller and number of that id, and the keys if it is not and if it is awaited.
+ */
+const [AWAITED, CALLER, NUMBER, KEYS, STRIDE] = [0, 1, 2, 3, 5];
+
+/** The number in that table if a piece has no foreign id or several. It is 0 until it is known. */
+const [NONE, SEVERAL] = [-1, -2];
+
 export class CallIds {
   private pieces = new ValueMap<PieceIds>();
+  private table = new Int32Array(0);
+  private hasCalls = false;
+  /** The number of node states that are known to have made no call. */
+  private scanned = 0;
   private readonly indices: ReadonlyMap<string, number>;
   private readonly awaited: Int32Array;
   private readonly key = newRow();
@@ -68,26 +83,33 @@ export class CallIds {
 
   reset(): void {
     this.pieces = new ValueMap();
+    this.table.fill(0);
     this.exactBefore = this.exact.size;
   }
 
-  /** Returns the key of each piece in its place, or the row itself if it has no ids. */
+  /** Returns the key of each piece in its place, or the row itself if no node has made a call. */
   toPieceKeys(row: Row): Row {
-    const [{ surroundings, messages }, { values, length }, { key }] = [this.space, row, this];
-    let isSame = true;
+    if (!this.hasCalls && !this.findCalls()) return row;
+    const { surroundings, messages, values: all } = this.space;
+    const [{ values, length }, { key, awaited }] = [row, this];
+    if (this.table.length < STRIDE * all.high.length) this.growTable();
+    const { table } = this;
     for (let node = 0; node < surroundings; node++) {
-      const ids = this.getIds(values[node] ?? 0, node);
-      this.awaited[node] = ids.awaited;
-      isSame &&= ids.keys[0] === values[node] && ids.foreign.length === 0;
+      const value = values[node] ?? 0;
+      if (table[STRIDE * value + NUMBER] === 0) this.tabulate(value, node);
+      awaited[node] = table[STRIDE * value + AWAITED] ?? 0;
     }
-    // No node has made a call, so no message has an id.
-    if (isSame) return row;
     for (let position = 0; position < length; position++) {
-      const value = values[position] ?? 0;
-      const hasIds = position < surroundings || position >= messages;
-      key.values[position] = hasIds
-        ? this.getKey(value, position < messages ? position : -1)
-        : value;
+      let value = values[position] ?? 0;
+      if (position < surroundings || position >= messages) {
+        const [at, node] = [STRIDE * value, position < messages ? position : -1];
+        if (table[at + NUMBER] === 0) this.tabulate(value, node);
+        const number = table[at + NUMBER] ?? 0;
+        const slot = at + KEYS + (awaited[table[at + CALLER] ?? 0] === number ? 1 : 0);
+        if (number === SEVERAL) value = this.getKey(value, node);
+        else value = table[slot] || (table[slot] = this.getKey(value, node));
+      }
+      key.values[position] = value;
     }
     key.length = length;
     return key;
@@ -107,6 +129,29 @@ export class CallIds {
       values[at] = value;
     }
     return key;
+  }
+
+  private findCalls(): boolean {
+    const { nodes, nodeValues } = this.space.stage;
+    for (; this.scanned < nodeValues.length && !this.hasCalls; this.scanned++) {
+      const { fields } = nodes.get(getItem(nodeValues, this.scanned)).view;
+      this.hasCalls = 'calls' in getFields(fields['$ghost'] ?? null);
+    }
+    return this.hasCalls;
+  }
+
+  private growTable(): void {
+    const { values } = this.space;
+    const table = new Int32Array(2 * STRIDE * values.high.length);
+    table.set(this.table);
+    values.bytes += table.byteLength - this.table.byteLength;
+    this.table = table;
+  }
+
+  private tabulate(value: number, node: number): void {
+    const { awaited, foreign } = this.getIds(value, node);
+    const [caller = 0, number = NONE] = foreign;
+    this.table.set([awaited, caller, foreign.length > 2 ? SEVERAL : number], STRIDE * value);
   }
 
   private getKey(value: number, node: number): number {
@@ -151,7 +196,7 @@ export class CallIds {
     const ids = {
       node,
       awaited: Number(getAwaitedCall(fields?.['$runtime'])?.split('#')[1] ?? 0),
-      foreign: others.flatMap(([caller, number]) => [this.findCaller(caller), number]),
+      foreign: others.flatMap(([caller, number]) => [this.findCaller(caller), number || NONE]),
       keys: [],
     };
     this.pieces.set(value, ids);

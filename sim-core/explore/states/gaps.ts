@@ -51,7 +51,7 @@ export const UNDECIDED: Gap = {
 
 export const UNPROVED: Gap = {
   ...UNJUDGED,
-  why: 'No lasting damage was found, but only a complete search shows that every state can recover.',
+  why: 'No lasting damage was found. Only a complete search shows that every state can recover.',
   isPartial: true,
 };
 

@@ -17,6 +17,7 @@ import type { Move } from './moves.ts';
 import type { StatePredicate } from './predicates.ts';
 import { newRow, type Row } from './rows.ts';
 import { createMoveList } from './space.ts';
+import type { SymmetryCheck } from './symmetry-check.ts';
 
 /** The work for a sample, in memoized steps: a fixed amount, and a share of the search's own. */
 const SAMPLE = { least: 20_000, share: 0.5 };
@@ -52,8 +53,9 @@ export class RecoveryCheck {
   }
 
   /** Call this once all states are known. `cycles` must include a state of each cycle. */
-  prove(graph: StateGraph, cycles: ReadonlySet<number>): void {
+  prove(graph: StateGraph, cycles: ReadonlySet<number>, check: SymmetryCheck | null): void {
     const { findings, recovery } = this;
+    if (check) recovery.verifySymmetry(check);
     for (const predicate of this.atEnd) {
       const { index } = predicate;
       if (findings.isViolated(index) || this.gaps.has(index)) continue;
@@ -82,24 +84,24 @@ export class RecoveryCheck {
   private proveEnds(predicate: StatePredicate, graph: StateGraph, cycles: ReadonlySet<number>) {
     const { space, rows, symmetry } = graph;
     const { findings, recovery } = this;
-    const [row, twin, scratch] = [newRow(), newRow(), createMoveList()];
+    const [row, scratch] = [newRow(), createMoveList()];
     let isProved = true;
     for (let n = 0, state = 0; n < rows.count; n++) {
       if (n > 0) state = rows.after(state);
       rows.read(state, row);
-      const isEnd = () => space.isCutOff(row, scratch) || space.constraints?.stopsRun(row, scratch);
-      if (findings.predicates.testRow(predicate, row) === true) continue;
-      if (!cycles.has(state) && !isEnd()) continue;
-      isProved = this.judge(predicate, state, row) && isProved;
-      if (findings.isViolated(predicate.index) || this.gaps.has(predicate.index)) return false;
-      if (recovery.isGivenUp(predicate) && !isProved) return false;
-      // Nothing has verified the symmetry of the steps beyond the budgets.
-      for (const renaming of isProved ? (symmetry?.renamings.slice(1) ?? []) : []) {
-        symmetry?.write(row, renaming, twin);
-        if (recovery.recovers(predicate, { row: twin, now: 0 })) continue;
-        findings.predicates.asymmetry = renaming;
-        return false;
-      }
+      const isEnd =
+        cycles.has(state) ||
+        space.isCutOff(row, scratch) ||
+        space.constraints?.stopsRun(row, scratch);
+      if (!isEnd) continue;
+      if (symmetry) findings.predicates.testState(predicate, row);
+      if (recovery.recovers(predicate, { row, now: 0 })) continue;
+      const isRecovered = this.judge(predicate, state, row);
+      // A timed run says nothing about the state's renamings.
+      if (isRecovered) findings.predicates.asymmetry ??= symmetry?.renamings[1] ?? null;
+      isProved &&= isRecovered;
+      const isOver = findings.isViolated(predicate.index) || this.gaps.has(predicate.index);
+      if (isOver || findings.predicates.asymmetry || recovery.isGivenUp(predicate)) return false;
     }
     return isProved;
   }

@@ -41,6 +41,7 @@ const HAS_COPY = BLOCK >> 1;
 
 export class StateSet {
   count = 0;
+  maxLength = 0;
   private block = new Int32Array(BLOCK);
   private readonly blocks = [this.block];
   private used = 0;
@@ -90,6 +91,7 @@ export class StateSet {
     this.table[slot] = state + 1;
     this.table[slot + 1] = hash;
     this.count++;
+    if (length > this.maxLength) this.maxLength = length;
     return state;
   }
 

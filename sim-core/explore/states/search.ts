@@ -268,11 +268,11 @@ export class StateSearch implements Search {
     if (reach === 'all' && revisited) {
       const graph = { space, rows, symmetry, toKey: (row: Row) => this.toKey(row) };
       this.findings.findCycles(graph, revisited);
-      this.recovery?.prove(graph, revisited);
+      this.recovery?.prove(graph, revisited, this.check);
       if (this.restartIfUnsound()) return;
     }
     this.reach = reach;
-    if (reach === 'memory' || reach === 'depth') this.varying = findMostVarying(this.space);
+    if (reach === 'memory' || reach === 'depth') this.varying = findMostVarying(this);
   }
 
   /**

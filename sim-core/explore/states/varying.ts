@@ -4,10 +4,25 @@
 import { hashText } from '../../base/hash.ts';
 import { canonical } from '../../base/json.ts';
 import { readState } from '../../kernel/stepper.ts';
-import type { SearchReport } from '../../reports/search.ts';
+import type { MinimalModel } from '../../lesson/scenario.ts';
+import { IN_FLIGHT, type SearchReport } from '../../reports/search.ts';
+import type { StateSet } from './rows.ts';
 import type { StateSpace } from './space.ts';
 
-export function findMostVarying({ stage, memories }: StateSpace): SearchReport['varying'] {
+interface SearchedStates {
+  readonly config: MinimalModel;
+  readonly space: StateSpace;
+  readonly rows: StateSet;
+}
+
+/** With this many messages per node in flight, they probably pile up without end. */
+const PILE_PER_NODE = 5;
+
+export function findMostVarying(search: SearchedStates): SearchReport['varying'] {
+  const { stage, memories, messages, surroundings } = search.space;
+  const inFlight = search.rows.maxLength - messages;
+  if (search.config.derived && inFlight >= PILE_PER_NODE * surroundings)
+    return { field: IN_FLIGHT, values: inFlight };
   const seen = new Map<string, Set<number>>();
   // Node states share most of their parts' states and fields.
   const done = new Set<unknown>();

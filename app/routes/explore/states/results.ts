@@ -10,6 +10,8 @@ import {
   CAN_RECOVER,
   describeContinuation,
   describeVacuity,
+  describeVarying,
+  IN_FLIGHT,
   MISSED_BY_SEARCH,
   type ModelSummary,
 } from '../../../../sim-core/reports/search.ts';
@@ -181,8 +183,10 @@ export function describeEnd(report: SearchReport): string {
       : 'The search was stopped';
   const of = expected === null || expected <= states ? '' : ` of about ${formatEstimate(expected)}`;
   const varies = varying
-    ? ` The field with the most distinct values is ${varying.field} ` +
-      `(${formatNumber(varying.values)}).`
+    ? varying.field === IN_FLIGHT
+      ? ` Growing most: ${describeVarying(varying)}.`
+      : ` The field with the most distinct values is ${varying.field} ` +
+        `(${formatNumber(varying.values)}).`
     : '';
   return `${why} after ${formatNumber(states)} states${of}.${varies} Smaller budgets would help.`;
 }

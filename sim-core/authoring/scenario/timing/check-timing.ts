@@ -38,14 +38,17 @@ interface Attempt {
   readonly timeline: Timeline;
 }
 
-/** Returns null if the run is not a finite list of steps, or if it is too long to decide. */
+/** Returns null if the run is not a list of steps, or if it is too long to decide. */
 export function checkTiming(
   declaration: Declaration,
   build: (tracer: LineTracer) => Cluster,
   example: { readonly spec: RunSpec; readonly claim: string },
 ): Timing | null {
   const given = findSteps(example.spec);
-  if (!given || given.goesOn || given.loop !== undefined || isLiveSpec(example.spec)) return null;
+  if (!given || isLiveSpec(example.spec)) return null;
+  // The model checker's steps decide whether lasting damage can occur, and what follows does not.
+  const isEndless = given.goesOn || given.loop !== undefined;
+  if (isEndless && !given.smallest) return null;
   if (given.steps.length > MAX_STEPS) return null;
   const runner = new Runner(declaration, build, example);
   const faults = declaration.faults.flatMap(listRounds);
