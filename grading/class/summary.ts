@@ -72,13 +72,14 @@ export function describePasses({ students }: GradedClass, column: number): strin
   const all = students.flatMap(({ marks }) => marks[column]?.code?.checked ?? []);
   const [first] = all;
   if (!first) return null;
-  const findLeast = (field: 'seeds' | 'states' | 'guidedSteps') =>
+  const findLeast = (field: 'seeds' | 'states' | 'guidedSteps' | 'longRun') =>
     Math.min(...all.map((one) => one[field]));
   const least = describeChecked({
     ...first,
     seeds: findLeast('seeds'),
     states: findLeast('states'),
     guidedSteps: findLeast('guidedSteps'),
+    longRun: findLeast('longRun'),
     isComplete: all.every(({ isComplete }) => isComplete),
   });
   const claims = formatList(first.claims.map((claim) => `“${claim}”`));

@@ -37,6 +37,8 @@ export interface Checked {
   /** True if those are all its states. */
   readonly isComplete: boolean;
   readonly guidedSteps: number;
+  /** The size of the largest long run, or 0. */
+  readonly longRun: number;
 }
 
 /** An omitted limit follows from the grader's budget. */
@@ -50,13 +52,15 @@ export interface GradeOptions {
   readonly skipsShrinking?: boolean;
 }
 
-export function describeChecked({ seeds, states, isComplete, guidedSteps }: Checked): string {
+export function describeChecked(checked: Checked): string {
+  const { seeds, states, isComplete, guidedSteps, longRun } = checked;
   const checks = [
     count(seeds, 'random run'),
     ...(states > 0
       ? [`${isComplete ? 'all' : 'the first'} ${count(states, 'state')} of the small workload`]
       : []),
     ...(guidedSteps > 0 ? [`a guided search of ${count(guidedSteps, 'step')}`] : []),
+    ...(longRun > 0 ? [`long runs up to size ${longRun}`] : []),
   ];
   return `No claim is violated in ${formatList(checks)}.`;
 }

@@ -2,7 +2,7 @@
  * Assignment: causal-broadcast. Only the code of the role `buffer` is graded.
  * It may add fields to its state, but it may not use timers, clocks or choices.
  */
-import { protocol } from '#lightcone';
+import { protocol, type ScriptNode } from '#lightcone';
 
 /**
  * `clock[sender]` numbers the sender's posts from 1. Any other `clock[i]` counts the posts of
@@ -44,40 +44,61 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
   const posts = sim.parameter('posts', 4, { min: 1, max: 12, explore: 1 });
   // In some runs P1 posts this many more, so that its count has two digits.
   const burst = sim.parameter('burst', 7, { min: 0, max: 12, explore: 0 });
+  // In a long run, P1 and P2 answer each other with this many posts. P3 gets the first one last.
+  const long = sim.parameter('long run', 0, { min: 0, max: 128 });
   const member = sim.role('process', {
     count: 3,
     mayWaitForever: true,
-    state: { arrived: new Set(), delivered: [], sent: [], isWaiting: false } as View,
+    state: { arrived: new Set(), delivered: [], sent: [], late: [], isWaiting: false } as View,
     show: [],
   });
 
-  member.repeat((me) => {
+  /** Returns a post that has arrived, or nothing if it is time to write one. */
+  function wait(me: ScriptNode<typeof member>): Post | undefined {
     const { length } = me.state.sent;
+    if (long > 0) return isTurn(me.index, me.state, long) ? undefined : me.receive('post').body;
     const mayBurst = me.index === 0 && length >= posts && length < posts + burst;
     const isDone = length >= posts && !(mayBurst && me.choose([true, false], BURSTS));
-    let post = (isDone ? me.receive('post') : me.receive('post', { timeout: [1, 40] }))?.body;
-    if (!post) {
-      const { delivered, sent } = me.state;
-      const clock = member.names.map((name) =>
-        name === me.name ? sent.length + 1 : delivered.filter((id) => id.startsWith(name)).length,
-      );
-      post = { id: `${me.name}.${sent.length + 1}`, sender: me.index, clock };
-      sent.push({ id: post.id, past: new Set([...delivered, ...sent.map(({ id }) => id)]) });
-      me.broadcast('post', post);
-    }
+    return (isDone ? me.receive('post') : me.receive('post', { timeout: [1, 40] }))?.body;
+  }
+
+  function write(me: ScriptNode<typeof member>): Post {
+    const { delivered, sent } = me.state;
+    const known = member.names.map((name) =>
+      name === me.name ? sent.map(({ id }) => id) : delivered.filter((id) => id.startsWith(name)),
+    );
+    const clock = known.map(({ length }, i) => (i === me.index ? length + 1 : length));
+    const post = { id: `${me.name}.${sent.length + 1}`, sender: me.index, clock };
+    sent.push({ id: post.id, causes: known.flatMap((ids) => ids.slice(-1)) });
+    const isLate = long > 0 && post.id === 'P1.1';
+    me.send(isLate ? 'P2' : me.peers, 'post', post);
+    if (isLate) me.state.late.push(post);
+    if (isLate) me.setTimer('late post', 20 * long);
+    return post;
+  }
+  member.onTimer('late post', (me) => me.state.late.forEach((post) => me.send('P3', 'post', post)));
+
+  member.repeat((me) => {
+    const post = wait(me) ?? write(me);
     me.state.isWaiting = true;
     const { ids } = me.call(`B${me.index + 1}`, 'arrived', post, { reply: 'deliver' }).body;
     me.state.isWaiting = false;
     me.state.arrived.add(post.id);
     me.state.delivered.push(...ids);
-    if (ids.length > 0) me.draw.flag(`delivers ${ids.join(', ')}`);
+    const list = ids.length > 15 ? `${ids.length} posts` : ids.join(', ');
+    if (ids.length > 0) me.draw.flag(`delivers ${list}`);
   });
 
   sim.network({ latency: 1 });
-  const tailLatency = { probability: 0.2, latency: [50, 200] } as const;
-  sim.network({ from: member, to: member, latency: [1, 20], tailLatency });
-  // P3 gets long chains of posts in any order.
-  sim.network({ from: member, to: 'P3', latency: [1, 250] });
+  if (long > 0) {
+    sim.network({ from: member, to: 'P3', latency: [1, 10 * long] });
+    sim.duration(100 * long);
+  } else {
+    const tailLatency = { probability: 0.2, latency: [50, 200] } as const;
+    sim.network({ from: member, to: member, latency: [1, 20], tailLatency });
+    // P3 gets long chains of posts in any order.
+    sim.network({ from: member, to: 'P3', latency: [1, 250] });
+  }
   sim.explore({ maxTimeouts: posts + burst });
   // The buffers are independent, so a search need not interleave their steps.
   const countWaiting = () => member.states.filter(({ isWaiting }) => isWaiting).length;
@@ -98,26 +119,49 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
 
 const BURSTS = { weights: [1, 5], shared: 'bursts' };
 
-type Sent = { id: string; past: Set<string> };
-type View = { arrived: Set<string>; delivered: string[]; sent: Sent[]; isWaiting: boolean };
+/** `causes` has the latest post of each process that happened before this one. */
+type Sent = { id: string; causes: string[] };
+type View = {
+  arrived: Set<string>;
+  delivered: string[];
+  sent: Sent[];
+  late: Post[];
+  isWaiting: boolean;
+};
+
+/** P3 opens the conversation of a long run. Then P1 and P2 take turns. */
+function isTurn(index: number, { delivered, sent }: View, posts: number): boolean {
+  if (index === 2) return sent.length === 0;
+  const turn = 2 * sent.length + index;
+  return turn < posts && delivered.length > turn;
+}
+
+const findPositions = (ids: string[]) => new Map(ids.map((id, i) => [id, i] as const).toReversed());
 
 /** Each rule lists its violations at one process. */
 const RULES: Record<string, (name: string, view: View, posts: Sent[]) => string[]> = {
-  'causes are delivered first': (name, { delivered }, posts) =>
-    posts.flatMap(({ id, past }) => {
-      const position = delivered.indexOf(id);
-      const earlier = delivered.slice(0, position);
-      const cause = position >= 0 && [...past].find((one) => !earlier.includes(one));
+  'causes are delivered first': (name, { delivered }, posts) => {
+    const positions = findPositions(delivered);
+    return posts.flatMap(({ id, causes }) => {
+      const position = positions.get(id) ?? -1;
+      const cause = causes.find(
+        (one) => position >= 0 && (positions.get(one) ?? Infinity) > position,
+      );
       return cause ? `${name} delivered ${id} before ${cause}, which happened before it.` : [];
-    }),
+    });
+  },
   'only arrived posts are delivered, once': (name, { arrived, delivered }) =>
     delivered.flatMap((id, position) => {
       if (!arrived.has(id)) return `${name} delivered ${id}, but no post with that id has arrived.`;
       return delivered.indexOf(id) < position ? `${name} delivered ${id} twice.` : [];
     }),
-  'every post is delivered': (name, { arrived, delivered }, posts) =>
-    posts
-      .filter(({ id }) => arrived.has(id) && !delivered.includes(id))
-      .filter(({ past }) => [...past].every((cause) => delivered.includes(cause)))
-      .map(({ id }) => `${name} still holds ${id} back, although no earlier post is missing.`),
+  'every post is delivered': (name, { arrived, delivered }, posts) => {
+    const done = new Set(delivered);
+    return posts
+      .filter(
+        ({ id, causes }) =>
+          arrived.has(id) && !done.has(id) && causes.every((one) => done.has(one)),
+      )
+      .map(({ id }) => `${name} still holds ${id} back, although no earlier post is missing.`);
+  },
 };

@@ -55,11 +55,13 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
   const steps = sim.parameter('steps', 8, { min: 1, max: 30, explore: 3 });
   // In some runs U1 starts with this many adds, so that its count gets two digits.
   const burst = sim.parameter('burst', 9, { min: 0, max: 12, explore: 0 });
+  // In a long run, U1 adds this many times before U2 hears of it again. Then old states arrive.
+  const long = sim.parameter('long run', 0, { min: 0, max: 110 });
   const view: View = { set: { tags: [], seen: [0, 0] }, adds: new Set(), removed: new Set() };
   const user = sim.role('user', {
     count: 2,
     mayWaitForever: true,
-    state: { step: 0, replies: 0, isWaiting: false, view },
+    state: { step: 0, replies: 0, isWaiting: false, view, old: [] as View[] },
     show: [],
   });
 
@@ -81,7 +83,18 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
     me.draw.flag(`${action}: ${tags.length > 0 ? 'present' : 'absent'}`);
   }
 
+  function takeLongStep(me: ScriptNode<typeof user>): void {
+    const plan = me.index === 0 ? planLongRun(long) : [];
+    const step = plan[me.state.step++];
+    if (step === undefined) return perform(me, 'merge', me.receive('gossip').body);
+    if (step === 'add' || step === 'remove') return perform(me, step);
+    if (step === 'keep') return void me.state.old.push(structuredClone(me.state.view));
+    me.broadcast('gossip', (step !== 'send' && me.state.old[step]) || me.state.view);
+    me.sleep(3);
+  }
+
   user.repeat((me) => {
+    if (long > 0) return takeLongStep(me);
     const isFirst = me.index === 0 && me.state.step === 0 && me.state.view.adds.size === 0;
     if (isFirst && burst > 0 && me.choose([true, false], { weights: [1, 7], shared: 'bursts' }))
       for (let n = 0; n < burst; n++) perform(me, 'add');
@@ -101,7 +114,7 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
 
   sim.network({ latency: 1 });
   const tailLatency = { probability: 0.7, latency: [30, 200] } as const;
-  sim.network({ from: user, to: user, latency: [1, 30], tailLatency });
+  if (long === 0) sim.network({ from: user, to: user, latency: [1, 30], tailLatency });
   sim.explore({ maxTimeouts: steps });
   // The replicas are independent, so a search need not interleave their steps.
   const countWaiting = () => user.states.filter(({ isWaiting }) => isWaiting).length;
@@ -117,6 +130,13 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
 
 /** A replica's state, the adds that the replica should know of, and those that were removed. */
 type View = { set: OrSet; adds: Set<string>; removed: Set<string> };
+
+/** U1's steps. `keep` saves its state, and a number sends a saved state. */
+function planLongRun(size: number) {
+  const repeat = <const T>(step: T) => Array<T>(size).fill(step);
+  const news = ['add', 'keep', 'send', ...repeat('add'), 'keep', 'remove', 'send'] as const;
+  return [...news, ...repeat(0), 1, 'add', 'send', 'remove', 'send'] as const;
+}
 
 function judge(name: string, { set, adds, removed }: View): string[] {
   const kept = [...adds].findLast((id) => !removed.has(id));

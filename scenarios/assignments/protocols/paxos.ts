@@ -50,7 +50,10 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
     sends: ['promise', 'accepted'],
     forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
   });
-  const ballots = sim.parameter('ballots', 5, { min: 2, max: VALUES.length, explore: 3 });
+  const usual = sim.parameter('ballots', 5, { min: 2, max: VALUES.length, explore: 3 });
+  // In a long run, this many ballots follow each other, while only A3 has heard of a higher one.
+  const long = sim.parameter('long run', 0, { min: 0, max: 60 });
+  const ballots = long > 0 ? long + 1 : usual;
   const contacts = sim.parameter('contacts', 3, { min: 2, max: 3, explore: 2 });
   const proposer = sim.role('proposer', {
     count: ballots,
@@ -61,7 +64,12 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
   // Each proposer has one ballot. With two contacts, it leaves out one acceptor.
   const listContacts = (index: number) =>
     acceptor.names.filter((_, i) => contacts === 3 || i !== index % 3);
-  proposer.onStart((me) => me.setTimer('start', [20 * me.index, 20 * me.index + 60]));
+  proposer.onStart((me) =>
+    me.setTimer(
+      'start',
+      long > 0 ? 1 + 5 * ((me.index + 1) % ballots) : [20 * me.index, 20 * me.index + 60],
+    ),
+  );
   proposer.onTimer('start', (me) =>
     me.send(listContacts(me.index), 'prepare', { ballot: getBallot(me.index) }),
   );
@@ -72,7 +80,7 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
     if (me.state.value !== null || reports.size < acceptor.majority) return;
     const reported = [...reports.values()].flatMap((one) => one ?? []);
     const [latest] = reported.toSorted((a, b) => b.ballot - a.ballot);
-    me.state.value = latest?.value ?? Number(VALUES[me.index]);
+    me.state.value = latest?.value ?? VALUES[me.index] ?? 10 * me.index + 10;
     me.send(listContacts(me.index), 'accept', {
       ballot: getBallot(me.index),
       value: me.state.value,
@@ -84,7 +92,10 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
     if (votes.add(from).size === acceptor.majority) me.draw.flag(`decides ${value}`);
   });
 
-  sim.network({ latency: [1, 10], tailLatency: { probability: 0.25, latency: [20, 120] } });
+  if (long > 0) {
+    sim.network({ latency: 1 });
+    sim.network({ from: proposer.names.slice(-1), to: ['A1', 'A2'], latency: 5 * long + 10 });
+  } else sim.network({ latency: [1, 10], tailLatency: { probability: 0.25, latency: [20, 120] } });
 
   for (const [claim, find] of Object.entries(RULES)) {
     const explain = () => find(proposer.states).at(0);
@@ -102,7 +113,7 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
 const BALLOTS = [1, 2, 9, 10, 12, 100];
 const VALUES = [30, 20, 50, 0, 40, 60];
 
-const getBallot = (index: number) => BALLOTS[index] ?? 0;
+const getBallot = (index: number) => BALLOTS[index] ?? (index < 0 ? 0 : 100 * index * index);
 
 /** A proposer's state: the promises by acceptor, its proposal, and who has accepted that. */
 type Ballot = { reports: Map<string, Proposal | null>; value: number | null; votes: Set<string> };
@@ -120,7 +131,8 @@ const RULES: Record<string, (all: readonly Ballot[]) => string[]> = {
   },
   validity: (all) =>
     listPromises(all).flatMap(({ by, report }) => {
-      if (!report || all[BALLOTS.indexOf(report.ballot)]?.value === report.value) return [];
+      if (!report || all.find((_, i) => getBallot(i) === report.ballot)?.value === report.value)
+        return [];
       return `${by} reported ${report.value} for ballot ${report.ballot}, which nobody proposed.`;
     }),
   'a promise reports the latest proposal': (all) =>

@@ -53,16 +53,18 @@ export default protocol<Messages>('The ABD read', (sim) => {
   const register = sim.linearizable('register');
   const writes = sim.parameter('writes', 7, { min: 1, max: 20, explore: 1 });
   const reads = sim.parameter('reads', 6, { min: 1, max: 20, explore: 2 });
+  // In a long run, G1 serves this many reads of interrupted writes before R3's replies arrive.
+  const long = sim.parameter('long run', 0, { min: 0, max: 110 });
   // `known` is the latest write that has ended, or that a read must have seen.
   const state = { writes: 0, reads: 0, known: 0, isReading: false, problem: '' };
   const client = sim.role('client', { state, show: [] });
 
-  function write(me: ScriptNode<typeof client>): void {
+  /** A write that reaches only one replica is interrupted. */
+  function write(me: ScriptNode<typeof client>, names: readonly string[]): void {
     const number = ++me.state.writes;
     const copy = { version: getVersion(number), value: getValue(number) };
-    const names = number === 1 ? replica.names : me.choose(ORDERS).split(' ');
     me.invoke(register.write, { value: copy.value });
-    if (me.chance(0.5, 'the write is interrupted')) {
+    if (long > 0 ? names.length === 1 : me.chance(0.5, 'the write is interrupted')) {
       me.send(names.slice(0, 1), 'store', copy);
       return me.unknown();
     }
@@ -71,9 +73,8 @@ export default protocol<Messages>('The ABD read', (sim) => {
     me.ok();
   }
 
-  function read(me: ScriptNode<typeof client>): void {
-    // The second read goes to the other gateway, and a later one to either.
-    const name = gateway.names[me.state.reads++] ?? me.choose(gateway.names);
+  function read(me: ScriptNode<typeof client>, name: string): void {
+    me.state.reads++;
     me.state.isReading = true;
     me.invoke(register.read);
     const { value = null } = me.call(name, 'read', {}, { reply: 'result' }).body;
@@ -89,25 +90,44 @@ export default protocol<Messages>('The ABD read', (sim) => {
     else me.state.problem = `Read ${me.state.reads} returned ${value}, but ${allowed}.`;
   }
 
-  client.repeat(
-    (me) => {
-      me.sleep(1);
-      const count = me.state.writes;
-      const isWrite = count === 0 || (count < writes && me.choose(['write', 'read']) === 'write');
-      return isWrite ? write(me) : read(me);
-    },
-    { until: (own) => own.reads === reads },
-  );
+  function takeStep(me: ScriptNode<typeof client>): void {
+    me.sleep(1);
+    if (me.state.writes === 0) return write(me, replica.names);
+    if (me.state.writes < writes && me.choose(['write', 'read']) === 'write')
+      return write(me, me.choose(ORDERS).split(' '));
+    // The second read goes to the other gateway, and a later one to either.
+    read(me, gateway.names[me.state.reads] ?? me.choose(gateway.names));
+  }
+
+  function takeLongStep(me: ScriptNode<typeof client>): void {
+    const count = me.state.writes;
+    if (count < long) write(me, [count % 2 === 0 ? 'R1' : 'R2']);
+    else {
+      me.sleep(20 * long);
+      write(me, ['R2', 'R3']);
+    }
+    read(me, 'G1');
+  }
+
+  client.repeat(long > 0 ? takeLongStep : takeStep, {
+    until: (own) => own.reads === (long > 0 ? long + 1 : reads),
+  });
   client.on('stored', () => {});
 
   sim.network({ link: 'fifo', latency: [1, 5] });
-  sim.network({ to: replica, tailLatency: { probability: 0.2, latency: [20, 60] } });
-  sim.crash(replica, { count: 1, at: [10, 200], probability: 0.3 });
-  sim.explore({ maxCrashes: writes > 1 ? 1 : 0 });
+  if (long > 0) {
+    sim.network({ latency: 1 });
+    sim.network({ from: 'R2', to: gateway, latency: 2 });
+    sim.network({ from: 'R3', to: gateway, latency: 20 * long });
+  } else {
+    sim.network({ to: replica, tailLatency: { probability: 0.2, latency: [20, 60] } });
+    sim.crash(replica, { count: 1, at: [10, 200], probability: 0.3 });
+    sim.explore({ maxCrashes: writes > 1 ? 1 : 0 });
+  }
   // The random runs also have slow replies.
   const listReplies = () => sim.inFlight.filter(({ from }) => replica.names.includes(from));
   sim.constraint('one reply at a time', () => listReplies().length <= 1);
-  sim.duration(1500);
+  sim.duration(1500 + 200 * long * long);
 
   const explain = () => {
     const { known, problem } = client.state;
@@ -132,9 +152,9 @@ export default protocol<Messages>('The ABD read', (sim) => {
 /** The replicas that a write reaches first. */
 const ORDERS = ['R1 R2', 'R2 R3', 'R3 R1'];
 
-/** The versions of the writes are 1, 9, 10, 11 and so on, so they have one or two digits. */
+/** The versions are 1, 9, 10 and so on, with one or two digits. After 14, their gaps grow. */
 function getVersion(write: number): number {
-  return write < 2 ? write : write + 7;
+  return write < 2 ? write : write < 8 ? write + 7 : write * write;
 }
 
 /** The values alternate, so a later one may be smaller than an earlier one, or equal to it. */

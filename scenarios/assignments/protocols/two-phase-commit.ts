@@ -59,8 +59,10 @@ export default protocol<Messages>('Recovery in two-phase commit', (sim) => {
     sends: ['vote', 'ask', 'apply'],
     forbids: ['timers', 'clocks', 'choices', 'marks', 'peers', 'durable'],
   });
+  // In a long run, P1 votes yes and then crashes this many times, always just before an answer.
+  const long = sim.parameter('long run', 0, { min: 0, max: 100 });
   coordinator.run((me) => {
-    const isValid = me.chance(0.8, 'the transaction is valid');
+    const isValid = long > 0 || me.chance(0.8, 'the transaction is valid');
     me.state.isValid = isValid;
     const votes = me.callMany(participant, 'prepare', { isValid }, { reply: 'vote', timeout: 50 });
     const outcome = votes.filter(({ body }) => body.yes).length === 2 ? 'commit' : 'abort';
@@ -74,7 +76,10 @@ export default protocol<Messages>('Recovery in two-phase commit', (sim) => {
   database.on('apply', (me, { outcome }, { from }) => void me.state[outcome].add(from));
 
   const times = sim.parameter('crashes', 4, { min: 1, max: 8, explore: 2 });
-  sim.crash(participant, { count: 1, at: [0, 25], for: [1, 30], every: [1, 20], times });
+  if (long > 0) {
+    sim.network({ latency: 5 });
+    sim.crash('P1', { at: 7, for: 20, every: 22, times: long });
+  } else sim.crash(participant, { count: 1, at: [0, 25], for: [1, 30], every: [1, 20], times });
 
   const findRebel = () => {
     const { outcome } = coordinator.state;

@@ -2,7 +2,7 @@
  * Assignment: vector-clocks. Only the code of the role `clock` is graded.
  * It may add fields to its state, but it may not use timers, clocks or choices.
  */
-import { protocol } from '#lightcone';
+import { protocol, type ScriptNode } from '#lightcone';
 
 type Stamp = number[];
 type Event = { id: string; stamp: Stamp; cause: string | null };
@@ -43,20 +43,26 @@ export default protocol<Messages>('Vector clocks', (sim) => {
     forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
   });
   const sends = sim.parameter('sends', 10, { min: 1, max: 20, explore: 1 });
+  // In a long run, P1 sends this many slow messages to P3. The next one overtakes them, through P2.
+  const long = sim.parameter('long run', 0, { min: 0, max: 110 });
   // One process is much busier than another, so that the entries differ in size.
-  const quotas = [1, 2, 4].map((share) => Math.ceil(sends / share));
+  const quotas = long > 0 ? [long + 1, 1, 0] : [1, 2, 4].map((share) => Math.ceil(sends / share));
   const member = sim.role('process', {
     count: 3,
     mayWaitForever: true,
     state: { events: [] as Event[] },
   });
 
+  /** Returns a message that has arrived, or nothing if it is time to send one. */
+  function wait(me: ScriptNode<typeof member>) {
+    const { events } = me.state;
+    const isDone = events.filter(({ cause }) => cause === null).length === quotas[me.index];
+    if (isDone || (long > 0 && me.index === 1 && events.length === 0)) return me.receive('hello');
+    return long > 0 ? undefined : me.receive('hello', { timeout: [1, 20 + 15 * me.index] });
+  }
+
   member.repeat((me) => {
-    const isDone =
-      me.state.events.filter(({ cause }) => cause === null).length === quotas[me.index];
-    const hello = isDone
-      ? me.receive('hello')
-      : me.receive('hello', { timeout: [1, 20 + 15 * me.index] });
+    const hello = wait(me);
     const own = `C${me.index + 1}`;
     const { stamp } = hello
       ? me.call(own, 'receiving', { stamp: hello.body.stamp }, { reply: 'stamp' }).body
@@ -64,12 +70,14 @@ export default protocol<Messages>('Vector clocks', (sim) => {
     const id = `${me.name}.${me.state.events.length + 1}`;
     me.state.events.push({ id, stamp, cause: hello?.body.id ?? null });
     me.draw.flag(`${id} [${stamp}]`);
-    if (!hello) me.send(me.choose(me.peers), 'hello', { id, stamp });
+    const next = id === `P1.${long + 1}` ? 'P2' : 'P3';
+    if (!hello) me.send(long > 0 ? next : me.choose(me.peers), 'hello', { id, stamp });
   });
 
   sim.network({ latency: 1 });
   const tailLatency = { probability: 0.3, latency: [30, 150] } as const;
-  sim.network({ from: member, to: member, latency: [1, 15], tailLatency });
+  if (long > 0) sim.network({ from: 'P1', to: 'P3', latency: 3 * long + 10 });
+  else sim.network({ from: member, to: member, latency: [1, 15], tailLatency });
   sim.explore({ maxTimeouts: sends });
 
   const listHistories = () => member.states.map(({ events }) => events);
@@ -91,14 +99,16 @@ function findWrongStamps(histories: Event[][]): string | undefined {
     for (const one of past) for (const cause of causes.get(one ?? '') ?? []) past.add(cause);
     return past;
   };
-  const all = histories.flat();
   for (const last of histories.flatMap((events) => events.slice(-1))) {
     const past = findPast(last);
-    for (const other of all) {
-      if (past.has(other.id) !== isLess(other.stamp, last.stamp))
-        return describe(other, last, past.has(other.id));
-      if (isLess(last.stamp, other.stamp) && !findPast(other).has(last.id))
-        return describe(last, other, false);
+    for (const events of histories) {
+      // If this event happens after `last`, so do the later ones of its process.
+      const first = events.find(({ stamp }) => isLess(last.stamp, stamp));
+      for (const other of events) {
+        if (past.has(other.id) !== isLess(other.stamp, last.stamp))
+          return describe(other, last, past.has(other.id));
+        if (other === first && !findPast(other).has(last.id)) return describe(last, other, false);
+      }
     }
   }
   return undefined;

@@ -1,5 +1,5 @@
 /**
- * The three checks of a submission. Each goes on until it finds a violation, reaches its limit, or
+ * The checks of a submission. Each goes on until it finds a violation, reaches its limit, or
  * has used its share of the budget.
  */
 import { CALLS_RETURN } from '../../base/calls-return.ts';
@@ -36,6 +36,8 @@ export interface Violation {
   readonly spec: RunSpec;
   /** Present if the model checker found the run, which is then a shortest one. */
   readonly search?: SearchReport;
+  /** Present for a long run, which its seed alone does not reproduce. */
+  readonly isLong?: true;
 }
 
 const STATES_PER_ADVANCE = 50;
@@ -68,10 +70,7 @@ export class Checks {
       yield { text: () => `Random run ${formatNumber(this.seeds + 1)}` };
       const result = runSeed(this.seeds + 1);
       budget.charge('event', result.events);
-      const violated = result.verdicts.filter(
-        ({ claim, outcome, code }) => outcome === 'violated' && this.isRequired(claim, code),
-      );
-      const failed = findCause(scenario.lesson, violated);
+      const failed = this.findFailure(result.verdicts);
       if (budget.isExhausted && !(budget.hasError && failed?.claim === NO_ERRORS)) break;
       this.seeds++;
       if (getExceededBound(result) !== null) return { verdict: null, spec: result.spec };
@@ -79,6 +78,17 @@ export class Checks {
       for (const verdict of result.verdicts) this.note(verdict);
     }
     return null;
+  }
+
+  /** One run with other parameters. Its result means nothing if the budget is exhausted. */
+  runWith(parameters: RunSpec['parameters']): Violation | null {
+    const { scenario, budget } = this.subject;
+    const spec = { ...toSeedSpec(scenario, this.variant, 1), parameters };
+    const result = run(scenario, spec, { skipFingerprint: true });
+    budget.charge('event', result.events);
+    if (getExceededBound(result) !== null) return { verdict: null, spec };
+    const verdict = this.findFailure(result.verdicts);
+    return verdict ? { verdict, spec, isLong: true } : null;
   }
 
   /** Searches the small workload, breadth first. */
@@ -135,6 +145,13 @@ export class Checks {
         .map((one) => this.replay(withSteps(spec, one.steps, getEnding(one)), one.claim))
         .find(Boolean) ?? null
     );
+  }
+
+  private findFailure(verdicts: readonly Verdict[]): Verdict | undefined {
+    const violated = verdicts.filter(
+      ({ claim, outcome, code }) => outcome === 'violated' && this.isRequired(claim, code),
+    );
+    return findCause(this.subject.scenario.lesson, violated);
   }
 
   private isRequired(claim: string, code?: Verdict['code']): boolean {

@@ -1,7 +1,7 @@
 /** Turns a failing run into a sentence and a minimal counterexample. */
 import type { Computation } from '../../base/computation.ts';
 import type { Verdict } from '../../checkers/claim.ts';
-import { startMinimizing } from '../../explore/minimize.ts';
+import { startMinimizing, type MinimizeOptions } from '../../explore/minimize.ts';
 import { EVENTS_PER_ADVANCE } from '../../explore/shrink.ts';
 import { describeShortest } from '../../explore/shrink-protocol.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
@@ -29,6 +29,7 @@ export interface ExplainedFailure {
 }
 
 const FLOOD = 'The run was cut off, because it has too many or too large messages and timers.';
+const BOUNDED = 'Only a long run fails, so look for a fixed limit on a loop, a list or a number.';
 const UNFINISHED = 'There may be a shorter run. The grader stopped looking for one.';
 
 /** The limits of the searches for a shorter run, in the small and in the large workload. */
@@ -43,10 +44,11 @@ export function* explainFailure(
 ): Computation<ExplainedFailure> {
   const { scenario, budget } = subject;
   const { verdict, spec } = violation;
-  const seed = findSteps(spec) ? null : spec.seed;
+  const seed = findSteps(spec) || violation.isLong ? null : spec.seed;
   if (!verdict) return { failure: { claim: null, sentence: FLOOD, seed } };
-  const { claim, sentence } = verdict;
-  const failure = { claim, sentence, seed };
+  const { claim } = verdict;
+  const addHint = (sentence: string) => (violation.isLong ? `${sentence} ${BOUNDED}` : sentence);
+  const failure = { claim, sentence: addHint(verdict.sentence), seed };
   if (options.skipsShrinking) return { failure };
   const isBusy = verdict.code === 'still-busy';
   const states = options.states ?? SMALL_STATES;
@@ -57,7 +59,8 @@ export function* explainFailure(
   const length = findSteps(short.spec)?.steps.length;
   const replayed = replayExample(scenario, { claim, spec: short.spec }, length);
   const details = { steps: replayed.sentences, shorter: short.shorter || UNFINISHED };
-  const own = replayed.verdict.outcome === 'violated' && { sentence: replayed.verdict.sentence };
+  const { outcome, sentence } = replayed.verdict;
+  const own = outcome === 'violated' && { sentence: addHint(sentence) };
   return {
     failure: { ...failure, ...own, ...details },
     counterexample: { scenario, spec: short.spec, claim },
@@ -84,17 +87,23 @@ function* shorten(
   states: number,
 ): Computation<ShortRun | null> {
   const { scenario, budget } = subject;
+  if (violation.isLong) return yield* minimize(subject, violation.spec, { claim, states: 0 });
   budget.grant(budget.spent < 5 * SECOND ? 2 * SECOND : 0.5 * SECOND);
   const only = { claims: [claim], ...raiseBudgets(subject, claim) };
   const small = violation.search ? null : yield* new Checks(subject).searchSmall(states, only);
   const { spec, search } = small ?? violation;
   if (search) return { spec, shorter: describeShortest(scenario, spec.variant, search, claim) };
+  const limits = { seeds: 3, states: Math.min(states, LARGE_STATES) };
+  return yield* minimize(subject, spec, { claim, ...limits });
+}
+
+function* minimize(
+  { scenario, budget }: Subject,
+  spec: RunSpec,
+  options: MinimizeOptions,
+): Computation<ShortRun | null> {
   budget.grant(Math.max(1.5 * SECOND, 7 * SECOND - budget.spent));
-  const task = startMinimizing(scenario, spec, {
-    claim,
-    seeds: 3,
-    states: Math.min(states, LARGE_STATES),
-  });
+  const task = startMinimizing(scenario, spec, { seeds: 1, ...options });
   if (!task.ok || budget.isExhausted) return null;
   let best = task.value.report();
   while (best.stage !== 'done' && !budget.isSpent) {

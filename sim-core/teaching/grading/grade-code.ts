@@ -1,6 +1,7 @@
 /**
  * Grades one submission of code: random runs of the assignment's workload, a model check of its
- * small workload, more random runs, and guided searches. The first violation ends the checks.
+ * small workload, more random runs, guided searches, and long runs. The first violation ends the
+ * checks.
  */
 import { combinePrograms } from '../../authoring/program/combine.ts';
 import type { Program } from '../../authoring/program/program.ts';
@@ -18,10 +19,11 @@ import { getModel } from '../../explore/search-protocol.ts';
 import type { MinimalModel, Scenario } from '../../lesson/scenario.ts';
 import { toSeedSpec } from '../../run/example.ts';
 import { describeChecked, leaveUnmarked } from '../code-grade.ts';
-import type { CodeGrade, Failure, GradeOptions } from '../code-grade.ts';
+import type { Checked, CodeGrade, Failure, GradeOptions } from '../code-grade.ts';
 import { Budget, countSandboxWork, SECOND } from './budget.ts';
 import { Checks, type Subject, type Violation } from './checks.ts';
 import { explainFailure, listSteps, type Counterexample } from './explain-failure.ts';
+import { checkLongRuns } from './long-runs.ts';
 
 export interface LoadedAssignment {
   readonly program: Program;
@@ -77,9 +79,13 @@ export function* gradeCode(
       (yield* checkStatesAndRuns(checks, budget, options)) ??
       (yield* checkDeeply(subject, checks, options));
     const isSlow = 2 * countSandboxWork(submission.value) > budget.spent;
-    if (!violation) return conclude(subject, checks, options, isSlow ? MIN_SEEDS : 1);
-    const { failure, ...rest } = yield* explainFailure(subject, violation, options);
-    return { ...fail(failure), ...rest };
+    if (violation) return yield* explain(subject, violation, options);
+    const grade = conclude(subject, checks, options, isSlow ? MIN_SEEDS : 1);
+    if (!grade.checked) return grade;
+    const long = yield* checkLongRuns(subject, checks);
+    if (long.violation) return yield* explain(subject, long.violation, options);
+    if (long.doubt) return leaveUnmarked(long.doubt);
+    return pass({ ...grade.checked, longRun: long.size });
   } catch (error) {
     // The rest of the class must still be graded.
     return leaveUnmarked(`Lightcone could not finish this check. ${String(error)}`);
@@ -186,8 +192,7 @@ function conclude(
   const [claim] = missing;
   if (claim === undefined) {
     const claims = scenario.lesson.claims.map(({ name }) => guide?.claims?.[name] ?? name);
-    const checked = { claims, seeds, states, isComplete, guidedSteps };
-    return { mark: 'right', sentence: describeChecked(checked), failure: null, checked };
+    return pass({ claims, seeds, states, isComplete, guidedSteps, longRun: 0 });
   }
   const sentence =
     claim === CALLS_RETURN
@@ -200,6 +205,19 @@ function conclude(
   budget.grant(Infinity);
   const steps = listSteps(scenario, toSeedSpec(scenario, variant, 1), options);
   return fail({ claim, sentence, seed: null, isMissing: true, ...steps });
+}
+
+function* explain(
+  subject: Subject,
+  violation: Violation,
+  options: GradeOptions,
+): Computation<ExplainedGrade> {
+  const { failure, ...rest } = yield* explainFailure(subject, violation, options);
+  return { ...fail(failure), ...rest };
+}
+
+function pass(checked: Checked): CodeGrade {
+  return { mark: 'right', sentence: describeChecked(checked), failure: null, checked };
 }
 
 function reject({ error: sentence, line, file }: Problem): CodeGrade {
