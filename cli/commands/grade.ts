@@ -108,5 +108,7 @@ function listRepeatedOptions({ values, lists }: Arguments): readonly string[] {
 function format(graded: GradedClass, { switches }: Arguments, terminal: Terminal): string {
   // The command ends its output with \n, which completes the last CRLF.
   if (switches.has('csv')) return writeGradebook(graded).slice(0, -1);
-  return switches.has('json') ? toJson(toJsonReport(graded)) : formatClassTable(graded, terminal);
+  return switches.has('json')
+    ? toJson(toJsonReport(graded))
+    : formatClassTable(graded, terminal, switches.has('steps'));
 }

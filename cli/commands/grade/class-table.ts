@@ -21,7 +21,14 @@ import { printable } from '../../../sim-core/base/quoted.ts';
 import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
 import { formatBlock, indent, formatTable, type Ink, type Terminal } from '../../terminal.ts';
 
-export function formatClassTable(graded: GradedClass, terminal: Terminal): string {
+/** Of a run with more than `MAX_STEPS` steps, only the last ones are printed without `--steps`. */
+const [MAX_STEPS, LAST_STEPS] = [40, 12];
+
+export function formatClassTable(
+  graded: GradedClass,
+  terminal: Terminal,
+  showsSteps: boolean,
+): string {
   const { title, students, unsolved } = graded;
   const { ink, width } = terminal;
   const legend = Object.entries(SYMBOLS).map(([label, sign]) => {
@@ -37,7 +44,7 @@ export function formatClassTable(graded: GradedClass, terminal: Terminal): strin
     ...(unsolved.length > 0 ? [formatTable([[printable(describeUnsolved(unsolved))]], width)] : []),
     ...formatMisconceptions(graded, terminal),
     ...formatFreeText(graded, terminal),
-    ...students.flatMap((student) => formatFailures(student, graded, terminal)),
+    ...students.flatMap((student) => formatFailures(student, graded, terminal, showsSteps)),
   ].join('\n\n');
 }
 
@@ -115,6 +122,7 @@ function formatFailures(
   { called, marks }: GradedStudent,
   { isOneAssignment }: GradedClass,
   { width }: Terminal,
+  showsSteps: boolean,
 ): readonly string[] {
   return marks.flatMap((marked, index) => {
     if (!marked?.code?.failure) return [];
@@ -122,9 +130,12 @@ function formatFailures(
     const where = isOneAssignment ? '' : ` in question ${index + 1}`;
     const title = printable(`${called} ${describeFailure(failure)}${where}:`);
     const steps = failure.steps?.map((step, number) => [String(number + 1), printable(step)]);
+    const omitted =
+      !showsSteps && steps && steps.length > MAX_STEPS ? steps.length - LAST_STEPS : 0;
     const details = [
       formatTable([[printable(failure.sentence)]], width - 2),
-      ...(steps ? [formatTable(steps, width - 2)] : []),
+      ...(omitted > 0 ? [`--steps also prints the first ${omitted} steps.`] : []),
+      ...(steps ? [formatTable(steps.slice(omitted), width - 2)] : []),
       ...(failure.shorter === undefined ? [] : [formatTable([[failure.shorter]], width - 2)]),
       ...(steps && failure.shorter === undefined ? [] : suggestCommand(marked.code)),
     ];

@@ -110,7 +110,8 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
       const sent = nodes.flatMap(({ state }) => state.sent);
       return nodes.flatMap(({ name, state }) => find(name, state, sent)).at(0);
     };
-    sim.always(claim, () => !explain(), { explain });
+    const story = ` P1 and P2 answer each other with ${long} posts, and P3 gets the first one last.`;
+    sim.always(claim, () => !explain(), { explain: () => explain() + (long > 0 ? story : '') });
   }
   sim.atEnd('every request is answered', () => countWaiting() === 0, {
     explain: () => 'A process waits forever, because its buffer does not reply.',

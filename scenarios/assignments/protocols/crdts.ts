@@ -122,7 +122,10 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
   sim.duration(10_000);
 
   const explain = () => user.states.flatMap((one, i) => judge(`R${i + 1}`, one.view)).at(0);
-  sim.always('a remove cancels exactly the adds it saw', () => !explain(), { explain });
+  const story = ` R2 misses ${long} adds and a remove, gets the newest state, and then old states.`;
+  sim.always('a remove cancels exactly the adds it saw', () => !explain(), {
+    explain: () => explain() + (long > 0 ? story : ''),
+  });
   sim.atEnd('every request is answered', () => countWaiting() === 0, {
     explain: () => 'A user waits forever, because its replica does not reply.',
   });

@@ -1,7 +1,7 @@
 /** Turns a failing run into a sentence and a minimal counterexample. */
 import type { Computation } from '../../base/computation.ts';
 import type { Verdict } from '../../checkers/claim.ts';
-import { startMinimizing, type MinimizeOptions } from '../../explore/minimize.ts';
+import { startMinimizing } from '../../explore/minimize.ts';
 import { EVENTS_PER_ADVANCE } from '../../explore/shrink.ts';
 import { describeShortest } from '../../explore/shrink-protocol.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
@@ -52,9 +52,10 @@ export function* explainFailure(
   if (options.skipsShrinking) return { failure };
   const isBusy = verdict.code === 'still-busy';
   const states = options.states ?? SMALL_STATES;
-  const shrunk = isBusy ? null : yield* shorten(subject, violation, claim, states);
+  const isKept = isBusy || violation.isLong;
+  const shrunk = isKept ? null : yield* shorten(subject, violation, claim, states);
   budget.grant(Infinity);
-  const short = isBusy ? cutShort(scenario, spec, verdict) : shrunk;
+  const short = isKept ? (isBusy ? cutShort : trim)(scenario, spec, verdict) : shrunk;
   if (!short) return { failure: { ...failure, ...listSteps(scenario, spec, options) } };
   const length = findSteps(short.spec)?.steps.length;
   const replayed = replayExample(scenario, { claim, spec: short.spec }, length);
@@ -87,23 +88,17 @@ function* shorten(
   states: number,
 ): Computation<ShortRun | null> {
   const { scenario, budget } = subject;
-  if (violation.isLong) return yield* minimize(subject, violation.spec, { claim, states: 0 });
   budget.grant(budget.spent < 5 * SECOND ? 2 * SECOND : 0.5 * SECOND);
   const only = { claims: [claim], ...raiseBudgets(subject, claim) };
   const small = violation.search ? null : yield* new Checks(subject).searchSmall(states, only);
   const { spec, search } = small ?? violation;
   if (search) return { spec, shorter: describeShortest(scenario, spec.variant, search, claim) };
-  const limits = { seeds: 3, states: Math.min(states, LARGE_STATES) };
-  return yield* minimize(subject, spec, { claim, ...limits });
-}
-
-function* minimize(
-  { scenario, budget }: Subject,
-  spec: RunSpec,
-  options: MinimizeOptions,
-): Computation<ShortRun | null> {
   budget.grant(Math.max(1.5 * SECOND, 7 * SECOND - budget.spent));
-  const task = startMinimizing(scenario, spec, { seeds: 1, ...options });
+  const task = startMinimizing(scenario, spec, {
+    claim,
+    seeds: 3,
+    states: Math.min(states, LARGE_STATES),
+  });
   if (!task.ok || budget.isExhausted) return null;
   let best = task.value.report();
   while (best.stage !== 'done' && !budget.isSpent) {
@@ -118,6 +113,23 @@ function* minimize(
   return best;
 }
 
+/** A long run already has the smallest size that fails, so it only loses its later steps. */
+function trim(scenario: Scenario, spec: RunSpec, { claim, witness }: Verdict): ShortRun | null {
+  const all = extractSteps(openGuidedTrace(scenario, run(scenario, spec, { record: true })));
+  const isSafety = scenario.lesson.claims.find(({ name }) => name === claim)?.kind !== 'eventually';
+  const end = (isSafety ? witness.at(-1) : undefined) ?? Infinity;
+  const start = withSteps(
+    spec,
+    all.filter(({ event }) => event <= end).map(({ step }) => step),
+  );
+  return isViolated(scenario, start, claim) ? { spec: start, shorter: UNFINISHED } : null;
+}
+
+function isViolated(scenario: Scenario, spec: RunSpec, claim: string): boolean {
+  const { verdicts } = run(scenario, spec, { skipFingerprint: true });
+  return verdicts.some((one) => one.claim === claim && one.outcome === 'violated');
+}
+
 /** A run that never comes to rest is too costly to shrink. Its start shows the loop. */
 function cutShort(scenario: Scenario, spec: RunSpec, { claim, witness }: Verdict): ShortRun | null {
   const all = extractSteps(openGuidedTrace(scenario, run(scenario, spec, { record: true })));
@@ -125,9 +137,7 @@ function cutShort(scenario: Scenario, spec: RunSpec, { claim, witness }: Verdict
   const lastFault = all.findLastIndex(({ step }) => isPerturbed(step));
   const steps = all.slice(0, Math.max(stuck, lastFault) + LOOP_STEPS).map(({ step }) => step);
   const start = withSteps(spec, steps, { goesOn: true });
-  const { verdicts } = run(scenario, start, { skipFingerprint: true });
-  const fails = verdicts.some((one) => one.claim === claim && one.outcome === 'violated');
-  return fails
+  return isViolated(scenario, start, claim)
     ? { spec: start, shorter: `The run goes on after these steps. ${UNFINISHED}` }
     : null;
 }
