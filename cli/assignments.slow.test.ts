@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { edit, readStarter, solve } from '../scenarios/testing/assignment-answers.ts';
+import { BOUNDED_ANSWERS } from '../scenarios/testing/bounded-answers.ts';
 import { grade } from './commands/grade.ts';
 import { write } from './commands/grade/testing/folder.ts';
 import { init } from './commands/init.ts';
@@ -23,6 +24,15 @@ test('grades a starter, a solution and a file that prints a result', async () =>
   };
   expect(JSON.parse(out).students).toMatchObject([{ failure: null }, { failure }, { failure }]);
   expect(exit).toBe(0);
+});
+
+test('prints only the end of a long run, unless --steps is given', async () => {
+  const { source } = BOUNDED_ANSWERS.find(({ name }) => name === 'asks 20 times, and then commits');
+  const args = [write({ 'ada.ts': source }), '--assignment', ID, '--seeds', '1', '--states', '0'];
+  const [short, whole] = [await call(...args), await call(...args, '--steps')];
+  expect(short.out).toMatch(/--steps also prints the first \d+ steps\./);
+  expect(short.out).not.toMatch(/^ {2}1 {3}P\d /m);
+  expect(whole.out).toMatch(/^ {2}1 {3}P\d /m);
 });
 
 test('lists the assignments, and refuses bad options', async () => {

@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import { ASSIGNMENTS } from '../scenarios/assignments/all.ts';
 import { ALTERNATIVES, edit, MISTAKES, solve } from '../scenarios/testing/assignment-answers.ts';
 import { readReleasedStarter, readStarter } from '../scenarios/testing/assignment-answers.ts';
-import { chooseShare } from '../sim-core/testing/depth.ts';
+import { BOUNDED_ANSWERS, UNBOUNDED_ANSWERS } from '../scenarios/testing/bounded-answers.ts';
+import { parseSpec } from '../sim-core/spec/schema.ts';
+import { chooseShare, isDue } from '../sim-core/testing/depth.ts';
 import { gradeSource } from './grade-source.ts';
 
 const grade = (id, source, options = {}, isTrusted = true) =>
@@ -50,6 +52,59 @@ test.each(chooseShare('alternatives', ALTERNATIVES))(
     expect(graded).toMatchObject({ mark: 'right', checked: { seeds: 100 } });
   },
 );
+
+/** Almost only the long runs. */
+const LONG = { seeds: 1, states: 0 };
+
+test.each(chooseShare('bounded', BOUNDED_ANSWERS))(
+  '$id: a long run fails an answer that $name',
+  async ({ id, source }) => {
+    const { failure } = await grade(id, source, { ...LONG, skipsShrinking: true });
+    expect(failure).toMatchObject({ seed: null, sentence: expect.stringMatching(/a long run/) });
+    expect(failure.claim).not.toBe('no-errors');
+  },
+);
+
+test.each(chooseShare('unbounded', UNBOUNDED_ANSWERS))(
+  '$id: the long runs pass an answer that $name',
+  async ({ id, source }) => {
+    const { mark, checked } = await grade(id, source, LONG, false);
+    expect(mark).toBe('right');
+    expect(checked.longRun).toBeGreaterThan(20);
+  },
+);
+
+const findBounded = (name) => BOUNDED_ANSWERS.find((one) => one.name === name).source;
+
+test('a bounded loop gets the smallest long run that fails, up to its violation', async () => {
+  const source = findBounded('sweeps three times by sender');
+  const { failure, counterexample } = await grade('causal-broadcast', source, LONG, false);
+  expect(failure.sentence).toMatch(/^P3 still holds P1\.4 back.* with 7 posts.* fixed limit/);
+  expect(failure.steps.at(-2)).toMatch(/^B3 receives .*"P1\.1".* held = .*"P1\.4"/);
+  expect(parseSpec(counterexample.spec).ok).toBe(true);
+});
+
+test.each(isDue('too many steps') ? [1] : [])('a very long run has no figure', async () => {
+  const { failure, counterexample } = await grade(
+    'quorums',
+    findBounded('writes back 100 times'),
+    LONG,
+  );
+  expect(failure.steps.length).toBeGreaterThan(1000);
+  expect(counterexample).toBeUndefined();
+});
+
+test.each([
+  [20, 'wrong'],
+  [50, 'unread'],
+])('an error after %i restarts is %s', async (times, mark) => {
+  const source = edit(
+    findBounded('asks 99 times, and then waits'),
+    '+ 99) {',
+    `+ ${times}) { throw 0;`,
+  );
+  expect(await grade('two-phase-commit', source, LONG)).toMatchObject({ mark });
+});
 
 const editMistake = (name) => {
   const [id, , from, to] = MISTAKES.find((one) => one[1] === name);

@@ -79,6 +79,13 @@ const BOUNDED: Record<string, Record<string, readonly Edit[]>> = {
           i === me.index ? own : Math.max(...me.state.stamps.map((stamp) => stamp[i])));`,
       ],
     ],
+    'learns from 100 stamps': [
+      addState('vector: [0, 0, 0]', 'n: 0'),
+      [
+        /me.state.vector = .*_message.*/,
+        'if (_message.stamp.some((n, i) => n > me.state.vector[i]) && me.state.n++ < 100) $&',
+      ],
+    ],
     'counts 100 receives': [
       ['me.state.vector[me.index]++', 'if (me.state.vector[me.index] < 100) $&'],
     ],
@@ -92,6 +99,13 @@ const BOUNDED: Record<string, Record<string, readonly Edit[]>> = {
     'sweeps 50 times back and forth': [sweep(50, '[...held.reverse()]')],
     'recurses 100 deep': [recurse(100)],
     'releases 100 posts at most': [['while (', '$&ids.length < 100 && ']],
+    'releases 30 posts of one sender in a row': [
+      [
+        LOOP,
+        `for (let row = 0, sender, next; (next = held.find(isReady)); sender = next.sender) {
+      row = next.sender === sender ? row + 1 : 1; if (row > 30) break; ${RELEASE} }`,
+      ],
+    ],
     'holds 100 posts': [['held.push(post);', 'if (held.length < 100 || isReady(post)) $&']],
     'remembers 100 ids': [
       addState('counts: [0, 0, 0]', 'recent: []'),
@@ -116,6 +130,15 @@ const BOUNDED: Record<string, Record<string, readonly Edit[]>> = {
           version: Math.min(latest.version, ...copies.map(({ body }) => body.version + 100)) }`,
       ],
     ],
+    'gives up on a replica after 100 reads': [
+      addToGateway('missed: { R1: 0, R2: 0, R3: 0 }'),
+      ["replica, 'query'", "replica.names.filter((name) => me.state.missed[name] < 100), 'query'"],
+      [
+        WRITE_BACK,
+        `$& for (const name of replica.names) me.state.missed[name]++;
+        for (const { from } of copies) me.state.missed[from] = 0;`,
+      ],
+    ],
     'skips 100 late replies': countReplies(100),
   },
   crdts: {
@@ -130,6 +153,10 @@ const BOUNDED: Record<string, Record<string, readonly Edit[]>> = {
         me.state.seen = me.state.seen.map((own, i) =>
           i === me.index ? own : Math.max(...me.state.past.map((seen) => seen[i])));`,
       ],
+    ],
+    'drops 25 tags': [
+      addState('seen: [0, 0]', 'n: 0'),
+      ['|| isNew(other, tag)', '$& || me.state.n++ >= 25'],
     ],
     'merges 100 times': [
       addState('seen: [0, 0]', 'n: 0'),
@@ -150,6 +177,7 @@ const BOUNDED: Record<string, Record<string, readonly Edit[]>> = {
   },
   'two-phase-commit': {
     'asks 50 times, and then aborts': [askAtMost(50, "finish(_me, 'abort');")],
+    'asks 20 times, and then commits': [askAtMost(20, "finish(_me, 'commit');")],
     'asks 99 times, and then waits': [askAtMost(99, '')],
   },
 };

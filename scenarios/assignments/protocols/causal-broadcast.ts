@@ -70,13 +70,19 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
     const clock = known.map(({ length }, i) => (i === me.index ? length + 1 : length));
     const post = { id: `${me.name}.${sent.length + 1}`, sender: me.index, clock };
     sent.push({ id: post.id, causes: known.flatMap((ids) => ids.slice(-1)) });
-    const isLate = long > 0 && post.id === 'P1.1';
-    me.send(isLate ? 'P2' : me.peers, 'post', post);
-    if (isLate) me.state.late.push(post);
-    if (isLate) me.setTimer('late post', 20 * long);
+    const late = long > 0 && sent.length === 1 ? LATE[me.name] : undefined;
+    me.send(
+      me.peers.filter((name) => name !== late),
+      'post',
+      post,
+    );
+    if (late) me.state.late.push({ to: late, post });
+    if (late) me.setTimer('late post', (late === 'P3' ? 20 : 1) * long);
     return post;
   }
-  member.onTimer('late post', (me) => me.state.late.forEach((post) => me.send('P3', 'post', post)));
+  member.onTimer('late post', (me) =>
+    me.state.late.forEach(({ to, post }) => me.send(to, 'post', post)),
+  );
 
   member.repeat((me) => {
     const post = wait(me) ?? write(me);
@@ -104,13 +110,14 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
   const countWaiting = () => member.states.filter(({ isWaiting }) => isWaiting).length;
   sim.constraint('one request at a time', () => countWaiting() <= 1);
 
+  const late = 'P3.1 reaches P2 late, and P1.1 reaches P3 late';
+  const story = ` In this run, P1 and P2 answer each other with ${long} posts. ${late}.`;
   for (const [claim, find] of Object.entries(RULES)) {
     const explain = () => {
       const { nodes } = member;
       const sent = nodes.flatMap(({ state }) => state.sent);
       return nodes.flatMap(({ name, state }) => find(name, state, sent)).at(0);
     };
-    const story = ` P1 and P2 answer each other with ${long} posts, and P3 gets the first one last.`;
     sim.always(claim, () => !explain(), { explain: () => explain() + (long > 0 ? story : '') });
   }
   sim.atEnd('every request is answered', () => countWaiting() === 0, {
@@ -119,6 +126,8 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
 });
 
 const BURSTS = { weights: [1, 5], shared: 'bursts' };
+/** By sender: the process that gets its first post last in a long run. */
+const LATE: Record<string, string> = { P1: 'P3', P3: 'P2' };
 
 /** `causes` has the latest post of each process that happened before this one. */
 type Sent = { id: string; causes: string[] };
@@ -126,15 +135,16 @@ type View = {
   arrived: Set<string>;
   delivered: string[];
   sent: Sent[];
-  late: Post[];
+  late: { to: string; post: Post }[];
   isWaiting: boolean;
 };
 
-/** P3 opens the conversation of a long run. Then P1 and P2 take turns. */
+/** In a long run, P3 starts with a few posts. Then P1 and P2 take turns. */
 function isTurn(index: number, { delivered, sent }: View, posts: number): boolean {
-  if (index === 2) return sent.length === 0;
+  const opening = Math.max(1, Math.floor(posts / 4));
+  if (index === 2) return sent.length < opening;
   const turn = 2 * sent.length + index;
-  return turn < posts && delivered.length > turn;
+  return turn < posts && delivered.length >= opening + turn;
 }
 
 const findPositions = (ids: string[]) => new Map(ids.map((id, i) => [id, i] as const).toReversed());

@@ -122,7 +122,7 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
   sim.duration(10_000);
 
   const explain = () => user.states.flatMap((one, i) => judge(`R${i + 1}`, one.view)).at(0);
-  const story = ` R2 misses ${long} adds and a remove, gets the newest state, and then old states.`;
+  const story = ` In this run, R2 misses ${long} adds, and then gets new and old states.`;
   sim.always('a remove cancels exactly the adds it saw', () => !explain(), {
     explain: () => explain() + (long > 0 ? story : ''),
   });
@@ -138,7 +138,8 @@ type View = { set: OrSet; adds: Set<string>; removed: Set<string> };
 function planLongRun(size: number) {
   const repeat = <const T>(step: T) => Array<T>(size).fill(step);
   const news = ['add', 'keep', 'send', ...repeat('add'), 'keep', 'remove', 'send'] as const;
-  return [...news, ...repeat(0), 1, 'add', 'send', 'remove', 'send'] as const;
+  const rounds = repeat(['add', 'send', 'remove', 'send'] as const).slice(0, Math.ceil(size / 4));
+  return [...news, ...repeat(0), 1, ...rounds.flat()] as const;
 }
 
 function judge(name: string, { set, adds, removed }: View): string[] {

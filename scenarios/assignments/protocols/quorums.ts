@@ -102,15 +102,17 @@ export default protocol<Messages>('The ABD read', (sim) => {
   function takeLongStep(me: ScriptNode<typeof client>): void {
     const count = me.state.writes;
     if (count < long) write(me, [count % 2 === 0 ? 'R1' : 'R2']);
+    else if (count === long) write(me, ['R1', 'R3']);
     else {
-      me.sleep(20 * long);
+      // R3's replies arrive during the first sleep, and R1 crashes during the second.
+      me.sleep((count === long + 1 ? 20 : 200) * long);
       write(me, ['R2', 'R3']);
     }
     read(me, 'G1');
   }
 
   client.repeat(long > 0 ? takeLongStep : takeStep, {
-    until: (own) => own.reads === (long > 0 ? long + 1 : reads),
+    until: (own) => own.reads === (long > 0 ? long + 3 : reads),
   });
   client.on('stored', () => {});
 
@@ -119,6 +121,7 @@ export default protocol<Messages>('The ABD read', (sim) => {
     sim.network({ latency: 1 });
     sim.network({ from: 'R2', to: gateway, latency: 2 });
     sim.network({ from: 'R3', to: gateway, latency: 20 * long });
+    sim.crash('R1', { at: 200 * long });
   } else {
     sim.network({ to: replica, tailLatency: { probability: 0.2, latency: [20, 60] } });
     sim.crash(replica, { count: 1, at: [10, 200], probability: 0.3 });
@@ -127,7 +130,7 @@ export default protocol<Messages>('The ABD read', (sim) => {
   // The random runs also have slow replies.
   const listReplies = () => sim.inFlight.filter(({ from }) => replica.names.includes(from));
   sim.constraint('one reply at a time', () => listReplies().length <= 1);
-  sim.duration(1500 + 200 * long * long);
+  sim.duration(1500 + 20_000 * long);
 
   const explain = () => {
     const { known, problem } = client.state;

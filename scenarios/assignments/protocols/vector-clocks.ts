@@ -43,10 +43,10 @@ export default protocol<Messages>('Vector clocks', (sim) => {
     forbids: ['timers', 'clocks', 'choices', 'marks', 'peers'],
   });
   const sends = sim.parameter('sends', 10, { min: 1, max: 20, explore: 1 });
-  // In a long run, P1 sends this many slow messages to P3. The next one overtakes them, through P2.
+  // In a long run, P1 broadcasts this many messages. P3 hears of them from P2 before they arrive.
   const long = sim.parameter('long run', 0, { min: 0, max: 110 });
   // One process is much busier than another, so that the entries differ in size.
-  const quotas = long > 0 ? [long + 1, 1, 0] : [1, 2, 4].map((share) => Math.ceil(sends / share));
+  const quotas = long > 0 ? [long, 1, 0] : [1, 2, 4].map((share) => Math.ceil(sends / share));
   const member = sim.role('process', {
     count: 3,
     mayWaitForever: true,
@@ -57,7 +57,7 @@ export default protocol<Messages>('Vector clocks', (sim) => {
   function wait(me: ScriptNode<typeof member>) {
     const { events } = me.state;
     const isDone = events.filter(({ cause }) => cause === null).length === quotas[me.index];
-    if (isDone || (long > 0 && me.index === 1 && events.length === 0)) return me.receive('hello');
+    if (isDone || (long > 0 && me.index === 1 && events.length < long)) return me.receive('hello');
     return long > 0 ? undefined : me.receive('hello', { timeout: [1, 20 + 15 * me.index] });
   }
 
@@ -70,8 +70,8 @@ export default protocol<Messages>('Vector clocks', (sim) => {
     const id = `${me.name}.${me.state.events.length + 1}`;
     me.state.events.push({ id, stamp, cause: hello?.body.id ?? null });
     me.draw.flag(`${id} [${stamp}]`);
-    const next = id === `P1.${long + 1}` ? 'P2' : 'P3';
-    if (!hello) me.send(long > 0 ? next : me.choose(me.peers), 'hello', { id, stamp });
+    const later = member.names.slice(me.index + 1);
+    if (!hello) me.send(long > 0 ? later : me.choose(me.peers), 'hello', { id, stamp });
   });
 
   sim.network({ latency: 1 });
@@ -83,7 +83,7 @@ export default protocol<Messages>('Vector clocks', (sim) => {
   const listHistories = () => member.states.map(({ events }) => events);
   const explain = () => findWrongStamps(listHistories());
   sim.always('stamps match happens-before', () => !explain(), { explain });
-  const total = quotas.reduce((sum, quota) => sum + 2 * quota, 0);
+  const total = long > 0 ? 3 * long + 2 : quotas.reduce((sum, quota) => sum + 2 * quota, 0);
   sim.atEnd('every event has a stamp', () => listHistories().flat().length === total, {
     explain: () => 'A process waits forever, because its clock does not reply.',
   });

@@ -11,6 +11,7 @@ import { replayExample } from '../../run/example.ts';
 import { extractSteps } from '../../run/extract-steps.ts';
 import { run } from '../../run/run.ts';
 import { findSteps, isPerturbed, withSteps } from '../../run/steps.ts';
+import { MAX_STEPS } from '../../spec/intervention-schema.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Failure, GradeOptions } from '../code-grade.ts';
 import { SECOND } from './budget.ts';
@@ -25,6 +26,7 @@ export interface Counterexample {
 
 export interface ExplainedFailure {
   readonly failure: Failure;
+  /** Absent if the run has more steps than a spec can hold. */
   readonly counterexample?: Counterexample;
 }
 
@@ -64,7 +66,7 @@ export function* explainFailure(
   const own = outcome === 'violated' && { sentence: addHint(sentence) };
   return {
     failure: { ...failure, ...own, ...details },
-    counterexample: { scenario, spec: short.spec, claim },
+    ...((length ?? 0) <= MAX_STEPS && { counterexample: { scenario, spec: short.spec, claim } }),
   };
 }
 
