@@ -29,12 +29,17 @@ test.each([
   expect(counterexample.claim).toBe(failure.claim);
 });
 
-test.each(IDS)('answers to the released starter of %s are graded', async (id) => {
-  const starter = readReleasedStarter(id);
-  const options = { ...BRIEF, seeds: 20, states: 300 };
-  expect(await grade(id, solve(id, starter), options)).toMatchObject({ mark: 'right' });
-  expect((await grade(id, starter, options)).failure.claim).not.toMatch(/no-errors/);
-});
+const RELEASED = ['9150c62', 'f44e75c'].flatMap((release) => IDS.map((id) => [id, release]));
+
+test.each(chooseShare('starters', RELEASED))(
+  'answers to the starter of %s in %s are graded',
+  async (id, release) => {
+    const starter = readReleasedStarter(id, release);
+    const options = { ...BRIEF, seeds: 20, states: 300 };
+    expect(await grade(id, solve(id, starter), options)).toMatchObject({ mark: 'right' });
+    expect((await grade(id, starter, options)).failure.claim).not.toMatch(/no-errors/);
+  },
+);
 
 // The sandbox has the smallest budget, so the wrong answers run there.
 test.each(chooseShare('mistakes', MISTAKES))(

@@ -1,7 +1,7 @@
 /** The choice among the files of one student. */
 import { describe, expect, test } from 'vitest';
 import { ASSIGNMENTS } from '../../scenarios/assignments/all.ts';
-import { readStarter } from '../../scenarios/testing/assignment-answers.ts';
+import { readReleasedStarter, readStarter } from '../../scenarios/testing/assignment-answers.ts';
 import { loadTrustedProgram } from '../../sim-core/authoring/source/load-trusted.ts';
 import { packCode } from '../../sim-core/spec/protocol-code.ts';
 import { writeAnswers } from '../../sim-core/teaching/submission.ts';
@@ -85,6 +85,8 @@ describe('the changed protocol is chosen without a flag', () => {
     const expected = `Ada: ${wanted.id.replaceAll('-', '')}`;
     expect(await chooseOwn(Object.fromEntries(files), wanted)).toBe(expected);
     expect(await chooseOwn({ 'a.ts': readReleased(wanted.id) }, wanted)).toMatch(/unchanged/);
+    const later = readReleasedStarter(wanted.id, 'f44e75c');
+    expect(await chooseOwn({ 'a.ts': later }, wanted)).toMatch(/is the unchanged starter/);
   });
 });
 

@@ -16,8 +16,11 @@ export function normaliseCode(source: string): string {
   return code + rest;
 }
 
-/** The six starters of version 0.2.0. */
-const RELEASED = new Set([1388083781, 291770862, 3976265458, 933099515, 2605232280, 4284181357]);
+/** The six starters of version 0.2.0, and those of 0.3.0. */
+const RELEASED = new Set([
+  1388083781, 291770862, 3976265458, 933099515, 2605232280, 4284181357, 278204063, 3376073102,
+  2490805722, 2495453157, 753033553, 3264525314,
+]);
 
 export function isStarter(source: string, starter: string): boolean {
   const code = normaliseCode(source);

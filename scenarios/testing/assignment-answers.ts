@@ -12,8 +12,8 @@ export function readStarter(id: string): string {
   return toStarter(readAssignment(id)).value;
 }
 
-export function readReleasedStarter(id: string): string {
-  const folder = '../../compatibility/testdata/files-9150c62/starters';
+export function readReleasedStarter(id: string, release: string): string {
+  const folder = `../../compatibility/testdata/files-${release}/starters`;
   return readFileSync(new URL(`${folder}/${id}.ts.txt`, import.meta.url), 'utf8');
 }
 

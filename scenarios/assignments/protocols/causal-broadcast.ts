@@ -71,18 +71,16 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
     const post = { id: `${me.name}.${sent.length + 1}`, sender: me.index, clock };
     sent.push({ id: post.id, causes: known.flatMap((ids) => ids.slice(-1)) });
     const late = long > 0 && sent.length === 1 ? LATE[me.name] : undefined;
-    me.send(
-      me.peers.filter((name) => name !== late),
-      'post',
-      post,
-    );
+    const others = me.peers.filter((name) => name !== late);
+    me.send(others, 'post', post);
     if (late) me.state.late.push({ to: late, post });
     if (late) me.setTimer('late post', (late === 'P3' ? 20 : 1) * long);
     return post;
   }
-  member.onTimer('late post', (me) =>
-    me.state.late.forEach(({ to, post }) => me.send(to, 'post', post)),
-  );
+  if (long > 0)
+    member.onTimer('late post', (me) =>
+      me.state.late.forEach(({ to, post }) => me.send(to, 'post', post)),
+    );
 
   member.repeat((me) => {
     const post = wait(me) ?? write(me);
@@ -110,8 +108,8 @@ export default protocol<Messages>('Causal broadcast', (sim) => {
   const countWaiting = () => member.states.filter(({ isWaiting }) => isWaiting).length;
   sim.constraint('one request at a time', () => countWaiting() <= 1);
 
-  const late = 'P3.1 reaches P2 late, and P1.1 reaches P3 late';
-  const story = ` In this run, P1 and P2 answer each other with ${long} posts. ${late}.`;
+  const delays = 'P3.1 reaches P2 late, and P1.1 reaches P3 late';
+  const story = ` In this run, P1 and P2 answer each other with ${long} posts. ${delays}.`;
   for (const [claim, find] of Object.entries(RULES)) {
     const explain = () => {
       const { nodes } = member;

@@ -82,7 +82,7 @@ export function* gradeCode(
     if (violation) return yield* explain(subject, violation, options);
     const grade = conclude(subject, checks, options, isSlow ? MIN_SEEDS : 1);
     if (!grade.checked) return grade;
-    const long = yield* checkLongRuns(subject, checks);
+    const long = yield* checkLongRuns(subject, checks, options);
     if (long.violation) return yield* explain(subject, long.violation, options);
     if (long.doubt) return leaveUnmarked(long.doubt);
     return pass({ ...grade.checked, longRun: long.size });

@@ -6,6 +6,7 @@
 import type { Computation } from '../../base/computation.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
+import type { GradeOptions } from '../code-grade.ts';
 import { SECOND } from './budget.ts';
 import type { Checks, Subject, Violation } from './checks.ts';
 
@@ -23,7 +24,11 @@ export interface LongRuns {
   readonly doubt?: string;
 }
 
-export function* checkLongRuns(subject: Subject, checks: Checks): Computation<LongRuns> {
+export function* checkLongRuns(
+  subject: Subject,
+  checks: Checks,
+  { skipsShrinking }: GradeOptions,
+): Computation<LongRuns> {
   const { scenario, budget } = subject;
   const sizes = listSizes(scenario.lesson);
   let passed = 0;
@@ -38,6 +43,7 @@ export function* checkLongRuns(subject: Subject, checks: Checks): Computation<Lo
       const doubt = `In a long run of size ${size}, ${violation.verdict.sentence} ${advice}`;
       return { size: passed, violation: null, doubt };
     }
+    if (violation && skipsShrinking) return { size: passed, violation };
     if (violation) {
       budget.grant(2 * SECOND);
       return yield* bisect(subject, checks, { size: passed, violation }, size);
