@@ -21,7 +21,8 @@ const sweep = (passes: number | string, order: string): Edit => [
     for (const next of ${order}) if (isReady(next)) { ${RELEASE} }`,
 ];
 const sortBySender = (sign: number) =>
-  `held.toSorted((a, b) => ${sign} * (a.sender - b.sender) || a.clock[a.sender] - b.clock[b.sender])`;
+  `held.toSorted((a, b) => ${sign} * (a.sender - b.sender) ||
+    a.clock[a.sender] - b.clock[b.sender])`;
 
 const recurse = (depth: number): Edit => [
   LOOP,
@@ -213,7 +214,8 @@ const UNBOUNDED: typeof BOUNDED = {
     'queries three times': [
       [
         QUERY,
-        "for (const _ of [1, 2]) me.callMany(replica, 'query', {}, { reply: 'copy', count: 2 }); $&",
+        `for (const _ of [1, 2]) me.callMany(replica, 'query', {}, { reply: 'copy', count: 2 });
+        $&`,
       ],
     ],
   },

@@ -88,7 +88,9 @@ export default protocol<Messages>('Merging an OR-set', (sim) => {
     const step = plan[me.state.step++];
     if (step === undefined) return perform(me, 'merge', me.receive('gossip').body);
     if (step === 'add' || step === 'remove') return perform(me, step);
-    if (step === 'keep') return void me.state.old.push(structuredClone(me.state.view));
+    const { set, adds, removed } = me.state.view;
+    if (step === 'keep')
+      return void me.state.old.push({ set, adds: new Set(adds), removed: new Set(removed) });
     me.broadcast('gossip', (step !== 'send' && me.state.old[step]) || me.state.view);
     me.sleep(3);
   }
