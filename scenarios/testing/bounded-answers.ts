@@ -179,6 +179,13 @@ const BOUNDED: Record<string, Record<string, readonly Edit[]>> = {
   'two-phase-commit': {
     'asks 50 times, and then aborts': [askAtMost(50, "finish(_me, 'abort');")],
     'asks 20 times, and then commits': [askAtMost(20, "finish(_me, 'commit');")],
+    'asks 20 times if it has not voted': [
+      [
+        ASK,
+        `if (!log.startsWith('empty')) $&
+      else if (log.length < 'empty'.length + 20) { _me.state.log += '?'; $& }`,
+      ],
+    ],
     'asks 99 times, and then waits': [askAtMost(99, '')],
   },
 };

@@ -79,8 +79,8 @@ export default protocol<Messages>('Recovery in two-phase commit', (sim) => {
   if (long > 0) {
     sim.network({ latency: 5 });
     sim.crash('P1', { at: 7, for: 20, every: 22, times: long });
-    // In every other long run, P2 misses the request, so the transaction aborts.
-    if (long % 2 === 1) sim.crash('P2', { at: 1, for: 10 });
+    // In every other long run, P2 also crashes and misses the request, so the transaction aborts.
+    if (long % 2 === 1) sim.crash('P2', { at: 1, for: 20, every: 22, times: long });
   } else sim.crash(participant, { count: 1, at: [0, 25], for: [1, 30], every: [1, 20], times });
 
   const findRebel = () => {
