@@ -31,8 +31,8 @@ test('prints only the end of a long run, unless --steps is given', async () => {
   const args = [write({ 'ada.ts': source }), '--assignment', ID, '--seeds', '1', '--states', '0'];
   const [short, whole] = [await call(...args), await call(...args, '--steps')];
   expect(short.out).toMatch(/--steps also prints the first \d+ steps\./);
-  expect(short.out).not.toMatch(/^ {2}1 {3}P\d /m);
-  expect(whole.out).toMatch(/^ {2}1 {3}P\d /m);
+  expect(short.out).not.toMatch(/^ {2}1 +P\d /m);
+  expect(whole.out).toMatch(/^ {2}1 +P\d /m);
 });
 
 test('lists the assignments, and refuses bad options', async () => {
