@@ -11,11 +11,13 @@ const callers = new Set<string>();
 /** The getters that `watchCallId` has made, with their ids. */
 const WATCHED = new WeakMap<object, string>();
 
+/** A resumed script gets all its messages again, so the accessors are reused. */
+const accessors = new Map<string, PropertyDescriptor>();
+const MAX_ACCESSORS = 1000;
+
 /** Gives the object the field `callId`. */
 export function watchCallId<Target extends object>(target: Target, id: string): Target {
-  const get = (): string => (noteRead(id), id);
-  WATCHED.set(get, id);
-  return Object.defineProperty(target, CALL_ID, { get, set, enumerable: true, configurable: true });
+  return Object.defineProperty(target, CALL_ID, accessors.get(id) ?? createAccessor(id));
 }
 
 /** Reads `callId` for the runtime. An id that the code has made up counts as one that it knows. */
@@ -39,6 +41,15 @@ export function reportReads<Reply extends object>(run: () => Reply): Reply {
   if (callers.size > 0) callers.clear();
   const reply = run();
   return callers.size === 0 || 'error' in reply ? reply : { ...reply, readsCallsOf: [...callers] };
+}
+
+function createAccessor(id: string): PropertyDescriptor {
+  const get = (): string => (noteRead(id), id);
+  const accessor = { get, set, enumerable: true, configurable: true };
+  WATCHED.set(get, id);
+  if (accessors.size === MAX_ACCESSORS) accessors.clear();
+  accessors.set(id, accessor);
+  return accessor;
 }
 
 function noteRead(id: string): void {

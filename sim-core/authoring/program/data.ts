@@ -184,6 +184,7 @@ function packObject(value: Record<string, unknown>, before: Fields | null, depth
 function packInstance(value: object, layout: Layout, before: Fields | null, depth: number): Json {
   const parts = listParts(value, layout);
   if (typeof parts === 'string') throw new InvalidData(parts);
+  if (CALL_ID in parts) peekCallId(parts);
   const fields: Record<string, Json> = { [CLASS]: layout.id };
   for (const key of Object.keys(parts).sort()) {
     const old = before !== null && Object.hasOwn(before, key) ? before[key] : undefined;

@@ -3,7 +3,7 @@ import { and, matchesState, type StateValue } from 'xstate';
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import type { Input } from '../../kernel/stepper.ts';
-import { watchCallId } from '../program/call-id-reads.ts';
+import { peekCallId, watchCallId } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
@@ -189,7 +189,9 @@ class MachineCall {
       const advice = 'To pass an event on, send a new one, with its origin in another field.';
       throw new UsageError(`${node} cannot send an event that is from ${show(from)}. ${advice}`);
     }
-    const callId = String(given ?? (to === input.from ? (input.request ?? '') : ''));
+    const callId = String(
+      peekCallId({ callId: given }) ?? (to === input.from ? (input.request ?? '') : ''),
+    );
     sendMessage(this.activation, to, { type, body, callId, isReply: callId !== '' });
   }
 

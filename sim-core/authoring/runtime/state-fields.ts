@@ -5,6 +5,7 @@
 import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { CLASS, escapeKey, formatClass, formatKey, isPrivateKey } from '../../base/packed.ts';
+import { CALL_ID, peekCallId } from '../program/call-id-reads.ts';
 import { isArrowField } from '../program/classes.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
@@ -38,6 +39,7 @@ export function packState(role: RoleDefinition, state: unknown, before: Fields):
   if (typeof state !== 'object' || state === null) {
     throw new UsageError(`me.state should be an object, not ${show(state)}.`);
   }
+  if (CALL_ID in role.state) peekCallId(state);
   if (role.hasTags) return packTaggedState(role, state, before);
   for (const field in state) if (!Object.hasOwn(role.state, field)) refuseField(role, field);
   let packed: Record<string, Json> | null = null;

@@ -75,11 +75,13 @@ it('a claim that reads an id sees every id', () => {
   expect(finding.outcome).toBe('violated');
 });
 
-it('the protocol’s own texts that look like ids are kept', () => {
-  const next = `'client#' + (Number(me.state.held[0]?.slice(7) ?? 10) + 1)`;
-  const server = `me.state.held = [${next}]; ${replyIf(`me.state.held[0] === 'client#15'`)}`;
+it.each(['id', 'callId'])('the protocol’s own text in the field %s is no id', (field) => {
+  const server = `
+    me.state.${field} = 'client#' + (Number(me.state.${field}.slice(7)) + 1);
+    ${replyIf(`me.state.${field} === 'client#15'`)}`;
+  const body = toPoller(server).replace('held: []', `${field}: 'client#10'`);
   const options = { claims: ['zero'], endsAtViolation: true };
-  expect(loadBody(toPoller(server)).find('zero', options).outcome).toBe('violated');
+  expect(loadBody(body).find('zero', options).outcome).toBe('violated');
 });
 
 const toPinger = (faults) => `

@@ -16,11 +16,10 @@ import { getFields } from '../../base/fields.ts';
 import { SET } from '../../base/packed.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
 import { getAwaitedCall } from '../../trace/user-script.ts';
+import { listIds, type CallId } from './id-texts.ts';
 import { newRow, type Row } from './rows.ts';
 import type { StateSpace } from './space.ts';
 import { ENTRY_BYTES, ValueMap } from './values.ts';
-
-type CallId = readonly [caller: string, number: number];
 
 /** The call ids of one node or message. */
 interface PieceIds {
@@ -34,9 +33,6 @@ interface PieceIds {
   readonly keys: number[];
 }
 
-/** An id is a whole string. Its quotes are escaped in the key of a multiset. */
-const ID = /"([^"\\#]+)#(\d+)(?=\\*")/g;
-const LABELLED_ID = /"callId":"[^"]*"/g;
 const LONE_COUNTER = /,"\$ghost":\{"calls":\d+\}|"\$ghost":\{"calls":\d+\},?/g;
 const COUNTER = /(?<="\$ghost":\{)"calls":\d+,/g;
 
@@ -167,11 +163,14 @@ export class CallIds {
   private createKey(value: number, { node }: PieceIds): number {
     const { values, stage } = this.space;
     const text = values.textOf(value);
-    let key = text.replace(ID, (id, caller: string, number: string) => {
+    let [key, copied] = ['', 0];
+    for (const { caller, number, from, to } of listIds(text)) {
       const index = this.findCaller(caller);
-      if (index < 0) return id;
-      return `"${caller}#${this.awaited[index] === Number(number) ? '!' : '-'}`;
-    });
+      if (index < 0) continue;
+      key += text.slice(copied, from) + (this.awaited[index] === number ? '!' : '-');
+      copied = to;
+    }
+    key += text.slice(copied);
     if (node >= 0 && this.findCaller(stage.nodes.get(value).view.name) >= 0) {
       key = key.replace(LONE_COUNTER, '').replace(COUNTER, '');
     }
@@ -182,21 +181,25 @@ export class CallIds {
     if (this.pieces.has(value)) return this.pieces.get(value);
     const { values, stage } = this.space;
     const text = values.textOf(value);
-    const found = text.includes('#') ? listIds(text) : [];
+    const found = listIds(text);
     const fields = node < 0 ? null : stage.nodes.get(value).view.fields;
-    if (found.length > 0) {
+    // The kernel's own ids have no label either, but they are not in the user's data.
+    if (found.some(({ isLabelled }) => !isLabelled)) {
       const data = JSON.stringify(fields ?? stage.messages.get(value).view.payload);
-      this.keepExact(listIds(data.replace(LABELLED_ID, '')));
+      this.keepExact(listIds(data).filter(({ isLabelled }) => !isLabelled));
     }
-    const others = found.filter(([caller]) => ![-1, node].includes(this.findCaller(caller)));
+    const others = found.filter(({ caller, number }, place) => {
+      const index = this.findCaller(caller);
+      if (index < 0 || index === node) return false;
+      return found.findIndex((one) => one.caller === caller && one.number === number) === place;
+    });
     // Two members of a set could become equal.
-    if (others.length > MAX_FOREIGN_IDS || (text.includes(`"${SET}"`) && /#\d+\\/.test(text))) {
-      this.keepExact(found);
-    }
+    const isInSet = found.some(({ to }) => text[to] === '\\') && text.includes(`"${SET}"`);
+    if (isInSet || others.length > MAX_FOREIGN_IDS) this.keepExact(found);
     const ids = {
       node,
       awaited: Number(getAwaitedCall(fields?.['$runtime'])?.split('#')[1] ?? 0),
-      foreign: others.flatMap(([caller, number]) => [this.findCaller(caller), number || NONE]),
+      foreign: others.flatMap(({ caller, number }) => [this.findCaller(caller), number || NONE]),
       keys: [],
     };
     this.pieces.set(value, ids);
@@ -205,16 +208,11 @@ export class CallIds {
   }
 
   private keepExact(ids: readonly CallId[]): void {
-    for (const [caller] of ids) if (this.indices.has(caller)) this.exact.add(caller);
+    for (const { caller } of ids) if (this.indices.has(caller)) this.exact.add(caller);
   }
 
   /** Returns -1 for a text that is no node's name, and for a caller whose ids are exact. */
   private findCaller(name: string): number {
     return this.exact.has(name) ? -1 : (this.indices.get(name) ?? -1);
   }
-}
-
-function listIds(text: string): CallId[] {
-  const distinct = new Map([...text.matchAll(ID)].map((match) => [match[0], match]));
-  return [...distinct.values()].map((match) => [getItem(match, 1), Number(match[2])]);
 }

@@ -6,7 +6,7 @@
  * really are symmetric.
  */
 import { assert } from '../../base/assert.ts';
-import { getInt } from '../../base/checked.ts';
+import { getInt, getItem } from '../../base/checked.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
 import { getMaxTimeouts, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
@@ -32,6 +32,13 @@ export class Symmetry {
   /** The whole permutation group. The first is the identity. */
   readonly renamings: readonly Renaming[];
   private readonly ranks: number[] = [];
+  /** For each renaming, the sum of the renamed pieces' hashes in the last row. */
+  private readonly sums: Int32Array;
+  /** The hashes of a value's renamings lie side by side. */
+  private hashes: Int32Array = new Int32Array(0);
+  private hashCount = 0;
+  /** By value: the offset of its hashes plus one, or 0. */
+  private hashOffsets: Int32Array = new Int32Array(0);
 
   constructor(
     private readonly space: StateSpace,
@@ -54,6 +61,7 @@ export class Symmetry {
       done: new Map(),
       values: new Int32Array(0),
     }));
+    this.sums = new Int32Array(this.renamings.length);
   }
 
   /**
@@ -61,32 +69,55 @@ export class Symmetry {
    * @param keys stand for the row's pieces, each in its place (`call-ids.ts`)
    */
   canonicalize(row: Row, into: Row, keys = row): void {
-    let [best] = this.renamings;
-    let least = Infinity;
-    for (const renaming of this.renamings) {
-      const sum = this.sumHashes(row, keys, renaming);
-      if (sum >= least) continue;
-      least = sum;
-      best = renaming;
-    }
-    if (best) this.write(row, best, into, keys);
+    const { sums } = this;
+    this.sumHashes(row, keys);
+    let best = 0;
+    for (let i = 1; i < sums.length; i++) if ((sums[i] ?? 0) < (sums[best] ?? 0)) best = i;
+    this.write(row, getItem(this.renamings, best), into, keys);
   }
 
-  private sumHashes({ values, length }: Row, keys: Row, renaming: Renaming): number {
+  /** Computes `sums`. This is the search's hottest loop. */
+  private sumHashes({ values, length }: Row, keys: Row): void {
+    const { sums } = this;
     const { messages, isOrdered, stage } = this.space;
-    const { high } = this.space.values;
-    let sum = 0;
+    const count = sums.length;
+    for (let i = 0; i < count; i++) sums[i] = 0;
     let behind = 0;
     for (let position = 0; position < length; position++) {
-      const value = values[position] ?? 0;
       if (isOrdered && position > messages) {
-        const [a, b] = [stage.messages.get(values[position - 1] ?? 0), stage.messages.get(value)];
+        const a = stage.messages.get(values[position - 1] ?? 0);
+        const b = stage.messages.get(values[position] ?? 0);
         behind = a.from === b.from && a.to === b.to ? behind + 1 : 0;
       }
-      const hash = high[this.renamed(keys.values[position] ?? 0, renaming)] ?? 0;
-      sum = (sum + (behind === 0 ? hash : mix32(hash + behind))) | 0;
+      const key = keys.values[position] ?? 0;
+      const from = (this.hashOffsets[key] || this.addHashes(key)) - 1;
+      const { hashes } = this;
+      for (let i = 0; i < count; i++) {
+        const hash = hashes[from + i] ?? 0;
+        sums[i] = (sums[i] ?? 0) + (behind === 0 ? hash : mix32(hash + behind));
+      }
     }
-    return sum;
+  }
+
+  /** Returns the value's entry in `hashOffsets`. */
+  private addHashes(value: number): number {
+    const { renamings, hashCount: from } = this;
+    this.hashCount += renamings.length;
+    this.hashes = this.enlarge(this.hashes, this.hashCount);
+    this.hashOffsets = this.enlarge(this.hashOffsets, value + 1);
+    for (const [i, renaming] of renamings.entries()) {
+      const renamed = this.renamed(value, renaming);
+      this.hashes[from + i] = getItem(this.space.values.high, renamed);
+    }
+    return (this.hashOffsets[value] = from + 1);
+  }
+
+  private enlarge(list: Int32Array, length: number): Int32Array {
+    if (length <= list.length) return list;
+    const more = new Int32Array(2 * length);
+    more.set(list);
+    this.space.values.bytes += more.byteLength - list.byteLength;
+    return more;
   }
 
   /** Writes the renamed row. */
