@@ -1,4 +1,4 @@
-/** Search harder for a user's protocol: the guided search. */
+/** The searches of a user's protocol: the guided search, and the test of recovery. */
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
@@ -18,4 +18,19 @@ test('Search harder shows the counterexample of a protocol', async ({ page }) =>
   await expect(checker.getByRole('heading', { name: 'Found by the guided search' })).toBeVisible();
   await expect(checker).toContainText('A shorter one may exist.');
   await expect(page).toHaveURL(/check\.run=guided/);
+});
+
+test('the model checker judges a system that never rests', async ({ page }) => {
+  const code = packCode(readFileSync('examples/hidden-bugs/outbox-gap.ts', 'utf8'));
+  await open(page, '#/');
+  const link = `#/explore/playground/protocol?variant=main&code=${code}&${BRIEF}`;
+  await page.evaluate((hash) => window.lightcone.open(hash, { trust: true }), link);
+  const checker = page.getByRole('region', { name: 'All states' });
+  const start = checker.getByRole('button', { name: 'Run the model checker' });
+  await start.click();
+  await expect(checker).toContainText('Every state can recover', LONG_WAIT);
+  await checker.getByRole('combobox', { name: 'Variant to check' }).selectOption('cursor-by-id');
+  await start.click();
+  await expect(checker.getByRole('link', { name: 'Open as a run' })).toBeVisible(LONG_WAIT);
+  await expect(checker).toContainText('the claim stays false in a loop. A shorter run may exist.');
 });
