@@ -28,7 +28,8 @@ test('the model checker judges a system that never rests', async ({ page }) => {
   const checker = page.getByRole('region', { name: 'All states' });
   const start = checker.getByRole('button', { name: 'Run the model checker' });
   await start.click();
-  await expect(checker).toContainText('Every state can recover', LONG_WAIT);
+  const proof = checker.getByRole('heading', { name: /^Every state can recover \(model-checked/ });
+  await expect(proof).toBeVisible(LONG_WAIT);
   await checker.getByRole('combobox', { name: 'Variant to check' }).selectOption('cursor-by-id');
   await start.click();
   await expect(checker.getByRole('link', { name: 'Open as a run' })).toBeVisible(LONG_WAIT);

@@ -15,7 +15,7 @@ import { lessonRows, listBatches, type RunBatch } from '../explore/lesson-rows.t
 import { checkModel, describeFindings } from '../explore/search-protocol.ts';
 import { serializeTally, sumTallies, type SerializedTally } from '../explore/serialized-tally.ts';
 import { NO_RUNS, tallyRuns } from '../explore/tally.ts';
-import { listBugClaims } from '../lesson/bug.ts';
+import { listExpectedFailures } from '../lesson/bug.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { SeedRange } from '../reports/sample.ts';
@@ -146,7 +146,7 @@ function listNotices(
 
 function hasBug({ lesson }: Scenario, id: string): boolean {
   const variant = lesson.variants.find((one) => one.id === id);
-  return variant !== undefined && listBugClaims(lesson, variant).length > 0;
+  return variant !== undefined && listExpectedFailures(lesson, variant).length > 0;
 }
 
 /** The check of a user's protocol also looks for deadlocks and stuck operations. */

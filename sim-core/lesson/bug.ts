@@ -38,7 +38,7 @@ export function isClaimError({ code }: Pick<Verdict, 'code'>): boolean {
   return code === 'claim-error';
 }
 
-function listExpectedFailures(lesson: Claims, variant: Variant): readonly string[] {
+export function listExpectedFailures(lesson: Claims, variant: Variant): readonly string[] {
   const fails = (claim: string) => (variant.expect[claim]?.is ?? 'holds') !== 'holds';
   return listGuarantees(lesson, variant).filter(fails);
 }

@@ -185,8 +185,8 @@ const VACUITIES: Readonly<Record<Vacuity, string>> = {
 };
 
 /** All that a complete search shows about the end of a system that never rests. */
-export const CAN_RECOVER =
-  'Every state can recover: some run without further faults makes the claim true.';
+export const CAN_RECOVER = 'every state can recover';
+export const RECOVERY = 'From each one, some run without further faults makes the claim true.';
 
 /** Says how a counterexample shows that its damage lasts. */
 export function describeContinuation({ from, loop, goesOn }: Continuation): string {

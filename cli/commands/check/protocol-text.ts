@@ -6,7 +6,7 @@ import type { AnswerRow, CheckRow, ClaimSearch } from '../../../sim-core/lesson/
 import { MAX_USAGE_SEEDS } from '../../../sim-core/lesson/coverage.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { describeExtent, describeRaisedTimers } from '../../../sim-core/reports/guided-text.ts';
-import { CAN_RECOVER, describeContinuation } from '../../../sim-core/reports/search.ts';
+import { CAN_RECOVER, describeContinuation, RECOVERY } from '../../../sim-core/reports/search.ts';
 import { describeParameters, describeVarying } from '../../../sim-core/reports/search.ts';
 import { formatBlock, formatFacts, type Fact, type Ink, type Terminal } from '../../terminal.ts';
 import { replaceLongLink } from './long-link.ts';
@@ -114,7 +114,8 @@ function describeExhaustive(row: CheckRow, search: ClaimSearch, rows: readonly C
   if (!isComplete && search.hasNoDepth) return 'Stopped early.';
   if (!isComplete) return `Stopped early. ${absent} in runs of up to ${count(depth, 'step')}.`;
   const bounds = same ? `The bounds are the same as for ${same}.` : (limit ?? '');
-  if (search.canRecover && !isGuided) return `${CAN_RECOVER} ${bounds}`.trimEnd();
+  if (search.canRecover && !isGuided)
+    return `${capitalise(CAN_RECOVER)}. ${RECOVERY} ${bounds}`.trimEnd();
   return `${absent} ${isGuided ? 'within the budgets' : 'in any state'}. ${bounds}`.trimEnd();
 }
 

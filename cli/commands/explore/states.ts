@@ -15,6 +15,7 @@ import {
   describeVacuity,
   describeVarying,
   MISSED_BY_SEARCH,
+  RECOVERY,
 } from '../../../sim-core/reports/search.ts';
 import { MEGABYTE, MAX_BYTES } from '../../../sim-core/reports/search.ts';
 import type { Finding, SearchReport } from '../../../sim-core/reports/search.ts';
@@ -211,7 +212,9 @@ function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreConte
   }
   const { reach, states, depth, budgets } = found;
   const on = reach === 'all' ? 'all states' : 'depth';
-  const verdict = describeVerdict(kind, { on, states, depth, budgets });
+  const verdict = one.canRecover
+    ? `${CAN_RECOVER} (model-checked, ${count(states, 'state')})`
+    : describeVerdict(kind, { on, states, depth, budgets });
   const where = one.atRest ? '; checked only in terminal states' : '';
   return [
     reach === 'all' ? ink.good('✓') : ink.unsure('…'),
@@ -222,7 +225,7 @@ function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreConte
 
 function describeLimit(finding: Finding): string {
   if (finding.outcome !== 'holds') return '';
-  const notes = [finding.canRecover && CAN_RECOVER, finding.limit].filter(Boolean).join(' ');
+  const notes = [finding.canRecover && RECOVERY, finding.limit].filter(Boolean).join(' ');
   return notes && `. ${printable(notes)}`;
 }
 

@@ -19,7 +19,7 @@ import {
   type SearchUpdate,
 } from '../counterexample/use-search.ts';
 import { getSearchResults, describeEnd, describeLimits } from './results.ts';
-import { markObservations, describeProgress } from './results.ts';
+import { markObservations, describeProgress, type ClaimResult } from './results.ts';
 import { findSelectedResult, ResultView, formatStatus, type CheckSubject } from './ResultView.tsx';
 import { Shape } from './Shape.tsx';
 import styles from './states.module.css';
@@ -88,7 +88,7 @@ export function SearchResults(props: SearchResultsProps) {
               aria-pressed={answer.claim === claim}
               onClick={() => onChoose(answer.claim)}
             >
-              {answer.is === 'possible' ? 'Minimal example' : 'Minimal counterexample'}
+              {nameRun(answer, report)}
             </Button>
           )}
         />
@@ -97,6 +97,12 @@ export function SearchResults(props: SearchResultsProps) {
       {report && shown && <Violation {...props} short={shown} report={report} />}
     </>
   );
+}
+
+function nameRun({ claim, is }: ClaimResult, { findings }: SearchReport): string {
+  if (is === 'possible') return 'Minimal example';
+  const isMinimal = !findings.some((one) => one.claim === claim && 'continuation' in one);
+  return isMinimal ? 'Minimal counterexample' : 'Counterexample';
 }
 
 /** A search that repeats a stopped one knows its end. Any other has at most an estimate. */

@@ -13,6 +13,7 @@ import {
   describeVarying,
   IN_FLIGHT,
   MISSED_BY_SEARCH,
+  RECOVERY,
   type ModelSummary,
 } from '../../../../sim-core/reports/search.ts';
 import { MEGABYTE, type SearchReport } from '../../../../sim-core/reports/search.ts';
@@ -31,6 +32,8 @@ export type ClaimResult = { readonly claim: string } &
         readonly is: 'never';
         readonly coverage: Coverage;
         readonly atRest: boolean;
+        /** Present if the search has shown only that the claim can become true. */
+        readonly canRecover?: true;
         readonly why?: string;
       }
     /**
@@ -65,12 +68,13 @@ export function getSearchResults(report: SearchReport): readonly ClaimResult[] {
       return { claim, is: 'not exercised', why: describeVacuity(finding.vacuity, finding.hint) };
     }
     if (finding.outcome === 'holds') {
-      const why = [finding.canRecover && CAN_RECOVER, finding.limit].filter(Boolean).join(' ');
+      const why = [finding.canRecover && RECOVERY, finding.limit].filter(Boolean).join(' ');
       return {
         claim,
         is: 'never',
         coverage: getCoverage(report),
         atRest: finding.atRest === true,
+        ...(finding.canRecover && { canRecover: true }),
         ...(why && { why }),
       };
     }
@@ -142,7 +146,7 @@ export function countRuns(tallies: readonly ClaimTally[]): number {
 export function formatHeading(result: ClaimResult, kind: ClaimKind): string {
   if (result.is === 'observation') return 'An observation, not a safety property';
   return capitalise(
-    result.is === 'never'
+    result.is === 'never' && !result.canRecover
       ? describeCheckedClaim(result.coverage, kind)
       : describeResult(result, kind),
   );
@@ -154,6 +158,8 @@ export function describeResult(result: ClaimResult, kind: ClaimKind): string {
   if (result.is === 'possible') return `happens ${result.how}`;
   if (result.is === 'violated') return `${kind === 'never' ? 'happens' : 'violated'} ${result.how}`;
   if (result.is !== 'never') return result.is === 'not judged' ? 'not checked' : result.is;
+  if (result.canRecover && result.coverage.on === 'all states')
+    return `${CAN_RECOVER} (model-checked, ${count(result.coverage.states, 'state')})`;
   return (
     describeCheckedClaim(result.coverage, kind) + (result.atRest ? ', at the end of a run' : '')
   );
