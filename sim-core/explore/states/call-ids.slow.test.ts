@@ -68,6 +68,15 @@ it.each([
   expect(search.report().findings[0].outcome).toBe('violated');
 });
 
+it('the search starts again if the first read comes after states were merged', () => {
+  const server = `const isArmed = me.state.value === 1;
+    if (isArmed) me.state.value = 2;
+    ${replyIf(`isArmed && request.callId === 'client#9'`)}`;
+  const arm = `server.run((me) => { me.sleep(1); me.sleep(1); me.sleep(1); me.state.value = 1; });`;
+  const options = { claims: ['zero'], endsAtViolation: true };
+  expect(loadBody(toPoller(server, arm)).find('zero', options).outcome).toBe('violated');
+});
+
 it('a claim that reads an id sees every id', () => {
   const claim = `sim.always('few', () => server.state.held[0]?.callId !== 'client#5');`;
   const protocol = loadBody(toPoller(`me.state.held = [request]; ${REPLY}`, claim));
