@@ -1,5 +1,5 @@
 // Kubernetes issue 48681: the node controller marks pods NotReady only in the pass that marks
-// their node. If it dies between the two writes, a dead node's pods stay Ready for ever.
+// their node. If it dies between the two writes, a dead node's pods stay Ready forever.
 import { protocol } from 'lightcone';
 
 type Messages = {

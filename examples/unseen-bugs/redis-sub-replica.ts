@@ -1,5 +1,5 @@
 // Redis pull request 15530: a replica that hears of a failover from the demoted master moves the
-// slots at once, so the new master's pings look like old news, and it follows a replica for ever.
+// slots at once, so the new master's pings look like old news, and it follows a replica forever.
 import { protocol } from 'lightcone';
 
 type Messages = { ping: { master: string; epoch: number } };

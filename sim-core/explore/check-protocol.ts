@@ -25,6 +25,7 @@ import { listOpenClaims } from './guided/targets.ts';
 import { getModel, toModelSpec, type FoundSteps } from './search-protocol.ts';
 import {
   describeParameters,
+  lacksDepth,
   toClaimSearch,
   type Finding,
   type SearchReport,
@@ -114,8 +115,10 @@ function listUnusedHandlers(
   variant: string,
   results: VariantResults,
 ): string[] {
-  const { search, tally } = results;
-  const among = search ? (search.unusedHandlers ?? []) : undefined;
+  const { search, tally, guided } = results;
+  const isUnused = (name: string): boolean =>
+    listCounted(guided).every(({ unusedHandlers }) => unusedHandlers?.includes(name));
+  const among = search ? (search.unusedHandlers ?? []).filter(isUnused) : undefined;
   const seeds = Math.min(tally.runs, MAX_USAGE_SEEDS);
   return scenario.findUnusedHandlers?.(variant, seeds, among) ?? [];
 }
@@ -153,6 +156,8 @@ function readSearches(
       ...toClaimSearch(model, report, finding),
       ...(targets.includes(claim) && { guided: extent }),
       ...(deep && { isGuided: true as const }),
+      ...(lacksDepth(findClaim(report, claim)) &&
+        report.reach !== 'all' && { hasNoDepth: true as const }),
     };
     return { search, counterexample: finding.outcome === 'violated' ? finding : null };
   };

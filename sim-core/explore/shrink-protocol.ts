@@ -18,6 +18,7 @@ import type { Scenario } from '../lesson/scenario.ts';
 import {
   DEFAULT_STATES,
   describeParameters,
+  lacksDepth,
   SEEDS_TO_TRY,
   type MinimizeReport,
   type SearchReport,
@@ -170,7 +171,7 @@ export function describeShortest(
 function describeGuided(search: SearchReport, claim: string): Partial<MinimizeReport> {
   const { reach, depth, budgets, findings } = search;
   const isGivenUp = reach !== 'all';
-  const hasDepth = !findings.some((one) => one.claim === claim && 'hasNoDepth' in one);
+  const hasDepth = !findings.some((one) => one.claim === claim && lacksDepth(one));
   const none = isGivenUp && hasDepth ? `none of up to ${count(depth, 'step')}` : 'none';
   const within = `within these budgets: ${describeBudgets(budgets)}`;
   const shorter = `There may be a shorter run. The model checker found ${none} ${within}.`;

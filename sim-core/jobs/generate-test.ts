@@ -111,7 +111,8 @@ function continueToEnd(scenario: Scenario, spec: RunSpec, claim: string): RunSpe
   const steps = findSteps(spec);
   const kind = scenario.lesson.claims.find(({ name }) => name === claim)?.kind;
   if (steps === null || kind !== 'eventually') return spec;
-  const longer = withSteps(spec, steps.steps, { ...steps, goesOn: true });
+  const { loop: _, ...options } = steps;
+  const longer = withSteps(spec, steps.steps, { ...options, goesOn: true });
   const verdict = run(scenario, longer).verdicts.find((one) => one.claim === claim);
   return verdict?.outcome === 'violated' ? longer : spec;
 }

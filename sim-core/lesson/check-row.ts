@@ -43,7 +43,7 @@ export interface CheckRow {
   readonly example?: ExampleRun;
   /** For a user's protocol, in a variant's first row: what the seeds never exercised. */
   readonly warnings?: readonly string[];
-  /** In a variant's first row: the handlers that neither the seeds nor the model checker ran. */
+  /** In a variant's first row: the handlers that neither the seeds nor the searches ran. */
   readonly unusedHandlers?: readonly string[];
   /** Present if a warning says that plain TypeScript gives this claim another verdict. */
   readonly differs?: true;

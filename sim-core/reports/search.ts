@@ -327,7 +327,7 @@ export function toClaimSearch(
     ...(finding.outcome === 'violated' &&
       finding.continuation && { continuation: finding.continuation }),
     ...(finding.outcome === 'holds' && finding.canRecover && { canRecover: true }),
-    ...(finding.outcome === 'not judged' && finding.hasNoDepth && { hasNoDepth: true }),
+    ...(reach !== 'all' && lacksDepth(finding) && { hasNoDepth: true }),
     ...(finding.outcome === 'not judged' && { why: finding.why }),
     ...(finding.outcome === 'not judged' && finding.isPartial && { isPartial: true }),
     ...(finding.outcome === 'holds' && finding.limit !== undefined && { limit: finding.limit }),
@@ -341,6 +341,12 @@ export function toClaimSearch(
     budgets,
     ...(varying && { varying }),
   };
+}
+
+/** Runs that have not ended by the search's depth say nothing about a claim about the end. */
+export function lacksDepth(finding: Finding): boolean {
+  if (finding.outcome === 'violated') return false;
+  return Boolean(finding.outcome === 'holds' ? finding.atRest : finding.hasNoDepth);
 }
 
 function countSteps(steps: readonly Step[]): number {

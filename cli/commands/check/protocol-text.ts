@@ -68,7 +68,7 @@ function formatVariant(rows: readonly CheckRow[], texts: VariantTexts, terminal:
 function describeUnused([row]: readonly CheckRow[]): Fact {
   if (!row?.unusedHandlers) return ['never ran', null];
   const seeds = count(Math.min(row.runs, MAX_USAGE_SEEDS), 'seed');
-  const where = row.search ? `${seeds} and the model checker` : seeds;
+  const where = row.search ? `${seeds} and the searches` : seeds;
   return ['never ran', printable(`${formatList(row.unusedHandlers)} (tried: ${where})`)];
 }
 
@@ -111,7 +111,7 @@ function describeExhaustive(row: CheckRow, search: ClaimSearch, rows: readonly C
   }
   if (exercised === false) return 'Not exercised.';
   const absent = isPossibility(row) ? 'Not reached' : 'No violation';
-  if (!isComplete && search.hasNoDepth) return 'Stopped early.';
+  if (!isComplete && search.hasNoDepth) return `Stopped early. ${absent} in the runs that ended.`;
   if (!isComplete) return `Stopped early. ${absent} in runs of up to ${count(depth, 'step')}.`;
   const bounds = same ? `The bounds are the same as for ${same}.` : (limit ?? '');
   if (search.canRecover && !isGuided)

@@ -28,6 +28,23 @@ export function peekCallId(target: object): unknown {
   return id;
 }
 
+let isKeeping = false;
+
+/** Packs a state or a body. Any other packed value may be compared, which reads its ids. */
+export function keepIds<Value>(pack: () => Value): Value {
+  isKeeping = true;
+  try {
+    return pack();
+  } finally {
+    isKeeping = false;
+  }
+}
+
+/** Reads `callId` in order to pack it. */
+export function getPackedCallId(target: object): unknown {
+  return isKeeping ? peekCallId(target) : Reflect.get(target, CALL_ID);
+}
+
 /** Does work of the runtime that visits every field. */
 export function ignoreReads<Value>(work: () => Value): Value {
   const before = [...callers];

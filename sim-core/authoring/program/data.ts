@@ -15,7 +15,7 @@ import { canonical, type Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
 import { CLASS, escapeKey, formatKey, ITEMS, LITERAL, MAP, SET } from '../../base/packed.ts';
 import { dropSubclasses, isAtomic } from '../../base/packed.ts';
-import { CALL_ID, peekCallId, watchCallId } from './call-id-reads.ts';
+import { CALL_ID, getPackedCallId, peekCallId, watchCallId } from './call-id-reads.ts';
 import { classes, type Constructor, type Layout } from './classes.ts';
 import { UsageError } from './errors.ts';
 import { createInstance, listParts, writeField } from './instances.ts';
@@ -170,7 +170,7 @@ function packObject(value: Record<string, unknown>, before: Fields | null, depth
   let isUnchanged = before !== null;
   let size = 0;
   for (const name of Object.keys(value).sort()) {
-    const item = name === CALL_ID ? peekCallId(value) : value[name];
+    const item = name === CALL_ID ? getPackedCallId(value) : value[name];
     if (item === undefined) continue;
     const key = escapeKey(name);
     const old = before !== null && Object.hasOwn(before, key) ? before[key] : undefined;

@@ -9,6 +9,7 @@ import { uniformBelow } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import { DRAWN, MAX_DRAWN_COMBINATIONS, MAX_DRAWN_VALUES } from '../../kernel/effects.ts';
 import type { Answers, Effect, Request } from '../../kernel/effects.ts';
+import { keepIds } from '../program/call-id-reads.ts';
 import { findLine, UsageError } from '../program/errors.ts';
 import type { VectorClock } from '../program/program.ts';
 import type { Definition, RoleDefinition } from './definition.ts';
@@ -183,7 +184,7 @@ export class Activation {
 
   /** Packs the user's `me.state`. Returns `before` itself if nothing differs from it. */
   packState(state: unknown, before: Fields = this.state): Fields {
-    const fields = packState(this.site.role, state, before);
+    const fields = keepIds(() => packState(this.site.role, state, before));
     return current.keeper?.keep(this.site.role, Object(state), fields, this.line) ?? fields;
   }
 }

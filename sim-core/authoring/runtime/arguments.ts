@@ -1,6 +1,7 @@
 /** Validation of the arguments of the API. Types are erased, so any value can arrive here. */
 import { getFields, type Fields } from '../../base/fields.ts';
 import { ratio, type Range, type Ratio } from '../../base/integers.ts';
+import { keepIds } from '../program/call-id-reads.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 
@@ -126,7 +127,7 @@ export function packBody(body: unknown, type: string): Fields {
       `The body of “${type}” should be an object such as { value }, not ${show(body)}.`,
     );
   }
-  return getFields(pack(body, 'body'));
+  return getFields(keepIds(() => pack(body, 'body')));
 }
 
 export function toList(value: unknown): readonly unknown[] {

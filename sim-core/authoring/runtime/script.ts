@@ -13,6 +13,7 @@ import type { Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
 import { formatKey } from '../../base/packed.ts';
 import type { CommandInput } from '../../kernel/command-spec.ts';
+import { keepIds } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
 import { findLine, UsageError } from '../program/errors.ts';
 import { readField, writeField } from '../program/instances.ts';
@@ -250,7 +251,11 @@ class Round {
       const value = readField(state, field);
       if (typeof value === 'object' && value !== null) {
         const name = formatKey(field);
-        this.replaced.push({ field: name, value, packed: pack(value, `me.state.${name}`) });
+        this.replaced.push({
+          field: name,
+          value,
+          packed: keepIds(() => pack(value, `me.state.${name}`)),
+        });
       }
       writeField(state, field, unpack(changes[field] ?? null));
     }
@@ -259,7 +264,7 @@ class Round {
   /** A write to a replaced value would be lost, so it is an error. */
   private keepState(): void {
     const stale = this.replaced.find(
-      ({ field, value, packed }) => pack(value, field, packed) !== packed,
+      ({ field, value, packed }) => keepIds(() => pack(value, field, packed)) !== packed,
     );
     if (stale) {
       throw new UsageError(

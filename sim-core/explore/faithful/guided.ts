@@ -11,6 +11,7 @@ import { getModel } from '../search-protocol.ts';
 export interface ComparedSearchResult extends GuidedSearchResult {
   /** What only the faithful search has found. */
   readonly faithfulViolations?: readonly GuidedViolation[];
+  readonly unusedHandlers?: readonly string[];
 }
 
 /** A faithful step is slower, so the second search gets only a part of the first one's budget. */
@@ -45,12 +46,14 @@ function* search(
   variant: string,
   task: GuidedTask & { readonly claims: readonly string[] },
   { place, seeProgress }: { place: string; seeProgress?: (share: number) => void },
-): Computation<GuidedSearchResult, never> {
+): Computation<ComparedSearchResult, never> {
   const targets = listTargets(scenario, variant, task.claims);
   const options = { ...targets, seed: getSearchSeed(scenario.lesson), searchSeed: 1 };
-  const searching = searchGuided(getModel(scenario, variant), options, task);
+  const model = getModel(scenario, variant);
+  const searching = searchGuided(model, options, task);
   for (let next = searching.next(); ; next = searching.next()) {
-    if (next.done) return next.value;
+    if (next.done)
+      return { ...next.value, unusedHandlers: model.derived?.listUnusedHandlers() ?? [] };
     const { text, result } = next.value;
     seeProgress?.(result?.() ?? 0);
     yield { text: () => `${place}, ${text?.()}` };

@@ -14,8 +14,8 @@ import { copyRow, newRow, type Row } from '../states/rows.ts';
 import { toTimedMove } from '../states/running-clock.ts';
 import { createMoveList, getPosition, type StateSpace, type Step } from '../states/space.ts';
 
-/** A timer that has waited for this many steps fires next, however long its duration is. */
-const PATIENCE = 100;
+/** In an impatient run, a timer that has waited for this many steps overtakes the others. */
+export const PATIENCE = 100;
 
 interface Deadline {
   readonly due: number;
@@ -29,8 +29,14 @@ export interface Origin {
   readonly now: number;
 }
 
-/** The attempt that draws nothing and takes options in turn, so that its loops are short. */
-export const REGULAR = -1;
+export interface CalmStyle {
+  /** Other values give other runs. */
+  readonly attempt?: number;
+  /** True to draw nothing and take options in turn, so that the run's loops are short. */
+  readonly isRegular?: boolean;
+  /** True to fire long timers early. No timed run may be like this, so it proves no recovery. */
+  readonly isImpatient?: boolean;
+}
 
 export interface CalmStep {
   readonly move: Move;
@@ -47,6 +53,9 @@ export class CalmRun {
   private next: Row = newRow();
   private dice = new Dice(0, 0);
   private now = 0;
+  private patience = Infinity;
+  /** The number of steps before the last timer fired. */
+  private firedAt = 0;
   /** By the text of each timer's move. */
   private deadlines = new Map<string, Deadline>();
   /** In a regular run: how often each choice has been made. Otherwise null. */
@@ -54,17 +63,17 @@ export class CalmRun {
 
   constructor(readonly space: StateSpace) {}
 
-  /** @param attempt other values give other runs */
-  start({ row: from, now }: Origin, attempt = 0): void {
+  start({ row: from, now }: Origin, style: CalmStyle = {}): void {
     copyRow(from, this.row);
     this.space.forgetSpending(this.row);
-    let hash = attempt;
+    let hash = style.attempt ?? 0;
     for (let i = 0; i < from.length; i++) {
       hash = (Math.imul(hash, 31) + (this.space.values.low[from.values[i] ?? 0] ?? 0)) | 0;
     }
     this.dice.restart(hash);
-    [this.now, this.length] = [now, 0];
-    this.turns = attempt === REGULAR ? new Map() : null;
+    [this.now, this.length, this.firedAt] = [now, 0, 0];
+    this.turns = style.isRegular ? new Map() : null;
+    this.patience = style.isImpatient ? PATIENCE : Infinity;
     this.deadlines.clear();
   }
 
@@ -95,21 +104,24 @@ export class CalmRun {
 
   private pick(): number {
     const { enabled } = this;
-    let [timer, due, overdue] = [-1, Infinity, -1];
+    let [timer, due, isOverdue] = [-1, Infinity, false];
     let [other, candidates] = [-1, 0];
     for (let i = 0; i < enabled.count; i++) {
       const move = getItem(enabled.moves, i);
       if (move.priority === PRIORITY.eager || 'fault' in move.does) return i;
       const deadline = this.findDeadline(move);
       if (!deadline) other = this.draw(++candidates) === 0 ? i : other;
-      else if (this.length - deadline.since >= PATIENCE) overdue = i;
-      else if (deadline.due < due) [timer, due] = [i, deadline.due];
+      if (!deadline) continue;
+      const hasWaited = this.length - deadline.since >= this.patience;
+      const isFirst: boolean = hasWaited === isOverdue ? deadline.due < due : hasWaited;
+      if (isFirst) [timer, due, isOverdue] = [i, deadline.due, hasWaited];
     }
-    if (overdue < 0 && other >= 0) return other;
-    if (overdue < 0) this.now = Math.max(this.now, due);
-    const fired = overdue < 0 ? timer : overdue;
-    this.deadlines.delete(getItem(enabled.moves, fired).text);
-    return fired;
+    // Messages that circulate forever do not hold up the timers of an impatient run.
+    const isStarved = timer >= 0 && this.length - this.firedAt >= this.patience / 2;
+    if (other >= 0 && !isStarved) return other;
+    [this.now, this.firedAt] = [Math.max(this.now, due), this.length];
+    this.deadlines.delete(getItem(enabled.moves, timer).text);
+    return timer;
   }
 
   /** Returns null for a move that is no timer. */

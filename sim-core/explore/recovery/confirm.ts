@@ -7,6 +7,7 @@
  * - a fair loop in which no field grows;
  * - a long timed run in which the claim stays false, and nothing suggests a slow recovery.
  */
+import { ms } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
@@ -20,6 +21,7 @@ import { withSteps } from '../../run/steps.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
 import type { Move } from '../states/moves.ts';
 import { replayPath } from '../states/replay-path.ts';
+import { PATIENCE } from './calm-run.ts';
 import { listLoops, type RecordedStep } from './loops.ts';
 
 /** A run whose last steps have no fault, and show that the damage lasts. */
@@ -28,8 +30,11 @@ export interface LastingRun {
   readonly continuation: Continuation;
 }
 
-/** `recovers` means that a timed run makes the claim true after all steps of the calm run. */
-export type Confirmation = LastingRun | 'recovers' | 'undecided';
+/**
+ * `recovers` means that a timed run makes the claim true after all steps of the calm run. `waits`
+ * means that it is false for as long as that run goes, but that a long timer has yet to fire.
+ */
+export type Confirmation = LastingRun | 'recovers' | 'waits' | 'undecided';
 
 /** A calm run in which a claim stays false, and the moves that lead to its first state. */
 export interface Suspicion {
@@ -37,12 +42,24 @@ export interface Suspicion {
   readonly stem: readonly Move[];
   readonly calm: readonly RecordedStep[];
   readonly isAtRest: boolean;
-  /** Another continuation, which draws nothing. */
-  readonly regular: readonly RecordedStep[];
+  /** Impatient continuations, in which to look for a fair loop. */
+  readonly hurried: readonly (readonly RecordedStep[])[];
+  readonly readsClock: boolean;
+}
+
+interface FoundLasso {
+  readonly run: LastingRun;
+  /** True if no field grows. */
+  readonly isExact: boolean;
+  /** True if a timer may have fired early in it. */
+  readonly isHurried: boolean;
 }
 
 /** The lengths of the timed runs. A seeded run is cut off at the longer one. */
-const EVENTS = { short: 2000, long: 100_000 };
+const EVENTS = { short: 2000, afterPause: 10_000, long: 100_000 };
+
+/** No deadline that a node compares with its clock is expected to be further off than this. */
+const A_MONTH = ms(30 * 24 * 3_600_000);
 
 const MAX_LOOPS_TRIED = 8;
 
@@ -64,20 +81,31 @@ export class Confirmer {
   }
 
   confirm(suspicion: Suspicion): Confirmation {
-    const { claim, calm, regular, isAtRest } = suspicion;
+    const { claim, calm, hurried, isAtRest } = suspicion;
     const steps = this.toSteps(suspicion, calm.length);
     const from = this.toSteps(suspicion, 0).length;
     if (isAtRest && this.isViolated(claim, steps, {})) return { steps, continuation: { from } };
-    const lasso =
-      this.findLasso({ ...suspicion, calm: regular }, from) ?? this.findLasso(suspicion, from);
-    if (lasso && !lasso.hasCounters) return lasso.run;
+    let lasso: FoundLasso | null = null;
+    for (const one of hurried) lasso ??= this.findLasso({ ...suspicion, calm: one }, from);
+    if (lasso?.isExact && !lasso.isHurried) return lasso.run;
     const long = this.runLong(claim, steps, EVENTS.long);
-    if (long !== 'stays false') return long === 'recovers' ? long : 'undecided';
+    if (long === 'recovers') return long;
+    if (lasso?.isExact) return lasso.run;
+    if (long !== 'stays false') return long === 'waits' ? long : 'undecided';
+    if (suspicion.readsClock && !this.outlastsPause(claim, steps)) return 'undecided';
     return lasso?.run ?? this.findBusyRun(suspicion, from) ?? 'undecided';
   }
 
+  /** True if the claim also stays false when every lease and deadline has passed. */
+  private outlastsPause(claim: Claim, steps: readonly Step[]): boolean {
+    const paused = steps.map((step, i) =>
+      i === steps.length - 1 ? { ...step, at: A_MONTH } : step,
+    );
+    return this.runLong(claim, paused, EVENTS.afterPause) !== 'recovers';
+  }
+
   /** Verifies each loop in the model in which its link would run. */
-  private findLasso(suspicion: Suspicion, from: number) {
+  private findLasso(suspicion: Suspicion, from: number): FoundLasso | null {
     const model = getLivenessModel(this.config);
     if (!model.ok) return null;
     const claims = model.value.claims.filter(({ name }) => name === suspicion.claim.name);
@@ -91,7 +119,8 @@ export class Confirmer {
       if (!livelock) continue;
       if (livelock.escapes) break;
       const run = { steps, continuation: { from, loop } };
-      return { run, hasCounters: livelock.counters.length > 0 };
+      const isHurried = part.to >= PATIENCE / 2;
+      return { run, isExact: livelock.counters.length === 0, isHurried };
     }
     return null;
   }

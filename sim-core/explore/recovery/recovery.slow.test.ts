@@ -1,6 +1,7 @@
 /** Claims about the end of a run, in systems that never rest. */
 import { describe, expect, it } from 'vitest';
-import { isDue } from '../../testing/depth.ts';
+import { generateTest } from '../../jobs/generate-test.ts';
+import { chooseShare, isDue } from '../../testing/depth.ts';
 import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
 
 /** Two updates can arrive in the wrong order. `repair` may bring the replica up to date. */
@@ -25,6 +26,11 @@ const onTimer = (body) => `
 
 const POLL = `${repeat(`me.call(primary, 'ping', {}, { reply: 'pong' })`)};
   primary.on('ping', (me) => me.reply('pong'))`;
+
+const PLAIN_SET = 'void (me.state.value = value)';
+const NOTING_SET = '{ if (value < me.state.value) me.state.log = [1]; me.state.value = value; }';
+
+const UNTIL_FOUND = { claims: ['last'], endsAtViolation: true };
 
 function check(body, states = 2000) {
   return loadBody(body)
@@ -75,6 +81,26 @@ describe('lasting damage is a violation', () => {
     expectLasting(check(toReplica(beats)), ['loop']);
   });
 
+  it('and also if a much faster poller runs beside those heartbeats', () => {
+    const beats = `sim.role('leader').repeat((me) => { me.sleep(1000); me.send(replica, 'beat'); });
+      replica.on('beat', (me) => me.setTimer('resync', 5000));
+      replica.onStart((me) => me.setTimer('resync', 5000));
+      replica.onTimer('resync', (me) => void (me.state.value = 2));
+      sim.role('ui').repeat((me) => me.sleep(5))`;
+    expect(loadBody(toReplica(beats)).find('last', UNTIL_FOUND).outcome).toBe('violated');
+  });
+
+  it('in a system that stops resting only after the damage', () => {
+    const retries = `replica.repeat((me) => {
+      me.waitUntil(() => me.state.log.length > 0);
+      me.sleep(100);
+      me.state.ticks++;
+    })`;
+    const protocol = loadBody(toReplica(retries).replace(PLAIN_SET, NOTING_SET));
+    const { report } = protocol.runJob('explore', { options: UNTIL_FOUND, states: 300 });
+    expect(report.findings).toMatchObject([{ outcome: 'violated', continuation: { from: 3 } }]);
+  });
+
   it('in the guided search, which shortens the run', () => {
     const { examples, report } = loadBody(toReplica(POLL)).runJob('guided', { effort: 0.01 });
     expect(report.violations).toMatchObject([{ claim: 'last', continuation: { from: 3 } }]);
@@ -86,6 +112,10 @@ describe('lasting damage is a violation', () => {
     const { seed: _, ...spec } = protocol.spec;
     const { report } = protocol.runJob('shrink', { spec, from: 'any', claim: 'last' });
     expect(report).toMatchObject({ isProven: false, shorter: 'There may be a shorter run.' });
+    // A run cannot both repeat a loop and go on.
+    const test = generateTest(protocol.scenario, report.spec, 'last');
+    expect(test).toContain('goesOn: true');
+    expect(test).not.toContain('loop:');
   });
 });
 
@@ -94,10 +124,7 @@ const countTo = (limit) =>
 
 /** The count starts only after the updates have crossed. */
 const AFTER_CROSSING = (body) =>
-  toReplica(repeat(`if (me.state.log.length > 0) { ${body} }`)).replace(
-    'void (me.state.value = value)',
-    '{ if (value < me.state.value) me.state.log = [1]; me.state.value = value; }',
-  );
+  toReplica(repeat(`if (me.state.log.length > 0) { ${body} }`)).replace(PLAIN_SET, NOTING_SET);
 
 describe('a recovery is no violation', () => {
   it.each([
@@ -123,10 +150,13 @@ describe('a recovery is no violation', () => {
     expect(search).toMatchObject({ outcome: 'holds', isComplete: true, canRecover: true });
   });
 
-  it('when a clock has passed a deadline', () => {
-    const row = check(toReplica(repeat('if (me.now() > 90_000) me.state.value = 2')), 100);
-    expect([row.ok, row.search.outcome]).toEqual([true, 'not judged']);
-  });
+  it.each(chooseShare('deadlines', [90_000, 86_400_000]))(
+    'when a clock has passed %i ms',
+    (due) => {
+      const row = check(toReplica(repeat(`if (me.now() > ${due}) me.state.value = 2`)), 100);
+      expect([row.ok, row.search.outcome]).toEqual([true, 'not judged']);
+    },
+  );
 
   it.each(isDue('slow progress') ? [1] : [])('and slow progress is not checked', () => {
     const body = AFTER_CROSSING('me.state.ticks++').replace(

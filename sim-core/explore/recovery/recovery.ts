@@ -14,7 +14,7 @@ import type { Predicates, StatePredicate } from '../states/predicates.ts';
 import { newRow, NO_PARENT, StateSet, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
 import type { SymmetryCheck } from '../states/symmetry-check.ts';
-import { CalmRun, REGULAR, type Origin } from './calm-run.ts';
+import { CalmRun, type CalmStyle, type Origin } from './calm-run.ts';
 import { Confirmer, type Confirmation, type Suspicion } from './confirm.ts';
 import { recordSteps } from './loops.ts';
 
@@ -48,9 +48,11 @@ export interface Reached extends Origin {
   getStem(): readonly Move[];
 }
 
+type Judgement = Exclude<Confirmation, 'waits'>;
+
 export class Recovery {
   /** True if the system does not come to rest by itself, as with a heartbeat or a poller. */
-  readonly isRestless: boolean;
+  isRestless: boolean;
   private readonly run: CalmRun;
   private readonly confirmer: Confirmer;
   /** By the claim's index. */
@@ -69,7 +71,7 @@ export class Recovery {
     const first = newRow();
     space.first(first);
     const isBusy = (attempt: number): boolean => {
-      run.start({ row: first, now: 0 }, attempt);
+      run.start({ row: first, now: 0 }, { attempt });
       while (run.length < MAX_CALM_STEPS && run.advance());
       return !run.isAtRest;
     };
@@ -107,12 +109,12 @@ export class Recovery {
   }
 
   /** True if a calm run from this state makes the claim true. */
-  recovers(predicate: StatePredicate, from: Origin): boolean {
+  recovers(predicate: StatePredicate, from: Origin, style?: CalmStyle): boolean {
     const { run } = this;
     const { predicates, space } = this.context;
     if (predicates.testRow(predicate, from.row) === true) return true;
     const [known, nodeStates] = [this.getRecovering(predicate), space.stage.nodeValues.length];
-    run.start(from);
+    run.start(from, style);
     let isRecovered = false;
     while (!isRecovered) {
       isRecovered = known.find(this.keepKey()) >= 0;
@@ -129,8 +131,13 @@ export class Recovery {
     return isRecovered;
   }
 
+  /** A system that rests may become restless after a fault. Tests one state for that. */
+  watchForUnrest(predicate: StatePredicate, from: Origin): void {
+    this.isRestless ||= !this.recovers(predicate, from) && !this.run.isAtRest;
+  }
+
   /** @param shorten returns a state with a shorter run, from which no calm run recovers either */
-  judge(predicate: StatePredicate, from: Reached, shorten?: () => Reached): Confirmation {
+  judge(predicate: StatePredicate, from: Reached, shorten?: () => Reached): Judgement {
     if (this.recovers(predicate, from)) return 'recovers';
     const { confirmer, undecided } = this;
     const { index } = predicate;
@@ -141,18 +148,30 @@ export class Recovery {
     const short = !cleared && shorten && confirmer.confirm(this.suspect(predicate, shorten()));
     const result = typeof short === 'object' ? short : (cleared ?? confirmer.confirm(suspicion));
     if (result === 'recovers') this.remember(predicate, keys.slice(0, suspicion.calm.length + 1));
-    if (result === 'undecided') undecided.set(index, (undecided.get(index) ?? 0) + 1);
-    return result;
+    if (result !== 'waits' && result !== 'undecided') return result;
+    // The timed run has shown that nothing restarts the long timer.
+    if (result === 'waits' && this.recovers(predicate, from, { isImpatient: true }))
+      return 'recovers';
+    undecided.set(index, (undecided.get(index) ?? 0) + 1);
+    return 'undecided';
   }
 
   private suspect({ index }: StatePredicate, from: Reached): Suspicion {
-    const { run } = this;
-    run.start(from, REGULAR);
-    const regular = recordSteps(run, MAX_CALM_STEPS);
-    run.start(from);
-    const calm = recordSteps(run, MAX_CALM_STEPS);
-    const claim = getItem(this.context.claims, index);
-    return { claim, stem: from.getStem(), calm, isAtRest: run.isAtRest, regular };
+    const { run, context } = this;
+    const record = (style?: CalmStyle) => {
+      run.start(from, style);
+      return recordSteps(run, MAX_CALM_STEPS);
+    };
+    const hurried = [true, false].map((isRegular) => record({ isRegular, isImpatient: true }));
+    const calm = record();
+    return {
+      claim: getItem(context.claims, index),
+      stem: from.getStem(),
+      calm,
+      isAtRest: run.isAtRest,
+      hurried,
+      readsClock: context.space.stage.hasReadClock,
+    };
   }
 
   private getRecovering({ index }: StatePredicate): StateSet {

@@ -77,6 +77,23 @@ it('the search starts again if the first read comes after states were merged', (
   expect(loadBody(toPoller(server, arm)).find('zero', options).outcome).toBe('violated');
 });
 
+it('a record of a request tells its id apart', () => {
+  const claim = `sim.always('few', ({ marks }) => marks.length < 5);`;
+  const protocol = loadBody(toPoller(`me.record('served', request); ${REPLY}`, claim));
+  const { model } = protocol;
+  searchStates(model, { claims: ['few'] }).advance(5);
+  expect([...model.derived.exactCallers]).toEqual(['client']);
+});
+
+it('the field that grows is named, and not the count of calls', () => {
+  const [{ search }] = loadBody(
+    toPoller(
+      `me.state.held = [++me.state.value]; ${REPLY}`.replace('value: me.state.value', 'value: 0'),
+    ),
+  ).check(1, 100);
+  expect(search.varying.field).toMatch(/^server\./);
+});
+
 it('a claim that reads an id sees every id', () => {
   const claim = `sim.always('few', () => server.state.held[0]?.callId !== 'client#5');`;
   const protocol = loadBody(toPoller(`me.state.held = [request]; ${REPLY}`, claim));

@@ -2,7 +2,8 @@
  * The states from which the model checker tests recovery (`recovery/recovery.ts`).
  *
  * In a restless system it tests new states as far as a share of its work allows. Lasting damage
- * passes to a state's successors, so a sample finds it. That proves nothing.
+ * passes to a state's successors, so a sample finds it. That proves nothing. In any other
+ * system, a much smaller sample looks for a state from which it no longer rests.
  *
  * The proof follows a complete search. Without faults, every state leads to a state at rest, to a
  * cycle, or to a state in which a budget or a constraint stops the run. If one state of each such
@@ -21,6 +22,7 @@ import type { SymmetryCheck } from './symmetry-check.ts';
 
 /** The work for a sample, in memoized steps: a fixed amount, and a share of the search's own. */
 const SAMPLE = { least: 20_000, share: 0.5 };
+const SAMPLE_AT_REST = { least: 1000, share: 0.02 };
 
 export class RecoveryCheck {
   private readonly atEnd: readonly StatePredicate[];
@@ -44,11 +46,14 @@ export class RecoveryCheck {
   /** @param work the cost of the search so far, including that of the recovery */
   see(state: number, row: Row, work: number): void {
     const { recovery, findings } = this;
-    if (!recovery.isRestless) return;
     for (const predicate of this.atEnd) {
-      if (recovery.work > SAMPLE.least + SAMPLE.share * work) return;
-      if (findings.isViolated(predicate.index) || recovery.isGivenUp(predicate)) continue;
-      if (!this.gaps.has(predicate.index)) this.judge(predicate, state, row);
+      const { least, share } = recovery.isRestless ? SAMPLE : SAMPLE_AT_REST;
+      if (recovery.work > least + share * work) return;
+      const { index } = predicate;
+      if (findings.isViolated(index) || recovery.isGivenUp(predicate) || this.gaps.has(index))
+        continue;
+      if (!recovery.isRestless) recovery.watchForUnrest(predicate, { row, now: 0 });
+      if (recovery.isRestless) this.judge(predicate, state, row);
     }
   }
 

@@ -1,5 +1,5 @@
 /**
- * A running clock for the searches that follow single runs. The model checker's clock stands still,
+ * A running clock for the searches that follow single runs. The model checker's clock is stopped,
  * so a lease never expires and all timestamps are equal. Here, a step that reads the clock gets the
  * run's time as one more decision, and its counterexample forces that time with `at`. All other
  * steps stay memoized, whenever they happen.

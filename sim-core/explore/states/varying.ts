@@ -6,6 +6,7 @@ import { canonical } from '../../base/json.ts';
 import { readState } from '../../kernel/stepper.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { IN_FLIGHT, type SearchReport } from '../../reports/search.ts';
+import { withoutCallIds } from '../../run/lasso/counters.ts';
 import type { StateSet } from './rows.ts';
 import type { StateSpace } from './space.ts';
 
@@ -23,6 +24,7 @@ export function findMostVarying(search: SearchedStates): SearchReport['varying']
   const inFlight = search.rows.maxLength - messages;
   if (search.config.derived && inFlight >= PILE_PER_NODE * surroundings)
     return { field: IN_FLIGHT, values: inFlight };
+  const toText = search.config.derived?.exactCallers.size === 0 ? withoutCallIds : String;
   const seen = new Map<string, Set<number>>();
   // Node states share most of their parts' states and fields.
   const done = new Set<unknown>();
@@ -33,7 +35,7 @@ export function findMostVarying(search: SearchedStates): SearchReport['varying']
       done.add(part.snapshot);
       for (const [name, fieldValue] of Object.entries(readState(part.snapshot).context)) {
         const field = `${part.spec.name}.${name}`;
-        const hash = hashes.get(fieldValue) ?? hashText(canonical(fieldValue));
+        const hash = hashes.get(fieldValue) ?? hashText(toText(canonical(fieldValue)));
         hashes.set(fieldValue, hash);
         seen.set(field, (seen.get(field) ?? new Set()).add(hash));
       }

@@ -24,7 +24,7 @@ export interface SwarmContext {
   readonly seed: number;
   readonly spaces: SharedSpaces;
   readonly stepper: Stepper;
-  /** Absent if the clock stands still. */
+  /** Absent if the clock is stopped. */
   readonly pace?: Pace;
 }
 

@@ -15,6 +15,11 @@ export function getShape(text: string): string {
   return text.replace(NUMBER, '#');
 }
 
+/** Removes the numbers of a user's calls from a text, and their counter. */
+export function withoutCallIds(text: string): string {
+  return text.replace(/#\d+(?=\\*")|(?<=(?:^|"\$ghost":)\{"calls":)\d+/g, '');
+}
+
 /** Orders texts of one shape by their numbers, so that 9 comes before 10. */
 export function compareNumbers(a: string, b: string): number {
   const [first, second] = [listNumbers(a), listNumbers(b)];

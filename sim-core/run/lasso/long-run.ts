@@ -14,11 +14,11 @@ import type { LassoCluster } from './repeat-loop.ts';
 
 export interface LongRun {
   /**
-   * `may recover` means that the claim is still false, but that the second half of the run has
-   * changed a field that the claim reads, or has waited for one timer. An `invalid` run cannot take
-   * its steps, or ends with an error in the claim's code.
+   * If the claim is still false, the run's second half may suggest a recovery: a field that the
+   * claim reads `changes`, or the run `waits` for one timer. An `invalid` run cannot take its
+   * steps, or ends with an error in the claim's code.
    */
-  readonly result: 'recovers' | 'stays false' | 'may recover' | 'invalid';
+  readonly result: 'recovers' | 'stays false' | 'changes' | 'waits' | 'invalid';
   readonly events: number;
 }
 
@@ -46,12 +46,14 @@ export function runLong(
   if (followed?.taken.includes(null) || code === 'claim-error')
     return { result: 'invalid', events };
   if (outcome === 'holds') return { result: 'recovers', events };
-  const isSettled = ended === 'quiet' || (ended === 'order' && watcher.isSteady);
-  return { result: isSettled ? 'stays false' : 'may recover', events };
+  if (ended !== 'quiet' && (ended !== 'order' || !watcher.isSteady))
+    return { result: 'changes', events };
+  return { result: watcher.isWaiting ? 'waits' : 'stays false', events };
 }
 
 class Watcher {
   isSteady = true;
+  isWaiting = false;
   private first: number | null = null;
   private due = 0;
   /** The values that the claim has read in the middle of the run. */
@@ -75,7 +77,7 @@ class Watcher {
     this.isSteady &&= values === (this.middle ??= values);
     if (done < length) return true;
     const timers = nodes.flatMap(({ parts }) => parts.flatMap(armedTimers));
-    this.isSteady &&= timers.every(({ set }) => set >= events - length / 2);
+    this.isWaiting = timers.some(({ set }) => set < events - length / 2);
     return false;
   }
 }

@@ -23,7 +23,7 @@ import { readState } from '../../kernel/stepper.ts';
 import type { World, WorldSpec } from '../../kernel/world.ts';
 import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
 import type { Fault } from '../../spec/spec.ts';
-import { compareNumbers, compareStates, getShape } from './counters.ts';
+import { compareNumbers, compareStates, getShape, withoutCallIds } from './counters.ts';
 
 /**
  * A loop is taken at least `MIN_ROUNDS` times, and one that is not exact for at least `MIN_STEPS`
@@ -155,7 +155,7 @@ class Rounds {
     }
     const state = describeWorld(world);
     const order = compareStates(this.state, state);
-    this.isExactButForIds &&= withoutCallIds(this.state) === withoutCallIds(state);
+    this.isExactButForIds &&= joinWithoutIds(this.state) === joinWithoutIds(state);
     this.state = state;
     this.isExact &&= order === 'equal';
     return order === 'different' ? 'the loop does not return to its first state' : null;
@@ -219,11 +219,8 @@ function describeWorld(world: World): string[] {
   return [...nodes, ...messages, describeEnvironment(world, planned)].map((one) => canonical(one));
 }
 
-function withoutCallIds(pieces: readonly string[]): string {
-  const texts = pieces.map((text) =>
-    text.replace(/#\d+(?=\\*")|(?<="\$ghost":\{"calls":)\d+/g, ''),
-  );
-  return texts.sort().join();
+function joinWithoutIds(pieces: readonly string[]): string {
+  return pieces.map(withoutCallIds).sort().join();
 }
 
 /** Returns the text of each field, by its part's address and its name. `$` marks hidden fields. */

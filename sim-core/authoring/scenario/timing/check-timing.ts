@@ -46,15 +46,37 @@ export function checkTiming(
 ): Timing | null {
   const given = findSteps(example.spec);
   if (!given || isLiveSpec(example.spec)) return null;
-  // The model checker's steps decide whether lasting damage can occur, and what follows does not.
   const isEndless = given.goesOn || given.loop !== undefined;
   if (isEndless && !given.smallest) return null;
   if (given.steps.length > MAX_STEPS) return null;
   const runner = new Runner(declaration, build, example);
+  const timing = assessSteps(declaration, runner, given.steps);
+  if (!isEndless || timing?.isPossible !== false) return timing;
+  // The last steps only show that the damage lasts, and may be in an order that it does not need.
+  const damaging = assessSteps(declaration, runner, cutToDamage(runner, given.steps));
+  return damaging?.isPossible === false ? damaging : null;
+}
+
+/** Removes as many of the last steps as a run that goes on does not need for its violation. */
+function cutToDamage(runner: Runner, steps: readonly Step[]): readonly Step[] {
+  let [enough, tooFew] = [steps.length, -1];
+  while (enough - tooFew > 1) {
+    const length = (enough + tooFew) >> 1;
+    if (runner.follow(steps.slice(0, length))) enough = length;
+    else tooFew = length;
+  }
+  return steps.slice(0, enough);
+}
+
+function assessSteps(
+  declaration: Declaration,
+  runner: Runner,
+  steps: readonly Step[],
+): Timing | null {
   const faults = declaration.faults.flatMap(listRounds);
   const solver = new Solver(MAX_WORK);
   const claim = { declaration: { ...declaration, faults }, solver, reads: runner.reads };
-  const first = runner.follow(given.steps);
+  const first = runner.follow(steps);
   const ownNames = new Set(first?.timeline.waits.map(({ take }) => take));
   let blame: Timing | null = null;
   for (let attempt = first, added = 0; attempt && added <= MAX_ADDED_STEPS; added++) {
