@@ -97,8 +97,8 @@ describe('lasting damage is a violation', () => {
       me.state.ticks++;
     })`;
     const protocol = loadBody(toReplica(retries).replace(PLAIN_SET, NOTING_SET));
-    const { report } = protocol.runJob('explore', { options: UNTIL_FOUND, states: 300 });
-    expect(report.findings).toMatchObject([{ outcome: 'violated', continuation: { from: 3 } }]);
+    const { report } = protocol.runJob('explore', { options: UNTIL_FOUND, states: 3000 });
+    expect(report.findings).toMatchObject([{ outcome: 'violated', continuation: {} }]);
   });
 
   it('in the guided search, which shortens the run', () => {

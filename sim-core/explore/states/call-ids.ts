@@ -87,7 +87,8 @@ export class CallIds {
   toPieceKeys(row: Row): Row {
     if (!this.hasCalls && !this.findCalls()) return row;
     const { surroundings, messages, values: all } = this.space;
-    const [{ values, length }, { key, awaited }] = [row, this];
+    const { values, length } = row;
+    const { key, awaited } = this;
     if (this.table.length < STRIDE * all.high.length) this.growTable();
     const { table } = this;
     for (let node = 0; node < surroundings; node++) {
@@ -98,7 +99,8 @@ export class CallIds {
     for (let position = 0; position < length; position++) {
       let value = values[position] ?? 0;
       if (position < surroundings || position >= messages) {
-        const [at, node] = [STRIDE * value, position < messages ? position : -1];
+        const at = STRIDE * value;
+        const node = position < messages ? position : -1;
         if (table[at + NUMBER] === 0) this.tabulate(value, node);
         const number = table[at + NUMBER] ?? 0;
         const slot = at + KEYS + (awaited[table[at + CALLER] ?? 0] === number ? 1 : 0);
@@ -113,9 +115,11 @@ export class CallIds {
 
   /** Returns the key of a state, for a search without symmetry. The next call reuses it. */
   toKey(row: Row): Row {
-    const [key, { messages, isOrdered }] = [this.toPieceKeys(row), this.space];
+    const key = this.toPieceKeys(row);
+    const { messages, isOrdered } = this.space;
     if (key === row || isOrdered) return key;
-    const [{ values }, { high }] = [key, this.space.values];
+    const { values } = key;
+    const { high } = this.space.values;
     for (let next = messages + 1; next < key.length; next++) {
       const value = values[next] ?? 0;
       let at = next;

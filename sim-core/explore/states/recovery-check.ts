@@ -22,7 +22,9 @@ import type { SymmetryCheck } from './symmetry-check.ts';
 
 /** The work for a sample, in memoized steps: a fixed amount, and a share of the search's own. */
 const SAMPLE = { least: 20_000, share: 0.5 };
-const SAMPLE_AT_REST = { least: 1000, share: 0.02 };
+
+/** In a system that rests, one state in this many is tested. */
+const RARITY_AT_REST = 500;
 
 export class RecoveryCheck {
   private readonly atEnd: readonly StatePredicate[];
@@ -30,6 +32,7 @@ export class RecoveryCheck {
   private readonly proved = new Set<number>();
   /** The gaps that replace those of the search, by the claim's index. */
   private readonly gaps = new Map<number, Gap>();
+  private seen = 0;
 
   constructor(
     private readonly recovery: Recovery,
@@ -46,9 +49,9 @@ export class RecoveryCheck {
   /** @param work the cost of the search so far, including that of the recovery */
   see(state: number, row: Row, work: number): void {
     const { recovery, findings } = this;
+    if (!recovery.isRestless && ++this.seen % RARITY_AT_REST !== 0) return;
     for (const predicate of this.atEnd) {
-      const { least, share } = recovery.isRestless ? SAMPLE : SAMPLE_AT_REST;
-      if (recovery.work > least + share * work) return;
+      if (recovery.work > SAMPLE.least + SAMPLE.share * work) return;
       const { index } = predicate;
       if (findings.isViolated(index) || recovery.isGivenUp(predicate) || this.gaps.has(index))
         continue;

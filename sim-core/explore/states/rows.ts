@@ -74,7 +74,8 @@ export class StateSet {
     const hash = hashRow(key);
     const slot = this.findSlot(key, hash);
     if (this.table[slot] !== 0) return -1;
-    const [{ length }, hasCopy] = [key, key !== row];
+    const { length } = key;
+    const hasCopy = key !== row;
     // A block ends with a zero, and no state starts with one.
     if (this.used + HEADER_WORDS + (hasCopy ? 2 : 1) * length >= BLOCK) {
       this.blocks.push((this.block = new Int32Array(BLOCK)));
