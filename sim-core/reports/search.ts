@@ -188,6 +188,12 @@ const VACUITIES: Readonly<Record<Vacuity, string>> = {
 export const CAN_RECOVER = 'every state can recover';
 export const RECOVERY = 'From each one, some run without further faults makes the claim true.';
 
+/** "every state can recover (model-checked, 2,381 states)" */
+export function describeRecovery(states: number): string {
+  const noun = states === 1 ? 'state' : 'states';
+  return `${CAN_RECOVER} (model-checked, ${formatNumber(states)} ${noun})`;
+}
+
 /** Says how a counterexample shows that its damage lasts. */
 export function describeContinuation({ from, loop, goesOn }: Continuation): string {
   const start = from === 0 ? 'The run' : `After step ${from}, the run`;

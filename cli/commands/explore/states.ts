@@ -9,9 +9,9 @@ import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import type { ClaimKind, VerdictDetails } from '../../../sim-core/checkers/claim.ts';
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import {
-  CAN_RECOVER,
   describeContinuation,
   describeParameters,
+  describeRecovery,
   describeVacuity,
   describeVarying,
   MISSED_BY_SEARCH,
@@ -213,7 +213,7 @@ function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreConte
   const { reach, states, depth, budgets } = found;
   const on = reach === 'all' ? 'all states' : 'depth';
   const verdict = one.canRecover
-    ? `${CAN_RECOVER} (model-checked, ${count(states, 'state')})`
+    ? describeRecovery(states)
     : describeVerdict(kind, { on, states, depth, budgets });
   const where = one.atRest ? '; checked only in terminal states' : '';
   return [

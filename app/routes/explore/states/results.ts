@@ -7,8 +7,8 @@ import { capitalise, formatList, count, formatNumber } from '../../../../sim-cor
 import type { ClaimKind } from '../../../../sim-core/checkers/claim.ts';
 import type { ClaimTally } from '../../../../sim-core/reports/sample.ts';
 import {
-  CAN_RECOVER,
   describeContinuation,
+  describeRecovery,
   describeVacuity,
   describeVarying,
   IN_FLIGHT,
@@ -159,7 +159,7 @@ export function describeResult(result: ClaimResult, kind: ClaimKind): string {
   if (result.is === 'violated') return `${kind === 'never' ? 'happens' : 'violated'} ${result.how}`;
   if (result.is !== 'never') return result.is === 'not judged' ? 'not checked' : result.is;
   if (result.canRecover && result.coverage.on === 'all states')
-    return `${CAN_RECOVER} (model-checked, ${count(result.coverage.states, 'state')})`;
+    return describeRecovery(result.coverage.states);
   return (
     describeCheckedClaim(result.coverage, kind) + (result.atRest ? ', at the end of a run' : '')
   );
