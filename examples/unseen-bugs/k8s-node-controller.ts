@@ -53,5 +53,5 @@ export default protocol<Messages>('Node controller', (sim) => {
 
   sim.crash(kubelet, { at: [50, 300] });
   sim.crash(controller, { at: [100, 700], for: [20, 100] });
-  sim.atEnd('a dead node has no ready pod', () => kubelet.nodes[0].isUp || !api.state.podReady);
+  sim.atEnd('a dead node has no ready pod', () => kubelet.nodes[0]?.isUp || !api.state.podReady);
 });
