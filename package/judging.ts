@@ -176,13 +176,13 @@ function quoteBigInt(field: string, value: unknown): unknown {
 }
 
 function toOverrides(given: AnyJudgeOptions): ImportOptions {
-  const { model, initial, budget, nilMeansEmpty = false } = given;
+  const { model, initial, budget, nilMeansEmpty } = given;
   const consistency = unwrap(findConsistency(given.consistency));
   return {
     ...(model !== undefined && { model }),
     ...(consistency !== undefined && { consistency }),
     ...(budget !== undefined && { budget: validateCount('budget', budget, MAX_STEPS) }),
     ...toInitialOptions(initial),
-    nilMeansEmpty,
+    ...(nilMeansEmpty !== undefined && { nilMeansEmpty }),
   };
 }

@@ -296,6 +296,16 @@ describe('a run’s folder', () => {
     },
   );
 
+  it('has its reads of nil checked, as in test, if it is Maelstrom’s', () => {
+    const readNil = read('[1 nil]', '[1 nil]');
+    const run = (history) => ({ 'history.edn': history, 'results.edn': maelstrom(true) });
+    const lost = run(write('[1 2]') + readNil);
+    expect(judge(lost)).toMatchObject({ verdict: 'not linearizable' });
+    expect(judge(run(readNil + write('[1 2]'))).verdict).toBe('linearizable');
+    expect(judge(lost, { nilMeansEmpty: false }).verdict).toBe('linearizable');
+    expect(judge({ ...lost, 'results.edn': '{:valid? true}' }).verdict).toBe('linearizable');
+  });
+
   it('fails by its results even if a model is named', () => {
     const files = { 'history.edn': GOOD, 'results.edn': '{:valid? false}' };
     expect(judge(files, { model: 'register' })).toMatchObject({ outcome: 'violated' });

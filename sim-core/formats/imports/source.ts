@@ -70,7 +70,7 @@ export interface ImportOptions {
   /** The initial value of every key that `initialByKey` does not name. */
   readonly initial?: Json;
   readonly initialByKey?: InitialStates;
-  /** True if a successful read of nil means that the register was empty. */
+  /** True if a successful read of nil means an empty register, as it does in a Maelstrom run. */
   readonly nilMeansEmpty?: boolean;
   /** The checker's budget, in steps. */
   readonly budget?: number;

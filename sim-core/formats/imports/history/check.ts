@@ -68,7 +68,7 @@ function chooseCheck(history: History, options: ImportOptions): Result<Check | n
 }
 
 function prepareModel(history: History, model: AnyModel, options: ImportOptions): Result<Check> {
-  const { nilMeansEmpty = false, initialByKey = {} } = options;
+  const { nilMeansEmpty = options.run?.startsEmpty ?? false, initialByKey = {} } = options;
   const input = toCheckerInput(history, model, nilMeansEmpty);
   if (!input.ok) return input;
   const { operations, nilReads } = input.value;
