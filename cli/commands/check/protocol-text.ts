@@ -164,9 +164,12 @@ function describeSearches(rows: readonly CheckRow[]): Fact[] {
   const { states, depth, isComplete, varying, budgets } = search;
   const grows = varying ? ` Growing most: ${describeVarying(varying)}.` : '';
   const advice = `${search.isOutOfMemory ? NO_MEMORY : MORE_STATES} ${BOUND}`;
-  const early = rows.some(needsMoreStates)
-    ? `; the search stopped early, at depth ${depth}.${grows} ${advice}`
-    : '; the search ended, because no claim was left to check';
+  const help = rows.some(needsMoreStates) ? `${grows} ${advice}` : '';
+  // Only a search that has met a limit names the field that grows most.
+  const early =
+    help || varying
+      ? `; the search stopped early, at depth ${depth}.${help}`
+      : '; the search ended, because no claim was left to check';
   const extent = isComplete ? ', all within the budgets explored' : early;
   const guided = rows.find((row) => row.search?.guided)?.search?.guided;
   const raised = guided && describeRaisedTimers(guided.budgets, budgets);

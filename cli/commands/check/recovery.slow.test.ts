@@ -76,6 +76,15 @@ test('a claim that no search can judge gets no guided search', async () => {
   ]);
 });
 
+test('a search that reaches its limit does not say that it ran out of claims', async () => {
+  const body = `
+    const a = sim.role('a', { state: { n: 0, at: 0 } });
+    a.repeat((me) => { me.sleep(10); me.state.n++; me.state.at = me.now(); });
+    sim.always('small', () => a.state.n >= 0);`;
+  const { out } = await check(body, '--states', '50', '--effort', '0');
+  expect(out).toMatch(/states +\d+; the search stopped early, at depth \d+\.\n/);
+});
+
 test('messages that pile up are named as the cause of an endless search', async () => {
   const body = `
     const [a, b] = [sim.role('a'), sim.role('b')];
