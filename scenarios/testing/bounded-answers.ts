@@ -141,6 +141,18 @@ const BOUNDED: Record<string, Record<string, readonly Edit[]>> = {
       ],
     ],
     'skips 100 late replies': countReplies(100),
+    'trusts its last result after 25 equal reads': [
+      addToGateway('n: 0, last: null'),
+      [
+        QUERY,
+        `if (me.state.n >= 25) return me.replyTo(request, 'result', { value: me.state.last }); $&`,
+      ],
+      [
+        WRITE_BACK,
+        `$& me.state.n = latest.value === me.state.last ? me.state.n + 1 : 0;
+        me.state.last = latest.value;`,
+      ],
+    ],
   },
   crdts: {
     'advances a count by 100 at most': [[SEEN, 'Math.min($&, own + 100)']],
@@ -173,6 +185,11 @@ const BOUNDED: Record<string, Record<string, readonly Edit[]>> = {
     'records 50 proposals': [
       addState('promised: 0', 'n: 0'),
       ['me.state.accepted = proposal', 'if (me.state.n++ < 50) $&'],
+    ],
+    'forgets its proposal after 50 promises in a row': [
+      addState('promised: 0', 'n: 0'),
+      ['me.state.promised = ballot;', '$& if (++me.state.n > 50) me.state.accepted = null;'],
+      ['me.state.accepted = proposal;', '$& me.state.n = 0;'],
     ],
     'keeps ballots in 16 bits': [['promised = ballot', '$& % 65536']],
   },

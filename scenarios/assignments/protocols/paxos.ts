@@ -70,14 +70,19 @@ export default protocol<Messages>('The Paxos acceptor', (sim) => {
       long > 0 ? 1 + 5 * ((me.index + 1) % ballots) : [20 * me.index, 20 * me.index + 60],
     ),
   );
-  proposer.onTimer('start', (me) =>
-    me.send(listContacts(me.index), 'prepare', { ballot: getBallot(me.index) }),
-  );
+  // The last proposer of a long run's sequence tries many ballots, and proposes in none.
+  const givesUp = (index: number) => index === long - 1;
+  proposer.onTimer('start', (me) => {
+    const last = getBallot(me.index);
+    const first = givesUp(me.index) ? Math.max(last - long, getBallot(me.index - 1)) + 1 : last;
+    for (let ballot = first; ballot <= last; ballot++)
+      me.send(listContacts(me.index), 'prepare', { ballot });
+  });
   proposer.on('promise', (me, { accepted }, { from }) => {
     const { reports } = me.state;
     const { ballot = 0, value = null } = accepted ?? {};
     reports.set(from, value === null ? null : { ballot, value });
-    if (me.state.value !== null || reports.size < acceptor.majority) return;
+    if (me.state.value !== null || reports.size < acceptor.majority || givesUp(me.index)) return;
     const reported = [...reports.values()].flatMap((one) => one ?? []);
     const [latest] = reported.toSorted((a, b) => b.ballot - a.ballot);
     me.state.value = latest?.value ?? VALUES[me.index] ?? 10 * me.index + 10;

@@ -102,8 +102,11 @@ export default protocol<Messages>('The ABD read', (sim) => {
   function takeLongStep(me: ScriptNode<typeof client>): void {
     const count = me.state.writes;
     if (count < long) write(me, [count % 2 === 0 ? 'R1' : 'R2']);
-    else if (count === long) write(me, ['R1', 'R3']);
-    else {
+    else if (count === long) {
+      // Many equal results do not show that the value is final.
+      for (let n = 0; n < long / 4; n++) read(me, 'G1');
+      write(me, ['R1', 'R3']);
+    } else {
       // R3's replies arrive during the first sleep, and R1 crashes during the second.
       me.sleep((count === long + 1 ? 20 : 200) * long);
       write(me, ['R2', 'R3']);
@@ -112,7 +115,7 @@ export default protocol<Messages>('The ABD read', (sim) => {
   }
 
   client.repeat(long > 0 ? takeLongStep : takeStep, {
-    until: (own) => own.reads === (long > 0 ? long + 3 : reads),
+    until: (own) => (long > 0 ? own.writes === long + 3 : own.reads === reads),
   });
   client.on('stored', () => {});
 
