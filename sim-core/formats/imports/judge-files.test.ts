@@ -296,14 +296,29 @@ describe('a run’s folder', () => {
     },
   );
 
-  it('has its reads of nil checked, as in test, if it is Maelstrom’s', () => {
-    const readNil = read('[1 nil]', '[1 nil]');
+  it.each([
+    ['ok', ''],
+    ['fail', ', :error [:key-does-not-exist "not found"]'],
+    ['fail', ', :error [20 "not found"]'],
+  ])('has its reads of nil checked, as in test, if it is Maelstrom’s: %s%s', (type, error) => {
+    const readNil =
+      entry(1, 'invoke', 'read', '[1 nil]') + entry(1, type, 'read', '[1 nil]', error);
     const run = (history) => ({ 'history.edn': history, 'results.edn': maelstrom(true) });
     const lost = run(write('[1 2]') + readNil);
     expect(judge(lost)).toMatchObject({ verdict: 'not linearizable' });
     expect(judge(run(readNil + write('[1 2]'))).verdict).toBe('linearizable');
     expect(judge(lost, { nilMeansEmpty: false }).verdict).toBe('linearizable');
     expect(judge({ ...lost, 'results.edn': '{:valid? true}' }).verdict).toBe('linearizable');
+  });
+
+  it('has its other failed reads ignored', () => {
+    const failed = entry(1, 'fail', 'read', '[1 nil]', ', :error [:temporarily-unavailable "x"]');
+    const history = write('[1 2]') + entry(1, 'invoke', 'read', '[1 nil]') + failed;
+    const files = {
+      'history.edn': history + read('[1 2]', '[1 nil]'),
+      'results.edn': maelstrom(true),
+    };
+    expect(judge(files)).toMatchObject({ verdict: 'linearizable', warnings: [] });
   });
 
   it('fails by its results even if a model is named', () => {

@@ -90,7 +90,7 @@ function prepareModel(history: History, model: AnyModel, options: ImportOptions)
     ...(zero
       ? [`The initial 0 is a guess: line ${lineOf(zero.ended)} observes 0 before any write of it.`]
       : []),
-    ...(nilReads.length === 0 ? [] : [describeNilReads(nilReads.length, nilMeansEmpty)]),
+    ...(nilReads.length === 0 ? [] : [describeNilReads(nilReads.length, nilMeansEmpty, options)]),
   ].join(' ');
   const file = {
     model: { ...model, keyNoun: 'key' },
@@ -111,8 +111,9 @@ function prepareModel(history: History, model: AnyModel, options: ImportOptions)
   });
 }
 
-function describeNilReads(reads: number, meansEmpty: boolean): string {
-  return meansEmpty
-    ? 'A read of nil means empty.'
-    : `The check ignores ${countLarge(reads, 'read')} of nil.`;
+function describeNilReads(reads: number, meansEmpty: boolean, { run }: ImportOptions): string {
+  if (!meansEmpty) return `The check ignores ${countLarge(reads, 'read')} of nil.`;
+  return run?.startsEmpty
+    ? 'A read of nil or of a missing key means empty, whereas Maelstrom ignores it.'
+    : 'A read of nil means empty.';
 }

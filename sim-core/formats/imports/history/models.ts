@@ -70,7 +70,8 @@ export interface CheckerInput {
 
 /**
  * A `:fail` did not happen, so it has no error that the model could interpret. As in Knossos, a
- * successful read of nil says nothing, unless `nilMeansEmpty` is set.
+ * successful read of nil says nothing, unless `nilMeansEmpty` is set. Maelstrom's error for a
+ * missing key is such a read.
  */
 export function toCheckerInput(
   { operations, lineOf }: History,
@@ -81,7 +82,8 @@ export function toCheckerInput(
   const unknowns = new Map<string, number>();
   const nilReads: Operation[] = [];
   for (const operation of operations) {
-    const { process: node, key, begun, outcome } = operation;
+    const { process: node, key, begun } = operation;
+    const outcome = isReadOfMissingKey(operation) ? 'ok' : operation.outcome;
     const args = toArguments(model, operation);
     if (!args) return err(withLine(lineOf(begun), describeMisfit(model, operation)));
     const name = toName(model, operation);
@@ -112,6 +114,11 @@ export function toCheckerInput(
     checked.push(one);
   }
   return ok({ operations: checked, nilReads });
+}
+
+/** Older versions of Maelstrom log the error's code in place of its name. */
+function isReadOfMissingKey({ name, outcome, error }: Operation): boolean {
+  return name === 'read' && outcome === 'fail' && ['key-does-not-exist', '20'].includes(error);
 }
 
 const EMPTY_QUEUE = { outcome: 'fail', error: 'empty' };
