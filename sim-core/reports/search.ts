@@ -313,6 +313,10 @@ export function describeParameters(parameters: { readonly [name: string]: number
 /** The `field` of `varying` if messages pile up. Its `values` is then their largest number. */
 export const IN_FLIGHT = 'the messages in flight';
 
+/** Advice for a user's protocol whose search has met a limit. */
+export const ENDLESS_GROWTH =
+  'If something grows without end, only sim.constraint makes the search complete.';
+
 /** "server.log (1,200 values)". A field that starts with `$` belongs to the runtime. */
 export function describeVarying({ field, values }: NonNullable<SearchReport['varying']>): string {
   if (field === IN_FLIGHT) return `${field} (up to ${formatNumber(values)} at once)`;

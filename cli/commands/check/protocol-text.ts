@@ -7,7 +7,11 @@ import { MAX_USAGE_SEEDS } from '../../../sim-core/lesson/coverage.ts';
 import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { describeExtent, describeRaisedTimers } from '../../../sim-core/reports/guided-text.ts';
 import { CAN_RECOVER, describeContinuation, RECOVERY } from '../../../sim-core/reports/search.ts';
-import { describeParameters, describeVarying } from '../../../sim-core/reports/search.ts';
+import {
+  describeParameters,
+  describeVarying,
+  ENDLESS_GROWTH,
+} from '../../../sim-core/reports/search.ts';
 import { formatBlock, formatFacts, type Fact, type Ink, type Terminal } from '../../terminal.ts';
 import { replaceLongLink } from './long-link.ts';
 import { describeThrow, formatSummary, type CheckedProtocols } from './summary.ts';
@@ -163,7 +167,7 @@ function describeSearches(rows: readonly CheckRow[]): Fact[] {
   if (!search) return [['search', 'skipped']];
   const { states, depth, isComplete, varying, budgets } = search;
   const grows = varying ? ` Growing most: ${describeVarying(varying)}.` : '';
-  const advice = `${search.isOutOfMemory ? NO_MEMORY : MORE_STATES} ${BOUND}`;
+  const advice = `${search.isOutOfMemory ? NO_MEMORY : MORE_STATES} ${ENDLESS_GROWTH}`;
   const help = rows.some(needsMoreStates) ? `${grows} ${advice}` : '';
   // Only a search that has met a limit names the field that grows most.
   const early =
@@ -187,4 +191,3 @@ function needsMoreStates({ search }: CheckRow): boolean {
 
 const MORE_STATES = 'Raise --states, or make the model smaller.';
 const NO_MEMORY = 'It has used up its memory, so make the model smaller.';
-const BOUND = 'If something grows without end, only sim.constraint makes the search complete.';

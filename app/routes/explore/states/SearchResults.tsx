@@ -124,7 +124,7 @@ interface EndProps extends Pick<SearchResultsProps, 'onSeeds' | 'onGuided'> {
 function End({ report, onSeeds, onGuided }: EndProps) {
   const { reach, findings } = report;
   const isCut = reach !== 'all' && reach !== 'violation';
-  const words = describeEnd(report);
+  const words = describeEnd(report, onGuided !== null);
   const canGoDeeper = onGuided && (isCut || (reach === 'all' && report.isCutOff));
   if (!isCut && !canGoDeeper && findings.every(({ outcome }) => outcome !== 'not judged')) {
     return words === '' ? null : <p className={styles['end']}>{words}</p>;

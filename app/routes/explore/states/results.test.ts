@@ -38,6 +38,8 @@ describe('a search', () => {
     expect(describeEnd(report)).toMatch(
       /^The search used up its 1 MB of memory after .* most distinct values is/,
     );
+    expect(describeEnd(report)).toMatch(/Smaller budgets would help\.$/);
+    expect(describeEnd(report, true)).toMatch(/may help\. If something grows.*sim\.constraint/);
   });
 
   it('reports the length of a counterexample', () => {

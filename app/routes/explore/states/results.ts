@@ -11,6 +11,7 @@ import {
   describeRecovery,
   describeVacuity,
   describeVarying,
+  ENDLESS_GROWTH,
   IN_FLIGHT,
   MISSED_BY_SEARCH,
   RECOVERY,
@@ -178,7 +179,7 @@ export function describeProgress({ states, depth, expected }: SearchReport, mill
 }
 
 /** Explains why a search ended early, and what would help. */
-export function describeEnd(report: SearchReport): string {
+export function describeEnd(report: SearchReport, isProtocol = false): string {
   const { reach, states, expected, varying, mostBytes } = report;
   if (reach === 'all') return '';
   if (reach === 'violation') return 'The search stopped because every checked claim is violated.';
@@ -194,7 +195,10 @@ export function describeEnd(report: SearchReport): string {
       : ` The field with the most distinct values is ${varying.field} ` +
         `(${formatNumber(varying.values)}).`
     : '';
-  return `${why} after ${formatNumber(states)} states${of}.${varies} Smaller budgets would help.`;
+  const advice = isProtocol
+    ? `Smaller budgets may help. ${ENDLESS_GROWTH}`
+    : 'Smaller budgets would help.';
+  return `${why} after ${formatNumber(states)} states${of}.${varies} ${advice}`;
 }
 
 /** Lists the assumptions of a model that do not depend on the budgets. */
