@@ -89,6 +89,23 @@ test('a bounded loop gets the smallest long run that fails, up to its violation'
   expect(parseSpec(counterexample.spec).ok).toBe(true);
 });
 
+test.each(isDue('slow answers') ? [1] : [])(
+  'slow code gets a long run of a middle size',
+  async () => {
+    const slow = 'for (let i = 0; i < 18_000; i++);';
+    const toSource = (limit) =>
+      edit(
+        findBounded('writes back 100 times'),
+        'if (me.state.n++ < 100)',
+        `${slow} if (me.state.n++ < ${limit})`,
+      );
+    const right = await grade('quorums', toSource(Infinity), LONG, false);
+    expect(right).toMatchObject({ mark: 'right', checked: { longRun: 56 } });
+    const { failure } = await grade('quorums', toSource(40), LONG, false);
+    expect(failure.sentence).toMatch(/^Read 4\d returned .* a long run/);
+  },
+);
+
 test.each(isDue('too many steps') ? [1] : [])('a very long run has no figure', async () => {
   const { failure, counterexample } = await grade(
     'quorums',

@@ -7,7 +7,7 @@ import type { Computation } from '../../base/computation.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { GradeOptions } from '../code-grade.ts';
-import { SECOND } from './budget.ts';
+import { SECOND, type Budget } from './budget.ts';
 import type { Checks, Subject, Violation } from './checks.ts';
 
 const PARAMETER = 'long-run';
@@ -30,13 +30,11 @@ export function* checkLongRuns(
   { skipsShrinking }: GradeOptions,
 ): Computation<LongRuns> {
   const { scenario, budget } = subject;
-  const sizes = listSizes(scenario.lesson);
   let passed = 0;
-  if (sizes.length > 0) budget.grant(3 * SECOND);
-  for (const size of sizes) {
-    if (budget.isSpent) break;
+  for (const size of chooseSizes(listSizes(scenario.lesson), budget)) {
     const violation = yield* runLong(checks, size);
-    if (budget.isExhausted || violation?.verdict === null) break;
+    if (budget.isExhausted) continue;
+    if (violation?.verdict === null) break;
     if (violation?.verdict.claim === NO_ERRORS && size > MAX_SIZE_FOR_ERRORS) {
       if (budget.isSpent) break;
       const advice = 'Check whether this is a mistake, or only a limit of the sandbox.';
@@ -59,6 +57,22 @@ function listSizes({ parameters }: Lesson): number[] {
   for (let size = most; size > 0; size = size > LEAST_SIZE ? Math.ceil(size / 4) : 0)
     sizes.unshift(size);
   return sizes;
+}
+
+/** If the code is too slow for a size, it gets one more share for twice the size before it. */
+function* chooseSizes(sizes: readonly number[], budget: Budget): Generator<number> {
+  if (sizes.length > 0) budget.grant(3 * SECOND);
+  let finished = 0;
+  for (const size of sizes) {
+    if (budget.isSpent) break;
+    yield size;
+    if (budget.isExhausted) break;
+    finished = size;
+  }
+  if (finished === 0 || finished === sizes.at(-1)) return;
+  // The aborted run has already used a part of this share.
+  budget.grant(4.5 * SECOND);
+  yield 2 * finished;
 }
 
 function* runLong(checks: Checks, size: number): Computation<Violation | null> {
