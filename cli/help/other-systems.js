@@ -138,9 +138,9 @@ export const TEST = {
     \`n5\`. \`--rate 0 --log-stderr\` shows what idle nodes do until the time limit, and gives no
     verdict.`,
     `Lightcone rejects some programs that Maelstrom accepts. Every node's final read must be
-    complete, every read must be possible, and error 20 claims that the key is absent. Maelstrom's
-    Elle accepts a register's value that nobody wrote. Its \`kafka\` client asks for the committed
-    offsets but starts a new key at 0, so a wrong list fails only here.`,
+    complete, every read must be possible, and a read's error 20 claims that the key is absent.
+    Maelstrom's Elle accepts a register's value that nobody wrote. Its \`kafka\` client asks for the
+    committed offsets but starts a new key at 0, so a wrong list fails only here.`,
     `Lightcone only warns about extra fields, empty lines and stale committed offsets. Its \`lww-kv\`
     honours \`create_if_not_exists\` and merges its replicas; Maelstrom's in effect does neither.`,
   ],
