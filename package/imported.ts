@@ -5,7 +5,7 @@
 import type { Protocol } from '../sim-core/authoring/api/protocol.ts';
 import type { Program } from '../sim-core/authoring/program/program.ts';
 import { createProgram } from '../sim-core/authoring/runtime/create-program.ts';
-import { refuseNow, refuseRandom } from '../sim-core/authoring/runtime/globals.ts';
+import { readNow, readRandom } from '../sim-core/authoring/runtime/globals.ts';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
 import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { ok } from '../sim-core/base/result.ts';
@@ -65,6 +65,7 @@ function guardProgram(program: Program, onReply: (reply: unknown) => void): Prog
       return ok({
         ...build,
         step: (request) => observe(() => build.step(request)),
+        callMachine: (request) => observe(() => build.callMachine(request)),
         evaluate: (...args) => observe(() => build.evaluate(...args)),
       });
     },
@@ -73,7 +74,7 @@ function guardProgram(program: Program, onReply: (reply: unknown) => void): Prog
 
 function withoutNondeterminism<Value>(code: () => Value): Value {
   const [random, now] = [Math.random, Date.now];
-  [Math.random, Date.now] = [refuseRandom, refuseNow];
+  [Math.random, Date.now] = [readRandom, readNow];
   try {
     return code();
   } finally {

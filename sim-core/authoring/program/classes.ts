@@ -4,6 +4,7 @@
  * step has to remember anything.
  */
 import { isClosedFunction } from './closed-function.ts';
+import { UtcDate } from './date.ts';
 import { UsageError } from './errors.ts';
 
 export type Constructor = new (...args: never[]) => object;
@@ -46,7 +47,7 @@ const ARROW_FIELDS = new WeakMap<object, readonly [owner: object, name: string]>
 
 /** The classes of one build, and the functions that its data can hold. */
 export class ClassTable {
-  private readonly types = new Map(BUILT_IN);
+  private readonly types = new Map<string, Constructor>([...BUILT_IN, ['Date', UtcDate]]);
   private readonly counts = new Map<string, number>();
   private readonly layouts = new Map<object, Layout>();
   private readonly functionIds = new WeakMap<object, string>();

@@ -1,6 +1,7 @@
 /** Takes a class instance apart, and builds one from its parts. `data.ts` packs the parts. */
 import { escapeKey, formatKey, isPrivateKey, ITEMS, MAP, SET } from '../../base/packed.ts';
 import { classes, createBlank, findBuiltIn, isArrowField, type Layout } from './classes.ts';
+import { UtcDate } from './date.ts';
 
 /** The value of a field, or the items of a collection, by its key in the packed instance. */
 type Parts = Record<string, unknown>;
@@ -55,8 +56,9 @@ export function createInstance(id: string, parts: Parts): object {
   return instance;
 }
 
-/** Copies a typed array or an error as `structuredClone` does. Returns null for other objects. */
+/** Copies a typed array, a date or an error as `structuredClone` does, or returns null. */
 export function cloneBuiltIn(value: object, clone: (part: unknown) => unknown): object | null {
+  if (value instanceof UtcDate) return new UtcDate(value);
   if (!(value instanceof Error || ArrayBuffer.isView(value))) return null;
   const base = findBuiltIn(Object.getPrototypeOf(value));
   if (!base || !(value instanceof Error)) return base && Reflect.construct(base, [value]);

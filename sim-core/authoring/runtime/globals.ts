@@ -1,7 +1,13 @@
-/** Replacements for the globals that would make a run differ from its replay. */
+/**
+ * Replacements for the globals that would make a run differ from its replay. A machine has no `me`,
+ * so in its functions they read the node's clock and the run's random numbers.
+ */
+import { Hash64 } from '../../base/hash.ts';
+import { joinParts, parseDate, UtcDate } from '../program/date.ts';
 import { UsageError } from '../program/errors.ts';
 import { clone } from './clone.ts';
 import { CONSOLE } from './console.ts';
+import { guards, type MachineSources } from './guards.ts';
 
 /** A use of real time or randomness. `advice` names the replacement that a handler has. */
 export class NondeterminismError extends UsageError {
@@ -24,18 +30,20 @@ const NO_PROMISES = [
 
 const PROMISE_METHODS = 'all allSettled any race reject resolve try withResolvers'.split(' ');
 
-export const refuseRandom = refuse(`Math.random ${DIFFERS}`, USE_CHOICE);
-export const refuseNow = refuse(`Date.now ${DIFFERS}`, USE_CLOCK);
+export const readRandom = (): number => getSources('Math.random', USE_CHOICE).random();
+export const readNow = (): number => Math.floor(getSources('Date.now', USE_CLOCK).now());
 
 /** By global name. Only the user's file sees them. */
 export const REPLACED_GLOBALS: Readonly<Record<string, unknown>> = {
-  Math: Object.freeze(Object.create(Math, { random: { value: refuseRandom } })),
-  Date: Object.assign(refuse(`Date ${DIFFERS}`, USE_CLOCK), { now: refuseNow }),
-  performance: { now: refuse(`performance.now ${DIFFERS}`, USE_CLOCK) },
-  crypto: {
-    randomUUID: refuse(`crypto.randomUUID ${DIFFERS}`, USE_CHOICE),
-    getRandomValues: refuse(`crypto.getRandomValues ${DIFFERS}`, USE_CHOICE),
-  },
+  Math: Object.freeze(Object.create(Math, { random: { value: readRandom } })),
+  Date: Object.assign(createDate, {
+    prototype: UtcDate.prototype,
+    now: readNow,
+    parse: (text: unknown) => parseDate(String(text)),
+    UTC: joinParts,
+  }),
+  performance: { now: () => getSources('performance.now', USE_CLOCK).now() },
+  crypto: { randomUUID, getRandomValues },
   setTimeout: refuse('setTimeout waits in real time.', USE_TIMER),
   setInterval: refuse('setInterval waits in real time.', USE_TIMER),
   queueMicrotask: refuse(...NO_PROMISES),
@@ -55,15 +63,36 @@ function refuse(problem: string, advice?: string): () => never {
   };
 }
 
-/** Packages such as lodash read the clock or draw a number when they load. They get constants. */
-export function createPackageGlobals(isLoading: () => boolean): Record<string, unknown> {
-  const now = (): number => (isLoading() ? 0 : refuseNow());
-  const random = (): number => (isLoading() ? 0.5 : refuseRandom());
-  return {
-    ...REPLACED_GLOBALS,
-    Math: Object.create(REPLACED_GLOBALS['Math'] as object, { random: { value: random } }),
-    Date: new Proxy(REPLACED_GLOBALS['Date'] as object, {
-      get: (date, key) => (key === 'now' ? now : Reflect.get(date, key)),
-    }),
+function getSources(name: string, advice: string): MachineSources {
+  return guards.machine ?? refuse(`${name} ${DIFFERS}`, advice)();
+}
+
+/** `Date`, which gives a text if it is called without `new`. */
+function createDate(...args: unknown[]): UtcDate | string {
+  const isNow = args.length === 0 || !new.target;
+  const parts = isNow ? [Math.floor(getSources('Date', USE_CLOCK).now())] : args;
+  return new.target ? Reflect.construct(UtcDate, parts, new.target) : String(new UtcDate(...parts));
+}
+
+/** Returns any number of 32-bit words for one draw, because each draw repeats the step. */
+function drawWords(name: string): (index: number) => number {
+  const drawn = getSources(name, USE_CHOICE).random();
+  return (index) => {
+    const hash = new Hash64();
+    hash.text(`${index} ${drawn}`);
+    return Number.parseInt(hash.digest().slice(0, 8), 16);
   };
+}
+
+function randomUUID(): string {
+  const getWord = drawWords('crypto.randomUUID');
+  return 'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replace(/[xy]/g, (digit, index: number) =>
+    (digit === 'x' ? getWord(index) % 16 : 8 + (getWord(index) % 4)).toString(16),
+  );
+}
+
+function getRandomValues(array: Uint32Array): Uint32Array {
+  const getWord = drawWords('crypto.getRandomValues');
+  for (let index = 0; index < array.length; index++) array[index] = getWord(index);
+  return array;
 }

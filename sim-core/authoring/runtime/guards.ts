@@ -18,6 +18,17 @@ export const MAX_CALL_DEPTH = 1024;
 /** A large table of closures or instances must still fit in QuickJS. */
 const MAX_KEPT_PER_LINE = 1000;
 
+/** The clock and the random numbers of a machine's function. */
+export interface MachineSources {
+  /** In milliseconds of the node's clock. */
+  now(): number;
+  /** At least 0, and less than 1. */
+  random(): number;
+}
+
+/** For code that runs before any node does, such as a file's top level. */
+export const CONSTANT_SOURCES: MachineSources = { now: () => 0, random: () => 0.5 };
+
 export const guards = {
   classes,
   cloneAsReleased,
@@ -31,6 +42,8 @@ export const guards = {
   outer: null as OuterState | null,
   /** Receives `console.log` while a node takes a step. */
   log: null as ((text: string) => void) | null,
+  /** What `Date`, `Math.random` and `crypto` read. If null, as in a handler, they throw. */
+  machine: null as MachineSources | null,
   /** In the host, the state of the current protocol's packages. */
   packages: null as PackageState | null,
 
@@ -98,7 +111,7 @@ export function watchDeclarations(code: () => void): OuterState {
   try {
     code();
   } finally {
-    guards.outer = null;
+    Object.assign(guards, { outer: null, machine: null });
     Object.assign(Error, { stackTraceLimit });
   }
   return state;

@@ -3,7 +3,7 @@ import { quoted } from '../../base/quoted.ts';
 import { getLineBase } from '../../base/source-line.ts';
 import { UsageError, type LineOrigins } from '../program/errors.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
-import { guards } from './guards.ts';
+import { CONSTANT_SOURCES, guards } from './guards.ts';
 import { loadPackages } from './packages.ts';
 
 type Imports = Readonly<Record<string, string>>;
@@ -49,6 +49,9 @@ export function runModules(main: FileFunction, linked: Linked | null, provide: P
   const run = (file: FileFunction, { exports }: Module, imports: Imports): void => {
     const require = (specifier: string): unknown => {
       const name = Object.hasOwn(imports, specifier) ? imports[specifier] : undefined;
+      // A machine's context or a package may read the clock or draw a number as it loads.
+      if (guards.outer !== null && (name !== undefined || specifier === 'xstate'))
+        guards.machine = CONSTANT_SOURCES;
       if (name === undefined || linked === null) return provide(specifier);
       const index = linked.layout.files.findIndex((one) => one.name === name);
       const unit = linked.units.at(index);
@@ -65,6 +68,7 @@ export function runModules(main: FileFunction, linked: Linked | null, provide: P
     file.call(exports, require, exports, guards, ...Object.values(REPLACED_GLOBALS));
   };
   run(main, root, linked?.layout.imports ?? {});
+  guards.machine = null;
   return root;
 }
 

@@ -7,7 +7,7 @@ import { withLine, type Problem } from '../../base/result.ts';
 import { createScope } from '../engines/scope.ts';
 import { classes } from '../program/classes.ts';
 import { UsageError } from '../program/errors.ts';
-import { createPackageGlobals } from './globals.ts';
+import { REPLACED_GLOBALS } from './globals.ts';
 import { guards } from './guards.ts';
 import type { Module, Provider, Unit } from './modules.ts';
 import { PACKAGE_PROTOTYPES } from './package-objects.ts';
@@ -21,13 +21,11 @@ export function loadPackages(
   unit: Unit,
   provide: Provider,
 ): (key: string, specifier: string) => unknown {
-  let isLoading = true;
-  const replaced = createPackageGlobals(() => isLoading);
-  const global = Object.assign(createScope([]).global, replaced);
+  const global = Object.assign(createScope([]).global, REPLACED_GLOBALS);
   const module: Module = { exports: {} };
   const earlier = classes.table.listTypes().length;
-  unit(module, global, global, global)(provide, module.exports, guards, ...Object.values(replaced));
-  isLoading = false;
+  const replaced = Object.values(REPLACED_GLOBALS);
+  unit(module, global, global, global)(provide, module.exports, guards, ...replaced);
   for (const { prototype } of classes.table.listTypes().slice(earlier))
     if (prototype) PACKAGE_PROTOTYPES.add(prototype);
   // `cli/bundler/packages.ts` writes this export.
