@@ -44,6 +44,31 @@ const toBody = (faults: string, names: string, outcomes: readonly string[] = [])
     a.label !== 'set' || b.label !== 'end' || sim.happensBefore(a, b));
   for (const one of ${JSON.stringify(outcomes)}) sim.atEnd('not ' + one, () => outcome() !== one);`;
 
+/** Two followers each ask the leader for a number. It serves both at once, and calls each back. */
+const toServedBody: typeof toBody = (faults, names, outcomes = []) => `
+  const [first, ...others] = ${names};
+  const leader = sim.role(first, { state: { acks: 0, isBusy: false }, durable: ['acks'] });
+  const followers = sim.role('follower', { names: others, state: { value: 0 } });
+  followers.onStart((me) => me.send(leader, 'add', { locks: me.chance(0.5) }));
+  leader.serve('add', (me, { locks }, { from }) => {
+    if (locks) me.waitUntil(() => !me.state.isBusy);
+    me.state.isBusy = true;
+    const value = me.state.acks + 1;
+    const ack = me.call(from, 'set', { value }, { reply: 'ack', timeout: 12 });
+    me.state.isBusy = false;
+    if (ack) me.state.acks = value;
+  });
+  followers.on('set', (me, { value }) => {
+    me.state.value = value;
+    me.reply('ack');
+  });
+  ${faults};
+  const values = () => followers.states.map(({ value }) => value);
+  const outcome = () => [leader.state.acks, ...values()].join('');
+  sim.always('distinct', () => !values()[0] || values()[0] !== values()[1]);
+  sim.everyStep('grows', leader, (before, after) => after.acks >= before.acks);
+  for (const one of ${JSON.stringify(outcomes)}) sim.atEnd('not ' + one, () => outcome() !== one);`;
+
 const NAMES = `['leader', 'F1', 'F2']`;
 const CASES = [
   ['', NAMES],
@@ -61,8 +86,16 @@ const CASES = [
   [`sim.crash(followers, { at: [0, 9], count: 1 })`, `['główny', 'é', 'é 2']`],
 ];
 
+const SERVED_CASES = [
+  '',
+  `sim.network({ to: 'leader', lossRate: 0.3 }); sim.explore({ maxLosses: 4 })`,
+  `sim.network({ from: 'F2', duplicationRate: 0.02 })`,
+  `sim.network({ link: 'fifo' }); sim.crash(leader, { at: [0, 25], for: 3 })`,
+  `sim.disk({ syncLatency: [1, 3] }); sim.crash(leader, { midStep: true, for: 3 })`,
+];
+
 const OUTCOMES = [0, 1, 2].flatMap((acks) =>
-  ['00', '01', '10', '11', '02', '20', '22'].map((values) => `${acks}${values}`),
+  ['00', '01', '10', '11', '02', '20', '22', '12', '21'].map((values) => `${acks}${values}`),
 );
 
 function listOutcomes(all: readonly { claim: string; outcome: string }[]): string[] {
@@ -74,11 +107,14 @@ function replayAsSteps(result: RunResult): RunResult {
   return replayLink(toLink(withSteps(result.spec, steps)));
 }
 
-describe.each(CASES)('with “%s” and %s', (faults, names) => {
-  const protocol = loadBody(toBody(faults, names));
+describe.each([
+  ...CASES.map(([faults, names]) => ['handlers', faults, names, toBody]),
+  ...SERVED_CASES.map((faults) => ['served requests', faults, NAMES, toServedBody]),
+])('%s with “%s” and %s', (_, faults, names, createBody) => {
+  const protocol = loadBody(createBody(faults, names));
 
   it('the search finds every final state and violation that a seed finds', () => {
-    const all = loadBody(toBody(faults, names, OUTCOMES));
+    const all = loadBody(createBody(faults, names, OUTCOMES));
     const seeded = all
       .runSeeds(byDepth(200, 1000), { skipFingerprint: true })
       .flatMap(({ verdicts }) => verdicts);

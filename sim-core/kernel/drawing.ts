@@ -9,8 +9,8 @@ export type Drawing =
   | { readonly shape: 'value'; readonly text: string }
   /** A milestone on the lane, such as the moment at which a value is chosen. */
   | { readonly shape: 'flag'; readonly text: string }
-  /** The ends of a named span on the lane. A crash also ends a span. */
-  | { readonly shape: 'span start' | 'span end'; readonly name: string }
+  /** The ends of a named span on the lane. A crash also ends one. `role.serve` draws requests. */
+  | { readonly shape: 'span start' | 'span end'; readonly name: string; readonly isRequest?: true }
   /** The point at which the named cut crosses this node's lane. */
   | { readonly shape: 'cut'; readonly name: string }
   /** A reading of the node's clock. True time is believed to be within `uncertainty` of it. */

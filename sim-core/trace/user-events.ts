@@ -17,8 +17,9 @@ export function formatUserCall(name: string, begin: Json): string {
 
 /** Describes the timer event of a script or a handler. It includes the node's name. */
 export function describeUserTimeout({ node, type, peerPart: key }: TraceEvent): string {
-  if (type === SLEEP_TIMER) return `${node} wakes up`;
-  if (type === WAIT_TIMER) return `${node}’s wait times out`;
+  const request = key === '' ? '' : ` while serving ${key}`;
+  if (type === SLEEP_TIMER) return `${node} wakes up${request}`;
+  if (type === WAIT_TIMER) return `${node}’s wait times out${request}`;
   return `${node}’s “${type}” timer${key === '' ? '' : ` for ${key}`} fires`;
 }
 

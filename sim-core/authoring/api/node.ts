@@ -46,7 +46,7 @@ export interface HandlerContext<M, S> extends NodeIdentity {
   send<T extends MessageType<M>>(to: Who, type: T, ...body: Body<M, T>): void;
   /** Sends a message to each of `me.peers`. */
   broadcast<T extends MessageType<M>>(type: T, ...body: Body<M, T>): void;
-  /** Replies to the message that is being handled, or that the script received last. */
+  /** Replies to the message that is being handled or served, or that the script received last. */
   reply<T extends MessageType<M>>(type: T, ...body: Body<M, T>): void;
   /** Replies to a message that the node has kept. */
   replyTo<T extends MessageType<M>>(
@@ -146,7 +146,7 @@ export interface ScriptContext<M, S> extends HandlerContext<M, S> {
     body: M[T],
     options: Replies<R> & Partial<Timeout> & { readonly count?: number },
   ): Message<M, R>[];
-  /** Waits until handlers have made the condition true. Returns false after the timeout. */
+  /** Waits until other code on the node has made the condition true. Returns false after the timeout. */
   waitUntil(condition: () => unknown, options?: Partial<Timeout>): boolean;
   sleep(time: Time): void;
   /** Sleeps until the node's clock reads this time. */

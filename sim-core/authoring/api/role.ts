@@ -23,7 +23,7 @@ export interface NodeOptions<S> {
 export interface RoleOptions<S> extends NodeOptions<S> {
   /** The initial state of each node: an object or an instance of a class. */
   readonly state?: S;
-  /** True if the role's script may wait forever. `check` then never calls that a deadlock. */
+  /** True if the role's script and requests may wait forever. `check` then never calls that a deadlock. */
   readonly mayWaitForever?: boolean;
 }
 
@@ -56,6 +56,14 @@ export interface Role<M, S> extends Nodes<S> {
   on<T extends MessageType<M>>(
     type: T,
     handler: (me: HandlerContext<M, S>, body: M[T], message: Message<M, T>) => void,
+  ): void;
+  /**
+   * Like `on`, but the handler can wait. It runs once for each request, and the requests interleave
+   * at their waits. They share `me.state`, and `me.reply` always answers the handler's own request.
+   */
+  serve<T extends MessageType<M>>(
+    type: T,
+    handler: (me: ScriptContext<M, S>, body: M[T], message: Message<M, T>) => void,
   ): void;
   onTimer(name: string, handler: (me: HandlerContext<M, S>, key: string) => void): void;
   /** Runs straight-line code that can wait. It starts with the node, and again after a crash. */
@@ -91,5 +99,5 @@ type CommandArguments<Args extends CommandExamples> = {
 /** The type of `me` in a role's handlers, for helper functions: `Node<typeof acceptors>`. */
 export type Node<R> = R extends Role<infer M, infer S> ? HandlerContext<M, S> : never;
 
-/** The type of `me` in a role's script. */
+/** The type of `me` in a role's script, or in a handler of `serve`. */
 export type ScriptNode<R> = R extends Role<infer M, infer S> ? ScriptContext<M, S> : never;

@@ -104,6 +104,7 @@ const ROLE = object<Declared.RoleDeclaration>({
   show: FIELD_NAMES,
   symmetric: z.boolean(),
   messages: handlers(z.union([INPUT_TYPE, matching(/^(?:[^\p{Cc}$]+\.)?\*$/u, 64)])),
+  serves: z.optional(list(NAME, MAX_ITEMS, 1)),
   timers: handlers(NAME),
   script: z.nullable(
     object<Declared.ScriptDeclaration>({

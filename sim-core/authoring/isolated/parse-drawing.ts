@@ -12,7 +12,11 @@ export function createDrawingSchema(nodes: readonly string[]) {
   ) => z.strictObject({ fact: z.literal('drawn'), shape: z.literal(shapes), ...fields });
   return z.discriminatedUnion('shape', [
     drawing(['value', 'flag'], { text: TITLE }),
-    drawing(['span start', 'span end', 'cut'], { name: TITLE }),
+    drawing(['span start', 'span end'], {
+      name: TITLE,
+      isRequest: z.exactOptional(z.literal(true)),
+    }),
+    drawing(['cut'], { name: TITLE }),
     drawing(['clock'], { reading: integer(-HOUR, HOUR), uncertainty: integer(0, HOUR) }),
     drawing(['quorum'], { name: TITLE, nodes: list(z.enum(nodes), nodes.length) }),
     drawing(['traitor'], {}),

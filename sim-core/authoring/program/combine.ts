@@ -59,8 +59,8 @@ function listForeignRoles(
 ): ForeignRole[] {
   return declaration.roles
     .filter(({ name }) => isSupplied(name))
-    .map(({ name, nodes, script, messages }) => {
-      return { name, nodes, types: script ? ['*'] : messages.map((one) => one.name) };
+    .map(({ name, nodes, script, serves, messages }) => {
+      return { name, nodes, types: script || serves ? ['*'] : messages.map((one) => one.name) };
     });
 }
 

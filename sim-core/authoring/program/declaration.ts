@@ -72,6 +72,8 @@ export interface RoleDeclaration extends Located {
   readonly show: readonly string[];
   readonly symmetric: boolean;
   readonly messages: readonly HandlerDeclaration[];
+  /** The types in `messages` whose handlers can wait. Omitted if the role has none. */
+  readonly serves?: readonly string[];
   readonly timers: readonly HandlerDeclaration[];
   readonly script: ScriptDeclaration | null;
   readonly hasOnStart?: true;

@@ -59,7 +59,10 @@ export interface Build {
 /** The input types for a node's start and restart. No message type begins with `$`. */
 export const [START, RESTART] = ['$start', '$restart'];
 
-/** The input type that changes nothing. Its reply has the line in which the script waits. */
+/**
+ * The input type that changes nothing. Its reply has the line in which the script waits, or the
+ * served request that its `key` names.
+ */
 export const PROBE = '$probe';
 
 /** The context fields that are not the user's: one that a crash erases, and one that it keeps. */
@@ -70,7 +73,7 @@ export function isTraitor({ fields }: NodeView): boolean {
   return getFields(fields[GHOST_FIELD] ?? null)['isTraitor'] === true;
 }
 
-/** The timers of a script. */
+/** The timers of a script. Those of a served request have its name as their key. */
 export const [SLEEP_TIMER, WAIT_TIMER] = ['sleep', 'wait timeout'];
 
 export interface StepRequest {

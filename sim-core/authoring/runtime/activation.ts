@@ -15,6 +15,7 @@ import type { VectorClock } from '../program/program.ts';
 import type { Definition, RoleDefinition } from './definition.ts';
 import { current } from './faithful/keeper.ts';
 import { guards } from './guards.ts';
+import type { Server } from './server.ts';
 import { packState } from './state-fields.ts';
 
 /** Thrown to stop the user's code. It is not an `Error`, because a stack trace is slow. */
@@ -68,6 +69,10 @@ export class Activation {
   operation: string | null = null;
   /** The message that `me.reply` replies to. */
   replyTarget: MessageData | null = null;
+  /** Null unless the role serves requests. */
+  server: Server | null = null;
+  /** The mailbox of a role that serves requests. Any other script has its own. */
+  mailbox: readonly MessageData[] | null = null;
   /** The durable fields at the last `me.sync` of this step. */
   synced: Fields | null = null;
   /** False while a script repeats the part that it has run before. It then has no effects. */

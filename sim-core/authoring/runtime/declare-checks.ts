@@ -176,7 +176,7 @@ export function checkBudgets({ budgets, roles, link }: Declaration): void {
   const { line, maxTimeouts, longTimers, maxDuplicates } = budgets;
   const timers = roles.flatMap((role) => [
     ...role.timers.map(({ name }) => name),
-    ...(role.script ? [WAIT_TIMER] : []),
+    ...(role.script || role.serves ? [WAIT_TIMER] : []),
   ]);
   const owners = roles.flatMap(({ name, nodes }) => [name, ...nodes]);
   const check = (name: string, what: string, known: readonly string[]): void => {

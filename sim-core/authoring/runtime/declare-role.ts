@@ -40,6 +40,11 @@ export function declareRole(definition: Definition, name: unknown, given: unknow
   return createHandle(definition, role, {
     on: (type: unknown, code: unknown) =>
       register(role.messages, toName(type, 'A message type'), code),
+    serve(givenType: unknown, code: unknown) {
+      const type = toName(givenType, 'A message type');
+      register(role.messages, type, code);
+      role.serves = [...(role.serves ?? []), type];
+    },
     onTimer: (timer: unknown, code: unknown) =>
       register(role.timers, toName(timer, 'A timer’s name'), code),
     onStart: (code: unknown) => register(role.hooks, 'onStart', code),

@@ -20,11 +20,12 @@ export interface UserFunction extends Located {
 /** `state` has its fields in the order in which they were written. */
 export interface RoleDefinition extends Omit<
   RoleDeclaration,
-  'messages' | 'timers' | 'script' | 'commands' | 'machine'
+  'messages' | 'timers' | 'script' | 'commands' | 'machine' | 'serves'
 > {
   readonly messages: Map<string, UserFunction>;
   readonly timers: Map<string, UserFunction>;
   readonly commands: Map<string, UserFunction & CommandDeclaration>;
+  serves?: readonly string[];
   /** True if the state is an instance, or has a field whose key is escaped. */
   readonly hasTags: boolean;
   /** True if the script repeats without an `until`. */
@@ -125,9 +126,12 @@ export function resolveNodes({ roleByNode }: Definition, who: unknown): readonly
   });
 }
 
-/** True if a handler, a machine's wildcard, a script or a command may take such a message. */
-export function canReceive({ messages, hooks, commands }: RoleDefinition, type: string): boolean {
-  if (messages.has(type) || hooks.has('script') || commands.size > 0) return true;
+/** True if a handler, a machine's wildcard, or any code that waits may take such a message. */
+export function canReceive(
+  { messages, hooks, commands, serves }: RoleDefinition,
+  type: string,
+): boolean {
+  if (messages.has(type) || hooks.has('script') || commands.size > 0 || serves) return true;
   return matchesType([...messages.keys()], type);
 }
 

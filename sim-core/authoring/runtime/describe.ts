@@ -277,11 +277,11 @@ const OPEN_LOOP = /\bwhile\s*\(|\bfor\s*\(\s*;/;
 function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
   const { messages, timers, hooks, commands, isEndless, hasTags: _, ...role } = definition;
   const script = hooks.get('script');
-  for (const name of script || commands.size > 0 ? [SLEEP_TIMER, WAIT_TIMER] : []) {
+  for (const name of script || commands.size > 0 || role.serves ? [SLEEP_TIMER, WAIT_TIMER] : []) {
     const handler = timers.get(name);
     if (handler)
       throw new UsageError(
-        `The script uses a timer called “${name}”. Rename this one.`,
+        `${role.serves ? 'A served request' : 'The script'} uses a timer called “${name}”. Rename this one.`,
         handler.line,
       );
   }

@@ -20,7 +20,9 @@ export function runHandler(activation: Activation, handler: (me: object) => unkn
   const result = handler(me);
   if (activation.stopped !== null) return;
   if (typeof result === 'object' && result !== null && ('then' in result || 'next' in result)) {
-    throw new UsageError('A handler cannot be async or a generator. Use a script to wait.');
+    throw new UsageError(
+      'A handler cannot be async or a generator. To wait, use serve or a script.',
+    );
   }
   activation.state = activation.packState(me.state);
 }
@@ -219,5 +221,8 @@ export function addNote(activation: Activation, whole: string, why?: 'discard'):
 }
 
 function refuseWait(method: string): never {
-  throw new UsageError(`A handler cannot wait. Set a timer, or use me.${method} in run or repeat.`);
+  throw new UsageError(
+    `A handler cannot wait. To use me.${method} for a message, write serve instead of on. ` +
+      'Otherwise set a timer, or wait in run or repeat.',
+  );
 }

@@ -31,7 +31,9 @@ export function beginOperation(activation: Activation, name: unknown, given: unk
   const { model } = activation.site.definition;
   const operation = toName(name, 'The name of an operation');
   if (activation.operation !== null) {
-    const advice = 'End it with me.ok, me.fail or me.unknown first.';
+    const advice = activation.server
+      ? 'A node has one open operation, and served requests overlap. Call me.invoke in the client.'
+      : 'End it with me.ok, me.fail or me.unknown first.';
     throw new UsageError(`The operation “${activation.operation}” is still open. ${advice}`);
   }
   if (!isRecord(given)) {

@@ -31,10 +31,15 @@ const MAX_ROUNDS_PER_STEP = 1000;
 /** A command that a user has given. */
 export type CommandCall = Pick<CommandInput, 'name' | 'args'>;
 
+/** A message that `role.serve` handles. Its name is unique on its node (`server.ts`). */
+export type ServedRequest = { readonly name: string; readonly message: MessageData };
+
 /** A script that is waiting. */
 export type ScriptState = {
   /** Present if this is a command's handler, and not the role's own script. */
   readonly command?: CommandCall;
+  /** Present if this is the handler of a served request. */
+  readonly request?: ServedRequest;
   /** The fields that differed from the role's initial state when the round began. */
   readonly start: Fields;
   readonly journal: readonly Json[];
@@ -68,6 +73,12 @@ export function startCommand(activation: Activation, command: CommandCall): Scri
   return result === 'refused' ? null : result;
 }
 
+/** Starts a request's handler as a script. Returns null if it ends without waiting. */
+export function startRequest(activation: Activation, request: ServedRequest): ScriptState | null {
+  const result = new Round(activation, { ...beginRound(activation, []), request }, null).run();
+  return result === 'refused' ? null : result;
+}
+
 /** Returns the script's next state, null if it has ended, or 'refused' if nothing changes. */
 export function resumeScript(
   activation: Activation,
@@ -76,7 +87,7 @@ export function resumeScript(
 ): ScriptState | null | 'refused' {
   const round = new Round(activation, script, wake);
   const result = round.run();
-  if (script.command) return result;
+  if (script.command || script.request) return result;
   return result ?? runRounds(activation, round.mailbox, false);
 }
 
@@ -123,6 +134,7 @@ class Round {
   private readonly me: ScriptNode;
   /** The values that `me.state` held before handlers replaced them. */
   private readonly replaced: { field: string; value: unknown; packed: Json }[] = [];
+  private readonly timerKey: string;
   private result: ScriptState | 'refused' | null = null;
 
   /** @param wake null if the round begins */
@@ -131,6 +143,7 @@ class Round {
     this.saved = saved;
     this.wake = wake;
     this.mailbox = saved.mailbox;
+    this.timerKey = saved.request?.name ?? '';
     this.journal = { entries: [...saved.journal], position: 0 };
     this.me = new ScriptNode(activation, saved.start, (wait) => this.wait(wait));
     Object.seal(this.me);
@@ -139,14 +152,17 @@ class Round {
   /** Returns null if the function returns, or if it needs a value from the kernel. */
   run(): ScriptState | 'refused' | null {
     const { activation } = this;
-    const [{ role }, { command }] = [activation.site, this.saved];
+    const [{ role }, { command, request }] = [activation.site, this.saved];
     activation.journal = this.journal;
     activation.isLive = this.wake === null;
-    activation.replyTarget = null;
+    activation.replyTarget = request?.message ?? null;
     guards.isAtLoopStart = false;
     try {
       if (command) role.commands.get(command.name)?.call(this.me, command.args);
-      else role.hooks.get('script')?.call(this.me);
+      else if (request) {
+        const message = unpackMessage(request.message);
+        role.messages.get(message.type)?.call(this.me, message.body, message);
+      } else role.hooks.get('script')?.call(this.me);
     } catch (error) {
       if (activation.stopped === null) throw error;
     }
@@ -173,17 +189,22 @@ class Round {
   /** Begins a new wait, which ends at once if the mailbox has its messages. */
   private begin(wait: Wait): WaitEntry {
     const received: Record<string, MessageData> = {};
-    this.mailbox = this.mailbox.filter((message) => {
+    const owner = this.activation.mailbox ? this.activation : this;
+    const before = owner.mailbox ?? [];
+    const rest = before.filter((message) => {
       const isTaken = wait.callId === undefined && accepts(wait, received, message);
       if (!isTaken) return true;
       received[message.from] = message;
       addNote(this.activation, `takes ${message.type} from ${message.from} out of its mailbox`);
       return false;
     });
+    if (rest.length < before.length) owner.mailbox = rest;
     if (isSatisfied(wait, received)) return toEntry(received, {});
     const { types, callId, condition, timer } = wait;
-    if (timer)
-      this.activation.emit({ type: 'setTimer', params: { ...timer, key: '', fires: timer.name } });
+    if (timer) {
+      const params = { ...timer, key: this.timerKey, fires: timer.name };
+      this.activation.emit({ type: 'setTimer', params });
+    }
     current.keeper?.hold(this.activation.site.role, this.me.state);
     this.keepState();
     return this.suspend({
@@ -216,7 +237,7 @@ class Round {
     if (isMessage && !isSatisfied(wait, received)) this.suspend({ ...saved.waiting, received });
     if (wake !== 'timer' && wait.timer) {
       const { name } = wait.timer;
-      activation.emit({ type: 'clearTimer', params: { name, key: '', fires: name } });
+      activation.emit({ type: 'clearTimer', params: { name, key: this.timerKey, fires: name } });
     }
     return toEntry(received, changes);
   }
@@ -226,14 +247,16 @@ class Round {
     journal.position = journal.entries.push(entry);
     if (journal.position <= MAX_JOURNAL_LENGTH) return this.deliver(entry);
     throw new UsageError(
-      'A script can wait and choose 1,000 times. For an endless loop, use repeat.',
+      `A ${this.saved.request ? 'request' : 'script'} can wait and choose 1,000 times. ` +
+        'For an endless loop, use repeat.',
     );
   }
 
   private deliver({ received = {} }: WaitEntry): readonly MessageData[] {
     const messages = Object.values(received).sort((a, b) => compareNames(a.from, b.from));
     if (messages.length === 0) return messages;
-    this.activation.replyTarget = messages.length === 1 ? (messages[0] ?? null) : null;
+    if (!this.saved.request)
+      this.activation.replyTarget = messages.length === 1 ? (messages[0] ?? null) : null;
     guards.isAtLoopStart = false;
     return messages;
   }
@@ -267,8 +290,11 @@ class Round {
       ({ field, value, packed }) => keepIds(() => pack(value, field, packed)) !== packed,
     );
     if (stale) {
+      const [who, other] = this.saved.request
+        ? ['The request', 'another request or a handler']
+        : ['The script', 'a handler'];
       throw new UsageError(
-        `The script changed an old reference to me.state.${stale.field}, which a handler changed ` +
+        `${who} changed an old reference to me.state.${stale.field}, which ${other} changed ` +
           `during a wait. Read me.state.${stale.field} again after each wait.`,
       );
     }

@@ -1,6 +1,6 @@
 /**
- * One step of a node. A message goes to the first of these that takes it: the waiting script, the
- * handler for its type, and the script's mailbox.
+ * One step of a node. A message goes to the first of these that takes it: the waiting script, a
+ * served request that waits, the handler for its type, and the mailbox.
  */
 import type { Fields } from '../../base/fields.ts';
 import { formatList } from '../../base/format.ts';
@@ -20,9 +20,10 @@ import { isReplyToCall, receiveMessage, unpackMessage } from './messages.ts';
 import { addNote, runHandler } from './node.ts';
 import { findChanges, resumeScript, startCommand, startScript } from './script.ts';
 import type { CommandCall, ScriptState } from './script.ts';
+import { Server, type ServerState } from './server.ts';
 
 /** The part of a node's memory that is not in `me.state`. */
-type Runtime = {
+type Runtime = ServerState & {
   readonly script?: ScriptState;
   readonly operation?: string;
   /** The commands that wait for the script to end, oldest first. */
@@ -42,6 +43,7 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
   );
   activation.ghost = (context[GHOST_FIELD] ?? null) as Ghost | null;
   activation.operation = runtime.operation ?? null;
+  if (site.role.serves) activation.server = new Server(activation, runtime);
   guards.iterations = 0;
   guards.log = (text) => addNote(activation, text);
   try {
@@ -49,7 +51,11 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
     const next = isCommand(input)
       ? acceptCommand(activation, { script, queue }, input)
       : { script: dispatch(activation, script, input), queue };
-    const progress = startQueued(activation, next);
+    let progress = startQueued(activation, next);
+    while (activation.server?.wakeNext()) {
+      const tested = testCondition(activation, progress.script);
+      progress = startQueued(activation, { ...progress, script: tested });
+    }
     if (activation.stopped === null) {
       const reply = finishStep(activation, context, runtime, progress);
       const seesLoops = input.type === PROBE && classes.table.isCompiled;
@@ -116,11 +122,14 @@ function dispatch(
     activation.line = hooks.get('script')?.line ?? activation.line;
     return hooks.has('script') ? startScript(activation) : null;
   }
-  if (input.type === PROBE)
-    return script && keepIfRefused(script, resumeScript(activation, script, 'changed'));
-  const handler = timers.get(input.type);
-  if (!handler) return script && keepIfRefused(script, resumeScript(activation, script, 'timer'));
-  callHandler(activation, handler, [input['key']]);
+  const [handler, key] = [timers.get(input.type), input['key']];
+  const wake = input.type === PROBE ? 'changed' : 'timer';
+  if (handler) callHandler(activation, handler, [key]);
+  else if (activation.server && key) activation.server.resume(String(key), wake);
+  else {
+    activation.server?.seeOthers();
+    return script && keepIfRefused(script, resumeScript(activation, script, wake));
+  }
   return testCondition(activation, script);
 }
 
@@ -130,22 +139,37 @@ function dispatchMessage(
   input: Input,
 ): ScriptState | null {
   const { node, role } = activation.site;
+  const { server, mailbox } = activation;
   const message = receiveMessage(activation, input);
   const callId = isReplyToCall(node, input) ? message.callId : undefined;
   const isAddressed = script !== null && script.waiting.callId === callId;
   const isAwaited = isAddressed && script.waiting.types.includes(message.type);
   const next = isAwaited ? resumeScript(activation, script, message) : 'refused';
-  if (next !== 'refused') return next;
+  if (next !== 'refused') {
+    server?.seeOthers();
+    return next;
+  }
+  if (server?.offer(message, callId)) return testCondition(activation, script);
   const handler = role.messages.get(message.type);
+  if (handler && server && role.serves?.includes(message.type)) {
+    activation.line = handler.line;
+    server.start(message);
+    return testCondition(activation, script);
+  }
   if (handler) {
     const received = unpackMessage(message);
     activation.replyTarget = message;
     callHandler(activation, handler, [received.body, received]);
     return testCondition(activation, script);
   }
+  if (mailbox && callId === undefined) {
+    activation.mailbox = [...mailbox, message];
+    return script;
+  }
   if (script && callId === undefined) return { ...script, mailbox: [...script.mailbox, message] };
-  if (isAddressed && !isAwaited) {
-    const expected = formatList(script.waiting.types.map((type) => `“${type}”`));
+  const caller = isAddressed ? script : server?.findCaller(callId ?? '');
+  if (caller && !caller.waiting.types.includes(message.type)) {
+    const expected = formatList(caller.waiting.types.map((type) => `“${type}”`));
     throw new UsageError(
       `${message.from} replied with “${message.type}”, but the call lists only ${expected}.`,
     );
@@ -163,6 +187,7 @@ function callHandler(
 ): void {
   activation.line = handler.line;
   runHandler(activation, (me) => handler.call(me, ...args));
+  activation.server?.seeOthers();
 }
 
 /** A handler may have made the condition of `me.waitUntil` true. */
@@ -182,14 +207,16 @@ function finishStep(
   runtime: Runtime,
   { script, queue }: Progress,
 ): StepReply {
-  const { state, ghost, operation, effects, lines, line } = activation;
+  const { state, ghost, operation, effects, lines, line, server } = activation;
   addWrite(activation, context);
   let changes = state === context ? null : findChanges(context, state);
   const isSameWork = script === (runtime.script ?? null) && queue === runtime.queue;
-  if (!isSameWork || operation !== (runtime.operation ?? null)) {
-    const work = { ...(script && { script }), ...(queue && { queue }) };
+  // A server starts with the state to which it returns after each request.
+  const hasServerChanged = server && (server.hasChanged || !(RUNTIME_FIELD in context));
+  if (!isSameWork || hasServerChanged || operation !== (runtime.operation ?? null)) {
+    const work = { ...(script && { script }), ...(queue && { queue }), ...server?.state };
     const next = { ...work, ...(operation !== null && { operation }) };
-    changes = { ...changes, [RUNTIME_FIELD]: script || operation !== null ? next : null };
+    changes = { ...changes, [RUNTIME_FIELD]: Object.keys(next).length > 0 ? next : null };
   }
   if (ghost !== (context[GHOST_FIELD] ?? null)) changes = { ...changes, [GHOST_FIELD]: ghost };
   return lines ? { changes, effects, lines: [line, ...lines] } : { changes, effects };

@@ -2,7 +2,8 @@
  * Deadlocks: runs that come to rest without a fault while scripts still wait. A server also waits
  * forever, so a script that waits for its next request is *idle*, and any other is *blocked*. One
  * blocked script is a deadlock. Idle scripts are one only if there is no client: no script has
- * ended, and no command or role without a script can start any work.
+ * ended, and no command or role without a script can start any work. A served request that waits is
+ * always blocked.
  */
 import { CALLS_RETURN } from '../../base/calls-return.ts';
 import { getFields, isObject } from '../../base/fields.ts';
@@ -10,7 +11,7 @@ import { count, formatList } from '../../base/format.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { DEADLOCK, type Cluster } from '../../lesson/scenario.ts';
 import type { NodeView } from '../../trace/event.ts';
-import { describeScript, getScript } from '../../trace/user-script.ts';
+import { describeScript, getScript, listRequests } from '../../trace/user-script.ts';
 import type { RoleDeclaration, ScriptDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
 import { PROBE, RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts';
@@ -34,7 +35,8 @@ export function watchDeadlocks<Watched extends Cluster>(
   const claims = [...cluster.claims];
   if (mayInvoke && claims.every(({ name }) => name !== CALLS_RETURN))
     claims.push(toStuckClaim(createOperationsReturn(length), length));
-  if (build.declaration.roles.some(({ script }) => script)) claims.push(createClaim(build, length));
+  if (build.declaration.roles.some(({ script, serves }) => script || serves))
+    claims.push(createClaim(build, length));
   return claims.length === cluster.claims.length ? cluster : { ...cluster, claims };
 }
 
@@ -112,8 +114,13 @@ function findDeadlock(
   const waiting = scripts.filter(({ isOver }) => !isOver);
   const hasEnded = waiting.length < scripts.length;
   const blocked = waiting.filter(({ node, script }) => !isIdle(build, node, script, hasEnded));
-  if (blocked.length === 0 && (hasEnded || hasHandlerClients)) return [];
-  return [...new Set([...blocked, ...waiting])].map(({ node }) => node);
+  const serving = nodes.filter(
+    ({ name, fields }) =>
+      listRequests(fields[RUNTIME_FIELD]).length > 0 &&
+      !roles.some((one) => one.mayWaitForever && one.nodes.includes(name)),
+  );
+  if (blocked.length + serving.length === 0 && (hasEnded || hasHandlerClients)) return [];
+  return [...new Set([...serving, ...[...blocked, ...waiting].map(({ node }) => node)])];
 }
 
 /** True for the first wait of an endless `repeat` or loop. */
@@ -141,16 +148,21 @@ function isIdle(
   return callId === undefined && (script.hasLoop === true || hasServed);
 }
 
-function probe(build: Build, { name, fields }: NodeView, tracesLines: boolean): StepReply {
-  return build.step({ node: name, context: fields, input: { type: PROBE }, tracesLines });
+function probe(
+  build: Build,
+  { name, fields }: NodeView,
+  tracesLines: boolean,
+  key = '',
+): StepReply {
+  return build.step({ node: name, context: fields, input: { type: PROBE, key }, tracesLines });
 }
 
 /** "A1 and A2 are waiting in line 5 for m." */
 function describeWaits(build: Build, waiting: readonly NodeView[]): string {
   const waits = waiting.map((view) => {
     const { name: node, fields: context } = view;
-    const { lines = [] } = probe(build, view, true);
-    return { node, text: describeScript(context[RUNTIME_FIELD], inLine(lines[0] ?? 0)) };
+    const findPlace = (key: string) => inLine(probe(build, view, true, key).lines?.[0] ?? 0);
+    return { node, text: describeScript(context[RUNTIME_FIELD], findPlace) };
   });
   const texts = [...new Set(waits.map(({ text }) => text))];
   const sentences = texts.slice(0, MAX_SENTENCES).map((text) => {

@@ -102,7 +102,7 @@ function selectDetails(details: readonly Detail[]): Detail[] {
 }
 
 /**
- * Returns a sentence for each script that still waits, which reveals a deadlock or a misspelt
+ * Returns a sentence for each node that still waits, which reveals a deadlock or a misspelt
  * message type. Each sentence starts with a space.
  */
 export function describeWaitingScripts(nodes: readonly NodeView[]): string {
@@ -123,7 +123,7 @@ function awaitsCommand({ build }: UserClaim, { name, fields }: NodeView): boolea
 }
 
 function hasWaitingScript({ status, fields }: NodeView): boolean {
-  return status === 'up' && getScript(fields[RUNTIME_FIELD] ?? null)['waiting'] !== undefined;
+  return status === 'up' && describeScript(fields[RUNTIME_FIELD]) !== '';
 }
 
 function describeField(claim: UserClaim, run: RunSoFar, node: string, field: string): Detail {

@@ -1,8 +1,7 @@
 /** The handlers that never run. A claim says nothing about their code. */
-import { getFields } from '../../base/fields.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { runCluster } from '../../run/run.ts';
-import { getScript } from '../../trace/user-script.ts';
+import { listWaits } from '../../trace/user-script.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
 import { RESTART, RUNTIME_FIELD } from '../program/program.ts';
@@ -65,26 +64,32 @@ export function findUnusedHandlers(
   return listUnused();
 }
 
-function nameHandlers({ name: role, messages, timers, restartLine }: RoleDeclaration) {
+function nameHandlers({ name: role, messages, serves, timers, restartLine }: RoleDeclaration) {
   const describe = (call: string, line: number): string => `${role}.${call}${inLine(line)}`;
   const others = new Map(
     timers.map(({ name, line }) => [name, describe(`onTimer('${name}')`, line)]),
   );
   if (restartLine !== undefined) others.set(RESTART, describe('onRestart', restartLine));
   return {
-    messages: new Map(messages.map(({ name, line }) => [name, describe(`on('${name}')`, line)])),
+    messages: new Map(
+      messages.map(({ name, line }) => [
+        name,
+        describe(`${serves?.includes(name) ? 'serve' : 'on'}('${name}')`, line),
+      ]),
+    ),
     others,
   };
 }
 
-/** A waiting script gets a message before its handler does. */
+/** A waiting script or request gets a message before its handler does. */
 function isTakenByScript(
   { context, input }: StepRequest,
   { changes, effects }: StepReply,
 ): boolean {
-  const { types } = getFields(getScript(context[RUNTIME_FIELD] ?? null)['waiting'] ?? null);
-  if (input.from === undefined || !Array.isArray(types) || !types.includes(input.type))
-    return false;
+  const isAwaited = listWaits(context[RUNTIME_FIELD]).some(
+    ([, { types }]) => Array.isArray(types) && types.includes(input.type),
+  );
+  if (input.from === undefined || !isAwaited) return false;
   // The kernel repeats a step that has asked for a choice.
   return RUNTIME_FIELD in (changes ?? {}) || effects.some(({ type }) => type === 'request');
 }

@@ -107,7 +107,7 @@ function deriveBudgets(declaration: Declaration, crashes: readonly FaultDeclarat
   // A sleep has no budget, because a script cannot continue without it.
   const timeouts = declaration.roles.flatMap((role) =>
     listTimers(role)
-      .filter((timer) => timer !== SLEEP_TIMER || role.script === null)
+      .filter((timer) => timer !== SLEEP_TIMER || !(role.script || role.serves))
       .flatMap((timer) => {
         const key = `${role.name}/${timer}`;
         const ofNodes = role.nodes.filter((node) => node !== role.name && find(node) !== undefined);

@@ -38,8 +38,8 @@ export function createPart(
   });
 }
 
-export function listTimers({ timers, script, commands }: RoleDeclaration): string[] {
-  const ofWaits = script || commands ? [SLEEP_TIMER, WAIT_TIMER] : [];
+export function listTimers({ timers, script, commands, serves }: RoleDeclaration): string[] {
+  const ofWaits = script || commands || serves ? [SLEEP_TIMER, WAIT_TIMER] : [];
   return [...timers.map(({ name }) => name), ...ofWaits];
 }
 
@@ -60,8 +60,18 @@ export function createRoleMachine(role: RoleDeclaration, step: NodeStep): AnySta
     entry: handle(start),
     on: Object.fromEntries([
       ...handlers.map(({ name, line }) => [name, toTransition(`handler${inLine(line)}`)]),
-      ...(role.commands ? [['*', toTransition('command')]] : []),
-      ...(role.script ? [['*', toTransition(`script${inLine(role.script.line)}`)]] : []),
+      ...(role.serves ? [['*', toTransition('served request')]] : []),
+      ...(role.commands && !role.serves ? [['*', toTransition('command')]] : []),
+      ...(role.script
+        ? [
+            [
+              '*',
+              toTransition(
+                `script${inLine(role.script.line)}${role.serves ? ' or served request' : ''}`,
+              ),
+            ],
+          ]
+        : []),
     ]),
   };
   // XState's types cannot describe a machine whose inputs are known only at run time.

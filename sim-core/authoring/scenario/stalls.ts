@@ -23,7 +23,7 @@ export function findStall(
 ): Stall | null {
   const plain = createCluster(build, null);
   const hasCalls = plain.claims.some(({ name }) => name === CALLS_RETURN);
-  const hasScripts = build.declaration.roles.some(({ script }) => script !== null);
+  const hasScripts = build.declaration.roles.some(({ script, serves }) => script || serves);
   if (!(hasCalls || hasScripts) || expectsWaits(build, broken)) return null;
   const options = { stepper: standardStepper(), skipFingerprint: true };
   for (const seed of seeds) {
@@ -59,7 +59,7 @@ class StallWatcher implements Monitor {
   /** By node: the time at which its latest operation began. */
   private readonly begunAt = new Map<string, number>();
   private readonly open: TraceEvent[] = [];
-  /** By node: true if its script sleeps, or waits with a timeout. */
+  /** By node and timer key: true if that script or request sleeps, or waits with a timeout. */
   private readonly isTimed = new Map<string, boolean>();
 
   constructor(build: Build, nodeCount: number) {
@@ -73,15 +73,15 @@ class StallWatcher implements Monitor {
   readonly verdict = () => holds('', 1);
 
   readonly see = (event: TraceEvent): void => {
-    const { kind, node, type, at } = event;
+    const { kind, node, type, at, peerPart: key } = event;
     this.rest.see(event);
     this.now = at;
     if (kind === 'begin') this.begunAt.set(node, at);
     if (isLeftOpen(event)) this.open.push(event);
     if (!kind.startsWith('timer')) return;
     const role = this.build.declaration.roles.find(({ nodes }) => nodes.includes(node));
-    if (role?.script && role.timers.every(({ name }) => name !== type))
-      this.isTimed.set(node, kind === 'timerSet');
+    if ((role?.script || role?.serves) && role.timers.every(({ name }) => name !== type))
+      this.isTimed.set(`${node}/${key}`, kind === 'timerSet');
   };
 
   step(request: StepRequest): ReturnType<Build['step']> {

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { searchBothWays } from '../../testing/reference-search.ts';
 import { loadBody } from '../../testing/user-protocol.ts';
+import { describeScript } from '../../trace/user-script.ts';
 import { searchStates } from './search.ts';
 
 const toPoller = (server, more = '', count = 1) => `
@@ -126,7 +127,47 @@ const toPinger = (faults) => `
   beat.repeat((me) => { me.sleep(70); me.state.on = !me.state.on; });
   ${faults};`;
 
+/** Each poll is a served request, which calls a third node. A late reply has the wrong name. */
+const toServedPoller = (count, more = '', timeout = '') => `
+  const client = sim.role('client', { count: ${count} });
+  const api = sim.role('api', { state: { isWrong: false } });
+  const db = sim.role('db');
+  client.repeat((me) => void me.call(api, 'get', {}, { reply: 'value' }));
+  api.serve('get', (me, body, { from }) => {
+    const row = me.call(db, 'read', { from }, { reply: 'row', ${timeout} });
+    if (row && row.body.from !== from) me.state.isWrong = true;
+    me.reply('value');
+  });
+  db.on('read', (me, body) => me.reply('row', body));
+  sim.always('right', () => !api.state.isWrong);
+  ${more}`;
+
+it('symmetric pollers of a served role have one state for each multiset of situations', () => {
+  const protocol = loadBody(toServedPoller(3));
+  expect(protocol.search()).toMatchObject({ reach: 'all', states: 20, isSymmetric: true });
+  expect(protocol.search({ symmetry: false })).toMatchObject({ reach: 'all', states: 64 });
+});
+
+it('a key says which request awaits a reply', () => {
+  const protocol = loadBody(`
+    const api = sim.role('api', { state: { isSwapped: false } });
+    const db = sim.role('db', { state: { n: 0 } });
+    db.onStart((me) => ['x', 'y'].forEach((type) => me.send(api, type)));
+    for (const type of ['x', 'y']) api.serve(type, (me) => {
+      const { n } = me.call(db, 'next', {}, { reply: 'number' }).body;
+      me.record(type + n);
+    });
+    db.on('next', (me) => me.reply('number', { n: me.state.n++ }));
+    for (const label of ['x1', 'y1']) sim.possible(label, ({ marks }) =>
+      marks.length === 1 && marks[0].label === label);`);
+  expect(protocol.search().findings.map(({ outcome }) => outcome)).toEqual(
+    protocol.search({ depth: 1000 }).findings.map(({ outcome }) => outcome),
+  );
+});
+
 const MODELS = [
+  toServedPoller(2, '', 'timeout: 30'),
+  toServedPoller(2, `sim.crash(api, { at: 9, for: 1 }); sim.network({ duplicationRate: 0.1 })`),
   toPoller(REPLY, `sim.crash(client, { at: [0, 300], for: 10, count: 1 });`, 2),
   toPoller('me.state.held.push(request);', FLUSH('me.state.held'), 2),
   toPoller(
@@ -148,7 +189,7 @@ function listSituations(model, options, depth) {
   rows.forEach(({ values, length }, n) => {
     const nodes = [...values.subarray(0, space.surroundings)].map((value) => {
       const { $ghost: _, $runtime, ...fields } = space.stage.nodes.get(value).view.fields;
-      return [fields, $runtime?.script?.waiting.types];
+      return [fields, describeScript($runtime)];
     });
     const messages = [...values.subarray(space.messages, length)]
       .map((value) => JSON.stringify(space.stage.messages.get(value).view))

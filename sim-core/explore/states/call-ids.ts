@@ -1,10 +1,12 @@
 /**
  * Call ids in the key of a state. Each call of a user's protocol gets a new id, so a poller would
- * never repeat a state. The runtime only asks whether an id is the one that its caller awaits, and
- * an id that is not awaited now never will be. A key therefore says only that, and omits the
- * counter:
+ * never repeat a state. The runtime only asks whether an id is one that its caller awaits, and an
+ * id that is not awaited now never will be. A key therefore says only that, and omits the counter:
  *
  *     calls: 7, awaits A#7 | reply A#7, reply A#5     becomes     awaits A#! | reply A#!, reply A#-
+ *
+ * A node that serves requests, or a machine, can await several calls. The key then names what awaits
+ * each, as in `A#!book from B`. Unlike a position in a list, that name follows a renaming of B.
  *
  * As with symmetry, the search expands the state as it was reached, so every path is a real run.
  *
@@ -15,7 +17,7 @@ import { getItem } from '../../base/checked.ts';
 import { getFields } from '../../base/fields.ts';
 import { SET } from '../../base/packed.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
-import { getAwaitedCall } from '../../trace/user-script.ts';
+import { listAwaitedCalls } from '../../trace/user-script.ts';
 import { listIds, type CallId } from './id-texts.ts';
 import { newRow, type Row } from './rows.ts';
 import type { StateSpace } from './space.ts';
@@ -25,23 +27,32 @@ import { ENTRY_BYTES, ValueMap } from './values.ts';
 interface PieceIds {
   /** The piece's own node, or -1 for a message. */
   readonly node: number;
-  /** The number of the call that this node awaits, or 0. */
-  readonly awaited: number;
+  /** The calls that this node awaits, as each call's number followed by its mark. */
+  readonly awaited: readonly number[];
   /** The distinct ids of other nodes, as each caller's index followed by the call's number. */
   readonly foreign: readonly number[];
-  /** Indexed by a bit mask of the foreign ids that are awaited. */
-  readonly keys: number[];
+  readonly keys: KeyTree;
 }
+
+/** The keys of a piece. The tree has one level for each foreign id, indexed by the id's mark. */
+interface KeyTree {
+  key: number;
+  readonly next: KeyTree[];
+}
+
+/** A mark is an index of the text that replaces a call's number. These two are always present. */
+const [OLD, OF_SCRIPT] = [0, 1];
 
 const LONE_COUNTER = /,"\$ghost":\{"calls":\d+\}|"\$ghost":\{"calls":\d+\},?/g;
 const COUNTER = /(?<="\$ghost":\{)"calls":\d+,/g;
 
-/** A mask has one bit for each foreign id. A piece with more keeps them all exact. */
+/** A piece with more foreign ids keeps them all exact. */
 const MAX_FOREIGN_IDS = 30;
 
 /**
  * Most pieces have at most one foreign id. For speed, a table has these columns for each value: the
- * awaited call, the caller and number of that id, and the keys if it is not and if it is awaited.
+ * call that a script awaits, the caller and number of that id, and the keys if it is not and if it
+ * is awaited. The first column is `SEVERAL` if anything else awaits a call.
  */
 const [AWAITED, CALLER, NUMBER, KEYS, STRIDE] = [0, 1, 2, 3, 5];
 
@@ -56,6 +67,7 @@ export class CallIds {
   private scanned = 0;
   private readonly indices: ReadonlyMap<string, number>;
   private readonly awaited: Int32Array;
+  private readonly marks = ['-', '!'];
   private readonly key = newRow();
   private readonly exact: Set<string>;
   /** The number of exact callers when the keys were last begun. */
@@ -103,9 +115,11 @@ export class CallIds {
         const node = position < messages ? position : -1;
         if (table[at + NUMBER] === 0) this.tabulate(value, node);
         const number = table[at + NUMBER] ?? 0;
-        const slot = at + KEYS + (awaited[table[at + CALLER] ?? 0] === number ? 1 : 0);
-        if (number === SEVERAL) value = this.getKey(value, node);
-        else value = table[slot] || (table[slot] = this.getKey(value, node));
+        const call = awaited[table[at + CALLER] ?? 0];
+        const slot = at + KEYS + (call === number ? 1 : 0);
+        if (number === SEVERAL || (call === SEVERAL && number !== NONE))
+          value = this.getKey(row, value, node);
+        else value = table[slot] || (table[slot] = this.getKey(row, value, node));
       }
       key.values[position] = value;
     }
@@ -151,27 +165,47 @@ export class CallIds {
   private tabulate(value: number, node: number): void {
     const { awaited, foreign } = this.getIds(value, node);
     const [caller = 0, number = NONE] = foreign;
-    this.table.set([awaited, caller, foreign.length > 2 ? SEVERAL : number], STRIDE * value);
+    const [first = 0, mark = OF_SCRIPT] = awaited;
+    const call = awaited.length > 2 || mark !== OF_SCRIPT ? SEVERAL : first;
+    this.table.set([call, caller, foreign.length > 2 ? SEVERAL : number], STRIDE * value);
   }
 
-  private getKey(value: number, node: number): number {
+  private getKey(row: Row, value: number, node: number): number {
     const ids = this.getIds(value, node);
-    const { foreign, keys } = ids;
-    let mask = 0;
+    const { foreign } = ids;
+    let tree = ids.keys;
     for (let i = 0; i < foreign.length; i += 2) {
-      if (this.awaited[foreign[i] ?? 0] === foreign[i + 1]) mask |= 1 << (i >> 1);
+      const mark = this.findMark(row, foreign[i] ?? 0, foreign[i + 1] ?? 0);
+      tree = tree.next[mark] ??= { key: -1, next: [] };
     }
-    return (keys[mask] ??= this.createKey(value, ids));
+    if (tree.key < 0) tree.key = this.createKey(row, value, ids);
+    return tree.key;
   }
 
-  private createKey(value: number, { node }: PieceIds): number {
+  private findMark({ values }: Row, caller: number, number: number): number {
+    const call = this.awaited[caller];
+    if (call !== SEVERAL) return call === number ? OF_SCRIPT : OLD;
+    const { awaited } = this.getIds(values[caller] ?? 0, caller);
+    for (let i = 0; i < awaited.length; i += 2)
+      if (awaited[i] === number) return awaited[i + 1] ?? OLD;
+    return OLD;
+  }
+
+  /** The text of a mark stands within a JSON string, so it must need no escapes. */
+  private toMark(name: string): number {
+    const text = `!${name.replace(/["\\%\p{C}]/gu, (one) => `%${one.codePointAt(0)}%`)}`;
+    const known = this.marks.indexOf(text);
+    return known >= 0 ? known : this.marks.push(text) - 1;
+  }
+
+  private createKey(row: Row, value: number, { node }: PieceIds): number {
     const { values, stage } = this.space;
     const text = values.textOf(value);
     let [key, copied] = ['', 0];
     for (const { caller, number, from, to } of listIds(text)) {
       const index = this.findCaller(caller);
       if (index < 0) continue;
-      key += text.slice(copied, from) + (this.awaited[index] === number ? '!' : '-');
+      key += text.slice(copied, from) + getItem(this.marks, this.findMark(row, index, number));
       copied = to;
     }
     key += text.slice(copied);
@@ -202,9 +236,12 @@ export class CallIds {
     if (isInSet || others.length > MAX_FOREIGN_IDS) this.keepExact(found);
     const ids = {
       node,
-      awaited: Number(getAwaitedCall(fields?.['$runtime'])?.split('#')[1] ?? 0),
+      awaited: listAwaitedCalls(fields?.['$runtime']).flatMap(([name, id]) => [
+        Number(id.split('#')[1] ?? 0),
+        this.toMark(name),
+      ]),
       foreign: others.flatMap(({ caller, number }) => [this.findCaller(caller), number || NONE]),
-      keys: [],
+      keys: { key: -1, next: [] },
     };
     this.pieces.set(value, ids);
     values.bytes += 3 * ENTRY_BYTES;

@@ -3,6 +3,7 @@ import { getFields, type Fields } from '../../../base/fields.ts';
 import { canonical, type LooseJson } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
 import type { Effect, Outgoing } from '../../../kernel/effects.ts';
+import { listRequests } from '../../../trace/user-script.ts';
 import { EXACT_FIELD } from '../../program/fidelity.ts';
 import type { MachineReply } from '../../program/machine.ts';
 import { GHOST_FIELD, RUNTIME_FIELD, type StepReply } from '../../program/program.ts';
@@ -22,6 +23,7 @@ export function describeReply(reply: Reply, mayCrash: boolean): string {
   return canonical([
     { ...changes, [RUNTIME_FIELD]: undefined, [GHOST_FIELD]: undefined, [EXACT_FIELD]: undefined },
     runtime !== undefined && !('script' in getFields(runtime)),
+    listRequests(runtime).map(([name]) => name),
     effects.map(describeEffect),
     'result' in reply ? [reply.result, reply.raised] : null,
   ]);

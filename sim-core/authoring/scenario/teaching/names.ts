@@ -49,7 +49,8 @@ function createEventCheck(built: readonly BuiltVariant[]): EventCheck {
   // A script takes any message, and the students' copy of an assignment may lack a handler.
   const hasGap = built.some(({ declaration }) => declaration.assignment);
   const types = roles.flatMap(({ messages }) => messages.map(({ name }) => name));
-  const takesAny = roles.some((one) => one.script || one.commands) || types.join().includes('*');
+  const takesAny =
+    roles.some((one) => one.script || one.commands || one.serves) || types.join().includes('*');
   const checkType = ({ kind, type }: Pattern, line: number): void => {
     if (hasGap) return;
     if (kind === 'timerFired') requireName('timer', type, roles.flatMap(listTimers), line);
