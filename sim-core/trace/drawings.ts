@@ -20,6 +20,9 @@ export function readDrawing(event: Pick<TraceEvent, 'kind' | 'type' | 'data'>): 
       return isText(text) ? { shape, text } : null;
     case 'span start':
     case 'span end':
+      if (isText(name) && getFields(event.data)['isRequest'] === true)
+        return { shape, name, isRequest: true };
+      return isText(name) ? { shape, name } : null;
     case 'cut':
       return isText(name) ? { shape, name } : null;
     case 'clock':

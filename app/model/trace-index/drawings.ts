@@ -24,6 +24,10 @@ export interface Drawings {
   readonly intervals: Intervals;
   /** For each lane with spans, the number of rows that they take. */
   readonly levels: ReadonlyMap<number, number>;
+  /** The lanes with bars for served requests. */
+  readonly servers: ReadonlySet<number>;
+  /** True if the protocol's own code draws anything. */
+  readonly isAuthored: boolean;
   /** The lies, by their send events. */
   readonly lies: ReadonlyMap<number, DrawnItem>;
 }
@@ -40,7 +44,9 @@ export function getDrawings(trace: Trace): Drawings {
       Float64Array.from(items, ({ event }) => trace.at(event)),
       Float64Array.from(items, ({ last }) => (last < 0 ? trace.ends : trace.at(last))),
     );
-    return { items, intervals, levels, lies };
+    const requests = items.filter(({ drawn }) => 'isRequest' in drawn);
+    const servers = new Set(requests.map(({ lane }) => lane));
+    return { items, intervals, levels, lies, servers, isAuthored: requests.length < items.length };
   });
 }
 

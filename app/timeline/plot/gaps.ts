@@ -12,6 +12,8 @@ const UNCROSSED = 0.6;
 const PARTITIONED = 1.5;
 /** An unused lane gets little more than the least gap. */
 const UNUSED_WEIGHT = 0.15;
+/** The weight of each level of served requests, and the levels that get it. */
+const [REQUEST_WEIGHT, MAX_REQUESTS] = [0.3, 8];
 
 /** Returns the weight of the gap above each row: the mean of the two rows' weights. */
 export function weighGaps(
@@ -25,7 +27,11 @@ export function weighGaps(
   const firstUsed = specs.findIndex(({ isUnused }) => !isUnused);
   return specs.map((spec, row) => {
     if (spec.isUnused || (row > 0 && row === firstUsed)) return UNUSED_WEIGHT;
-    const weight = (rowWeight(spec) + rowWeight(specs[row - 1] ?? spec)) / 2;
+    // Requests lie below their row, but above the last row.
+    const requests = (specs[row - 1]?.requests ?? 0) + (specs[row + 1] ? 0 : (spec.requests ?? 0));
+    const weight =
+      (rowWeight(spec) + rowWeight(specs[row - 1] ?? spec)) / 2 +
+      REQUEST_WEIGHT * Math.min(requests, MAX_REQUESTS);
     if (strips.some(({ gap }) => gap === row - 1)) return weight * PARTITIONED;
     return links.length === 0 || isCrossed(row) ? weight : weight * UNCROSSED;
   });

@@ -16,6 +16,7 @@ import {
   type ArrangedLane,
   type Arrangement,
 } from '../../model/run/arrangement.ts';
+import { getDrawings } from '../../model/trace-index/drawings.ts';
 import { getStrands } from '../../model/trace-index/strands.ts';
 import type { TraceIndex, Track } from '../../model/trace-index/trace-index.ts';
 import type { SpanTree } from '../../model/trace-index/spans/span-tree.ts';
@@ -40,6 +41,8 @@ export interface RowSpec {
   readonly first: boolean;
   /** Number of stacked operation bars. */
   readonly bars: number;
+  /** Number of stacked bars of served requests. */
+  readonly requests?: number;
   /** The tracks of events in this row. */
   readonly tracks: readonly Track[];
 }
@@ -109,6 +112,8 @@ function createRowSpecs(traceIndex: TraceIndex, { lane, folded, pinned, unfolded
   if (!node) return [];
   const { name, group } = node;
   const laneTracks = tracks.filter((track) => track.lane === lane);
+  const { levels, servers } = getDrawings(trace);
+  const requests = servers.has(lane) && !folded && { requests: levels.get(lane) ?? 0 };
   const isSplit = unfolded && !folded && getStrands(node).length > 0;
   const tracksByRow = isSplit ? laneTracks.map((track) => [track]) : [laneTracks];
   return tracksByRow.map((rowTracks, number): RowSpec => {
@@ -118,6 +123,6 @@ function createRowSpecs(traceIndex: TraceIndex, { lane, folded, pinned, unfolded
       : (spanTrees.get?.(traceIndex)?.lanes[lane]?.room ?? Math.max(0, ...needed));
     const strand = isSplit ? (rowTracks[0]?.strand ?? null) : null;
     const fields = { lane, strand, name, group, folded, pinned, first: number === 0 };
-    return { ...fields, members: [lane], bars, tracks: rowTracks };
+    return { ...fields, ...requests, members: [lane], bars, tracks: rowTracks };
   });
 }

@@ -22,6 +22,16 @@ export const drawingFixtures: readonly Fixture[] = [
     { ms: 22, kind: 'crash', node: 'S2' },
     draw(30, 'S1', { shape: 'span end', name: 'commit wait' }),
   ]),
+  build(
+    'drawn-requests',
+    [
+      draw(2, 'S2', { shape: 'span start', name: 'book from S1', isRequest: true }),
+      draw(10, 'S2', { shape: 'span start', name: 'book from S3', isRequest: true }),
+      draw(22, 'S2', { shape: 'span end', name: 'book from S1', isRequest: true }),
+      { ms: 32, kind: 'crash', node: 'S2' },
+    ],
+    ['S1', 'S2', 'S3'],
+  ),
   build('drawn-cut', [
     send(2, 'S2', 'S1'),
     draw(8, 'S1', { shape: 'cut', name: 'snapshot' }),

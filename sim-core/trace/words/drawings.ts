@@ -12,9 +12,9 @@ export function describeDrawing(data: Json): string {
     case 'flag':
       return `reaches the milestone “${drawing.text}”`;
     case 'span start':
-      return `starts the period “${drawing.name}”`;
+      return `starts ${drawing.isRequest ? 'serving' : 'the period'} “${drawing.name}”`;
     case 'span end':
-      return `ends the period “${drawing.name}”`;
+      return `${drawing.isRequest ? 'has served' : 'ends the period'} “${drawing.name}”`;
     case 'cut':
       return `reaches the cut “${drawing.name}”`;
     case 'clock': {

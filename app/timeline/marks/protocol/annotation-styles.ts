@@ -51,6 +51,16 @@ export const STYLES: Readonly<Record<AnnotationKind, AnnotationStyle>> = {
     width: 1,
     isBehind: true,
   },
+  request: {
+    legend: 'served request',
+    swatch: BAR,
+    color: 'unknown',
+    text: 'ink',
+    halo: 'unknownSoft',
+    fill: 'unknownSoft',
+    width: 1.6,
+    isBehind: true,
+  },
   cut: { legend: 'cut', swatch: 'M9 0v4l8 6v4', color: 'term3', width: 2.4, isBehind: true },
   forwards: { ...HIGHLIGHT, legend: 'in flight at the cut', color: 'term1Soft' },
   backwards: {

@@ -25,6 +25,7 @@ export type AnnotationKind =
   | 'value'
   | 'flag'
   | 'span'
+  | 'request'
   | 'cut'
   | 'forwards'
   | 'backwards'

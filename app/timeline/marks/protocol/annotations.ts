@@ -31,7 +31,7 @@ interface AnnotationLayer {
 }
 
 /** The shapes whose own text says what they are. */
-const NAMED: readonly Annotation['kind'][] = ['flag', 'span', 'clock', 'traitor'];
+const NAMED: readonly Annotation['kind'][] = ['flag', 'span', 'request', 'clock', 'traitor'];
 const MAX_ITEMS = 200;
 /** The order in which shapes choose the places of their text. */
 const ORDER = ['clock', 'value', 'flag', 'quorum', 'cut', 'traitor', 'span start'] as const;
@@ -118,7 +118,7 @@ function layOutItem(drawing: Drawing, item: DrawnItem): Annotation | null {
   if (drawn.shape === 'span start') {
     const box = getSpanBox(drawing, item, row);
     const label = labelSpan(drawing, drawn.name, box, row);
-    return { kind: 'span', event, paths: [], boxes: [box], label };
+    return { kind: drawn.isRequest ? 'request' : 'span', event, paths: [], boxes: [box], label };
   }
   if (!isInView) return null;
   if (drawn.shape === 'clock') return layOutClock(drawing, event, row, drawn);
@@ -156,7 +156,8 @@ function paintShapes(brush: Brush, mark: AnnotationMark, palette: Palette): void
 
 function findEvents({ trace, spans }: TraceIndex, kind: string): number[] {
   return getDrawings(trace).items.flatMap((item) => {
-    if (item.drawn.shape.startsWith(kind)) return [item.event];
+    if (('isRequest' in item.drawn ? 'request' : item.drawn.shape).startsWith(kind))
+      return [item.event];
     if (item.drawn.shape !== 'cut') return [];
     const crossing = spans.messages.filter((one) => findCrossing(trace, item, one) === kind);
     return crossing.map(({ sent }) => sent);

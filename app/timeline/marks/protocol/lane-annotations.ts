@@ -12,6 +12,8 @@ import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
 
 /** The fraction of the gap to the next lane that spans may take. */
 const SPAN_FRACTION = 0.48;
+/** Served requests have a wider gap, and their overlap is the point of the diagram. */
+const REQUESTS = { fraction: 0.62, pitch: 23 } as const;
 /** The least distance from a lane's centre to its spans. */
 const DOT_ROOM = 5;
 
@@ -38,7 +40,8 @@ export function getSpanBox(drawing: Drawing, item: DrawnItem, row: Row): Box {
   const edge = Math.max(DOT_ROOM, measureLane(drawing, row, -Infinity, Infinity));
   const gap = Math.abs((plot.rows[row.row + side]?.y ?? plot.area.bottom) - row.y) - 2 * edge;
   const levels = getDrawings(traceIndex.trace).levels.get(item.lane) ?? 1;
-  const pitch = Math.max(3, Math.min(LINE_HEIGHT + 1, (SPAN_FRACTION * gap) / levels));
+  const most = row.requests ? REQUESTS : { fraction: SPAN_FRACTION, pitch: LINE_HEIGHT + 1 };
+  const pitch = Math.max(3, Math.min(most.pitch, (most.fraction * gap) / levels));
   const middle = row.y + side * (edge + 1 + (item.level + 0.5) * pitch);
   const half = (pitch - 1) / 2;
   return { ...getExtent(drawing, item), top: middle - half, bottom: middle + half };
@@ -55,10 +58,10 @@ export function labelSpan(drawing: Drawing, name: string, box: Box, row: Row): L
     const [clear = label] = listClearSpots(drawing, label, 'words', right);
     return clear;
   }
-  return (
-    placer.place(name, 'words', { x: right + 4, y, align: 'left' }) ??
-    placeNear(drawing, name, 'words', { x: left, y, half, side: getSpanSide(plot, row) })
-  );
+  const after = placer.place(name, 'words', { x: right + 4, y, align: 'left' });
+  // Above or below a stack of requests, a name could belong to any of them.
+  if (after || (row.requests ?? 0) > 1) return after;
+  return placeNear(drawing, name, 'words', { x: left, y, half, side: getSpanSide(plot, row) });
 }
 
 /** A line leads from the event to the time that the clock shows, so its slant is the skew. */

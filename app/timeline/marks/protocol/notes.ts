@@ -75,7 +75,7 @@ function isShown(drawing: Drawing, event: number): boolean {
   const isFigure = plot.timeScale.axis === 'story' || options?.axis === 'physical';
   if (!isFigure || showsAll || event === selection) return true;
   if (trace.kind(event) === 'note') return trace.why(event) === '';
-  return trace.type(event) !== 'marked' || getDrawings(trace).items.length === 0;
+  return trace.type(event) !== 'marked' || !getDrawings(trace).isAuthored;
 }
 
 const DIAMOND_HALF = 6;
