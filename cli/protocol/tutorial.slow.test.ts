@@ -8,6 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { loadProtocol, run, trace } from '../../package/index.ts';
 import { listTutorialSteps } from '../../scripts/manual/examples.ts';
 import { parseMarkdown } from '../../scripts/manual/markdown.ts';
+import { loadSource } from '../../sim-core/testing/user-protocol.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-tutorial-'));
@@ -17,6 +18,9 @@ const tutorial = readFileSync(join(root, 'docs/guide/writing-protocols.md'), 'ut
 const versions = [
   ...new Set(listTutorialSteps(parseMarkdown(tutorial)).map(({ source }) => source)),
 ];
+
+const reference = readFileSync(join(root, 'docs/reference/protocol-api.md'), 'utf8');
+const [, bookings] = /^```ts bookings\.ts\n(.*?)^```$/ms.exec(reference);
 
 function runNode(...args) {
   return execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
@@ -49,7 +53,8 @@ test('the protocol passes a strict type check against the published types', () =
     join(folder, 'bare.ts'),
     versions[0].replace("'write', { value: 1 });", "'read');"),
   );
-  expect(runNode(tsc, ...flags, 'copy.ts', 'bare.ts')).toBe('');
+  writeFileSync(join(folder, 'bookings.ts'), bookings);
+  expect(runNode(tsc, ...flags, 'copy.ts', 'bare.ts', 'bookings.ts')).toBe('');
 });
 
 test('the test that the tutorial links to passes', () => {
@@ -60,12 +65,21 @@ test('the test that the tutorial links to passes', () => {
   expect(runNode('--test-reporter=tap', 'mine.test.mjs')).toContain('# pass 2');
 });
 
+test('check finds the lost update of the reference’s served requests, and proves the lock', () => {
+  const [locked, unlocked] = ['main', 'no-lock'].map((variant) =>
+    loadSource(bookings, variant)
+      .check()
+      .find(({ claim }) => claim === 'both-bookings-count'),
+  );
+  expect(locked.search).toMatchObject({ outcome: 'holds', isComplete: true });
+  expect(unlocked.search.outcome).toBe('violated');
+});
+
 test('the reference names every member of the API', () => {
   const members = ['sim', 'node', 'role', 'machine'].flatMap((file) => {
     const source = readFileSync(join(root, `sim-core/authoring/api/${file}.ts`), 'utf8');
     return [...source.matchAll(/^ {2}(?:readonly )?(\w+)\??[(<:]/gm)].map(([, name]) => name);
   });
-  const reference = readFileSync(join(root, 'docs/reference/protocol-api.md'), 'utf8');
   const code = reference.match(/`[^`\n]+`/g).join(' ');
   const missing = members.filter((name) => !new RegExp(`\\b${name}\\b`).test(code));
   expect(members.length).toBeGreaterThan(60);
