@@ -46,13 +46,30 @@ test.each(Object.entries(ORDINARY_DATA))('%s has the same run', async (_, source
   expect(inside).toEqual(observe(loadTrustedScenario(source).value));
 });
 
-test('shared choices and traitors have the same runs and states', async () => {
-  const source = toSource(`
+test.each([
+  [
+    'shared choices and traitors',
+    `
     const a = sim.role('a', { count: 2, state: { heard: 0 } });
     a.onStart((me) => me.broadcast('say', { n: me.choose([1, 2], { shared: 'n' }) }));
     a.on('say', (me, { n }) => { me.state.heard = n; });
     sim.byzantine(a, { lies: { say: ({ n }) => [{ n: -n }, null] } });
-    sim.always('true', () => a.nodes.every((one) => one.isTraitor || one.state.heard >= 0));`);
+    sim.always('true', () => a.nodes.every((one) => one.isTraitor || one.state.heard >= 0));`,
+  ],
+  [
+    'served requests',
+    `
+    const a = sim.role('a', { count: 2, state: { n: 0 } });
+    a.onStart((me) => me.send(a, 'add'));
+    a.serve('add', (me) => {
+      const { n } = me.state;
+      if (me.call(me.peers, 'ask', {}, { reply: 'yes', timeout: 12 })) me.state.n = n + 1;
+    });
+    a.on('ask', (me) => me.reply('yes'));
+    sim.always('none', () => a.states.every(({ n }) => n === 0));`,
+  ],
+])('%s have the same runs and states', async (_, body) => {
+  const source = toSource(body);
   const observe = (scenario) => {
     const { states, findings } = finish(
       searchProtocol(scenario, 'main', { states: byDepth(50, 500) }),

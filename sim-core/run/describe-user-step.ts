@@ -11,7 +11,7 @@ import { formatData, formatShortData } from '../base/packed.ts';
 import { CLASS, formatKey, isAtomic, listOwnFields, MAP, SET, shorten } from '../base/packed.ts';
 import type { DisplayEvent, PartSnapshot, Trace } from '../trace/trace.ts';
 import { describeSkipped, formatUserCall } from '../trace/user-events.ts';
-import { listMailbox } from '../trace/user-script.ts';
+import { listMailbox, listRequests } from '../trace/user-script.ts';
 import { phraseFact } from '../trace/words/facts.ts';
 import { describeUserMessage } from '../trace/words/messages.ts';
 
@@ -136,7 +136,12 @@ function describeChanges(trace: Trace, { index, type }: DisplayEvent): string[] 
   const state = formatShortData(after.value);
   const hasMoved = state !== '{}' && state !== formatShortData(before?.value ?? null);
   const isKept = listMailbox(after.runtime).length > listMailbox(before?.runtime).length;
+  const requests = new Map(listRequests(after.runtime));
+  const resumed = listRequests(isStart ? null : before?.runtime)
+    .filter(([name, request]) => canonical(request) !== canonical(requests.get(name) ?? null))
+    .map(([name]) => `“${name}”`);
   return [
+    ...(resumed.length > 0 ? [`resumes ${formatList(resumed)}`] : []),
     ...(hasMoved ? [`enters ${state}`] : []),
     ...(changes === '' ? [] : [`${isStart ? 'now has' : 'sets'} ${changes}`]),
     ...(isKept ? ['keeps it in its mailbox'] : []),

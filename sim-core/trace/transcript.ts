@@ -16,7 +16,7 @@ import type { Guide } from './guide.ts';
 import { isLogEdge, listSenders } from './relatives.ts';
 import type { DisplayEvent, NodeSnapshot, Trace } from './trace.ts';
 import { formatUserCall, SLEEP_TIMER } from './user-events.ts';
-import { describeScript } from './user-script.ts';
+import { describeScript, getScript } from './user-script.ts';
 import { phraseFact } from './words/facts.ts';
 
 /** Event kinds that are omitted by default, because they add little to the previous line. */
@@ -155,7 +155,9 @@ const USER_FORMATTERS: Partial<Record<EventKind, Formatter>> = {
   step: ({ type }) => `${type}:`,
   timerSet: ({ type, text }) => `${type} set ${text}`,
   timerFired: ({ type, peerPart: key }) =>
-    type === SLEEP_TIMER ? 'wakes up' : `${type}${key === '' ? '' : ` ${key}`} fired`,
+    type === SLEEP_TIMER
+      ? `wakes up${key && ` for ${key}`}`
+      : `${type}${key === '' ? '' : ` ${key}`} fired`,
   timerCancelled: ({ type }) => `${type} cancelled`,
   synced: () => 'synced',
   begin: ({ type, data }) => `[ ${formatUserCall(type, data)}`,
@@ -181,7 +183,9 @@ function flattenUserState(state: NodeSnapshot | null): Map<string, string> {
   const { value = null, context = {}, runtime } = state?.parts[0] ?? {};
   const fields = new Map(listOwnFields(context).map(([field, held]) => [field, formatData(held)]));
   if (value !== null && canonical(value) !== '{}') fields.set('(state)', formatData(value));
-  if (runtime !== undefined) fields.set('(script)', describeScript(runtime) || 'ended');
+  const waits = describeScript(runtime);
+  if ('waiting' in getScript(runtime ?? null)) fields.set('(script)', waits).set('(waits)', 'none');
+  else fields.set('(script)', 'ended').set('(waits)', waits || 'none');
   return fields;
 }
 

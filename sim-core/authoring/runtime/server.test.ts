@@ -1,6 +1,7 @@
 /** Served requests. Every message takes 1 ms and keeps its order. */
 import { describe, expect, it } from 'vitest';
-import { getVerdict, listEvents, loadBody } from '../../testing/user-protocol.ts';
+import { describeSteps } from '../../run/describe-steps.ts';
+import { getRunTrace, getVerdict, listEvents, loadBody } from '../../testing/user-protocol.ts';
 
 /** U1 and U2 each call `api` once, and note its reply. `db` echoes a `get`. */
 function load(handler: string, others = '') {
@@ -73,6 +74,19 @@ describe('overlapping requests', () => {
     expect(load('', others).listNotes()).toEqual(['8', '7']);
   });
 
+  it('can call their own node', () => {
+    const handler = `me.reply('ok', me.call(api, 'twice', { id }, { reply: 'value' }).body);`;
+    const others = `api.serve('twice', (me, { id }) => me.reply('value', { n: 2 * ${GET('id')} }));`;
+    expect(load(handler, others).listNotes()).toEqual(['U1 got 0', 'U2 got 2']);
+  });
+
+  it('are named in the steps that resume them', () => {
+    const steps = describeSteps(getRunTrace(load(`me.reply('ok', { n: ${GET('id')} });`).run()));
+    expect(steps.map(({ sentence }) => sentence)).toContain(
+      'api receives value (n: 1) from db: api resumes “book from U2” and sends ok (n: 1) to U2',
+    );
+  });
+
   it('die in a crash, and ignore the replies to their calls', () => {
     const others = `sim.crash(api, { at: 3.5, for: 0.1 });`;
     const discard = 'discards value from db: the call needs no more replies from it';
@@ -109,10 +123,18 @@ describe('a message', () => {
 describe('a mistake', () => {
   it.each([
     [`const { items } = me.state; me.sleep(5); items.push(id);`, 'old reference to me.state.items'],
+    [`me.sleep(1); me.state.other = 1;`, 'Line 4: The role’s state does not declare'],
     [`me.invoke('book'); me.sleep(5); me.ok();`, 'Call me.invoke in the client.'],
     [`me.call(db, 'get', {}, { reply: 'row' });`, 'but the call lists only “row”'],
   ])('in “%s” is explained', (handler, error) => {
     expect(getError(handler)).toContain(error);
+  });
+
+  it('of keeping a reference that another request changes gets a warning', () => {
+    const handler = `const { items } = me.state, n = items.push(id);
+      me.sleep(5); if (items.length > n) me.state.n = 1; me.reply('ok');`;
+    const [row] = load(handler, `sim.always('alone', () => api.state.n === 0);`).check(1, 1);
+    expect(row.warnings.join()).toContain('depends on a reference into api.items');
   });
 
   it('of waiting in `on` points to serve', () => {

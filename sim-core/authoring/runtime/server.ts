@@ -112,8 +112,16 @@ export class Server {
     const { activation } = this;
     const saved = this.requests[name];
     if (!saved) return false;
+    const { line, lines, site } = activation;
+    // An error without a line of its own gets the handler's. A traced step finds the wait's.
+    if (!lines)
+      activation.line = site.role.messages.get(saved.request?.message.type ?? '')?.line ?? 0;
     const next = resumeScript(activation, saved, wake);
-    if (next === 'refused') return false;
+    if (next === 'refused') {
+      // A probe asks for the line of the wait that refuses it.
+      if (!lines || wake !== 'changed') activation.line = line;
+      return false;
+    }
     this.seeOthers(name);
     if (next === null) addDrawing(activation, { shape: 'span end', name, isRequest: true });
     this.store(name, next);

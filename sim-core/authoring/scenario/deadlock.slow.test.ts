@@ -18,6 +18,17 @@ const PAIR = `const a = sim.role('a', { state: { n: 0 } }), b = sim.role('b');`;
 const SERVES = `{ me.receive('m'); me.reply('r'); }`;
 const CALL = `me.call(b, 'm', {}, { reply: 'r' })`;
 
+it('names each served request that waits, unless its role may wait forever', () => {
+  const toBody = (options) => `const a = sim.role('a', { count: 2 }), b = sim.role('b', ${options});
+    a.onStart((me) => me.send(b, 'm'));
+    b.serve('m', (me, _, { from }) => { if (from === 'A1') me.receive('x');
+      else me.waitUntil(() => false); });`;
+  expect(findWarning(toBody('{}'))).toContain(
+    'b is serving m from A1 (waiting in line 3 for x) and m from A2 (waiting in line 4 for its',
+  );
+  expect(findWarning(toBody('{ mayWaitForever: true }'))).toBeUndefined();
+});
+
 it('names the nodes, the line and what they wait for', () => {
   expect(findWarning(FROM_THE_START)).toContain('A1 and A2 are waiting in line 3 for m.');
 });
