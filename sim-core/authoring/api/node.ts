@@ -146,7 +146,7 @@ export interface ScriptContext<M, S> extends HandlerContext<M, S> {
     body: M[T],
     options: Replies<R> & Partial<Timeout> & { readonly count?: number },
   ): Message<M, R>[];
-  /** Waits until other code on the node has made the condition true. Returns false after the timeout. */
+  /** Waits until other code has made the condition true. Returns false after the timeout. */
   waitUntil(condition: () => unknown, options?: Partial<Timeout>): boolean;
   sleep(time: Time): void;
   /** Sleeps until the node's clock reads this time. */

@@ -23,7 +23,7 @@ export interface NodeOptions<S> {
 export interface RoleOptions<S> extends NodeOptions<S> {
   /** The initial state of each node: an object or an instance of a class. */
   readonly state?: S;
-  /** True if the role's script and requests may wait forever. `check` then never calls that a deadlock. */
+  /** True if the role's script and requests may wait forever, which is then no deadlock. */
   readonly mayWaitForever?: boolean;
 }
 

@@ -281,7 +281,7 @@ function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
     const handler = timers.get(name);
     if (handler)
       throw new UsageError(
-        `${role.serves ? 'A served request' : 'The script'} uses a timer called “${name}”. Rename this one.`,
+        `${role.serves ? 'serve' : 'The script'} uses a timer called “${name}”. Rename this one.`,
         handler.line,
       );
   }

@@ -22,7 +22,7 @@ function load(handler: string, others = '') {
 const GET = (n: string) => `me.call(db, 'get', { n: ${n} }, { reply: 'value' }).body.n`;
 
 const sendAt = (time: number, ...numbers: number[]) =>
-  `db.run((me) => { me.sleep(${time}); for (const n of [${numbers}]) me.send(api, 'go', { n }); });`;
+  `db.run((me) => { me.sleep(${time}); [${numbers}].map((n) => me.send(api, 'go', { n })); });`;
 
 const getError = (handler: string, others = '') =>
   getVerdict(load(handler, others).run(), 'no-errors').sentence;
@@ -76,7 +76,8 @@ describe('overlapping requests', () => {
 
   it('can call their own node', () => {
     const handler = `me.reply('ok', me.call(api, 'twice', { id }, { reply: 'value' }).body);`;
-    const others = `api.serve('twice', (me, { id }) => me.reply('value', { n: 2 * ${GET('id')} }));`;
+    const others = `api.serve('twice', (me, { id }) =>
+      me.reply('value', { n: ${GET('2 * id')} }));`;
     expect(load(handler, others).listNotes()).toEqual(['U1 got 0', 'U2 got 2']);
   });
 

@@ -5,7 +5,7 @@
  *
  *     calls: 7, awaits A#7 | reply A#7, reply A#5     becomes     awaits A#! | reply A#!, reply A#-
  *
- * A node that serves requests, or a machine, can await several calls. The key then names what awaits
+ * A node that serves requests, or a machine, can await several calls. The key names what awaits
  * each, as in `A#!book from B`. Unlike a position in a list, that name follows a renaming of B.
  *
  * As with symmetry, the search expands the state as it was reached, so every path is a real run.
