@@ -5,8 +5,9 @@ import type { Micros } from '../../sim-core/base/time.ts';
 import { InputError } from '../input-error.ts';
 import type { Duration, MessageQuery, Time } from './scenario-types.ts';
 
-const DURATION = /^(\d{1,12})(?:\.(\d+?)0*)? ?(us|ms|s)$/;
-const DECIMALS: Readonly<Record<string, number>> = { us: 0, ms: 3, s: 6 };
+const DURATION = /^(\d{1,12})(?:\.(\d+?)0*)? ?(us|ms|s|min|h|d)$/;
+const DECIMALS: Readonly<Record<string, number>> = { us: 0, ms: 3, s: 6, min: 6, h: 6, d: 6 };
+const SECONDS: Readonly<Record<string, number>> = { min: 60, h: 3600, d: 86_400 };
 
 /** A bare number is rejected, because its author may mean milliseconds. */
 export function parseDuration(duration: Duration): Micros {
@@ -16,7 +17,7 @@ export function parseDuration(duration: Duration): Micros {
     const expected = 'whole microseconds with a unit, such as “250ms” or “1.5s”';
     throw new InputError(`A duration should be ${expected}, not ${quoted(duration)}.`);
   }
-  return Number(whole + fraction.padEnd(decimals, '0'));
+  return Number(whole + fraction.padEnd(decimals, '0')) * (SECONDS[unit] ?? 1);
 }
 
 export function parseTime(time: Time): Micros {

@@ -3,8 +3,8 @@ import type { Json } from '../../sim-core/base/json.ts';
 import type { ProtocolSource } from '../protocol-input.ts';
 import type { RunOptions, RunSpec, Verdict } from '../runs.ts';
 
-/** Simulated time with its unit: `'250ms'`, `'1.5s'`. */
-export type Duration = `${number}${'us' | 'ms' | 's'}`;
+/** Simulated time with its unit: `'250ms'`, `'1.5s'`, `'30d'`. */
+export type Duration = `${number}${'us' | 'ms' | 's' | 'min' | 'h' | 'd'}`;
 
 /** The time since the start of the run. Use a number only for microseconds from a result. */
 export type Time = Duration | number;

@@ -14,7 +14,10 @@ export function getInt(list: Int32Array, index: number): number {
   return list[index] ?? outOfRange(index, list.length);
 }
 
-export function getUint(list: Uint8Array | Uint16Array | Uint32Array, index: number): number {
+export function getUint(
+  list: Uint8Array | Uint16Array | Uint32Array | Float64Array,
+  index: number,
+): number {
   return list[index] ?? outOfRange(index, list.length);
 }
 

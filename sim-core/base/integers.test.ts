@@ -53,8 +53,8 @@ describe('a uniform integer below a count', () => {
     for (const times of seen) expect(Math.abs(times - 1000)).toBeLessThan(130);
   });
 
-  it.each([0, -1, 1.5, 2 ** 32 + 1])('rejects a count of %d', (count) => {
-    expect(() => uniformBelow(count, 0)).toThrow('a count fits 32 bits');
+  it.each([0, -1, 1.5, 2 ** 53])('rejects a count of %d', (count) => {
+    expect(() => uniformBelow(count, 0)).toThrow('a count is a positive integer');
   });
 });
 

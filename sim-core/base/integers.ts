@@ -42,10 +42,13 @@ export function multiplyHigh(a: number, b: number): number {
   return (aHigh * bHigh + (middle >>> 16) + (carry >>> 16)) >>> 0;
 }
 
-/** Maps a 32-bit draw to an integer from 0 to `count` - 1 by multiply and shift, not `%`. */
+/**
+ * Maps a 32-bit draw to an integer from 0 to `count` - 1 by multiply and shift, not `%`. For a
+ * larger count, the 2^32 results are evenly spaced.
+ */
 export function uniformBelow(count: number, draw: number): number {
-  assert(Number.isInteger(count) && count > 0 && count <= TWO_TO_32, 'a count fits 32 bits');
-  return count === TWO_TO_32 ? draw : multiplyHigh(draw, count);
+  assert(Number.isSafeInteger(count) && count > 0, 'a count is a positive integer');
+  return count < TWO_TO_32 ? multiplyHigh(draw, count) : Math.floor((draw / TWO_TO_32) * count);
 }
 
 /** Maps a 32-bit draw to a uniform duration in an inclusive range. */

@@ -46,8 +46,31 @@ export function seconds(count: number): Micros {
   return ms(count * 1000);
 }
 
+export const [MINUTE, HOUR, DAY] = [60_000_000, 3_600_000_000, 86_400_000_000];
+
+/** The longest time that a user's protocol can give, and the longest run of one. */
+export const [MAX_DELAY, MAX_RUN_TIME] = [3660 * DAY, 36_600 * DAY];
+
+/** Formats a time without rounding, in its largest units: "2 days 3 h 5 ms". */
+export function formatLongTime(micros: Micros): string {
+  const days = Math.floor(micros / DAY);
+  const [hours, minutes] = [
+    Math.floor((micros % DAY) / HOUR),
+    Math.floor((micros % HOUR) / MINUTE),
+  ];
+  const rest = micros % MINUTE;
+  const parts = [
+    days && `${days} ${days === 1 ? 'day' : 'days'}`,
+    hours && `${hours} h`,
+    minutes && `${minutes} min`,
+    rest && formatTime(rest),
+  ];
+  return parts.filter(Boolean).join(' ');
+}
+
 /** Formats a time without rounding: "12.4 ms", or "60.061 s" from ten seconds up. */
 export function formatTime(micros: Micros): string {
+  if (micros > HOUR) return formatLongTime(micros);
   return micros < seconds(10) ? `${formatDecimal(micros, 3)} ms` : `${formatDecimal(micros, 6)} s`;
 }
 
@@ -59,6 +82,14 @@ export function formatRoundedTime(micros: Micros, ...others: readonly Micros[]):
   let digits = 3;
   const round = (time: Micros): number => Number(time.toPrecision(digits));
   while (others.some((other) => other !== micros && round(other) === round(micros))) digits++;
+  // Beyond an hour, a time is rounded to whole minutes.
+  const toMinutes = (time: Micros): Micros => Math.round(time / MINUTE) * MINUTE;
+  if (micros > HOUR) {
+    const isAlike = others.some(
+      (other) => other !== micros && toMinutes(other) === toMinutes(micros),
+    );
+    return formatLongTime(isAlike ? micros : toMinutes(micros));
+  }
   const isLong = Math.abs(round(micros)) >= seconds(1);
   return isLong ? `${round(round(micros) / seconds(1))} s` : `${round(round(micros) / ms(1))} ms`;
 }
@@ -75,6 +106,7 @@ export { formatTime as timeWords };
 
 /** Formats the time between two events, which is never rounded to zero: `25.8 ms`. */
 export function formatMargin(micros: number): string {
+  if (micros > HOUR) return formatRoundedTime(micros);
   if (micros >= 10_000_000) return `${Math.round(micros / 100_000) / 10} s`;
   if (micros === 0) return 'less than 0.001 ms';
   const step = micros >= 95 ? 100 : micros >= 10 ? 10 : 1;

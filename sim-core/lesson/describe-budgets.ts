@@ -1,4 +1,5 @@
 /** Fault budgets, and the other limits of a check, in words. */
+import { formatTimer } from '../base/timer-names.ts';
 import { formatList, formatNumber, formatTimes } from '../base/format.ts';
 import { disableTimers, isMessage, type Budgets } from './budgets.ts';
 import type { Coverage } from './coverage.ts';
@@ -51,10 +52,11 @@ function describeTimerBudgets(timeouts: Budgets['timeouts']): string[] {
 
 function describeTimerLimit(max: number, timers: readonly string[]): string {
   const verb = timers.length === 1 ? 'fires' : 'fire';
-  if (max === 0) return `${formatList(timers)} never ${verb}`;
+  const names = formatList(timers.map((timer) => timer.replace(/[^/]+$/, formatTimer)));
+  if (max === 0) return `${names} never ${verb}`;
   const areNodeSpecific = timers.every((timer) => timer.split('/').length === 3);
   const each = !areNodeSpecific ? ' per node' : timers.length > 1 ? ' each' : '';
-  return `${formatList(timers)} ${verb} at most ${formatTimes(max)}${each}`;
+  return `${names} ${verb} at most ${formatTimes(max)}${each}`;
 }
 
 function describeDefaultLimit(max: number, timer: string): string {

@@ -4,12 +4,12 @@
  * A spec without that end, such as a released link's, keeps its run.
  */
 import { getFields } from '../base/fields.ts';
-import { ms, type Micros } from '../base/time.ts';
+import { HOUR, ms, type Micros } from '../base/time.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import { isBound, runWorld } from '../kernel/run-world.ts';
 import type { World } from '../kernel/world.ts';
 import type { Cluster } from '../lesson/scenario.ts';
-import { MAX_END, type Intervention, type RunSpec } from '../spec/spec.ts';
+import { type Intervention, type RunSpec } from '../spec/spec.ts';
 import { getFaultDuration } from '../trace/faults/descriptors.ts';
 import { createWorldSpec } from './run.ts';
 import { findSteps } from './steps.ts';
@@ -34,13 +34,15 @@ export function extendRun(cluster: Cluster, spec: RunSpec): RunSpec {
   const timeouts = own.timeouts.filter((length) => length <= Math.max(planned, MAX_TIMEOUT));
   const timeout = Math.max(MIN_TIMEOUT, ...timeouts);
   const times = spec.interventions.map((edit) => ('at' in edit ? edit.at : 0));
+  // Released runs are extended to an hour at most.
+  const maxEnd = Math.max(planned, ...times) > HOUR ? (cluster.bounds?.time ?? HOUR) : HOUR;
   let ends = planned;
   // An edit of a message may act only in the time that another edit has added.
   for (let until = Math.max(planned, ...times); ; until = ends) {
-    const trial = tryEnd(cluster, spec, Math.min(until + REACTION.given * timeout, MAX_END));
+    const trial = tryEnd(cluster, spec, Math.min(until + REACTION.given * timeout, maxEnd));
     if (isBound(trial.ended) || trial.lastEditAt + REACTION.needed * timeout <= ends) break;
     // A run that goes quiet gets no empty tail.
-    const latest = trial.ended === 'quiet' ? trial.at : MAX_END;
+    const latest = trial.ended === 'quiet' ? trial.at : maxEnd;
     const wanted = Math.min(roundUp(trial.lastEditAt + REACTION.given * timeout), latest);
     if (wanted <= ends) break;
     ends = wanted;

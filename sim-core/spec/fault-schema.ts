@@ -11,6 +11,7 @@ import {
   MAX_MICROS,
   rangeChecks,
   listOf,
+  longName,
   micros,
   name,
   node,
@@ -195,7 +196,7 @@ const onNode = <const Type extends Fault['type']>(type: Type, what: string) =>
 
 export const commandFields = {
   node: node('The node of a command'),
-  name: name('The name of a command'),
+  name: longName('The name of a command'),
   args: listOf('The arguments of a command', name('An argument of a command'), MAX_ARGUMENTS),
 };
 

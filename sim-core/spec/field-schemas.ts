@@ -8,20 +8,20 @@ import type { Range } from '../base/integers.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { err, ok } from '../base/result.ts';
-import type { Micros } from '../base/time.ts';
+import { MAX_RUN_TIME, type Micros } from '../base/time.ts';
 
 // Compiling schemas with `new Function` is forbidden by the page's content security policy.
 z.config({ jitless: true });
 
 /** Event and message numbers may be ten times as high as in the longest run. */
 const MAX_EVENTS = 10_000_000;
-/** Ten hours, which is ten times the maximum length of a run. */
-export const MAX_MICROS: Micros = 36_000_000_000;
+export const MAX_MICROS: Micros = MAX_RUN_TIME;
 const MAX_NODES = 64;
 /** Maximum width of a range, a little over an hour. A random draw has 32 bits. */
 export const MAX_RANGE_WIDTH: Micros = 4_294_967_295;
 const MAX_DENOMINATOR = 1_000_000;
 const MAX_NAME_LENGTH = 64;
+export const MAX_LONG_NAME_LENGTH = 500;
 
 /** Rejects control characters, and lone surrogates because UTF-8 cannot encode them. */
 const NAME = /^[^\p{Cc}\p{Cs}]+$/u;
@@ -47,10 +47,10 @@ export function micros(what: string) {
   return integer(`${what}, in microseconds,`, 0, MAX_MICROS);
 }
 
-export function text(what: string, pattern: RegExp, expected: string) {
+export function text(what: string, pattern: RegExp, expected: string, max = MAX_NAME_LENGTH) {
   const error = ({ input }: SchemaIssue) =>
-    describeMismatch(what, `${expected}, of at most ${MAX_NAME_LENGTH} characters`, input);
-  const rules = [z.maxLength(MAX_NAME_LENGTH, { error }), z.regex(pattern, { error })] as const;
+    describeMismatch(what, `${expected}, of at most ${max} characters`, input);
+  const rules = [z.maxLength(max, { error }), z.regex(pattern, { error })] as const;
   return z.string({ error }).check(...rules);
 }
 
@@ -60,6 +60,11 @@ export function word(what: string) {
 
 export function name(what: string) {
   return text(what, NAME, 'a name');
+}
+
+/** Schema for a name that a user's machine may choose: that of an event, a delay or a state. */
+export function longName(what: string, pattern = NAME) {
+  return text(what, pattern, 'a name', MAX_LONG_NAME_LENGTH);
 }
 
 export function node(what: string) {

@@ -23,7 +23,8 @@ import {
   oneOf,
   ratio,
   record,
-  text,
+  longName,
+  MAX_LONG_NAME_LENGTH,
   unknownKind,
   integer,
 } from './field-schemas.ts';
@@ -33,7 +34,7 @@ import { MAX_INTERVENTIONS, MAX_INTERVENTIONS_LENGTH } from './pack-intervention
 const MAX_COPIES = 1000;
 export const MAX_STEPS = 1000;
 /** Maximum length of a step's `take`, which can hold a node, a part, a timer and its key. */
-const MAX_STEP_LENGTH = 300;
+const MAX_STEP_LENGTH = 2 * MAX_LONG_NAME_LENGTH;
 const MAX_TIMES = 1000;
 const MAX_FIELDS = 16;
 /** Maximum length of a chain of patterns linked by `after`. */
@@ -42,7 +43,7 @@ const MAX_PATTERN_DEPTH = 4;
 const message = {
   from: node('The sender in an intervention'),
   to: node('The receiver in an intervention'),
-  type: name('The message type in an intervention'),
+  type: longName('The message type in an intervention'),
   n: sequenceNumber('The message number in an intervention'),
   copy: integer('The copy in an intervention', 0, MAX_COPIES),
 };
@@ -50,8 +51,8 @@ const message = {
 const timer = {
   node: node('The node of a timer'),
   part: name('The part of a timer'),
-  timer: name('The name of a timer'),
-  key: text('The key of a timer', /^[^\p{Cc}\p{Cs}]*$/u, 'a string'),
+  timer: longName('The name of a timer'),
+  key: longName('The key of a timer', /^[^\p{Cc}\p{Cs}]*$/u),
   n: sequenceNumber('The number of a timer'),
 };
 
@@ -84,8 +85,8 @@ function createPatternSchema(depth: number): z.ZodMiniType<Pattern> {
     node: z.exactOptional(node('The node of a pattern')),
     part: z.exactOptional(name('The part of a pattern')),
     peer: z.exactOptional(node('The peer of a pattern')),
-    type: z.exactOptional(name('The type of a pattern')),
-    enters: z.exactOptional(name('The state that a pattern enters')),
+    type: z.exactOptional(longName('The type of a pattern')),
+    enters: z.exactOptional(longName('The state that a pattern enters')),
     why: z.exactOptional(name('The “why” of a pattern')),
     data: z.exactOptional(patternData),
     nth: z.exactOptional(integer('The “nth” of a pattern', 1, 1_000_000)),

@@ -356,7 +356,7 @@ test.each([
   ['#/a?Think=1', /invalid field name “Think”/],
   ['#/a?__proto__=1', /invalid field name “__proto__”/],
   ['#/a?at=-3', /event “at”/],
-  ['#/a?until=99999999999', /time “until”/],
+  ['#/a?until=9000000000000000', /time “until”/],
   ['#/a?time=1.5', /time “time”/],
   ['#/a?all=off', /“all” is a flag/],
   ['#/a?speed=0', /speed should be a number from 0\.01 to 100/],

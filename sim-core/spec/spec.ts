@@ -2,7 +2,7 @@
  * The run spec, which is the entire input of a run: scenario, variant, parameters, seed and
  * interventions.
  */
-import type { Micros } from '../base/time.ts';
+import { MAX_RUN_TIME, type Micros } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
 
 export interface RunSpec {
@@ -27,8 +27,8 @@ export type PartialSpec = Omit<RunSpec, 'variant' | 'seed'> & {
   readonly seed?: number;
 };
 
-/** The latest `ends` of a spec: one hour, which is also the kernel's bound. */
-export const MAX_END: Micros = 3_600_000_000;
+/** The latest `ends` of a spec. A lesson's run reaches the kernel's bound long before. */
+export const MAX_END: Micros = MAX_RUN_TIME;
 
 /** Returns the fields that say how a run ends, for code that copies a spec field by field. */
 export function pickEnd({ ends, open }: Pick<RunSpec, 'ends' | 'open'>) {

@@ -18,6 +18,9 @@ import type { Guide } from './guide.ts';
 /** A numeric column with the narrowest element type that fits its largest value. */
 export type NarrowArray = Uint8Array | Uint16Array | Uint32Array;
 
+/** The times of events. They have 32 bits unless the run lasts over 71 minutes. */
+export type Times = Uint32Array | Float64Array;
+
 export interface TraceData {
   /** Nodes in lane order. */
   readonly nodes: readonly NodeInfo[];
@@ -29,7 +32,7 @@ export interface TraceData {
   readonly length: number;
   /** End time of the run, plus the margin of `getEndMargin`. */
   readonly ends: Instant;
-  readonly at: Uint32Array;
+  readonly at: Times;
   /** Index into EVENT_KINDS. */
   readonly kind: Uint8Array;
   readonly place: NarrowArray;

@@ -1,15 +1,13 @@
 /** Trace truncation. Returns the prefix of a trace before one of its events. */
-import type { TraceData } from './columns.ts';
+import type { NarrowArray, Times, TraceData } from './columns.ts';
 
 /** @param length the number of events to keep; the trace ends at the time of the next event */
 export function cutTrace(data: TraceData, length: number): TraceData {
   const { states } = data;
   const later = states.step.findIndex((step) => step >= length);
   const rows = later < 0 ? states.step.length : later;
-  const cut = <Column extends Uint8Array | Uint16Array | Uint32Array | Int32Array>(
-    column: Column,
-    until = length,
-  ) => column.subarray(0, until) as Column; // A subarray has the same type as its column.
+  const cut = <Column extends NarrowArray | Times | Int32Array>(column: Column, until = length) =>
+    column.subarray(0, until) as Column; // A subarray has the same type as its column.
   return {
     ...data,
     length,

@@ -67,9 +67,11 @@ describe('the details of an event', () => {
   });
 });
 
-it('a time beyond 32 bits is rejected', () => {
+it('a time beyond 32 bits is kept', () => {
   const late = { kind: 'note', at: 0x100000000 as TraceEvent['at'] } as const;
-  expect(() => buildTrace(['A'], [late])).toThrow('event times fit in 32 bits');
+  const early = { ...late, at: 5 as TraceEvent['at'] };
+  const built = buildTrace(['A'], [early, late]);
+  expect([...built.data.at]).toEqual([5, late.at]);
 });
 
 function inFull(event: TraceEvent): string {

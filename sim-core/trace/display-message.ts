@@ -8,6 +8,7 @@
 import { errorName } from '../base/errno.ts';
 import { getOwn, isObject, type Fields } from '../base/fields.ts';
 import { formatTime } from '../base/time.ts';
+import { formatTimer } from '../base/timer-names.ts';
 import type { Json } from '../base/json.ts';
 import { isOwnKey } from '../base/packed.ts';
 import type { TraceEvent } from './event.ts';
@@ -149,7 +150,7 @@ const DEFAULT_TIMERS: Names = { patience: 'timeout' };
 
 /** Returns the display name of a timer. `name` does not include the part. */
 export function displayTimer(name: string, { timers = {} }: DisplayNames = {}): string {
-  return getOwn(timers, name) || (getOwn(DEFAULT_TIMERS, name) ?? name);
+  return getOwn(timers, name) || (getOwn(DEFAULT_TIMERS, name) ?? formatTimer(name));
 }
 
 /** Replaces every string in `data` that has a display name. Field names stay unchanged. */
@@ -177,8 +178,14 @@ export function displayEvent(
   { kind, type, data }: TraceEvent,
   words: DisplayNames,
 ): DisplayMessage {
-  if (words.isLiteral) return { type, data: toOwnData(data, words), isLiteral: true };
-  if (kind.startsWith('timer')) return { type: displayTimer(type, words), data };
+  const isTimer = kind.startsWith('timer');
+  if (words.isLiteral)
+    return {
+      type: isTimer ? formatTimer(type) : type,
+      data: toOwnData(data, words),
+      isLiteral: true,
+    };
+  if (isTimer) return { type: displayTimer(type, words), data };
   const shown = { type, data: displayValues(data, words) };
   return kind === 'begin' || kind === 'end' ? shown : toDisplayMessage(shown, words);
 }

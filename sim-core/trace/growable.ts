@@ -7,7 +7,7 @@ import { createNameTable } from '../base/names.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
 import type { NarrowArray, TextTable } from './columns.ts';
 
-type TypedArray = Int32Array | Uint32Array | Uint16Array | Uint8Array;
+type TypedArray = Float64Array | Int32Array | Uint32Array | Uint16Array | Uint8Array;
 
 /** The method that gives a column's values: as a copy, or in the column's own buffer. */
 export type ReadColumn = 'finish' | 'view';

@@ -1,17 +1,17 @@
 /**
  * Trace recorder. Stores a run as columns, with everything needed to inspect it without a replay.
  */
-import { assert } from '../base/assert.ts';
 import { createNameTable, type NameTable } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
 import { EVENT_KINDS } from '../kernel/event.ts';
 import type { NodeSpec } from '../kernel/part.ts';
 import type { Recorder } from '../kernel/recorder.ts';
-import type { NodeInfo, TraceData } from './columns.ts';
+import type { NodeInfo, TraceData, Times } from './columns.ts';
 import { Details } from './record-details.ts';
 import type { HashCheckpoint } from './fingerprint.ts';
 import {
   bytes,
+  Column,
   Names,
   NarrowColumn,
   signedWords,
@@ -25,8 +25,8 @@ import { Values } from './values.ts';
 
 const KIND_NUMBERS = createNameTable(EVENT_KINDS.map((kind, number) => [kind, number]));
 
-/** Maximum event time in microseconds. It is about 71 minutes, longer than any run's time limit. */
-const MAX_TIME = 0xffffffff;
+/** About 71 minutes. A longer run needs a wider column for its times. */
+const MAX_NARROW_TIME = 0xffffffff;
 
 /** Extracts the node information that a trace stores. */
 export function nodeInfo({ name, group, parts }: NodeSpec): NodeInfo {
@@ -49,7 +49,8 @@ export interface TraceRecorder extends Recorder {
 }
 
 export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
-  const at = words();
+  let at: Column<Times> = words();
+  let isNarrow = true;
   const kind = bytes();
   const place = new NarrowColumn();
   const peer = new NarrowColumn();
@@ -65,7 +66,7 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
   const states = new StateChanges(nodes, values);
   return {
     event(event) {
-      assert(event.at <= MAX_TIME, 'event times fit in 32 bits');
+      if (isNarrow && event.at > MAX_NARROW_TIME) [at, isNarrow] = [widen(at), false];
       at.push(event.at);
       kind.push(KIND_NUMBERS[event.kind] ?? 0);
       place.push(places.number(event.node, event.part));
@@ -101,6 +102,12 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
       };
     },
   };
+}
+
+function widen(narrow: Column<Times>): Column<Times> {
+  const wide = new Column<Times>((length) => new Float64Array(length));
+  wide.append(narrow.view());
+  return wide;
 }
 
 function splitCheckpoint({ event, hash }: HashCheckpoint): number[] {

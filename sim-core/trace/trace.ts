@@ -145,7 +145,7 @@ function hideRuntime(stateAt: StateAt): StateAt {
 const NOWHERE = { node: '', part: '', lane: -1 };
 
 /** Returns the first index whose value is greater than `value`. */
-function upperBound(values: Uint32Array, length: number, value: number): number {
+function upperBound(values: TraceData['at'], length: number, value: number): number {
   let low = 0;
   let high = length;
   while (low < high) {

@@ -3,6 +3,7 @@
  * breaks, a client that waits a minute for a reply lost in a partition would make the rest of the
  * run unreadable.
  */
+import type { Times } from '../../../sim-core/trace/columns.ts';
 import type { Break } from './axis.ts';
 
 /** Idle periods become breaks only if they total more than this multiple of the non-idle time. */
@@ -18,7 +19,7 @@ export interface IdlePeriods {
 }
 
 /** @param times event times, in order */
-export function findIdlePeriods(times: Uint32Array, ends: number): IdlePeriods {
+export function findIdlePeriods(times: Times, ends: number): IdlePeriods {
   const { longest, count, minGap } = findGaps(times, ends);
   let idle = 0;
   let busy = times.at(-1) ?? 0;
@@ -44,7 +45,7 @@ interface Gaps {
 }
 
 /** Collects the non-zero gaps between consecutive events. */
-function findGaps(times: Uint32Array, ends: number): Gaps {
+function findGaps(times: Times, ends: number): Gaps {
   const longest: Break[] = [];
   let minGap = ends;
   let count = 0;

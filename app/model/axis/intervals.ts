@@ -223,7 +223,7 @@ export function addHistogram(
  * lane and pixel column, and the result is usually near. D3's bisection from `start` takes 3 to 15
  * times as long.
  */
-export function seek(values: Uint32Array, start: number, value: number): number {
+export function seek(values: Uint32Array | Float64Array, start: number, value: number): number {
   let step = 1;
   let low = start;
   while (low + step < values.length && (values[low + step - 1] ?? 0) < value) {

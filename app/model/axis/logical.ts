@@ -3,6 +3,7 @@
  * by side, and an idle minute is as wide as a microsecond. A bookkeeping event shares the position
  * of the event that it belongs to.
  */
+import type { Times } from '../../../sim-core/trace/columns.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import { isShown } from './steps.ts';
 import { before } from './intervals.ts';
@@ -44,7 +45,7 @@ function computePositions(kinds: Uint8Array, length: number): Uint32Array {
  * Maps each instant to the position of its last event, so that a playhead at that instant has
  * passed all events of the instant.
  */
-function computeBreakpoints(times: Uint32Array, positions: Uint32Array, ends: number) {
+function computeBreakpoints(times: Times, positions: Uint32Array, ends: number) {
   const { length } = positions;
   const [x, y] = [new Float64Array(length + 2), new Float64Array(length + 2)];
   let breakpoint = 0;

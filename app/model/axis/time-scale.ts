@@ -13,6 +13,7 @@
  *     logical        ●──●──●──●──●──●──●──●
  *     warped         ●─●──●──●─●─────────●─●──●
  */
+import type { Times } from '../../../sim-core/trace/columns.ts';
 import { bisector } from 'd3-array';
 import type { Axis, Break, TimeScale, TimedRun } from './axis.ts';
 import { memoize } from '../../ui/page/memoize.ts';
@@ -79,7 +80,7 @@ function isInSpan({ at, kind }: TimedRun['data'], time: number): boolean {
 export function createScaleWithBreaks(
   ends: number,
   breaks: readonly Break[],
-  times: Uint32Array = NO_TIMES,
+  times: Times = NO_TIMES,
 ): TimeScale {
   const scale = buildLinearScale(ends, breaks);
   const byPosition = bisector(scale);

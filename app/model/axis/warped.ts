@@ -2,6 +2,7 @@
  * Compressed time axis (id `warped`). Every instant with an event gets space of its own, and gaps
  * grow only logarithmically with their duration. The order of times is preserved.
  */
+import type { Times } from '../../../sim-core/trace/columns.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import { isShown } from './steps.ts';
 import { before } from './intervals.ts';
@@ -31,7 +32,7 @@ export function createWarpedScale({ data, length, ends }: TimedRun): TimeScale {
 }
 
 /** Returns the distinct times of visible events, plus the start and end of the run. */
-function listInstants(times: Uint32Array, kinds: Uint8Array, ends: number): Float64Array {
+function listInstants(times: Times, kinds: Uint8Array, ends: number): Float64Array {
   const instants = new Float64Array(times.length + 2);
   let last = 0;
   times.forEach((at, event) => {

@@ -68,7 +68,7 @@ describe('numeric fields', () => {
     expect(formatNumberField(by!)).toBe('10');
     expect(parseNumber(by!, '12.5')).toBe(12_500);
     expect(by!.with(12_500)).toMatchObject({ do: 'delay', by: 12_500 });
-    for (const invalid of ['', 'ten', '-3', '0', '1e9', '99999999999']) {
+    for (const invalid of ['', 'ten', '-3', '0', '1e9', '9000000000000']) {
       expect(parseNumber(by!, invalid), invalid).toBeNull();
     }
   });

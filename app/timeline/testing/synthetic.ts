@@ -298,4 +298,4 @@ export function repeatTrace(data: TraceData, times: number): TraceData {
   };
 }
 
-type Column = Uint8Array | Uint16Array | Uint32Array | Int32Array;
+type Column = Float64Array | Uint8Array | Uint16Array | Uint32Array | Int32Array;

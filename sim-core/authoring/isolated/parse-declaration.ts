@@ -1,4 +1,5 @@
 /** Validates the declaration that a sandbox returns, so that the engine can rely on it. */
+import { MAX_DELAY } from '../../base/time.ts';
 import * as z from 'zod/mini';
 import { FEATURES, MAX_TASK_LENGTH, type Assignment } from '../../base/assignment.ts';
 import { CLASS, isOwnKey } from '../../base/packed.ts';
@@ -28,6 +29,7 @@ import {
   matching,
   NAME,
   PROBLEM,
+  TIMER,
 } from './schemas.ts';
 import { object, parseReply, range, refuse, TITLE, toPrintable, type Schema } from './schemas.ts';
 
@@ -91,7 +93,7 @@ const ARGUMENT = object<ArgumentSpec>({
 
 const COMMAND = object<Declared.CommandDeclaration>({
   line,
-  name: NAME,
+  name: matching(/^[^\s\p{Cc}\p{Cs}]+$/u, 240),
   args: list(ARGUMENT, MAX_ARGUMENTS),
 });
 
@@ -103,9 +105,9 @@ const ROLE = object<Declared.RoleDeclaration>({
   durable: FIELD_NAMES,
   show: FIELD_NAMES,
   symmetric: z.boolean(),
-  messages: handlers(z.union([INPUT_TYPE, matching(/^(?:[^\p{Cc}$]+\.)?\*$/u, 64)])),
-  serves: z.optional(list(NAME, MAX_ITEMS, 1)),
-  timers: handlers(NAME),
+  messages: handlers(z.union([INPUT_TYPE, z.literal('*')])),
+  serves: z.optional(list(INPUT_TYPE, MAX_ITEMS, 1)),
+  timers: handlers(TIMER),
   script: z.nullable(
     object<Declared.ScriptDeclaration>({
       line,
@@ -144,7 +146,7 @@ const FAULT = object<Declared.FaultDeclaration>({
   afterSending: z.nullable(INPUT_TYPE),
   lasts: z.nullable(range()),
   from: z.nullable(NODES),
-  jump: z.optional(z.strictObject({ by: range(-3_600_000_000), movesTimers: z.boolean() })),
+  jump: z.optional(z.strictObject({ by: range(-MAX_DELAY), movesTimers: z.boolean() })),
   repeats: z.optional(z.strictObject({ every: range(), times: integer(1, MAX_ROUNDS) })),
 }).check(
   z.refine(({ type, jump }) => (type === 'clockJump') === (jump !== undefined)),
@@ -158,7 +160,7 @@ const CLOCK = object<Declared.ClockDeclaration>({
   line,
   type: z.enum(['skew', 'drift']),
   nodes: NODES,
-  range: range(-3_600_000_000),
+  range: range(-MAX_DELAY),
 }).check(z.refine((one) => one.type === 'skew' || Math.max(-one.range.low, one.range.high) <= 5e5));
 
 const BYZANTINE = object<Declared.ByzantineDeclaration>({
@@ -202,7 +204,7 @@ const ASSIGNMENT = object<Assignment>({
   roles: NODES,
   task: matching(/^[^\p{Cc}\p{Cs}]+$/u, MAX_TASK_LENGTH),
   source: z.union([z.literal(''), TITLE]),
-  sends: z.nullable(list(NAME, MAX_ITEMS, 1)),
+  sends: z.nullable(list(INPUT_TYPE, MAX_ITEMS, 1)),
   forbids: list(z.enum(FEATURES), FEATURES.length),
 });
 
@@ -217,7 +219,7 @@ const DECLARATION: Schema<Declaration> = object<Declaration>({
   downLimits: z.optional(list(z.strictObject({ nodes: NODES, max: integer() }), MAX_ITEMS, 1)),
   clocks: list(CLOCK, MAX_ITEMS),
   byzantine: z.nullable(BYZANTINE),
-  duration: integer(0, 36_000_000_000),
+  duration: integer(0, MAX_DELAY),
   claims: list(CLAIM, MAX_ITEMS),
   constraints: z.optional(list(object<Declared.Named>(NAMED), MAX_ITEMS, 1)),
   linearizable: z.nullable(LINEARIZABLE),
@@ -228,7 +230,7 @@ const DECLARATION: Schema<Declaration> = object<Declaration>({
     maxCrashes: BUDGET,
     maxLosses: BUDGET,
     maxDuplicates: BUDGET,
-    longTimers: list(NAME, MAX_ITEMS),
+    longTimers: list(TIMER, MAX_ITEMS),
   }),
   assignment: z.optional(ASSIGNMENT),
   lesson: z.optional(LESSON),

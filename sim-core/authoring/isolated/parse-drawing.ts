@@ -1,9 +1,8 @@
 /** Validates a drawing that a sandbox returns. */
+import { MAX_DELAY } from '../../base/time.ts';
 import * as z from 'zod/mini';
 import { VERTEX_STYLES, type Drawing } from '../../kernel/drawing.ts';
 import { integer, list, TITLE, type Schema } from './schemas.ts';
-
-const HOUR = 3_600_000_000;
 
 export function createDrawingSchema(nodes: readonly string[]) {
   const drawing = <const Shapes extends string[], Fields extends z.core.$ZodLooseShape>(
@@ -17,7 +16,10 @@ export function createDrawingSchema(nodes: readonly string[]) {
       isRequest: z.exactOptional(z.literal(true)),
     }),
     drawing(['cut'], { name: TITLE }),
-    drawing(['clock'], { reading: integer(-HOUR, HOUR), uncertainty: integer(0, HOUR) }),
+    drawing(['clock'], {
+      reading: integer(-MAX_DELAY, MAX_DELAY),
+      uncertainty: integer(0, MAX_DELAY),
+    }),
     drawing(['quorum'], { name: TITLE, nodes: list(z.enum(nodes), nodes.length) }),
     drawing(['traitor'], {}),
     drawing(['lie'], { truth: TITLE }),

@@ -21,6 +21,7 @@ import {
   matching,
   NAME,
   PROBLEM,
+  TIMER,
 } from './schemas.ts';
 import { object, parseReply, refuse, toPrintable, type Schema } from './schemas.ts';
 
@@ -49,7 +50,7 @@ const STATE: Schema<Declared.StateDeclaration> = object<Declared.StateDeclaratio
   exit: ACTIONS,
   output: z.nullable(integer()),
   on: z.record(KEY, TRANSITIONS),
-  after: z.record(NAME, TRANSITIONS),
+  after: z.record(TIMER, TRANSITIONS),
   always: TRANSITIONS,
   onDone: TRANSITIONS,
   states: z.record(
@@ -62,7 +63,7 @@ export const MACHINE = object<Declared.MachineDeclaration>({
   root: STATE,
   value: DATA,
   contexts: z.record(NAME, FIELDS),
-  delays: z.record(NAME, integer()),
+  delays: z.record(TIMER, integer()),
   receive: integer(),
 });
 

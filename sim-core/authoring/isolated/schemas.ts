@@ -1,9 +1,11 @@
 /** Building blocks for the schemas of a sandbox's replies, and the parser of those replies. */
+import { MAX_DELAY } from '../../base/time.ts';
 import * as z from 'zod/mini';
 import type { Fields } from '../../base/fields.ts';
 import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import { err, ok, toProblem, type Problem, type Result } from '../../base/result.ts';
+import { escapeTimer, unescapeTimer } from '../../base/timer-names.ts';
 import { ratio } from '../../spec/field-schemas.ts';
 import { MAP, SET } from '../program/data.ts';
 
@@ -11,7 +13,6 @@ export type Schema<Value> = z.ZodMiniType<Value>;
 
 /** Packed values nest 64 levels deep, a map takes three levels for one, and a journal adds some. */
 const MAX_DEPTH = 256;
-const HOUR = 3_600_000_000;
 
 /** Parses a reply. The result is the reply itself, so its keys keep their order. */
 export function parseReply<Value>(text: string, schema: Schema<Value>): Result<Value> {
@@ -50,7 +51,7 @@ export function integer(min = 0, max = Number.MAX_SAFE_INTEGER): Schema<number> 
   return z.int().check(z.minimum(min), z.maximum(max));
 }
 
-export function range(min = 0, max = HOUR): Schema<Range> {
+export function range(min = 0, max = MAX_DELAY): Schema<Range> {
   const bounds = object<Range>({ low: integer(min, max), high: integer(min, max) });
   return bounds.check(z.refine(({ low, high }) => low <= high));
 }
@@ -61,7 +62,10 @@ export function matching(pattern: RegExp, max: number): Schema<string> {
 
 export const CHANCE = ratio('A chance');
 export const NAME = matching(/^[\p{L}\p{N}][\p{L}\p{N} _-]*$/u, 40);
-export const INPUT_TYPE = matching(/^(?!xstate\.)[\p{L}\p{N}][\p{L}\p{N} ._-]*$/u, 64);
+export const INPUT_TYPE = matching(/^(?!xstate\.|\*$)[^\p{Cc}\p{Cs}]+$/u, 240);
+export const TIMER = matching(/^[^\p{Cc}\p{Cs}]+$/u, 360).check(
+  z.refine((name) => escapeTimer(unescapeTimer(name)) === name),
+);
 export const TITLE = matching(/^[^\p{Cc}\p{Cs}]+$/u, 240);
 export const LINE = integer();
 export const CALLERS = z.optional(list(z.string(), 100_000));

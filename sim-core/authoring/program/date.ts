@@ -100,8 +100,9 @@ const DAYS_PER_ERA = 146_097;
 /** The days from 1 March of the year 0 to 1 January 1970. */
 const EPOCH = 719_468;
 
-const ISO =
-  /^(\d{4}|[+-]\d{6})(?:-(\d\d)(?:-(\d\d))?)?(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d+))?)?)?(?:Z|([+-])(\d\d):?(\d\d))?$/i;
+const ISO_DATE = /(\d{4}|[+-]\d{6})(?:-(\d\d)(?:-(\d\d))?)?/.source;
+const ISO_TIME = /(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d+))?)?)?/.source;
+const ISO = new RegExp(`^${ISO_DATE}${ISO_TIME}(?:Z|([+-])(\\d\\d):?(\\d\\d))?$`, 'i');
 
 /** The parts of a date. A setter also takes the later parts of its group. */
 const PARTS = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Milliseconds', 'Day'];

@@ -1,20 +1,21 @@
 /** Validation of the arguments of the API. Types are erased, so any value can arrive here. */
+import { MAX_DELAY } from '../../base/time.ts';
 import { getFields, type Fields } from '../../base/fields.ts';
 import { ratio, type Range, type Ratio } from '../../base/integers.ts';
+import { isInputType } from '../../kernel/stepper.ts';
 import { keepIds } from '../program/call-id-reads.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 
-const HOUR_IN_MS = 3_600_000;
 export const MILLION = 1_000_000;
 const MAX_NAME_LENGTH = 40;
 
 /** Converts a time in milliseconds to a range of microseconds. */
 export function toRange(time: unknown, what: string, least = 0): Range {
   const [low, high] = toPair(time);
-  if (!(low >= least && low <= high && high <= HOUR_IN_MS)) {
+  if (!(low >= least && low <= high && high * 1000 <= MAX_DELAY)) {
     const lowest = least === 0 ? 'from 0 ' : '';
-    const expected = `a number of milliseconds ${lowest}up to an hour, or [low, high]`;
+    const expected = `a number of milliseconds ${lowest}up to ten years, or [low, high]`;
     throw new UsageError(`${what} should be ${expected}, not ${show(time)}.`);
   }
   return { low: Math.round(low * 1000) + 0, high: Math.round(high * 1000) + 0 };
@@ -43,7 +44,7 @@ export function toInteger(value: unknown, what: string, least: number, most = In
   return value;
 }
 
-/** Validates the name of a node, role, message type or timer. Links contain these names. */
+/** Validates the name of a node, role, operation or timer. Links contain these names. */
 export function toName(value: unknown, what: string): string {
   if (typeof value !== 'string' || !NAME.test(value) || value.length > MAX_NAME_LENGTH) {
     const expected = `up to ${MAX_NAME_LENGTH} letters, digits, spaces, hyphens or underscores`;
@@ -58,11 +59,11 @@ function refuseInherited(name: string, what: string): string {
   throw new UsageError(`${what} cannot be “${name}”, because JavaScript uses that name.`);
 }
 
-/** Validates the type of a machine's event, which may also have dots. */
-export function toEventType(value: unknown): string {
-  const isDotted = typeof value === 'string' && !value.startsWith('xstate.');
-  toName(isDotted ? value.replaceAll('.', '_') : value, 'An event’s type');
-  return String(value);
+/** Validates the type of a message or of a machine's event. */
+export function toEventType(value: unknown, what = 'An event’s type'): string {
+  const type = toTitle(value, what);
+  if (isInputType(type)) return type;
+  throw new UsageError(`${what} cannot be “${type}”, because XState reserves that name.`);
 }
 
 const NAME = /^[\p{L}\p{N}](?:[\p{L}\p{N} _-]*[\p{L}\p{N}_])?$/u;

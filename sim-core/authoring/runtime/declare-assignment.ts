@@ -1,7 +1,7 @@
 /** `sim.assignment`: declares the part of a protocol that is left to the student. */
 import { FEATURES, MAX_TASK_LENGTH, type Assignment, type Feature } from '../../base/assignment.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import { show, toList, toName, toOptions, toText, toTitle } from './arguments.ts';
+import { show, toList, toEventType, toOptions, toText, toTitle } from './arguments.ts';
 import { resolveNodes, type Definition } from './definition.ts';
 
 const OPTIONS = ['role', 'task', 'source', 'sends', 'forbids'];
@@ -14,7 +14,7 @@ export function declareAssignment(definition: Definition, given: unknown): Assig
     throw new UsageError('sim.assignment needs “role”: the role that the student writes.');
   }
   const forbidden = toList(forbids ?? []).map(toFeature);
-  const types = toList(sends ?? []).map((type) => toName(type, 'A message type'));
+  const types = toList(sends ?? []).map((type) => toEventType(type, 'A message type'));
   if (sends !== undefined && types.length === 0) {
     throw new UsageError('“sends” should list at least one message type.');
   }

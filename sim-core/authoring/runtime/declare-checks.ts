@@ -1,5 +1,6 @@
 /** Declarations of variants, parameters, claims and the model checker's budgets. */
 import type { AnyModel } from '../../checkers/models/all.ts';
+import { escapeTimer, unescapeTimer } from '../../base/timer-names.ts';
 import { pack } from '../program/data.ts';
 import { ADDED_CLAIM_IDS } from '../program/declaration.ts';
 import type {
@@ -152,11 +153,11 @@ export function toBudgets(
   given: unknown,
 ): BudgetDeclaration {
   const options = toOptions(given, 'sim.explore', ['maxTimeouts', ...FAULT_BUDGETS, 'longTimers']);
-  const { maxTimeouts = {}, longTimers = earlier.longTimers } = options;
+  const { maxTimeouts = {}, longTimers } = options;
   const byName =
     typeof maxTimeouts === 'object' && maxTimeouts ? maxTimeouts : { '*': maxTimeouts };
   const timeouts = Object.entries(byName).map(([name, max]) => [
-    name,
+    name === '*' ? name : escapeTimer(name),
     max === Infinity ? null : toInteger(max, '“maxTimeouts”', 0),
   ]);
   const read = (name: (typeof FAULT_BUDGETS)[number]): number | null =>
@@ -167,7 +168,7 @@ export function toBudgets(
     maxCrashes: read('maxCrashes'),
     maxLosses: read('maxLosses'),
     maxDuplicates: read('maxDuplicates'),
-    longTimers: toList(longTimers).map(String),
+    longTimers: longTimers ? toList(longTimers).map(String).map(escapeTimer) : earlier.longTimers,
   };
 }
 
@@ -181,8 +182,8 @@ export function checkBudgets({ budgets, roles, link }: Declaration): void {
   const owners = roles.flatMap(({ name, nodes }) => [name, ...nodes]);
   const check = (name: string, what: string, known: readonly string[]): void => {
     if (known.includes(name)) return;
-    const hint = suggestName(name, [...new Set(known)]);
-    throw new UsageError(`There is no ${what} “${name}”. ${hint}`, line);
+    const hint = suggestName(unescapeTimer(name), [...new Set(known)].map(unescapeTimer));
+    throw new UsageError(`There is no ${what} “${unescapeTimer(name)}”. ${hint}`, line);
   };
   for (const name of longTimers) check(name, 'timer', timers);
   for (const name of Object.keys(maxTimeouts).filter((one) => one !== '*')) {

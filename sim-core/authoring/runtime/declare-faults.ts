@@ -1,6 +1,6 @@
 /** Declarations of the network, faults and clocks. One that could have no effect is rejected. */
 import type { DownLimit } from '../../base/down-limits.ts';
-import { ms, type Micros } from '../../base/time.ts';
+import { formatTime, HOUR, MAX_DELAY, ms, type Micros } from '../../base/time.ts';
 import type {
   ClockDeclaration,
   Declaration,
@@ -9,7 +9,7 @@ import type {
 } from '../program/declaration.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import { isOutage, listRounds, MAX_ROUNDS } from '../program/fault-rounds.ts';
-import { MILLION, show, toChance, toInteger, toName, toOptions } from './arguments.ts';
+import { MILLION, show, toChance, toInteger, toEventType, toOptions } from './arguments.ts';
 import { toPair, toRange, type Options } from './arguments.ts';
 import { canReceive, resolveNodes, type Definition } from './definition.ts';
 import { describeLine } from '../../base/source-line.ts';
@@ -18,7 +18,6 @@ const LINKS = ['unordered', 'fifo', 'tcp'] as const;
 const LINK_SETTINGS = ['latency', 'tailLatency', 'lossRate', 'duplicationRate'];
 const MID_STEP_PROBABILITY = 0.2;
 const DEFAULT_DURATION = ms(2000);
-const MAX_DURATION = ms(3_600_000);
 
 /** By default a run continues for this long after its last fault. */
 const RECOVERY_TIME = ms(1000);
@@ -86,7 +85,7 @@ export function declareFault(
     count: count === undefined ? nodes.length : toInteger(count, '“count”', 1, nodes.length),
     chance: toChance(probability, '“probability”'),
     at: at === undefined ? null : toRange(at, '“at”'),
-    afterSending: afterSending === undefined ? null : toName(afterSending, '“afterSending”'),
+    afterSending: afterSending === undefined ? null : toEventType(afterSending, '“afterSending”'),
     lasts: options['for'] === undefined ? null : toRange(options['for'], '“for”'),
     from: from === undefined ? null : resolveSome(definition, from),
     ...(type === 'clockJump' && { jump: toJump(options) }),
@@ -96,7 +95,7 @@ export function declareFault(
 
 function toJump({ by: given, timers = false }: Options): NonNullable<FaultDeclaration['jump']> {
   if (given === undefined) throw new UsageError('sim.clockJump needs “by”.');
-  const by = toRange(given, '“by”', -3_600_000);
+  const by = toRange(given, '“by”', -MAX_DELAY / 1000);
   if (by.low === 0 && by.high === 0) throw new UsageError('A clock jump by 0 ms has no effect.');
   if (typeof timers === 'boolean') return { by, movesTimers: timers };
   throw new UsageError(`“timers” should be true or false, not ${show(timers)}.`);
@@ -139,7 +138,7 @@ export function declareClock(
   value: unknown,
 ): ClockDeclaration {
   const common = { type, nodes: resolveSome(definition, who), line: findLine(definition.file) };
-  if (type === 'skew') return { ...common, range: toRange(value, 'A skew', -3_600_000) };
+  if (type === 'skew') return { ...common, range: toRange(value, 'A skew', -MAX_DELAY / 1000) };
   const [low, high] = toPair(value);
   if (!(low >= -MAX_DRIFT && low <= high && high <= MAX_DRIFT)) {
     const expected = `a rate from -${MAX_DRIFT} to ${MAX_DRIFT}, or [low, high]`;
@@ -151,7 +150,12 @@ export function declareClock(
 /** Returns the duration of a protocol that declares none. */
 export function getDefaultDuration(declared: DeclaredFaults): Micros {
   const ends = listLatestEnds(declared).map((end) => end + RECOVERY_TIME);
-  return Math.min(Math.max(DEFAULT_DURATION, ...ends), MAX_DURATION);
+  const end = Math.max(DEFAULT_DURATION, ...ends);
+  // Released runs end after an hour.
+  const isLong = declared.faults.some(({ at, lasts, repeats }) =>
+    [at, lasts, repeats?.every].some((time) => time && time.high > HOUR),
+  );
+  return Math.min(end, isLong ? MAX_DELAY : HOUR);
 }
 
 /** Checks the declarations against each other, once all of them are known. */
@@ -170,7 +174,7 @@ export function checkEnvironment(definition: Definition, declaration: Declaratio
     const problem = findProblem(definition, fault) ?? findConflict(fault, faults);
     if (problem) throw new UsageError(problem, fault.line);
     if ((latestEnds[index] ?? 0) < duration) continue;
-    const ends = `the run ends at ${duration / 1000} ms`;
+    const ends = `the run ends at ${formatTime(duration)}`;
     const noun = fault.jump ? 'clock jump' : fault.type;
     throw new UsageError(
       `This ${noun} may not fit, because ${ends}. Raise sim.duration.`,

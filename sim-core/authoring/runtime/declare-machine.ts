@@ -3,6 +3,7 @@ import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import type { Fields } from '../../base/fields.ts';
 import { canonical } from '../../base/json.ts';
 import { CLASS } from '../../base/packed.ts';
+import { unescapeTimer } from '../../base/timer-names.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import type { FunctionDeclaration, StateDeclaration } from '../program/machine.ts';
@@ -37,21 +38,23 @@ export function declareMachine(definition: Definition, [name, given, settings]: 
     inputs,
     delays: { ...machine.implementations.delays, ...delays },
     ignore: toList(options['ignore'] ?? []),
-    timers: new Map(Object.keys(machine.implementations.delays).map((one) => [one, one])),
+    timers: new Map(
+      Object.keys(machine.implementations.delays).map((one) => [nameTimer(one), one]),
+    ),
     events: new Set(),
     functions: [{ kind: 'receive', code: null }],
   };
   const root = describeRoot(source, role.line);
   for (const [delay, time] of Object.entries(delays)) {
     toRange(time, `The delay “${delay}”`);
-    if (source.timers.has(delay)) continue;
-    const hint = suggestName(delay, [...source.timers.keys()]);
+    if (source.timers.has(nameTimer(delay))) continue;
+    const hint = suggestName(delay, [...source.timers.keys()].map(unescapeTimer));
     throw new UsageError(`The machine has no delay “${delay}”. ${hint}`);
   }
   const unused = { call: () => {}, line: role.line };
   for (const type of source.events) role.messages.set(type, unused);
   const timers = [...source.timers].map(([timer, code]) => {
-    role.timers.set(toName(timer, 'A delay’s name'), unused);
+    role.timers.set(timer, unused);
     return [timer, addFunction(source, 'delay', code).index];
   });
   const value = pack(machine.resolveState({ value: {}, context: {} }).value, 'The state value');

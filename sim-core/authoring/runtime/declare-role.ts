@@ -3,7 +3,7 @@ import type { Fields } from '../../base/fields.ts';
 import { majoritySize } from '../../base/integers.ts';
 import { CLASS, formatKey, listOwnFields, LITERAL } from '../../base/packed.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
-import { toFunction, toInteger, toList, toName, toOptions } from './arguments.ts';
+import { toFunction, toInteger, toList, toEventType, toName, toOptions } from './arguments.ts';
 import type { Options } from './arguments.ts';
 import { declareCommand } from './declare-command.ts';
 import { requireDescribing } from './definition.ts';
@@ -39,9 +39,9 @@ export function declareRole(definition: Definition, name: unknown, given: unknow
   };
   return createHandle(definition, role, {
     on: (type: unknown, code: unknown) =>
-      register(role.messages, toName(type, 'A message type'), code),
+      register(role.messages, toEventType(type, 'A message type'), code),
     serve(givenType: unknown, code: unknown) {
-      const type = toName(givenType, 'A message type');
+      const type = toEventType(givenType, 'A message type');
       register(role.messages, type, code);
       role.serves = [...(role.serves ?? []), type];
     },

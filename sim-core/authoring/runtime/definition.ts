@@ -135,9 +135,9 @@ export function canReceive(
   return matchesType([...messages.keys()], type);
 }
 
-/** A pattern that ends in `*` matches every type with its prefix. */
+/** As in XState, `*` or a pattern that ends in `.*` matches every type with its prefix. */
 export function matchesType(patterns: readonly string[], type: string): boolean {
   return patterns.some((one) =>
-    one.endsWith('*') ? type.startsWith(one.slice(0, -1)) : one === type,
+    one === '*' || one.endsWith('.*') ? type.startsWith(one.slice(0, -1)) : one === type,
   );
 }

@@ -1,4 +1,5 @@
 /** The `me.draw` of a node. `api/draw.ts` documents each method. */
+import { MAX_DELAY } from '../../base/time.ts';
 import { VERTEX_STYLES, type Drawing } from '../../kernel/drawing.ts';
 import type { Draw } from '../api/draw.ts';
 import { formatData, pack } from '../program/data.ts';
@@ -8,7 +9,6 @@ import { show, toList, toOptions, toRange, toTitle } from './arguments.ts';
 import { resolveNodes } from './definition.ts';
 
 const MAX_VALUE_LENGTH = 60;
-const HOUR_IN_MS = 3_600_000;
 
 export class NodeDrawing implements Record<keyof Draw, unknown> {
   readonly #activation: Activation;
@@ -42,7 +42,7 @@ export class NodeDrawing implements Record<keyof Draw, unknown> {
       const { uncertainty = 0 } = toOptions(options, 'me.draw.clock', ['uncertainty']);
       return {
         shape: 'clock',
-        reading: toMicros(reading, 'A clock’s reading', -HOUR_IN_MS),
+        reading: toMicros(reading, 'A clock’s reading', -MAX_DELAY / 1000),
         uncertainty: toMicros(uncertainty, '“uncertainty”', 0),
       };
     });

@@ -1,5 +1,7 @@
 /** XState's built-in actions as data: which ones a node supports, and their lines. */
+import { escapeTimer } from '../../base/timer-names.ts';
 import { UsageError } from '../program/errors.ts';
+import { toTitle } from './arguments.ts';
 import type { MachineSource } from './definition.ts';
 
 /** The fields that XState's action creators attach to their results. */
@@ -44,9 +46,10 @@ export function findAction(
 }
 
 /** A timer has the name of its delay. If the delay is a function, it has the name of its event. */
-export function nameTimer(delay: unknown, event: string): string {
-  if (typeof delay === 'function') return event.replaceAll('.', '_') || 'delay';
-  return typeof delay === 'number' ? `${delay}ms`.replace('.', '_') : String(delay);
+export function nameTimer(delay: unknown, event = ''): string {
+  if (typeof delay === 'number') return `${delay}ms`.replace('.', '_');
+  const name = typeof delay === 'function' ? event.replaceAll('.', '_') || 'delay' : delay;
+  return escapeTimer(toTitle(name, 'A delay’s name'));
 }
 
 export function refuseSpawn(): never {

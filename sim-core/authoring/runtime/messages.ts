@@ -7,7 +7,7 @@ import { EXACT_FIELD } from '../program/fidelity.ts';
 import { OWN_REPLY_FIELD, PAST_FIELD, toBody, toPayload } from '../program/payload.ts';
 import type { VectorClock } from '../program/program.ts';
 import type { Activation, MessageData } from './activation.ts';
-import { packBody, toEventType, toName } from './arguments.ts';
+import { packBody, toEventType } from './arguments.ts';
 import { chooseBody } from './byzantine.ts';
 import { canReceive, matchesType, resolveNodes } from './definition.ts';
 import { current, unpackBody } from './faithful/keeper.ts';
@@ -38,8 +38,7 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
       const hint = suggestName(type, foreign ?? [...(role?.messages.keys() ?? [])]);
       throw new UsageError(`${name} has no handler for “${type}”. ${hint}`);
     }
-    if (role.machine) toEventType(message.type);
-    else if (!role.messages.has(type)) toName(message.type, 'A message type');
+    if (role.machine || !role.messages.has(type)) toEventType(message.type, 'A message type');
     const body = activation.ghost?.isTraitor ? chooseBody(activation, name, type, truth) : truth;
     if (body === null) continue;
     let payload = past ? { ...toPayload(body), [PAST_FIELD]: past } : toPayload(body);

@@ -150,7 +150,7 @@ describe('a mistake in a declaration is an error when the file loads', () => {
     [`sim.role('x', { names: ['S1'] })`, '“server” already has a node called S1.'],
     [`sim.role('a/b')`, 'A role’s name should be up to 40 letters'],
     [`sim.role('constructor')`, 'A role’s name cannot be “constructor”'],
-    [`client.on('toString', () => {})`, 'A message type cannot be “toString”'],
+    [`client.onTimer('toString', () => {})`, 'A timer’s name cannot be “toString”'],
     [`sim.role('x', { state: new Map() })`, '“state” should be an object with named fields'],
     [`sim.role('x', { state: { term: 0 }, durable: ['trem'] })`, 'The state has no field “trem”.'],
     [`sim.role('x', { state: { term: Symbol() } })`, 'state.term is a symbol.'],

@@ -5,7 +5,7 @@ import type { ScriptContext } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
 import { SLEEP_TIMER, WAIT_TIMER } from '../program/program.ts';
 import type { Activation, MessageData } from './activation.ts';
-import { toFunction, toInteger, toList, toName, toOptions, toRange } from './arguments.ts';
+import { toFunction, toInteger, toList, toEventType, toOptions, toRange } from './arguments.ts';
 import type { Options } from './arguments.ts';
 import { resolveNodes } from './definition.ts';
 import { sendMessage, startCall, unpackMessage } from './messages.ts';
@@ -107,7 +107,7 @@ export class ScriptNode
 }
 
 function toTypes(given: unknown): string[] {
-  const types = toList(given).map((type) => toName(type, 'A message type'));
+  const types = toList(given).map((type) => toEventType(type, 'A message type'));
   if (types.length > 0) return types;
   throw new UsageError('The list of message types is empty, so no message could end this wait.');
 }

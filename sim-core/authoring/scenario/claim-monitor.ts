@@ -75,7 +75,7 @@ export class ClaimMonitor implements Monitor {
       if (!(isBusy ?? system.getTime() === duration)) return judgement;
       const busy = isBusy
         ? `The run was ended at ${formatTime(system.getTime() ?? 0)}, when it still had work to do.`
-        : `The run was cut off after ${duration / 1000} ms, which sim.duration sets.`;
+        : `The run was cut off after ${formatTime(duration)}, which sim.duration sets.`;
       return {
         code: 'still-busy',
         ...judgement,

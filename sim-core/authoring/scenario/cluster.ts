@@ -1,5 +1,5 @@
 /** The cluster of a build, for seeded runs. */
-import { ms } from '../../base/time.ts';
+import { MAX_RUN_TIME, ms } from '../../base/time.ts';
 import { defineNode, type CrashPoints, type NodeSpec } from '../../kernel/part.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import type { Declaration } from '../program/declaration.ts';
@@ -14,7 +14,7 @@ import { createNetwork, DEFAULT_LATENCY, getLinkSettings } from './network.ts';
 import { createPart, createRoleMachine, type NodeStep } from './part.ts';
 
 /** A flood of messages is cut off here, long before it fills the memory. */
-const BOUNDS = { events: 100_000, bytes: 20_000_000 };
+const BOUNDS = { events: 100_000, bytes: 20_000_000, time: MAX_RUN_TIME };
 
 const MIN_PACE = ms(1);
 

@@ -6,6 +6,7 @@
  * arrived yet. It does not cover them for a claim about the end of a run or about messages in
  * flight, on a `fifo` link, or if long timers wait for all messages.
  */
+import { formatTimer } from '../../base/timer-names.ts';
 import { CALLS_RETURN } from '../../base/calls-return.ts';
 import { formatList, formatNumber, formatTimes } from '../../base/format.ts';
 import { MAX_DRAWN_COMBINATIONS, MAX_DRAWN_VALUES } from '../../kernel/effects.ts';
@@ -97,7 +98,9 @@ function listAssumptions({ faults, budgets }: Declaration, used: Budgets): strin
   return [
     ...(crashes < declared ? [describeLimit('a crash', 'occurs', crashes)] : []),
     ...(partitions > 0 ? [describeLimit('a partition', 'occurs', partitions)] : []),
-    ...budgets.longTimers.map((timer) => `“${timer}” fires only when nothing else can happen`),
+    ...budgets.longTimers.map(
+      (timer) => `“${formatTimer(timer)}” fires only when nothing else can happen`,
+    ),
   ];
 }
 
@@ -165,11 +168,15 @@ function describeBudget(name: string, budgets: Budgets): string {
   const { losses, duplicates, timeouts } = budgets;
   if (name === 'losses') return describeLimit('a loss', 'occurs', losses);
   if (name === 'duplicates') return describeLimit('a duplicate', 'occurs', duplicates);
-  const [node = '', role, timer] = name.split('/');
+  const [node = '', role, timer = ''] = name.split('/');
   const key = `${role}/${timer}`;
   const differsByNode = Object.keys(timeouts).some((one) => one.endsWith(`/${key}`));
   const max = getMaxTimeouts(budgets, node, key);
-  return describeLimit(`the “${timer}” timer of ${differsByNode ? node : role}`, 'fires', max);
+  return describeLimit(
+    `the “${formatTimer(timer)}” timer of ${differsByNode ? node : role}`,
+    'fires',
+    max,
+  );
 }
 
 function describeLimit(subject: string, verb: string, max: number): string {

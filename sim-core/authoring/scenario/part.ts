@@ -18,6 +18,9 @@ export type NodeStep = (context: Fields, input: Input) => HandlerResult;
 /** Each `setTimer` effect has its own range. */
 const NO_RANGE = { low: 0, high: 0 };
 
+/** The kernel reports on connections to a part that names these inputs. */
+const LINK_INPUT = /^link\.(?:up|down|\*)$/;
+
 export function createPart(
   role: RoleDeclaration,
   machine: AnyStateMachine,
@@ -59,7 +62,10 @@ export function createRoleMachine(role: RoleDeclaration, step: NodeStep): AnySta
     context: ({ input }: { readonly input: PartInput }) => ({ ...role.state, ...input.restored }),
     entry: handle(start),
     on: Object.fromEntries([
-      ...handlers.map(({ name, line }) => [name, toTransition(`handler${inLine(line)}`)]),
+      ...handlers.map(({ name, line }) => [
+        LINK_INPUT.test(name) ? '*' : name,
+        toTransition(`handler${inLine(line)}`),
+      ]),
       ...(role.serves ? [['*', toTransition('served request')]] : []),
       ...(role.commands && !role.serves ? [['*', toTransition('command')]] : []),
       ...(role.script

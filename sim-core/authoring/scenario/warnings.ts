@@ -3,6 +3,7 @@
  * the run, and an operation that never succeeds. A claim may hold only for such a reason, and the
  * declarations alone do not show it.
  */
+import { formatTime } from '../../base/time.ts';
 import { getFields } from '../../base/fields.ts';
 import { count } from '../../base/format.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
@@ -67,7 +68,7 @@ class Usage {
           afterSending === null ? 'has a step with two outputs' : `sends “${afterSending}”`;
         return `the crash in ${describeLine(line)} never occurred. Check that its node ${need}.`;
       });
-    const tooShort = `A run ends after ${duration / 1000} ms, unless sim.duration allows more.`;
+    const tooShort = `A run ends after ${formatTime(duration)}, unless sim.duration allows more.`;
     const useReply = 'If it uses me.call, check that the receiver uses me.reply and not me.send.';
     return [
       ...crashes,

@@ -99,7 +99,7 @@ export class Confirmer {
   /** True if the claim also stays false when every lease and deadline has passed. */
   private outlastsPause(claim: Claim, steps: readonly Step[]): boolean {
     const paused = steps.map((step, i) =>
-      i === steps.length - 1 ? { ...step, at: A_MONTH } : step,
+      i === steps.length - 1 ? { ...step, at: Math.max(A_MONTH, this.config.ends ?? 0) } : step,
     );
     return this.runLong(claim, paused, EVENTS.afterPause) !== 'recovers';
   }

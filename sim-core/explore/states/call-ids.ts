@@ -223,7 +223,8 @@ export class CallIds {
     const fields = node < 0 ? null : stage.nodes.get(value).view.fields;
     // The kernel's own ids have no label either, but they are not in the user's data.
     if (found.some(({ isLabelled }) => !isLabelled)) {
-      const data = JSON.stringify(fields ?? stage.messages.get(value).view.payload);
+      const message = fields ? null : stage.messages.get(value).view;
+      const data = JSON.stringify(fields ?? [message?.type, message?.payload]);
       this.keepExact(listIds(data).filter(({ isLabelled }) => !isLabelled));
     }
     const others = found.filter(({ caller, number }, place) => {

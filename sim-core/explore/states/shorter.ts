@@ -138,4 +138,4 @@ function deriveBudgets(steps: readonly Step[]): Budgets {
 }
 
 /** Matches `S1/raft/electionTimeout@follower 3` and `A/watcher#7/retry@ 0`. */
-const TIMER = /^([^/>]+)\/([^/#]+)[^@]*\/([^/@]+)@/;
+const TIMER = /^([^/>]+)\/([^/#]+)[^@]*?\/([^/@]+)@/;

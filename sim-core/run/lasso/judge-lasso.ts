@@ -3,6 +3,7 @@
  * the search is trusted. A claim is violated only if the loop repeats (`repeat-loop.ts`), and the
  * claim is unmet after each step of the first round and after the last round.
  */
+import { MAX_RUN_TIME } from '../../base/time.ts';
 import { formatList, formatNumber } from '../../base/format.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { keyedRng } from '../../base/rng.ts';
@@ -161,16 +162,17 @@ export function createWorldSpec(
   seed: number,
   { recorder }: Monitors,
 ): WorldSpec {
-  const { nodes, network, script, disks } = cluster;
+  const { nodes, network, script, disks, ends = 0 } = cluster;
+  const time = ends > BOUNDS.time ? MAX_RUN_TIME : MAX_TIME;
   return {
     nodes,
     network,
     script,
     ...(disks && { disks }),
     interventions: [],
-    bounds: { ...BOUNDS, time: MAX_TIME },
+    bounds: { ...BOUNDS, time },
     // An explicit end turns off the detection of repeating runs.
-    ends: MAX_TIME,
+    ends: time,
     choices: keyedRng(seed),
     stepper: standardStepper(),
     recorder,

@@ -2,6 +2,7 @@
  * Actions on a live run. The page, its console and the Playwright fixture all use these. An action
  * refers to the present, such as "the leader". It becomes an intervention with exact names.
  */
+import { formatTimer } from '../../base/timer-names.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -174,10 +175,11 @@ function resolveTimeout(
   if (is === 'down') return err(`${name} is down. Restart it first.`);
   if (timers.length === 0) return err(`${name} has no timer running.`);
   const found = timers.find(
-    ({ timer, key }) => timer === (action.timer ?? timer) && key === (action.key ?? key),
+    ({ timer, key }) =>
+      [timer, formatTimer(timer)].includes(action.timer ?? timer) && key === (action.key ?? key),
   );
   if (!found) {
-    const names = timers.map(({ timer }) => timer);
+    const names = timers.map(({ timer }) => formatTimer(timer));
     const hint = suggest(action.timer ?? '', names);
     return err(`${name} has no timer ${quoted(action.timer)} running. ${hint}`);
   }

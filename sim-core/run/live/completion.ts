@@ -1,4 +1,5 @@
 /** Completion of a console line, from the state of the run and the commands given so far. */
+import { formatTimer } from '../../base/timer-names.ts';
 import { formatUsage, type NodeCommand } from '../../lesson/commands.ts';
 import type { Command } from '../../spec/spec.ts';
 import { formatWord } from '../../trace/faults/phrases.ts';
@@ -163,7 +164,9 @@ function listVerbArguments(verb: Verb, args: readonly string[], status: LiveStat
       return first(listNodes(status, ({ is }) => is === NEEDED_STATES[verb]));
     case 'timeout':
       if (args.length !== 1) return first(listNodes(status, ({ timers }) => timers.length > 0));
-      return named[0]?.timers.map(({ timer }) => ({ word: timer, words: 'timer' })) ?? [];
+      return (
+        named[0]?.timers.map(({ timer }) => ({ word: formatTimer(timer), words: 'timer' })) ?? []
+      );
     case 'partition': {
       const others = listNodes(status, (node) => !named.includes(node));
       const canSplit = others.length > 0 && named.at(-1) !== undefined;

@@ -192,7 +192,8 @@ class Session {
     const { run } = this;
     const known = run.captions.log.findNext(from);
     const { scriptEnds = 0, settles } = this.settings;
-    const longest = run.now < scriptEnds ? scriptEnds - run.now : settles;
+    const wait = (run.findNextTime() ?? 0) - run.now;
+    const longest = run.now < scriptEnds ? scriptEnds - run.now : Math.max(settles, wait);
     if (known === null && !isFinished) run.advanceToCaption(longest);
     return known ?? run.now;
   }

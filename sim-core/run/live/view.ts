@@ -24,7 +24,7 @@ export interface LiveRequest {
   readonly needsSetup?: boolean;
   /** Lets the cluster settle before the run ends. The view has the end (`toFinishRequest`). */
   readonly settles?: boolean;
-  /** Moves on to the next caption. An open run grows by at most its time to settle. */
+  /** Moves on to the next caption. An open run grows by its time to settle, or to an event. */
   readonly toNextCaption?: boolean;
 }
 

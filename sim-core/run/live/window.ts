@@ -107,7 +107,9 @@ function buildWindow(whole: TraceData, anchor: Anchor, end: number): Excerpt {
   const positions = new Map(Array.from(kept, (event, position) => [event, position]));
   const locate = (event: number): number =>
     event >= from ? event - from + kept.length : (positions.get(event) ?? -1);
-  const select = <Column extends NarrowArray | Int32Array>(column: Column): Column => {
+  const select = <Column extends NarrowArray | Int32Array | Float64Array>(
+    column: Column,
+  ): Column => {
     // A slice has the type of its column, and kept events are earlier than `from`.
     const selected = column.slice(from - kept.length, end) as Column;
     kept.forEach((event, position) => (selected[position] = column[event] ?? 0));

@@ -1,5 +1,5 @@
 /** Numeric fields of an intervention or a fault, and their limits. */
-import type { Micros } from '../../../../sim-core/base/time.ts';
+import { MAX_RUN_TIME, type Micros } from '../../../../sim-core/base/time.ts';
 import type { Intervention } from '../../../../sim-core/spec/spec.ts';
 
 /** A numeric field. The user types a time in milliseconds or a rate in parts per million. */
@@ -14,7 +14,7 @@ export interface NumberField<Edited = Intervention> {
 }
 
 /** Largest time that a run spec accepts, in microseconds. Matches `spec/field-schemas.ts`. */
-export const MAX_TIME: Micros = 36_000_000_000;
+export const MAX_TIME: Micros = MAX_RUN_TIME;
 export const MAX_DRIFT = 500_000;
 /** Maximum width of a range, because a random draw has 32 bits. */
 export const MAX_RANGE: Micros = 4_294_967_295;

@@ -11,12 +11,21 @@ import type { TimeView } from '../../../model/axis/view.ts';
 import { formatTraceDuration, formatTraceTime } from '../../../model/text/trace-time.ts';
 import type { TimeScale } from '../../../model/axis/axis.ts';
 import { compressions } from './compressions.ts';
-import { formatRoundedTime } from '../../../../sim-core/base/time.ts';
+import {
+  DAY,
+  formatLongTime,
+  formatTime,
+  HOUR,
+  MINUTE,
+  formatRoundedTime,
+} from '../../../../sim-core/base/time.ts';
 
 /** Width needed per tick label. */
 const TICK_SPACING = 88;
 /** Approximate number of ticks in a view. */
 const TICKS_PER_VIEW = 10;
+
+const LONG_STEPS = [100 * DAY, 10 * DAY, DAY, 6 * HOUR, HOUR, 10 * MINUTE, MINUTE];
 
 /** Computes the ticks. There are none inside a break. */
 export function computeTicks(drawing: Drawing, spacing = TICK_SPACING): Tick[] {
@@ -46,8 +55,10 @@ export function computeTicks(drawing: Drawing, spacing = TICK_SPACING): Tick[] {
     const first = Math.ceil(Math.max(0, from) / unit.micros / step);
     const last = Math.floor(until / unit.micros / step);
     for (let i = first; i <= last; i++) {
-      const text = i === 0 ? '0' : unit.format(formatTick(i * step, digits));
-      const tick = { x: snapToPixel(plot.x(i * step * unit.micros)), text };
+      const at = i * step * unit.micros;
+      const text =
+        formatLate(at, unit) ?? (i === 0 ? '0' : unit.format(formatTick(i * step, digits)));
+      const tick = { x: snapToPixel(plot.x(at)), text };
       if (!isUnderBreak(breaks, tick)) addTick(plot, ticks, tick);
     }
   }
@@ -105,6 +116,9 @@ function computeWarpedTicks(drawing: Drawing): Tick[] {
  */
 function findRoundestTime(from: number, until: number): number | null {
   if (from > until) return null;
+  for (const unit of until > HOUR ? LONG_STEPS : []) {
+    if (Math.ceil(from / unit) * unit <= until) return Math.ceil(from / unit) * unit;
+  }
   for (let unit = 10 ** Math.ceil(Math.log10(until + 1)); unit >= 1; unit /= 10) {
     for (const step of [unit, unit / 2]) {
       const at = Math.ceil(from / step) * step;
@@ -169,8 +183,15 @@ export function layOutBreaks({ plot, traceIndex: { trace } }: Drawing): BreakMar
   });
 }
 
-function formatInstant(at: number, { format, micros }: Unit): string {
-  if (at === 0) return '0';
+/** Returns null within the first hour, and for logical time. */
+function formatLate(at: number, { least }: Unit): string | null {
+  return at > HOUR && least === 0 ? formatTime(Math.round(at)) : null;
+}
+
+function formatInstant(at: number, unit: Unit): string {
+  const { format, micros } = unit;
+  const text = at === 0 ? '0' : formatLate(at, unit);
+  if (text !== null) return text;
   const [whole = '', rest = ''] = (at / micros)
     .toFixed(6)
     .replace(/\.?0+$/, '')
@@ -189,6 +210,14 @@ interface Unit {
 function chooseUnit({ traceIndex: { trace } }: Drawing, spacing: number): Unit {
   if (hasLogicalTime(trace.data))
     return { format: (step) => `step ${step}`, micros: STEP, least: 1 };
+  if (spacing >= HOUR / 6) {
+    const micros = spacing >= DAY ? DAY : spacing >= HOUR ? HOUR : MINUTE;
+    return {
+      format: (count) => formatLongTime(Math.round(Number(count) * micros)),
+      micros,
+      least: 0,
+    };
+  }
   const [name, micros] =
     spacing >= 500_000 ? ['s', 1_000_000] : spacing < 10 ? ['µs', 1] : ['ms', 1000];
   return { format: (number) => `${number} ${name}`, micros, least: 0 };

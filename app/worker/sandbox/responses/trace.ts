@@ -1,8 +1,8 @@
 /** Validation of a trace: every column has its length, and every reference has a target. */
+import { MAX_RUN_TIME } from '../../../../sim-core/base/time.ts';
 import * as z from 'zod/mini';
 import { MAX_DEPTH } from '../../../../sim-core/base/json-text.ts';
 import {
-  MAX_DURATION,
   MAX_EVENTS,
   MAX_NODES,
 } from '../../../../sim-core/formats/exchange/recording/recording.ts';
@@ -24,7 +24,7 @@ import type {
   StateTable,
   TextTable,
 } from '../../../../sim-core/trace/columns.ts';
-import type { TraceData, ValueTable } from '../../../../sim-core/trace/columns.ts';
+import type { Times, TraceData, ValueTable } from '../../../../sim-core/trace/columns.ts';
 import { EVENT_KINDS } from '../../../../sim-core/trace/event.ts';
 import type { DisplayNames, Guide } from '../../../../sim-core/trace/guide.ts';
 import { openTexts } from '../../../../sim-core/trace/texts.ts';
@@ -72,8 +72,8 @@ const traceColumns = objectOf<Omit<TraceData, 'annotations'>>({
   places: texts,
   types: texts,
   length: integer('it', 0, MAX_EVENTS),
-  ends: integer('it', 0, MAX_DURATION) as z.ZodMiniType as z.ZodMiniType<TraceData['ends']>,
-  at: words,
+  ends: integer('it', 0, MAX_RUN_TIME) as z.ZodMiniType as z.ZodMiniType<TraceData['ends']>,
+  at: column<Times>(Uint32Array, Float64Array),
   kind: column(Uint8Array),
   place: narrow,
   peer: narrow,
@@ -118,6 +118,10 @@ function checkEvents(data: TraceData): void {
   check(
     columns.every(({ length }) => length === data.length),
     'one row for each event',
+  );
+  check(
+    at.every((time) => Number.isInteger(time) && time >= 0),
+    'whole times',
   );
   check(isSorted(at) && isBelow(at, data.ends + 1), 'events in order of time');
   check(isBelow(kind, EVENT_KINDS.length), 'known kinds of event');
@@ -195,10 +199,10 @@ function checkStarts(starts: Uint32Array, length: number): void {
   check(isSorted(starts) && isBelow(starts, length + 1), 'rows within their table');
 }
 
-function isBelow(numbers: NarrowArray, limit: number): boolean {
+function isBelow(numbers: NarrowArray | Times, limit: number): boolean {
   return numbers.every((one) => one < limit);
 }
 
-function isSorted(numbers: Uint32Array): boolean {
+function isSorted(numbers: Times): boolean {
   return numbers.every((one, index) => one >= (numbers[index - 1] ?? 0));
 }

@@ -1,4 +1,5 @@
 /** The sentences that compare a counterexample with the declared timing. */
+import { formatTimer } from '../../../base/timer-names.ts';
 import { describeLine, locateLine } from '../../../base/source-line.ts';
 import { count } from '../../../base/format.ts';
 import type { Range } from '../../../base/integers.ts';
@@ -71,7 +72,7 @@ function describeReason(reason: Reason): string {
   return {
     message: `“${type}” from ${peer} to ${node} is ${speed} than its latency (${declared})`,
     write: `a write of ${node} is ${speed} than its syncLatency (${declared})`,
-    timer: `the “${type}” timer of ${node} fires too ${time} (${declared})`,
+    timer: `the “${formatTimer(type ?? '')}” timer of ${node} fires too ${time} (${declared})`,
     crash: `${node} crashes too ${time} (at ${declared})`,
     downtime: `${node} restarts too ${time} (down for ${declared})`,
   }[kind];

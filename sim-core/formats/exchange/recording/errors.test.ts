@@ -71,7 +71,10 @@ describe('an event is rejected with its index and line', () => {
       'unknown event kind “receive”. Did you mean deliver, resume or begin? Most logs use send, ',
     ],
     [{ ...NOTE, at: 'noon' }, '“at” must be a number or an ISO 8601 date and time, not “noon”.'],
-    [{ ...NOTE, at: 5e9 }, 'the time is 5000 s after the start, but a recording may last at most '],
+    [
+      { ...NOTE, at: 5e9 },
+      'the time is 1 h 23 min 20 s after the start, but a recording may last at most ',
+    ],
     [{ at: 1, kind: 'note', nod: 'A', data: '' }, '“node” is missing. Is “nod” a typo?'],
     [{ ...NOTE, n: -1 }, '“n” must not be negative.'],
     [{ ...NOTE, node: '' }, '“node” must be a name of 1 to 200 characters, not “”.'],

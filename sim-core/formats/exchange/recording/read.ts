@@ -7,7 +7,7 @@
 import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { ok, err, type Result } from '../../../base/result.ts';
-import { formatTime, type Micros } from '../../../base/time.ts';
+import { MAX_RUN_TIME, formatTime, type Micros } from '../../../base/time.ts';
 import type { Measurement } from '../../../checkers/measure.ts';
 import type { LinkKind } from '../../../spec/spec.ts';
 import type { NodeInfo } from '../../../trace/columns.ts';
@@ -113,11 +113,13 @@ function buildRecording({ head, span, nodes, log, lineOf, notices }: ParsedLog):
   correctClockSkew(log, notices);
   const begins = span.begins ?? minTime(log.times);
   log.times.forEach((at, event) => (log.times[event] = at - begins));
-  const outOfRange = log.times.findIndex((at) => at < 0 || at > MAX_DURATION);
+  // Without a unit, a long recording probably has nanoseconds.
+  const max = head.unit ? MAX_RUN_TIME : MAX_DURATION;
+  const outOfRange = log.times.findIndex((at) => at < 0 || at > max);
   if (outOfRange >= 0)
-    return refuseEvent(outOfRange, lineOf, describeOutOfRange(log.times[outOfRange] ?? 0));
+    return refuseEvent(outOfRange, lineOf, describeOutOfRange(log.times[outOfRange] ?? 0, max));
   const ends = Math.max(maxTime(log.times), (span.ends ?? begins) - begins);
-  if (ends > MAX_DURATION) return err(`The recording “ends” too late: ${describeOutOfRange(ends)}`);
+  if (ends > max) return err(`The recording “ends” too late: ${describeOutOfRange(ends, max)}`);
   addImplied(log, ends, notices);
   const found = orderEvents(log, notices);
   if ('circular' in found) {
@@ -144,13 +146,13 @@ function buildRecording({ head, span, nodes, log, lineOf, notices }: ParsedLog):
   });
 }
 
-function describeOutOfRange(after: Micros): string {
+function describeOutOfRange(after: Micros, max: Micros): string {
   if (after < 0) return '“at” must not be earlier than the recording’s “begins”.';
-  const longest = `a recording may last at most ${formatTime(MAX_DURATION)}`;
+  const longest = `a recording may last at most ${formatTime(max)}`;
   return `the time is ${formatTime(after)} after the start, but ${longest}. ${UNIT_HINT}`;
 }
 
-const UNIT_HINT = 'If the times are not microseconds, set “unit”, as in "unit": "ns".';
+const UNIT_HINT = 'To allow more, set “unit”, as in "unit": "us" or "unit": "ns".';
 
 function readMeasured(written: readonly Json[], notices: Notices): Result<readonly Measurement[]> {
   const values = written.map((value) => normalize(MEASURED, value));

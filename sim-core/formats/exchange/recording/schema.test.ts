@@ -110,8 +110,8 @@ describe('the manual', () => {
     expect(limits.get('Parts per node')).toBe(
       `${grouped(MAX_PARTS)} at a time, each with ${MAX_VARIABLES} ${code('variables')}`,
     );
-    expect(formatTime(MAX_DURATION)).toBe('4294.967295 s');
-    expect(limits.get('Duration')).toBe('4294 s');
+    expect(formatTime(MAX_DURATION)).toBe('1 h 11 min 34.967295 s');
+    expect(limits.get('Duration')).toBe(`71 minutes, or 100 years with ${code('unit')}`);
     expect(limits.get('Nesting depth')).toBe(String(MAX_DEPTH));
   });
 });

@@ -13,7 +13,7 @@ import { computeSpans } from '../../../trace/spans.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';
 import type { Fields } from '../../../base/fields.ts';
 import { formatObject, type Field } from './json-fields.ts';
-import { FORMAT, MAX_RECORDING_BYTES, VERSION, type Recording } from './recording.ts';
+import { FORMAT, MAX_DURATION, MAX_RECORDING_BYTES, VERSION, type Recording } from './recording.ts';
 import { EVENTS, MEASURED, VERDICT, type Shape } from './shapes.ts';
 import { Defaults } from './defaults.ts';
 import { StateWriter } from './write-states.ts';
@@ -32,6 +32,7 @@ export function writeRecording(recording: Recording): Result<string> {
     ...(summary ? [['summary', JSON.stringify(summary)] as const] : []),
     ...(content === 'messages' ? [] : [['content', JSON.stringify(content)] as const]),
     ...(hasLogicalTime(data) ? [['time', '"logical"'] as const] : []),
+    ...(trace.ends > MAX_DURATION ? [['unit', '"us"'] as const] : []),
     ['links', JSON.stringify(links)],
     ['begins', formatAt(0)],
     ['ends', formatAt(trace.ends - getEndMargin(data))],
