@@ -40,6 +40,8 @@ export interface Part {
   readonly machine: AnyStateMachine;
   /** Durations of all the machine's delayed transitions and keyed timers. */
   readonly timers: Readonly<Record<string, TimerRange>>;
+  /** Timers that stand for work of unknown length. A search keeps no order with other timers. */
+  readonly unorderedTimers?: readonly string[];
   /** Context fields that survive a crash, as of the last completed `persist`. */
   readonly durable: readonly string[];
   /**

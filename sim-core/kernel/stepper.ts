@@ -132,7 +132,10 @@ export function replayMicrosteps({
     return steps;
   }
   // A user's machine that fails to start is stopped, and has taken no transition.
-  if (machine.getInitialSnapshot(scope, partInput).status === 'stopped') return [];
+  const state = machine.getInitialSnapshot(scope, partInput);
+  if (state.status === 'stopped') return [];
+  // A user's machine may also start in a state that it has restored.
+  if (steps.length === 0) return [{ input: 'xstate.init', taken: [], state }];
   // For a start, inspection reports only the microsteps after the first.
   const [first] = getInitialMicrosteps(machine, partInput);
   assert(first !== undefined, 'a start must have a microstep');

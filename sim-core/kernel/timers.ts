@@ -59,7 +59,7 @@ export function setTimer(world: World, stepContext: StepContext, timer: MachineT
   const length = drawDuration(world, slot, timer.range);
   const n = slot.times++;
   slot.fires = timer.fires;
-  if (timer.range && part.spec.crashPoints) {
+  if (timer.range && part.spec.crashPoints && !part.spec.unorderedTimers?.includes(timer.name)) {
     slot.range = timer.range;
     slot.step = stepContext.step;
     slot.writes = part.node.sync.high === 0 ? 0 : (part.node.counters.get('sync') ?? 0);

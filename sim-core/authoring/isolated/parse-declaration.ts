@@ -6,7 +6,6 @@ import { CLASS, isOwnKey } from '../../base/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { MODELS } from '../../checkers/models/all.ts';
 import { MODELS_BY_CLAIM } from '../../checkers/protocol-models.ts';
-import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/command-spec.ts';
 import { hasNoDuplicates } from '../../spec/field-schemas.ts';
 import { findConsistencyProblem } from '../program/consistency.ts';
 import { ADDED_CLAIM_IDS } from '../program/declaration.ts';
@@ -20,6 +19,7 @@ import { findConflict } from '../runtime/declare-faults.ts';
 import { LESSON, QUESTION, STEP } from './parse-lesson.ts';
 import { canCreateMachine, MACHINE } from './parse-machine.ts';
 import {
+  ARGUMENTS,
   CHANCE,
   DATA,
   INPUT_TYPE,
@@ -82,19 +82,10 @@ const PARAMETER = object<Declared.ParameterDeclaration>({
   value: VALUE,
 }).check(z.refine(({ min, defaultValue, max }) => min <= defaultValue && defaultValue <= max));
 
-const ARGUMENT_VALUE = matching(/^[^\p{Cc}\p{Cs}]+$/u, 64);
-
-const ARGUMENT = object<ArgumentSpec>({
-  name: NAME,
-  choices: z.optional(list(ARGUMENT_VALUE, MAX_ITEMS, 1)),
-  isInteger: z.optional(z.literal(true)),
-  example: z.optional(ARGUMENT_VALUE),
-});
-
 const COMMAND = object<Declared.CommandDeclaration>({
   line,
-  name: matching(/^[^\s\p{Cc}\p{Cs}]+$/u, 240),
-  args: list(ARGUMENT, MAX_ARGUMENTS),
+  name: NAME,
+  args: ARGUMENTS,
 });
 
 const ROLE = object<Declared.RoleDeclaration>({
@@ -121,8 +112,9 @@ const ROLE = object<Declared.RoleDeclaration>({
   commands: z.optional(list(COMMAND, MAX_ITEMS, 1)),
   machine: z.nullable(MACHINE),
 }).check(
-  z.refine(({ state, durable, show }) =>
-    [...durable, ...show].every((field) => Object.hasOwn(state, field)),
+  z.refine(({ state, durable, show, machine }) =>
+    // A machine may show an optional field.
+    [...durable, ...(machine ? [] : show)].every((field) => Object.hasOwn(state, field)),
   ),
 );
 

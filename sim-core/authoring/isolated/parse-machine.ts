@@ -1,16 +1,19 @@
 /** Validates the structure of a user's XState machine, and the replies of its functions. */
 import * as z from 'zod/mini';
-import { ok, type Problem, type Result } from '../../base/result.ts';
+import { isOwnKey } from '../../base/packed.ts';
+import { ok, type Result } from '../../base/result.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
+import { FUNCTION_VERBS } from '../program/machine.ts';
 import type * as Declared from '../program/machine.ts';
 import type { MachineReply, MachineRequest } from '../program/machine.ts';
 import { GHOST_FIELD } from '../program/program.ts';
 import { createUserMachine } from '../scenario/machine.ts';
-import { createPart } from '../scenario/part.ts';
-import { createEffectSchema, fieldsAmong, findExactProblem, LOSSES } from './parse-step.ts';
+import { createPart, listTimers } from '../scenario/part.ts';
+import { createEffectSchema, findExactProblem, findRequestProblem, LOSSES } from './parse-step.ts';
 import {
+  ARGUMENTS,
   CALLERS,
   DATA,
   FIELDS,
@@ -23,13 +26,17 @@ import {
   PROBLEM,
   TIMER,
 } from './schemas.ts';
-import { object, parseReply, refuse, toPrintable, type Schema } from './schemas.ts';
+import { object, parseReply, range, refuse, TITLE, toPrintable, type Schema } from './schemas.ts';
 
 const MAX_ITEMS = 256;
 const MAX_EFFECTS = 1000;
 
 const KEY = matching(/^\P{Cc}*$/u, 240);
-const FUNCTION = object<Declared.FunctionDeclaration>({ index: integer(), name: KEY });
+const FUNCTION = object<Declared.FunctionDeclaration>({
+  index: integer(),
+  name: KEY,
+  does: z.enum(FUNCTION_VERBS),
+});
 const ACTIONS = list(FUNCTION, MAX_ITEMS);
 
 const TRANSITION = object<Declared.TransitionDeclaration>({
@@ -39,6 +46,17 @@ const TRANSITION = object<Declared.TransitionDeclaration>({
   actions: ACTIONS,
 });
 const TRANSITIONS = list(TRANSITION, MAX_ITEMS);
+
+const INVOKE = object<Declared.InvokeDeclaration>({
+  id: TITLE,
+  actor: TITLE,
+  systemId: z.nullable(TITLE),
+  hasOnSnapshot: z.boolean(),
+  child: z.nullable(integer()),
+  timer: z.nullable(TIMER),
+  input: integer(),
+  run: integer(),
+});
 
 const STATE: Schema<Declared.StateDeclaration> = object<Declared.StateDeclaration>({
   id: z.nullable(KEY),
@@ -53,18 +71,34 @@ const STATE: Schema<Declared.StateDeclaration> = object<Declared.StateDeclaratio
   after: z.record(TIMER, TRANSITIONS),
   always: TRANSITIONS,
   onDone: TRANSITIONS,
+  invoke: list(INVOKE, MAX_ITEMS),
   states: z.record(
     KEY,
     z.lazy(() => STATE),
   ),
 });
 
+const CHART = { root: STATE, delays: z.record(TIMER, integer()) };
+
 export const MACHINE = object<Declared.MachineDeclaration>({
-  root: STATE,
+  ...CHART,
   value: DATA,
   contexts: z.record(NAME, FIELDS),
-  delays: z.record(TIMER, integer()),
   receive: integer(),
+  invokes: z.boolean(),
+  children: list(object<Declared.ChartDeclaration>(CHART), MAX_ITEMS),
+  results: list(TIMER, MAX_ITEMS),
+  commands: list(
+    z.strictObject({ name: matching(/^[^\s\p{Cc}\p{Cs}]+$/u, 240), args: ARGUMENTS }),
+    MAX_ITEMS,
+  ),
+  skipped: list(KEY, MAX_EFFECTS),
+  saves: z.nullable(
+    z.strictObject({
+      value: z.boolean(),
+      fields: z.union([z.literal('all'), list(KEY, MAX_ITEMS)]),
+    }),
+  ),
 });
 
 /** False if XState or the kernel rejects the role's machine, for example for a missing target. */
@@ -75,33 +109,79 @@ export function canCreateMachine(role: RoleDeclaration): boolean {
     const machine = createUserMachine(site, role.machine);
     createPart(role, machine, {});
     machine.resolveState({ value: {}, context: {} });
-    return true;
+    return hasKnownInvocations(role, role.machine);
   } catch {
     return false;
   }
 }
 
+function hasKnownInvocations(role: RoleDeclaration, machine: Declared.MachineDeclaration): boolean {
+  const isValid = ({ invoke, states }: Declared.StateDeclaration): boolean =>
+    Object.values(states).every(isValid) &&
+    invoke.every(
+      ({ child, timer }) =>
+        machine.invokes &&
+        (child ?? -1) < machine.children.length &&
+        (timer === null || listTimers(role).includes(timer)),
+    );
+  return [machine, ...machine.children].every(({ root }) => isValid(root));
+}
+
 export type CallParser = (text: string, request: MachineRequest) => Result<MachineReply>;
+
+const EVENT = z.strictObject({ type: INPUT_TYPE, $event: DATA });
+
+function createLocalSchema(role: RoleDeclaration): Schema<Declared.LocalAction> {
+  const position = integer();
+  const timer = z.enum(listTimers(role));
+  const delay = z.nullable(
+    object<Declared.LocalDelay>({ timer, id: z.nullable(TITLE), range: range() }),
+  );
+  const to = matching(/^\P{Cc}*$/u, 2000);
+  return z.union([
+    z.strictObject({
+      position,
+      does: z.literal('send'),
+      to,
+      isChild: z.boolean(),
+      event: EVENT,
+      delay,
+    }),
+    z.strictObject({ position, does: z.literal('cancel'), id: z.string() }),
+    z.strictObject({ position, does: z.enum(['finish', 'fail']), value: DATA }),
+  ]);
+}
+
+/** A context may gain fields, but only the simulator writes its actors and its saved state. */
+const CHANGES = FIELDS.check(
+  z.refine((fields) =>
+    Object.keys(fields).every((key) => isOwnKey(key) || [GHOST_FIELD, EXACT_FIELD].includes(key)),
+  ),
+);
 
 export function createCallParser(declaration: Declaration, role: RoleDeclaration): CallParser {
   const schema = z.union([
     z.strictObject(PROBLEM),
-    object<Exclude<MachineReply, Problem>>({
+    object<Declared.MachineResult>({
       result: DATA,
-      changes: z.nullable(fieldsAmong([...Object.keys(role.state), GHOST_FIELD, EXACT_FIELD])),
-      raised: list(z.strictObject({ type: INPUT_TYPE, $event: DATA }), MAX_ITEMS),
+      changes: z.nullable(CHANGES),
+      raised: list(EVENT, MAX_ITEMS),
       effects: list(createEffectSchema(declaration, role), MAX_EFFECTS),
       lines: list(LINE, MAX_EFFECTS + 1),
+      local: z.exactOptional(list(createLocalSchema(role), MAX_EFFECTS)),
+      skipped: z.exactOptional(list(KEY, MAX_EFFECTS)),
       losses: z.optional(LOSSES),
       readsCallsOf: CALLERS,
     }),
   ]);
-  const delays = Object.entries(role.machine?.delays ?? {});
+  const charts = role.machine ? [role.machine, ...role.machine.children] : [];
+  const delays = charts.flatMap((chart) => Object.entries(chart.delays));
   return (text, request) => {
     const reply = parseReply(text, schema);
     if (!reply.ok) return reply;
     if ('error' in reply.value) return ok(toPrintable(reply.value));
-    const problem = findExactProblem(reply.value, request);
+    const problem =
+      findExactProblem(reply.value, request) ?? findRequestProblem(reply.value, request);
     if (problem !== null) return refuse(problem);
     // A delay's function does not know the name of its timer.
     const [name = ''] = delays.find(([, one]) => one === request.index) ?? [];
@@ -118,5 +198,5 @@ export function createCallParser(declaration: Declaration, role: RoleDeclaration
 function isMachineEffect({ type, params }: Effect): boolean {
   if (type === 'setTimer' || type === 'clearTimer')
     return params.name !== '' && params.fires !== '';
-  return type === 'send' || type === 'reply' || type === 'note';
+  return type === 'send' || type === 'reply' || type === 'note' || type === 'request';
 }

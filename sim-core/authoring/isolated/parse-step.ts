@@ -78,7 +78,7 @@ export function findExactProblem(
   return hasExact && !fidelity?.isFaithful ? 'it has a field that nobody asked for' : null;
 }
 
-export function fieldsAmong(names: readonly string[]): Schema<Fields> {
+function fieldsAmong(names: readonly string[]): Schema<Fields> {
   return FIELDS.check(z.refine((one) => Object.keys(one).every((key) => names.includes(key))));
 }
 
@@ -168,9 +168,9 @@ function findFailure(effects: readonly Effect[]): Problem | undefined {
 }
 
 /** The kernel repeats a step until it has no request, so each request must be new. */
-function findRequestProblem(
+export function findRequestProblem(
   { changes, effects }: StepReply,
-  { input }: StepRequest,
+  { input }: Pick<StepRequest, 'input'>,
 ): string | null {
   const request = effects.find((one) => one.type === 'request')?.params;
   if (request === undefined) return null;

@@ -6,6 +6,7 @@ import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import { err, ok, toProblem, type Problem, type Result } from '../../base/result.ts';
 import { escapeTimer, unescapeTimer } from '../../base/timer-names.ts';
+import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/command-spec.ts';
 import { ratio } from '../../spec/field-schemas.ts';
 import { MAP, SET } from '../program/data.ts';
 
@@ -69,6 +70,15 @@ export const TIMER = matching(/^[^\p{Cc}\p{Cs}]+$/u, 360).check(
 export const TITLE = matching(/^[^\p{Cc}\p{Cs}]+$/u, 240);
 export const LINE = integer();
 export const CALLERS = z.optional(list(z.string(), 100_000));
+
+const ARGUMENT_VALUE = matching(/^[^\p{Cc}\p{Cs}]+$/u, 64);
+const ARGUMENT = object<ArgumentSpec>({
+  name: NAME,
+  choices: z.optional(list(ARGUMENT_VALUE, 256, 1)),
+  isInteger: z.optional(z.literal(true)),
+  example: z.optional(ARGUMENT_VALUE),
+});
+export const ARGUMENTS = list(ARGUMENT, MAX_ARGUMENTS);
 
 /** The fields of an error. The other codes are the host's, so the guest cannot claim them. */
 export const PROBLEM = {

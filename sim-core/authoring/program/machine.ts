@@ -1,22 +1,41 @@
 /** A user's XState machine at the boundary: its structure as JSON, with numbered functions. */
-import type { Fields } from '../../base/fields.ts';
+import { getFields, type Fields } from '../../base/fields.ts';
+import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { Problem } from '../../base/result.ts';
+import type { ArgumentSpec } from '../../kernel/command-spec.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
+import type { NodeView } from '../../kernel/system-view.ts';
 import type { Fidelity, Loss } from './fidelity.ts';
 import type { CallIdReads } from './program.ts';
 
-export interface MachineDeclaration {
+/** The statechart of a role's machine, or of a child machine. */
+export interface ChartDeclaration {
   readonly root: StateDeclaration;
+  /** By timer, the function that sets it. */
+  readonly delays: { readonly [timer: string]: number };
+}
+
+export interface MachineDeclaration extends ChartDeclaration {
   /** The initial state value. */
   readonly value: Json;
   /** The initial context of each node, packed. */
   readonly contexts: { readonly [node: string]: Fields };
-  /** By timer, the function that sets it. */
-  readonly delays: { readonly [timer: string]: number };
-  /** The function that accepts a message, before the machine handles it. */
+  /** The function that accepts a message or a command, before the machine handles it. */
   readonly receive: number;
+  /** True if any of its states invokes an actor. */
+  readonly invokes: boolean;
+  /** The machines that it invokes, at any depth. */
+  readonly children: readonly ChartDeclaration[];
+  /** The timers that stand for the work of an actor with listed outcomes. They are no timeouts. */
+  readonly results: readonly string[];
+  /** One for each type of event. */
+  readonly commands: readonly { readonly name: string; readonly args: readonly ArgumentSpec[] }[];
+  /** The plain functions among the actions, except those that `ignore` lists. */
+  readonly skipped: readonly string[];
+  /** What survives a crash in `SAVED_FIELD`. The initial context lacks these fields. */
+  readonly saves: { readonly value: boolean; readonly fields: readonly string[] | 'all' } | null;
 }
 
 /** The fields have the same meaning as in XState's configuration. `after` is keyed by timer. */
@@ -30,11 +49,32 @@ export interface StateDeclaration {
   readonly entry: readonly FunctionDeclaration[];
   readonly exit: readonly FunctionDeclaration[];
   readonly output: number | null;
+  /** Includes the `onDone`, `onError` and `onSnapshot` of each invocation. */
   readonly on: { readonly [event: string]: readonly TransitionDeclaration[] };
   readonly after: { readonly [timer: string]: readonly TransitionDeclaration[] };
   readonly always: readonly TransitionDeclaration[];
   readonly onDone: readonly TransitionDeclaration[];
+  readonly invoke: readonly InvokeDeclaration[];
   readonly states: { readonly [key: string]: StateDeclaration };
+}
+
+export interface InvokeDeclaration {
+  readonly id: string;
+  /** The name by which the user binds it. */
+  readonly actor: string;
+  readonly systemId: string | null;
+  readonly hasOnSnapshot: boolean;
+  /** An index into `children`, or null if the actor is bound. */
+  readonly child: number | null;
+  /** The timer of an actor with listed outcomes. */
+  readonly timer: string | null;
+  /** The function that computes its input. */
+  readonly input: number;
+  /**
+   * The function that stands for the actor. Its event is `xstate.init`, a reply, a timer, or an
+   * event from another actor. For a child machine it returns the initial context.
+   */
+  readonly run: number;
 }
 
 export interface TransitionDeclaration {
@@ -44,10 +84,22 @@ export interface TransitionDeclaration {
   readonly actions: readonly FunctionDeclaration[];
 }
 
-/** A guard or an action. The name is for the inspector, and is empty if there is none. */
+export const FUNCTION_VERBS = [
+  'test',
+  'update',
+  'send',
+  'raise',
+  'cancel',
+  'emit',
+  'log',
+  'skip',
+] as const;
+
+/** A guard or an action. The name and the verb are for the inspector. The name may be empty. */
 export interface FunctionDeclaration {
   readonly index: number;
   readonly name: string;
+  readonly does: (typeof FUNCTION_VERBS)[number];
 }
 
 /** A call of one of a machine's functions, during a step. */
@@ -56,25 +108,78 @@ export interface MachineRequest {
   readonly index: number;
   /** The state value. */
   readonly value: Json;
-  /** A field that is missing has its initial value. */
+  /** For the role's own machine, a field that is missing has its initial value. */
   readonly context: Fields;
   /** The input of the step. */
   readonly input: Input;
   /** The current event: that input, or an event that was raised during the step. */
   readonly event: Input;
+  /** The invoked actor that the function belongs to, such as `order/payment`. */
+  readonly actor?: string;
+  /** The running actors that have a `systemId`. */
+  readonly system?: { readonly [systemId: string]: string };
+  /** The number of calls before this one, in a step that has drawn a random number. */
+  readonly serial?: number;
   readonly fidelity?: Fidelity;
 }
 
-export type MachineReply =
-  | Problem
-  | (CallIdReads & {
-      /** The result of a guard, or the packed output of a final state. Otherwise null. */
-      readonly result: Json;
-      /** The context fields that change, or null if none does. */
-      readonly changes: Fields | null;
-      readonly raised: readonly Input[];
-      readonly effects: readonly Effect[];
-      /** The line of the function or 0, and then one line per effect. */
-      readonly lines: readonly number[];
-      readonly losses?: readonly Loss[];
-    });
+export type MachineReply = Problem | MachineResult;
+
+export interface MachineResult extends CallIdReads {
+  /** The result of a guard, a packed output or input, or the id of a bound actor's call. */
+  readonly result: Json;
+  /** The context fields that change, or null if none does. */
+  readonly changes: Fields | null;
+  readonly raised: readonly Input[];
+  readonly effects: readonly Effect[];
+  /** The line of the function or 0, and then one line per effect. */
+  readonly lines: readonly number[];
+  readonly local?: readonly LocalAction[];
+  /** The names of the plain functions that it has left out. */
+  readonly skipped?: readonly string[];
+  readonly losses?: readonly Loss[];
+}
+
+/** An action that stays within the node. It follows the first `position` effects. */
+export type LocalAction = { readonly position: number } & LocalActionBody;
+
+export type LocalActionBody =
+  | {
+      readonly does: 'send';
+      /** An actor's name. If `isChild` is true, the sender must be invoking that actor. */
+      readonly to: string;
+      readonly isChild: boolean;
+      readonly event: PackedEvent;
+      readonly delay: LocalDelay | null;
+    }
+  | { readonly does: 'cancel'; readonly id: string }
+  /** An actor ends with this packed output or error. */
+  | { readonly does: 'finish' | 'fail'; readonly value: Json };
+
+export type PackedEvent = { readonly type: string; readonly $event: Json };
+
+export interface LocalDelay {
+  readonly timer: string;
+  readonly id: string | null;
+  readonly range: Range;
+}
+
+/** The context field that holds a machine's durable state value and optional fields. */
+export const SAVED_FIELD = '$saved';
+
+/** Returns the name of an invoked actor. A node's name has no slash. */
+export function nameChild(parent: string, id: string): string {
+  return `${parent}/${id.replaceAll('%', '%25').replaceAll('/', '%2F')}`;
+}
+
+/** Returns a node's state value and context. A crashed node has those that it would restore. */
+export function readMachine(
+  declared: MachineDeclaration,
+  { name, value, fields }: NodeView,
+): { readonly value: Json; readonly fields: Fields } {
+  const saved = getFields(fields[SAVED_FIELD] ?? null);
+  return {
+    value: value ?? saved['value'] ?? declared.value,
+    fields: { ...declared.contexts[name], ...getFields(saved['context'] ?? null), ...fields },
+  };
+}

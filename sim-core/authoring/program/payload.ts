@@ -5,6 +5,7 @@
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { CLASS, isOwnKey } from '../../base/packed.ts';
+import type { Input } from '../../kernel/stepper.ts';
 
 export const ESCAPED_FIELDS: readonly string[] = ['type', 'from', 'request', 'replyTo'];
 
@@ -39,4 +40,10 @@ export function toBody(payload: { readonly [field: string]: Json | undefined }):
   return isSorted
     ? body
     : Object.fromEntries(Object.entries(body).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** True if the input replies to a call that this node has made. */
+export function isReplyToCall(node: string, input: Input): boolean {
+  const isOwnCall = input.request?.startsWith(`${node}#`) ?? false;
+  return isOwnCall && (input.from !== node || input[OWN_REPLY_FIELD] === true);
 }

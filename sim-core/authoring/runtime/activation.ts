@@ -82,9 +82,10 @@ export class Activation {
   stopped: Request | 'waiting' | null = null;
   /** True while a `where` or the condition of `me.waitUntil` runs. */
   isTesting = false;
+  /** Numbers the random draws of the step. */
+  draws = 0;
   private readonly answers: Answers;
   private choices = 0;
-  private draws = 0;
   /** The number of combinations of the draws that were choices. */
   private combinations = 1;
   private drawNote: { type: 'note'; params: { text: string; why: 'choice' } } | null = null;

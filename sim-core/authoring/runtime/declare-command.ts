@@ -44,13 +44,20 @@ function toWord(value: unknown, what: string): string {
 
 function toArgument([given, example]: [string, unknown]): ArgumentSpec {
   const name = toWord(given, 'An argument’s name');
+  const argument = findArgument(name, example);
+  if (argument) return argument;
+  const expected = 'an integer, a string of 1 to 64 characters, or a list of such strings';
+  throw new UsageError(`The example of “${name}” should be ${expected}, not ${show(example)}.`);
+}
+
+/** Returns null if no command can take such a value. */
+export function findArgument(name: string, example: unknown): ArgumentSpec | null {
   if (typeof example === 'number' && Number.isInteger(example) && Math.abs(example) < 1e9)
     return { name, isInteger: true, example: String(example) };
   if (isValue(example)) return { name, example };
   const choices: unknown[] = Array.isArray(example) ? [...example] : [];
   if (isValue(choices[0]) && choices.every(isValue)) return { name, choices, example: choices[0] };
-  const expected = 'an integer, a string of 1 to 64 characters, or a list of such strings';
-  throw new UsageError(`The example of “${name}” should be ${expected}, not ${show(example)}.`);
+  return null;
 }
 
 function isValue(value: unknown): value is string {
@@ -58,7 +65,7 @@ function isValue(value: unknown): value is string {
 }
 
 /** The engine has checked the words against the declaration. */
-function readArguments(args: readonly ArgumentSpec[], words: unknown): object {
+export function readArguments(args: readonly ArgumentSpec[], words: unknown): object {
   const entries = args.map(({ name, isInteger }, index) => {
     const word = String(Reflect.get(Object(words), index));
     return [name, isInteger ? Number(word) + 0 : word];

@@ -1,188 +1,159 @@
-/** `sim.machine`: describes an XState machine as JSON, and numbers its functions. */
-import type { AnyStateMachine, AnyStateNode } from 'xstate';
+/** `sim.machine`: declares a role whose nodes run an XState machine. */
 import type { Fields } from '../../base/fields.ts';
 import { canonical } from '../../base/json.ts';
-import { CLASS } from '../../base/packed.ts';
+import { formatKey } from '../../base/packed.ts';
 import { unescapeTimer } from '../../base/timer-names.ts';
 import { pack } from '../program/data.ts';
-import { suggestName, UsageError } from '../program/errors.ts';
-import type { FunctionDeclaration, StateDeclaration } from '../program/machine.ts';
-import type { TransitionDeclaration } from '../program/machine.ts';
-import { show, toEventType, toList, toName, toOptions, toRange } from './arguments.ts';
-import type { Options } from './arguments.ts';
+import { findLine, suggestName, UsageError } from '../program/errors.ts';
+import type { ChartDeclaration, MachineDeclaration } from '../program/machine.ts';
+import { isRecord, show, toList, toName, toOptions, toRange, type Options } from './arguments.ts';
 import { addRole, createHandle, listShownFields, nameNodes } from './declare-role.ts';
 import { NODE_OPTIONS } from './declare-role.ts';
-import type { Definition, MachineFunction, MachineSource } from './definition.ts';
-import { findAction, getName, nameTimer, refuseSpawn } from './machine-actions.ts';
-import { packInitialState } from './state-fields.ts';
+import type { Definition, RoleDefinition } from './definition.ts';
+import { addChart, addFunction, describeChart, isMachine } from './describe-chart.ts';
+import { CONSTANT_SOURCES, guards } from './guards.ts';
+import { nameTimer, refuseSpawn } from './machine-actions.ts';
+import { checkBindings } from './machine-bindings.ts';
+import { declareEvents } from './machine-commands.ts';
+import { mayAssign, packContext } from './machine-context.ts';
+import type { Chart, MachineSource } from './machine-definition.ts';
+import { defineReferences, identifyNode, references } from './machine-refs.ts';
+import { toFieldKey } from './state-fields.ts';
 
-export function declareMachine(definition: Definition, [name, given, settings]: unknown[]): object {
-  const options = toOptions(settings, 'sim.machine', [...NODE_OPTIONS, ...MACHINE_OPTIONS]);
-  // The check below makes sure that this is a machine.
-  const machine = given as AnyStateMachine | undefined;
-  if (machine?.root === undefined || machine.implementations === undefined) {
-    throw new UsageError(`sim.machine takes the result of createMachine, not ${show(given)}.`);
-  }
-  const names = nameNodes(definition, toName(name, 'A role’s name'), options);
-  const inputs = new Map(names.map((node) => [node, toInput(options['input'], node, names)]));
-  const contexts = createContexts(machine, inputs);
-  const [first = {}, ...others] = Object.values(contexts);
-  const shared = Object.entries(first).filter(([field, value]) =>
-    others.every((other) => canonical(other[field] ?? null) === canonical(value)),
+export function declareMachine(definition: Definition, [name, machine, given]: unknown[]): object {
+  const options = toOptions(given, 'sim.machine', [...NODE_OPTIONS, ...MACHINE_OPTIONS]);
+  if (!isMachine(machine))
+    throw new UsageError(`sim.machine takes the result of createMachine, not ${show(machine)}.`);
+  const source = createSource(
+    options,
+    nameNodes(definition, toName(name, 'A role’s name'), options),
   );
-  const defaults = { show: options['show'] ?? listShownFields(Object.fromEntries(shared)) };
-  const role = addRole(definition, name, { ...options, ...defaults }, first);
-  const delays: Options = { ...Object(options['delays']) };
-  const source: MachineSource = {
-    machine,
-    inputs,
-    delays: { ...machine.implementations.delays, ...delays },
-    ignore: toList(options['ignore'] ?? []),
-    timers: new Map(
-      Object.keys(machine.implementations.delays).map((one) => [nameTimer(one), one]),
-    ),
-    events: new Set(),
-    functions: [{ kind: 'receive', code: null }],
-  };
-  const root = describeRoot(source, role.line);
-  for (const [delay, time] of Object.entries(delays)) {
-    toRange(time, `The delay “${delay}”`);
-    if (source.timers.has(nameTimer(delay))) continue;
-    const hint = suggestName(delay, [...source.timers.keys()].map(unescapeTimer));
-    throw new UsageError(`The machine has no delay “${delay}”. ${hint}`);
-  }
+  const own = addChart(source, machine);
+  const receive = addFunction(source, { kind: 'receive', chart: own, code: null });
+  const contexts = createContexts(source, own);
+  const chart = describeOwnChart(source, own, findLine(definition.file));
+  const { role, saves } = addMachineRole(definition, { name, options, contexts }, source, own);
+  const results = [...source.bindings.values()].flatMap((one) =>
+    one && 'timer' in one ? [one.timer] : [],
+  );
   const unused = { call: () => {}, line: role.line };
-  for (const type of source.events) role.messages.set(type, unused);
-  const timers = [...source.timers].map(([timer, code]) => {
-    role.timers.set(timer, unused);
-    return [timer, addFunction(source, 'delay', code).index];
-  });
-  const value = pack(machine.resolveState({ value: {}, context: {} }).value, 'The state value');
-  const declaration = { root, value, contexts, delays: Object.fromEntries(timers), receive: 0 };
-  role.machine = { ...source, declaration };
+  for (const type of own.events) role.messages.set(type, unused);
+  for (const timer of [...listDelays(source), ...results]) role.timers.set(timer, unused);
+  const commands = declareEvents([...own.events], toTable(options, 'events'));
+  const declaration: MachineDeclaration = {
+    ...chart,
+    value: pack(machine.resolveState({ value: {}, context: {} }).value, 'The state value'),
+    contexts,
+    receive,
+    invokes: own.childIds.size > 0,
+    children: source.children,
+    results,
+    commands: commands.map((one) => ({ name: one.name, args: one.args })),
+    skipped: [...source.skipped],
+    saves,
+  };
+  const readers = new Map(commands.map((one) => [one.name, one.read]));
+  role.machine = { ...source, declaration, own, commands: readers };
   return createHandle(definition, role, {});
 }
 
-const MACHINE_OPTIONS = ['input', 'delays', 'ignore'];
+const MACHINE_OPTIONS = ['input', 'actors', 'events', 'delays', 'ignore'];
 
-function toInput(input: unknown, name: string, nodes: readonly string[]): unknown {
-  const node = { name, index: nodes.indexOf(name), peers: nodes.filter((one) => one !== name) };
-  return typeof input === 'function' ? input(node) : (input ?? node);
+function createSource(options: Options, nodes: readonly string[]): MachineSource {
+  const toInput = (name: string): unknown => {
+    const [{ input }, node] = [options, identifyNode(name, nodes)];
+    return typeof input === 'function' ? input(node) : (input ?? node);
+  };
+  return {
+    inputs: new Map(nodes.map((node) => [node, toInput(node)])),
+    delays: { ...Object(options['delays']) },
+    actors: toTable(options, 'actors'),
+    ignore: toList(options['ignore'] ?? []),
+    charts: [],
+    children: [],
+    functions: [],
+    bindings: new Map(),
+    actorNames: new Set(),
+    systemIds: new Set(),
+    skipped: new Set(),
+  };
 }
 
-function createContexts(
-  { config: { context = {} } }: AnyStateMachine,
-  inputs: ReadonlyMap<string, unknown>,
-): Record<string, Fields> {
-  const contexts = [...inputs].map(([self, input]) => {
-    const args = { input, self, spawn: refuseSpawn };
-    const initial: unknown = typeof context === 'function' ? context(args) : context;
-    return [self, packInitialState(initial, 'context')] as const;
-  });
-  if (contexts.some(([, one]) => CLASS in one)) {
-    throw new UsageError(
-      '“assign” copies a context without its class. Put the instance in a field.',
-    );
+function toTable(options: Options, name: string): Options {
+  const table = options[name] ?? {};
+  if (isRecord(table)) return { ...table };
+  throw new UsageError(
+    `“${name}” should be an object with a field for each name, not ${show(table)}.`,
+  );
+}
+
+function createContexts({ inputs }: MachineSource, { machine }: Chart): Record<string, Fields> {
+  const [{ context = {} }, sources] = [machine.config, guards.machine];
+  defineReferences();
+  [references.nodes, guards.machine] = [inputs, CONSTANT_SOURCES];
+  try {
+    const contexts = [...inputs].map(([self, input]) => {
+      const args = { input, self, spawn: refuseSpawn };
+      return [self, packContext(typeof context === 'function' ? context(args) : context)] as const;
+    });
+    if (new Set(contexts.map(([, one]) => Object.keys(one).sort().join())).size > 1)
+      throw new UsageError('The context should have the same fields on every node.');
+    return Object.fromEntries(contexts);
+  } finally {
+    [references.nodes, guards.machine] = [null, sources];
   }
-  if (new Set(contexts.map(([, one]) => Object.keys(one).sort().join())).size > 1) {
-    throw new UsageError('The context should have the same fields on every node.');
-  }
-  return Object.fromEntries(contexts);
 }
 
 /** A stack trace from deep inside the machine is too short to reach the user's line. */
-function describeRoot(source: MachineSource, line: number): StateDeclaration {
+function describeOwnChart(source: MachineSource, own: Chart, line: number): ChartDeclaration {
   try {
-    return describeState(source, source.machine.root);
+    const chart = describeChart(source, own);
+    checkBindings(source);
+    for (const [delay, time] of Object.entries(source.delays)) {
+      toRange(time, `The delay “${delay}”`);
+      if (listDelays(source).includes(nameTimer(delay))) continue;
+      const hint = suggestName(delay, listDelays(source).map(unescapeTimer));
+      throw new UsageError(`The machine has no delay “${delay}”. ${hint}`);
+    }
+    return chart;
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(error.message, error.line || line) : error;
   }
 }
 
-function describeState(source: MachineSource, state: AnyStateNode): StateDeclaration {
-  const { id = null, target, initial, entry, exit, on = {}, after = {} } = state.config;
-  const where = state.parent ? `The state “${state.path.join('.')}”` : 'The machine';
-  if (state.invoke.length > 0) {
-    throw new UsageError(
-      `${where} invokes an actor. Make that actor a role, and send it a message.`,
-    );
-  }
-  const describeAll = (transitions: unknown): TransitionDeclaration[] =>
-    toList(transitions).map((one) => describeTransition(source, one, where));
-  const describeEvent = ([type, transitions]: [string, unknown]) => {
-    if (!type.startsWith('xstate.')) source.events.add(type);
-    if (!/^xstate\.|(^|\.)\*$/.test(type)) toEventType(type);
-    return [type, describeAll(transitions)];
-  };
-  const describeDelay = ([key, transitions]: [string, unknown]) => {
-    const delay = Number.isNaN(Number(key)) ? key : Number(key);
-    return [addTimer(source, delay, ''), describeAll(transitions)];
-  };
-  return {
-    id,
-    type: state.type,
-    history: state.history,
-    target: toList(target ?? []).map(String),
-    initial: initial === undefined ? null : describeTransition(source, initial, where),
-    entry: describeActions(source, entry, where),
-    exit: describeActions(source, exit, where),
-    output: state.output === undefined ? null : addFunction(source, 'output', state.output).index,
-    on: Object.fromEntries(Object.entries(on).map(describeEvent)),
-    after: Object.fromEntries(Object.entries(after).map(describeDelay)),
-    always: describeAll(state.config.always ?? []),
-    onDone: describeAll(state.config.onDone ?? []),
-    states: Object.fromEntries(
-      Object.entries(state.states).map(([key, child]) => [key, describeState(source, child)]),
-    ),
-  };
+function listDelays({ charts }: MachineSource): string[] {
+  return [...new Set(charts.flatMap(({ timers }) => [...timers.keys()]))];
 }
 
-function describeTransition(
+interface RoleArguments {
+  readonly name: unknown;
+  readonly options: Options;
+  readonly contexts: Record<string, Fields>;
+}
+
+/** `durable` and `show` may name optional fields. `value` is the state, unless it is a field. */
+function addMachineRole(
+  definition: Definition,
+  { name, options, contexts }: RoleArguments,
   source: MachineSource,
-  given: unknown,
-  where: string,
-): TransitionDeclaration {
-  const { target, reenter, guard, actions }: Options =
-    typeof given === 'object' ? { ...given } : { target: given };
-  const [name, named] = [getName(guard), source.machine.implementations.guards];
-  if (name !== '' && !Object.hasOwn(named, name)) {
-    const hint = suggestName(name, Object.keys(named));
-    throw new UsageError(`The machine has no guard “${name}”. ${hint}`);
-  }
-  return {
-    target: toList(target || []).map(String),
-    reenter: Boolean(reenter),
-    guard: guard === undefined ? null : addFunction(source, 'guard', guard),
-    actions: describeActions(source, actions, where),
-  };
-}
-
-function describeActions(
-  source: MachineSource,
-  actions: unknown,
-  where: string,
-): FunctionDeclaration[] {
-  return toList(actions ?? []).flatMap((given) => {
-    const action = findAction(source, given, where);
-    if (action?.delay !== undefined) addTimer(source, action.delay, getName(action.event));
-    return action === null ? [] : [addFunction(source, 'action', given)];
-  });
-}
-
-function addTimer({ timers, delays }: MachineSource, delay: unknown, event: string): string {
-  if (typeof delay === 'string' && !Object.hasOwn(delays, delay)) {
-    const advice = `Add it with delays: { ${delay}: [low, high] }.`;
-    throw new UsageError(`The delay “${delay}” has no length. ${advice}`);
-  }
-  const timer = nameTimer(delay, event);
-  timers.set(timer, delay);
-  return timer;
-}
-
-function addFunction(
-  { functions }: MachineSource,
-  kind: MachineFunction['kind'],
-  code: unknown,
-): FunctionDeclaration {
-  return { index: functions.push({ kind, code }) - 1, name: getName(code) };
+  own: Chart,
+): { role: RoleDefinition; saves: MachineDeclaration['saves'] } {
+  const [first = {}, ...others] = Object.values(contexts);
+  const shared = Object.entries(first).filter(([field, value]) =>
+    others.every((other) => canonical(other[field] ?? null) === canonical(value)),
+  );
+  const declared = Object.keys(first).map(formatKey);
+  const keepsAll = options['durable'] === true;
+  const listed = keepsAll ? declared : toList(options['durable'] ?? []).map(String);
+  const value = keepsAll || (listed.includes('value') && !declared.includes('value'));
+  const durable = listed.filter((field) => field !== 'value' || declared.includes(field));
+  const shown = toList(options['show'] ?? listShownFields(Object.fromEntries(shared))).map(String);
+  const isOptional = (field: string) => !declared.includes(field) && mayAssign(source, own, field);
+  const fields = durable.filter(isOptional).map(toFieldKey);
+  const optional = [...fields, ...shown.filter(isOptional).map(toFieldKey)];
+  const state = { ...first, ...Object.fromEntries(optional.map((key) => [key, null])) };
+  const settings = { ...options, durable: durable.filter((one) => !isOptional(one)), show: shown };
+  const role = Object.assign(addRole(definition, name, settings, state), { state: first });
+  const saves = { value, fields: keepsAll ? ('all' as const) : fields };
+  return { role, saves: value || fields.length > 0 ? saves : null };
 }

@@ -1,5 +1,4 @@
 /** A described protocol on the runtime's side: its declarations, with the user's functions. */
-import type { AnyStateMachine } from 'xstate';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import type {
   ByzantineDeclaration,
@@ -9,9 +8,9 @@ import type {
   RoleDeclaration,
 } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import type { MachineDeclaration } from '../program/machine.ts';
 import type { ClaimSource, ForeignRole } from '../program/program.ts';
-import { show, toList, type Options } from './arguments.ts';
+import { show, toList } from './arguments.ts';
+import type { MachineDefinition } from './machine-definition.ts';
 
 export interface UserFunction extends Located {
   readonly call: (...args: unknown[]) => unknown;
@@ -34,30 +33,6 @@ export interface RoleDefinition extends Omit<
   readonly hooks: Map<'onStart' | 'onRestart' | 'script' | 'until', UserFunction>;
   /** For a machine, only the keys of `messages` and `timers` are used. */
   machine: MachineDefinition | null;
-}
-
-/** A user's XState machine, with what `sim.machine` collects while it describes the machine. */
-export interface MachineSource {
-  readonly machine: AnyStateMachine;
-  /** By node. */
-  readonly inputs: ReadonlyMap<string, unknown>;
-  /** The lengths of the named delays. */
-  readonly delays: Options;
-  readonly ignore: readonly unknown[];
-  /** By timer, its delay as the machine gives it: a name, a number or a function. */
-  readonly timers: Map<string, unknown>;
-  readonly events: Set<string>;
-  readonly functions: MachineFunction[];
-}
-
-export interface MachineDefinition extends MachineSource {
-  readonly declaration: MachineDeclaration;
-}
-
-export interface MachineFunction {
-  readonly kind: 'guard' | 'action' | 'delay' | 'output' | 'receive';
-  /** As written in the machine's configuration. */
-  readonly code: unknown;
 }
 
 export interface ClaimDefinition extends ClaimDeclaration {

@@ -1,19 +1,27 @@
 /** Guard against a misspelt field in a claim, which could otherwise make the claim hold. */
 import { suggestName, UsageError } from '../program/errors.ts';
 
+export type FieldGuard = <Value extends object>(value: Value) => Value;
+
 /**
  * Returns a function that makes an object throw when a field that it lacks is read. The check is in
  * the object's prototype, so reading a field that exists costs nothing.
  * @param subject names such an object in the error message
+ * @param isOptional true for a field that may be missing
  */
-export function createFieldGuard(subject: string): <Value extends object>(value: Value) => Value {
+export function createFieldGuard(
+  subject: string,
+  isOptional?: (field: string) => boolean,
+): FieldGuard {
   const handler: ProxyHandler<object> = {
     get(target, field, object: object) {
       if (typeof field === 'symbol' || field in target || field === 'toJSON') {
         return Reflect.get(target, field, object);
       }
+      if (isOptional?.(field)) return undefined;
       const hint = suggestName(field, Object.getOwnPropertyNames(object));
-      throw new UsageError(`${subject} has no field “${field}”. ${hint}`);
+      const advice = isOptional ? ` If it is optional, first test '${field}' in context.` : '';
+      throw new UsageError(`${subject} has no field “${field}”. ${hint}${advice}`);
     },
     getPrototypeOf: () => null,
   };

@@ -1,13 +1,15 @@
 /** XState's built-in actions as data: which ones a node supports, and their lines. */
 import { escapeTimer } from '../../base/timer-names.ts';
 import { UsageError } from '../program/errors.ts';
+import type { FunctionDeclaration } from '../program/machine.ts';
 import { toTitle } from './arguments.ts';
-import type { MachineSource } from './definition.ts';
+import type { Chart } from './machine-definition.ts';
 
 /** The fields that XState's action creators attach to their results. */
 export interface BuiltInAction {
   readonly type: string;
   readonly assignment?: unknown;
+  readonly collect?: unknown;
   readonly to?: unknown;
   readonly event?: unknown;
   readonly delay?: unknown;
@@ -28,21 +30,34 @@ export function getName(reference: unknown): string {
   return typeof reference === 'object' ? String(Object(reference).type ?? '') : '';
 }
 
-/** Returns null for an action that is ignored. Throws if a node cannot perform the action. */
-export function findAction(
-  { machine, ignore }: MachineSource,
-  reference: unknown,
-  where: string,
-): BuiltInAction | null {
+/** Returns null for a plain function, and for a name that the application provides later. */
+export function findAction({ machine }: Chart, reference: unknown): BuiltInAction | null {
   const name = getName(reference);
-  if (ignore.includes(name)) return null;
-  // `findProblem` checks that this is a built-in action.
-  const action = (name === '' ? reference : machine.implementations.actions[name]) as BuiltInAction;
-  const problem = findProblem(action, name);
-  if (problem === null) return action;
-  const which = name === '' ? 'an action' : `the action “${name}”,`;
-  const subject = `${where} has ${which} ${name === '' ? 'that' : 'which'}`;
-  throw new UsageError(`${subject} ${problem}`, ACTION_LINES.get(action));
+  const action: BuiltInAction = Object(
+    name === '' ? reference : machine.implementations.actions[name],
+  );
+  if (typeof action.resolve !== 'function') return null;
+  if (action.type !== 'xstate.spawnChild' && action.type !== 'xstate.stopChild') return action;
+  throw new UsageError(SPAWNS, ACTION_LINES.get(action));
+}
+
+/** The name by which `ignore` lists an action. An anonymous function has the name of its place. */
+export function nameAction(reference: unknown, place: string): string {
+  const name = typeof reference === 'function' ? reference.name : getName(reference);
+  const isInferred = typeof reference === 'function' && ['entry', 'exit', 'actions'].includes(name);
+  return (name === '' || isInferred ? place : name).replace(/[\p{Cc}\p{Cs}]/gu, ' ').slice(0, 120);
+}
+
+const VERBS: Readonly<Record<string, FunctionDeclaration['does']>> = {
+  'xstate.sendTo': 'send',
+  'xstate.raise': 'raise',
+  'xstate.cancel': 'cancel',
+  'xstate.emit': 'emit',
+  'xstate.log': 'log',
+};
+
+export function getVerb(action: BuiltInAction | null): FunctionDeclaration['does'] {
+  return action === null ? 'skip' : (VERBS[action.type] ?? 'update');
 }
 
 /** A timer has the name of its delay. If the delay is a function, it has the name of its event. */
@@ -53,25 +68,7 @@ export function nameTimer(delay: unknown, event = ''): string {
 }
 
 export function refuseSpawn(): never {
-  throw new UsageError(`The machine ${SPAWNS}`);
+  throw new UsageError(SPAWNS);
 }
 
-export const DELAYS_DATA = 'raises an event with data after a delay. Keep the data in the context.';
-
-const SPAWNS = 'spawns or stops an actor. Make that actor a role, and send it a message.';
-
-function findProblem(action: BuiltInAction | undefined, name: string): string | null {
-  if (typeof action?.resolve !== 'function') {
-    const what = action
-      ? 'is a plain function, so a replay would repeat its effects'
-      : 'is missing';
-    const ignore = name === '' ? 'name it and list it in “ignore”' : `add ignore: ['${name}']`;
-    return `${what}. Use assign, sendTo, raise, emit or log, or ${ignore}.`;
-  }
-  const { type, to, delay, event } = action;
-  if (type === 'xstate.spawnChild' || type === 'xstate.stopChild') return SPAWNS;
-  if (to === '#_parent') return 'sends to its parent. A node has none, so use sendTo with a name.';
-  if (delay === undefined) return null;
-  if (type === 'xstate.sendTo') return 'sends with a delay. Wait with “after”, and then send.';
-  return typeof event === 'object' && Object.keys({ ...event }).length > 1 ? DELAYS_DATA : null;
-}
+const SPAWNS = 'The machine spawns or stops an actor. Invoke that actor, or make it a role.';

@@ -34,7 +34,9 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
   for (const name of resolveNodes(definition, who)) {
     const role = definition.roleByNode.get(name);
     const foreign = role && definition.foreignRoles.get(role.name)?.types;
-    if (!role || !(foreign ? matchesType(foreign, type) : canReceive(role, type))) {
+    // A machine's binding lists the replies to its calls.
+    const isForActor = role?.machine && isReply && request.startsWith(`${name}#`);
+    if (!role || !(isForActor || (foreign ? matchesType(foreign, type) : canReceive(role, type)))) {
       const hint = suggestName(type, foreign ?? [...(role?.messages.keys() ?? [])]);
       throw new UsageError(`${name} has no handler for “${type}”. ${hint}`);
     }
@@ -73,12 +75,6 @@ export function receiveMessage(activation: Activation, input: Input): MessageDat
   const [body, exact] = [toBody(input), input[EXACT_FIELD]];
   const message = request === '' ? { type, from, body } : { type, from, body, callId: request };
   return exact === undefined ? message : { ...message, exact };
-}
-
-/** True if the input replies to a call that this node has made. */
-export function isReplyToCall(node: string, input: Input): boolean {
-  const isOwnCall = input.request?.startsWith(`${node}#`) ?? false;
-  return isOwnCall && (input.from !== node || input[OWN_REPLY_FIELD] === true);
 }
 
 /** Returns the message as the user's code sees it. */

@@ -1,4 +1,5 @@
 /** What a claim reads: node states, messages in flight and true time. Each read returns a copy. */
+import { matchesState, type StateValue } from 'xstate';
 import type { Fields } from '../../base/fields.ts';
 import { canonical } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
@@ -7,11 +8,13 @@ import type { NodeView } from '../../kernel/system-view.ts';
 import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
+import { readMachine } from '../program/machine.ts';
 import { toBody } from '../program/payload.ts';
 import { isTraitor } from '../program/program.ts';
 import type { Definition, Reading, RoleDefinition } from './definition.ts';
 import { createFieldGuard } from './field-guard.ts';
 import { guards } from './guards.ts';
+import { checkPattern, getContextGuard, widenRole } from './machine-context.ts';
 import { current, unpackBody } from './faithful/keeper.ts';
 
 /** Thrown if a claim reads a time during model checking. */
@@ -56,24 +59,36 @@ export function readNodes(definition: Definition, role: RoleDefinition): NodeRea
 /** @param reads collects the fields that are read from the result */
 export function readState(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object {
   if (role.machine === null) return readFields(role, view, reads);
-  const { contexts, value } = role.machine.declaration;
-  const fields = { ...contexts[view.name], ...view.fields };
-  return guardState({
+  const { machine } = role;
+  const { value, fields } = readMachine(machine.declaration, view);
+  const readValue = (): StateValue => {
+    reads?.push([view.name, '$value']);
+    return Object(unpack({ value })).value;
+  };
+  const wide = widenRole(role, Object.keys(fields));
+  const state = {
     get value() {
-      reads?.push([view.name, '$value']);
-      return unpack(view.value ?? value);
+      return readValue();
     },
-    context: readFields(role, { ...view, fields }, reads),
-  });
+    context: readFields(wide, { ...view, fields }, reads, getContextGuard(machine)),
+  };
+  const matches = (pattern: StateValue): boolean =>
+    matchesState(checkPattern(machine.own.machine.root, pattern), readValue());
+  return guardState(Object.defineProperty(state, 'matches', { value: matches }));
 }
 
-function readFields(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object {
+function readFields(
+  role: RoleDefinition,
+  view: NodeView,
+  reads: Reading['reads'],
+  guard = guardState,
+): object {
   if (role.hasTags && CLASS in role.state) {
     // A proxy would hide the #private fields from the methods, so every field counts as read.
     for (const key in role.state) if (key !== CLASS) reads?.push([view.name, key]);
     return unpackState(role, view.fields);
   }
-  const state: object = guardState(unpackState(role, view.fields));
+  const state: object = guard(unpackState(role, view.fields));
   if (reads === null) return state;
   return new Proxy(state, {
     get(target, field) {

@@ -14,7 +14,7 @@ import { isRecord, show } from './arguments.ts';
 import type { RoleDefinition } from './definition.ts';
 import { INITIAL_STATES } from './faithful/keeper.ts';
 
-function toFieldKey(name: string): string {
+export function toFieldKey(name: string): string {
   return name in Object.prototype ? `$${name}` : escapeKey(name);
 }
 
@@ -77,8 +77,7 @@ export function listFieldNames(state: Fields): string[] {
   return Object.keys(state).flatMap((key) => (key === CLASS ? [] : formatKey(key)));
 }
 
-function refuseField({ state, machine }: RoleDefinition, field: string): never {
+function refuseField({ state }: RoleDefinition, field: string): never {
   const hint = suggestName(field, listFieldNames(state));
-  const owner = machine ? 'The initial context' : 'The role’s state';
-  throw new UsageError(`${owner} does not declare the field “${field}”. ${hint}`);
+  throw new UsageError(`The role’s state does not declare the field “${field}”. ${hint}`);
 }

@@ -1,6 +1,8 @@
 /** Evaluates a claim's condition, and records what it read. */
 import { assert } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
+import { CLASS, isOwnKey } from '../../base/packed.ts';
+import { readMachine } from '../program/machine.ts';
 import type { NodeView, SystemView } from '../../trace/event.ts';
 import type { ClaimDeclaration } from '../program/declaration.ts';
 import type { Build, Evaluation, HistoryData } from '../program/program.ts';
@@ -73,11 +75,12 @@ export function isRelevantChange(claim: UserClaim, before: NodeView, after: Node
   if (before.status === 'not started' || !claim.nodes.includes(after.name)) return false;
   // A step that changes nothing leaves no trace in a search, so it does not count in a run either.
   const role = claim.build.declaration.roles.find(({ nodes }) => nodes.includes(after.name));
-  const initial = role?.machine?.contexts[after.name] ?? role?.state ?? {};
-  const describe = ({ value, fields }: NodeView): string =>
-    canonical([
-      role?.machine ? (value ?? role.machine.value) : null,
-      Object.keys(initial).map((field) => (field in fields ? fields : initial)[field] ?? null),
-    ]);
+  const describe = (view: NodeView): string => {
+    const { value, fields } = role?.machine
+      ? readMachine(role.machine, view)
+      : { value: null, fields: { ...role?.state, ...view.fields } };
+    const keys = Object.keys(fields).filter((key) => isOwnKey(key) || key === CLASS);
+    return canonical([value, keys.sort().map((key) => [key, fields[key] ?? null])]);
+  };
   return describe(before) !== describe(after);
 }

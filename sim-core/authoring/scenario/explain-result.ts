@@ -2,7 +2,7 @@
  * The verdict of a user's claim. Its sentence quotes the fields that the condition read, and its
  * witness is the steps that last changed them.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields, getOwn } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { formatKey } from '../../base/packed.ts';
@@ -12,6 +12,7 @@ import { toWitness } from '../../checkers/stated.ts';
 import type { NodeView } from '../../trace/event.ts';
 import { describeScript, getScript } from '../../trace/user-script.ts';
 import { formatData } from '../program/data.ts';
+import { readMachine } from '../program/machine.ts';
 import { isTraitor, RUNTIME_FIELD, UNORDERED } from '../program/program.ts';
 import { HISTORY, type Answer, type Subject, type UserClaim } from './ask-claim.ts';
 import type { HistoryRecorder } from './history.ts';
@@ -128,14 +129,13 @@ function hasWaitingScript({ status, fields }: NodeView): boolean {
 
 function describeField(claim: UserClaim, run: RunSoFar, node: string, field: string): Detail {
   const role = claim.build.declaration.roles.find(({ nodes }) => nodes.includes(node));
-  const initial = role?.machine?.contexts[node] ?? role?.state ?? {};
   const read = (view: NodeView): Json => {
     if (field === '$up') return view.status !== 'down';
     if (field === '$traitor') return isTraitor(view);
-    if (field === '$value') return view.value ?? role?.machine?.value ?? null;
-    return Object.hasOwn(view.fields, field)
-      ? (view.fields[field] ?? null)
-      : (initial[field] ?? null);
+    const { value, fields } = role?.machine
+      ? readMachine(role.machine, view)
+      : { value: view.value, fields: { ...role?.state, ...view.fields } };
+    return (field === '$value' ? value : getOwn(fields, field)) ?? null;
   };
   const name = `${node}.${field === '$value' ? 'value' : formatKey(field)}`;
   const { change } = run.subject;

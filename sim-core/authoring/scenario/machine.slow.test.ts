@@ -280,28 +280,9 @@ describe('crashes', () => {
 });
 
 test.each([
-  [
-    `{ initial: 'a', states: { a: { invoke: { src: 'b' } } } }`,
-    '',
-    /^Line 4: The state “a” invokes/,
-  ],
   [`{ context: ({ spawn }) => ({ a: spawn('b') }) }`, '', /^Line 3: The machine spawns/],
   [`{ entry: x.spawnChild('a') }`, '', /^Line 3: .* spawns or stops an actor/],
   [`{ exit: x.stopChild('a') }`, '', /^Line 3: .* spawns or stops an actor/],
-  [`{ entry: x.sendParent({ type: 'a' }) }`, '', /^Line 3: .* sends to its parent/],
-  [`{ entry: x.sendTo('m', { type: 'a' }, { delay: 1 }) }`, '', /^Line 3: .* sends with a delay/],
-  [
-    `{ entry: x.raise({ type: 'a', n: 1 }, { delay: 1 }) }`,
-    '',
-    /^Line 3: .* with data after a delay/,
-  ],
-  [`{ entry: () => {} }`, '', /^Line 4: .* is a plain function/],
-  [
-    `x.createMachine({ entry: 'a' }, { actions: { a() {} } })`,
-    '',
-    /^Line 4: .*add ignore: \['a'\]/,
-  ],
-  [`{ entry: 'a' }`, '', /^Line 4: The machine has the action “a”, which is missing/],
   [`{ on: { a: { guard: 'b' } } }`, '', /^Line 4: The machine has no guard “b”/],
   [`{ context: { a: /b/ } }`, '', /^Line 4: context.a is an instance of RegExp/],
   [`{ after: { soon: {} } }`, '', /^Line 4: The delay “soon” has no length/],
@@ -322,12 +303,11 @@ test.each([
   [`on: { go: { guard: ({ event }) => event.a.b } }`, /Line 3: TypeError/],
   [`on: { go: { actions: x.assign(() => { throw new Error('no'); }) } }`, /Line 3: Error: no\./],
   [`on: { go: { actions: x.assign({ n: () => () => 1 }) } }`, /Line 3: context.n is a function/],
-  [`on: { go: { actions: x.assign({ m: 1 }) } }`, /Line 3: .* does not declare the field “m”/],
   [`entry: x.assign({ n: ({ spawn }) => spawn('a') })`, /Line 3: The machine spawns/],
-  [`entry: x.enqueueActions(({ enqueue }) => enqueue(() => {}))`, /Line 3: .* plain function/],
   [`entry: x.enqueueActions(({ enqueue }) => enqueue.raise({ type: 'a' }, { delay: 1 }))`, /named/],
-  [`entry: x.raise(() => ({ type: 'a', n: 1 }), { delay: 1 })`, /Line 3: .* with data after/],
-  [`on: { go: { actions: x.forwardTo('m') } }`, /Line 3: m cannot send an event that is from “c”/],
+  [`entry: x.sendParent({ type: 'a' })`, /Line 3: The machine sends to its parent/],
+  [`entry: x.sendTo('c', { type: 'a' }, { delay: 1 })`, /Line 3: .* sends with a delay/],
+  [`entry: x.log(({ self }) => self.getSnapshot())`, /Line 3: .* has an id, but no “getSnapshot”/],
   [`entry: x.sendTo('c', { type: 'hi' })`, /Line 3: c has no handler for “hi”/],
   [`entry: x.sendTo('d', { type: 'hi' })`, /Line 3: There is no node “d”/],
   [`entry: x.raise({ type: 'a' }, { delay: () => Math.random() })`, /Line 3: Math.random.*delays/],
@@ -348,7 +328,7 @@ test.each([
 
 test.each([
   [`me.send(m, 'og')`, /Line 5: m has no handler for “og”/],
-  [`me.send(m, 'go', { from: 'a' })`, /Line 4: A machine’s event has its own “from”/],
+  [`me.send(m, 'go', { type: 'a' })`, /Line 4: A machine’s event has its own “type”/],
 ])('%s violates no-errors in a handler', (code, error) => {
   const source = write('{ on: { go: {} } }', '', `sim.role('c').onStart((me) => ${code});`);
   expect(record(load(source)).verdicts[0]?.sentence).toMatch(error);

@@ -104,10 +104,11 @@ function deriveBudgets(declaration: Declaration, crashes: readonly FaultDeclarat
     const max = getOwn(maxTimeouts, name);
     return max === null ? Infinity : max;
   };
-  // A sleep has no budget, because a script cannot continue without it.
+  // A sleep has no budget, because a script cannot continue without it. Nor has an actor's result.
   const timeouts = declaration.roles.flatMap((role) =>
     listTimers(role)
       .filter((timer) => timer !== SLEEP_TIMER || !(role.script || role.serves))
+      .filter((timer) => !role.machine?.results.includes(timer))
       .flatMap((timer) => {
         const key = `${role.name}/${timer}`;
         const ofNodes = role.nodes.filter((node) => node !== role.name && find(node) !== undefined);

@@ -10,6 +10,7 @@ import type { Input } from '../../kernel/stepper.ts';
 import { MAP, SET } from '../program/data.ts';
 import type { RoleDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
+import { SAVED_FIELD } from '../program/machine.ts';
 import { GHOST_FIELD, RESTART, SLEEP_TIMER, START, WAIT_TIMER } from '../program/program.ts';
 
 /** Takes one step of one node. */
@@ -26,7 +27,8 @@ export function createPart(
   machine: AnyStateMachine,
   crashPoints: CrashPoints,
 ): Part {
-  const { name, durable, commands } = role;
+  const { name, machine: declared, commands = declared?.commands } = role;
+  const durable = declared?.saves ? [...role.durable, SAVED_FIELD] : role.durable;
   const specs = commands?.map((one) => [one.name, { about: '', args: one.args }] as const);
   return definePart({
     name,
@@ -37,7 +39,8 @@ export function createPart(
     sets: [SET, MAP],
     crashPoints,
     ghost: GHOST_FIELD,
-    ...(specs && { commands: Object.fromEntries(specs) }),
+    ...(declared?.invokes && { unorderedTimers: declared.results }),
+    ...(specs && specs.length > 0 && { commands: Object.fromEntries(specs) }),
   });
 }
 

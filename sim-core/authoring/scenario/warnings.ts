@@ -13,12 +13,19 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { Declaration } from '../program/declaration.ts';
 import type { Build } from '../program/program.ts';
 import { createCluster } from './cluster.ts';
+import { SkippedActions } from './skipped-actions.ts';
 import { describeLine } from '../../base/source-line.ts';
 
 /** The first seeds always run. The others run only while a warning remains. */
 const MIN_SEEDS = 10;
 
 export function findWarnings(build: Build, seeds: number): string[] {
+  const skipped = new SkippedActions(build.declaration);
+  const unused = findUnused(skipped.watch(build), seeds);
+  return [...skipped.describe(), ...unused];
+}
+
+function findUnused(build: Build, seeds: number): string[] {
   const cluster = { ...createCluster(build, null), claims: [] };
   const usage = new Usage(build.declaration);
   const recorder = { event: (event: TraceEvent) => usage.see(event) };

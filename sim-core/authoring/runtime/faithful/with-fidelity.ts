@@ -26,8 +26,10 @@ export function stepWithFidelity<Asked extends Request, Reply extends StepReply 
   const { fidelity, context, input } = request;
   if (!fidelity) return step(site, request);
   const keeper = new Keeper(fidelity, findConstants(variables), false);
+  // An invoked actor has neither the role's initial state nor its disk.
+  const isActor = 'actor' in request;
   const isFirst = fidelity.isFaithful ? !(EXACT_FIELD in context) : input.type === START;
-  const exact = isFirst ? keeper.findInitial(site.role, site.node, context) : null;
+  const exact = isFirst && !isActor ? keeper.findInitial(site.role, site.node, context) : null;
   const added = exact && fidelity.isFaithful ? { [EXACT_FIELD]: exact } : null;
   const asked = added ? { ...request, context: { ...context, ...added } } : request;
   const reply = runWith(keeper, site.definition, () => step(site, asked));
@@ -35,7 +37,8 @@ export function stepWithFidelity<Asked extends Request, Reply extends StepReply 
   const losses = keeper.losses.size > 0 && { losses: [...keeper.losses.values()] };
   const hasEnded = !reply.effects.some(({ type }) => type === 'request' || type === 'exit');
   const changes = added && hasEnded ? { ...added, ...reply.changes } : reply.changes;
-  return { ...reply, changes: changes && addDisk(site, context, changes), ...losses };
+  const withDisk = changes && !isActor ? addDisk(site, context, changes) : changes;
+  return { ...reply, changes: withDisk, ...losses };
 }
 
 /** A disk holds copies of the durable fields, so only their order survives a crash. */

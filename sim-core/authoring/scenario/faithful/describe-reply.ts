@@ -25,7 +25,7 @@ export function describeReply(reply: Reply, mayCrash: boolean): string {
     runtime !== undefined && !('script' in getFields(runtime)),
     listRequests(runtime).map(([name]) => name),
     effects.map(describeEffect),
-    'result' in reply ? [reply.result, reply.raised] : null,
+    'result' in reply ? [reply.result, reply.raised, JSON.stringify(reply.local)] : null,
   ]);
 }
 

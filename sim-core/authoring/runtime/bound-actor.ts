@@ -1,0 +1,116 @@
+/** A bound actor, which stands for a promise or a callback: a request, or a choice after a time. */
+import { formatAlternatives } from '../../base/format.ts';
+import type { Json } from '../../base/json.ts';
+import { formatShortData } from '../../base/packed.ts';
+import type { Input } from '../../kernel/stepper.ts';
+import { keepIds } from '../program/call-id-reads.ts';
+import { pack, unpack } from '../program/data.ts';
+import { UsageError } from '../program/errors.ts';
+import type { LocalActionBody } from '../program/machine.ts';
+import type { Activation } from './activation.ts';
+import { isRecord, type Options } from './arguments.ts';
+import { resolveNodes } from './definition.ts';
+import { getName } from './machine-actions.ts';
+import type { Binding, OutcomeBinding, OutcomeKind, RequestBinding } from './machine-definition.ts';
+import { getParent, identifyNode } from './machine-refs.ts';
+import { receiveMessage, sendMessage, startCall, unpackMessage } from './messages.ts';
+import { addNote } from './node.ts';
+
+export interface ActorStep {
+  readonly activation: Activation;
+  /** The actor's name, such as `order/charge`. */
+  readonly actor: string;
+  readonly event: Input;
+  readonly act: (action: LocalActionBody) => void;
+}
+
+/** Handles one event of the actor. Returns the id of the call that it starts, or null. */
+export function runBoundActor(binding: Binding, step: ActorStep): Json {
+  if ('to' in binding) return runRequest(binding, step);
+  runOutcomes(binding, step);
+  return null;
+}
+
+function runRequest(binding: RequestBinding, step: ActorStep): Json {
+  const { activation, event } = step;
+  if (event.from !== undefined) return readReply(binding, step);
+  const node = findServer(binding, activation);
+  if (event.type !== 'xstate.init') {
+    const {
+      type,
+      from: _,
+      ...body
+    }: Options = Object(unpack(event['$event'] ?? { type: event.type }));
+    sendMessage(activation, node, { type, body });
+    return null;
+  }
+  const input = unpack(event['input'] ?? null);
+  const body = input === undefined || isRecord(input) ? input : { input };
+  const callId = startCall(activation);
+  sendMessage(activation, node, { type: binding.request, body, callId });
+  return callId;
+}
+
+function findServer({ name, to }: RequestBinding, { site }: Activation): string {
+  const who = typeof to === 'function' ? to(identifyNode(site.node, site.role.nodes)) : to;
+  const [node, ...others] = resolveNodes(site.definition, who);
+  if (node !== undefined && others.length === 0) return node;
+  const example = 'to: ({ index }) => servers.names[index]';
+  throw new UsageError(`The actor “${name}” should call one node. Choose it, as in ${example}.`);
+}
+
+function readReply({ name, replies, output }: RequestBinding, step: ActorStep): null {
+  const { type, from, body } = unpackMessage(receiveMessage(step.activation, step.event));
+  const kind = replies.get(type);
+  if (kind === undefined) {
+    const known = formatAlternatives([...replies.keys()].map((one) => `“${one}”`));
+    throw new UsageError(
+      `${from} replied with “${type}”, but the actor “${name}” takes only ${known}. ` +
+        `Add reply: '${type}' or errors: '${type}' to its binding.`,
+    );
+  }
+  const fields: Options = Object(body);
+  const toValue = {
+    result: () => output(body),
+    error: () => (body instanceof Error ? body : Object.assign(new Error(type), fields)),
+    event: () => ({ from, ...fields, type }),
+  };
+  const value = toValue[kind]();
+  report(
+    step,
+    kind,
+    keepIds(() => pack(value, `The ${kind} of “${name}”`)),
+  );
+  return null;
+}
+
+const VERBS = { result: 'returns', error: 'fails with', event: 'sends' } as const;
+
+function runOutcomes({ name, timer, range, outcomes }: OutcomeBinding, step: ActorStep): void {
+  const { activation, actor, event } = step;
+  if (event.type === 'xstate.init') {
+    const params = { name: timer, key: actor, fires: timer, range };
+    if (outcomes.size > 0) activation.emit({ type: 'setTimer', params });
+    return;
+  }
+  if (event['key'] !== actor) return addNote(activation, `sends ${event.type} to ${name}`);
+  const names = [...outcomes.keys()];
+  const chosen =
+    names.length === 1
+      ? names[0]
+      : activation.choose(
+          names,
+          names.map(() => 1),
+        );
+  const outcome = outcomes.get(chosen ?? '');
+  if (outcome === undefined) throw new UsageError(`The actor “${name}” has no ${chosen}.`);
+  const text = `${name} ${VERBS[outcome.kind]} ${formatShortData(outcome.value)}`;
+  activation.emit({ type: 'note', params: { text, why: 'choice' } });
+  report(step, outcome.kind, outcome.value);
+}
+
+function report({ actor, act }: ActorStep, kind: OutcomeKind, value: Json): void {
+  if (kind !== 'event') return act({ does: kind === 'result' ? 'finish' : 'fail', value });
+  const [to, event] = [getParent(actor), { type: getName(value), $event: value }];
+  act({ does: 'send', to, isChild: false, event, delay: null });
+}

@@ -1,0 +1,216 @@
+/** Describes a statechart as JSON, and numbers its functions. */
+import type { AnyStateMachine, AnyStateNode } from 'xstate';
+import { suggestName, UsageError } from '../program/errors.ts';
+import type { ChartDeclaration, FunctionDeclaration } from '../program/machine.ts';
+import type { InvokeDeclaration, StateDeclaration } from '../program/machine.ts';
+import type { TransitionDeclaration } from '../program/machine.ts';
+import { toEventType, toList, toTitle, type Options } from './arguments.ts';
+import { findAction, getName, getVerb, nameAction, nameTimer } from './machine-actions.ts';
+import { toBinding } from './machine-bindings.ts';
+import type { Binding, Chart, MachineFunction, MachineSource } from './machine-definition.ts';
+
+export function isMachine(value: unknown): value is AnyStateMachine {
+  const { root, implementations }: Options = Object(value);
+  return root !== undefined && implementations !== undefined;
+}
+
+export function addChart(source: MachineSource, machine: AnyStateMachine): Chart {
+  const { delays } = machine.implementations;
+  const chart: Chart = {
+    machine,
+    delays: { ...delays, ...source.delays },
+    timers: new Map(Object.keys(delays).map((one) => [nameTimer(one), one])),
+    events: new Set(),
+    childIds: new Set(),
+  };
+  source.charts.push(chart);
+  return chart;
+}
+
+export function describeChart(source: MachineSource, chart: Chart): ChartDeclaration {
+  const root = describeState({ source, chart }, chart.machine.root);
+  const delays = [...chart.timers].map(([timer, code]) => [
+    timer,
+    addFunction(source, { kind: 'delay', chart, code }),
+  ]);
+  return { root, delays: Object.fromEntries(delays) };
+}
+
+export function addFunction({ functions }: MachineSource, one: MachineFunction): number {
+  return functions.push(one) - 1;
+}
+
+interface Scope {
+  readonly source: MachineSource;
+  readonly chart: Chart;
+}
+
+/** The parts of `invoke` that are transitions, with the prefixes of their events. */
+const ACTOR_EVENTS = {
+  onDone: 'xstate.done.actor.',
+  onError: 'xstate.error.actor.',
+  onSnapshot: 'xstate.snapshot.',
+};
+
+function describeState(scope: Scope, state: AnyStateNode): StateDeclaration {
+  const { source, chart } = scope;
+  const { id = null, target, initial, entry, exit, on = {}, after = {} } = state.config;
+  const toPlace = (trigger: string): string => [...state.path, trigger].join('.');
+  const describeAll = (transitions: unknown, trigger: string): TransitionDeclaration[] =>
+    toList(transitions).map((one) => describeTransition(scope, one, toPlace(trigger)));
+  const describeEvent = ([type, transitions]: [string, unknown]) => {
+    if (!type.startsWith('xstate.')) chart.events.add(type);
+    if (!/^xstate\.|(^|\.)\*$/.test(type)) toEventType(type);
+    return [type, describeAll(transitions, type)];
+  };
+  const describeDelay = ([key, transitions]: [string, unknown]) => {
+    const delay = Number.isNaN(Number(key)) ? key : Number(key);
+    return [addTimer(chart, delay, ''), describeAll(transitions, 'after')];
+  };
+  const describeActorEvents = (invoke: Options) =>
+    Object.entries(ACTOR_EVENTS)
+      .filter(([trigger]) => invoke[trigger])
+      .map(([trigger, prefix]) => [
+        prefix + String(invoke['id']),
+        describeAll(invoke[trigger], trigger),
+      ]);
+  const { output } = state;
+  return {
+    id,
+    type: state.type,
+    history: state.history,
+    target: toList(target ?? []).map(String),
+    initial: initial === undefined ? null : describeTransition(scope, initial, toPlace('initial')),
+    entry: describeActions(scope, entry, toPlace('entry')),
+    exit: describeActions(scope, exit, toPlace('exit')),
+    output:
+      output === undefined ? null : addFunction(source, { kind: 'output', chart, code: output }),
+    on: Object.fromEntries([
+      ...Object.entries(on).map(describeEvent),
+      ...state.invoke.flatMap((invoke) => describeActorEvents({ ...invoke })),
+    ]),
+    after: Object.fromEntries(Object.entries(after).map(describeDelay)),
+    always: describeAll(state.config.always ?? [], 'always'),
+    onDone: describeAll(state.config.onDone ?? [], 'onDone'),
+    invoke: state.invoke.map((_, index) => describeInvoke(scope, state, index)),
+    states: Object.fromEntries(
+      Object.entries(state.states).map(([key, child]) => [key, describeState(scope, child)]),
+    ),
+  };
+}
+
+/** An inline actor without an id has the name of its state. */
+function describeInvoke(
+  { source, chart }: Scope,
+  state: AnyStateNode,
+  index: number,
+): InvokeDeclaration {
+  const written: Options = Object(toList(state.config.invoke)[index]);
+  const { src, systemId, input, onSnapshot } = written;
+  const id = toTitle(state.invoke[index]?.id, 'The id of an invocation');
+  const place = (state.path.join('.') || chart.machine.id) + (index === 0 ? '' : `.${index}`);
+  const given = [src, written['id']].filter((one) => typeof one === 'string');
+  const names = given.length > 0 ? given : [place];
+  const bound = names.findLast((name) => Object.hasOwn(source.actors, name));
+  const actor = toTitle(bound ?? names[0], 'The name of an actor');
+  const logic: unknown = typeof src === 'string' ? chart.machine.implementations.actors[src] : src;
+  chart.childIds.add(id);
+  for (const name of names) source.actorNames.add(name);
+  if (systemId) source.systemIds.add(toTitle(systemId, 'A systemId'));
+  const declared = {
+    id,
+    actor,
+    systemId: systemId ? String(systemId) : null,
+    hasOnSnapshot: Boolean(onSnapshot),
+    input: addFunction(source, { kind: 'input', chart, code: input }),
+  };
+  if (bound === undefined && isMachine(logic))
+    return { ...declared, timer: null, ...describeChild(source, logic) };
+  if (onSnapshot) {
+    const advice = `List what it emits under “events” in its binding, and handle those in “on”.`;
+    throw new UsageError(
+      `The actor “${actor}” is not a machine, so it has no snapshots. ${advice}`,
+    );
+  }
+  const binding = findBinding(source, actor);
+  const timer = binding && 'timer' in binding ? binding.timer : null;
+  return {
+    ...declared,
+    timer,
+    child: null,
+    run: binding ? addFunction(source, { kind: 'actor', chart, binding }) : 0,
+  };
+}
+
+function findBinding({ actors, bindings }: MachineSource, name: string): Binding | null {
+  if (!bindings.has(name))
+    bindings.set(name, Object.hasOwn(actors, name) ? toBinding(name, actors[name]) : null);
+  return bindings.get(name) ?? null;
+}
+
+/** Each machine is described once, so it may also invoke itself. */
+function describeChild(
+  source: MachineSource,
+  machine: AnyStateMachine,
+): { child: number; run: number } {
+  const known = source.charts.slice(1).find((one) => one.machine === machine);
+  const chart = known ?? addChart(source, machine);
+  const child = source.charts.indexOf(chart) - 1;
+  if (!known) source.children[child] = describeChart(source, chart);
+  return {
+    child,
+    run: addFunction(source, { kind: 'context', chart, code: machine.config.context }),
+  };
+}
+
+function describeTransition(scope: Scope, given: unknown, place: string): TransitionDeclaration {
+  const { source, chart } = scope;
+  const { target, reenter, guard, actions }: Options =
+    typeof given === 'object' ? { ...given } : { target: given };
+  const [name, named] = [getName(guard), chart.machine.implementations.guards];
+  if (name !== '' && !Object.hasOwn(named, name)) {
+    const hint = suggestName(name, Object.keys(named));
+    const advice = `To add it, pass machine.provide({ guards: { ${name}: () => true } }).`;
+    throw new UsageError(`The machine has no guard “${name}”. ${hint} ${advice}`);
+  }
+  const describeGuard = (): FunctionDeclaration => {
+    return {
+      index: addFunction(source, { kind: 'guard', chart, code: guard }),
+      name,
+      does: 'test',
+    };
+  };
+  return {
+    target: toList(target || []).map(String),
+    reenter: Boolean(reenter),
+    guard: guard === undefined ? null : describeGuard(),
+    actions: describeActions(scope, actions, place),
+  };
+}
+
+function describeActions(
+  { source, chart }: Scope,
+  actions: unknown,
+  place: string,
+): FunctionDeclaration[] {
+  return toList(actions ?? []).flatMap((code) => {
+    if (source.ignore.includes(getName(code))) return [];
+    const action = findAction(chart, code);
+    const name = action === null ? nameAction(code, place) : getName(code);
+    if (action === null && source.ignore.includes(name)) return [];
+    if (action === null) source.skipped.add(name);
+    if (action?.delay !== undefined) addTimer(chart, action.delay, getName(action.event));
+    const index = addFunction(source, { kind: 'action', chart, code, place: name || place });
+    return [{ index, name, does: getVerb(action) }];
+  });
+}
+
+function addTimer({ timers, delays }: Chart, delay: unknown, event: string): string {
+  if (typeof delay === 'string' && !Object.hasOwn(delays, delay)) {
+    const advice = `Add it with delays: { ${delay}: [low, high] }.`;
+    throw new UsageError(`The delay “${delay}” has no length. ${advice}`);
+  }
+  const timer = nameTimer(delay, event);
+  timers.set(timer, delay);
+  return timer;
+}

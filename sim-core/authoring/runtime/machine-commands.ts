@@ -1,0 +1,48 @@
+/** A machine's events as the commands of a live run. */
+import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/command-spec.ts';
+import { pack, unpack } from '../program/data.ts';
+import { suggestName, UsageError } from '../program/errors.ts';
+import { isRecord, show, type Options } from './arguments.ts';
+import { findArgument, readArguments } from './declare-command.ts';
+import { matchesType } from './definition.ts';
+
+export interface EventCommand {
+  readonly name: string;
+  readonly args: readonly ArgumentSpec[];
+  /** Returns the event for the words that a user gives. */
+  readonly read: (words: unknown) => Options;
+}
+
+/** @param given the option `events`, which has an example of each event with data */
+export function declareEvents(types: readonly string[], given: unknown): EventCommand[] {
+  const examples: Options = Object(given);
+  for (const [type, example] of Object.entries(examples)) {
+    if (!matchesType(types, type))
+      throw new UsageError(`The machine has no event “${type}”. ${suggestName(type, types)}`);
+    if (!isRecord(example))
+      throw new UsageError(`The example of “${type}” should be an object, not ${show(example)}.`);
+  }
+  const exact = [...types, ...Object.keys(examples)].filter((type) => !/(^|\.)\*$/.test(type));
+  const commands = exact.map((type) => {
+    const command = toCommand(type, Object.hasOwn(examples, type) ? Object(examples[type]) : {});
+    return [command.name, command] as const;
+  });
+  return [...new Map(commands).values()];
+}
+
+/** A field that cannot be an argument, such as a list, always has its example's value. */
+function toCommand(type: string, { type: _, ...example }: Options): EventCommand {
+  const packed = pack(example, `events.${type}`);
+  const args = Object.entries(example)
+    .filter(
+      ([name, value]) => /^[\p{L}\p{N}][\p{L}\p{N}_]{0,39}$/u.test(name) && !Array.isArray(value),
+    )
+    .flatMap(([name, value]) => findArgument(name, value) ?? [])
+    .slice(0, MAX_ARGUMENTS);
+  return {
+    // The console splits a line at spaces.
+    name: type.replace(/\s+/gu, '-'),
+    args,
+    read: (words) => ({ ...Object(unpack(packed)), ...readArguments(args, words), type }),
+  };
+}

@@ -1,0 +1,77 @@
+/** A user's XState machine on the runtime's side: what `sim.machine` collects about it. */
+import type { AnyStateMachine } from 'xstate';
+import type { Range } from '../../base/integers.ts';
+import type { Json } from '../../base/json.ts';
+import type { ChartDeclaration, MachineDeclaration } from '../program/machine.ts';
+import type { Options } from './arguments.ts';
+
+/** What a role's machine shares with its child machines. */
+export interface MachineSource {
+  /** By node. */
+  readonly inputs: ReadonlyMap<string, unknown>;
+  /** The options of `sim.machine`. */
+  readonly delays: Options;
+  readonly actors: Options;
+  readonly ignore: readonly unknown[];
+  /** The role's own machine comes first. */
+  readonly charts: Chart[];
+  readonly children: ChartDeclaration[];
+  readonly functions: MachineFunction[];
+  /** By name, each actor that is not a child machine. It is null if the user has not bound it. */
+  readonly bindings: Map<string, Binding | null>;
+  /** The names and ids by which an actor could be bound. */
+  readonly actorNames: Set<string>;
+  readonly systemIds: Set<string>;
+  readonly skipped: Set<string>;
+}
+
+/** One result of `createMachine`. */
+export interface Chart {
+  readonly machine: AnyStateMachine;
+  /** The lengths of the named delays. */
+  readonly delays: Options;
+  /** By timer, its delay as the machine gives it: a name, a number or a function. */
+  readonly timers: Map<string, unknown>;
+  readonly events: Set<string>;
+  /** The ids of its invocations. */
+  readonly childIds: Set<string>;
+}
+
+export interface MachineDefinition extends MachineSource {
+  readonly declaration: MachineDeclaration;
+  readonly own: Chart;
+  /** By name. */
+  readonly commands: ReadonlyMap<string, (words: unknown) => Options>;
+}
+
+export type MachineFunction = { readonly chart: Chart } & (
+  | {
+      readonly kind: 'guard' | 'delay' | 'output' | 'input' | 'context' | 'receive';
+      /** As written in the machine's configuration. */
+      readonly code: unknown;
+    }
+  /** `place` is the name of an inline function at this point of the machine. */
+  | { readonly kind: 'action'; readonly code: unknown; readonly place: string }
+  | { readonly kind: 'actor'; readonly binding: Binding }
+);
+
+export type Binding = RequestBinding | OutcomeBinding;
+
+export interface RequestBinding {
+  readonly name: string;
+  readonly to: unknown;
+  readonly request: string;
+  /** By type of reply. */
+  readonly replies: ReadonlyMap<string, OutcomeKind>;
+  readonly output: (body: unknown) => unknown;
+}
+
+export interface OutcomeBinding {
+  readonly name: string;
+  readonly timer: string;
+  readonly range: Range;
+  /** By the name under which a link repeats the choice. */
+  readonly outcomes: ReadonlyMap<string, { readonly kind: OutcomeKind; readonly value: Json }>;
+}
+
+export type OutcomeKind = 'result' | 'error' | 'event';

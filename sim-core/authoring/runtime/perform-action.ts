@@ -1,0 +1,251 @@
+/** Performs XState's built-in actions and guards, for one call of a machine's function. */
+import { and, matchesState, type StateValue } from 'xstate';
+import type { Range } from '../../base/integers.ts';
+import type { Input } from '../../kernel/stepper.ts';
+import { peekCallId } from '../program/call-id-reads.ts';
+import { UsageError } from '../program/errors.ts';
+import { nameChild, type LocalAction, type LocalActionBody } from '../program/machine.ts';
+import type { LocalDelay, MachineRequest } from '../program/machine.ts';
+import type { Activation } from './activation.ts';
+import { show, toEventType, toRange, toTitle, type Options } from './arguments.ts';
+import { formatLogged } from './console.ts';
+import { guards } from './guards.ts';
+import { ACTION_LINES, findAction, getName, nameAction, nameTimer } from './machine-actions.ts';
+import { refuseSpawn, type BuiltInAction } from './machine-actions.ts';
+import type { Chart, MachineSource } from './machine-definition.ts';
+import { packEvent } from './machine-events.ts';
+import { getNode, getParent } from './machine-refs.ts';
+import { sendMessage } from './messages.ts';
+import { addNote } from './node.ts';
+
+interface CallSite {
+  readonly source: MachineSource;
+  readonly chart: Chart;
+  readonly request: MachineRequest;
+}
+
+/** An action with the value of its `params`. */
+interface Invoked {
+  readonly action: BuiltInAction;
+  readonly params: unknown;
+}
+
+export class Performer {
+  readonly raised: Input[] = [];
+  readonly local: LocalAction[] = [];
+  readonly skipped: string[] = [];
+  /** One per effect. */
+  readonly lines: number[] = [];
+  private readonly self: string;
+  private readonly system = { get: (name: string) => this.findInSystem(name) };
+
+  constructor(
+    private readonly site: CallSite,
+    private readonly activation: Activation,
+    public context: object,
+    private readonly event: object,
+  ) {
+    this.self = site.request.actor ?? site.request.node;
+  }
+
+  evaluate(code: unknown, params?: unknown): unknown {
+    return typeof code === 'function' ? code(this.args, params) : code;
+  }
+
+  /** XState evaluates any kind of guard in the `check` of a built-in guard. */
+  test(guard: unknown): boolean {
+    const wrapper: { check(...args: unknown[]): unknown } = Object(and([]));
+    return Boolean(wrapper.check(this.getSnapshot(), this.args, { guards: [guard] }));
+  }
+
+  perform(reference: unknown, place: string): void {
+    const { activation, lines } = this;
+    const { source, chart } = this.site;
+    if (source.ignore.includes(getName(reference))) return;
+    const action = findAction(chart, reference);
+    const outerLine = activation.line;
+    const line = (activation.line = (action && ACTION_LINES.get(action)) ?? outerLine);
+    const params = typeof reference === 'object' ? Object(reference).params : undefined;
+    if (action === null) this.skip(nameAction(reference, place));
+    else this.performBuiltIn({ action, params: this.evaluate(params) }, place);
+    while (lines.length < activation.effects.length) lines.push(line);
+    activation.line = outerLine || line;
+  }
+
+  act(action: LocalActionBody): void {
+    this.local.push({ ...action, position: this.activation.effects.length });
+  }
+
+  /** Sets the timer of an `after`. The caller knows its name. */
+  setTimer(delay: unknown): void {
+    const params = { name: '', key: '', fires: '', range: this.toRange(delay) };
+    this.activation.emit({ type: 'setTimer', params });
+  }
+
+  private get args(): { context: object; event: object; self: string; system: object } {
+    return { context: this.context, event: this.event, self: this.self, system: this.system };
+  }
+
+  /** A name that is no `systemId` stands for a node. */
+  private findInSystem(name: string): string | undefined {
+    const { source, request } = this.site;
+    return source.systemIds.has(name) ? request.system?.[name] : name;
+  }
+
+  /** Returns the parts of a snapshot that XState's guards read. */
+  private getSnapshot(): object {
+    const [{ machine }, { context }] = [this.site.chart, this];
+    // The value comes from a machine with the same states.
+    const value = this.site.request.value as StateValue;
+    return {
+      machine,
+      context,
+      matches: (state: StateValue) => matchesState(state, value),
+      get _nodes() {
+        return machine.resolveState({ value, context })._nodes;
+      },
+    };
+  }
+
+  private skip(name: string): void {
+    if (this.site.source.ignore.includes(name)) return;
+    this.skipped.push(name);
+    addNote(this.activation, `skips ${name}`);
+  }
+
+  private performBuiltIn(invoked: Invoked, place: string): void {
+    const [{ activation, args }, { action, params }] = [this, invoked];
+    switch (action.type) {
+      case 'xstate.assign':
+        return this.assign(action.assignment, params);
+      case 'xstate.enqueueActions': {
+        const [, , actions] = action.resolve(args, this.getSnapshot(), args, params, action);
+        return actions.forEach((one) => this.perform(one, `${place}.enqueued`));
+      }
+      case 'xstate.sendTo':
+        return this.send(invoked);
+      case 'xstate.raise':
+        return this.raise(invoked);
+      case 'xstate.cancel':
+        return this.cancel(String(this.evaluate(action.sendId, params)));
+      case 'xstate.emit':
+        return addNote(activation, `emits ${getName(this.getEvent(invoked))}`);
+      default: {
+        const text = formatLogged(this.evaluate(action.value, params));
+        return addNote(activation, action.label ? `${action.label} ${text}` : text);
+      }
+    }
+  }
+
+  private getEvent({ action, params }: Invoked): Options {
+    const event = this.evaluate(action.event, params);
+    if (typeof event === 'object' && getName(event) !== '') return Object(event);
+    throw new UsageError(`An event should be an object with a type, not ${show(event)}.`);
+  }
+
+  private assign(assignment: unknown, params: unknown): void {
+    const args = { ...this.args, spawn: refuseSpawn };
+    const get = (code: unknown): unknown =>
+      typeof code === 'function' ? code(args, params) : code;
+    const fields = Object.entries(Object(assignment)).map(([field, code]) => [field, get(code)]);
+    const changes = typeof assignment === 'function' ? get(assignment) : Object.fromEntries(fields);
+    this.context = { ...args.context, ...Object(changes) };
+  }
+
+  private send(invoked: Invoked): void {
+    const [to, event] = [this.evaluate(invoked.action.to, invoked.params), this.getEvent(invoked)];
+    const isDelayed = invoked.action.delay !== undefined;
+    const target = this.findLocalTarget(to, isDelayed);
+    if (target === null && isDelayed)
+      throw new UsageError('The machine sends with a delay to a node. Wait with “after” instead.');
+    if (target === null) return this.sendToNode(to, event);
+    const delay = isDelayed ? this.toDelay(invoked) : null;
+    this.act({ does: 'send', ...target, event: packEvent(getName(event), event), delay });
+  }
+
+  /** What a node's own machine sends to itself crosses the network, like any message to itself. */
+  private findLocalTarget(
+    to: unknown,
+    isDelayed: boolean,
+  ): { to: string; isChild: boolean } | null {
+    const [{ self }, { chart, request }] = [this, this.site];
+    if (typeof to !== 'string') return null;
+    if (to === '#_internal') return { to: self, isChild: false };
+    if (to === '#_parent') {
+      if (request.actor) return { to: getParent(self), isChild: false };
+      throw new UsageError(
+        'The machine sends to its parent. A node has none, so invoke it from another machine.',
+      );
+    }
+    const id = to.replace(/^#_/, '');
+    if (chart.childIds.has(id)) return { to: nameChild(self, id), isChild: true };
+    const isLocal =
+      getNode(to) === request.node && (to !== request.node || to !== self || isDelayed);
+    return isLocal ? { to, isChild: false } : null;
+  }
+
+  private sendToNode(to: unknown, event: Options): void {
+    const { node, input } = this.site.request;
+    const given = peekCallId(event);
+    const { type, from, callId: _, ...fields } = event;
+    const body = from === undefined || from === node ? fields : { ...fields, from };
+    const callId = String(given ?? (to === input.from ? (input.request ?? '') : ''));
+    const isForwarded = event === this.event && given !== undefined && to !== from;
+    // The id in the reply to an invocation is the node's own.
+    const isReply =
+      callId !== '' && !isForwarded && (to === node || !callId.startsWith(`${node}#`));
+    sendMessage(this.activation, to, {
+      type,
+      body,
+      callId: isReply || isForwarded ? callId : '',
+      isReply,
+    });
+  }
+
+  private raise(invoked: Invoked): void {
+    const [{ action }, event] = [invoked, this.getEvent(invoked)];
+    const type = toEventType(event['type']);
+    if (action.delay === undefined) return void this.raised.push(packEvent(type, event));
+    const delay = this.toDelay(invoked);
+    if (this.site.request.actor || Object.keys(event).length > 1) {
+      const packed = packEvent(type, event);
+      return this.act({ does: 'send', to: this.self, isChild: false, event: packed, delay });
+    }
+    const params = { name: delay.timer, key: delay.id ?? type, fires: type, range: delay.range };
+    this.activation.emit({ type: 'setTimer', params });
+  }
+
+  private cancel(id: string): void {
+    this.act({ does: 'cancel', id });
+    if (this.site.request.actor) return;
+    for (const name of this.site.chart.timers.keys())
+      this.activation.emit({ type: 'clearTimer', params: { name, key: id, fires: name } });
+  }
+
+  private toDelay({ action, params }: Invoked): LocalDelay {
+    const timer = nameTimer(action.delay, getName(action.event));
+    if (!this.site.chart.timers.has(timer))
+      throw new UsageError('An enqueued delay needs to be named. Add it to setup({ delays }).');
+    const id = action.id === undefined ? null : toTitle(action.id, 'An id');
+    return { timer, id, range: this.toRange(action.delay, params) };
+  }
+
+  /** A random delay would keep the model checker from proving anything, and a range does not. */
+  private toRange(delay: unknown, params?: unknown): Range {
+    const sources = guards.machine;
+    guards.machine = sources && { now: sources.now, random: refuseRandomDelay };
+    const time = this.evaluate(
+      typeof delay === 'string' ? this.site.chart.delays[delay] : delay,
+      params,
+    );
+    guards.machine = sources;
+    return toRange(time, 'A delay');
+  }
+}
+
+function refuseRandomDelay(): never {
+  throw new UsageError(
+    'Math.random in a delay would stop the model checker. Give sim.machine the option ' +
+      'delays: { name: [low, high] }.',
+  );
+}
