@@ -126,6 +126,22 @@ test.each([
   expect(await findFailure(bundle(imports, value, files))).toBeNull();
 });
 
+test('a machine’s file needs only the imports that its running code uses', async () => {
+  const source = bundle(`import { N } from './machine.ts';`, 'N', {
+    'machine.ts': `import { fromPromise } from 'xstate'; import { toast } from 'not-installed';
+      import { get } from './api.ts'; import { track } from './track.ts';
+      import { db } from './db.ts'; export { N } from './limits.ts';
+      export const all = [fromPromise(() => get()), () => toast(track(db))];`,
+    'api.ts': `export const get = () => 'secret';`,
+    'track.ts': `import './icon.svg'; export { track } from 'not-installed';`,
+    'icon.svg': '',
+    'db.ts': 'export const db = new window.Database();',
+    'limits.ts': 'export const N = 3;',
+  });
+  expect(await findFailure(source)).toBeNull();
+  expect(source).not.toContain('secret');
+});
+
 describe('a mistake in an imported file has its file and line', () => {
   test.each([
     [`export function f() { throw new Error('No'); }`, 'Error: No.'],

@@ -3,6 +3,7 @@
  * files. The user's own are carried unchanged, so that they are compiled like the protocol's file.
  */
 import type { Message, Metafile } from 'esbuild';
+import { importsXState } from '../../sim-core/base/machine-file.ts';
 import { err, ok, ProblemError, withLine } from '../../sim-core/base/result.ts';
 import type { Problem, Result } from '../../sim-core/base/result.ts';
 import { getLineBase } from '../../sim-core/base/source-line.ts';
@@ -11,6 +12,7 @@ import { joinSource, MAIN, splitSource } from '../../sim-core/spec/protocol-sour
 import type { CarriedFile, Imports } from '../../sim-core/spec/protocol-source.ts';
 import { build, findUnresolved, getFiles, getPaths } from './host.ts';
 import { isInPackage, PROVIDED, STDIN, toFileName } from './host.ts';
+import { listUnusedImports } from './imported-names.ts';
 import { PackageImports } from './packages.ts';
 
 export interface Bundle {
@@ -21,6 +23,13 @@ export interface Bundle {
 
 /** It also matches comments, which costs only time. */
 const SPECIFIER = /\b(?:from|import|require)(?:\s|\(|\/\*[^*]*\*\/)*(['"])([^'"\n]+)\1/g;
+
+/** An application's files may import these. They are never carried. */
+const ASSETS = Object.fromEntries(
+  'css scss svg png jpg webp mp3 wav vue svelte'
+    .split(' ')
+    .map((one) => [`.${one}`, 'empty' as const]),
+);
 
 /**
  * A text that imports nothing, or already carries its imports, is returned unchanged.
@@ -51,12 +60,28 @@ function collect(main: string, file: string): Bundle {
     const problem = describeMessage(error, isMain);
     throw new ProblemError(problem.error, problem);
   };
-  const built = build(main, folder, { format: 'esm' });
+  const missing: Message[] = [];
+  const built = build(main, folder, { format: 'esm', loader: ASSETS }, missing);
   if ('error' in built) return fail(built.error);
   const packages = new PackageImports(folder, built.inputs);
   const names = new Set<string>();
+  const listMissing = (path: string) => missing.filter(({ location }) => location?.file === path);
+  const canCarry = (target: string): boolean =>
+    listReached(built.inputs, folder, target).every(
+      (path) => listMissing(path).length === 0 && (isInPackage(path) || isCode(path)),
+    );
   const link = (path: string, text: string): Imports => {
-    const imports = listImports(built.inputs, path).map(({ target, specifier }) => {
+    // A machine's file loads without an import, until its code uses one of the names.
+    const hasMachine = importsXState(text);
+    const unused = hasMachine ? listUnusedImports(text) : [];
+    const isOptional = (specifier: string): boolean =>
+      unused.includes(specifier) || (hasMachine && !(isMain(path) && /^[./]/.test(specifier)));
+    listMissing(path).forEach((error) => isOptional(findUnresolved(error) ?? '') || fail(error));
+    const carried = listImports(built.inputs, path).filter(
+      ({ target, specifier }) =>
+        !isOptional(specifier) || (!unused.includes(specifier) && canCarry(target)),
+    );
+    const imports = carried.map(({ target, specifier }) => {
       if (isMain(target)) return [specifier, MAIN];
       if (isInPackage(target)) return [specifier, packages.add(target, specifier, text)];
       names.add(target);
@@ -86,8 +111,23 @@ function listImports(inputs: Metafile['inputs'], path: string) {
   });
 }
 
+/** Lists the files that must load for this one to load. A machine's file needs no other. */
+function listReached(inputs: Metafile['inputs'], folder: string, start: string): string[] {
+  const [paths, machines] = [new Set([start]), new Set<string>()];
+  for (const path of paths) {
+    const isOwn = !isInPackage(path) && isCode(path);
+    if (isOwn && importsXState(readImported(folder, path))) machines.add(path);
+    else for (const { target } of listImports(inputs, path)) paths.add(target);
+  }
+  return [...paths].filter((path) => !machines.has(path));
+}
+
+function isCode(name: string): boolean {
+  return /\.(?:[cm]?[jt]s|json)$/.test(name) && !name.includes(':');
+}
+
 function readImported(folder: string, name: string): string {
-  if (!/\.(?:[cm]?[jt]s|json)$/.test(name) || name.includes(':')) {
+  if (!isCode(name)) {
     throw new ProblemError(`A protocol can import TypeScript, JavaScript and JSON, not “${name}”.`);
   }
   const text = getFiles().readFileSync(getPaths().resolve(folder, name), 'utf8');

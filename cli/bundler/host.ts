@@ -3,6 +3,7 @@
  * import would break its bundle for browsers.
  */
 import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild';
+import { VIEW_PACKAGES, XSTATE_MODULES } from '../../sim-core/base/machine-file.ts';
 
 export const getFiles = () => process.getBuiltinModule('node:fs');
 export const getModules = () => process.getBuiltinModule('node:module');
@@ -13,7 +14,12 @@ export function getEsbuild(): typeof import('esbuild') {
 }
 
 /** The runtime provides these. */
-export const PROVIDED: readonly string[] = ['lightcone', '#lightcone', 'xstate'];
+export const PROVIDED: readonly string[] = [
+  'lightcone',
+  '#lightcone',
+  ...XSTATE_MODULES,
+  ...VIEW_PACKAGES,
+];
 
 /** The name of a build's first file, which esbuild gets as text. */
 export const STDIN = '<stdin>';
@@ -22,8 +28,16 @@ export type Built =
   | { readonly inputs: Metafile['inputs']; readonly outputs: readonly string[] }
   | { readonly error: Message };
 
-/** Bundles the text, as if it were a file in this folder. Paths are relative to that folder. */
-export function build(contents: string, folder: string, options: BuildOptions): Built {
+/**
+ * Bundles the text, as if it were a file in this folder. Paths are relative to that folder.
+ * @param missing if given, it collects the imports that were not found, and the build goes on
+ */
+export function build(
+  contents: string,
+  folder: string,
+  options: BuildOptions,
+  missing?: Message[],
+): Built {
   try {
     const { metafile, outputFiles } = getEsbuild().buildSync({
       external: [...PROVIDED],
@@ -47,11 +61,13 @@ export function build(contents: string, folder: string, options: BuildOptions): 
     if (error === undefined) throw thrown;
     // The runtime refuses one of Node's modules, but only if the code does load it.
     const external = options.external ?? PROVIDED;
-    const builtIn = errors
-      .flatMap((one) => findUnresolved(one) ?? [])
-      .filter((name) => getModules().isBuiltin(name) && !external.includes(name));
-    if (builtIn.length === 0) return { error };
-    return build(contents, folder, { ...options, external: [...external, ...builtIn] });
+    const skipped = errors.flatMap((one) => {
+      const name = findUnresolved(one);
+      if (name === null || external.includes(name)) return [];
+      return getModules().isBuiltin(name) || missing?.push(one) ? name : [];
+    });
+    if (skipped.length === 0) return { error };
+    return build(contents, folder, { ...options, external: [...external, ...skipped] }, missing);
   }
 }
 

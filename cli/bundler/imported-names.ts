@@ -1,5 +1,6 @@
 /** Finds what a file uses of a package, so that a link need not carry the rest. */
 import { parse, type Identifier, type Literal, type Program } from 'acorn';
+import { ACTOR_CREATOR } from '../../sim-core/base/machine-file.ts';
 import { getEsbuild } from './host.ts';
 
 /** The name of all of a module's exports together. */
@@ -29,6 +30,29 @@ export function listImportedNames(text: string, specifier: string): ImportedName
     return [names];
   });
   return lists.length === 0 ? null : lists.flat();
+}
+
+/** Lists the imports that only async functions and XState's actors use, which never run. */
+export function listUnusedImports(text: string): unknown[] {
+  const { code } = getEsbuild().transformSync(text, { loader: 'ts', target: 'es2022' });
+  const statements = parseModule(code);
+  const used = new Set<unknown>();
+  const visit = (value: unknown): void => {
+    if (typeof value !== 'object' || value === null) return;
+    const { type, name, callee, async } = value as Record<string, unknown>;
+    if (type === 'Identifier') used.add(name);
+    if (type === 'ImportDeclaration' || async === true) return;
+    if (ACTOR_CREATOR.test(Object(callee).name)) visit(callee);
+    else Object.values(value).forEach(visit);
+  };
+  visit(statements);
+  const sources = statements.flatMap((node) => ('source' in node && node.source ? [node] : []));
+  const isUnused = (node: (typeof sources)[number]): boolean =>
+    node.type === 'ImportDeclaration' &&
+    node.specifiers.length > 0 &&
+    !node.specifiers.some(({ local }) => used.has(local.name));
+  const needed = sources.filter((node) => !isUnused(node)).map(({ source }) => source?.value);
+  return sources.map(({ source }) => source?.value).filter((one) => !needed.includes(one));
 }
 
 /** Returns the specifier of the module whose namespace the text exports by this name, if any. */

@@ -39,6 +39,9 @@ const LOADERS = /^scenarios\/(?:challenges\/|live\/)?load\.ts$/;
 
 /** These files name the banned APIs in order to ban them in a user's protocol. */
 const GLOBALS_GUARD = 'sim-core/authoring/runtime/globals.ts';
+
+/** The second file only disarms the actors that a user's file creates. */
+const ACTOR_FILES = ['sim-core/kernel/stepper.ts', 'sim-core/authoring/runtime/machine-imports.ts'];
 const SYNTAX_GUARD = 'sim-core/authoring/source/compile.ts';
 
 /** These files replace what differs between engines. */
@@ -96,7 +99,7 @@ export const BANS: readonly Ban[] = [
     sentence: 'state machines are pure; only kernel/stepper.ts creates an actor',
     pattern: /\bcreateActor\b/g,
     scope: 'code',
-    appliesTo: (path) => isEngineFile(path) && path !== 'sim-core/kernel/stepper.ts',
+    appliesTo: (path) => isEngineFile(path) && !ACTOR_FILES.includes(path),
     example: ['sim-core/protocols/a/a.ts', 'const actor = createActor(machine);'],
   },
   {

@@ -28,8 +28,13 @@ export function describeError(error: unknown, file: string, fallbackLine = 0): P
   // Packages such as zod throw messages of many lines.
   const thrown = describeThrown(error);
   const message = SCRIPT_LINES.has(file) ? thrown.replace(/\s*\n\s*/g, ' ') : thrown;
-  return withLine(line, message + origin, 'exception');
+  const advice = HOST_GLOBAL.test(message) ? NO_HOST : '';
+  return withLine(line, message + origin + advice, 'exception');
 }
+
+const HOST_GLOBAL =
+  /^ReferenceError: '?(?:window|document|navigator|\w+Storage|AbortController|URL\w*|Intl)\b/;
+const NO_HOST = ' A protocol has no browser. Test for it with typeof, or pass a value as “input”.';
 
 /** Returns " in line 8", or nothing if the line is unknown. */
 export function inLine(line: number): string {

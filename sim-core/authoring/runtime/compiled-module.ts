@@ -1,11 +1,13 @@
 /** The calling convention of compiled source (`source/compile.ts`). */
 import * as xstate from 'xstate';
 import { quoted } from '../../base/quoted.ts';
+import { VIEW_PACKAGES, XSTATE_MODULES } from '../../base/machine-file.ts';
 import { protocol } from '../api/protocol.ts';
 import { findLine, listLines, SCRIPT_LINES, UsageError } from '../program/errors.ts';
 import type { ProtocolModule } from './create-program.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
-import { guards } from './guards.ts';
+import { CONSTANT_SOURCES, guards } from './guards.ts';
+import { VIEW_BINDINGS, wrapActors } from './machine-imports.ts';
 import { ACTION_LINES } from './machine-actions.ts';
 import { runModules, type FileFunction, type Linked } from './modules.ts';
 import { describeUncarried } from './packages.ts';
@@ -58,12 +60,33 @@ const NODE_MODULES = (
 
 function importModule(name: string, file: string): unknown {
   if (name === 'lightcone' || name === '#lightcone') return { protocol };
-  if (name === 'xstate') {
+  if (VIEW_PACKAGES.includes(name)) return VIEW_BINDINGS;
+  if (/^(?:node:)?crypto$/.test(name) && guards.machine) return createCryptoModule(name);
+  if (XSTATE_MODULES.includes(name)) {
     const actions = ACTIONS.split(' ').map((action) => withLine(action, file));
-    return { ...xstate, ...Object.fromEntries(actions) };
+    return {
+      ...xstate,
+      ...Object.fromEntries(actions),
+      ...wrapActors(() => guards.machine === CONSTANT_SOURCES),
+    };
   }
   if (!NODE_MODULES.includes(name.replace(/[:/].*/, '')))
     throw new UsageError(describeUncarried(quoted(name)));
+  return refuseNodeModule(name);
+}
+
+/** Of Node's `crypto`, a machine gets what the global has. */
+function createCryptoModule(name: string): object {
+  const crypto: object = new Proxy(Object(REPLACED_GLOBALS['crypto']), {
+    get(own, key) {
+      if (key === '__esModule' || key === 'default') return crypto;
+      return Reflect.get(own, key) ?? refuseNodeModule(name);
+    },
+  });
+  return crypto;
+}
+
+function refuseNodeModule(name: string): never {
   const reason = 'It must also run in a browser, and give the same run each time.';
   throw new UsageError(`A protocol cannot import Node’s module ${quoted(name)}. ${reason}`);
 }

@@ -7,7 +7,7 @@ import { joinParts, parseDate, UtcDate } from '../program/date.ts';
 import { UsageError } from '../program/errors.ts';
 import { clone } from './clone.ts';
 import { CONSOLE } from './console.ts';
-import { guards, type MachineSources } from './guards.ts';
+import { CONSTANT_SOURCES, guards, type MachineSources } from './guards.ts';
 
 /** A use of real time or randomness. `advice` names the replacement that a handler has. */
 export class NondeterminismError extends UsageError {
@@ -44,8 +44,8 @@ export const REPLACED_GLOBALS: Readonly<Record<string, unknown>> = {
   }),
   performance: { now: () => getSources('performance.now', USE_CLOCK).now() },
   crypto: { randomUUID, getRandomValues },
-  setTimeout: refuse('setTimeout waits in real time.', USE_TIMER),
-  setInterval: refuse('setInterval waits in real time.', USE_TIMER),
+  setTimeout: refuseTimer('setTimeout'),
+  setInterval: refuseTimer('setInterval'),
   queueMicrotask: refuse(...NO_PROMISES),
   Promise: Object.assign(
     refuse(...NO_PROMISES),
@@ -61,6 +61,12 @@ function refuse(problem: string, advice?: string): () => never {
   return function refused(): never {
     throw advice ? new NondeterminismError(problem, advice) : new UsageError(problem);
   };
+}
+
+/** A machine's file may start a demo as it loads. Its timers never fire. */
+function refuseTimer(name: string): () => number {
+  const refused = refuse(`${name} waits in real time.`, USE_TIMER);
+  return () => (guards.machine === CONSTANT_SOURCES ? 0 : refused());
 }
 
 function getSources(name: string, advice: string): MachineSources {

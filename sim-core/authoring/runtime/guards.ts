@@ -5,6 +5,7 @@
 import { classes } from '../program/classes.ts';
 import { UsageError } from '../program/errors.ts';
 import { cloneAsReleased } from './clone.ts';
+import { deferFailures, PENDING } from './machine-imports.ts';
 import { isPackageObject } from './package-objects.ts';
 import type { PackageState, Slot } from './package-state.ts';
 import { hasFields, Snapshot, type Variable } from './snapshot.ts';
@@ -60,9 +61,20 @@ export const guards = {
     throw new UsageError(`This loop did not end after 1,000,000 iterations. ${advice}`, line);
   },
 
-  /** Stands in an imported file for code that a protocol cannot run. */
+  /** Stands in an imported file or a machine's file for code that a protocol cannot run. */
   refuse(line: number, message: string): never {
     throw new UsageError(message, line);
+  },
+
+  /** Begins a machine's file, whose context may read the clock. Returns its `require`. */
+  startMachineFile(require: (name: string) => unknown): (name: string) => unknown {
+    guards.machine = CONSTANT_SOURCES;
+    return deferFailures(require);
+  },
+
+  /** Stands for the body of an async function. A machine's file may call one as it loads. */
+  refuseAsync(line: number, message: string): object {
+    return guards.machine === CONSTANT_SOURCES ? PENDING : guards.refuse(line, message);
   },
 
   overflow(): never {

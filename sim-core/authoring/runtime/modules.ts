@@ -49,19 +49,24 @@ export function runModules(main: FileFunction, linked: Linked | null, provide: P
   const run = (file: FileFunction, { exports }: Module, imports: Imports): void => {
     const require = (specifier: string): unknown => {
       const name = Object.hasOwn(imports, specifier) ? imports[specifier] : undefined;
-      // A machine's context or a package may read the clock or draw a number as it loads.
-      if (guards.outer !== null && (name !== undefined || specifier === 'xstate'))
-        guards.machine = CONSTANT_SOURCES;
       if (name === undefined || linked === null) return provide(specifier);
       const index = linked.layout.files.findIndex((one) => one.name === name);
       const unit = linked.units.at(index);
       if (modules.has(name) || unit === undefined) return modules.get(name)?.exports;
       if (guards.outer === null)
         throw new UsageError(`Import ${quoted(specifier)} at the top of the file.`);
+      // Packages such as lodash read the clock or draw a number when they load.
+      guards.machine = CONSTANT_SOURCES;
       if (index < 0) return (getPackage ??= loadPackages(unit, provide))(name, specifier);
       const module: Module = { exports: {} };
       modules.set(name, module);
-      run(unit(module), module, linked.layout.files[index]?.imports ?? {});
+      try {
+        run(unit(module), module, linked.layout.files[index]?.imports ?? {});
+      } catch (error) {
+        // A machine's file may go on, and another file must not get half of the exports.
+        modules.delete(name);
+        throw error;
+      }
       watchExports(name, module);
       return module.exports;
     };

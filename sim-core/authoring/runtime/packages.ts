@@ -46,7 +46,8 @@ function refuseOthers(exports: object, specifier: string): object {
 
 export function describeUncarried(what: string): string {
   const advice = 'To import more, save it in your project and run “lightcone open” on that file.';
-  return `This protocol does not carry ${what}. ${advice}`;
+  const unusable = 'If it is missing or needs Node, keep it to code that never runs.';
+  return `This protocol does not carry ${what}. ${advice} ${unusable}`;
 }
 
 export interface CheckedReply<Reply> {

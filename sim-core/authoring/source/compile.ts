@@ -4,11 +4,13 @@
  * number, so a stack trace needs no source map.
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
+import { importsXState } from '../../base/machine-file.ts';
 import { RELEASED_RULES } from '../../spec/protocol-source.ts';
 import { UsageError } from '../program/errors.ts';
 import { GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
 import { addEngineGuards } from './engine-guards.ts';
 import { instrumentClasses } from './instrument-classes.ts';
+import { adaptNode, isInProtocol, replaceMeta, takesHandler } from './machine-files.ts';
 import { keepOutcomeOrder } from './outcome-order.ts';
 import { describeAsync, parseSource } from './parse.ts';
 import { insert, isNode, listChildren, listNames, type Insertion } from './tree.ts';
@@ -25,17 +27,23 @@ export interface FileOptions {
 /** Returns a function expression (`runtime/compiled-module.ts`), or throws a `UsageError`. */
 export function compileFile(source: string, options: FileOptions): string {
   const { code, tree } = parseSource(source, options.toLine, options.isPackage);
-  const file: FileState = { ...options, lines: source.split('\n'), code, insertions: [] };
+  const hasMachine = !options.isPackage && importsXState(source);
+  const lines = source.split('\n');
+  const file: FileState = { ...options, hasMachine, isOwn: false, lines, code, insertions: [] };
   instrument(tree, null, file);
   // The block lets the file declare its own `console` or `fetch`.
   const block = `{${insert(code, file.insertions)}\n}`;
   const released = `{const structuredClone=${GUARDS}.cloneAsReleased;${block}}`;
-  const body = `'use strict';${source.includes(RELEASED_RULES) ? released : block}`;
+  const start = hasMachine ? `require=${GUARDS}.startMachineFile(require);` : '';
+  const body = `'use strict';${start}${source.includes(RELEASED_RULES) ? released : block}`;
   const text = `(function(${PARAMETERS.join()}){${body}})`;
   return addEngineGuards(text, options.isPackage ? null : options.toLine);
 }
 
 interface FileState extends FileOptions {
+  readonly hasMachine: boolean;
+  /** True within the call of `protocol`, except in an actor's function. */
+  readonly isOwn: boolean;
   readonly lines: readonly string[];
   /** The source without its types. */
   readonly code: string;
@@ -47,13 +55,10 @@ const LOOPS = /^(?:For|ForIn|ForOf|While|DoWhile)Statement$/;
 function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): void {
   const { insertions, isPackage } = file;
   const line = file.toLine(node.loc?.start.line ?? 0);
-  const refusal = isPackage ? null : findRefusal(node, file.lines);
-  if (refusal !== null) {
-    const call = `${GUARDS}.refuse(${line},${JSON.stringify(refusal)})`;
-    const edits = file.isImported ? deferRefusal(node, parent, file.code, call) : null;
-    if (edits === null) throw new UsageError(refusal, line);
-    return void insertions.push(...edits);
-  }
+  const replaced = isPackage ? null : replaceNode(node, parent, file, line);
+  if (replaced) return void insertions.push(...replaced);
+  const adapted = file.hasMachine || file.isImported ? adaptNode(node, file.code) : null;
+  if (adapted) insertions.push(adapted[0]);
   const body = LOOPS.test(node.type) && 'body' in node && isNode(node.body) ? node.body : null;
   const args = isEndless(node) ? `${line},true` : line;
   if (body) insertions.push([body.start, `{${GUARDS}.countIteration(${args});`]);
@@ -62,7 +67,10 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   if (!isPackage) insertions.push(...keepOutcomeOrder(node));
   const [opening, closing] = instrumentClasses(node, parent);
   insertions.push(...opening);
-  for (const child of listChildren(node)) instrument(child, node, file);
+  const isOwn = file.hasMachine && isInProtocol(node, file.isOwn);
+  const inner = isOwn === file.isOwn ? file : { ...file, isOwn };
+  for (const child of listChildren(node)) instrument(child, node, inner);
+  if (adapted) insertions.push(adapted[1]);
   insertions.push(...closing);
   if (after) insertions.push(after);
   if (body) insertions.push([body.end, '}']);
@@ -71,6 +79,33 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   const names = isWatched ? listDeclared(node) : [];
   const isConstant = node.type !== 'VariableDeclaration' || node.kind === 'const';
   if (names.length > 0) insertions.push([node.end, `;${writeWatches(names, isConstant, line)};`]);
+}
+
+/** Returns null for a node that stays. Throws for one that stops the file from loading. */
+function replaceNode(
+  node: AnyNode,
+  parent: AnyNode | null,
+  file: FileState,
+  line: number,
+): Insertion[] | null {
+  const isHandler = file.isOwn && takesHandler(parent);
+  const defers = file.isImported || (file.hasMachine && !isHandler);
+  const meta = defers ? replaceMeta(node) : null;
+  if (meta !== null) return [replaceCode(file.code, node, meta)];
+  const refusal = findRefusal(node, file.lines);
+  if (refusal === null) return null;
+  const method = 'params' in node ? 'refuseAsync' : 'refuse';
+  const call = `${GUARDS}.${method}(${line},${JSON.stringify(refusal)})`;
+  const edits = defers ? deferRefusal(node, parent, file.code, call) : null;
+  if (edits !== null) return edits;
+  throw new UsageError(defers ? TOP_LEVEL_AWAIT : refusal, line);
+}
+
+const TOP_LEVEL_AWAIT = 'A file cannot use “await” at its top level. Put it in an async function.';
+
+/** Keeps the line breaks. */
+function replaceCode(code: string, at: { start: number; end: number }, text: string): Insertion {
+  return [at.start, text + code.slice(at.start, at.end).replace(/[^\n]/g, ''), at.end];
 }
 
 function isEndless(loop: AnyNode): boolean {
@@ -111,7 +146,10 @@ function findRefusal(node: AnyNode, lines: readonly string[]): string | null {
     return null;
   const { name } = node.property;
   if (!/^localeCompare$|^toLocale/.test(name)) return null;
-  return `${name} depends on the computer’s language. To sort strings, use sort() or <.`;
+  const advice = name.endsWith('String')
+    ? 'Use toISOString or toFixed.'
+    : 'To sort strings, use sort() or <.';
+  return `${name} depends on the computer’s language. ${advice}`;
 }
 
 /** Puts the call in the place of refused code. Returns null for an `await` outside a function. */
@@ -121,11 +159,8 @@ function deferRefusal(
   code: string,
   call: string,
 ): Insertion[] | null {
-  const replace = (start: number, end: number, text: string): Insertion => {
-    return [start, text + code.slice(start, end).replace(/[^\n]/g, ''), end];
-  };
   if (node.type === 'AwaitExpression') return null;
-  if (!('params' in node)) return [replace(node.start, node.end, call)];
+  if (!('params' in node)) return [replaceCode(code, node, call)];
   const { body } = node;
   const isMethod = parent !== null && 'key' in parent && code[node.start] === '(';
   const start = isMethod ? parent.start : node.start;
@@ -133,8 +168,8 @@ function deferRefusal(
   if (head === null) return null;
   const at = start + head.index;
   return [
-    replace(at, at + head[0].length, `${head[1] ?? ''} `),
-    replace(body.start, body.end, body.type === 'BlockStatement' ? `{${call}}` : call),
+    replaceCode(code, { start: at, end: at + head[0].length }, `${head[1] ?? ''} `),
+    replaceCode(code, body, body.type === 'BlockStatement' ? `{return ${call}}` : call),
   ];
 }
 

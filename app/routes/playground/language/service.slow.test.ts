@@ -24,6 +24,13 @@ it('checks the use of XState', async () => {
   expect(await answer('check', { source })).toMatchObject([{ line: 2 }]);
 });
 
+it('accepts the browser and unknown imports in a machine’s file', async () => {
+  const source = `import { fromPromise } from 'xstate/actors'; import { api } from './api';
+    fromPromise(async () => { setTimeout(api, 1); await fetch(import.meta.env.URL); });
+    fetsh();`;
+  expect(await answer('check', { source })).toMatchObject([{ line: 3 }]);
+});
+
 it('knows the console, but neither the DOM nor the package’s library', async () => {
   const source = "console.log(structuredClone(1));\ndocument;\nimport { run } from 'lightcone';";
   expect(await answer('check', { source })).toMatchObject([{ line: 2 }, { line: 3 }]);

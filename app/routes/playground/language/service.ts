@@ -3,6 +3,7 @@
  * only analyses the text, and never runs it.
  */
 import { ts } from '@ts-morph/common';
+import { importsXState } from '../../../../sim-core/base/machine-file.ts';
 import { DECLARATIONS, ENTRY_FILES } from './declarations.ts';
 
 /** Positions are offsets into the source. */
@@ -46,7 +47,7 @@ export async function answer<Method extends keyof LanguageAnswers>(
   method: Method,
   request: LanguageRequest,
 ): Promise<LanguageAnswers[Method]> {
-  if (/['"]xstate['"]/.test(request.source) && !files.has(ENTRY_FILES.xstate)) {
+  if (importsXState(request.source) && !files.has(ENTRY_FILES.xstate)) {
     const { XSTATE_DECLARATIONS } = await import('./xstate-declarations.ts');
     for (const [name, text] of XSTATE_DECLARATIONS) files.set(name, text);
     // The service remembers the imports that it could not resolve.
@@ -69,7 +70,11 @@ const OPTIONS: ts.CompilerOptions = {
   allowImportingTsExtensions: true,
   noEmit: true,
   types: [],
-  paths: { lightcone: [ENTRY_FILES.lightcone], xstate: [ENTRY_FILES.xstate] },
+  paths: {
+    lightcone: [ENTRY_FILES.lightcone],
+    xstate: [ENTRY_FILES.xstate],
+    'xstate/*': [ENTRY_FILES.xstate],
+  },
 };
 
 const service = ts.createLanguageService({
@@ -97,12 +102,25 @@ const UNTYPED_IMPORT_CODES = [
   2307, 2347, 2571, 2580, 2591, 2732, 2882, 4112, 4113, 7006, 7031, 7053, 18046,
 ];
 
+/** An application's machine may name these in code that never runs. */
+const HOST_NAME = new RegExp(
+  '^(?:fetch|window|document|navigator|location|process|crypto|performance|env|alert|Buffer|' +
+    '(?:set|clear)(?:Timeout|Interval)|\\w+Storage|\\w+AnimationFrame|Abort\\w+|URL\\w*|NodeJS|' +
+    'HTML\\w+|\\w*Event|EventSource|WebSocket|Request\\w*|Response|Headers|File\\w*|' +
+    'Blob|FormData)$',
+);
+
 /** The compiler reports a syntax error, and the type errors that follow from one are noise. */
 function check({ source, hasImports }: LanguageRequest): readonly TypeProblem[] {
   if (service.getSyntacticDiagnostics(FILE).length > 0) return [];
+  const hasMachine = importsXState(source);
   const diagnostics = service
     .getSemanticDiagnostics(FILE)
-    .filter(({ code }) => !hasImports || !UNTYPED_IMPORT_CODES.includes(code))
+    .filter(({ code }) => !(hasImports || hasMachine) || !UNTYPED_IMPORT_CODES.includes(code))
+    .filter(
+      ({ start = 0, length = 0 }) =>
+        !hasMachine || !HOST_NAME.test(source.slice(start, start + length)),
+    )
     .slice(0, MAX_PROBLEMS);
   return diagnostics.map(({ start = 0, length = 0, messageText }) => ({
     from: start,

@@ -1,0 +1,13 @@
+/** An application's XState file, as the bundler, the compiler and the editor recognise it. */
+
+/** True for a file that may hold an application's machine, which gets more lenient rules. */
+export function importsXState(text: string): boolean {
+  return /\bfrom\s*['"]xstate(?:\/\w+)?['"]/.test(text);
+}
+
+/** The runtime provides these modules. Of the view packages, it has only stubs. */
+export const XSTATE_MODULES = ['xstate', 'xstate/actions', 'xstate/actors', 'xstate/guards'];
+export const VIEW_PACKAGES = ['@xstate/react', '@statelyai/inspect'];
+
+/** XState's functions whose argument a protocol never calls. */
+export const ACTOR_CREATOR = /^from(?:Promise|Callback|Observable|EventObservable)$/;
