@@ -35,7 +35,7 @@ freshTest(
     await page.route(/elk-worker.*\.js$/, (route) => route.abort());
     await open(page, `${LAB}&selected=20&at=20`);
     await expect(inspector(page).getByRole('alert')).toContainText(
-      '“State machine” failed to load.',
+      '“State machine of server” failed to load.',
     );
     await expect(diagram(page)).toBeVisible();
     await page.unroute(/elk-worker.*\.js$/);

@@ -53,6 +53,7 @@ export function arriveByLink(run: OpenRecording, view: LinkView, reducedMotion: 
     ...START,
     ...(moment ?? freshStart(trace, range, reducedMotion || view.at !== undefined)),
     selected,
+    lane: selected === null || claim !== null ? null : trace.lane(selected),
     cone: view.cone ?? START.cone,
     all: view.all ?? START.all,
     view: range,

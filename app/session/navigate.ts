@@ -4,7 +4,15 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import { leaveFocus } from '../ui/page/leave-focus.ts';
 import { load } from '../ui/page/loads.ts';
 import { currentSpan } from './span.ts';
-import { currentEvent, goTo, inspectedEvent, player, playOrPause, showWitness } from './player.ts';
+import {
+  currentEvent,
+  goTo,
+  keepPinned,
+  inspectedEvent,
+  player,
+  playOrPause,
+  showWitness,
+} from './player.ts';
 import {
   findNeighbour,
   findNeighbourOnLane,
@@ -39,7 +47,7 @@ export function step(by: Direction, onLane = false): void {
     const next = onLane
       ? findNeighbourOnLane(trace, shown, inspected, by)
       : findNeighbour(shown, from, by);
-    if (next !== null) player.setState(goTo(next, trace));
+    if (next !== null) player.setState(keepPinned(goTo(next, trace)));
   });
 }
 
@@ -54,7 +62,7 @@ export function toEnd(): void {
 function toEdge(pick: (shown: readonly number[]) => number | undefined): void {
   withRun(({ trace }) => {
     const event = pick(listSteps(trace));
-    if (event !== undefined) player.setState(goTo(event, trace));
+    if (event !== undefined) player.setState(keepPinned(goTo(event, trace)));
   });
 }
 

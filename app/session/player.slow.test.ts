@@ -8,8 +8,10 @@ import {
   goTo,
   inspectedEvent,
   isAtEnd,
+  keepPinned,
   playOrPause,
   seek,
+  selectNode,
   showOrder,
   showWitness,
   START,
@@ -40,6 +42,21 @@ it('plays a whole run in ten seconds at speed 1, and stops at the end', () => {
 it('restarts from the beginning when played at the end', () => {
   const over = after(START, seek(trace.ends, trace));
   expect(after(over, playOrPause(trace))).toMatchObject({ playing: true, at: 0 });
+});
+
+it('inspects the selected event’s node while the run plays', () => {
+  const lane = trace.lane(shown[0]!);
+  const state = after(START, goTo(shown[0]!, trace), playOrPause(trace), advance(SCREENFUL, trace));
+  expect(trace.lane(inspectedEvent({ ...state, lane: null }, trace))).not.toBe(lane);
+  expect(trace.lane(inspectedEvent(state, trace))).toBe(lane);
+});
+
+it('keeps a node that was selected by name while stepping, until an event is clicked', () => {
+  const other = shown.find((event) => trace.lane(event) > 0)!;
+  const stepped = after(START, selectNode(0), keepPinned(goTo(other, trace)));
+  expect(stepped).toMatchObject({ lane: 0, selected: other, isInspecting: true });
+  const clicked = after(stepped, goTo(other, trace));
+  expect(clicked).toMatchObject({ lane: trace.lane(other), isPinned: false });
 });
 
 it('clears the selection on play and keeps it on pause', () => {

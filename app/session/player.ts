@@ -44,7 +44,11 @@ export interface Player {
   readonly pauseAt: number | null;
   readonly speed: number;
   readonly selected: number | null;
-  /** True if the user has just selected an event or a verdict, which opens the inspector. */
+  /** The lane of the selected node, or of the selected event. It stays while the run plays. */
+  readonly lane: number | null;
+  /** True if the node was selected by its name. It then also stays while the user steps. */
+  readonly isPinned: boolean;
+  /** True if the user has just selected a node, event or verdict, which opens the inspector. */
   readonly isInspecting: boolean;
   /**
    * The chain of events, in order, on which the user clicked "Why?" to reach the selected event.
@@ -89,6 +93,8 @@ export const START: Player = {
   pauseAt: null,
   speed: 1,
   selected: null,
+  lane: null,
+  isPinned: false,
   isInspecting: false,
   causes: [],
   cone: true,
@@ -109,7 +115,7 @@ export const START: Player = {
 };
 
 const NO_CAUSES: readonly number[] = [];
-const NONE_SELECTED = { selected: null, causes: NO_CAUSES } as const;
+const NONE_SELECTED = { selected: null, lane: null, isPinned: false, causes: NO_CAUSES } as const;
 const NOTHING_OPEN = { ...NONE_SELECTED, claim: null, order: 0 } as const;
 const STOPPED = { stepped: null, step: null, playing: false } as const;
 
@@ -130,11 +136,34 @@ export function goTo(target: number, trace: Trace): PlayerChange {
   const event = findEntry(trace, target);
   return (before) => {
     const at = trace.at(event);
-    const chosen = { stepped: event, selected: event, isInspecting: true, causes: NO_CAUSES };
+    const chosen = { ...select(event, trace), stepped: event, causes: NO_CAUSES };
     const unfiltered = before.excerpt?.has(event) === false && { excerpt: null, lanes: null };
     const view = followPlayhead({ ...before, ...unfiltered }, at, trace);
     return { at, ...chosen, ...unfiltered, step: null, playing: false, view };
   };
+}
+
+/** Selects an event and its node, and opens the inspector. */
+export function select(event: number, trace: Trace): Partial<Player> {
+  return { selected: event, lane: trace.lane(event), isPinned: false, isInspecting: true };
+}
+
+/** Selects a node. The inspector then shows its latest event, wherever the playhead goes. */
+export function selectNode(lane: number): PlayerChange {
+  return () => ({ ...NONE_SELECTED, lane, isPinned: true, isInspecting: true });
+}
+
+/** Makes a change that moves the playhead, and keeps a pinned node in the inspector. */
+export function keepPinned(change: PlayerChange): PlayerChange {
+  return (before) => {
+    const { lane, isPinned, isInspecting } = before;
+    return { ...change(before), ...(isPinned && { lane, isPinned, isInspecting }) };
+  };
+}
+
+/** Goes to a part of the open verdict's evidence, which stays at the top of the inspector. */
+export function goToEvidence(event: number, trace: Trace): PlayerChange {
+  return (before) => ({ ...goTo(event, trace)(before), lane: null });
 }
 
 /** Goes from an event to its cause, and keeps the path highlighted. */
@@ -215,14 +244,15 @@ export function setSpeed(speed: number): PlayerChange {
 }
 
 /**
- * Plays or pauses. At the end, restarts from the beginning. Playing clears the selection and the
- * open verdict, whose marks would reveal the outcome.
+ * Plays or pauses. At the end, restarts from the beginning. Playing clears the selected event and
+ * the open verdict, whose marks would reveal the outcome.
  */
 export function playOrPause(trace: TimedRun): PlayerChange {
   return (state) => {
     if (state.playing) return pause(state);
     const at = isAtEnd(state, trace) ? 0 : state.at;
-    return { ...NOTHING_OPEN, ...STOPPED, playing: true, pauseAt: null, at };
+    const { lane, isPinned } = state;
+    return { ...NOTHING_OPEN, ...STOPPED, lane, isPinned, playing: true, pauseAt: null, at };
   };
 }
 
@@ -255,7 +285,10 @@ export function advance(millis: number, trace: TimedRun): PlayerChange {
 
 /** Goes to an event and selects it, with all of `events` in view. */
 function goToAll(event: number, events: readonly number[], trace: Trace): PlayerChange {
-  return (before) => ({ ...goTo(event, trace)(before), view: findViewOf(events, trace, before) });
+  return (before) => ({
+    ...goToEvidence(event, trace)(before),
+    view: findViewOf(events, trace, before),
+  });
 }
 
 /** Returns a view that shows these events. It is the present view if that shows them well. */
@@ -284,11 +317,14 @@ export function currentEvent({ at, stepped }: Player, trace: Trace): number {
   return stepped ?? trace.lastBefore(at);
 }
 
-/** Returns the inspector's event: the selection, or else the last shown event. */
+/** Returns the inspector's event: the selection, or the last shown one of the selected node. */
 export function inspectedEvent(state: Player, trace: Trace): number {
   if (state.selected !== null) return state.selected;
   let event = currentEvent(state, trace);
-  while (event > 0 && !isShown(trace.kind(event), state.all)) event--;
+  const lane = state.lane ?? -1;
+  const isWanted = () =>
+    isShown(trace.kind(event), state.all) && (lane < 0 || trace.lane(event) === lane);
+  while (event > 0 && !isWanted()) event--;
   return event < 0 ? event : findEntry(trace, event);
 }
 

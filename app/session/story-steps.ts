@@ -7,10 +7,12 @@ import type { OpenRecording } from '../model/run/open-run.ts';
 import { findStoryView } from '../model/run/story-view.ts';
 import { viewPair, type PairView } from './pair-view.ts';
 import { current } from './current.ts';
-import { goTo, player, type Player, type PlayerChange } from './player.ts';
+import { goTo, keepPinned, player, type Player, type PlayerChange } from './player.ts';
 
 export const NO_SELECTION = {
   selected: null,
+  lane: null,
+  isPinned: false,
   isInspecting: false,
   causes: [],
   claim: null,
@@ -20,7 +22,7 @@ export const NO_SELECTION = {
 
 /** Shows the frame of the step with this number, or with null the overview. */
 export function showStep(run: OpenRecording, step: number | null): PlayerChange {
-  return (state) => {
+  return keepPinned((state) => {
     const pair = getSteppedPair(run);
     if (pair) return pair.showFrame(step && pair.findFrame(step))(state);
     const { axis } = state;
@@ -31,7 +33,7 @@ export function showStep(run: OpenRecording, step: number | null): PlayerChange 
     }
     const { view } = openFrame(run, frame);
     return { ...NO_SELECTION, step, stepped: frame.last, view, at: run.trace.at(frame.last) };
-  };
+  });
 }
 
 /** Returns the number of this run's step that is shown. A comparison numbers its frames instead. */

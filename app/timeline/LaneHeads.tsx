@@ -21,7 +21,7 @@ import { getLaneSubtitle } from './plot/lane-subtitle.ts';
 import { useLaneDrag, type LaneDrag } from './use-lane-drag.ts';
 import styles from './lane-heads.module.css';
 
-export interface LaneHeadsProps extends Pick<TimelineProps, 'onTools'> {
+export interface LaneHeadsProps extends Pick<TimelineProps, 'onTools' | 'onNode'> {
   readonly scene: Scene;
   readonly trace: Trace;
   /** Microseconds. */
@@ -154,6 +154,7 @@ function Head({ row, drag, ...props }: HeadProps) {
   const hasActions = use(HasActions);
   const onClick = ({ currentTarget }: MouseEvent): void => {
     if (drag.wasMoved()) return;
+    props.onNode?.(lane);
     if (!hasActions) return setOpen(!open);
     const { right, top } = currentTarget.getBoundingClientRect();
     const place: MenuPlace = { x: right, y: top, opener: 'name' };

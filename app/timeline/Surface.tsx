@@ -40,6 +40,7 @@ export interface SurfaceProps extends Pick<
   | 'isInset'
   | 'isFixed'
   | 'onTools'
+  | 'onNode'
   | 'describe'
 > {
   readonly scene: Scene;
@@ -166,6 +167,9 @@ function useGestures(
     const target = select(props, point, findActionTarget(scene, point, hasActions));
     const place: MenuPlace = { ...toClientPoint(element.current, point), opener: 'point' };
     if (target) props.onTools(target, place);
+    // A live diagram paints its lanes' names, so they are no buttons.
+    const near = !target && hasActions === 'messages' && findMenuTarget(scene, point, 0);
+    if (near && near.on === 'lane') props.onNode?.(near.lane);
     return target !== null;
   });
   const hover = useEffectEvent(callbacks.hover);

@@ -56,6 +56,8 @@ export interface TimelineProps
   /** Content shown beside the legend. */
   readonly children?: ReactNode;
   readonly onSelect: (event: number | null) => void;
+  /** Called when a lane's name is clicked. */
+  readonly onNode?: (lane: number) => void;
   readonly onView: (view: TimeView | null) => void;
   /** Microseconds. */
   readonly onSeek: (at: number) => void;

@@ -46,10 +46,13 @@ export function seconds(count: number): Micros {
   return ms(count * 1000);
 }
 
-export const [MINUTE, HOUR, DAY] = [60_000_000, 3_600_000_000, 86_400_000_000];
+export const MINUTE = 60_000_000;
+export const HOUR = 3_600_000_000;
+export const DAY = 86_400_000_000;
 
 /** The longest time that a user's protocol can give, and the longest run of one. */
-export const [MAX_DELAY, MAX_RUN_TIME] = [3660 * DAY, 36_600 * DAY];
+export const MAX_DELAY: number = 3660 * DAY;
+export const MAX_RUN_TIME: number = 36_600 * DAY;
 
 /** Formats a time without rounding, in its largest units: "2 days 3 h 5 ms". */
 export function formatLongTime(micros: Micros): string {

@@ -74,8 +74,9 @@ export interface Microstep {
 }
 
 export function buildStateDiagram({ name, machine, timers }: Part): StateDiagram {
+  const nameInput = createInputNamer(machine);
   const transitions = listTransitions(machine).map((definition) =>
-    describeTransition(definition, timers),
+    describeTransition(definition, timers, nameInput),
   );
   return { part: name, root: describeState(machine.root), transitions };
 }
@@ -83,6 +84,7 @@ export function buildStateDiagram({ name, machine, timers }: Part): StateDiagram
 /** Returns the microsteps of a step, or of the state machine's start. */
 export function explainStep(asked: StepToExplain): readonly Microstep[] {
   const all = listTransitions(asked.machine);
+  const nameInput = createInputNamer(asked.machine);
   const microsteps: Microstep[] = [];
   let active = activePaths(asked.before);
   for (const { input, taken, state } of replayMicrosteps(asked)) {
@@ -95,7 +97,7 @@ export function explainStep(asked: StepToExplain): readonly Microstep[] {
       .toReversed();
     const entered = next.filter((path) => !active.includes(path) || reentered.includes(path));
     microsteps.push({
-      input,
+      input: nameInput(input),
       transitions,
       rejected,
       left: exited,
@@ -133,13 +135,28 @@ function describeState(node: AnyStateNode): DiagramState {
   };
 }
 
-function describeTransition(definition: Definition, timers: Part['timers']): DiagramTransition {
+/** Returns the user's words for XState's own event types: `done`, `charge done`, `charge error`. */
+function createInputNamer(machine: AnyStateMachine): (type: string) => string {
+  const handlers = listStates(machine.root).flatMap(({ entry }) => entry.map(getHandler));
+  return (type) => {
+    if (type.startsWith('xstate.done.state.')) return 'done';
+    const [, outcome, id] = /^xstate\.(done|error)\.actor\.(.*)$/s.exec(type) ?? [];
+    if (id === undefined) return type;
+    return `${handlers.find((one) => one?.id === id)?.name ?? id} ${outcome}`;
+  };
+}
+
+function describeTransition(
+  definition: Definition,
+  timers: Part['timers'],
+  nameInput: (type: string) => string,
+): DiagramTransition {
   const { source, target, reenter, eventType, guard, actions } = definition;
   return {
     from: statePath(source),
     to: (target ?? []).map(statePath),
     reenters: reenter,
-    on: describeTrigger(eventType, timers),
+    on: describeTrigger(nameInput(eventType), timers),
     guard: guard === undefined ? null : ruleName(guard),
     actions: describeActions(actions),
   };
@@ -167,11 +184,25 @@ interface Action {
   readonly id?: unknown;
 }
 
-/** Returns null for XState's internal `after` actions, which the transition already shows. */
+/** An action of a user's machine also says what it does, and which invocation it starts. */
+interface Handler {
+  readonly name: string;
+  readonly does?: string;
+  readonly id?: string;
+}
+
+function getHandler(action: unknown): Handler | null {
+  return getHandlerRule(action);
+}
+
+/** Returns null for what a state implies: the actions of `after`, and the end of an invocation. */
 function describeAction(action: Action): DiagramAction | null {
   const { type, assignment, params, id } = action;
-  const handler = getHandlerRule(action);
-  if (handler) return { does: 'update', rule: handler.name, about: '' };
+  const handler = getHandler(action);
+  if (handler) {
+    const { does = 'update', name } = handler;
+    return does === 'stop' ? null : { does, rule: name, about: '' };
+  }
   switch (type) {
     case 'xstate.assign':
       return { does: 'update', rule: ruleName(assignment), about: '' };

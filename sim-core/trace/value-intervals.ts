@@ -13,7 +13,7 @@ export interface HeldValue {
   readonly name: string;
   /** The part that holds the value: `store`. */
   readonly part: string;
-  /** Path in the part's context: `['entries', 'car', 'content']`. */
+  /** Path in the part's context: `['entries', 'car', 'content']`. It is empty for the state. */
   readonly path: readonly string[];
   /**
    * Reads `path` in the part's latest such fact instead. For a value with no fixed place in the
@@ -50,12 +50,14 @@ export function findValueIntervals(
   const changes = fact
     ? listFactChanges(data, { ...fact, kind: 'fact', part }, field)
     : listMachineChanges(data, new Set([field]));
+  const formatField = data.guide?.words?.isLiteral ? formatOwnValue : formatValue;
+  const format = path.length === 0 ? formatLeaves : formatField;
   for (const change of changes) {
     const name = data.nodes[change.lane]?.name ?? '';
     if (change.part !== part || change.field !== field || !(nodes?.includes(name) ?? true))
       continue;
     const value = valueAt(change.value, inside);
-    const words = (data.guide?.words?.isLiteral ? formatOwnValue : formatValue)(value);
+    const words = format(value);
     const isShown = keepsEmpty ? !change.isRemoved : !/^(?:null|undefined|\{\}|\[\])$/.test(words);
     const text = isShown ? formatLabel(location, words) : '';
     const before = open.get(change.lane);
@@ -114,6 +116,13 @@ export function formatOwnValue(value: Json, maxLength?: number): string {
   const unquote = (quoted: string, text: string): string =>
     formatShortData(text) === text ? text : quoted;
   return shorten(formatData(value).replace(/"((?:[^"\\]|\\.)*)"/g, unquote), maxLength);
+}
+
+/** Names a machine's innermost states, each with its parent: `payment.asking, stock.done`. */
+export function formatLeaves(value: Json, parent = ''): string {
+  if (typeof value === 'string') return parent === '' ? value : `${parent}.${value}`;
+  const leaves = Object.entries(value ?? {}).map(([name, inner]) => formatLeaves(inner, name));
+  return leaves.join(', ') || parent;
 }
 
 /** Empty values yield '', so that lanes do not show them. */

@@ -16,6 +16,20 @@ describe('a lane value', () => {
     ]);
   });
 
+  it('names a machine’s innermost states before its fields, with one look per state', () => {
+    const state = { processing: { payment: 'asking', stock: { held: 'briefly' }, log: {} } };
+    const events = [storeAt(2, { car: 'van' }), storeAt(4, { car: 'bus' })];
+    const last = { ...storeAt(6, { car: 'bus' }), state };
+    const traceIndex = buildIndex(buildTrace(['S1'], [...events, last, end(9)]));
+    const holds = [{ name: '', part: 'part', path: [] }, CAR];
+    const leaves = 'log, payment.asking, held.briefly';
+    expect(formatValues(getLaneValues(traceIndex, { holds }))).toEqual([
+      'S1 2..4 serving · car = van (serving), look 0',
+      'S1 4..6 serving · car = bus (car = bus · …), look 0',
+      `S1 6..9 ${leaves} · car = bus (${leaves}), look 1`,
+    ]);
+  });
+
   it('is absent while the node is down', () => {
     const crash: EventSpec = { ms: 9, kind: 'crash', node: 'S1', state: null };
     const traceIndex = buildIndex(buildTrace(['S1'], [storeAt(2, { car: 'van' }), crash, end(20)]));

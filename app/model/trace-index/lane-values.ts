@@ -47,6 +47,8 @@ export interface ValueInterval {
   readonly look: number | null;
   /** The values that `text` lists. */
   readonly fields: readonly LaneField[];
+  /** The state of a user's machine, which is the first of `fields`. */
+  readonly state?: LaneField | undefined;
   /** What `step` changed, the rarest change first: `log = []`, `pod.version = 2`. */
   readonly changes: readonly Difference[];
 }
@@ -118,7 +120,8 @@ function computeLaneValues({ trace, states }: TraceIndex, holds: readonly HeldVa
     return [...toIntervals(laneChanges), ...strands];
   });
   const styles = new Map<string, number>();
-  const toKey = ({ fields }: StepInterval): string => fields.map(({ value }) => value).join('\n');
+  const toKey = ({ state, fields }: StepInterval): string =>
+    state?.text ?? fields.map(({ value }) => value).join('\n');
   for (const key of stays.toSorted((a, b) => a.step - b.step).map(toKey)) {
     if (!styles.has(key)) styles.set(key, styles.size);
   }
@@ -158,6 +161,8 @@ function listSources(data: TraceData, holds: readonly HeldValue[]): ValueSource[
   // A claim about one field may stop at the first node. Its peers would seem to lack the value.
   const addsPeers = !isStepwise && new Set(claimReads.map(({ field }) => field)).size === 1;
   for (const { node, part, field, name } of claimReads) {
+    // A machine's state has no field, and is always on its lane.
+    if (field === '') continue;
     const key = `${part}/${field}/${name}`;
     const known = sources.get(key) ?? { name, part, path: [field], nodes: [] };
     const group = data.nodes.find((one) => one.name === node)?.group;
@@ -178,6 +183,7 @@ interface Change extends LaneField {
   /** Index of the value among the sources. */
   readonly order: number;
   readonly data: Json;
+  readonly isState: boolean;
 }
 
 const NONE = { text: '', value: '', data: null } as const;
@@ -186,7 +192,7 @@ function getChanges(trace: TraceData, source: ValueSource, order: number): Chang
   const { name, part, isRead } = source;
   const named = name === '' ? 0 : `${name} = `.length;
   return findValueIntervals(trace, source, isRead).flatMap(({ lane, from, until, text, value }) => {
-    const common = { lane, part, order, name };
+    const common = { lane, part, order, name, isState: source.path.length === 0 };
     const removal = until < 0 ? [] : [{ ...common, step: until, ...NONE }];
     return [{ ...common, step: from, text, value: text.slice(named), data: value }, ...removal];
   });
@@ -252,9 +258,10 @@ function toIntervals(changes: readonly Change[]): StepInterval[] {
       .join(' · ');
     // With several values, the short form keeps the name to tell them apart.
     const first = present.find((one) => one.step === step);
-    const changed = first ? `${first.text} · …` : '';
+    const state = present.find(({ isState }) => isState);
+    const changed = first ? `${first.text}${first === state ? '' : ' · …'}` : '';
     const brief = present.length === 1 ? (present[0]?.value ?? '') : changed;
-    const details = { fields: present, changes: differences.get(step) ?? [] };
+    const details = { fields: present, state, changes: differences.get(step) ?? [] };
     intervals.push({ lane, strand: null, step, endStep, text, brief, ...details });
   });
   return intervals;

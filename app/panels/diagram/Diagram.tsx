@@ -6,7 +6,14 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { handlePointer } from '../editing/handle-pointer.ts';
 import type { EditTarget } from '../editing/offers/edit-context.ts';
-import { arrange, clearSelection, setView, player, seek } from '../../session/player.ts';
+import {
+  arrange,
+  clearSelection,
+  setView,
+  player,
+  seek,
+  selectNode,
+} from '../../session/player.ts';
 import { selectInFrame } from '../../session/story-steps.ts';
 import { findFrame } from '../../model/figure/frames/frames.ts';
 import { openFrame, type OpenFrame } from '../../model/figure/frames/open-frame.ts';
@@ -14,7 +21,7 @@ import { getFrameProps } from './frame-props.ts';
 import { current } from '../../session/current.ts';
 import { getTimeScale } from '../../model/axis/time-scale.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';
-import { getDiagramSettings } from '../../model/run/diagram-settings.ts';
+import { getDiagramSettings, hasStatechart } from '../../model/run/diagram-settings.ts';
 import { ShowAllToggle } from './ShowAllToggle.tsx';
 import { fetchPreviousRun, fetchSentences, useDeferred } from './use-deferred.ts';
 import { hasSpec, type OpenRecording, type OpenRun } from '../../model/run/open-run.ts';
@@ -152,6 +159,10 @@ function createHandlers(run: OpenRecording, half: ComparedDiagram | null) {
     onSelect: (event: number | null) => {
       half?.activate();
       player.setState(event === null ? clearSelection() : selectInFrame(event, trace));
+    },
+    onNode: (lane: number) => {
+      half?.activate();
+      if (hasStatechart(run, lane)) player.setState(selectNode(lane));
     },
     onView: half?.onView ?? ((view: TimeView | null) => player.setState(setView(view))),
     onSeek: (at: number) => player.setState(seek(at, half?.span ?? trace)),

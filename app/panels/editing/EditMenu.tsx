@@ -208,6 +208,7 @@ function isInspected(run: OpenRun, target: EditTarget): boolean {
 function applyMenuEdit(edit: Edit): void {
   const { menu } = editorStore.getState();
   if (menu?.ownsSelection) player.setState(releaseClick(menu.run.trace));
+  if (menu?.at.opener === 'name') player.setState({ lane: null, isPinned: false });
   applyAndShowEdit(edit);
 }
 

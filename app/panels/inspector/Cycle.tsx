@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { CycleEdge } from '../../../sim-core/checkers/evidence.ts';
 import { readText } from '../../../sim-core/trace/annotations.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { goTo, player, type PlayerChange } from '../../session/player.ts';
+import { goToEvidence, player, type PlayerChange } from '../../session/player.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { LongList } from './about/Expandable.tsx';
 import styles from './orders.module.css';
@@ -62,6 +62,6 @@ function selectTransaction(begun: number, trace: Trace): PlayerChange {
     const { view, excerpt } = before;
     const at = trace.at(begun);
     const isShown = view && view.from <= at && at <= view.until && excerpt?.has(begun) !== false;
-    return { ...goTo(begun, trace)(before), ...(isShown && { view }) };
+    return { ...goToEvidence(begun, trace)(before), ...(isShown && { view }) };
   };
 }

@@ -2,14 +2,15 @@
  * Inspector panel. Shows the selected verdict and event: its details, its causes, its effect on the
  * node, and the available edits.
  */
-import { lazy, Suspense, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { load } from '../../ui/page/loads.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
+import { hasStatechart } from '../../model/run/diagram-settings.ts';
 import { Section } from '../../ui/failures/Section.tsx';
 import { EditActions } from '../editing/EditActions.tsx';
 import { Interventions } from '../editing/Interventions.tsx';
 import { clearSelection, inspectedEvent, player } from '../../session/player.ts';
-import { hasSpec, isEditable, type OpenRecording } from '../../model/run/open-run.ts';
+import { hasSpec, isEditable, type OpenRecording, type OpenRun } from '../../model/run/open-run.ts';
 import { AboutEvent } from './about/AboutEvent.tsx';
 import { MachinePlaceholder } from './machine/MachinePlaceholder.tsx';
 import { Fold } from '../../ui/controls/Fold.tsx';
@@ -34,16 +35,25 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
   const openRun = hasSpec(run) ? run : null;
   const index = useStore(player, (state) => inspectedEvent(state, trace));
   const hasSelection = useStore(player, (state) => state.selected !== null);
+  const isPinned = useStore(player, (state) => state.isPinned);
+  const isAboutVerdict = useStore(player, ({ claim, lane }) => claim !== null && lane === null);
   if (index < 0 || index >= trace.length) return null;
   const node = trace.nodes[trace.lane(index)];
+  const chart = openRun && <Chart run={openRun} event={index} />;
   return (
     <div className={styles['inspector']} data-recorded={run.recorded ? '' : undefined}>
+      {!isAboutVerdict && (
+        <div className={styles['chart']} data-large={isPinned || undefined}>
+          {chart}
+        </div>
+      )}
       <Section name="The event" about={index}>
         <VerdictDetails run={run} />
         <Head run={run} event={index} />
         {isEditable(run) && <EditActions run={run} event={index} />}
       </Section>
       <div className={styles['folds']}>
+        {isAboutVerdict && chart}
         <Section name="The event details" about={index}>
           <AboutEvent run={run} event={index} />
         </Section>
@@ -51,16 +61,8 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
           <Why run={run} event={index} />
         </Fold>
         {node && openRun && (
-          <Fold
-            name="chart"
-            title="State machine"
-            landmark="Chart"
-            defaultOpen={hasSelection}
-            about={index}
-          >
-            <Suspense fallback={<MachinePlaceholder />}>
-              <MachineSection run={openRun} event={index} />
-            </Suspense>
+          <Fold name="transitions" title="Transitions" defaultOpen={hasSelection} about={index}>
+            <TransitionsSection run={openRun} event={index} />
           </Fold>
         )}
         {openRun && isClassic(openRun.lesson.id) && (
@@ -83,7 +85,36 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
  * Loaded lazily, because the state machine view and its layout engine are large and the space-time
  * diagram does not need them.
  */
-const MachineSection = lazy(load(() => import('./machine/MachineSection.tsx')));
+const MachineSection = lazyComponent(
+  async () => (await import('./machine/MachineSection.tsx')).MachineSection,
+  <MachinePlaceholder />,
+);
+const TransitionsSection = lazyComponent(
+  async () => (await import('./machine/TransitionsSection.tsx')).TransitionsSection,
+  null,
+);
+
+function Chart({ run, event }: { readonly run: OpenRun; readonly event: number }) {
+  const { trace } = run;
+  const followed = useStore(player, ({ selected, lane, isPinned }) =>
+    selected === null || isPinned ? lane : null,
+  );
+  const hasSelection = useStore(player, ({ selected, lane }) => (selected ?? lane) !== null);
+  const lane = followed ?? trace.lane(event);
+  if (!hasStatechart(run, lane)) return null;
+  return (
+    <Fold
+      name="chart"
+      title="State machine of"
+      of={trace.nodes[lane]?.name ?? ''}
+      landmark="Chart"
+      defaultOpen={hasSelection}
+      about={event}
+    >
+      <MachineSection run={run} lane={lane} />
+    </Fold>
+  );
+}
 
 interface HeadProps {
   readonly run: OpenRecording;
@@ -94,7 +125,10 @@ function Head({ run, event: index }: HeadProps) {
   const { trace } = run;
   const line = (hasSpec(run) ? run.lines : trace.data.annotations?.line)?.[index] ?? 0;
   const hasSelection = useStore(player, (state) => state.selected !== null);
-  const clearable = useStore(player, ({ selected, claim }) => selected !== null || claim !== null);
+  const clearable = useStore(
+    player,
+    ({ selected, claim, lane }) => (selected ?? claim ?? lane) !== null,
+  );
   const event = trace.event(index);
   const sentence = describeEvent(trace, index);
   const content = getContent(trace.data);

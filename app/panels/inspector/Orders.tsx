@@ -5,7 +5,7 @@
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { EvidenceOrder } from '../../../sim-core/checkers/evidence.ts';
-import { goTo, player, showOrder } from '../../session/player.ts';
+import { goToEvidence, player, showOrder } from '../../session/player.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { BackIcon, CloseIcon, ForwardIcon } from '../../ui/controls/icons.tsx';
 import { getFirstListed, formatOrderHeading } from '../../model/text/order-text.ts';
@@ -122,7 +122,7 @@ function StepButton({ run: { trace }, begun, children }: StepButtonProps) {
     <button
       type="button"
       aria-current={isSelected || undefined}
-      onClick={() => player.setState(goTo(begun, trace))}
+      onClick={() => player.setState(goToEvidence(begun, trace))}
     >
       {children}
     </button>

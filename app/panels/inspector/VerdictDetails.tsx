@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { isLiveSpec } from '../../../sim-core/lesson/live.ts';
 import { CounterexampleButton, SearchHarderButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
-import { goTo, player } from '../../session/player.ts';
+import { goToEvidence, player } from '../../session/player.ts';
 import {
   describeCorrectStore,
   LINEARIZABLE,
@@ -152,7 +152,7 @@ function Witness({ run: { trace }, events }: WitnessProps) {
         type="button"
         className={styles['cause']}
         aria-current={event === selected || undefined}
-        onClick={() => player.setState(goTo(event, trace))}
+        onClick={() => player.setState(goToEvidence(event, trace))}
       >
         <Timestamp at={trace.at(event)} step={formatStep(trace, trace.at(event))} />{' '}
         {describeEvent(trace, event)}

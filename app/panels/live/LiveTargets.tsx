@@ -4,7 +4,6 @@ import { useStore } from 'zustand';
 import { holdLive } from '../../session/live/controls.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { OverlayBoundary } from '../../ui/failures/Section.tsx';
-import { drawOnNextFrame } from '../../ui/page/frames.ts';
 import { LiveHandlersContext, type LiveHandlers } from '../topology/live-handlers.ts';
 import { act, acting, closeMenu, openTarget } from './acting.ts';
 
@@ -19,8 +18,14 @@ const HANDLERS: LiveHandlers = {
 export function LiveTargets({ children }: { readonly children: ReactNode }) {
   const { menu, hint } = useStore(acting);
   useEffect(() => {
-    drawOnNextFrame(MenuAndHint.preload);
-    return closeMenu;
+    // A visitor who only watches never needs the menus.
+    const listening = new AbortController();
+    for (const type of ['pointermove', 'pointerdown', 'keydown'])
+      addEventListener(type, MenuAndHint.preload, { once: true, signal: listening.signal });
+    return () => {
+      listening.abort();
+      closeMenu();
+    };
   }, []);
   return (
     <LiveHandlersContext value={HANDLERS}>

@@ -1,8 +1,10 @@
 /** The live screen's open menu and its hint, and the functions that act for the user. */
 import type { LiveAction } from '../../../sim-core/run/live/actions.ts';
+import { hasStatechart } from '../../model/run/diagram-settings.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { findSpanByEvent } from '../../model/trace-index/trace-index.ts';
 import { holdLive, perform } from '../../session/live/controls.ts';
+import { live } from '../../session/live/live.ts';
 import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
 import { createStore } from '../../ui/page/state.ts';
 import { buildHealMenu, buildMessageMenu, buildNodeMenu, buildPartitionMenu } from './menus.ts';
@@ -17,12 +19,16 @@ export interface OpenMenu {
   readonly at: ClientPoint;
   /** Lets the clock run again. */
   readonly release: () => void;
+  /** Undoes the selection that the menu's click made. */
+  readonly deselect?: (() => void) | undefined;
 }
 
 interface ActingState {
   readonly menu: OpenMenu | null;
   /** Why the latest action was refused, and where the user gave it. */
   readonly hint: { readonly text: string; readonly at: ClientPoint } | null;
+  /** The lane whose statechart is shown. It is -1 for none, and null until the user chooses. */
+  readonly lane: number | null;
   /** The text in the console. */
   readonly draft: string;
   /** True if the console is open on a screen that starts without it. */
@@ -32,6 +38,7 @@ interface ActingState {
 export const acting = createStore<ActingState>(() => ({
   menu: null,
   hint: null,
+  lane: null,
   draft: '',
   showsConsole: false,
 }));
@@ -39,11 +46,11 @@ export const acting = createStore<ActingState>(() => ({
 export const CONSOLE_ID = 'live-console';
 
 /** The clock is paused while a menu is open. */
-export function openMenu(build: BuildMenu, at: ClientPoint): void {
+export function openMenu(build: BuildMenu, at: ClientPoint, deselect?: () => void): void {
   const release = holdLive();
   const id = (acting.getState().menu?.id ?? 0) + 1;
   closeMenu();
-  acting.setState({ menu: { id, build, at, release }, hint: null });
+  acting.setState({ menu: { id, build, at, release, deselect }, hint: null });
 }
 
 export function closeMenu(): void {
@@ -53,12 +60,29 @@ export function closeMenu(): void {
   menu.release();
 }
 
-/** Opens the actions on what was clicked in the topology or the timeline. */
+/** Opens the actions on what was clicked in the topology or the timeline, and selects its node. */
 export function openTarget(run: OpenRecording, target: ToolTarget, at: ClientPoint): void {
-  openMenu(chooseMenu(run, target), { x: at.x, y: at.y });
+  const choice = chooseMenu(run, target);
+  const point = { x: at.x, y: at.y };
+  if (typeof choice !== 'number') return openMenu(choice, point);
+  const { lane } = acting.getState();
+  const name = run.trace.nodes[choice]?.name ?? '';
+  openMenu(
+    (context) => buildNodeMenu(name, context),
+    point,
+    () => acting.setState({ lane }),
+  );
+  selectLane(choice);
 }
 
-function chooseMenu({ trace, spans }: OpenRecording, target: ToolTarget): BuildMenu {
+/** Shows a node's statechart, if it has one. */
+export function selectLane(lane: number): void {
+  const { run } = live.getState();
+  if (run && hasStatechart(run, lane)) acting.setState({ lane });
+}
+
+/** Returns the menu, or the lane for a node's menu. */
+function chooseMenu({ trace, spans }: OpenRecording, target: ToolTarget): BuildMenu | number {
   if (target.on === 'gap') return buildPartitionMenu;
   const span = target.on === 'event' ? findSpanByEvent(trace, spans, target.event) : null;
   if (span) {
@@ -66,8 +90,8 @@ function chooseMenu({ trace, spans }: OpenRecording, target: ToolTarget): BuildM
     return (context) => buildMessageMenu({ from, to, type, n, copy: span.copy }, context);
   }
   if (target.on === 'event' && trace.kind(target.event) === 'partition') return buildHealMenu;
-  const node = trace.nodes[target.on === 'lane' ? target.lane : trace.lane(target.event)];
-  return node ? (context) => buildNodeMenu(node.name, context) : buildPartitionMenu;
+  const lane = target.on === 'lane' ? target.lane : trace.lane(target.event);
+  return lane < 0 ? buildPartitionMenu : lane;
 }
 
 /** Performs actions, or shows at a point why they are refused. Returns true if they were done. */
@@ -78,6 +102,9 @@ export async function act(at: ClientPoint, ...actions: (LiveAction | string)[]):
 }
 
 export function chooseItem({ action }: Item, at: ClientPoint): void {
+  // A user who clicks a node to crash it wants to see the whole cluster react.
+  const isInput = typeof action === 'string' || ['command', 'timeout'].includes(action.type);
+  if (!isInput) acting.getState().menu?.deselect?.();
   if (typeof action !== 'string') return void act(at, action);
   acting.setState({ draft: action, showsConsole: true });
   focusConsole();

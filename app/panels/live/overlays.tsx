@@ -1,4 +1,4 @@
-/** The live screen's menu, hint and completions. They load after the first picture. */
+/** The live screen's menu, hint and completions. They load with the user's first gesture. */
 import { Popover, Portal } from 'radix-ui';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';

@@ -46,7 +46,7 @@ export function listShownRows({ trace, momentAt }: OpenRecording): readonly Stor
   const shown = getWindow(trace)?.picture?.holds ?? [];
   return momentAt(trace.length - 1).nodes.flatMap((node) =>
     shown.flatMap(({ name, part, path, fact, nodes }) => {
-      if (fact || nodes?.includes(node.name) === false) return [];
+      if (fact || path.length === 0 || nodes?.includes(node.name) === false) return [];
       const value = path.reduce<Json | undefined>(
         (outer, field) => getFields(outer ?? null)[field],
         readPart({ '*': 'json' }, node, part),

@@ -1,14 +1,14 @@
 /** User actions in the topology panel. Selecting an event here does not move the playhead. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { handlePointer } from '../editing/handle-pointer.ts';
-import { clearSelection, pause, player } from '../../session/player.ts';
+import { clearSelection, pause, player, select } from '../../session/player.ts';
 import { isShown } from '../../model/axis/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import type { ClientPoint, ToolTarget } from '../../timeline/props.ts';
 
 /** Selects an event and pauses playback, so that the event stays in view. */
-function inspect(event: number): void {
-  player.setState((state) => ({ ...pause(state), selected: event, isInspecting: true }));
+function inspect(event: number, trace: Trace): void {
+  player.setState((state) => ({ ...pause(state), ...select(event, trace) }));
 }
 
 export function inspectNothing(): void {
@@ -34,7 +34,7 @@ export function handleClick(
   target: ToolTarget,
   at: ClientPoint,
 ): void {
-  inspect(event);
+  inspect(event, run.trace);
   handlePointer(run, target, { ...at, opener: target.on === 'lane' ? 'node' : 'point' });
 }
 

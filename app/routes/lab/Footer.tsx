@@ -11,7 +11,7 @@ import { ChevronIcon } from '../../ui/controls/icons.tsx';
 import { useSize } from '../../ui/page/use-size.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { openPanel, useIsPanelOpen } from './keys/panels.ts';
-import { Splitter } from './Splitter.tsx';
+import { Splitter } from './Side.tsx';
 import { AfterDiagram } from '../../ui/controls/AfterDiagram.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Transport } from './Transport.tsx';

@@ -5,6 +5,7 @@
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
+import { hasStatechart } from '../../model/run/diagram-settings.ts';
 import { current } from '../../session/current.ts';
 import { player, stopInspecting, type Player } from '../../session/player.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -13,14 +14,18 @@ import styles from './inspector-overlay.module.css';
 
 export interface InspectorOverlayProps {
   readonly hasStory: boolean;
+  readonly hasEditor: boolean;
   readonly children: ReactNode;
 }
 
 type Placement = 'story' | 'left' | 'right';
 
-export function InspectorOverlay({ hasStory, children }: InspectorOverlayProps) {
+export function InspectorOverlay({ hasStory, hasEditor, children }: InspectorOverlayProps) {
   const isDocked = useIsPanelOpen('inspector');
   const coversStory = useIsPanelOpen('story') && hasStory;
+  // The editor marks the line of a selected event. A node has none, and its run must stay in view.
+  const isNode = useStore(player, ({ isPinned }) => isPinned);
+  const coversEditor = useIsPanelOpen('editor') && hasEditor && isNode;
   const isOpen = useStore(player, isInspectorRequested);
   const awayFromClick = useSideAwayFromClick();
   // A recording's culprit is at the right edge of the diagram.
@@ -29,11 +34,13 @@ export function InspectorOverlay({ hasStory, children }: InspectorOverlayProps) 
   });
   const freeSide = isAtCulprit ? 'left' : awayFromClick;
   if (isDocked || !isOpen) return null;
-  return <Overlay placement={coversStory ? 'story' : freeSide}>{children}</Overlay>;
+  return <Overlay placement={coversStory || coversEditor ? 'story' : freeSide}>{children}</Overlay>;
 }
 
-function isInspectorRequested({ isInspecting, selected, claim }: Player): boolean {
-  return isInspecting && (selected !== null || claim !== null);
+function isInspectorRequested({ isInspecting, selected, claim, lane }: Player): boolean {
+  const { run } = current.getState();
+  const followsNode = run !== null && hasStatechart(run, lane ?? -1);
+  return isInspecting && (selected !== null || claim !== null || followsNode);
 }
 
 interface OverlayProps {
@@ -62,7 +69,7 @@ function Overlay({ placement, children }: OverlayProps) {
         <Button
           look="icon"
           aria-label="Close the inspector"
-          title={placement === 'story' ? 'Back to the story' : 'Close the inspector'}
+          title="Close the inspector"
           onClick={() => player.setState(stopInspecting)}
         >
           <CloseIcon />

@@ -17,7 +17,6 @@ import { Header } from './header/Header.tsx';
 import { PANELS, panels, useIsPanelOpen, type Panels } from './keys/panels.ts';
 import { Busy } from './Busy.tsx';
 import { DiagramToolbar } from './DiagramToolbar.tsx';
-import { InspectorOverlay } from './InspectorOverlay.tsx';
 import { EditorSide, PanelButton, Side, SideButton, SideSheet } from './Side.tsx';
 import { Skeleton } from './Skeleton.tsx';
 import { NARROW, useMedia } from '../../ui/page/use-media.ts';
@@ -73,7 +72,11 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
         <Busy />
         {hasStoryColumn && <Side side="story">{story}</Side>}
         {isProtocol && <Editor run={run} />}
-        {!narrow && <InspectorOverlay hasStory={hasStoryColumn}>{inspector}</InspectorOverlay>}
+        {!narrow && (
+          <InspectorOverlay hasStory={hasStoryColumn} hasEditor={isProtocol}>
+            {inspector}
+          </InspectorOverlay>
+        )}
         <div className={styles['picture']}>
           <Section name="The toolbar" about={run}>
             <DiagramToolbar
@@ -198,6 +201,10 @@ const Diagnoses = lazyComponent(
 const Story = lazyComponent(async () => (await import('../../panels/story/Story.tsx')).Story);
 const EditorPanel = lazyComponent(
   async () => (await import('../playground/EditorPanel.tsx')).EditorPanel,
+);
+const InspectorOverlay = lazyComponent(
+  async () => (await import('./InspectorOverlay.tsx')).InspectorOverlay,
+  null,
 );
 const Inspector = lazyComponent(
   async () => (await import('../../panels/inspector/Inspector.tsx')).Inspector,

@@ -3,7 +3,7 @@ import { useRef, useState, type MouseEvent, type ReactNode } from 'react';
 import { SideIcon } from '../../ui/controls/icons.tsx';
 import { useSize } from '../../ui/page/use-size.ts';
 import { openPanel, useIsPanelOpen } from './keys/panels.ts';
-import { Splitter } from './Splitter.tsx';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { NARROW, useMedia } from '../../ui/page/use-media.ts';
 import { WindowButton } from '../../ui/controls/OverlayButton.tsx';
 import styles from './lab.module.css';
@@ -17,6 +17,8 @@ export interface SideProps {
   readonly side: SideName;
   readonly children: ReactNode;
 }
+
+export const Splitter = lazyComponent(async () => (await import('./Splitter.tsx')).Splitter, null);
 
 const TITLES = { story: 'Story', inspector: 'Inspector', editor: 'Editor' } as const;
 const SIDES = { story: 'left', inspector: 'right', editor: 'left' } as const;

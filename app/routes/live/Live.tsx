@@ -1,6 +1,7 @@
 /** The live screen: a caption, the cluster, and each node's past and state, with the controls. */
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { acting } from '../../panels/live/acting.ts';
 import { LiveTargets } from '../../panels/live/LiveTargets.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { current } from '../../session/current.ts';
@@ -30,7 +31,10 @@ export function Live() {
   useEffect(startKeys, []);
   useEffect(() => {
     if (title !== undefined) document.title = `${title}, live · Lightcone`;
-    return () => screen.setState(screen.getInitialState());
+    return () => {
+      screen.setState(screen.getInitialState());
+      acting.setState({ lane: null });
+    };
   }, [title]);
   if (title === undefined) return null;
   if (isEmbed || !isPresented) return <Screen mode={isEmbed ? 'embed' : 'page'} />;

@@ -6,11 +6,17 @@ import { LiveCluster } from '../../panels/live/cluster/LiveCluster.tsx';
 import { Console } from '../../panels/live/Console.tsx';
 import { LiveRows } from '../../panels/live/rows/LiveRows.tsx';
 import { live } from '../../session/live/live.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
-import { choosePicture, findSubject, screen, type ScreenProps } from './screen.ts';
+import { chooseChart, choosePicture, findSubject, screen, type ScreenProps } from './screen.ts';
 import { Scrubber } from './Scrubber.tsx';
 import styles from './live.module.css';
 import popups from './popups.module.css';
+
+const LiveChart = lazyComponent(
+  async () => (await import('../../panels/live/chart/LiveChart.tsx')).LiveChart,
+  null,
+);
 
 interface PicturesProps extends Pick<ScreenProps, 'layout'> {
   /** A failed section tries again when this changes. */
@@ -24,6 +30,8 @@ export function Pictures({ layout, about }: PicturesProps) {
   const style: CSSProperties & { '--nodes': number } = { '--nodes': nodes };
   const pair = choosePicture(subject, isSwapped);
   const shows = ({ full: 'both', tall: 'both', pair, phone: 'state' } as const)[layout];
+  const chosen = useStore(acting, ({ lane }) => lane);
+  const lane = useStore(live, (state) => chooseChart(state, chosen, shows === 'both'));
   return (
     <>
       <div className={styles['pictures']} style={style} data-subject={subject} data-shows={shows}>
@@ -34,9 +42,16 @@ export function Pictures({ layout, about }: PicturesProps) {
         </div>
         <div className={styles['rows']}>
           <Section name={shows === 'state' ? 'The stored state' : 'The timeline'} about={about}>
-            <LiveRows shows={shows} showsAll={showsAll} />
+            <LiveRows shows={lane >= 0 && shows === 'both' ? pair : shows} showsAll={showsAll} />
           </Section>
         </div>
+        {lane >= 0 && (
+          <div className={styles['chart']}>
+            <Section name="The state machine" about={about}>
+              <LiveChart lane={lane} />
+            </Section>
+          </div>
+        )}
       </div>
       {layout === 'phone' && <Drawer about={about} />}
     </>

@@ -1,5 +1,6 @@
 /** What the live screen shows. A small or magnified screen leaves parts out, and More has them. */
 import { isLiveId } from '../../../sim-core/lesson/live.ts';
+import { hasStatechart } from '../../model/run/diagram-settings.ts';
 import { countLogs } from '../../model/trace-index/logs/log-parts.ts';
 import type { LiveState } from '../../session/live/live.ts';
 import { findStoredData } from '../../session/tabs.ts';
@@ -63,4 +64,14 @@ export function findSubject({ run, setup }: LiveState): Subject {
 export function choosePicture(subject: Subject, isSwapped: boolean): 'state' | 'timeline' {
   const startsWithState = subject === 'logs' || subject === 'ring';
   return startsWithState === isSwapped ? 'timeline' : 'state';
+}
+
+/**
+ * Returns the lane whose statechart is shown, or -1. A screen with room opens on a user's machine.
+ */
+export function chooseChart({ run }: LiveState, chosen: number | null, hasRoom: boolean): number {
+  if (!run) return -1;
+  if (chosen !== null) return hasStatechart(run, chosen) ? chosen : -1;
+  if (!hasRoom || !run.trace.data.guide?.words?.isLiteral) return -1;
+  return run.trace.nodes.findIndex((_, lane) => hasStatechart(run, lane));
 }

@@ -240,6 +240,8 @@ function listStates(drawing: Drawing, taken: LaneBoxes['byRow']): LaneBox<StateI
     const interval = traceIndex.states[number]!;
     const row = findRow(drawing, interval);
     if (!row || (isNameless(interval) && !lanes.has(row.lane))) return [];
+    // The states of a user's machine are among its lane's values.
+    if (traceIndex.trace.data.guide?.words?.isLiteral && lanes.has(row.lane)) return [];
     const isSlim = interval.stance === 'follows' && !lanes.has(row.lane);
     const own = isSlim
       ? { y: row.y, half: Math.min(row.half, isLive ? row.half / 2 : TEXT_HALF) }

@@ -5,6 +5,7 @@ export type FoldName =
   | 'about'
   | 'operation'
   | 'chart'
+  | 'transitions'
   | 'source'
   | 'context'
   | 'why'

@@ -157,8 +157,9 @@ function listParameters(built: readonly BuiltVariant[]): Parameter[] {
   });
 }
 
-function listHeldValues({ name: part, show }: RoleDeclaration): HeldValue[] {
-  return show.map((key) => ({ name: formatKey(key), part, path: [key] }));
+function listHeldValues({ name: part, show, machine }: RoleDeclaration): HeldValue[] {
+  const fields = show.map((key) => ({ name: formatKey(key), part, path: [key] }));
+  return machine ? [{ name: '', part, path: [] }, ...fields] : fields;
 }
 
 function keepFirst<Item>(items: readonly Item[], getKey: (item: Item) => string): Item[] {

@@ -9,15 +9,16 @@ import { Drawing } from './Drawing.tsx';
 import type { MachineScene } from './graph.ts';
 import type { DetailLevel } from './groups.ts';
 import { useScene } from './layout.ts';
-import { findFocus, type Highlights } from './highlights.ts';
+import { listFocusAreas, type Highlights } from './highlights.ts';
 import {
   toViewBox,
   fitAll,
+  isLegible,
   pan,
   fitReadable,
   zoom,
-  type ViewportSize,
   type Viewport,
+  type ViewportSize,
 } from './viewport.ts';
 import styles from './machine.module.css';
 
@@ -30,26 +31,21 @@ export interface MachineWindowProps {
   readonly children?: ReactNode;
 }
 
-export function MachineWindow({ diagram, detail, ...rest }: MachineWindowProps) {
-  const scene = useScene(diagram, detail);
-  if (!scene) return <MachinePlaceholder />;
-  return <SceneWindow key={diagram.part} scene={scene} detail={detail} {...rest} />;
-}
-
-interface SceneWindowProps extends Omit<MachineWindowProps, 'diagram'> {
-  readonly scene: MachineScene;
-}
-
-function SceneWindow({ scene, detail, lit, label, children }: SceneWindowProps) {
+export function MachineWindow({ diagram, detail, lit, label, children }: MachineWindowProps) {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
+  const detailed = useScene(diagram, detail);
+  // An overview that does not fit drops its labels, so that more of its states are in view.
+  const isCrowded = detail === 'afar' && detailed && size && !isLegible(detailed, size);
+  const outline = useScene(diagram, isCrowded ? 'outline' : null);
+  const scene = isCrowded ? outline : detailed;
   const [moved, setMoved] = useState<ManualView | null>(null);
   // The view follows the current state. A manual pan or zoom lasts until the state changes.
   const states = [...lit.live].join();
-  const manual = moved?.states === states ? moved.view : null;
-  const shown = size && (manual ?? fitReadable(scene, size, findFocus(scene, lit, size)));
-  const show = (view: Viewport) => setMoved({ states, view });
-  const change = (to: (from: Viewport) => Viewport) => shown && show(to(shown));
+  const manual = moved?.scene === scene && moved?.states === states ? moved.view : null;
+  const shown = size && scene && (manual ?? fitReadable(scene, size, listFocusAreas(scene, lit)));
+  const change = (to: (from: Viewport, of: MachineScene, window: ViewportSize) => Viewport) =>
+    shown && setMoved({ scene, states, view: to(shown, scene, size) });
   return (
     <div className={styles['chart']} data-detail={detail}>
       <div
@@ -58,12 +54,12 @@ function SceneWindow({ scene, detail, lit, label, children }: SceneWindowProps) 
         aria-label="Pan and zoom the state machine"
         tabIndex={0}
         className={styles['frame']}
-        style={{ blockSize: `${detail === 'afar' ? computeHeight(scene, size) : 0}px` }}
-        onKeyDown={(event) => change(handleKey(event, scene))}
+        onKeyDown={(event) => change(handleKey(event))}
         onPointerDown={(event) => capturePointer(event.currentTarget, event.pointerId)}
-        onPointerMove={(event) => isHeld(event) && change(handleDrag(event, scene))}
+        onPointerMove={(event) => isHeld(event) && change(handleDrag(event))}
       >
-        {shown && size && (
+        {!shown && <MachinePlaceholder />}
+        {shown && (
           <svg role="img" aria-label={label} viewBox={toViewBox(shown, size)}>
             <Drawing scene={scene} lit={lit} />
           </svg>
@@ -73,7 +69,11 @@ function SceneWindow({ scene, detail, lit, label, children }: SceneWindowProps) 
         <div>{children}</div>
         <Tool label="Zoom out" words="−" onUse={() => change((from) => zoom(from, 1 / 1.25))} />
         <Tool label="Zoom in" words="+" onUse={() => change((from) => zoom(from, 1.25))} />
-        <Tool label="Zoom to fit" words="fit" onUse={() => size && show(fitAll(scene, size))} />
+        <Tool
+          label="Zoom to fit"
+          words="fit"
+          onUse={() => change((_, of, window) => fitAll(of, window))}
+        />
       </div>
     </div>
   );
@@ -94,36 +94,25 @@ function Tool({ label, words, onUse }: ToolProps) {
 }
 
 interface ManualView {
+  readonly scene: MachineScene;
   /** The active states when the user moved the view. */
   readonly states: string;
   readonly view: Viewport;
-}
-
-const MAX_HEIGHT = 300;
-
-/**
- * Returns the diagram's height at a readable scale, capped to leave room for the other sections.
- */
-function computeHeight(scene: MachineScene, size: ViewportSize | null): number {
-  const scale = size
-    ? fitReadable(scene, { ...size, height: MAX_HEIGHT }, { x: 0, y: 0 }).scale
-    : 1;
-  return Math.min(MAX_HEIGHT, Math.ceil(scene.height * scale));
 }
 
 function isHeld({ buttons, isPrimary }: PointerEvent): boolean {
   return isPrimary && buttons === 1;
 }
 
-function handleDrag({ movementX, movementY }: PointerEvent, scene: MachineScene) {
-  return (from: Viewport) => pan(from, { x: movementX, y: movementY }, scene);
+function handleDrag({ movementX, movementY }: PointerEvent) {
+  return (from: Viewport, scene: MachineScene) => pan(from, { x: movementX, y: movementY }, scene);
 }
 
 /** Arrow keys pan the diagram. Plus and minus zoom it. */
-function handleKey(event: KeyboardEvent, scene: MachineScene) {
+function handleKey(event: KeyboardEvent) {
   const by = KEY_ACTIONS[event.key];
   if (by) event.preventDefault();
-  return (from: Viewport) => (by ? by(from, scene) : from);
+  return (from: Viewport, scene: MachineScene) => (by ? by(from, scene) : from);
 }
 
 const STEP = 40;

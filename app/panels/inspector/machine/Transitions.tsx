@@ -14,29 +14,16 @@ import controls from '../../../ui/style/controls.module.css';
 
 export interface TransitionsProps {
   readonly diagram: StateDiagram;
-  /** Null while loading. */
-  readonly steps: readonly ExplainedStep[] | null;
+  readonly step: ExplainedStep;
   /** The rule whose source is shown. */
   readonly use: RuleUse | null;
   readonly onUse: (use: RuleUse) => void;
 }
 
-export function Transitions({ diagram, steps, use, onUse }: TransitionsProps) {
-  const rows = steps?.flatMap(({ step, microsteps }) =>
-    microsteps.map((microstep, place) => ({ key: `${step} ${place}`, microstep })),
-  );
-  if (rows?.length === 0) return null;
-  return (
-    <div className={styles['taken']} role="group" aria-label="Transitions taken">
-      {rows ? (
-        rows.map(({ key, microstep }) => (
-          <MicrostepRow key={key} diagram={diagram} microstep={microstep} use={use} onUse={onUse} />
-        ))
-      ) : (
-        <p className={styles['refused']}>Replaying up to this event …</p>
-      )}
-    </div>
-  );
+export function Transitions({ diagram, step, use, onUse }: TransitionsProps) {
+  return step.microsteps.map((microstep, place) => (
+    <MicrostepRow key={place} diagram={diagram} microstep={microstep} use={use} onUse={onUse} />
+  ));
 }
 
 interface MicrostepRowProps {
@@ -148,7 +135,7 @@ function FailedGuards({ diagram, refused, rule }: FailedGuardsProps) {
       {[...guards].map((guard, place) => (
         <span key={guard}>
           {place > 0 && ', '}
-          {guard === '' ? '(unnamed)' : rule({ verb: 'when', rule: guard }, guard)}
+          {guard === '' ? 'an inline guard' : rule({ verb: 'when', rule: guard }, guard)}
         </span>
       ))}
     </p>

@@ -17,9 +17,9 @@ import {
   type PlacedBox,
   type Rectangle,
 } from './graph.ts';
-import { groupArrows, buildBox } from './groups.ts';
-import { getHighlights, findFocus, listPaths } from './highlights.ts';
-import { toViewBox, fitAll, pan, fitReadable, zoom } from './viewport.ts';
+import { groupArrows, buildBox, type DetailLevel } from './groups.ts';
+import { getHighlights, listFocusAreas, listPaths } from './highlights.ts';
+import { toViewBox, fitAll, isLegible, pan, fitReadable, zoom } from './viewport.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 
 it('draws one arrow per pair of states, and none for internal transitions', () => {
@@ -96,8 +96,11 @@ it('highlights the current and the previous state', () => {
 it('fits the whole machine if it is readable, or else shows the active state', () => {
   const window = { width: 260, height: 300 };
   expect(fitAll({ width: 520, height: 300 }, window).scale).toBe(0.5);
-  expect(fitReadable({ width: 200, height: 100 }, window, { x: 0, y: 0 }).scale).toBe(1);
-  const part = fitReadable({ width: 900, height: 900 }, window, { x: 890, y: 10 });
+  expect(fitReadable({ width: 200, height: 100 }, window, []).scale).toBe(1.3);
+  const part = fitReadable({ width: 900, height: 900 }, window, [
+    { ...window, x: 0, y: 0, width: 800 },
+    { x: 840, y: 10, width: 50, height: 20 },
+  ]);
   expect(part.scale).toBeGreaterThan(0.8);
   expect(toViewBox(part, window)).toBe('597.67 0 302.33 348.84');
   const moved = pan(part, { x: 10_000, y: -10_000 }, { width: 900, height: 900 });
@@ -113,14 +116,22 @@ it('keeps the active state and the label of the last transition in view', async 
   );
   const lit = { live: new Set(['candidate']), left: new Set<string>(), ran: new Set([ran]) };
   const window = { width: 264, height: 300 };
-  const { x } = findFocus(scene, { ...lit, event: 0 }, window);
+  const { middle, scale } = fitReadable(scene, window, listFocusAreas(scene, { ...lit, event: 0 }));
+  const [x, half] = [middle.x, window.width / scale / 2];
   const label = scene.arrows.find(({ arrow }) => arrow?.to === 'candidate')!.label!;
-  expect(x - window.width / 2).toBeLessThan(label.x);
+  expect(x - half).toBeLessThan(label.x);
   const state = scene.boxes.find(({ box }) => box.path === 'candidate')!;
-  expect(x + window.width / 2).toBeGreaterThan(state.x + state.width);
+  expect(x + half).toBeGreaterThan(state.x + state.width);
 });
 
-async function layOut(diagram: StateDiagram, detail: 'afar' | 'near'): Promise<MachineScene> {
+it('has an outline, in which all of a large machine is legible in the inspector', async () => {
+  const raft = findMachine('raft/election', 'raft');
+  const window = { width: 226, height: 268 };
+  expect(isLegible(await layOut(raft, 'afar'), window)).toBe(false);
+  expect(isLegible(await layOut(raft, 'outline'), window)).toBe(true);
+});
+
+async function layOut(diagram: StateDiagram, detail: DetailLevel): Promise<MachineScene> {
   return buildScene(diagram, detail, await new ELK().layout(buildGraph(diagram, detail)));
 }
 

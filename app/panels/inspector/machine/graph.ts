@@ -57,7 +57,7 @@ export function buildGraph(diagram: StateDiagram, detail: DetailLevel): ElkNode 
     id: `arrow ${number}`,
     sources: [nodeId(arrow.from)],
     targets: [nodeId(arrow.to)],
-    labels: [{ text: 'label', ...measure(wrapLabels(arrow.labels)) }],
+    labels: detail === 'outline' ? [] : [{ text: 'label', ...measure(wrapLabels(arrow.labels)) }],
   }));
   const initials = listDots(root).map(({ path, initial }) => ({
     id: `begin ${path}`,

@@ -10,8 +10,8 @@ import type {
 } from '../../../../sim-core/run/inspect-machines.ts';
 import { formatActions, formatGuard, formatTrigger } from './machine-text.ts';
 
-/** `afar` is the overview, with triggers only. `near` adds guards and actions. */
-export type DetailLevel = 'afar' | 'near';
+/** `outline` has only states and arrows. `afar` adds triggers, and `near` guards and actions. */
+export type DetailLevel = 'outline' | 'afar' | 'near';
 
 /** A label for one or more transitions. It is highlighted when any of them was taken. */
 export interface TransitionLabel {
@@ -62,7 +62,7 @@ export function buildBox(
 ): StateFrame {
   const { path, name, kind, blocking, initial } = state;
   const internal = diagram.transitions.flatMap((transition, number) =>
-    transition.from === path && isInternal(transition) ? [number] : [],
+    detail !== 'outline' && transition.from === path && isInternal(transition) ? [number] : [],
   );
   return {
     path,
@@ -84,11 +84,16 @@ function getActionRows(
   { initialActions, entry, exit }: DiagramState,
   detail: DetailLevel,
 ): readonly TransitionLabel[] {
-  if (detail === 'afar') return [];
-  const actions = { initial: initialActions, entry, exit };
-  return Object.entries(actions).flatMap(([kind, acts]) =>
-    acts.length === 0 ? [] : [{ words: `${kind} / ${formatActions(acts)}`, turns: [] }],
+  const invoked = entry.filter(({ does }) => does === 'invoke');
+  const others = entry.filter((act) => !invoked.includes(act));
+  const actions = detail === 'near' ? { initial: initialActions, entry: others, exit } : {};
+  const rows = Object.entries(actions).flatMap(([kind, acts]) =>
+    acts.length === 0 ? [] : [`${kind} / ${formatActions(acts)}`],
   );
+  return [...rows, ...invoked.map(({ rule }) => `invoke / ${rule}`)].map((words) => ({
+    words,
+    turns: [],
+  }));
 }
 
 function buildLabels(
@@ -96,6 +101,7 @@ function buildLabels(
   numbers: readonly number[],
   detail: DetailLevel,
 ): readonly TransitionLabel[] {
+  if (detail === 'outline') return [{ words: '', turns: numbers }];
   const labels = new Map<string, number[]>();
   for (const number of numbers) {
     const transition = turns[number];

@@ -5,10 +5,10 @@
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { isInTransit } from '../../../../sim-core/trace/event.ts';
 import { findInputRange } from '../../../model/trace-index/changes.ts';
 import type { MachineScene, PlacedArrow, PlacedBox, Rectangle } from './graph.ts';
 import { HEAD, CHAR_WIDTH, LINE, wrapLabels } from './graph.ts';
-import { READABLE_SCALE, type ViewportSize, type Viewport } from './viewport.ts';
 
 export interface Highlights {
   /** Paths of the active states and of the previously active states. */
@@ -22,6 +22,13 @@ export interface Highlights {
   readonly event: number;
 }
 
+/** Returns the node's last event up to `until`, or -1 if the node has not started. */
+export function findLatestEvent(trace: Trace, lane: number, until: number): number {
+  let event = Math.min(until, trace.length - 1);
+  while (event >= 0 && (trace.lane(event) !== lane || isInTransit(trace.kind(event)))) event--;
+  return event;
+}
+
 /** @param steps the transitions that the node took, if they have been loaded */
 export function getHighlights(
   trace: Trace,
@@ -29,7 +36,7 @@ export function getHighlights(
   part: string,
   steps: readonly ExplainedStep[],
 ): Highlights {
-  const lane = trace.lane(event);
+  const lane = event < 0 ? -1 : trace.lane(event);
   const { first, last } = findInputRange(trace, event);
   const valueAt = (at: number) =>
     at < 0 ? null : trace.stateAt(lane, at)?.parts.find(({ name }) => name === part)?.value;
@@ -60,30 +67,19 @@ export function hasRun({ arrow }: PlacedArrow, { ran }: Highlights): boolean {
 }
 
 /**
- * Returns the point to centre on. Shows both the innermost active state and the transitions taken
- * if they fit. Otherwise shows the state, or the transitions if they were all internal.
+ * Returns the areas to show, the best first: the innermost active states with the transitions
+ * taken, those states alone, and the one that was entered last. Of a state that is too large, the
+ * name is shown.
  */
-export function findFocus(
-  scene: MachineScene,
-  lit: Highlights,
-  window: ViewportSize,
-): Viewport['middle'] {
-  const { boxes, arrows, width, height } = scene;
-  const state = boxes.findLast(({ box }) => lit.live.has(box.path));
-  if (!state) return { x: width / 2, y: height / 2 };
+export function listFocusAreas({ boxes, arrows }: MachineScene, lit: Highlights): Rectangle[] {
+  const leaves = boxes.filter(({ box }) => lit.live.has(box.path) && box.boxes.length === 0);
+  const latest = leaves.findLast(({ box }) => !lit.left.has(box.path)) ?? leaves.at(-1);
+  if (!latest) return [];
   const labels = arrows.flatMap((arrow) => (arrow.label && hasRun(arrow, lit) ? arrow.label : []));
   const rows = boxes.flatMap((placed) => findTakenRows(placed, lit));
-  const bounds = boundingBox([state, ...labels, ...rows]);
-  const hasRoom =
-    bounds.width * READABLE_SCALE < window.width && bounds.height * READABLE_SCALE < window.height;
-  const stayed = labels.length === 0 && rows.length > 0;
-  const {
-    x,
-    y,
-    width: across,
-    height: down,
-  } = hasRoom ? bounds : stayed ? boundingBox(rows) : state;
-  return { x: x + across / 2, y: y + down / 2 };
+  const name = { ...latest, width: 0, height: HEAD };
+  const states = [[...leaves, ...labels, ...rows], leaves, [latest]];
+  return [...states, [name, ...findTakenRows(latest, lit)], [name]].map(boundingBox);
 }
 
 function findTakenRows(

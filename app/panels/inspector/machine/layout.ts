@@ -12,13 +12,13 @@ import { useReportError } from '../../../ui/failures/Section.tsx';
 import { buildGraph, buildScene, type MachineScene } from './graph.ts';
 import type { DetailLevel } from './groups.ts';
 
-/** Returns null until the layout is ready. The enclosing `Section` shows any failure. */
-export function useScene(diagram: StateDiagram, detail: DetailLevel): MachineScene | null {
+/** Returns null without a level, or until the layout is ready. A `Section` shows any failure. */
+export function useScene(diagram: StateDiagram, detail: DetailLevel | null): MachineScene | null {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const fail = useReportError();
   const key = `${detail} ${JSON.stringify(diagram)}`;
   useEffect(() => {
-    if (scenes.has(key)) return;
+    if (detail === null || scenes.has(key)) return;
     layOut(diagram, detail)
       .then((scene) => {
         scenes.set(key, scene);

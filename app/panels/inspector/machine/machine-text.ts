@@ -39,9 +39,9 @@ export function formatTrigger({ on }: Pick<DiagramTransition, 'on'>): string {
   }
 }
 
-/** Returns `[canVoteFor]`, or '' if there is no guard. */
+/** Returns `[canVoteFor]`, `[if …]` for an inline guard, or '' if there is no guard. */
 export function formatGuard({ guard }: Pick<DiagramTransition, 'guard'>): string {
-  return guard === null ? '' : `[${guard || 'unnamed'}]`;
+  return guard === null ? '' : `[${guard || 'if …'}]`;
 }
 
 /** Returns `setTimer electionTimeout`, `reply(grantVote)` or `persist`. */

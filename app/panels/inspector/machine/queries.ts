@@ -3,7 +3,11 @@
  * each machine and the transitions that a selected step took.
  */
 import { useEffect, useReducer } from 'react';
-import type { NodeMachine, ExplainedStep } from '../../../../sim-core/run/inspect-machines.ts';
+import type {
+  NodeMachine,
+  ExplainedStep,
+  StateDiagram,
+} from '../../../../sim-core/run/inspect-machines.ts';
 import { withoutEdits, type RunSpec } from '../../../../sim-core/spec/spec.ts';
 import { useReportError } from '../../../ui/failures/Section.tsx';
 import { requestMachines, requestSteps, type PendingRequest } from '../../../session/client.ts';
@@ -12,6 +16,16 @@ import { requestMachines, requestSteps, type PendingRequest } from '../../../ses
 export function useMachines(spec: RunSpec): readonly NodeMachine[] | null {
   // A machine's structure does not depend on the seed or on edits.
   return useQuery(machines, { ...withoutEdits(spec), seed: 1 });
+}
+
+/** An instance such as `watcher#7` uses the state machine of its part. */
+export function findDiagram(
+  machines: readonly NodeMachine[],
+  node: string,
+  part: string,
+): StateDiagram | undefined {
+  const [name] = part.split('#');
+  return machines.find((one) => one.node === node && one.diagram.part === name)?.diagram;
 }
 
 /** Returns the transitions that these steps took, or null while loading. */

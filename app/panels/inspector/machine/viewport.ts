@@ -1,4 +1,6 @@
 /** Viewport of a drawing: its scale and its centre point. */
+import type { Rectangle } from './graph.ts';
+
 export interface Viewport {
   readonly scale: number;
   /** In drawing units. */
@@ -14,25 +16,41 @@ export interface ViewportSize {
 const MIN_SCALE = 0.3;
 const MAX_SCALE = 2.5;
 
-/** Fits the whole drawing, at a scale of at most 1. */
+/** A small drawing grows with its window, up to this scale. */
+const MAX_FIT = 1.6;
+/** Scales at which text reads well, and at which the names of states can still be read. */
+const [READABLE_SCALE, LEGIBLE_SCALE] = [0.86, 0.7];
+/** Room around an area in focus, in pixels. */
+const MARGIN = 8;
+
 export function fitAll(drawing: ViewportSize, window: ViewportSize): Viewport {
-  const scale = Math.min(1, window.width / drawing.width, window.height / drawing.height);
+  const scale = Math.min(MAX_FIT, window.width / drawing.width, window.height / drawing.height);
   return { scale, middle: getCentre(drawing) };
 }
 
-/** Smallest scale at which text is readable. */
-export const READABLE_SCALE = 0.86;
+export function isLegible(drawing: ViewportSize, window: ViewportSize): boolean {
+  return fitAll(drawing, window).scale >= LEGIBLE_SCALE;
+}
 
-/** Fits the whole drawing if it stays readable. Otherwise shows the area around a point. */
+/** Fits the whole drawing if it stays legible. Otherwise shows the first of the areas that does. */
 export function fitReadable(
   drawing: ViewportSize,
   window: ViewportSize,
-  point: Viewport['middle'],
+  areas: readonly Rectangle[],
 ): Viewport {
   const whole = fitAll(drawing, window);
-  return whole.scale >= READABLE_SCALE
-    ? whole
-    : { scale: READABLE_SCALE, middle: clampCentre(point, drawing, window) };
+  const room = { width: window.width - 2 * MARGIN, height: window.height - 2 * MARGIN };
+  const area = areas.find((one) => isLegible(one, room));
+  if (isLegible(drawing, window) || !area) return whole;
+  const scale = Math.min(READABLE_SCALE, fitAll(area, room).scale);
+  // The view leaves no empty space at the drawing's edges. An area without width is a left edge.
+  const centre = (at: number, of: number, pixels: number): number => {
+    const half = pixels / scale / 2;
+    return of <= 2 * half ? of / 2 : Math.max(half, Math.min(of - half, at));
+  };
+  const x = centre(area.x + (area.width || room.width / scale) / 2, drawing.width, window.width);
+  const y = centre(area.y + area.height / 2, drawing.height, window.height);
+  return { scale, middle: { x, y } };
 }
 
 export function zoom({ scale, middle }: Viewport, by: number): Viewport {
@@ -54,22 +72,6 @@ export function pan(
 export function toViewBox({ scale, middle }: Viewport, window: ViewportSize): string {
   const [width, height] = [window.width / scale, window.height / scale];
   return [middle.x - width / 2, middle.y - height / 2, width, height].map(formatNumber).join(' ');
-}
-
-/** Clamps the centre to minimize empty space at the edges. */
-function clampCentre(
-  point: Viewport['middle'],
-  drawing: ViewportSize,
-  window: ViewportSize,
-): Viewport['middle'] {
-  const along = (at: number, of: number, room: number) => {
-    const half = room / READABLE_SCALE / 2;
-    return of <= 2 * half ? of / 2 : Math.max(half, Math.min(of - half, at));
-  };
-  return {
-    x: along(point.x, drawing.width, window.width),
-    y: along(point.y, drawing.height, window.height),
-  };
 }
 
 function getCentre({ width, height }: ViewportSize): Viewport['middle'] {

@@ -11,6 +11,7 @@ import type { ClientPoint, ToolTarget } from '../../../timeline/props.ts';
 import { Surface } from '../../../timeline/Surface.tsx';
 import { useSize } from '../../../ui/page/use-size.ts';
 import { LiveHandlersContext } from '../../topology/live-handlers.ts';
+import { selectLane } from '../acting.ts';
 import { paintMargins } from './paint-margins.ts';
 import type { LiveScene } from './scene.ts';
 import { useFrame } from './use-frame.ts';
@@ -57,6 +58,7 @@ function Diagram({ scene }: { readonly scene: LiveScene }) {
       isInset
       describe={(event) => describeTimedEvent(trace, event)}
       onTools={openMenu}
+      onNode={selectLane}
       onVerdict={ignore}
       onSelect={ignore}
       onView={ignore}

@@ -68,6 +68,8 @@ export function fillLanes(
     }
     default: {
       const { stays, lanes } = getLaneValues(whole, picture ?? null);
+      // The states of a user's machine are among its lane's values.
+      if (trace.data.guide?.words?.isLiteral) return withValues(stays);
       if (trace.nodes.length === 1) return withValues(stays, states);
       const isShown = ({ lane, term }: StateInterval): boolean => term !== null || !lanes.has(lane);
       const covered = states

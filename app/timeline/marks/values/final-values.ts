@@ -131,8 +131,8 @@ function layOutBox(
 /** A value that has changed since the violation is not the one that the claim read. */
 function chooseColor(drawing: Drawing, lane: number, field: LaneField): FinalLine['color'] {
   const { nodes, claimReads = [] } = drawing.traceIndex.trace.data;
-  const reads = claimReads.filter(({ node, name }) => {
-    return node === nodes[lane]?.name && name === field.name;
+  const reads = claimReads.filter(({ node, name, field: key }) => {
+    return node === nodes[lane]?.name && (key && name) === field.name;
   });
   const verdict = drawing.verdicts.find(({ claim, witness }) => {
     return reads.some((read) => read.claim === claim) && witness.some((one) => one >= field.step);

@@ -31,7 +31,11 @@ import {
 import { getFigure } from '../../../model/figure/figure.ts';
 import { listFinalValues } from '../../../model/figure/final-values.ts';
 import { isReadValue, listNotableChanges } from '../../../model/figure/notable-changes.ts';
-import { getLaneValues, type ValueInterval } from '../../../model/trace-index/lane-values.ts';
+import {
+  getLaneValues,
+  type LaneField,
+  type ValueInterval,
+} from '../../../model/trace-index/lane-values.ts';
 import type { Drawing } from '../../plot/drawing.ts';
 import { BAR, type LegendEntry } from '../../plot/legend-entry.ts';
 import type { Row } from '../../plot/row-layout.ts';
@@ -158,7 +162,9 @@ function layOutValue(drawing: Drawing, value: LaneBox<ValueInterval>, named: Set
   const { trace } = drawing.traceIndex;
   // Equal tints mean something only for one value that matters.
   const isPlain =
-    isSummary(drawing) && (fields.length > 1 || !isReadValue(trace, fields[0]?.name ?? ''));
+    !interval.state &&
+    isSummary(drawing) &&
+    (fields.length > 1 || !isReadValue(trace, fields[0]?.name ?? ''));
   const look = interval.look === null ? null : isPlain ? 0 : interval.look + 1;
   const isNamed = !isInFinalBox(drawing, interval);
   const label = isNamed ? placeLabel(drawing, value, named.has(row)) : null;
@@ -193,6 +199,7 @@ function listTexts(drawing: Drawing, interval: ValueInterval): [inside: string[]
   const changes = interval.changes.map((change) => change.text);
   const { trace } = drawing.traceIndex;
   const [first = brief] = changes;
+  if (interval.state) return listStateTexts(drawing, interval, interval.state);
   // On a role's box, a node's name without its field would seem to name the lane.
   const isAmbiguous = interval.look === null && trace.nodes.some(({ name }) => name === brief);
   if (!trace.data.isStepwise) return [isAmbiguous ? [text] : [text, brief], first];
@@ -204,6 +211,21 @@ function listTexts(drawing: Drawing, interval: ValueInterval): [inside: string[]
     [...whole, notable ?? first, ...(interval.fields.length > 1 ? [] : [brief])],
     notable ?? '',
   ];
+}
+
+/** A machine's state is named before its fields. A narrow band names only the state entered. */
+function listStateTexts(
+  drawing: Drawing,
+  { text, brief, step, lane }: ValueInterval,
+  state: LaneField,
+): [inside: string[], beside: string] {
+  if (state.step !== step) return [[text, brief, state.text], brief];
+  const { stays } = getLaneValues(drawing.traceIndex, drawing.options);
+  const before = stays.find((one) => one.endStep === step && one.lane === lane)?.state?.text;
+  const leaves = state.text.split(', ');
+  const [entered = leaves[0]!] = leaves.filter((leaf) => !before?.split(', ').includes(leaf));
+  const short = leaves.length > 1 ? `${entered}, …` : entered.replace(/.*\./, '');
+  return [[text, state.text, short], short];
 }
 
 /** True for a value that a step set, in a run of steps. */

@@ -18,6 +18,7 @@ import { explainEvent } from '../tell-nodes.ts';
 import type { NarrateScript, ScriptNarrator, Telling } from '../telling.ts';
 import { introduceLesson } from './intro.ts';
 import { breakLines, fitLines, keepSentences, toPlainWords } from './lines.ts';
+import { MachineNews } from './machine-news.ts';
 import { nameSendSeries, toNews, WEIGHTS, type News } from './news.ts';
 import { Script, type ScriptLine } from './script.ts';
 import { explainFinding, fitFinding, summariseVerdicts } from './verdicts.ts';
@@ -35,6 +36,7 @@ const MAX_KEY_NEWS = 8;
 class LessonNarrator implements ScriptNarrator {
   readonly readingTime: Micros;
   private readonly script: Script;
+  private readonly machines: MachineNews;
   private readonly callers = new WeakMap<TraceEvent, string>();
   /** The events that the story's patterns match. */
   private readonly decisive = new WeakSet<TraceEvent>();
@@ -55,6 +57,7 @@ class LessonNarrator implements ScriptNarrator {
     private readonly telling: Telling,
   ) {
     this.script = new Script(prepared);
+    this.machines = new MachineNews(prepared, telling);
     this.readingTime = SECONDS.reading * pace;
   }
 
@@ -71,7 +74,7 @@ class LessonNarrator implements ScriptNarrator {
     const isTurn = isFaultEvent(kind) && kind !== 'linkDown' && kind !== 'weather';
     if (isTurn && !this.script.isFollowed) this.repeats.clear();
     if (this.script.see(event, entered)) this.decisive.add(event);
-    if (this.decisive.has(event) || why === 'you') return true;
+    if (this.decisive.has(event) || why === 'you' || this.machines.isStep(event)) return true;
     if (this.telling.guide.transport?.includes(event.type)) return false;
     const tellsSends = this.telling.guide.words?.isLiteral === true || this.toldAt < 0;
     if (kind === 'send')
@@ -99,9 +102,10 @@ class LessonNarrator implements ScriptNarrator {
   tell(event: TraceEvent, _: Scene, generic: Draft | null): Draft | null {
     if (generic?.kind === 'action') {
       this.repeats.clear();
-      return generic;
+      return this.machines.tellCommand(event) ?? generic;
     }
-    if (!this.isRepeatedMark(event)) this.news.push(toNews(event, generic, this.telling));
+    if (!this.isRepeatedMark(event))
+      this.news.push(this.machines.read(event) ?? toNews(event, generic, this.telling));
     return null;
   }
 
@@ -120,6 +124,7 @@ class LessonNarrator implements ScriptNarrator {
     const others = hasRoom ? this.tellOtherNews() : [];
     const drafts = [...actions, ...key, ...others, ...beats, ...findings];
     this.news = [];
+    this.machines.endInstant();
     if (drafts.length > 0) this.toldAt = this.telling.scene.now;
     return drafts;
   }
