@@ -24,20 +24,21 @@ import type { StateSpace } from './space.ts';
 import { ENTRY_BYTES, ValueMap } from './values.ts';
 
 /** The call ids of one node or message. */
-interface PieceIds {
+interface PieceIds extends KeyTree {
   /** The piece's own node, or -1 for a message. */
   readonly node: number;
   /** The calls that this node awaits, as each call's number followed by its mark. */
   readonly awaited: readonly number[];
   /** The distinct ids of other nodes, as each caller's index followed by the call's number. */
   readonly foreign: readonly number[];
-  readonly keys: KeyTree;
 }
 
-/** The keys of a piece. The tree has one level for each foreign id, indexed by the id's mark. */
+/** The keys of a piece. The tree has a level for each foreign id whose mark has a name. */
 interface KeyTree {
-  key: number;
-  readonly next: KeyTree[];
+  /** Indexed by a bit mask of the foreign ids that scripts await. */
+  readonly keys: number[];
+  /** By the id's mark and position. */
+  next?: Map<number, KeyTree>;
 }
 
 /** A mark is an index of the text that replaces a call's number. These two are always present. */
@@ -46,7 +47,7 @@ const [OLD, OF_SCRIPT] = [0, 1];
 const LONE_COUNTER = /,"\$ghost":\{"calls":\d+\}|"\$ghost":\{"calls":\d+\},?/g;
 const COUNTER = /(?<="\$ghost":\{)"calls":\d+,/g;
 
-/** A piece with more foreign ids keeps them all exact. */
+/** A mask has one bit for each foreign id. A piece with more keeps them all exact. */
 const MAX_FOREIGN_IDS = 30;
 
 /**
@@ -173,13 +174,14 @@ export class CallIds {
   private getKey(row: Row, value: number, node: number): number {
     const ids = this.getIds(value, node);
     const { foreign } = ids;
-    let tree = ids.keys;
+    let tree: KeyTree = ids;
+    let mask = 0;
     for (let i = 0; i < foreign.length; i += 2) {
       const mark = this.findMark(row, foreign[i] ?? 0, foreign[i + 1] ?? 0);
-      tree = tree.next[mark] ??= { key: -1, next: [] };
+      if (mark <= OF_SCRIPT) mask |= mark << (i >> 1);
+      else tree = getBranch(tree, mark * MAX_FOREIGN_IDS + (i >> 1));
     }
-    if (tree.key < 0) tree.key = this.createKey(row, value, ids);
-    return tree.key;
+    return (tree.keys[mask] ??= this.createKey(row, value, ids));
   }
 
   private findMark({ values }: Row, caller: number, number: number): number {
@@ -242,7 +244,7 @@ export class CallIds {
         this.toMark(name),
       ]),
       foreign: others.flatMap(({ caller, number }) => [this.findCaller(caller), number || NONE]),
-      keys: { key: -1, next: [] },
+      keys: [],
     };
     this.pieces.set(value, ids);
     values.bytes += 3 * ENTRY_BYTES;
@@ -257,4 +259,11 @@ export class CallIds {
   private findCaller(name: string): number {
     return this.exact.has(name) ? -1 : (this.indices.get(name) ?? -1);
   }
+}
+
+function getBranch(tree: KeyTree, index: number): KeyTree {
+  const next = (tree.next ??= new Map<number, KeyTree>());
+  let branch = next.get(index);
+  if (!branch) next.set(index, (branch = { keys: [] }));
+  return branch;
 }
