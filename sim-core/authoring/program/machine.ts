@@ -50,6 +50,7 @@ export interface StateDeclaration {
   readonly exit: readonly FunctionDeclaration[];
   readonly output: number | null;
   /** Includes the `onDone`, `onError` and `onSnapshot` of each invocation. */
+  /** By packed key, so that an event may be called `$set` or `__proto__`. */
   readonly on: { readonly [event: string]: readonly TransitionDeclaration[] };
   readonly after: { readonly [timer: string]: readonly TransitionDeclaration[] };
   readonly always: readonly TransitionDeclaration[];

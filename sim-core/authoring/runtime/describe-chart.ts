@@ -1,5 +1,6 @@
 /** Describes a statechart as JSON, and numbers its functions. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
+import { escapeKey } from '../../base/packed.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import type { ChartDeclaration, FunctionDeclaration } from '../program/machine.ts';
 import type { InvokeDeclaration, StateDeclaration } from '../program/machine.ts';
@@ -61,7 +62,7 @@ function describeState(scope: Scope, state: AnyStateNode): StateDeclaration {
   const describeEvent = ([type, transitions]: [string, unknown]) => {
     if (!type.startsWith('xstate.')) chart.events.add(type);
     if (!/^xstate\.|(^|\.)\*$/.test(type)) toEventType(type);
-    return [type, describeAll(transitions, type)];
+    return [escapeKey(type), describeAll(transitions, type)];
   };
   const describeDelay = ([key, transitions]: [string, unknown]) => {
     const delay = Number.isNaN(Number(key)) ? key : Number(key);

@@ -20,10 +20,11 @@ const { getRunTrace, getVerdict, listEvents, loadBody, loadSource, replayLink, t
 function write(name: string, delay: string, rest = ''): string {
   return `import { protocol } from 'lightcone'; import * as x from 'xstate';
     const NAME = ${JSON.stringify(name)};
+    const STATE = ['$set', '__proto__'].includes(NAME) ? 'idle' : NAME;
     const machine = x.setup({ delays: { [NAME]: 5 } }).createMachine({
-      initial: NAME,
+      initial: STATE,
       states: {
-        [NAME]: { after: { [NAME]: 'asking' } },
+        [STATE]: { after: { [NAME]: 'asking' } },
         asking: { entry: x.sendTo('user', { type: NAME }), on: { [NAME]: 'raising' } },
         raising: { entry: x.raise({ type: NAME }), on: { [NAME]: 'waiting' } },
         waiting: { after: { ${delay}: 'done' } },
@@ -78,6 +79,7 @@ async function checkEverywhere(source: string): Promise<harness.TestProtocol> {
 
 test.each([
   ...['order:paid', 'order/paid', '[Cart] Add item', '$start', '@@init', 'a,b', 'user#1'],
+  ...['$set', '__proto__'],
   ...['constructor', 'command', 'link.up', 'a.b>c@d%2e*', `🛒 "${'abcdé/'.repeat(19)}"`],
 ])('“%s” can be any name', async (name) => {
   const protocol = await checkEverywhere(write(name, '5'));
@@ -85,15 +87,27 @@ test.each([
   const spec = { ...protocol.spec, interventions: [drop] };
   expect(listEvents(replayLink(toLink(spec)), 'lose')).toMatchObject([{ type: name }]);
   expect(readRunFile(writeRunFile({ spec, view: {} }, 'Test'))).toMatchObject({ ok: true });
-  const actions = [`timeout m ${formatWord(name)}`, `drop m user ${formatWord(name)}`];
+  const command = `m ${formatWord(name.replace(/\s/g, '-'))}`;
+  const actions = [`timeout m ${formatWord(name)}`, `drop m user ${formatWord(name)}`, command];
   expect(await ask(protocol, { type: 'live', actions })).toMatchObject({
-    live: { added: [{ do: 'hurry' }, { do: 'dropAt', type: name }] },
+    live: { added: [{ do: 'hurry' }, { do: 'dropAt', type: name }, { do: 'command' }] },
   });
 });
 
 test.each(['', '*', 'xstate.init', 'a\nb'])('“%s” is refused as a message type', (name) => {
   const body = `sim.role('a').on(${JSON.stringify(name)}, () => {});`;
   expect(() => loadBody(body)).toThrow('A message type');
+});
+
+test('a machine’s dates and random numbers are the same in the sandbox', async () => {
+  const stamp = `x.enqueueActions(({ enqueue }) => {
+    const stamp = { at: new Date(), id: crypto.randomUUID(), luck: Math.random() };
+    enqueue.sendTo('log', { type: 'stamp', ...stamp });
+  })`;
+  const log = `sim.role('log').on('stamp', (me, { at, id }) => me.note(at.toISOString() + id));`;
+  const source = write('go', '5', log).replace('waiting: {', `$& entry: ${stamp},`);
+  const notes = (await checkEverywhere(source)).listNotes();
+  expect(notes).toContainEqual(expect.stringMatching(/^1970-01-01T00:00:00\.0\d\dZ[\w-]{36}$/));
 });
 
 describe('a delay of a year', () => {

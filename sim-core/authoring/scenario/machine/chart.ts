@@ -1,6 +1,7 @@
 /** An XState machine with the states of a declared statechart, whose functions ask the program. */
 import { createMachine, enqueueActions, type AnyStateMachine } from 'xstate';
 import { assert } from '../../../base/assert.ts';
+import { formatKey } from '../../../base/packed.ts';
 import type { Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { readState, type Input, type MachineState } from '../../../kernel/stepper.ts';
@@ -87,7 +88,9 @@ function toStateConfig(host: Host, state: StateDeclaration): object {
     ...(output !== null && { output: (args: Args) => getCalls(host).call(output, args).result }),
     entry: [...toActions(state.entry, invoke), ...invoke.map((one) => toStart(host, one))],
     exit: [...toActions(state.exit), ...invoke.map((one) => toStop(host, one))],
-    on: mapValues(state.on, toTransitions),
+    on: Object.fromEntries(
+      Object.entries(state.on).map(([key, all]) => [formatKey(key), toTransitions(all)]),
+    ),
     after: mapValues(state.after, toTransitions),
     ...(state.always.length > 0 && { always: toTransitions(state.always) }),
     ...(state.onDone.length > 0 && { onDone: toTransitions(state.onDone) }),
