@@ -28,11 +28,11 @@ export interface Statecharts {
   readonly children: readonly Statechart[];
 }
 
-const MAX_ACTORS = 200;
-const MAX_EVENTS = 1000;
+const MAX_DEPTH = 20;
+const MAX_EVENTS = 10_000;
 
 export class ActorSystem implements ChartCalls, ActorLogic, Environment {
-  delayed: DelayedEvents;
+  readonly delayed: DelayedEvents;
   private readonly root: Actor;
   /** Every actor of this step, oldest first. */
   private readonly actors: Actor[] = [];
@@ -48,7 +48,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     readonly scope: AnyActorScope,
   ) {
     this.current = this.root = this.add(null, null);
-    this.delayed = new DelayedEvents(step, null);
+    this.delayed = new DelayedEvents(step);
   }
 
   /** Starts the machine, or restores its durable state. */
@@ -76,10 +76,10 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     const runtime = getFields(before.context[RUNTIME_FIELD] ?? null);
     root.state = before;
     if (before.status === 'active') root.resume();
-    this.delayed = new DelayedEvents(step, runtime['delayed'] ?? null);
     // Only `storeActors` writes this field.
     if (this.charts.declared.invokes)
       this.load(root, (runtime['invoked'] ?? {}) as Invocations, true);
+    this.delayed.load(runtime['delayed'] ?? null, (name) => this.find(name));
     this.deliver(step.input);
     return this.finish();
   }
@@ -129,8 +129,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
   }
 
   handle(actor: Actor, event: Input): void {
-    if (++this.events > MAX_EVENTS)
-      this.step.fail('The actors send each other events without end.');
+    this.count();
     const { state, chart } = actor;
     if (chart === null || state === null) return void this.runBound(actor, event);
     this.runMachine(actor, (scope) => chart.transition(state, event, scope));
@@ -144,11 +143,15 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     );
   }
 
-  release({ name, invoke, outcome }: Actor): void {
-    this.delayed.cancel(name);
-    this.delayed.dropReceiver(name);
+  release(actor: Actor): void {
+    const { name, invoke, outcome } = actor;
+    this.delayed.cancel(actor);
     const timer = invoke?.timer;
-    if (timer && !outcome)
+    // A busy parent stops late, so its successor may already have set the same timer again.
+    const isReplaced = this.actors.some(
+      (one) => one.status === 'running' && one.name === name && one.invoke?.timer === timer,
+    );
+    if (timer && !outcome && !isReplaced)
       this.step.emit({ type: 'clearTimer', params: { name: timer, key: name, fires: timer } });
   }
 
@@ -177,14 +180,21 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     throw new Error('The child machine has thrown.');
   }
 
+  private count(): void {
+    if (++this.events > MAX_EVENTS)
+      this.step.fail('The actors send each other events without end.');
+  }
+
   private add(parent: Actor | null, invoke: InvokeDeclaration | null): Actor {
     const name = parent && invoke ? nameChild(parent.name, invoke.id) : this.step.site.node;
     const { own, children } = this.charts;
     const child = invoke?.child ?? null;
     const chart = invoke === null ? own : child === null ? null : getItem(children, child);
     const actor = new Actor({ name, parent, invoke, chart }, this);
-    if (this.actors.push(actor) > MAX_ACTORS)
-      this.step.fail(`One step has over ${MAX_ACTORS} actors.`);
+    if (name.split('/').length > MAX_DEPTH)
+      this.step.fail('The machines invoke each other without end.');
+    this.count();
+    this.actors.push(actor);
     return actor;
   }
 
@@ -207,13 +217,13 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     const { root, step } = this;
     const { invokes, results } = this.charts.declared;
     const delayed = this.delayed.take(input);
-    if (delayed) return this.find(delayed.to)?.send(delayed.event);
+    if (delayed) return delayed.to?.send(delayed.event);
     if (input.from === undefined && results.includes(input.type))
-      return this.find(String(input['key']))?.send(input);
+      return this.find(String(input['key']))?.complete(input);
     if (input.from === undefined && !('args' in input)) return root.send(input);
     const isReply = invokes && isReplyToCall(root.name, input);
     const caller = isReply ? this.actors.find(({ callId }) => callId === input.request) : undefined;
-    if (caller) return caller.send(input);
+    if (caller) return caller.complete(input);
     const { state } = root;
     assert(state !== null, 'a machine has a state');
     const { changes, raised } = this.call(this.charts.declared.receive, {
@@ -262,8 +272,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     entering: readonly InvokeDeclaration[],
     line: number,
   ): void {
-    if (action.does === 'cancel')
-      return actor.defer(() => this.delayed.cancel(actor.name, action.id));
+    if (action.does === 'cancel') return actor.defer(() => this.delayed.cancel(actor, action.id));
     if (action.does !== 'send') return;
     const { to, isChild, event, delay } = action;
     const receiver = isChild
@@ -272,10 +281,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     if (isChild && !receiver)
       this.step.fail(`The machine sends to “${to}”, which it is not invoking now.`, line);
     if (!delay) return actor.defer(() => receiver?.send(event));
-    actor.defer(() => {
-      const name = receiver && receiver.status !== 'stopped' ? receiver.name : '';
-      this.delayed.schedule({ from: actor.name, to: name, event }, delay, line);
-    });
+    actor.defer(() => this.delayed.schedule(actor, { to: receiver, event }, delay, line));
   }
 
   private expect(

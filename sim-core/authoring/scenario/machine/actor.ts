@@ -86,6 +86,13 @@ export class Actor {
     if (this.status !== 'stopped' && this.mailbox.push(event) === 1 && this.isOpen) this.flush();
   }
 
+  /** Gives a bound actor its reply. A callback's `sendBack` does not make the callback busy. */
+  complete(input: Input): void {
+    if (this.status !== 'running') return;
+    this.logic.handle(this, input);
+    this.update();
+  }
+
   defer(work: () => void): void {
     this.deferred.push(work);
   }

@@ -3,68 +3,80 @@ import { getFields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { Input } from '../../../kernel/stepper.ts';
 import type { LocalDelay } from '../../program/machine.ts';
+import type { Actor } from './actor.ts';
 import type { MachineStep } from './step.ts';
 
-export type DelayedEvent = {
+/** Within a step, an actor that is stopping may share its name with a new one. */
+type DelayedEvent<Party> = {
   readonly timer: string;
-  readonly from: string;
-  readonly to: string;
+  readonly from: Party;
+  readonly to: Party;
   /** The id by which the sender can cancel it. */
   readonly id: string | null;
   readonly event: { readonly type: string; readonly $event?: Json };
+  /** XState loses track of an event if another has the same id. It then fires in any case. */
+  readonly isUntracked?: true;
 };
+
+type Pending = DelayedEvent<Actor | undefined>;
 
 export class DelayedEvents {
   /** By the key of its timer. */
-  private readonly events: Map<string, DelayedEvent>;
+  private readonly events = new Map<string, Pending>();
 
-  constructor(
-    private readonly step: MachineStep,
-    saved: Json,
-  ) {
+  constructor(private readonly step: MachineStep) {}
+
+  load(saved: Json, find: (name: string) => Actor | undefined): void {
     // Only `toJson` writes these entries.
-    this.events = new Map(Object.entries(getFields(saved)) as [string, DelayedEvent][]);
+    for (const [key, one] of Object.entries(getFields(saved)) as [string, DelayedEvent<string>][])
+      this.events.set(key, { ...one, from: find(one.from), to: find(one.to) });
   }
 
-  /** As in XState, an earlier event with the same id still fires, but cannot be cancelled. */
   schedule(
-    sent: Pick<DelayedEvent, 'from' | 'to' | 'event'>,
-    { timer, id, range }: LocalDelay,
+    from: Actor,
+    sent: Pick<Pending, 'to' | 'event'>,
+    delay: LocalDelay,
     line: number,
   ): void {
-    for (const [key, one] of this.events)
-      if (id !== null && one.from === sent.from && one.id === id)
-        this.events.set(key, { ...one, id: null });
+    const { timer, id, range } = delay;
+    this.untrack(from, id);
     let number = 1;
-    while (this.events.has(`${sent.from}/${number}`)) number++;
-    const key = `${sent.from}/${number}`;
-    this.events.set(key, { ...sent, timer, id });
+    while (this.events.has(`${from.name}/${number}`)) number++;
+    const key = `${from.name}/${number}`;
+    this.events.set(key, { ...sent, from, timer, id });
     this.step.emit({ type: 'setTimer', params: { name: timer, key, fires: timer, range } }, line);
   }
 
   /** Cancels an actor's event with this id, or else all of its events. */
-  cancel(from: string, id?: string): void {
+  cancel(from: Actor, id?: string): void {
     for (const [key, one] of this.events) {
-      if (one.from !== from || (id !== undefined && one.id !== id)) continue;
+      if (one.from !== from || one.isUntracked || (id !== undefined && one.id !== id)) continue;
       this.events.delete(key);
       this.step.emit({ type: 'clearTimer', params: { name: one.timer, key, fires: one.timer } });
     }
   }
 
-  /** Forgets the receiver, because a new actor may get its name. The timers still run out. */
-  dropReceiver(name: string): void {
-    for (const [key, one] of this.events)
-      if (one.to === name) this.events.set(key, { ...one, to: '' });
-  }
-
   /** Returns the event whose timer has fired, if the input is such a timer. */
-  take({ from, key }: Input): DelayedEvent | undefined {
+  take({ type, from, key }: Input): Pending | undefined {
     const event = from === undefined ? this.events.get(String(key)) : undefined;
-    if (event) this.events.delete(String(key));
+    if (event?.timer !== type) return undefined;
+    this.events.delete(String(key));
+    this.untrack(event.from, event.id);
     return event;
   }
 
   toJson(): Json {
-    return this.events.size === 0 ? null : Object.fromEntries(this.events);
+    const toName = (actor?: Actor): string => (actor?.status === 'running' ? actor.name : '');
+    const entries = [...this.events].map(([key, one]) => [
+      key,
+      { ...one, from: toName(one.from), to: toName(one.to) },
+    ]);
+    return entries.length === 0 ? null : Object.fromEntries(entries);
+  }
+
+  private untrack(from: Actor | undefined, id: string | null): void {
+    for (const [key, one] of this.events)
+      if (id !== null && one.from === from && one.id === id)
+        this.events.set(key, { ...one, isUntracked: true });
   }
 }

@@ -52,7 +52,7 @@ function runAfter(environment: Environment, actor: Actor, action: ExecutableActi
   const { id, delay, sendId }: { id: string; delay?: number; sendId: string } = Object(params);
   if (type === 'xstate.cancel') {
     actor.defer(() => {
-      if (actor.parent) delayed.cancel(actor.name, sendId);
+      if (actor.parent) delayed.cancel(actor, sendId);
       else step.emit({ type: 'clearTimer', params: parseDelayId(sendId, sendId) });
     });
   }
@@ -64,8 +64,8 @@ function runAfter(environment: Environment, actor: Actor, action: ExecutableActi
   actor.defer(() => {
     effects.slice(0, -1).forEach((effect, n) => step.emit(effect, lines[n + 1]));
     const [timer, line = 0] = [parseDelayId(id, id), lines[effects.length]];
-    const sent = { from: actor.name, to: actor.name, event: { type: id } };
-    if (actor.parent) delayed.schedule(sent, { timer: timer.name, id, range }, line);
+    const sent = { to: actor, event: { type: id } };
+    if (actor.parent) delayed.schedule(actor, sent, { timer: timer.name, id, range }, line);
     else step.emit({ type: 'setTimer', params: { ...timer, range } }, line);
   });
 }
