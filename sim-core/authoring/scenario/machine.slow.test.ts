@@ -8,6 +8,7 @@ import type { Scenario } from '../../lesson/scenario.ts';
 import { run, type RunOptions, type RunResult } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import type { RunSpec } from '../../spec/spec.ts';
+import { send, writeMachine as write } from '../../testing/user-machine.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { protocol } from '../api/protocol.ts';
 import { guards } from '../runtime/guards.ts';
@@ -17,16 +18,6 @@ import { loadTrustedScenario } from '../source/load-trusted.ts';
 const ELECTION = readFileSync(new URL('../../../examples/election.ts', import.meta.url), 'utf8');
 
 const SPEC: RunSpec = { scenario: '', variant: 'main', parameters: {}, seed: 1, interventions: [] };
-
-/** The configuration starts in line 3. If it has one line, `sim.machine` is in line 4. */
-function write(config: string, options = '', rest = ''): string {
-  return `import { protocol } from 'lightcone'; import * as x from 'xstate';
-    export default protocol('Test', (sim) => { let outer = 0;
-      const machine = ${config.startsWith('{') ? `x.createMachine(${config})` : config};
-      const m = sim.machine('m', machine, { ${options} });
-      ${rest}
-    });`;
-}
 
 function load(source: string): Scenario {
   const scenario = loadTrustedScenario(source);
@@ -56,12 +47,6 @@ function search(scenario: Scenario, variant = 'main', symmetry = true) {
   const model = scenario.smallest?.(variant);
   if (!model) throw new Error('A protocol has a model.');
   return searchAll(model, { symmetry });
-}
-
-/** A handler role that sends these messages to the machine, in order. */
-function send(...types: readonly string[]): string {
-  const sends = types.map((type) => `me.send(m, '${type}', { n: 2 });`).join('');
-  return `sim.network({ link: 'fifo' }); const c = sim.role('c'); c.onStart((me) => { ${sends} });`;
 }
 
 describe('structure', () => {

@@ -14,7 +14,8 @@ function createCase(seed) {
   let draws = 0;
   const below = (count) => {
     const hash = new Hash64();
-    for (const word of [seed, draws++]) hash.word(word);
+    hash.word(seed);
+    hash.word(draws++);
     return Number.parseInt(hash.digest().slice(8), 16) % count;
   };
   let machine = createRandomMachine(below);

@@ -1,0 +1,131 @@
+import { describe, expect, test } from 'vitest';
+import { run } from '../../run/run.ts';
+import { loadMachine, send } from '../../testing/user-machine.ts';
+import { getVerdict, listEvents } from '../../testing/user-protocol.ts';
+
+describe('an optional field', () => {
+  const claim = (text) => `${send('go')} sim.atEnd('a', () => ${text});`;
+
+  test.each([
+    `x.assign({ error: 'no' })`,
+    `x.assign(() => ({ error: 'no' }))`,
+    `x.enqueueActions(({ enqueue }) => enqueue.assign({ error: 'no' }))`,
+  ])('of %s is undefined until it is set', (action) => {
+    const config = `{ entry: x.log(({ context }) => context), on: { go: { actions: ${action} } } }`;
+    const rest = `${claim(`m.state.context.error === 'no'`)}
+      sim.possible('b', () => m.state.context.error === undefined);`;
+    const protocol = loadMachine(config, `show: ['error']`, rest);
+    expect(protocol.listNotes()).toEqual(['{}']);
+    expect(protocol.run().verdicts.map(({ outcome }) => outcome)).toEqual([
+      'holds',
+      'holds',
+      'violated',
+    ]);
+  });
+
+  test('is told from a misspelt one', () => {
+    const config = `{ on: { go: { actions: x.assign({ error: 'no' }) } } }`;
+    const result = loadMachine(config, '', claim('!m.state.context.eror')).run();
+    expect(getVerdict(result, 'a').sentence).toMatch(/no field “eror”. Did you mean “error”/);
+  });
+
+  test.each([
+    [`['kept']`, '{kept: 1}'],
+    ['[]', '{}'],
+  ])('survives a crash with durable: %s', (durable, after) => {
+    const config = `{ entry: x.log(({ context }) => context),
+      on: { go: { actions: x.assign({ kept: 1, lost: 1 }) } } }`;
+    const rest = `${send('go')} sim.crash(m, { at: 50, for: 1 });`;
+    expect(loadMachine(config, `durable: ${durable}`, rest).listNotes()).toEqual(['{}', after]);
+  });
+
+  test('is a change for an everyStep claim', () => {
+    const config = `{ on: { go: { actions: x.assign({ error: 'no' }) } } }`;
+    const rest = `${send('go')} sim.everyStep('a', m, (_, after) => !after.context.error);`;
+    expect(loadMachine(config, '', rest).find('a').outcome).toBe('violated');
+  });
+});
+
+test.each([
+  [`'a'`, /is true/],
+  [`'a.b'`, /is true/],
+  [`{ a: 'b' }`, /is true/],
+  [`'a.c'`, /ends: m.value = \{a: "b"\}/],
+  [`{ a: 'd' }`, /no state “a.d”/],
+])('a claim can ask whether the state matches %s', (pattern, sentence) => {
+  const config = `{ initial: 'a', states: { a: { initial: 'b', states: { b: {}, c: {} } } } }`;
+  const protocol = loadMachine(config, '', `sim.atEnd('a', () => m.state.matches(${pattern}));`);
+  expect(getVerdict(protocol.run(), 'a').sentence).toMatch(sentence);
+});
+
+test('self is a name with an id, and other strings have none', () => {
+  const log = `x.log(({ self }) => [self, self.id, 'text'.id])`;
+  const config = `{ context: ({ self }) => ({ id: self.id }), entry: [${log},
+    x.log(({ context }) => context)], invoke: { id: 'a/b', src: x.createMachine({ entry: ${log} }) } }`;
+  expect(loadMachine(config).listNotes().sort()).toEqual([
+    '["m", "m", undefined]',
+    '["m/a%2Fb", "a/b", undefined]',
+    '{id: "m"}',
+  ]);
+  expect('m'.id).toBeUndefined();
+});
+
+test('an event keeps its own “from”, also when it is forwarded to a node', () => {
+  const config = `{ on: { move: { actions: [x.log(({ event }) => event), x.forwardTo('d')] } } }`;
+  const rest = `sim.role('c').onStart((me) => me.send(m, 'move', { from: 'e2' }));
+    sim.role('d').on('move', (me, body, { from }) => console.log(from, body));`;
+  expect(loadMachine(config, '', rest).listNotes()).toEqual([
+    '{from: "e2", type: "move"}',
+    'm {from: "e2"}',
+  ]);
+});
+
+test('each draw of a step differs, and Date reads the node’s clock', () => {
+  const draw = 'x.log(() => Math.random())';
+  const config = `{ entry: [${draw}, ${draw}], after: { 7: { actions: x.log(() => Date.now()) } } }`;
+  const [first, second, now] = loadMachine(config).listNotes();
+  expect(first).not.toBe(second);
+  expect(now).toBe('7');
+});
+
+describe('a plain function as an action', () => {
+  const machine = `x.setup({ actions: { track() { throw 1; } } }).createMachine({ initial: 'a',
+    entry: ['track', 'later'], states: { a: { entry: [() => { throw 2; },
+      x.enqueueActions(({ enqueue }) => enqueue(function paint() { throw 3; }))] } } })`;
+  const observe = (ignore) => {
+    const protocol = loadMachine(machine, `ignore: ${JSON.stringify(ignore)}`);
+    return [protocol.listNotes(), protocol.scenario.findWarnings('main', 1)];
+  };
+
+  test('becomes a note and a warning', () => {
+    expect(observe(['later'])).toEqual([
+      ['skips track', 'skips a.entry', 'skips paint'],
+      [expect.stringMatching(/ignore: \['track', 'a.entry', 'paint'\]/)],
+    ]);
+  });
+
+  test('is left out silently if “ignore” lists it', () => {
+    expect(observe(['track', 'later', 'a.entry', 'paint'])).toEqual([[], []]);
+  });
+});
+
+describe('a command', () => {
+  const config = `{ on: { 'add item': { actions: x.log(({ event }) => [event.n, event.tags]) } } }`;
+  const give = (options, args) => {
+    const { scenario, spec } = loadMachine(config, options);
+    const interventions = [{ do: 'command', at: 5, node: 'm', name: 'add-item', args }];
+    const result = run(scenario, { ...spec, interventions }, { record: true });
+    return listEvents(result, 'note').map(({ data }) => data);
+  };
+
+  test('is an event with its arguments, and the rest of its example', () => {
+    expect(give(`events: { 'add item': { n: 1, tags: ['a'] } }`, ['4'])).toEqual(['[4, ["a"]]']);
+  });
+
+  test('says which fields it lacks', () => {
+    expect(give(`events: { 'add item': { n: 1 } }`, ['4'])).toEqual([
+      expect.stringMatching(/^event.tags is undefined/),
+      '[4, undefined]',
+    ]);
+  });
+});

@@ -1,0 +1,220 @@
+import { describe, expect, test } from 'vitest';
+import { loadMachine, send, writeMachine } from '../../../testing/user-machine.ts';
+import { getVerdict, listEvents } from '../../../testing/user-protocol.ts';
+import { loadTrustedScenario } from '../../source/load-trusted.ts';
+
+const NEVER = `x.fromPromise(() => { throw new Error('the real call'); })`;
+
+/** Logs how its invocation ends. `stop` leaves the state first. */
+function call(invoke = '', state = '') {
+  return `x.setup({ actors: { ask: ${NEVER} } }).createMachine({ initial: 'asking', states: {
+    asking: { on: { stop: 'idle' }, ${state} invoke: { src: 'ask', input: { n: 1 },
+      onDone: { target: 'idle', actions: x.log(({ event }) => event.output, 'done') },
+      onError: { target: 'idle', actions: x.log(({ event: { error } }) =>
+        [error instanceof Error, error.message, error.n], 'error') }, ${invoke} } },
+    idle: {} } })`;
+}
+
+const serve = (code) =>
+  `const s = sim.role('s', { state: { calls: 0 } });
+   s.on('ask', (me, body) => { me.state.calls++; ${code} });`;
+
+describe('a request', () => {
+  test.each([
+    [`'s'`, `me.reply('done', body)`, 'done {n: 1}'],
+    [`{ to: 's', reply: 'yes', output: ({ n }) => n + 1 }`, `me.reply('yes', body)`, 'done 2'],
+    [`{ to: () => 's' }`, `me.reply('done', { type: 'a' })`, 'done {type: "a"}'],
+    [`'s'`, `me.reply('error', { message: 'no', n: 3 })`, 'error [true, "no", 3]'],
+    [`{ to: 's', errors: ['full'] }`, `me.reply('full', body)`, 'error [true, "full", 1]'],
+  ])('bound to %s, with %s', (binding, reply, note) => {
+    const protocol = loadMachine(call(), `actors: { ask: ${binding} }`, serve(reply));
+    expect(protocol.listNotes()).toEqual([note]);
+  });
+
+  test('has { input } as its body if the input is no object', () => {
+    const rest = serve(`me.reply('done', body)`);
+    expect(loadMachine(call('input: 5'), `actors: { ask: 's' }`, rest).listNotes()).toEqual([
+      'done {input: 5}',
+    ]);
+  });
+
+  test('is ignored after its state is left, although the work happened', () => {
+    const rest = `${send('stop')} const s = sim.role('s', { state: { calls: 0 } });
+      s.serve('ask', (me) => { me.sleep(50); me.state.calls++; me.reply('done'); });
+      sim.atEnd('worked', () => s.state.calls === 1);`;
+    const protocol = loadMachine(call(), `actors: { ask: 's' }`, rest);
+    expect(protocol.listNotes()).toEqual([expect.stringMatching(/^ignores done from s/)]);
+    expect(getVerdict(protocol.run(), 'worked').outcome).toBe('holds');
+  });
+
+  test('can get events back, and pass events on, as a callback does', () => {
+    const config = `{ invoke: { id: 'feed', src: x.fromCallback(() => {}) },
+      on: { go: { actions: x.forwardTo('feed') }, tick: { actions: x.log(({ event }) => event.n) } } }`;
+    const rest = `${send('go')} const s = sim.role('s');
+      s.on('feed', (me) => [1, 3].forEach((n) => me.reply('tick', { n })));
+      s.on('go', (me, { n }) => me.note('got ' + n));`;
+    const notes = loadMachine(config, `actors: { feed: { to: 's', events: 'tick' } }`, rest);
+    expect(notes.listNotes().sort()).toEqual(['1', '3', 'got 2']);
+  });
+
+  test.each([
+    [`me.reply('full')`, call(), /s replied with “full”.*errors: 'full'/],
+    [`me.reply('error')`, call('onError: undefined'), /“ask” fails with .*Add onError/],
+  ])('%s violates no-errors if nothing takes it', (reply, config, error) => {
+    const protocol = loadMachine(config, `actors: { ask: 's' }`, serve(reply));
+    expect(getVerdict(protocol.run(), 'no-errors').sentence).toMatch(error);
+  });
+
+  test('in an endless retry loop has few states', () => {
+    const config = call(`onError: { target: 'asking', reenter: true }`);
+    const rest = `sim.role('s').on('ask', (me) => me.reply('error')); sim.always('a', () => true);`;
+    const report = loadMachine(config, `actors: { ask: 's' }`, rest).search({ maxStates: 100 });
+    expect(report.states).toBeLessThan(5);
+  });
+});
+
+describe('listed outcomes', () => {
+  const actors = `actors: { ask: { results: [1, 2], errors: [new Error('no')], after: 5 } }`;
+
+  test('are drawn by seeds', () => {
+    const protocol = loadMachine(call(), actors);
+    const ends = Array.from({ length: 20 }, (_, seed) => protocol.listNotes(seed + 1).at(-1));
+    expect(new Set(ends)).toEqual(new Set(['done 1', 'done 2', 'error [true, "no", undefined]']));
+  });
+
+  test.each(['1', '2', `'no'`, `'late'`])('the search finds the end %s, and replays it', (end) => {
+    const keep = (value) => `{ actions: x.assign({ end: ({ event }) => ${value} }) }`;
+    const config = `{ after: { 100: { guard: ({ context }) => !('end' in context),
+      ...${keep(`'late'`)} } }, invoke: { src: 'ask', onDone: ${keep('event.output')},
+      onError: ${keep('event.error.message')} } }`;
+    const protocol = loadMachine(
+      config,
+      actors,
+      `sim.always('a', () => m.state.context.end !== ${end});`,
+    );
+    expect(getVerdict(protocol.replayCounterexample('a'), 'a').outcome).toBe('violated');
+  });
+
+  test('need no budget, so a search follows every retry', () => {
+    const config = `{ context: { n: 0 }, initial: 'a', states: { a: { invoke: { src: 'ask', onError: [{
+      guard: ({ context }) => context.n < 4, target: 'a', reenter: true,
+      actions: x.assign({ n: ({ context }) => context.n + 1 }) }, {}] } } } }`;
+    const check = (most) =>
+      loadMachine(config, actors, `sim.always('a', () => m.state.context.n <= ${most});`).find('a');
+    expect([check(3).outcome, check(4).outcome]).toEqual(['violated', 'holds']);
+  });
+
+  test('are cancelled when the state is left', () => {
+    const late = `actors: { ask: { results: [1], after: 50 } }`;
+    const result = loadMachine(call(), late, send('stop')).run();
+    expect(listEvents(result, 'timerCancelled', 'timerFired').map(({ kind }) => kind)).toEqual([
+      'timerCancelled',
+    ]);
+  });
+});
+
+describe('a child machine', () => {
+  test('is found by its systemId only while it runs', () => {
+    const look = `x.log(({ system }) => system.get('it')?.id ?? 'none')`;
+    const config = `{ initial: 'a', on: { look: { actions: ${look} } }, states: { b: {},
+      a: { on: { stop: 'b' }, invoke: { id: 'kid', systemId: 'it', src: x.createMachine({}) } } } }`;
+    expect(loadMachine(config, '', send('look', 'stop', 'look')).listNotes()).toEqual([
+      'kid',
+      'none',
+    ]);
+  });
+
+  test('can answer a call that its parent forwards', () => {
+    const child = `x.createMachine({ on: { ask: { actions:
+      x.sendTo(({ event }) => event.from, { type: 'answer' }) } } })`;
+    const config = `{ invoke: { id: 'kid', src: ${child} }, on: { ask: { actions: x.forwardTo('kid') } } }`;
+    const rest = `sim.role('c').run((me) => me.note(me.call(m, 'ask', {}, { reply: 'answer' }).type));`;
+    expect(loadMachine(config, '', rest).listNotes()).toEqual(['answer']);
+  });
+
+  test('can be bound like any actor', () => {
+    const config = call().replace(NEVER, `x.createMachine({ entry: x.log('runs') })`);
+    const protocol = loadMachine(config, `actors: { ask: { results: [1] } }`);
+    expect(protocol.listNotes()).toEqual(['ask returns 1', 'done 1']);
+  });
+
+  test.each([
+    [
+      `{ invoke: { id: 'kid', src: x.createMachine({ entry: x.sendParent({ type: 'a' }),
+        on: { a: { actions: x.sendParent({ type: 'a' }) } } }) }, on: { a: { actions: x.forwardTo('kid') } } }`,
+      /send each other events without end/,
+    ],
+    [
+      `(() => { const actors = {};
+        return (actors.again = x.createMachine({ invoke: { src: 'again' } }, { actors })); })()`,
+      /invoke each other without end/,
+    ],
+    [
+      `{ initial: 'a', entry: x.sendTo('kid', { type: 'a' }),
+        states: { a: { invoke: { id: 'kid', src: x.createMachine({}) } } } }`,
+      /Line 3: The machine sends to “m\/kid”, which it is not invoking now/,
+    ],
+  ])('a mistake violates no-errors (%#)', (config, error) => {
+    expect(getVerdict(loadMachine(config).run(), 'no-errors').sentence).toMatch(error);
+  });
+});
+
+describe('a durable state value', () => {
+  const rest = (claim) => `${serve(`me.reply('done')`)} sim.crash(m, { at: 100, for: 10 });
+    sim.always('a', () => ${claim});`;
+  const options = (durable) => `actors: { ask: 's' }, durable: ${durable}`;
+
+  test.each([
+    ['[]', ['done {}', 'done {}']],
+    [`['value']`, ['done {}', 'restores idle']],
+    ['true', ['done {}', 'restores idle']],
+  ])('with durable: %s', (durable, notes) => {
+    expect(loadMachine(call(), options(durable), rest('true')).listNotes()).toEqual(notes);
+  });
+
+  test('is what a claim sees of a crashed node', () => {
+    const claim = `m.nodes[0].isUp || m.state.matches('idle')`;
+    const check = (durable) =>
+      getVerdict(loadMachine(call(), options(durable), rest(claim)).run(), 'a');
+    expect([check('[]').outcome, check('true').outcome]).toEqual(['violated', 'holds']);
+  });
+
+  test('repeats a pending request after a crash, which the search finds', () => {
+    const protocol = loadMachine(call(), options('true'), rest('s.state.calls < 2'));
+    expect(getVerdict(protocol.replayCounterexample('a'), 'a').outcome).toBe('violated');
+  });
+
+  test('says that the timers are lost', () => {
+    const config = call('', `after: { 500: 'idle' },`);
+    const never = `actors: { ask: { results: [] } }, durable: true`;
+    expect(loadMachine(config, never, `sim.crash(m, { at: 9, for: 1 });`).listNotes()).toEqual([
+      'restores asking, but not its timers',
+    ]);
+  });
+
+  test('is not meant if the context has a field “value”', () => {
+    const config = `{ context: { value: 0 }, entry: x.log(({ context }) => context.value),
+      on: { go: { actions: x.assign({ value: 1 }) } } }`;
+    const crash = `${send('go')} sim.crash(m, { at: 50, for: 1 });`;
+    expect(loadMachine(config, `durable: ['value']`, crash).listNotes()).toEqual(['0', '1']);
+  });
+});
+
+test.each([
+  ['', /invokes “ask”.* actors: \{ ask: \{ results: \[\{\}\], errors: \[\] \} \}/],
+  [`actors: { aks: 's' }`, /invokes no actor “aks”. Did you mean “ask”/],
+  [`actors: { ask: ${NEVER} }`, /Bind the actor “ask” to a role or to a list/],
+  [`actors: { ask: { result: [1] } }`, /no option “result”. Did you mean “results”/],
+  [`actors: { ask: { results: 1 } }`, /The results of “ask” should be a list/],
+  [`actors: { ask: { results: [/a/] } }`, /ask.results\[0\] is an instance of RegExp/],
+  [`actors: { ask: { to: 's', results: [] } }`, /no option “results”/],
+  [`actors: ['ask']`, /“actors” should be an object/],
+])('{ %s } is rejected when it is declared', (options, error) => {
+  expect(loadTrustedScenario(writeMachine(call(), options)).error).toMatch(error);
+});
+
+test('an inline actor has the name of its id, or else of its state', () => {
+  const config = `{ initial: 'a', invoke: { id: 'top', src: ${NEVER} },
+    states: { a: { initial: 'b', states: { b: { invoke: { src: ${NEVER} } } } } } }`;
+  expect(loadTrustedScenario(writeMachine(config)).error).toMatch(/\{ top: .*, 'a.b': \{ results/);
+});
