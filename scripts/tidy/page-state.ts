@@ -27,7 +27,7 @@ const EXEMPT = [
   'app/panels/inspector/source/protocol-files.ts',
   'app/routes/assignments/drafts.ts',
   'app/routes/explore/page/Explore.tsx',
-  'app/routes/gallery/SearchResults.tsx',
+  'app/routes/gallery/use-search.ts',
   'app/routes/lab/Drawable.tsx',
   'app/routes/playground/language/service.ts',
   'app/session/courses/packs.ts',

@@ -1,11 +1,13 @@
 /** Open button. A browser's picker takes either files or a folder, so a menu offers both. */
 import { useRef, useState, type ChangeEvent } from 'react';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { FOLDER, takeFiles } from './chosen-files.ts';
-import { EXAMPLE_FILES, openExample } from './example-files.ts';
 import { openFiles, prepareToOpen } from './open-file.ts';
 import styles from './share.module.css';
 import controls from '../../ui/style/controls.module.css';
+
+const Examples = lazyComponent(async () => (await import('./ExampleFiles.tsx')).ExampleFiles, null);
 
 export function OpenFile() {
   const files = useRef<HTMLInputElement>(null);
@@ -38,28 +40,6 @@ export function OpenFile() {
       <input ref={files} type="file" multiple aria-label="Run file" hidden onChange={open} />
       <input ref={folder} type="file" {...FOLDER} aria-label="Run folder" hidden onChange={open} />
     </>
-  );
-}
-
-function Examples({ onChoose }: { readonly onChoose: () => void }) {
-  return (
-    <div role="group" aria-labelledby="example-files" className={styles['examples']}>
-      <p id="example-files" className={controls['heading']}>
-        Examples: transactions on PostgreSQL
-      </p>
-      {EXAMPLE_FILES.map((example) => (
-        <button
-          key={example.level}
-          type="button"
-          onClick={() => {
-            onChoose();
-            openExample(example);
-          }}
-        >
-          {example.title} <small>{example.about}</small>
-        </button>
-      ))}
-    </div>
   );
 }
 

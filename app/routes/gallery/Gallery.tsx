@@ -23,7 +23,8 @@ import { handleCardKeys } from './card-keys.ts';
 import { HeroFigure } from './HeroFigure.tsx';
 import { Filters } from './Filters.tsx';
 import { Models } from './Models.tsx';
-import { NoResults, SearchResults, useSearch } from './SearchResults.tsx';
+import { useSearch } from './use-search.ts';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { SiteCourse } from './SiteCourse.tsx';
 import { Topic } from './Topic.tsx';
 import { rememberScroll, useArrivalScroll } from './use-arrival-scroll.ts';
@@ -31,6 +32,10 @@ import styles from './gallery.module.css';
 import controls from '../../ui/style/controls.module.css';
 import { RACES, SYSTEM_LINKS } from './live-links.ts';
 import { linkToLesson } from '../../session/next-lesson.ts';
+
+const loadResults = () => import('./SearchResults.tsx');
+const SearchResults = lazyComponent(async () => (await loadResults()).SearchResults, null);
+const NoResults = lazyComponent(async () => (await loadResults()).NoResults, null);
 
 export function Gallery() {
   useEffect(() => listenForSearchKey('find-scenario'), []);

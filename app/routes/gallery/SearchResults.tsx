@@ -1,48 +1,13 @@
 /** Search results, best first. If nothing matches, offers related lessons or other queries. */
-import { useEffect, useState } from 'react';
 import { printable } from '../../../sim-core/base/quoted.ts';
-import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
-import { CARDS } from '../../../scenarios/cards.ts';
-import { reportPageError } from '../../ui/failures/page-error.ts';
-import { load } from '../../ui/page/loads.ts';
 import { NO_FILTER, galleryFilter, type GalleryFilter } from '../../session/gallery-filter.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Card } from './Card.tsx';
-import type { SearchMatch, SearchResult } from './search.ts';
+import type { SearchMatch } from './search.ts';
+import type { SearchOutcome } from './use-search.ts';
 import cardStyles from './card.module.css';
 import styles from './gallery.module.css';
 import controls from '../../ui/style/controls.module.css';
-
-type SearchModule = typeof import('./search.ts');
-
-/** The search module is large, so it is loaded with the first query. */
-const loadSearch = load(() => import('./search.ts'));
-
-/** The loaded module. With it, results are there at once when the user comes back from a lesson. */
-let loaded: SearchModule | null = null;
-
-export interface SearchOutcome extends SearchResult {
-  /** Suggested queries that have results. */
-  readonly suggestions: readonly string[];
-}
-
-/** Returns null if the query is empty or the search module has not loaded yet. */
-export function useSearch(lessons: readonly LessonCard[], query: string): SearchOutcome | null {
-  const [searching, setSearching] = useState(loaded);
-  const hasQuery = query.trim() !== '';
-  useEffect(() => {
-    const keep = (module: SearchModule): void => {
-      loaded = module;
-      setSearching(module);
-    };
-    // Retries a failed load on each keystroke.
-    if (hasQuery && !searching) loadSearch().then(keep).catch(reportPageError);
-  }, [hasQuery, searching, query]);
-  if (!hasQuery || !searching) return null;
-  const result = searching.search(lessons, query);
-  const isEmpty = result.found.length + result.related.length === 0;
-  return { ...result, suggestions: isEmpty ? searching.suggest(CARDS, query) : [] };
-}
 
 export interface SearchResultsProps {
   readonly filter: GalleryFilter;

@@ -1,4 +1,5 @@
 /** Playhead time formatting, with one decimal and a suitable unit. */
+import { DAY, HOUR } from '../../../sim-core/base/time.ts';
 import { toStep } from '../../../sim-core/trace/annotations.ts';
 
 interface Unit {
@@ -8,6 +9,8 @@ interface Unit {
 
 const MICROSECOND: Unit = { name: 'µs', micros: 1 };
 const UNITS: readonly Unit[] = [
+  { name: 'days', micros: DAY },
+  { name: 'h', micros: HOUR },
   { name: 's', micros: 1_000_000 },
   { name: 'ms', micros: 1000 },
   MICROSECOND,
