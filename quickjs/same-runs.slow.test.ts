@@ -68,8 +68,23 @@ test.each([
     a.on('ask', (me) => me.reply('yes'));
     sim.always('none', () => a.states.every(({ n }) => n === 0));`,
   ],
+  [
+    'invocations and child machines',
+    `
+    const keep = x.assign({ got: ({ event, self }) => [event.error, self.id] });
+    const child = x.createMachine({ initial: 'a', entry: [() => {}, x.sendParent({ type: 'hi' }, { delay: 2 })],
+      states: { c: { entry: x.assign(() => { throw new Error('no'); }) },
+        a: { invoke: { src: 'pick', onDone: 'b', onError: 'c' } },
+        b: { invoke: { src: 'ask', onDone: { target: 'c', actions: keep } } } } });
+    const m = sim.machine('m', x.createMachine({ on: { hi: { actions: x.cancel('none') } },
+      invoke: { src: child, onError: { actions: keep } } }), { durable: true, show: ['got'],
+      events: { hi: { n: 1 } }, actors: { ask: 's', pick: { results: [1], errors: [2] } } });
+    sim.role('s').on('ask', (me) => me.reply('done'));
+    sim.crash(m, { at: [0, 20], for: 1 });
+    sim.always('none', () => !m.state.context.got);`,
+  ],
 ])('%s have the same runs and states', async (_, body) => {
-  const source = toSource(body);
+  const source = `import * as x from 'xstate'; ${toSource(body)}`;
   const observe = (scenario) => {
     const { states, findings } = finish(
       searchProtocol(scenario, 'main', { states: byDepth(50, 500) }),

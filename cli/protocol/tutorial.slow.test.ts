@@ -20,6 +20,7 @@ const versions = [
 ];
 
 const reference = readFileSync(join(root, 'docs/reference/protocol-api.md'), 'utf8');
+const [, job] = /^```ts job\.ts\n(.*?)^```$/ms.exec(reference);
 const [, bookings] = /^```ts bookings\.ts\n(.*?)^```$/ms.exec(reference);
 
 function runNode(...args) {
@@ -54,7 +55,8 @@ test('the protocol passes a strict type check against the published types', () =
     versions[0].replace("'write', { value: 1 });", "'read');"),
   );
   writeFileSync(join(folder, 'bookings.ts'), bookings);
-  expect(runNode(tsc, ...flags, 'copy.ts', 'bare.ts', 'bookings.ts')).toBe('');
+  writeFileSync(join(folder, 'job.ts'), job);
+  expect(runNode(tsc, ...flags, 'copy.ts', 'bare.ts', 'bookings.ts', 'job.ts')).toBe('');
 });
 
 test('the test that the tutorial links to passes', () => {
@@ -73,6 +75,12 @@ test('check finds the lost update of the reference’s served requests, and prov
   );
   expect(locked.search).toMatchObject({ outcome: 'holds', isComplete: true });
   expect(unlocked.search.outcome).toBe('violated');
+});
+
+test('the reference’s machine can abandon a job that runs', () => {
+  const protocol = loadSource(job);
+  expect(protocol.find('no-errors').outcome).toBe('holds');
+  expect(protocol.find('it-runs-anyway').outcome).toBe('violated');
 });
 
 test('the reference names every member of the API', () => {

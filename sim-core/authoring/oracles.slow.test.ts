@@ -11,7 +11,7 @@ import type { RunResult } from '../run/run.ts';
 import { withSteps } from '../run/steps.ts';
 import { byDepth } from '../testing/depth.ts';
 import { getRunTrace, getVerdict, listEvents, loadBody } from '../testing/user-protocol.ts';
-import { replayLink, toLink, unwrap } from '../testing/user-protocol.ts';
+import { loadSource, replayLink, toLink, toSource, unwrap } from '../testing/user-protocol.ts';
 import { lightCone, relation } from '../trace/causality.ts';
 
 /** A leader picks a value for two followers. The claim `outcome` fails with the final state. */
@@ -69,6 +69,27 @@ const toServedBody: typeof toBody = (faults, names, outcomes = []) => `
   sim.everyStep('grows', leader, (before, after) => after.acks >= before.acks);
   for (const one of ${JSON.stringify(outcomes)}) sim.atEnd('not ' + one, () => outcome() !== one);`;
 
+/** Each follower's child machine picks a value and stores it, unless its parent gives up first. */
+const toInvokingBody: typeof toBody = (faults, names, outcomes = []) => `
+  const [first, ...others] = ${names};
+  const leader = sim.role(first, { state: { acks: 0 } });
+  leader.on('store', (me, body) => { me.state.acks++; me.reply('done', body); });
+  const keep = x.assign({ value: ({ event }) => event.output.value });
+  const child = x.createMachine({ initial: 'a', output: ({ context }) => context, states: {
+    a: { invoke: { src: 'pick', onDone: { target: 'b', actions: keep }, onError: 'c' } },
+    b: { invoke: { src: 'store', input: ({ context }) => context, onDone: 'c' } },
+    c: { type: 'final' } } });
+  const followers = sim.machine('follower', x.createMachine({ initial: 'a', states: { b: {},
+    a: { invoke: { src: child, onDone: { target: 'b', actions: keep } }, after: { 20: 'b' } } } }), {
+    names: others, durable: true,
+    actors: { store: leader, pick: { results: [{ value: 1 }, { value: 2 }], errors: ['no'] } } });
+  ${faults};
+  const values = () => followers.states.map(({ context }) => context.value ?? 0);
+  const outcome = () => [leader.state.acks, ...values()].join('');
+  sim.always('at most two', () => leader.state.acks <= 2);
+  sim.atEnd('agree', () => values()[0] === values()[1]);
+  for (const one of ${JSON.stringify(outcomes)}) sim.atEnd('not ' + one, () => outcome() !== one);`;
+
 const NAMES = `['leader', 'F1', 'F2']`;
 const CASES = [
   ['', NAMES],
@@ -94,6 +115,15 @@ const SERVED_CASES = [
   `sim.disk({ syncLatency: [1, 3] }); sim.crash(leader, { midStep: true, for: 3 })`,
 ];
 
+const INVOKING_CASES = [
+  `sim.network({ to: 'leader', duplicationRate: 0.05 })`,
+  `sim.disk({ syncLatency: [1, 3] }); sim.crash(followers, { at: [0, 20], for: 3, count: 1 })`,
+];
+
+function load(body: string) {
+  return loadSource(`import * as x from 'xstate'; ${toSource(body)}`);
+}
+
 const OUTCOMES = [0, 1, 2].flatMap((acks) =>
   ['00', '01', '10', '11', '02', '20', '22', '12', '21'].map((values) => `${acks}${values}`),
 );
@@ -110,11 +140,12 @@ function replayAsSteps(result: RunResult): RunResult {
 describe.each([
   ...CASES.map(([faults, names]) => ['handlers', faults, names, toBody]),
   ...SERVED_CASES.map((faults) => ['served requests', faults, NAMES, toServedBody]),
+  ...INVOKING_CASES.map((faults) => ['invocations', faults, NAMES, toInvokingBody]),
 ])('%s with “%s” and %s', (_, faults, names, createBody) => {
-  const protocol = loadBody(createBody(faults, names));
+  const protocol = load(createBody(faults, names));
 
   it('the search finds every final state and violation that a seed finds', () => {
-    const all = loadBody(createBody(faults, names, OUTCOMES));
+    const all = load(createBody(faults, names, OUTCOMES));
     const seeded = all
       .runSeeds(byDepth(200, 1000), { skipFingerprint: true })
       .flatMap(({ verdicts }) => verdicts);

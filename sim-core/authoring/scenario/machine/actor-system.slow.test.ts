@@ -97,7 +97,7 @@ function runLightcone(one, end) {
   };
   const result = loadSource(writeProtocol(one)).run(1, { stepper, recorder, record: false });
   const { outcome, sentence } = getVerdict(result, 'no-errors');
-  if (outcome !== 'holds') expect(sentence).toMatch(/no state handles the error/);
+  if (outcome !== 'holds') expect(sentence).toMatch(/no state handles|is not invoking/);
   return log;
 }
 
