@@ -30,6 +30,7 @@ function runNode(...args) {
 writeFileSync(join(folder, 'copy.ts'), versions.at(-1));
 mkdirSync(join(folder, 'node_modules'));
 symlinkSync(root, join(folder, 'node_modules/lightcone'), 'junction');
+symlinkSync(join(root, 'node_modules/xstate'), join(folder, 'node_modules/xstate'), 'junction');
 
 test.for(versions)('the code so far exchanges messages without an error: %#', async (source) => {
   const protocol = await loadProtocol(source);
