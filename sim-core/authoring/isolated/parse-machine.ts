@@ -93,6 +93,7 @@ export const MACHINE = object<Declared.MachineDeclaration>({
     MAX_ITEMS,
   ),
   skipped: list(KEY, MAX_EFFECTS),
+  missingInput: list(KEY, MAX_ITEMS),
   saves: z.nullable(
     z.strictObject({
       value: z.boolean(),

@@ -34,6 +34,8 @@ export interface MachineDeclaration extends ChartDeclaration {
   readonly commands: readonly { readonly name: string; readonly args: readonly ArgumentSpec[] }[];
   /** The plain functions among the actions, except those that `ignore` lists. */
   readonly skipped: readonly string[];
+  /** The fields that the default input lacks, if that leaves a field of the context undefined. */
+  readonly missingInput: readonly string[];
   /** What survives a crash in `SAVED_FIELD`. The initial context lacks these fields. */
   readonly saves: { readonly value: boolean; readonly fields: readonly string[] | 'all' } | null;
 }

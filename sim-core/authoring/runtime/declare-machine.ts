@@ -17,6 +17,7 @@ import { checkBindings } from './machine-bindings.ts';
 import { declareEvents } from './machine-commands.ts';
 import { mayAssign, packContext } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
+import { watchMissingFields } from './machine-events.ts';
 import { defineReferences, identifyNode, references } from './machine-refs.ts';
 import { toFieldKey } from './state-fields.ts';
 
@@ -30,7 +31,8 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
   );
   const own = addChart(source, machine);
   const receive = addFunction(source, { kind: 'receive', chart: own, code: null });
-  const contexts = createContexts(source, own);
+  const missing = new Set<string>();
+  const contexts = createContexts(source, own, options['input'] === undefined ? missing : null);
   const chart = describeOwnChart(source, own, findLine(definition.file));
   const { role, saves } = addMachineRole(definition, { name, options, contexts }, source, own);
   const results = [...source.bindings.values()].flatMap((one) =>
@@ -50,6 +52,7 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
     results,
     commands: commands.map((one) => ({ name: one.name, args: one.args })),
     skipped: [...source.skipped],
+    missingInput: hasUndefinedField(contexts) ? [...missing] : [],
     saves,
   };
   const readers = new Map(commands.map((one) => [one.name, one.read]));
@@ -87,12 +90,20 @@ function toTable(options: Options, name: string): Options {
   );
 }
 
-function createContexts({ inputs }: MachineSource, { machine }: Chart): Record<string, Fields> {
+/** @param missing collects the fields that the context reads, and the default input lacks */
+function createContexts(
+  { inputs }: MachineSource,
+  { machine }: Chart,
+  missing: Set<string> | null,
+): Record<string, Fields> {
   const [{ context = {} }, sources] = [machine.config, guards.machine];
   defineReferences();
   [references.nodes, guards.machine] = [inputs, CONSTANT_SOURCES];
   try {
-    const contexts = [...inputs].map(([self, input]) => {
+    const contexts = [...inputs].map(([self, given]) => {
+      const input = missing
+        ? watchMissingFields(Object(given), (field) => missing.add(field))
+        : given;
       const args = { input, self, spawn: refuseSpawn };
       return [self, packContext(typeof context === 'function' ? context(args) : context)] as const;
     });
@@ -102,6 +113,10 @@ function createContexts({ inputs }: MachineSource, { machine }: Chart): Record<s
   } finally {
     [references.nodes, guards.machine] = [null, sources];
   }
+}
+
+function hasUndefinedField(contexts: Record<string, Fields>): boolean {
+  return canonical(contexts).includes(canonical(pack(undefined, '')));
 }
 
 /** A stack trace from deep inside the machine is too short to reach the user's line. */

@@ -123,10 +123,10 @@ function describeInvoke(
     actor,
     systemId: systemId ? String(systemId) : null,
     hasOnSnapshot: Boolean(onSnapshot),
-    input: addFunction(source, { kind: 'input', chart, code: input }),
   };
+  const addInput = (code: unknown): number => addFunction(source, { kind: 'input', chart, code });
   if (bound === undefined && isMachine(logic))
-    return { ...declared, timer: null, ...describeChild(source, logic) };
+    return { ...declared, timer: null, input: addInput(input), ...describeChild(source, logic) };
   if (onSnapshot) {
     const advice = `List what it emits under “events” in its binding, and handle those in “on”.`;
     throw new UsageError(
@@ -138,6 +138,8 @@ function describeInvoke(
   return {
     ...declared,
     timer,
+    // Listed outcomes ignore the input, so it need not be data.
+    input: addInput(timer === null ? input : undefined),
     child: null,
     run: binding ? addFunction(source, { kind: 'actor', chart, binding }) : 0,
   };

@@ -129,3 +129,12 @@ describe('a command', () => {
     ]);
   });
 });
+
+test.each([
+  ['input.id', '', [expect.stringMatching(/undefined for input.id. Add input: \{ id: … \}/)]],
+  ['input.id', 'input: { id: 1 }', []],
+  ['input.id ?? 1', '', []],
+])('a context with %s and { %s } has its warnings', (field, options, warnings) => {
+  const { scenario } = loadMachine(`{ context: ({ input }) => ({ id: ${field} }) }`, options);
+  expect(scenario.findWarnings('main', 1)).toEqual(warnings);
+});

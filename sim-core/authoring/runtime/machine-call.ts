@@ -141,7 +141,13 @@ class MachineCall {
     const unpacked = unpackEvent(event);
     const isCommand = input.from === undefined && 'args' in input && '$event' in event;
     const type = isCommand && this.source.commands.get(String(input['name']))?.([])['type'];
-    return type === event.type ? watchMissingFields(unpacked, this.activation) : unpacked;
+    if (type !== event.type) return unpacked;
+    return watchMissingFields(unpacked, (field) =>
+      addNote(
+        this.activation,
+        `event.${field} is undefined: give an example in the option “events”`,
+      ),
+    );
   }
 
   private evaluate(): Json {

@@ -7,9 +7,7 @@ import { pack, unpack } from '../program/data.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
 import type { PackedEvent } from '../program/machine.ts';
 import { toBody } from '../program/payload.ts';
-import type { Activation } from './activation.ts';
 import { unpackBody } from './faithful/keeper.ts';
-import { addNote } from './node.ts';
 
 /** A message's own field `from` wins over its sender, so a forwarded event stays the same. */
 export function unpackEvent(input: Input): object {
@@ -39,14 +37,14 @@ export function packEvent(type: string, event: object): PackedEvent {
   return { type, $event: keepIds(() => pack(event, 'event')) };
 }
 
-/** Types are erased, so only a read shows that a command's event should have had a field. */
-export function watchMissingFields(event: object, activation: Activation): object {
-  const noted = new Set<string | symbol>([CALL_ID, 'toJSON']);
-  return new Proxy(event, {
+/** Types are erased, so only a read shows that an event or an input should have had a field. */
+export function watchMissingFields(object: object, report: (field: string) => void): object {
+  const known = new Set([CALL_ID, 'toJSON']);
+  return new Proxy(object, {
     get(target, field) {
-      if (typeof field === 'string' && !(field in target) && !noted.has(field)) {
-        noted.add(field);
-        addNote(activation, `event.${field} is undefined: give an example in the option “events”`);
+      if (typeof field === 'string' && !(field in target) && !known.has(field)) {
+        known.add(field);
+        report(field);
       }
       return Reflect.get(target, field);
     },

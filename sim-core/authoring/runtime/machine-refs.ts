@@ -12,7 +12,8 @@ import { UsageError } from '../program/errors.ts';
 export const references = { nodes: null as { has(node: string): boolean } | null };
 
 /** The other members of an `ActorRef`. */
-const UNAVAILABLE = 'send getSnapshot getPersistedSnapshot subscribe sessionId system';
+const UNAVAILABLE =
+  'send getSnapshot getPersistedSnapshot subscribe on stop ref src sessionId systemId system';
 
 /** Call this before a machine's code first runs. */
 export function defineReferences(): void {

@@ -13,16 +13,16 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { Declaration } from '../program/declaration.ts';
 import type { Build } from '../program/program.ts';
 import { createCluster } from './cluster.ts';
-import { SkippedActions } from './skipped-actions.ts';
+import { MachineWarnings } from './machine/warnings.ts';
 import { describeLine } from '../../base/source-line.ts';
 
 /** The first seeds always run. The others run only while a warning remains. */
 const MIN_SEEDS = 10;
 
 export function findWarnings(build: Build, seeds: number): string[] {
-  const skipped = new SkippedActions(build.declaration);
-  const unused = findUnused(skipped.watch(build), seeds);
-  return [...skipped.describe(), ...unused];
+  const ofMachines = new MachineWarnings(build.declaration);
+  const unused = findUnused(ofMachines.watch(build), seeds);
+  return [...ofMachines.describe(), ...unused];
 }
 
 function findUnused(build: Build, seeds: number): string[] {

@@ -1,0 +1,50 @@
+/** Warnings about what a machine does in its application, but not here: actions and input. */
+import { formatList } from '../../../base/format.ts';
+import type { Declaration, RoleDeclaration } from '../../program/declaration.ts';
+import type { Build } from '../../program/program.ts';
+
+export class MachineWarnings {
+  private readonly byRole: ReadonlyMap<RoleDeclaration, Set<string>>;
+
+  constructor({ roles }: Declaration) {
+    this.byRole = new Map(roles.map((role) => [role, new Set(role.machine?.skipped)]));
+  }
+
+  /** Only a run shows the functions that `enqueueActions` adds. */
+  watch(build: Build): Build {
+    const callMachine: Build['callMachine'] = (request) => {
+      const reply = build.callMachine(request);
+      if ('error' in reply || !reply.skipped) return reply;
+      for (const [{ nodes }, names] of this.byRole)
+        if (nodes.includes(request.node)) reply.skipped.forEach((name) => names.add(name));
+      return reply;
+    };
+    return { ...build, callMachine };
+  }
+
+  describe(): string[] {
+    return [...this.byRole].flatMap(([role, skipped]) => [
+      ...describeSkipped(role, [...skipped]),
+      ...describeMissingInput(role),
+    ]);
+  }
+}
+
+function describeSkipped(role: RoleDeclaration, names: readonly string[]): string[] {
+  if (names.length === 0) return [];
+  const [actions, them] = names.length === 1 ? ['action', 'it'] : ['actions', 'them'];
+  const list = formatList(names.map((name) => `“${name}”`));
+  const option = `ignore: [${names.map((name) => `'${name.replace(/['\\]/g, '\\$&')}'`).join(', ')}]`;
+  return [
+    `The machine “${role.name}” skips the ${actions} ${list}, because a plain function never ` +
+      `runs. If no claim depends on ${them}, add ${option}.`,
+  ];
+}
+
+function describeMissingInput({ name, machine }: RoleDeclaration): string[] {
+  const fields = machine?.missingInput ?? [];
+  if (fields.length === 0) return [];
+  const list = formatList(fields.map((field) => `input.${field}`));
+  const option = `input: { ${fields.map((field) => `${field}: …`).join(', ')} }`;
+  return [`The machine “${name}” gets undefined for ${list}. Add ${option}.`];
+}
