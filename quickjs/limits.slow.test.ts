@@ -80,7 +80,7 @@ describe('only the hostile node fails, in a run and in the search', () => {
     ['a kernel effect', forge({ type: 'open', params: { part: 'A', key: 'k' } }), /effects.0/],
     ['an unknown address', forge(send({ to: 'C/C' })), /params.0.to/],
     ['answers in a payload', forge(send({ payload: { $answers: {} } })), /payload/],
-    ['a start as a message', forge(send({ type: '$start' })), /params.0.type/],
+    ['XState’s start as a message', forge(send({ type: 'xstate.init' })), /params.0.type/],
     ['another fact', forge({ type: 'fact', params: [{ fact: 'committed' }] }), /fact/],
     ['an unknown timer', forge({ type: 'clearTimer', params: { name: 't' } }), /name/],
     ['two open operations', forge(BEGIN, BEGIN), /another is open/],

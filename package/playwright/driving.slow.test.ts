@@ -168,3 +168,19 @@ test('a command at the end of a lesson gets time to finish', async () => {
     { name: 'write', outcome: 'ok' },
   ]);
 });
+
+test('a test can drop a message of any name, and let days pass', async () => {
+  const source = toProtocol(`
+    const shop = sim.role('shop', { state: { paid: 0 } });
+    shop.on('[Cart] order:paid', (me) => { me.state.paid++; });
+    sim.role('user').run((me) => {
+      for (const day of [1, 2]) { me.send(shop, '[Cart] order:paid'); me.sleep(86_400_000); }
+    });
+    sim.possible('pays', () => shop.state.paid > 0);`);
+  const scenario = await openStrict(source, { until: '1us' });
+  await scenario.drop({ from: 'user', to: 'shop', message: '[Cart] order:paid' });
+  await scenario.advance('23h');
+  expect(scenario).not.toHappen('pays', { soFar: true });
+  await scenario.advance('1.5d');
+  expect(scenario).toHappen('pays');
+});
