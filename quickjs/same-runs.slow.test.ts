@@ -72,7 +72,8 @@ test.each([
     'invocations and child machines',
     `
     const keep = x.assign({ got: ({ event, self }) => [event.error, self.id] });
-    const child = x.createMachine({ initial: 'a', entry: [() => {}, x.sendParent({ type: 'hi' }, { delay: 2 })],
+    const child = x.createMachine({ initial: 'a', entry: [() => {},
+      x.sendParent({ type: 'hi' }, { delay: 2 })],
       states: { c: { entry: x.assign(() => { throw new Error('no'); }) },
         a: { invoke: { src: 'pick', onDone: 'b', onError: 'c' } },
         b: { invoke: { src: 'ask', onDone: { target: 'c', actions: keep } } } } });

@@ -149,7 +149,8 @@ export const BANS: readonly Ban[] = [
     sentence: 'tests must not sleep; wait for a visible result or for data-idle',
     pattern: /\bwaitForTimeout\b|\bsetTimeout\b/g,
     scope: 'code',
-    appliesTo: isTestFile,
+    // XState's interface for a clock has a method with this name.
+    appliesTo: (path) => isTestFile(path) && !path.endsWith('/xstate-clock.ts'),
     example: ['e2e/a.test.ts', 'await page.waitForTimeout(100);'],
   },
   {

@@ -80,7 +80,8 @@ const toInvokingBody: typeof toBody = (faults, names, outcomes = []) => `
     b: { invoke: { src: 'store', input: ({ context }) => context, onDone: 'c' } },
     c: { type: 'final' } } });
   const followers = sim.machine('follower', x.createMachine({ initial: 'a', states: { b: {},
-    a: { invoke: { src: child, onDone: { target: 'b', actions: keep } }, after: { 20: 'b' } } } }), {
+    a: { invoke: { src: child, onDone: { target: 'b', actions: keep } },
+      after: { 20: 'b' } } } }), {
     names: others, durable: true,
     actors: { store: leader, pick: { results: [{ value: 1 }, { value: 2 }], errors: ['no'] } } });
   ${faults};

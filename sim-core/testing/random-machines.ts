@@ -5,7 +5,7 @@
  */
 
 /** What a bound actor does. All times are in microseconds. */
-export interface RandomActor {
+interface RandomActor {
   readonly name: string;
   /** A `request` and a `callback` ask a server, and a `listed` actor has one listed outcome. */
   readonly kind: 'request' | 'callback' | 'listed';
@@ -13,7 +13,7 @@ export interface RandomActor {
   readonly time: number;
 }
 
-export interface RandomMachine {
+interface RandomMachine {
   /** An expression that uses `x` for XState, and `actors` for the logic of the bound actors. */
   readonly source: string;
   readonly actors: readonly RandomActor[];
@@ -95,7 +95,8 @@ class Generator {
     const after = this.repeat(1, () => `${this.drawTime() / 1000}: ${leave()}`);
     const always = this.below(5) === 0 ? `always: ${this.writeTransition(outer, own, 3)},` : '';
     return `entry: [${this.writeActions(own)}], exit: [${this.writeActions(own)}],
-      invoke: [${invoke}], on: { ${on} }, after: { ${after} }, ${always} ${this.writeChildren(own, leave)}`;
+      invoke: [${invoke}], on: { ${on} }, after: { ${after} }, ${always}
+      ${this.writeChildren(own, leave)}`;
   }
 
   private writeChildren(outer: Scope, leave: () => string): string {

@@ -61,7 +61,8 @@ test.each([
 test('self is a name with an id, and other strings have none', () => {
   const log = `x.log(({ self }) => [self, self.id, 'text'.id])`;
   const config = `{ context: ({ self }) => ({ id: self.id }), entry: [${log},
-    x.log(({ context }) => context)], invoke: { id: 'a/b', src: x.createMachine({ entry: ${log} }) } }`;
+    x.log(({ context }) => context)], invoke: { id: 'a/b',
+      src: x.createMachine({ entry: ${log} }) } }`;
   expect(loadMachine(config).listNotes().sort()).toEqual([
     '["m", "m", undefined]',
     '["m/a%2Fb", "a/b", undefined]',
@@ -82,7 +83,8 @@ test('an event keeps its own “from”, also when it is forwarded to a node', (
 
 test('each draw of a step differs, and Date reads the node’s clock', () => {
   const draw = 'x.log(() => Math.random())';
-  const config = `{ entry: [${draw}, ${draw}], after: { 7: { actions: x.log(() => Date.now()) } } }`;
+  const config = `{ entry: [${draw}, ${draw}],
+    after: { 7: { actions: x.log(() => Date.now()) } } }`;
   const [first, second, now] = loadMachine(config).listNotes();
   expect(first).not.toBe(second);
   expect(now).toBe('7');

@@ -365,6 +365,7 @@ describe('the election example', () => {
       actions: [{ rule: 'joinTerm' }, { rule: 'vote' }],
     });
     expect(scenario.lesson.picture?.holds).toEqual([
+      { name: '', part: 'server', path: [] },
       { name: 'term', part: 'server', path: ['term'] },
     ]);
   });

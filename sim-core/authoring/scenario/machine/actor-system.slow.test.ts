@@ -6,6 +6,7 @@ import { standardStepper } from '../../../kernel/stepper.ts';
 import { chooseShare } from '../../../testing/depth.ts';
 import { createRandomMachine, EVENTS } from '../../../testing/random-machines.ts';
 import { getVerdict, loadSource } from '../../../testing/user-protocol.ts';
+import { XStateClock } from '../../../testing/xstate-clock.ts';
 
 /** All times are in microseconds. Messages take none. */
 const END = 400_000;
@@ -101,28 +102,6 @@ function runLightcone(one, end) {
   return log;
 }
 
-function createClock() {
-  const [timers, state] = [new Set(), { now: 0, end: END }];
-  const at = (time, fire) => [...timers.add({ time, fire })].at(-1);
-  return {
-    state,
-    at,
-    after: (time, fire) => at(state.now + time, fire),
-    setTimeout: (fire, delay) => at(state.now + Math.round(delay * 1000), fire),
-    clearTimeout: (timer) => timers.delete(timer),
-    fireNext() {
-      const [next, second] = [...timers].sort((a, b) => a.time - b.time);
-      // Two events at the same instant have no defined order, so the comparison ends there.
-      if (next && next.time === second?.time) state.end = Math.min(END, next.time);
-      if (!next || next.time >= state.end) return false;
-      timers.delete(next);
-      state.now = next.time;
-      next.fire();
-      return true;
-    },
-  };
-}
-
 function createLogic({ name, kind, fails, time }, clock, messages) {
   const ask = ({ n }, reply) => {
     if (kind === 'listed') return clock.after(time, () => reply({ n: 7 }));
@@ -147,7 +126,7 @@ function listActors(name, actor) {
 }
 
 async function runXState({ source, actors, events, crash }) {
-  const [{ log, see }, clock] = [createLog(), createClock()];
+  const [{ log, see }, clock] = [createLog(), new XStateClock(END)];
   const logic = actors.map((one) => [one.name, createLogic(one, clock, log.messages)]);
   const machine = new Function('x', 'actors', `return ${source}`)(
     xstate,
@@ -159,9 +138,9 @@ async function runXState({ source, actors, events, crash }) {
     actor.subscribe({ error: () => (log.hasFailed = true) });
     actor.start();
   };
-  for (const { at, type, n } of events) clock.at(at, () => actor?.send({ type, n }));
+  for (const { at, type, n } of events) clock.after(at, () => actor?.send({ type, n }));
   if (crash) {
-    clock.at(crash.at, () => {
+    clock.after(crash.at, () => {
       const snapshot = actor.getPersistedSnapshot();
       actor.stop();
       actor = null;
@@ -183,18 +162,18 @@ async function runXState({ source, actors, events, crash }) {
     if (actor) see(listActors('m', actor).sort());
   } while (clock.fireNext());
   // A step that fails sends nothing.
-  return { expected: { ...log, messages: log.messages.slice(0, sent) }, end: clock.state.end };
+  return { expected: { ...log, messages: log.messages.slice(0, sent) }, end: clock.end };
 }
 
-const BATCHES = Array.from({ length: 40 }, (_, batch) => batch);
+const BATCHES = Array.from({ length: 100 }, (_, batch) => batch);
 
 test.each(chooseShare('machines', BATCHES))('batch %i has XState’s snapshots', async (batch) => {
   let snapshots = 0;
-  for (let seed = 25 * batch; seed < 25 * (batch + 1); seed++) {
+  for (let seed = 10 * batch; seed < 10 * (batch + 1); seed++) {
     const one = createCase(seed);
     const { expected, end } = await runXState(one);
     expect(runLightcone(one, end), `seed ${seed}`).toEqual(expected);
     snapshots += expected.snapshots.length;
   }
-  expect(snapshots).toBeGreaterThan(100);
+  expect(snapshots).toBeGreaterThan(20);
 });

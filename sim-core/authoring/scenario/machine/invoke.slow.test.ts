@@ -49,7 +49,8 @@ describe('a request', () => {
 
   test('can get events back, and pass events on, as a callback does', () => {
     const config = `{ invoke: { id: 'feed', src: x.fromCallback(() => {}) },
-      on: { go: { actions: x.forwardTo('feed') }, tick: { actions: x.log(({ event }) => event.n) } } }`;
+      on: { go: { actions: x.forwardTo('feed') },
+        tick: { actions: x.log(({ event }) => event.n) } } }`;
     const rest = `${send('go')} const s = sim.role('s');
       s.on('feed', (me) => [1, 3].forEach((n) => me.reply('tick', { n })));
       s.on('go', (me, { n }) => me.note('got ' + n));`;
@@ -96,7 +97,8 @@ describe('listed outcomes', () => {
   });
 
   test('need no budget, so a search follows every retry', () => {
-    const config = `{ context: { n: 0 }, initial: 'a', states: { a: { invoke: { src: 'ask', onError: [{
+    const config = `{ context: { n: 0 }, initial: 'a', states: { a: { invoke: { src: 'ask',
+      onError: [{
       guard: ({ context }) => context.n < 4, target: 'a', reenter: true,
       actions: x.assign({ n: ({ context }) => context.n + 1 }) }, {}] } } } }`;
     const check = (most) =>
@@ -117,7 +119,8 @@ describe('a child machine', () => {
   test('is found by its systemId only while it runs', () => {
     const look = `x.log(({ system }) => system.get('it')?.id ?? 'none')`;
     const config = `{ initial: 'a', on: { look: { actions: ${look} } }, states: { b: {},
-      a: { on: { stop: 'b' }, invoke: { id: 'kid', systemId: 'it', src: x.createMachine({}) } } } }`;
+      a: { on: { stop: 'b' }, invoke: { id: 'kid', systemId: 'it',
+        src: x.createMachine({}) } } } }`;
     expect(loadMachine(config, '', send('look', 'stop', 'look')).listNotes()).toEqual([
       'kid',
       'none',
@@ -127,9 +130,20 @@ describe('a child machine', () => {
   test('can answer a call that its parent forwards', () => {
     const child = `x.createMachine({ on: { ask: { actions:
       x.sendTo(({ event }) => event.from, { type: 'answer' }) } } })`;
-    const config = `{ invoke: { id: 'kid', src: ${child} }, on: { ask: { actions: x.forwardTo('kid') } } }`;
-    const rest = `sim.role('c').run((me) => me.note(me.call(m, 'ask', {}, { reply: 'answer' }).type));`;
+    const config = `{ invoke: { id: 'kid', src: ${child} },
+      on: { ask: { actions: x.forwardTo('kid') } } }`;
+    const rest = `sim.role('c').run((me) => me.note(me.call(m, 'ask', {},
+      { reply: 'answer' }).type));`;
     expect(loadMachine(config, '', rest).listNotes()).toEqual(['answer']);
+  });
+
+  test('loses the events in its mailbox when its parent stops it', () => {
+    const child = `x.createMachine({ on: { late: { actions: x.log('late') }, go: { actions: [
+      x.log('go'), x.sendTo(({ self }) => self, { type: 'late' }),
+      x.sendParent({ type: 'stop' })] } } })`;
+    const config = `{ initial: 'a', states: { b: {}, a: { invoke: { id: 'kid', src: ${child} },
+      on: { go: { actions: x.forwardTo('kid') }, stop: 'b' } } } }`;
+    expect(loadMachine(config, '', send('go')).listNotes()).toEqual(['go']);
   });
 
   test('can be bound like any actor', () => {
@@ -141,7 +155,8 @@ describe('a child machine', () => {
   test.each([
     [
       `{ invoke: { id: 'kid', src: x.createMachine({ entry: x.sendParent({ type: 'a' }),
-        on: { a: { actions: x.sendParent({ type: 'a' }) } } }) }, on: { a: { actions: x.forwardTo('kid') } } }`,
+        on: { a: { actions: x.sendParent({ type: 'a' }) } } }) },
+          on: { a: { actions: x.forwardTo('kid') } } }`,
       /send each other events without end/,
     ],
     [

@@ -34,7 +34,8 @@ function describeSkipped(role: RoleDeclaration, names: readonly string[]): strin
   if (names.length === 0) return [];
   const [actions, them] = names.length === 1 ? ['action', 'it'] : ['actions', 'them'];
   const list = formatList(names.map((name) => `“${name}”`));
-  const option = `ignore: [${names.map((name) => `'${name.replace(/['\\]/g, '\\$&')}'`).join(', ')}]`;
+  const quoted = names.map((name) => `'${name.replace(/['\\]/g, '\\$&')}'`);
+  const option = `ignore: [${quoted.join(', ')}]`;
   return [
     `The machine “${role.name}” skips the ${actions} ${list}, because a plain function never ` +
       `runs. If no claim depends on ${them}, add ${option}.`,
