@@ -1,5 +1,6 @@
 /** A selected node's statechart: it needs no scrolling, and it follows the run. */
 import { expect, type Page } from '@playwright/test';
+import { deflateRawSync } from 'node:zlib';
 import { test } from './fixtures.ts';
 import { open } from './page-actions.ts';
 
@@ -18,6 +19,31 @@ test('a lane’s name opens its statechart, which follows the playhead', async (
   await expectActiveState(page, 'follower');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expectActiveState(page, 'leader');
+});
+
+const DOOR = `import { protocol } from 'lightcone';
+import { createMachine } from 'xstate';
+export default protocol('Door', (sim) => {
+  const states = { shut: { on: { 'door:push': 'ajar' } }, ajar: { on: { PULL: 'shut' } } };
+  sim.role('wall');
+  sim.machine('door', createMachine({ initial: 'shut', states }));
+});`;
+
+test('a machine’s live event moves its statechart, and the link replays it', async ({ page }) => {
+  const code = `1.${deflateRawSync(DOOR).toString('base64url')}`;
+  await open(page, `#/playground/protocol?code=${code}&run.screen=live`);
+  await page.getByRole('button', { name: 'Run this code' }).click();
+  await expectActiveState(page, 'shut');
+  await page.getByRole('group', { name: 'Events of door' }).getByText('door:push').click();
+  await expectActiveState(page, 'ajar');
+  await page.getByRole('button', { name: 'Close the state machine' }).click();
+  await expect(page.getByRole('region', { name: 'Chart' })).toHaveCount(0);
+  await page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name: /^door/ }).click();
+  await expectActiveState(page, 'ajar');
+  await page.keyboard.press('Escape');
+  await expect(page).toHaveURL(/[?&]x=/);
+  await page.reload();
+  await expectActiveState(page, 'ajar');
 });
 
 async function expectActiveState(page: Page, name: string): Promise<void> {

@@ -322,6 +322,7 @@ export function describeVarying({ field, values }: NonNullable<SearchReport['var
   if (field === IN_FLIGHT) return `${field} (up to ${formatNumber(values)} at once)`;
   const name = field
     .replace(/^(.*)\.\$runtime$/, 'the script, mailbox and timers of $1')
+    .replace(/^(.*)\.\$saved$/, 'the saved state of $1')
     .replace(/^(.*)\.\$.*$/, 'the history of $1');
   return `${name} (${count(values, 'value')})`;
 }

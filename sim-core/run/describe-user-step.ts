@@ -10,8 +10,9 @@ import { canonical, type Json } from '../base/json.ts';
 import { formatData, formatShortData } from '../base/packed.ts';
 import { CLASS, formatKey, isAtomic, listOwnFields, MAP, SET, shorten } from '../base/packed.ts';
 import type { DisplayEvent, PartSnapshot, Trace } from '../trace/trace.ts';
-import { describeSkipped, formatUserCall } from '../trace/user-events.ts';
+import { describeSkipped, findTimedActor, formatUserCall } from '../trace/user-events.ts';
 import { listMailbox, listRequests } from '../trace/user-script.ts';
+import { formatLeaves } from '../trace/value-intervals.ts';
 import { phraseFact } from '../trace/words/facts.ts';
 import { describeUserMessage } from '../trace/words/messages.ts';
 
@@ -53,9 +54,11 @@ function describeAction(
     case 'step': {
       const input = cause > first.index || cause < 0 ? null : trace.event(cause);
       const wasQueued = input?.kind === 'deliver' && cause !== first.index;
+      const isResult = findTimedActor(first.node, first.type, first.peerPart) !== null;
+      const choices = events.filter((one) => one.cause === event.index && isChoice(one));
       return [
         ...(wasQueued ? [`handles ${describeUserMessage(trace, input)} from ${input.peer}`] : []),
-        ...events.filter((one) => one.cause === event.index && isChoice(one)).map(getNote),
+        ...choices.map((one, n) => `${isResult && n === 0 ? 'learns that ' : ''}${getNote(one)}`),
         ...describeChanges(trace, event),
       ];
     }
@@ -133,8 +136,8 @@ function describeChanges(trace: Trace, { index, type }: DisplayEvent): string[] 
   const [before, after] = [getPart(trace, lane, previous), getPart(trace, lane, index)];
   if (!after) return [];
   const changes = formatChanges(before?.context ?? {}, omitBookkeeping(trace, lane, after.context));
-  const state = formatShortData(after.value);
-  const hasMoved = state !== '{}' && state !== formatShortData(before?.value ?? null);
+  const state = formatLeaves(after.value);
+  const hasMoved = state !== '' && state !== formatLeaves(before?.value ?? null);
   const isKept = listMailbox(after.runtime).length > listMailbox(before?.runtime).length;
   const requests = new Map(listRequests(after.runtime));
   const resumed = listRequests(isStart ? null : before?.runtime)

@@ -70,6 +70,11 @@ export function listRequests(runtime: Json = null): Entry[] {
   return listEntries(getFields(runtime)['requests']);
 }
 
+/** Lists the running child machines of a node, each with its `actor`, `value` and `context`. */
+export function listChildMachines(runtime: Json = null): Entry[] {
+  return listEntries(getFields(runtime)['invoked']).filter(([, one]) => 'value' in one);
+}
+
 /** Returns the messages that no handler and no wait has taken. */
 export function listMailbox(runtime: Json = null): Fields[] {
   const mailbox = getFields(runtime)['mailbox'] ?? getScript(runtime)['mailbox'];

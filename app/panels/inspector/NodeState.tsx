@@ -6,9 +6,11 @@ import { useMemo } from 'react';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { TimerSpan } from '../../../sim-core/trace/spans.ts';
+import { findTimedActor } from '../../../sim-core/trace/user-events.ts';
 import { describeScript } from '../../../sim-core/trace/user-script.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { findInputRange, partsAfter, type PartView } from '../../model/trace-index/changes.ts';
+import { listChildViews } from './child-machines.ts';
 import { Tree, type TreeProps } from './context/Tree.tsx';
 import {
   getFormatter,
@@ -28,7 +30,10 @@ export interface NodeStateProps {
 export function NodeState({ run, event }: NodeStateProps) {
   const { trace } = run;
   const lane = trace.lane(event);
-  const parts = useMemo(() => partsAfter(trace, event), [trace, event]);
+  const parts = useMemo(
+    () => [...partsAfter(trace, event), ...listChildViews(trace, event)],
+    [trace, event],
+  );
   const { last } = findInputRange(trace, event);
   const moment = run.momentAt(last);
   const timers = moment.timers.filter((timer) => timer.lane === lane);
@@ -37,10 +42,10 @@ export function NodeState({ run, event }: NodeStateProps) {
   return (
     <>
       {status !== '' && <p className={styles['fine']}>{status}</p>}
-      {parts.map((part) => (
-        <PartState key={part.name} part={part} format={getFormatter(trace)} />
+      {parts.map((part, place) => (
+        <PartState key={`${place} ${part.name}`} part={part} format={getFormatter(trace)} />
       ))}
-      {script !== '' && <p className={styles['fine']}>{`Its script is ${script}.`}</p>}
+      {script !== '' && <p className={styles['fine']}>{`It is ${script}.`}</p>}
       {timers.length > 0 && (
         <ul className={styles['timers']} aria-label="Pending timers">
           {timers.map((timer) => (
@@ -88,7 +93,12 @@ function PartState({ part: { name, value, was, fields }, format }: PartStateProp
 
 function describeTimer({ trace }: OpenRecording, { set, name }: TimerSpan, now: Micros): string {
   const length = getTimerLength(trace, set);
-  const timer = `timer ${formatTimerName(name, trace.data.guide?.words)}`;
+  const { node, type, peerPart } = trace.event(set);
+  const actor = findTimedActor(node, type, peerPart);
+  const timer =
+    actor === null
+      ? `timer ${formatTimerName(name, trace.data.guide?.words)}`
+      : `result of ${actor}`;
   if (length === null) return `${timer}, set at ${formatShortTime(trace.at(set))}`;
   const due = trace.at(set) + length;
   // With clock drift, the timer fires slightly before or after this time.

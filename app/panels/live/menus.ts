@@ -4,9 +4,10 @@ import type { CommandOffer } from '../../../sim-core/lesson/live.ts';
 import type { LiveAction, MessageFilter } from '../../../sim-core/run/live/actions.ts';
 import { fillExample } from '../../../sim-core/run/live/completion.ts';
 import type { LiveMessage, LiveNode, LiveStatus } from '../../../sim-core/run/live/view.ts';
-import type { Command, MessageName } from '../../../sim-core/spec/spec.ts';
+import type { Command, MessageName, TimerName } from '../../../sim-core/spec/spec.ts';
 import { formatCommand, formatWord } from '../../../sim-core/trace/faults/phrases.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
+import { findTimedActor } from '../../../sim-core/trace/user-events.ts';
 import { formatTimer } from '../editing/offers/timers.ts';
 import { formatSides, listSplits } from './splits.ts';
 import { findSend, nameMessage } from '../../../sim-core/trace/words/messages.ts';
@@ -51,9 +52,9 @@ const MAX_TIMERS = 3;
 export function buildNodeMenu(name: string, { status, trace, earlier }: MenuContext): Menu {
   const node = status.nodes.find((one) => one.name === name);
   if (!node) return { name, sections: [] };
-  const timers = (node.is === 'up' ? node.timers : []).map(({ key, ...timer }): Item => ({
-    label: nameTimeout(formatTimer({ ...timer, key }, trace.data.guide?.words)),
-    action: { type: 'timeout', node: name, timer: timer.timer, key },
+  const timers = (node.is === 'up' ? node.timers : []).map((timer): Item => ({
+    label: nameTimeout(timer, trace),
+    action: { type: 'timeout', node: name, timer: timer.timer, key: timer.key },
   }));
   const faults: Item[] = [
     ...FAULTS[node.is].map(([label, type]) => ({ label, action: { type, node: name } })),
@@ -79,7 +80,10 @@ const FAULTS = {
   down: [['Restart', 'restart']],
 } as const satisfies Record<LiveNode['is'], unknown>;
 
-function nameTimeout(timer: string): string {
+function nameTimeout(name: TimerName, trace: Trace): string {
+  const actor = findTimedActor(name.node, name.timer, name.key);
+  if (actor !== null) return `End ${actor} now`;
+  const timer = formatTimer(name, trace.data.guide?.words);
   return timer === 'timeout' ? 'Time out' : `Time out: fire ${timer} now`;
 }
 

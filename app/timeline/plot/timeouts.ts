@@ -51,7 +51,7 @@ function nameTimeout(traceIndex: TraceIndex, fired: number): string {
   const id = formatTimerName(type);
   if (trace.data.guide?.words?.isLiteral ? id !== 'sleep' : TIMEOUT_NAME.test(id)) {
     const name = (said?.type ?? id).replace(/(?<=[a-z])timeo(ut)?/i, ' timeout');
-    return /timeout|timer/i.test(name) ? name : `${name} timer`;
+    return /timeout|timer| result$/i.test(name) ? name : `${name} timer`;
   }
   const silent = PACE_NAME.test(id) ? [] : listSilentPeers(traceIndex, fired);
   return silent.length > 0 ? `timeout: no reply from ${silent.join(', ')}` : '';

@@ -37,7 +37,9 @@ export function TransitionsSection({ run, event }: TransitionsSectionProps) {
   const steps = taken.flatMap((step) => {
     const { node, part } = trace.event(step.step);
     const diagram = findDiagram(machines, node, part);
-    return diagram ? { step, diagram: withTimerNames(diagram, words) } : [];
+    return diagram && step.microsteps.length > 0
+      ? { step, diagram: withTimerNames(diagram, words) }
+      : [];
   });
   const defaults = steps.map(({ step, diagram }) => {
     return { diagram, use: pickDefaultRule(listRuleUses(diagram, [step])) };

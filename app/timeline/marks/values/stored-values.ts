@@ -219,7 +219,7 @@ function listStateTexts(
   { text, brief, step, lane }: ValueInterval,
   state: LaneField,
 ): [inside: string[], beside: string] {
-  if (state.step !== step) return [[text, brief, state.text], brief];
+  if (state.step !== step) return [[text, `${state.text} · ${brief}`, state.text], brief];
   const { stays } = getLaneValues(drawing.traceIndex, drawing.options);
   const before = stays.find((one) => one.endStep === step && one.lane === lane)?.state?.text;
   const leaves = state.text.split(', ');

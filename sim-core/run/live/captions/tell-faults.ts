@@ -11,6 +11,7 @@ import { describePartition, formatCommand } from '../../../trace/faults/phrases.
 import type { Names } from '../../../trace/guide.ts';
 import { readNetwork } from '../actions.ts';
 import type { CaptionText } from './caption.ts';
+import { findTimedActor } from '../../../trace/user-events.ts';
 import type { Draft } from './narrator.ts';
 import { describeAbsence, nameNode, nameNodes } from './node-words.ts';
 import { nameTimer, quoteMessage } from './tell-nodes.ts';
@@ -39,6 +40,11 @@ export function tellAction(
   const label = LABELS[action.do];
   const draft = { kind: 'action', mark: { event: event.index, label } } as const;
   if (action.do === 'hurry') {
+    const actor = findTimedActor(action.node, action.timer, action.key);
+    if (actor !== null) {
+      const text = `You ended ${nameNode(action.node)}’s “${actor}” early.`;
+      return { kind: 'action', text, reason: '', mark: { event: event.index, label: 'ends' } };
+    }
     const timer = nameTimer(action.timer, telling.guide);
     const text = `You fired ${nameNode(action.node)}’s ${timer} early.`;
     return { ...draft, text, reason: 'The node acts as if that time had passed.' };

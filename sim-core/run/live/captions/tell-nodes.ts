@@ -5,7 +5,7 @@ import { displayTimer } from '../../../trace/display-message.ts';
 import { readDrawing } from '../../../trace/drawings.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
 import type { Guide } from '../../../trace/guide.ts';
-import { SLEEP_TIMER } from '../../../trace/user-events.ts';
+import { findTimedActor, SLEEP_TIMER } from '../../../trace/user-events.ts';
 import { getActor, phraseFact } from '../../../trace/words/facts.ts';
 import { nameMessage } from '../../../trace/words/messages.ts';
 import { getTermName } from '../../../trace/words/term.ts';
@@ -80,6 +80,8 @@ export function explainEvent(event: TraceEvent, telling: Telling): string {
   const hasSlept = kind === 'timerFired' && type === SLEEP_TIMER && guide.words?.isLiteral;
   if (hasSlept || (event.kind === 'begin' && kind !== 'deliver'))
     return `It is the next step of ${node}’s program.`;
+  const actor = findTimedActor(event.node, type, trigger.peerPart);
+  if (actor !== null) return `${node}’s “${actor}” had ended.`;
   if (kind === 'timerFired') return `${node}’s ${nameTimer(type, guide)} had fired.`;
   if (kind === 'command') return `You had given ${node} a command.`;
   if (kind !== 'deliver') return trigger.at === event.at ? `${node} had just started.` : '';

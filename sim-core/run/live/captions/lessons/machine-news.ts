@@ -6,6 +6,7 @@ import { formatKey, isOwnKey } from '../../../../base/packed.ts';
 import type { PartReading } from '../../../../kernel/recorder.ts';
 import type { TraceEvent } from '../../../../trace/event.ts';
 import { formatCommand } from '../../../../trace/faults/phrases.ts';
+import { findTimedActor } from '../../../../trace/user-events.ts';
 import { formatLeaves, formatOwnValue } from '../../../../trace/value-intervals.ts';
 import { formatWords } from '../../../../trace/words/values.ts';
 import type { PreparedRun } from '../../../prepare.ts';
@@ -15,6 +16,8 @@ import { nameNode } from '../node-words.ts';
 import { findTrigger, nameTimer, quoteMessage, tellSend } from '../tell-nodes.ts';
 import type { Telling } from '../telling.ts';
 import { WEIGHTS, type News } from './news.ts';
+
+const MAX_OUTCOME_LENGTH = 60;
 
 export class MachineNews {
   /** By node: its machine before the present instant. */
@@ -88,7 +91,12 @@ export class MachineNews {
   private describeCause(trigger: TraceEvent | null): string {
     if (trigger?.kind === 'deliver') return `It received ${this.nameMessage(trigger)}.`;
     if (trigger?.kind !== 'timerFired') return '';
-    return `Its ${nameTimer(trigger.type, this.telling.guide)} fired.`;
+    const { node, type, peerPart: key } = trigger;
+    if (findTimedActor(node, type, key) === null)
+      return `Its ${nameTimer(type, this.telling.guide)} fired.`;
+    // The note names the actor and its outcome.
+    const note = this.telling.scene.listAfter(trigger).find(({ why }) => why === 'choice');
+    return note ? `Its actor ${formatWords(note.data, MAX_OUTCOME_LENGTH)}.` : '';
   }
 
   /** Names the first message that the node sent, or else the fields that it changed. */
