@@ -9,7 +9,7 @@ test.use({ viewport: { width: 1280, height: 720 } });
 test('a lane’s name opens its statechart, which follows the playhead', async ({ page }) => {
   await open(page, '#/raft/election?seed=1');
   await page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name: 'S3' }).click();
-  await page.keyboard.press('Escape');
+  await page.getByRole('menu').press('Escape');
   const time = page.getByRole('slider', { name: 'Time' });
   await time.press('End');
   await expectActiveState(page, 'leader');
@@ -40,7 +40,7 @@ test('a machine’s live event moves its statechart, and the link replays it', a
   await expect(page.getByRole('region', { name: 'Chart' })).toHaveCount(0);
   await page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name: /^door/ }).click();
   await expectActiveState(page, 'ajar');
-  await page.keyboard.press('Escape');
+  await page.getByRole('menu').press('Escape');
   await expect(page).toHaveURL(/[?&]x=/);
   await page.reload();
   await expectActiveState(page, 'ajar');

@@ -36,6 +36,11 @@ const Majorities = lazyComponent(
   null,
 );
 
+const PinnedChart = lazyComponent(
+  async () => (await import('../../panels/inspector/machine/MachineSection.tsx')).PinnedChart,
+  null,
+);
+
 const PairStepper = lazyComponent(
   async () => (await import('../../panels/compare/PairStepper.tsx')).PairStepper,
   null,
@@ -46,6 +51,7 @@ export function Presentation({ run }: { readonly run: OpenRun }) {
   useEffect(() => startKeys(EDIT_KEYS), []);
   const isTopology = useStore(player, ({ show }) => show === 'topology');
   const isComparing = useStore(current, ({ comparedSpec }) => comparedSpec !== null);
+  const pinned = useStore(player, ({ lane, isPinned }) => (isPinned ? lane : null));
   return (
     <div className={styles['presented']}>
       <Banners />
@@ -55,7 +61,14 @@ export function Presentation({ run }: { readonly run: OpenRun }) {
       </header>
       <main>
         <MainView run={run} />
-        {!isTopology && !isComparing && hasChangingMembers(run.trace) && (
+        {pinned !== null && (
+          <div className={styles['chart']}>
+            <Section name="The state machine" about={run}>
+              <PinnedChart run={run} lane={pinned} />
+            </Section>
+          </div>
+        )}
+        {pinned === null && !isTopology && !isComparing && hasChangingMembers(run.trace) && (
           <Section name="The majorities" about={run}>
             <Majorities run={run} />
           </Section>

@@ -76,8 +76,13 @@ function PlayButton() {
 function SwapButton() {
   const isSwapped = useStore(screen, (state) => state.isSwapped);
   const other = choosePicture(useStore(live, findSubject), !isSwapped);
+  const swap = (): void => {
+    screen.setState({ isSwapped: !isSwapped });
+    // A statechart would cover the picture.
+    acting.setState({ lane: null });
+  };
   return (
-    <Button title={`Show the ${other}`} onClick={() => screen.setState({ isSwapped: !isSwapped })}>
+    <Button title={`Show the ${other}`} onClick={swap}>
       {capitalise(other)}
     </Button>
   );

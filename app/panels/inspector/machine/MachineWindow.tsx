@@ -37,7 +37,7 @@ export function MachineWindow({ diagram, detail, lit, label, children }: Machine
   const detailed = useScene(diagram, detail);
   // An overview that does not fit drops its labels, so that more of its states are in view.
   const isCrowded = detail === 'afar' && detailed && size && !isLegible(detailed, size);
-  const outline = useScene(diagram, isCrowded ? 'outline' : null);
+  const outline = useScene(diagram, isCrowded ? chooseOutline(size) : null);
   const scene = isCrowded ? outline : detailed;
   const [moved, setMoved] = useState<ManualView | null>(null);
   // The view follows the current state. A manual pan or zoom lasts until the state changes.
@@ -77,6 +77,11 @@ export function MachineWindow({ diagram, detail, lit, label, children }: Machine
       </div>
     </div>
   );
+}
+
+/** A state is wider than it is high, so a strip needs a much wider window. */
+function chooseOutline({ width, height }: ViewportSize): DetailLevel {
+  return width > 2 * height ? 'strip' : 'outline';
 }
 
 interface ToolProps {

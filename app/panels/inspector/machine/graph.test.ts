@@ -128,7 +128,10 @@ it('has an outline, in which all of a large machine is legible in the inspector'
   const raft = findMachine('raft/election', 'raft');
   const window = { width: 226, height: 268 };
   expect(isLegible(await layOut(raft, 'afar'), window)).toBe(false);
-  expect(isLegible(await layOut(raft, 'outline'), window)).toBe(true);
+  const outline = await layOut(raft, 'outline');
+  expect(isLegible(outline, window)).toBe(true);
+  expect(outline.boxes.flatMap(({ box }) => box.rows)).toEqual([]);
+  expect((await layOut(raft, 'strip')).height).toBeLessThan(outline.height);
 });
 
 async function layOut(diagram: StateDiagram, detail: DetailLevel): Promise<MachineScene> {

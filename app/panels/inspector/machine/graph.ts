@@ -4,7 +4,14 @@
  */
 import type { ElkEdgeSection, ElkNode, ElkPoint } from 'elkjs/lib/elk-api.js';
 import type { StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
-import { groupArrows, buildBox, type Arrow, type StateFrame, type DetailLevel } from './groups.ts';
+import {
+  groupArrows,
+  buildBox,
+  isOutline,
+  type Arrow,
+  type StateFrame,
+  type DetailLevel,
+} from './groups.ts';
 
 /** A state machine after layout, in drawing units. */
 export interface MachineScene {
@@ -57,7 +64,7 @@ export function buildGraph(diagram: StateDiagram, detail: DetailLevel): ElkNode 
     id: `arrow ${number}`,
     sources: [nodeId(arrow.from)],
     targets: [nodeId(arrow.to)],
-    labels: detail === 'outline' ? [] : [{ text: 'label', ...measure(wrapLabels(arrow.labels)) }],
+    labels: isOutline(detail) ? [] : [{ text: 'label', ...measure(wrapLabels(arrow.labels)) }],
   }));
   const initials = listDots(root).map(({ path, initial }) => ({
     id: `begin ${path}`,
@@ -66,7 +73,8 @@ export function buildGraph(diagram: StateDiagram, detail: DetailLevel): ElkNode 
   }));
   const whole = toElkNode(root);
   const children = needsRootBox(root, arrows) ? [whole] : (whole.children ?? []);
-  return { id: 'chart', children, edges: [...initials, ...edges], layoutOptions: OPTIONS };
+  const layoutOptions = { ...OPTIONS, 'elk.direction': detail === 'strip' ? 'RIGHT' : 'DOWN' };
+  return { id: 'chart', children, edges: [...initials, ...edges], layoutOptions };
 }
 
 /** True if the root state has actions or transitions of its own, and therefore needs a box. */
@@ -76,7 +84,6 @@ function needsRootBox({ path, rows }: StateFrame, arrows: readonly Arrow[]): boo
 
 const OPTIONS = {
   'elk.algorithm': 'layered',
-  'elk.direction': 'DOWN',
   'elk.edgeRouting': 'ORTHOGONAL',
   'elk.hierarchyHandling': 'INCLUDE_CHILDREN',
   'elk.json.edgeCoords': 'ROOT',

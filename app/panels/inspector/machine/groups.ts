@@ -10,8 +10,11 @@ import type {
 } from '../../../../sim-core/run/inspect-machines.ts';
 import { formatActions, formatGuard, formatTrigger } from './machine-text.ts';
 
-/** `outline` has only states and arrows. `afar` adds triggers, and `near` guards and actions. */
-export type DetailLevel = 'outline' | 'afar' | 'near';
+/**
+ * `outline` has only states and arrows, and `strip` has the same from left to right. `afar` adds
+ * triggers, and `near` adds guards and actions.
+ */
+export type DetailLevel = 'outline' | 'strip' | 'afar' | 'near';
 
 /** A label for one or more transitions. It is highlighted when any of them was taken. */
 export interface TransitionLabel {
@@ -37,6 +40,10 @@ export interface StateFrame {
   readonly boxes: readonly StateFrame[];
 }
 
+export function isOutline(detail: DetailLevel): boolean {
+  return detail === 'outline' || detail === 'strip';
+}
+
 export function groupArrows({ transitions }: StateDiagram, detail: DetailLevel): readonly Arrow[] {
   const groups = new Map<string, { from: string; to: string; turns: number[] }>();
   transitions.forEach((transition, number) => {
@@ -51,7 +58,9 @@ export function groupArrows({ transitions }: StateDiagram, detail: DetailLevel):
   return [...groups.values()].map(({ from, to, turns: numbers }) => ({
     from,
     to,
-    labels: buildLabels(transitions, numbers, detail),
+    labels: isOutline(detail)
+      ? [{ words: '', turns: numbers }]
+      : buildLabels(transitions, numbers, detail),
   }));
 }
 
@@ -62,7 +71,7 @@ export function buildBox(
 ): StateFrame {
   const { path, name, kind, blocking, initial } = state;
   const internal = diagram.transitions.flatMap((transition, number) =>
-    detail !== 'outline' && transition.from === path && isInternal(transition) ? [number] : [],
+    transition.from === path && isInternal(transition) ? [number] : [],
   );
   return {
     path,
@@ -70,7 +79,10 @@ export function buildBox(
     kind,
     blocking,
     initial,
-    rows: [...getActionRows(state, detail), ...buildLabels(diagram.transitions, internal, detail)],
+    rows: [
+      ...getActionRows(state, detail),
+      ...(isOutline(detail) ? [] : buildLabels(diagram.transitions, internal, detail)),
+    ],
     boxes: state.states.map((child) => buildBox(diagram, detail, child)),
   };
 }
@@ -101,7 +113,6 @@ function buildLabels(
   numbers: readonly number[],
   detail: DetailLevel,
 ): readonly TransitionLabel[] {
-  if (detail === 'outline') return [{ words: '', turns: numbers }];
   const labels = new Map<string, number[]>();
   for (const number of numbers) {
     const transition = turns[number];

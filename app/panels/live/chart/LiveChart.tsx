@@ -3,9 +3,8 @@ import { useStore } from 'zustand';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { live } from '../../../session/live/live.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
-import { CloseIcon } from '../../../ui/controls/icons.tsx';
 import { leaveFocus } from '../../../ui/page/leave-focus.ts';
+import { ChartPanel } from '../../inspector/machine/ChartPanel.tsx';
 import { findLatestEvent } from '../../inspector/machine/highlights.ts';
 import { useMachines } from '../../inspector/machine/queries.ts';
 import { Statechart } from '../../inspector/machine/Statechart.tsx';
@@ -23,21 +22,10 @@ export function LiveChart({ lane }: { readonly lane: number }) {
   if (!trace || !spec || node === undefined) return null;
   const event = findLatestEvent(trace, lane, Infinity);
   return (
-    <section className={styles['chart']} aria-label="Chart">
-      <h2>
-        State machine of <b>{node}</b>
-      </h2>
-      <Button
-        look="icon"
-        aria-label="Close the state machine"
-        title="Close the state machine"
-        onClick={() => acting.setState({ lane: -1 })}
-      >
-        <CloseIcon />
-      </Button>
+    <ChartPanel node={node} onClose={() => acting.setState({ lane: -1 })}>
       <Statechart spec={spec} trace={trace} lane={lane} event={event} />
       {trace.data.guide?.words?.isLiteral && <Events spec={spec} trace={trace} lane={lane} />}
-    </section>
+    </ChartPanel>
   );
 }
 
