@@ -7,7 +7,7 @@
 import { getFields, isObject, type Fields } from '../base/fields.ts';
 import { formatList } from '../base/format.ts';
 import { canonical, type Json } from '../base/json.ts';
-import { formatData, formatShortData } from '../base/packed.ts';
+import { formatData } from '../base/packed.ts';
 import { CLASS, formatKey, isAtomic, listOwnFields, MAP, SET, shorten } from '../base/packed.ts';
 import type { DisplayEvent, PartSnapshot, Trace } from '../trace/trace.ts';
 import { describeSkipped, findTimedActor, formatUserCall } from '../trace/user-events.ts';
