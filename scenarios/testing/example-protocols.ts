@@ -33,6 +33,7 @@ const ASSUMPTIONS: Readonly<Record<string, readonly Rule[]>> = {
   'election.ts': [keepDisks('*')],
   'lease-lock.ts': [keepDisks('lock', 'storage')],
   'lesson.ts': DEPOSIT,
+  'order.ts': [keepDisks('bank')],
   'paxos.ts': [
     keepDisks('*'),
     keepRunning(['P*']),
