@@ -33,6 +33,8 @@ const EXIT_WITH_1 = [
   'node lightcone judge history.edn',
   'node lightcone judge examples/postgres/read-committed.edn',
   'node lightcone test -w broadcast --bin broadcast.mjs --nemesis partition --open',
+  'node lightcone check checkout.ts --variant main',
+  'node lightcone explore checkout.ts --crashes 1 --timeouts 500ms=0',
 ];
 
 const root = fileURLToPath(new URL('..', import.meta.url));

@@ -181,7 +181,7 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
   test('the example protocols type-check against its declarations', async () => {
     const copies = join(home, 'protocols');
     cpSync(join(packageFolder, 'examples'), copies, { recursive: true });
-    // One example imports XState, whose declarations need the DOM and inexact optional properties.
+    // Two examples import XState, whose declarations need the DOM and inexact optional properties.
     const lib = ['es2023', 'dom'];
     const compilerOptions = { ...STRICT, lib, exactOptionalPropertyTypes: false };
     writeFileSync(join(copies, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
@@ -265,6 +265,28 @@ test('the guide’s tests need no browser, and “strict” makes a warning an e
   expect(strict.errors).toMatchObject([{ message: text }]);
   expect(strict.attachments.map(({ name }) => name)).toContain('link');
   const { program, args } = tool('tsc', '-p', home);
+  expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
+});
+
+test('the XState guide’s test passes with the fix, and fails with the bug', async () => {
+  const guide = readFileSync(join(root, 'docs/guide/xstate.md'), 'utf8');
+  const blocks = [...guide.matchAll(/^```(?:ts (\S+)|text)\n(.*?)^```$/gms)];
+  const { failure, ...files } = Object.fromEntries(
+    blocks.map(([, name = 'failure', code]) => [name, code]),
+  );
+  const withBug = files['checkout.spec.ts'].replace("variant: 'key'", "variant: 'main'");
+  const home = createPlaywrightProject('xstate', join(folder, 'missing-browser'), {
+    ...files,
+    'main.spec.ts': withBug,
+    // The guide says that this seed needs the dropped reply.
+    'undisturbed.spec.ts': withBug.replace(/await .*drop.*/, '').replace('ts: 2', 'ts: 1'),
+  });
+  const playwright = tool('playwright', 'test', '--reporter=json');
+  const { suites } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
+  const messages = suites.map(({ specs }) => specs[0].tests[0].results[0].error?.message);
+  expect(messages).toEqual([undefined, expect.stringContaining(failure.trim()), undefined]);
+  // XState's declarations need inexact optional properties.
+  const { program, args } = tool('tsc', '-p', home, '--exactOptionalPropertyTypes', 'false');
   expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
 });
 

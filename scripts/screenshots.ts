@@ -3,6 +3,7 @@
  * icons from the current page. Review them before you commit.
  */
 import { chromium, type Browser } from '@playwright/test';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -83,6 +84,7 @@ async function takeAll(executablePath: string): Promise<void> {
   try {
     await takeScreenshots(browser, address);
     await takeFailure(browser, address);
+    await takeDoubleCharge(browser, address);
     await takeCard(browser, address);
     await takeIcons(browser);
   } finally {
@@ -121,6 +123,25 @@ async function takeFailure(browser: Browser, address: string): Promise<void> {
   await page.goto(new URL('?files', address).href);
   await page.locator('body[data-idle] canvas').first().waitFor();
   await page.screenshot({ path: join(ROOT, 'docs/broadcast.png') });
+}
+
+/** The first run of the XState guide's protocol. */
+async function takeDoubleCharge(browser: Browser, address: string): Promise<void> {
+  const guide = readFileSync(join(ROOT, 'docs/guide/xstate.md'), 'utf8');
+  const folder = mkdtempSync(join(tmpdir(), 'lightcone-guide-'));
+  for (const [, name = '', code = ''] of guide.matchAll(/^```ts (\S+)\n(.*?)^```/gms))
+    writeFileSync(join(folder, name), code);
+  const args = [join(ROOT, 'lightcone.js'), 'run', join(folder, 'checkout.ts')];
+  const [link = ''] = /#\/\S+/.exec(String(spawnSync(process.execPath, args).stdout)) ?? [];
+  rmSync(folder, { recursive: true });
+  const page = await browser.newPage({
+    viewport: { width: 1500, height: 660 },
+    deviceScaleFactor: 2,
+  });
+  await page.goto(new URL(link, address).href);
+  await page.getByRole('button', { name: 'Run this code' }).click();
+  const diagram = page.locator('body[data-idle][data-fingerprint] canvas').first();
+  await diagram.screenshot({ path: join(ROOT, 'docs/double-charge.png') });
 }
 
 async function takeCard(browser: Browser, address: string): Promise<void> {

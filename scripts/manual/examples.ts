@@ -10,7 +10,10 @@ export type ExampleKind = 'protocol' | 'run' | 'course' | 'sketch' | 'file';
 export function classifyExample({ language, name, text }: CodeBlock): ExampleKind | null {
   if (language === 'sketch') return 'sketch';
   if (name === '') return null;
-  if (language === 'ts') return text.includes('export default protocol') ? 'protocol' : null;
+  if (language === 'ts') {
+    const importsFile = text.includes("from './");
+    return text.includes('export default protocol') && !importsFile ? 'protocol' : null;
+  }
   if (!['json', 'jsonl', 'clojure', 'text'].includes(language)) return null;
   const format = /"format": "lightcone-(\w+)"/.exec(text)?.[1];
   if (format === 'answers' || name === 'package.json') return null;
