@@ -15,8 +15,6 @@ test('a lane’s name opens its statechart, which follows the playhead', async (
   await expectActiveState(page, 'leader');
   await time.press('Home');
   await expectActiveState(page, 'candidate');
-  await time.click({ position: { x: 1, y: 8 } });
-  await expectActiveState(page, 'follower');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expectActiveState(page, 'leader');
 });

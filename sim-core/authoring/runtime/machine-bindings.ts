@@ -1,6 +1,5 @@
 /** The option `actors` of `sim.machine`, which says what each invoked actor does. */
 import { formatList } from '../../base/format.ts';
-import { RESULT_SUFFIX } from '../../trace/user-events.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { isRecord, show, toEventType, toFunction, toList, toOptions } from './arguments.ts';
@@ -84,7 +83,7 @@ function toOutcomeBinding(name: string, options: Options): OutcomeBinding {
     throw new UsageError(`The actor “${name}” can have at most 1,000 outcomes.`);
   return {
     name,
-    timer: nameTimer(name.slice(0, 100) + RESULT_SUFFIX),
+    timer: nameTimer(`${name.slice(0, 100)} result`),
     range: toRange(options['after'] ?? [1, 10], `The time of the actor “${name}”`),
     outcomes: new Map(outcomes),
   };
