@@ -17,7 +17,7 @@ import { MAX_STORY_STEPS } from '../program/lesson.ts';
 import { checkBudgets } from '../runtime/declare-checks.ts';
 import { findConflict } from '../runtime/declare-faults.ts';
 import { LESSON, QUESTION, STEP } from './parse-lesson.ts';
-import { canCreateMachine, MACHINE } from './parse-machine.ts';
+import { canCreateMachine, MACHINE, MAX_EVENT_TYPES } from './parse-machine.ts';
 import {
   ARGUMENTS,
   CHANCE,
@@ -63,7 +63,7 @@ const NODES = list(NAME, MAX_NODES, 1).check(z.refine(hasNoDuplicates));
 const FIELD = matching(/^\P{Cc}*$/u, 240).check(z.refine((key) => isOwnKey(key) || key === CLASS));
 const FIELD_NAMES = list(FIELD, MAX_ITEMS).check(z.refine(hasNoDuplicates));
 const handlers = (name: Schema<string>) =>
-  list(object<Declared.HandlerDeclaration>({ line, name }), MAX_ITEMS);
+  list(object<Declared.HandlerDeclaration>({ line, name }), MAX_EVENT_TYPES);
 const VALUE = integer(Number.MIN_SAFE_INTEGER);
 const BUDGET = z.nullable(integer());
 

@@ -28,6 +28,7 @@ import {
 } from './schemas.ts';
 import { object, parseReply, range, refuse, TITLE, toPrintable, type Schema } from './schemas.ts';
 
+export const MAX_EVENT_TYPES = 4096;
 const MAX_ITEMS = 256;
 const MAX_EFFECTS = 1000;
 
@@ -87,10 +88,14 @@ export const MACHINE = object<Declared.MachineDeclaration>({
   receive: integer(),
   invokes: z.boolean(),
   children: list(object<Declared.ChartDeclaration>(CHART), MAX_ITEMS),
+  routes: z.record(
+    INPUT_TYPE,
+    object<Declared.Route>({ type: INPUT_TYPE, paths: list(z.string(), MAX_ITEMS) }),
+  ),
   results: list(TIMER, MAX_ITEMS),
   commands: list(
     z.strictObject({ name: matching(/^[^\s\p{Cc}\p{Cs}]+$/u, 240), args: ARGUMENTS }),
-    MAX_ITEMS,
+    MAX_EVENT_TYPES,
   ),
   skipped: list(KEY, MAX_EFFECTS),
   missingInput: list(KEY, MAX_ITEMS),

@@ -28,6 +28,8 @@ export interface MachineDeclaration extends ChartDeclaration {
   readonly invokes: boolean;
   /** The machines that it invokes, at any depth. */
   readonly children: readonly ChartDeclaration[];
+  /** By type of message, such as `payment/RETRY`, the event and the children that may get it. */
+  readonly routes: { readonly [message: string]: Route };
   /** The timers that stand for the work of an actor with listed outcomes. They are no timeouts. */
   readonly results: readonly string[];
   /** One for each type of event. */
@@ -39,6 +41,9 @@ export interface MachineDeclaration extends ChartDeclaration {
   /** What survives a crash in `SAVED_FIELD`. The initial context lacks these fields. */
   readonly saves: { readonly value: boolean; readonly fields: readonly string[] | 'all' } | null;
 }
+
+/** A path is an actor's name without its node. */
+export type Route = { readonly type: string; readonly paths: readonly string[] };
 
 /** The fields have the same meaning as in XState's configuration. `after` is keyed by timer. */
 export interface StateDeclaration {

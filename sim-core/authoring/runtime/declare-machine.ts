@@ -14,7 +14,7 @@ import { addChart, addFunction, describeChart, isMachine } from './describe-char
 import { CONSTANT_SOURCES, guards } from './guards.ts';
 import { nameTimer, refuseSpawn } from './machine-actions.ts';
 import { checkBindings } from './machine-bindings.ts';
-import { declareEvents } from './machine-commands.ts';
+import { declareEvents, listRoutes } from './machine-commands.ts';
 import { mayAssign, packContext } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
 import { watchMissingFields } from './machine-events.ts';
@@ -39,9 +39,11 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
     one && 'timer' in one ? [one.timer] : [],
   );
   const unused = { call: () => {}, line: role.line };
-  for (const type of own.events) role.messages.set(type, unused);
+  const routes = listRoutes(source, own);
+  const types = [...own.events, ...Object.keys(routes)];
+  for (const type of types) role.messages.set(type, unused);
   for (const timer of [...listDelays(source), ...results]) role.timers.set(timer, unused);
-  const commands = declareEvents([...own.events], toTable(options, 'events'));
+  const commands = declareEvents(types, toTable(options, 'events'));
   const declaration: MachineDeclaration = {
     ...chart,
     value: pack(machine.resolveState({ value: {}, context: {} }).value, 'The state value'),
@@ -49,6 +51,7 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
     receive,
     invokes: own.childIds.size > 0,
     children: source.children,
+    routes,
     results,
     commands: commands.map((one) => ({ name: one.name, args: one.args })),
     skipped: [...source.skipped],

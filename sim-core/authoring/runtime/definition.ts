@@ -95,6 +95,11 @@ export function resolveNodes({ roleByNode }: Definition, who: unknown): readonly
       throw new UsageError(`Expected a role, a node’s name or a list of these, not ${show(name)}.`);
     }
     if (roleByNode.has(name)) return name;
+    const [node = '', ...path] = name.split('/');
+    if (roleByNode.get(node)?.machine) {
+      const advice = `Send ${node} an event such as “${path.join('/')}/RETRY”.`;
+      throw new UsageError(`“${name}” is a child machine, and not a node. ${advice}`);
+    }
     throw new UsageError(
       `There is no node “${name}”. ${suggestName(name, [...roleByNode.keys()])}`,
     );

@@ -23,6 +23,7 @@ export function addChart(source: MachineSource, machine: AnyStateMachine): Chart
     timers: new Map(Object.keys(delays).map((one) => [nameTimer(one), one])),
     events: new Set(),
     childIds: new Set(),
+    machines: [],
   };
   source.charts.push(chart);
   return chart;
@@ -125,8 +126,11 @@ function describeInvoke(
     hasOnSnapshot: Boolean(onSnapshot),
   };
   const addInput = (code: unknown): number => addFunction(source, { kind: 'input', chart, code });
-  if (bound === undefined && isMachine(logic))
-    return { ...declared, timer: null, input: addInput(input), ...describeChild(source, logic) };
+  if (bound === undefined && isMachine(logic)) {
+    const { child, run } = describeChild(source, logic);
+    chart.machines.push({ prefix: names.at(-1) ?? id, id, child });
+    return { ...declared, timer: null, input: addInput(input), child, run };
+  }
   if (onSnapshot) {
     const advice = `List what it emits under “events” in its binding, and handle those in “on”.`;
     throw new UsageError(

@@ -37,15 +37,15 @@ export function checkBindings({ actors, actorNames, bindings }: MachineSource): 
   if (unbound.length === 0) return;
   const names = formatList(unbound.map((name) => `“${name}”`));
   throw new UsageError(
-    `The machine invokes ${names}, whose own code never runs. ${advise(unbound)}`,
+    `The machine invokes ${names}, whose own code never runs. ${advise(unbound, Object.keys(actors).length > 0)}`,
   );
 }
 
-function advise(names: readonly string[]): string {
+function advise(names: readonly string[], hasOthers = false): string {
   const write = (name: string): string => (/^[A-Za-z_]\w*$/.test(name) ? name : `'${name}'`);
   const lists = names.map((name) => `${write(name)}: { results: [{}], errors: [] }`).join(', ');
   const request = `${write(names[0] ?? '')}: { to: 'server' }`;
-  const option = `actors: { ${lists} }`;
+  const option = `actors: { ${hasOthers ? '…, ' : ''}${lists} }`;
   return `Give sim.machine the option ${option}. For a request to a role, write ${request}.`;
 }
 

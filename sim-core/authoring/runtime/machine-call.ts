@@ -141,7 +141,7 @@ class MachineCall {
     const unpacked = unpackEvent(event);
     const isCommand = input.from === undefined && 'args' in input && '$event' in event;
     const type = isCommand && this.source.commands.get(String(input['name']))?.([])['type'];
-    if (type !== event.type) return unpacked;
+    if (typeof type !== 'string' || !`/${type}`.endsWith(`/${event.type}`)) return unpacked;
     return watchMissingFields(unpacked, (field) =>
       addNote(
         this.activation,

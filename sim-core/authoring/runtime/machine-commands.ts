@@ -1,10 +1,16 @@
-/** A machine's events as the commands of a live run. */
+/** A machine's events as the commands of a live run, and the events of its child machines. */
+import { getItem } from '../../base/checked.ts';
 import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/command-spec.ts';
 import { pack, unpack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
+import { nameChild, type MachineDeclaration } from '../program/machine.ts';
 import { isRecord, show, type Options } from './arguments.ts';
 import { findArgument, readArguments } from './declare-command.ts';
 import { matchesType } from './definition.ts';
+import type { Chart, MachineSource } from './machine-definition.ts';
+
+const WILDCARD = /(^|\.)\*$/;
+const MAX_TYPE_LENGTH = 120;
 
 export interface EventCommand {
   readonly name: string;
@@ -22,7 +28,7 @@ export function declareEvents(types: readonly string[], given: unknown): EventCo
     if (!isRecord(example))
       throw new UsageError(`The example of “${type}” should be an object, not ${show(example)}.`);
   }
-  const exact = [...types, ...Object.keys(examples)].filter((type) => !/(^|\.)\*$/.test(type));
+  const exact = [...types, ...Object.keys(examples)].filter((type) => !WILDCARD.test(type));
   const commands = exact.map((type) => {
     const command = toCommand(type, Object.hasOwn(examples, type) ? Object(examples[type]) : {});
     return [command.name, command] as const;
@@ -45,4 +51,24 @@ function toCommand(type: string, { type: _, ...example }: Options): EventCommand
     args,
     read: (words) => ({ ...Object(unpack(packed)), ...readArguments(args, words), type }),
   };
+}
+
+/** Lets a message or a command such as `payment/RETRY` reach a child machine, as a screen can. */
+export function listRoutes({ charts }: MachineSource, own: Chart): MachineDeclaration['routes'] {
+  const routes = new Map<string, { type: string; paths: string[] }>();
+  const visit = (chart: Chart, prefixes: string, path: string, above: readonly Chart[]): void => {
+    for (const { prefix, id, child } of chart.machines) {
+      const [inner, innerPath] = [getItem(charts, child + 1), nameChild(path, id)];
+      if (above.includes(inner)) continue;
+      for (const type of inner.events) {
+        const name = `${prefixes}${prefix}/${type}`;
+        if (WILDCARD.test(type) || own.events.has(name) || name.length > MAX_TYPE_LENGTH) continue;
+        const paths = new Set([...(routes.get(name)?.paths ?? []), innerPath]);
+        routes.set(name, { type, paths: [...paths] });
+      }
+      visit(inner, `${prefixes}${prefix}/`, innerPath, [...above, inner]);
+    }
+  };
+  visit(own, '', '', []);
+  return Object.fromEntries(routes);
 }

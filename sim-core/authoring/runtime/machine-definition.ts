@@ -35,6 +35,8 @@ export interface Chart {
   readonly events: Set<string>;
   /** The ids of its invocations. */
   readonly childIds: Set<string>;
+  /** Its child machines. A sender writes `prefix/event`. */
+  readonly machines: { readonly prefix: string; readonly id: string; readonly child: number }[];
 }
 
 export interface MachineDefinition extends MachineSource {

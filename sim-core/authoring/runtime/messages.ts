@@ -37,7 +37,9 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
     // A machine's binding lists the replies to its calls.
     const isForActor = role?.machine && isReply && request.startsWith(`${name}#`);
     if (!role || !(isForActor || (foreign ? matchesType(foreign, type) : canReceive(role, type)))) {
-      const hint = suggestName(type, foreign ?? [...(role?.messages.keys() ?? [])]);
+      const known = foreign ?? [...(role?.messages.keys() ?? [])];
+      const ofChildren = role?.machine ? known.filter((one) => one.endsWith(`/${type}`)) : [];
+      const hint = suggestName(type, ofChildren.length > 0 ? ofChildren : known);
       throw new UsageError(`${name} has no handler for “${type}”. ${hint}`);
     }
     if (role.machine || !role.messages.has(type)) toEventType(message.type, 'A message type');

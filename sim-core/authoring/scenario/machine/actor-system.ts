@@ -5,7 +5,7 @@
 import type { AnyActorScope } from 'xstate';
 import { assert } from '../../../base/assert.ts';
 import { getItem } from '../../../base/checked.ts';
-import { getFields, type Fields } from '../../../base/fields.ts';
+import { getFields, getOwn, type Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { formatShortData } from '../../../base/packed.ts';
 import type { PartInput } from '../../../kernel/part.ts';
@@ -214,7 +214,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
   }
 
   private deliver(input: Input): void {
-    const { root, step } = this;
+    const { root } = this;
     const { invokes, results } = this.charts.declared;
     const delayed = this.delayed.take(input);
     if (delayed) return delayed.to?.send(delayed.event);
@@ -232,9 +232,26 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     });
     if (changes && Object.keys(changes).length > 0)
       root.state = { ...state, context: { ...state.context, ...changes } };
-    if (!isReply && state.status === 'active') return root.send(raised[0] ?? input);
-    const text = `ignores ${input.type} from ${input.from}: it has left the state that invoked it`;
-    if (isReply) step.emit({ type: 'note', params: { text, why: 'discard' } });
+    if (isReply) this.discard('it has left the state that invoked it');
+    else if (state.status === 'active') this.route(raised[0] ?? input);
+  }
+
+  private route(event: Input): void {
+    const route = getOwn(this.charts.declared.routes, event.type);
+    if (route === undefined) return this.root.send(event);
+    const { type, paths } = route;
+    const child = paths
+      .map((path) => this.find(this.root.name + path))
+      .find((one) => one?.status === 'running');
+    const packed = '$event' in event && { $event: { ...getFields(event['$event'] ?? null), type } };
+    if (child) child.send({ ...event, type, ...packed });
+    else this.discard('that child machine is not running');
+  }
+
+  private discard(why: string): void {
+    const { type, from, name = type } = this.step.input;
+    const text = `ignores ${from === undefined ? String(name) : `${type} from ${from}`}: ${why}`;
+    this.step.emit({ type: 'note', params: { text, why: 'discard' } });
   }
 
   private runMachine(actor: Actor, compute: (scope: AnyActorScope) => MachineState): void {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { run } from '../../../run/run.ts';
 import { loadMachine, send, writeMachine } from '../../../testing/user-machine.ts';
 import { getVerdict, listEvents } from '../../../testing/user-protocol.ts';
 import { loadTrustedScenario } from '../../source/load-trusted.ts';
@@ -138,12 +139,38 @@ describe('a child machine', () => {
   });
 
   test('loses the events in its mailbox when its parent stops it', () => {
-    const child = `x.createMachine({ on: { late: { actions: x.log('late') }, go: { actions: [
+    const child = `x.createMachine({ on: { late: { actions: x.log('late') } },
+      after: { 5: { actions: [
       x.log('go'), x.sendTo(({ self }) => self, { type: 'late' }),
       x.sendParent({ type: 'stop' })] } } })`;
     const config = `{ initial: 'a', states: { b: {}, a: { invoke: { id: 'kid', src: ${child} },
-      on: { go: { actions: x.forwardTo('kid') }, stop: 'b' } } } }`;
-    expect(loadMachine(config, '', send('go')).listNotes()).toEqual(['go']);
+      on: { stop: 'b' } } } }`;
+    expect(loadMachine(config).listNotes()).toEqual(['go']);
+  });
+
+  describe('from outside', () => {
+    const child = `x.createMachine({ on: { go: { actions: x.log(({ event }) => event) } } })`;
+    const config = `{ initial: 'a', states: { b: {},
+      a: { on: { stop: 'b' }, invoke: { id: 'kid', src: ${child} } } } }`;
+
+    test('gets a message with its id while it runs', () => {
+      expect(loadMachine(config, '', send('kid/go', 'stop', 'kid/go')).listNotes()).toEqual([
+        '{from: "c", n: 2, type: "go"}',
+        'ignores kid/go from c: that child machine is not running',
+      ]);
+    });
+
+    test('gets a command', () => {
+      const { scenario, spec } = loadMachine(config, `events: { 'kid/go': { n: 1 } }`);
+      const interventions = [{ do: 'command', at: 5, node: 'm', name: 'kid/go', args: ['4'] }];
+      const result = run(scenario, { ...spec, interventions }, { record: true });
+      expect(listEvents(result, 'note')[0].data).toBe('{from: "m", n: 4, type: "go"}');
+    });
+
+    test.each([`m, 'go'`, `'m/kid', 'go'`])('me.send(%s) says how to reach it', (args) => {
+      const rest = `sim.role('c').onStart((me) => me.send(${args}));`;
+      expect(() => loadMachine(config, '', rest).listNotes()).toThrow(/“kid\/(go|RETRY)”/);
+    });
   });
 
   test('can be bound like any actor', () => {
