@@ -216,10 +216,11 @@ function listTexts(drawing: Drawing, interval: ValueInterval): [inside: string[]
 /** A machine's state is named before its fields. A narrow band names only the state entered. */
 function listStateTexts(
   drawing: Drawing,
-  { text, brief, step, lane }: ValueInterval,
+  { text, brief, step, lane, changes }: ValueInterval,
   state: LaneField,
 ): [inside: string[], beside: string] {
-  if (state.step !== step) return [[text, `${state.text} · ${brief}`, state.text], brief];
+  if (state.step !== step)
+    return [[text, `${state.text} · ${changes[0]?.text ?? '…'}`, state.text], brief];
   const { stays } = getLaneValues(drawing.traceIndex, drawing.options);
   const before = stays.find((one) => one.endStep === step && one.lane === lane)?.state?.text;
   const leaves = state.text.split(', ');
