@@ -56,7 +56,9 @@ async function inspectRun(page: Page, run: SampledRun): Promise<void> {
       name: `State machine of ${node}’s ${part}: in`,
     });
     await expectNoFailure(page, link);
-    await expect(statechart, link).toBeVisible();
+    // The classics are written with handlers, which have transitions but no states.
+    const transitions = inspector(page).getByRole('group', { name: 'Transitions taken' });
+    await expect(scenario.startsWith('classics/') ? transitions : statechart, link).toBeVisible();
     expect((await getState(page)).selected, link).toBe(event);
   }
   await page.getByRole('slider', { name: 'Time' }).press('End');
