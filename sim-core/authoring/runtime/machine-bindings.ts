@@ -36,9 +36,8 @@ export function checkBindings({ actors, actorNames, bindings }: MachineSource): 
   const unbound = [...bindings].flatMap(([name, binding]) => (binding ? [] : [name]));
   if (unbound.length === 0) return;
   const names = formatList(unbound.map((name) => `“${name}”`));
-  throw new UsageError(
-    `The machine invokes ${names}, whose own code never runs. ${advise(unbound, Object.keys(actors).length > 0)}`,
-  );
+  const advice = advise(unbound, Object.keys(actors).length > 0);
+  throw new UsageError(`The machine invokes ${names}, whose own code never runs. ${advice}`);
 }
 
 function advise(names: readonly string[], hasOthers = false): string {
