@@ -142,6 +142,20 @@ test('a machine’s file needs only the imports that its running code uses', asy
   expect(source).not.toContain('secret');
 });
 
+test('a machine’s file may have components, and call a missing package as it loads', async () => {
+  const source = bundle(`import { N } from './app';`, 'N', {
+    'tsconfig.json': '{ "compilerOptions": { "jsx": "react-jsx" } }',
+    'app.tsx': `import { createMachine } from 'xstate'; import { connect } from 'not-installed';
+      import { Button } from './button.jsx'; export { N } from './limits.jsx';
+      const client = connect().retry(3), icon = <><b /></>;
+      export const App = <T,>(p: T) => <Button on={client}>{createMachine({}).id}</Button>;`,
+    'button.jsx': 'export const Button = () => <b>secret</b>;',
+    'limits.jsx': 'export const N = 3, Limit = () => <i>{N}</i>;',
+  });
+  expect(await findFailure(source)).toBeNull();
+  expect(source).not.toContain('secret');
+});
+
 describe('a mistake in an imported file has its file and line', () => {
   test.each([
     [`export function f() { throw new Error('No'); }`, 'Error: No.'],

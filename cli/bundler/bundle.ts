@@ -61,11 +61,13 @@ function collect(main: string, file: string): Bundle {
     throw new ProblemError(problem.error, problem);
   };
   const missing: Message[] = [];
-  const built = build(main, folder, { format: 'esm', loader: ASSETS }, missing);
+  const options = { format: 'esm', loader: { ...ASSETS, '.js': 'jsx' } } as const;
+  const built = build(main, folder, options, missing);
   if ('error' in built) return fail(built.error);
   const packages = new PackageImports(folder, built.inputs);
   const names = new Set<string>();
-  const listMissing = (path: string) => missing.filter(({ location }) => location?.file === path);
+  const listMissing = (path: string) =>
+    missing.filter((one) => one.location?.file === path && !isForJsx(path, findUnresolved(one)));
   const canCarry = (target: string): boolean =>
     listReached(built.inputs, folder, target).every(
       (path) => listMissing(path).length === 0 && (isInPackage(path) || isCode(path)),
@@ -107,7 +109,9 @@ function listImports(inputs: Metafile['inputs'], path: string) {
   return (inputs[path]?.imports ?? []).flatMap(({ path: target, original, external }) => {
     // An import attribute follows the path.
     const file = target.replace(/ with \{.*\}$/, '');
-    return external || original === undefined ? [] : [{ target: file, specifier: original }];
+    return external || original === undefined || isForJsx(path, original)
+      ? []
+      : [{ target: file, specifier: original }];
   });
 }
 
@@ -122,8 +126,13 @@ function listReached(inputs: Metafile['inputs'], folder: string, start: string):
   return [...paths].filter((path) => !machines.has(path));
 }
 
+/** A project's tsconfig.json can make esbuild add this import, but the user's JSX never runs. */
+function isForJsx(path: string, specifier: string | null): boolean {
+  return !isInPackage(path) && /\/jsx-(?:dev-)?runtime$/.test(specifier ?? '');
+}
+
 function isCode(name: string): boolean {
-  return /\.(?:[cm]?[jt]s|json)$/.test(name) && !name.includes(':');
+  return /\.(?:[cm]?[jt]s|[jt]sx|json)$/.test(name) && !name.includes(':');
 }
 
 function readImported(folder: string, name: string): string {

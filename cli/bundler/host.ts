@@ -13,7 +13,7 @@ export function getEsbuild(): typeof import('esbuild') {
   return getModules().createRequire(import.meta.url)('esbuild');
 }
 
-/** The runtime provides these. */
+/** The runtime provides these, or does without them. */
 export const PROVIDED: readonly string[] = [
   'lightcone',
   '#lightcone',

@@ -14,8 +14,7 @@ export interface ImportedName {
 
 /** Returns null if the file loads the module with `require`. */
 export function listImportedNames(text: string, specifier: string): ImportedName[] | null {
-  // This removes the imports of types.
-  const { code } = getEsbuild().transformSync(text, { loader: 'ts', target: 'es2022' });
+  const code = stripTypes(text);
   const statements = parseModule(code);
   const lists = statements.flatMap((node): ImportedName[][] => {
     if (!('source' in node) || node.source?.value !== specifier) return [];
@@ -32,16 +31,17 @@ export function listImportedNames(text: string, specifier: string): ImportedName
   return lists.length === 0 ? null : lists.flat();
 }
 
-/** Lists the imports that only async functions and XState's actors use, which never run. */
+/** Lists the imports that only async functions, components and actors use, which never run. */
 export function listUnusedImports(text: string): unknown[] {
-  const { code } = getEsbuild().transformSync(text, { loader: 'ts', target: 'es2022' });
+  const code = stripTypes(text);
   const statements = parseModule(code);
   const used = new Set<unknown>();
   const visit = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return;
-    const { type, name, callee, async } = value as Record<string, unknown>;
+    const { type, name, callee, async, id } = value as Record<string, unknown>;
     if (type === 'Identifier') used.add(name);
     if (type === 'ImportDeclaration' || async === true) return;
+    if (/^[A-Z][a-z]/.test(Object(id).name ?? '') && isComponent({ ...value }, code)) return;
     if (ACTOR_CREATOR.test(Object(callee).name)) visit(callee);
     else Object.values(value).forEach(visit);
   };
@@ -74,6 +74,24 @@ export function findNamespaceExport(text: string, name: string): unknown {
     if (namespace && locals.includes(namespace.local.name)) return node.source.value;
   }
   return undefined;
+}
+
+const JSX = '$jsx';
+
+/** This also removes the imports of types. A cast such as `<T>x` is not valid beside JSX. */
+function stripTypes(text: string): string {
+  const options = { target: 'es2022', jsxFactory: JSX, jsxFragment: JSX };
+  try {
+    return getEsbuild().transformSync(text, { ...options, loader: 'ts' }).code;
+  } catch {
+    return getEsbuild().transformSync(text, { ...options, loader: 'tsx' }).code;
+  }
+}
+
+/** True if the declaration is a function that has JSX. */
+function isComponent({ type, init, start, end }: Record<string, unknown>, code: string): boolean {
+  const isFunction = /Function/.test(String(Object(init).type ?? type));
+  return isFunction && code.slice(Number(start), Number(end)).includes(`${JSX}(`);
 }
 
 /** A match in a string or in another scope only makes the link longer. */

@@ -5,8 +5,15 @@ export function importsXState(text: string): boolean {
   return /\bfrom\s*['"]xstate(?:\/\w+)?['"]/.test(text);
 }
 
-/** The runtime provides these modules. Of the view packages, it has only stubs. */
+/** True also for a protocol that imports its machine, and may pass it an application's code. */
+export function usesMachine(text: string): boolean {
+  return importsXState(text) || /\bsim\.machine\(/.test(text);
+}
+
+/** The runtime provides these modules. */
 export const XSTATE_MODULES = ['xstate', 'xstate/actions', 'xstate/actors', 'xstate/guards'];
+
+/** These packages connect a machine to a screen. They are never loaded, even if installed. */
 export const VIEW_PACKAGES = ['@xstate/react', '@statelyai/inspect'];
 
 /** XState's functions whose argument a protocol never calls. */

@@ -3,6 +3,7 @@
  * (`source/instrument-classes.ts`), so a class has the same id in every thread and engine, and no
  * step has to remember anything.
  */
+import { InertAbortController } from './abort-controller.ts';
 import { isClosedFunction } from './closed-function.ts';
 import { UtcDate } from './date.ts';
 import { UsageError } from './errors.ts';
@@ -47,7 +48,11 @@ const ARROW_FIELDS = new WeakMap<object, readonly [owner: object, name: string]>
 
 /** The classes of one build, and the functions that its data can hold. */
 export class ClassTable {
-  private readonly types = new Map<string, Constructor>([...BUILT_IN, ['Date', UtcDate]]);
+  private readonly types = new Map<string, Constructor>([
+    ...BUILT_IN,
+    ['Date', UtcDate],
+    ['AbortController', InertAbortController],
+  ]);
   private readonly counts = new Map<string, number>();
   private readonly layouts = new Map<object, Layout>();
   private readonly functionIds = new WeakMap<object, string>();
@@ -90,12 +95,15 @@ export class ClassTable {
     throw new UsageError(`This file does not declare the class ${id.replace(/^\d+/, '')}.`);
   }
 
-  /** Returns null unless the function is closed, and the declarations have one with its text. */
+  /** Returns null unless the function is shared, or the declarations have its closed text. */
   findFunctionId(code: Constructor): string | null {
     const known = this.functionIds.get(code);
     if (known !== undefined) return known;
     const source = getSource(code);
-    if (!isClosedFunction(source) || Object.keys(code).length > 0) return null;
+    if (Object.keys(code).length > 0 || !isClosedFunction(source)) {
+      if (classes.isSharing) this.functionIds.set(code, this.add(code, 'closure'));
+      return this.functionIds.get(code) ?? null;
+    }
     const same = [...this.types].find(([, other]) => getSource(other) === source);
     const id = same?.[0] ?? (classes.isCollecting ? this.add(code, 'function') : null);
     if (id !== null) this.functionIds.set(code, id);
@@ -138,6 +146,8 @@ export const classes = {
   table: new ClassTable(true),
   /** True while code runs outside all handlers. A class that a step defines is gone after it. */
   isCollecting: false,
+  /** True within `shareFunctions`. */
+  isSharing: false,
   /** While this is true, constructors and the initialisers of data fields do nothing. */
   isRestoring: false,
 
@@ -162,6 +172,19 @@ export function collectClasses<Value>(table: ClassTable, declare: () => Value): 
     return declare();
   } finally {
     classes.isCollecting = false;
+  }
+}
+
+/**
+ * Lets the declarations pack any function, by its identity. Each build creates the same functions
+ * in the same order, and the guards watch the variables that they capture.
+ */
+export function shareFunctions<Value>(pack: () => Value): Value {
+  classes.isSharing = true;
+  try {
+    return pack();
+  } finally {
+    classes.isSharing = false;
   }
 }
 

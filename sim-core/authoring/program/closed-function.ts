@@ -15,6 +15,7 @@ const KNOWN_WORDS = new Set(
 
 const STRING_OR_COMMENT = /'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|\/\/.*|\/\*[^]*?\*\/|\.\.\./g;
 const VARIABLE = /(?<![.\p{L}\d_$])[\p{L}_$][\p{L}\d_$]*/gu;
+const KEY = /(?<=[{,]\s*)[\p{L}\d_$]+\s*:/gu;
 const DECLARED = /(?<=\b(?:const|let|var) )[\w$]+/g;
 
 export function isClosedFunction(source: string): boolean {
@@ -23,5 +24,6 @@ export function isClosedFunction(source: string): boolean {
   const [, head, body] = /^(?!class\b)([^=)]*)(?:\)|=>)([^]*)$/.exec(code) ?? [];
   if (head === undefined || body === undefined) return false;
   const own = new Set([...(head.match(VARIABLE) ?? []), ...(body.match(DECLARED) ?? [])]);
-  return (body.match(VARIABLE) ?? []).every((word) => own.has(word) || KNOWN_WORDS.has(word));
+  const words = body.replace(KEY, ' ').match(VARIABLE) ?? [];
+  return words.every((word) => own.has(word) || KNOWN_WORDS.has(word));
 }

@@ -32,9 +32,12 @@ export function describeError(error: unknown, file: string, fallbackLine = 0): P
   return withLine(line, message + origin + advice, 'exception');
 }
 
-const HOST_GLOBAL =
-  /^ReferenceError: '?(?:window|document|navigator|\w+Storage|AbortController|URL\w*|Intl)\b/;
-const NO_HOST = ' A protocol has no browser. Test for it with typeof, or pass a value as “input”.';
+const HOST_NAMES =
+  'window|document|navigator|location|indexedDB|Intl|Audio\\w*|Blob|File|FormData|WebSocket|' +
+  'Worker|Notification|Text..coder|atob|btoa|\\w+Storage|Abort\\w+|URL\\w*|\\w+AnimationFrame';
+const HOST_GLOBAL = new RegExp(`^ReferenceError: '?(?:${HOST_NAMES})\\b`);
+const NO_HOST =
+  ' A protocol has no browser. Set a substitute on globalThis, in a file that you import first.';
 
 /** Returns " in line 8", or nothing if the line is unknown. */
 export function inLine(line: number): string {

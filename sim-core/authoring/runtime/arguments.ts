@@ -6,6 +6,7 @@ import { isInputType } from '../../kernel/stepper.ts';
 import { keepIds } from '../program/call-id-reads.ts';
 import { pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
+import { checkValue } from './stand-ins.ts';
 
 export const MILLION = 1_000_000;
 const MAX_NAME_LENGTH = 40;
@@ -139,7 +140,7 @@ export function toList(value: unknown): readonly unknown[] {
 export function show(value: unknown): string {
   if (typeof value === 'string') return `“${value.slice(0, 60)}”`;
   if (Array.isArray(value)) return `[${value.slice(0, 4).map(show).join(', ')}]`;
-  if (typeof value === 'function') return 'a function';
+  if (typeof checkValue(value) === 'function') return 'a function';
   if (typeof value === 'bigint') return `${value}n`;
   return typeof value === 'object' && value !== null ? 'an object' : String(value);
 }

@@ -1,13 +1,13 @@
 /** The calling convention of compiled source (`source/compile.ts`). */
 import * as xstate from 'xstate';
 import { quoted } from '../../base/quoted.ts';
-import { VIEW_PACKAGES, XSTATE_MODULES } from '../../base/machine-file.ts';
+import { XSTATE_MODULES } from '../../base/machine-file.ts';
 import { protocol } from '../api/protocol.ts';
 import { findLine, listLines, SCRIPT_LINES, UsageError } from '../program/errors.ts';
 import type { ProtocolModule } from './create-program.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
 import { CONSTANT_SOURCES, guards } from './guards.ts';
-import { VIEW_BINDINGS, wrapActors } from './machine-imports.ts';
+import { UncarriedError, wrapActors } from './machine-imports.ts';
 import { ACTION_LINES } from './machine-actions.ts';
 import { runModules, type FileFunction, type Linked } from './modules.ts';
 import { describeUncarried } from './packages.ts';
@@ -60,7 +60,6 @@ const NODE_MODULES = (
 
 function importModule(name: string, file: string): unknown {
   if (name === 'lightcone' || name === '#lightcone') return { protocol };
-  if (VIEW_PACKAGES.includes(name)) return VIEW_BINDINGS;
   if (/^(?:node:)?crypto$/.test(name) && guards.machine) return createCryptoModule(name);
   if (XSTATE_MODULES.includes(name)) {
     const actions = ACTIONS.split(' ').map((action) => withLine(action, file));
@@ -71,7 +70,7 @@ function importModule(name: string, file: string): unknown {
     };
   }
   if (!NODE_MODULES.includes(name.replace(/[:/].*/, '')))
-    throw new UsageError(describeUncarried(quoted(name)));
+    throw new UncarriedError(describeUncarried(quoted(name)));
   return refuseNodeModule(name);
 }
 

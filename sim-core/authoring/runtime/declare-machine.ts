@@ -3,6 +3,7 @@ import type { Fields } from '../../base/fields.ts';
 import { canonical } from '../../base/json.ts';
 import { formatKey } from '../../base/packed.ts';
 import { unescapeTimer } from '../../base/timer-names.ts';
+import { classes, shareFunctions } from '../program/classes.ts';
 import { pack } from '../program/data.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import type { ChartDeclaration, MachineDeclaration } from '../program/machine.ts';
@@ -34,6 +35,7 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
   const missing = new Set<string>();
   const contexts = createContexts(source, own, options['input'] === undefined ? missing : null);
   const chart = describeOwnChart(source, own, findLine(definition.file));
+  shareLaterFunctions(source, findLine(definition.file));
   const { role, saves } = addMachineRole(definition, { name, options, contexts }, source, own);
   const results = [...source.bindings.values()].flatMap((one) =>
     one && 'timer' in one ? [one.timer] : [],
@@ -108,7 +110,8 @@ function createContexts(
         ? watchMissingFields(Object(given), (field) => missing.add(field))
         : given;
       const args = { input, self, spawn: refuseSpawn };
-      return [self, packContext(typeof context === 'function' ? context(args) : context)] as const;
+      const created: unknown = typeof context === 'function' ? context(args) : context;
+      return [self, shareFunctions(() => packContext(created))] as const;
     });
     if (new Set(contexts.map(([, one]) => Object.keys(one).sort().join())).size > 1)
       throw new UsageError('The context should have the same fields on every node.');
@@ -116,6 +119,22 @@ function createContexts(
   } finally {
     [references.nodes, guards.machine] = [null, sources];
   }
+}
+
+/** A step may copy a function from the input, and it creates the context of a child machine. */
+function shareLaterFunctions({ inputs, charts }: MachineSource, line: number): void {
+  const contexts = charts.map(({ machine }) => machine.config.context);
+  for (const value of [...inputs.values(), ...contexts].flatMap((one) =>
+    Object.values(one ?? {}),
+  )) {
+    try {
+      shareFunctions(() => pack(value, ''));
+    } catch {
+      // The same error stops a step that does put this value in a context.
+    }
+  }
+  // A function of the context may have captured the input.
+  if (classes.table.has('0closure')) guards.keep(line, 'input', true, () => inputs);
 }
 
 function hasUndefinedField(contexts: Record<string, Fields>): boolean {

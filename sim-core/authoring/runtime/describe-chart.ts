@@ -11,7 +11,7 @@ import { toBinding } from './machine-bindings.ts';
 import type { Binding, Chart, MachineFunction, MachineSource } from './machine-definition.ts';
 
 export function isMachine(value: unknown): value is AnyStateMachine {
-  const { root, implementations }: Options = Object(value);
+  const { root, implementations }: Options = Object(typeof value === 'object' && value);
   return root !== undefined && implementations !== undefined;
 }
 

@@ -4,11 +4,13 @@
  */
 import { classes } from '../program/classes.ts';
 import { UsageError } from '../program/errors.ts';
+import { readGlobal } from './browser-globals.ts';
 import { cloneAsReleased } from './clone.ts';
-import { deferFailures, PENDING } from './machine-imports.ts';
+import { deferFailures, JSX, PENDING } from './machine-imports.ts';
 import { isPackageObject } from './package-objects.ts';
 import type { PackageState, Slot } from './package-state.ts';
 import { hasFields, Snapshot, type Variable } from './snapshot.ts';
+import { attempt, checkValue } from './stand-ins.ts';
 
 /** The number of loop iterations that one step, one claim or one `describe` may take. */
 const MAX_ITERATIONS = 1_000_000;
@@ -30,9 +32,16 @@ export interface MachineSources {
 /** For code that runs before any node does, such as a file's top level. */
 export const CONSTANT_SOURCES: MachineSources = { now: () => 0, random: () => 0.5 };
 
+const ASYNC_IN_MACHINE =
+  'A machine’s step calls this async function, which a protocol cannot run. ' +
+  'Pass a synchronous one as “input”, or name the action in “ignore”.';
+
 export const guards = {
   classes,
   cloneAsReleased,
+  attempt,
+  checkValue,
+  jsx: JSX,
   iterations: 0,
   depth: 0,
   /** True if a script has got nothing since it began an iteration of an endless loop. */
@@ -74,7 +83,13 @@ export const guards = {
 
   /** Stands for the body of an async function. A machine's file may call one as it loads. */
   refuseAsync(line: number, message: string): object {
-    return guards.machine === CONSTANT_SOURCES ? PENDING : guards.refuse(line, message);
+    if (guards.machine === CONSTANT_SOURCES) return PENDING;
+    return guards.refuse(line, guards.machine ? ASYNC_IN_MACHINE : message);
+  },
+
+  readGlobal(name: string, member: string): unknown {
+    const phase = guards.machine === CONSTANT_SOURCES ? 'loading' : 'step';
+    return readGlobal(name, member, guards.machine && phase);
   },
 
   overflow(): never {

@@ -3,7 +3,14 @@
  * load here. Neither matters to a protocol, which takes only the machine.
  */
 import { createActor, type AnyActorLogic, type AnyStateMachine } from 'xstate';
+import { VIEW_PACKAGES } from '../../base/machine-file.ts';
+import { quoted } from '../../base/quoted.ts';
 import { listStates } from '../../kernel/stepper.ts';
+import { UsageError } from '../program/errors.ts';
+import { createStandIn } from './stand-ins.ts';
+
+/** The import of a module that the source does not carry. */
+export class UncarriedError extends UsageError {}
 
 /** Returns XState's exports for creating an actor, which only the user's own code calls. */
 export function wrapActors(isLoading: () => boolean): object {
@@ -23,27 +30,45 @@ function createDemoActor(logic: AnyActorLogic, options?: object): object {
   return Object.assign(actor, { subscribe: () => subscription }, waits && { start: () => actor });
 }
 
-/** Stands for the packages that connect a machine to a screen. Their functions do nothing. */
-export const VIEW_BINDINGS: Readonly<Record<string, () => object>> = Object.fromEntries(
-  'createActorContext createBrowserInspector createSkyInspector createWebSocketInspector'
-    .split(' ')
-    .map((name) => [name, () => ({})]),
-);
-
-/** Returns a `require` whose failure is thrown only when the code reads one of the exports. */
+/** Returns a `require` whose failure is thrown only when the code uses one of the exports. */
 export function deferFailures(require: (name: string) => unknown): (name: string) => unknown {
   return (name) => {
     try {
       return require(name);
     } catch (error) {
-      const get = (_: object, key: PropertyKey): true => {
-        if (key === '__esModule') return true;
-        throw error;
+      const fail = (): never => {
+        throw explainFailure(name, error);
       };
-      return new Proxy({}, { get });
+      const standIn = createStandIn(fail);
+      const get = (_: object, key: PropertyKey): unknown =>
+        key === '__esModule' || Reflect.get(standIn, key);
+      return new Proxy({}, { get, ownKeys: fail });
     }
   };
 }
+
+function explainFailure(name: string, error: unknown): unknown {
+  const stub = 'map it to a stub with “paths” in tsconfig.json';
+  const isPackage = /^@?\w/.test(name);
+  if (VIEW_PACKAGES.includes(name))
+    return new UsageError(`A protocol never loads ${quoted(name)}. Export the machine itself.`);
+  if (error instanceof UncarriedError) {
+    const problem = isPackage
+      ? `The package ${quoted(name)} is not installed or cannot load. Install it, or ${stub}.`
+      : `The file ${quoted(name)} is missing, or needs a package that is not installed.`;
+    return new UsageError(`${problem} The playground cannot add imports.`);
+  }
+  if (!isPackage || !(error instanceof Error)) return error;
+  const reason = error.message.replace(/\.$/, '');
+  // All packages share one script, so only the stack tells which one has failed.
+  const problem = `A package cannot load: ${reason}. To go without it, ${stub}.`;
+  return Object.assign(new UsageError(problem), { stack: error.stack });
+}
+
+/** Stands for JSX's `createElement`. */
+export const JSX: object = createStandIn(() => {
+  throw new UsageError('A protocol cannot use JSX. Name the action in “ignore”.');
+});
 
 /** The result of an async function that a file calls as it loads. It never settles. */
 export const PENDING: object = Object.freeze(

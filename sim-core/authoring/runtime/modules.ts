@@ -5,6 +5,7 @@ import { UsageError, type LineOrigins } from '../program/errors.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
 import { CONSTANT_SOURCES, guards } from './guards.ts';
 import { loadPackages } from './packages.ts';
+import { standIns } from './stand-ins.ts';
 
 type Imports = Readonly<Record<string, string>>;
 
@@ -72,8 +73,12 @@ export function runModules(main: FileFunction, linked: Linked | null, provide: P
     };
     file.call(exports, require, exports, guards, ...Object.values(REPLACED_GLOBALS));
   };
-  run(main, root, linked?.layout.imports ?? {});
-  guards.machine = null;
+  standIns.isLoading = true;
+  try {
+    run(main, root, linked?.layout.imports ?? {});
+  } finally {
+    [guards.machine, standIns.isLoading] = [null, false];
+  }
   return root;
 }
 

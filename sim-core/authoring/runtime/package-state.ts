@@ -11,6 +11,7 @@ import { listBuiltIns } from '../engines/scope.ts';
 import { listPrivateFields } from '../program/classes.ts';
 import { API_OBJECTS, getBase, hasEntries, isCollection, isInstance } from './snapshot.ts';
 import { isIterator, listEntries, observe, type Collection } from './snapshot.ts';
+import { isStandIn } from './stand-ins.ts';
 
 /** A variable, or a private field. It has no `write` if no step can assign to it. */
 export type Slot = readonly [read: () => unknown, write?: (value: unknown) => unknown];
@@ -52,7 +53,7 @@ export class PackageState {
   private add(roots: readonly unknown[]): void {
     const pending = [...roots];
     for (const value of pending) {
-      if (!isObject(value) || this.seen.has(value)) continue;
+      if (!isObject(value) || this.seen.has(value) || isStandIn(value)) continue;
       this.seen.add(value);
       if (API_OBJECTS.has(value) || 'getInitialSnapshot' in value) continue;
       for (const inner of this.addObject(value)) pending.push(inner);

@@ -46,8 +46,7 @@ function refuseOthers(exports: object, specifier: string): object {
 
 export function describeUncarried(what: string): string {
   const advice = 'To import more, save it in your project and run “lightcone open” on that file.';
-  const unusable = 'If it is missing or needs Node, keep it to code that never runs.';
-  return `This protocol does not carry ${what}. ${advice} ${unusable}`;
+  return `This protocol does not carry ${what}. ${advice}`;
 }
 
 export interface CheckedReply<Reply> {

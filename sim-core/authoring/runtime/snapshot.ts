@@ -3,6 +3,7 @@
  * it, by comparing references, and never calls a getter.
  */
 import { isPackageObject, recordPackageObject } from './package-objects.ts';
+import { isStandIn } from './stand-ins.ts';
 
 export interface Variable {
   readonly name: string;
@@ -18,7 +19,7 @@ export const API_OBJECTS = new WeakSet<object>();
 
 /** True if the user's code can keep state in the value, such as in a class's static field. */
 export function hasFields(value: unknown): value is object {
-  if (typeof value === 'function') return Object.keys(value).length > 0;
+  if (typeof value === 'function') return !isStandIn(value) && Object.keys(value).length > 0;
   if (typeof value !== 'object' || value === null) return false;
   return !API_OBJECTS.has(value) && !('getInitialSnapshot' in value);
 }
@@ -78,7 +79,7 @@ export class Snapshot {
     const pending = [root];
     let size = 0;
     for (const object of pending) {
-      if (this.seen.has(object)) continue;
+      if (this.seen.has(object) || isStandIn(object)) continue;
       size += VALUES_PER_OBJECT + countValues(object);
       if (size > MAX_VALUES_PER_VARIABLE) return void (this.isPartial = true);
       this.seen.add(object);
@@ -89,7 +90,7 @@ export class Snapshot {
       }
       const inner = [...this.addContents(owner, object), ...this.addProperties(owner, object)];
       const parent: object | null = Object.getPrototypeOf(object);
-      const isPlain = parent && !Object.hasOwn(parent, 'constructor');
+      const isPlain = parent && !isStandIn(parent) && !Object.hasOwn(parent, 'constructor');
       if (isPlain && !ITERATOR.isPrototypeOf(object)) inner.push(parent);
       for (const value of inner) if (hasFields(value)) pending.push(value);
     }

@@ -4,32 +4,38 @@
  * number, so a stack trace needs no source map.
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
-import { importsXState } from '../../base/machine-file.ts';
+import { usesMachine } from '../../base/machine-file.ts';
 import { RELEASED_RULES } from '../../spec/protocol-source.ts';
 import { UsageError } from '../program/errors.ts';
 import { GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
 import { addEngineGuards } from './engine-guards.ts';
 import { instrumentClasses } from './instrument-classes.ts';
-import { adaptNode, isInProtocol, replaceMeta, takesHandler } from './machine-files.ts';
+import { adaptNode, guardValue, isInProtocol, provideGlobal } from './machine-files.ts';
+import { replaceMeta, takesHandler } from './machine-files.ts';
 import { keepOutcomeOrder } from './outcome-order.ts';
-import { describeAsync, parseSource } from './parse.ts';
+import { describeAsync, parseSource, type FileOptions } from './parse.ts';
 import { insert, isNode, listChildren, listNames, type Insertion } from './tree.ts';
-
-export interface FileOptions {
-  /** Returns the source line (`base/source-line.ts`) for a line of the text. */
-  toLine(line: number): number;
-  /** A package is JavaScript. It may contain what it never runs, and it may fill caches. */
-  readonly isPackage?: boolean;
-  /** An imported file may contain what it never runs, so it is refused only when it does. */
-  readonly isImported?: boolean;
-}
 
 /** Returns a function expression (`runtime/compiled-module.ts`), or throws a `UsageError`. */
 export function compileFile(source: string, options: FileOptions): string {
-  const { code, tree } = parseSource(source, options.toLine, options.isPackage);
-  const hasMachine = !options.isPackage && importsXState(source);
+  const { code, tree } = parseSource(source, options);
+  const hasMachine = !options.isPackage && usesMachine(source);
   const lines = source.split('\n');
-  const file: FileState = { ...options, hasMachine, isOwn: false, lines, code, insertions: [] };
+  const top = new Set(
+    listChildren(tree).flatMap((one) =>
+      one.type === 'VariableDeclaration' ? one.declarations : [],
+    ),
+  );
+  const file: FileState = {
+    ...options,
+    hasMachine,
+    isOwn: false,
+    isInTry: false,
+    top,
+    lines,
+    code,
+    insertions: [],
+  };
   instrument(tree, null, file);
   // The block lets the file declare its own `console` or `fetch`.
   const block = `{${insert(code, file.insertions)}\n}`;
@@ -44,6 +50,10 @@ interface FileState extends FileOptions {
   readonly hasMachine: boolean;
   /** True within the call of `protocol`, except in an actor's function. */
   readonly isOwn: boolean;
+  /** True within a `try`, where the code has its own fallback for a missing global. */
+  readonly isInTry: boolean;
+  /** The declarators of the top level. */
+  readonly top: ReadonlySet<AnyNode | null>;
   readonly lines: readonly string[];
   /** The source without its types. */
   readonly code: string;
@@ -57,8 +67,8 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   const line = file.toLine(node.loc?.start.line ?? 0);
   const replaced = isPackage ? null : replaceNode(node, parent, file, line);
   if (replaced) return void insertions.push(...replaced);
-  const adapted = file.hasMachine || file.isImported ? adaptNode(node, file.code) : null;
-  if (adapted) insertions.push(adapted[0]);
+  const wraps = file.hasMachine || file.isImported ? listWraps(node, parent, file) : [];
+  for (const [start] of wraps) insertions.push(start);
   const body = LOOPS.test(node.type) && 'body' in node && isNode(node.body) ? node.body : null;
   const args = isEndless(node) ? `${line},true` : line;
   if (body) insertions.push([body.start, `{${GUARDS}.countIteration(${args});`]);
@@ -68,10 +78,12 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   const [opening, closing] = instrumentClasses(node, parent);
   insertions.push(...opening);
   const isOwn = file.hasMachine && isInProtocol(node, file.isOwn);
-  const inner = isOwn === file.isOwn ? file : { ...file, isOwn };
+  const isInTry = file.isInTry || (node.type === 'TryStatement' && Boolean(node.handler));
+  const isSame = isOwn === file.isOwn && isInTry === file.isInTry;
+  const inner = isSame ? file : { ...file, isOwn, isInTry };
   for (const child of listChildren(node)) instrument(child, node, inner);
-  if (adapted) insertions.push(adapted[1]);
   insertions.push(...closing);
+  for (const [, end] of wraps.toReversed()) insertions.push(end);
   if (after) insertions.push(after);
   if (body) insertions.push([body.end, '}']);
   const isStatement = parent?.type === 'Program' || parent?.type === 'BlockStatement';
@@ -79,6 +91,15 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   const names = isWatched ? listDeclared(node) : [];
   const isConstant = node.type !== 'VariableDeclaration' || node.kind === 'const';
   if (names.length > 0) insertions.push([node.end, `;${writeWatches(names, isConstant, line)};`]);
+}
+
+/** Lists the edits that let an application's code load, from the outermost. */
+function listWraps(node: AnyNode, parent: AnyNode | null, file: FileState) {
+  return [
+    file.hasMachine ? guardValue(node, parent, file.top.has(parent)) : null,
+    file.isInTry ? null : provideGlobal(node, parent, file.code),
+    adaptNode(node, file.code),
+  ].filter((one) => one !== null);
 }
 
 /** Returns null for a node that stays. Throws for one that stops the file from loading. */

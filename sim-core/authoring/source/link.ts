@@ -8,7 +8,8 @@ import { readCarried } from '../../spec/read-carried.ts';
 import { describeError, listLines, type LineOrigins } from '../program/errors.ts';
 import { SOURCE_FILE } from '../runtime/compiled-module.ts';
 import { GLOBAL_NAMES, type Layout } from '../runtime/modules.ts';
-import { compileFile, type FileOptions } from './compile.ts';
+import { compileFile } from './compile.ts';
+import type { FileOptions } from './parse.ts';
 
 export interface CompiledSource {
   /** An expression whose value is a `Compiled` (`runtime/compiled-module.ts`). */
@@ -105,5 +106,6 @@ function compileCarried({ name, text }: CarriedFile): CompiledFile {
   const base = getLineBase(name);
   const isJson = name.endsWith('.json');
   const code = isJson ? `module.exports = JSON.parse(${JSON.stringify(text)});` : text;
-  return compile(code, { toLine: (line) => base + line, isImported: true });
+  const allowsJsx = /\.(?:jsx?|tsx)$/.test(name);
+  return compile(code, { toLine: (line) => base + line, isImported: true, allowsJsx });
 }

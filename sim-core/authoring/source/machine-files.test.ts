@@ -20,6 +20,8 @@ test.each([
   `const url = process.env.URL ?? import.meta.env.URL; if (import.meta.hot) throw url;`,
   `const actor = x.createActor(${WAITS}).start(); setTimeout(() => actor.send({ type: 'a' }));`,
   `async function main() { await 1; } main().catch(console.error); (async () => {})();`,
+  `import { create, Base } from 'rpc'; const f = create().use(new Base()); class A extends Base {}`,
+  `const { origin } = window.location, url = new URL(origin); export const a = { url };`,
   `enum Kind { A = 'a' } const enum Size { B } const one = { kind: Kind.A } satisfies object;`,
 ])('a machine’s file loads with %s', (top) => {
   expect(loadSource(write(top)).listNotes()).toEqual([]);
@@ -28,18 +30,76 @@ test.each([
 test.each([
   ['', 'a.run(async () => {});', 'Line 3: A protocol has no async functions.'],
   ['', 'Math.random();', 'Line 3: Math.random would give'],
-  [`import { MAX } from './limits'; MAX;`, '', 'does not carry “./limits”'],
+  [`import { MAX } from './limits'; MAX + 1;`, '', 'The file “./limits” is missing'],
+  [`import { on } from 'flags'; if (on) {}`, '', 'The package “flags” is not installed'],
+  [`import { all } from 'flags'; all.forEach(() => {});`, '', 'is not installed'],
+  [`import { all } from 'flags'; ({ ...all });`, '', 'is not installed'],
+  ['const m = x.createMachine(null);', `sim.machine('m', m);`, 'Line 2: TypeError'],
   ['await 1;', '', 'Line 2: A file cannot use “await” at its top level.'],
-  ['localStorage.getItem(1);', '', 'A protocol has no browser.'],
+  ['localStorage.setItem(1, 2);', '', 'A protocol has no browser.'],
 ])('%s%s stops it from loading', (top, body, error) => {
   expect(() => loadSource(write(top, body))).toThrow(error);
 });
 
 test.each([
   ['load()', 'Line 2: A protocol has no async functions.'],
+  ['new AbortController()', 'A protocol has no browser.'],
   ['new Date()', 'Use me.now().'],
   ['setTimeout(load)', 'Use me.setTimer'],
 ])('a handler beside a machine cannot call %s', (call, error) => {
   const source = write('async function load() {}', `a.onStart(() => { ${call}; });`);
   expect(() => loadSource(source).listNotes()).toThrow(error);
+});
+
+/** Logs the value in a step after the first, so that the context has been packed. */
+function runStep(top: string, context: string, value: string, input = '{}'): string[] {
+  const machine = `const m = x.createMachine({ context: ({ input }) => (${context}),
+    after: { 1: { actions: x.log(({ context: c }) => String(${value})) } } });`;
+  const body = `sim.machine('m', m, { input: ${input} });`;
+  return loadSource(write(`${top}; ${machine}`, body)).listNotes();
+}
+
+test.each([
+  [
+    'const n = 2',
+    '{ ...input }',
+    'c.api.get() + c.f()',
+    '{ api: { get: () => n }, f: () => n }',
+    '4',
+  ],
+  ['const of = (n) => () => n', '{ a: of(1), b: of(2) }', '[c.a(), c.b()]', '{}', '1,2'],
+  ['', 'input', 'typeof c.f', '{ f: async () => {} }', 'function'],
+  ['', '{ a: new AbortController() }', '(c.a.abort(), c.a.signal.aborted)', '{}', 'true'],
+  ['', `{ a: localStorage.getItem('a') }`, '[c.a === null, navigator.onLine]', '{}', 'true,true'],
+  ['', '{}', 'typeof navigator + typeof clearTimeout', '{}', 'undefinedundefined'],
+  ['let a = 1; try { a = navigator.onLine; } catch {}', '{}', 'a', '{}', '1'],
+  ['const navigator = { onLine: 0 }', '{}', 'navigator.onLine', '{}', '0'],
+  ['globalThis.URL = class { host = 1 }', '{}', 'new URL().host', '{}', '1'],
+])('after “%s”, a step with the context %s evaluates %s', (...row) => {
+  const [top, context, value, input, expected] = row;
+  expect(runStep(top, context, value, input)).toEqual([expected]);
+});
+
+const MISSING = `import { create } from 'rpc'; const { client } = create()`;
+
+test.each([
+  [MISSING, '{ client }', '1', '“rpc” is not installed'],
+  ...['client.get()', 'client === 1', 'client ? 1 : 2', '!client', 'client ?? 1'].map((value) => [
+    MISSING,
+    '{}',
+    value,
+    '“rpc” is not installed',
+  ]),
+  ['', '{ f: async () => {} }', 'c.f()', 'A machine’s step calls this async function'],
+  ['let n = 0', '{ f: () => n++ }', 'c.f()', '“n” is declared outside the nodes'],
+  ['', '{}', `localStorage.getItem('a')`, 'Set a substitute on globalThis'],
+])('after “%s”, the context %s and the step %s fail', (top, context, value, error) => {
+  expect(() => runStep(top, context, value)).toThrow(error);
+});
+
+test('a state can hold a function that returns an object', () => {
+  const body = `sim.role('b', { state: { f } }).onStart((me) => me.note(String(me.state.f().ok)));`;
+  const load = (value: string) => loadSource(write(`function f() { return ${value}; }`, body));
+  expect(load('{ no: 0, ok: true }').listNotes()).toEqual(['true']);
+  expect(() => load('{ ok: true ? x : 1 }')).toThrow('is a function');
 });

@@ -4,7 +4,11 @@
  */
 import type { AnyNode } from 'acorn';
 import { ACTOR_CREATOR } from '../../base/machine-file.ts';
+import { BROWSER_GLOBALS } from '../runtime/browser-globals.ts';
+import { GUARDS } from '../runtime/compiled-module.ts';
 import { getProperty, type Insertion } from './tree.ts';
+
+type Wrap = [before: Insertion, after: Insertion];
 
 const HANDLER_METHOD = /^(?:protocol|on|onTimer|onStart|onRestart|run|repeat|serve|command)$/;
 
@@ -20,26 +24,45 @@ export function takesHandler(node: AnyNode | null): boolean {
 }
 
 /** Returns the edits that let an application's code load. */
-export function adaptNode(
-  node: AnyNode,
-  code: string,
-): [before: Insertion, after: Insertion] | null {
+export function adaptNode(node: AnyNode, code: string): Wrap | null {
   if (isEnvironment(node) && node.object.type === 'Identifier') {
     // The file may have a `process` of its own.
-    const { start, end } = node.object;
-    return [
-      [start, `Object(typeof process==='undefined'?{env:{}}:`],
-      [end, ')'],
-    ];
+    return wrap(node.object, `Object(typeof process==='undefined'?{env:{}}:`, ')');
   }
   if (node.type !== 'CallExpression' || !ACTOR_CREATOR.test(getCalled(node))) return null;
   // The function may come from an import that the protocol does not carry.
   const last = node.arguments.at(-1);
   if (!last || 'params' in last || code.startsWith('...', last.start)) return null;
-  return [
-    [last.start, '(...$args)=>('],
-    [last.end, ')(...$args)'],
-  ];
+  return wrap(last, '(...$args)=>(', ')(...$args)');
+}
+
+/** Returns the text around a value that may fail or be a stand-in (`runtime/stand-ins.ts`). */
+export function guardValue(node: AnyNode, parent: AnyNode | null, isTop: boolean): Wrap | null {
+  if (parent === null || /Literal$|(?:Function|Class)Expression$/.test(node.type)) return null;
+  if (isTop && parent.type === 'VariableDeclarator' && parent.init === node)
+    return wrap(node, ` ${GUARDS}.attempt(()=>(`, '))');
+  const isChecked = isTested(node, parent) && !/^(?:Binary|Unary)Expression$/.test(node.type);
+  return isChecked ? wrap(node, ` ${GUARDS}.checkValue((`, '))') : null;
+}
+
+/**
+ * Returns the text around the use of a browser's global. A file that tests for the global keeps its
+ * own fallback, and so does one that declares it.
+ */
+export function provideGlobal(node: AnyNode, parent: AnyNode | null, code: string): Wrap | null {
+  if (node.type !== 'Identifier' || !BROWSER_GLOBALS.includes(node.name) || !parent) return null;
+  const isObject = parent.type === 'MemberExpression' && parent.object === node;
+  if (!isObject && !('callee' in parent && parent.callee === node)) return null;
+  if (new RegExp(`\\btypeof[\\s(]+${node.name}\\b`).test(code)) return null;
+  const args = JSON.stringify([node.name, isObject ? getProperty(parent) || '?' : '']).slice(1, -1);
+  // A statement that starts with a bracket would continue a line without a semicolon.
+  const [open, close] =
+    parent.type === 'NewExpression' ? ['(', ')'] : [`${GUARDS}.checkValue(`, ')'];
+  return wrap(
+    node,
+    `${open}typeof ${node.name}==='undefined'?${GUARDS}.readGlobal(${args}):`,
+    close,
+  );
 }
 
 /** Returns what stands for `import.meta.env` or `import.meta.hot`, or null for another node. */
@@ -47,6 +70,22 @@ export function replaceMeta(node: AnyNode): string | null {
   if (node.type !== 'MemberExpression' || node.object.type !== 'MetaProperty') return null;
   const name = getProperty(node);
   return name === 'env' ? 'Object()' : name === 'hot' || name === 'vitest' ? 'undefined' : null;
+}
+
+function wrap({ start, end }: AnyNode, before: string, after: string): Wrap {
+  return [
+    [start, before],
+    [end, after],
+  ];
+}
+
+/** True if the parent uses the value without converting it or reading from it. */
+function isTested(node: AnyNode, parent: AnyNode): boolean {
+  if (parent.type === 'BinaryExpression') return /^[=!]==?$/.test(parent.operator);
+  if (parent.type === 'LogicalExpression') return parent.left === node;
+  if (parent.type === 'SwitchStatement') return parent.discriminant === node;
+  if (parent.type !== 'UnaryExpression') return 'test' in parent && parent.test === node;
+  return parent.operator === '!' || (parent.operator === 'typeof' && node.type !== 'Identifier');
 }
 
 function isEnvironment(node: AnyNode): node is AnyNode & { type: 'MemberExpression' } {

@@ -3,17 +3,26 @@ import { parser } from '@lezer/javascript';
 import { parse, type AnyNode } from 'acorn';
 import { transform } from 'sucrase';
 import { UsageError } from '../program/errors.ts';
+import { GUARDS } from '../runtime/compiled-module.ts';
 import { rewriteNamespaces } from './namespaces.ts';
 import { insert } from './tree.ts';
 
-/** @param toLine returns the source line for a line of the text */
+export interface FileOptions {
+  /** Returns the source line (`base/source-line.ts`) for a line of the text. */
+  toLine(line: number): number;
+  /** A package is JavaScript. It may contain what it never runs, and it may fill caches. */
+  readonly isPackage?: boolean;
+  /** An imported file may contain what it never runs, so it is refused only when it does. */
+  readonly isImported?: boolean;
+  readonly allowsJsx?: boolean;
+}
+
 export function parseSource(
   source: string,
-  toLine: (line: number) => number,
-  isJavaScript = false,
+  { toLine, isPackage, allowsJsx = false }: FileOptions,
 ): { code: string; tree: AnyNode } {
   try {
-    const code = isJavaScript ? source : stripTypes(source);
+    const code = isPackage ? source : stripTypes(source, allowsJsx);
     const options = { ecmaVersion: 2023, locations: true, sourceType: 'module' } as const;
     return { code, tree: parse(code, options) };
   } catch (error) {
@@ -22,9 +31,15 @@ export function parseSource(
   }
 }
 
-function stripTypes(source: string): string {
+function stripTypes(source: string, allowsJsx: boolean): string {
   const strip = (text: string): string =>
-    transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true }).code;
+    transform(text, {
+      transforms: ['typescript', 'imports', ...(allowsJsx ? (['jsx'] as const) : [])],
+      disableESTransforms: true,
+      jsxPragma: `${GUARDS}.jsx`,
+      jsxFragmentPragma: `${GUARDS}.jsx`,
+      production: true,
+    }).code;
   const text = rewriteNamespaces(source.replace(/^\uFEFF?(?:#!.*)?/, ''));
   const code = strip(text);
   return /; exports\.(\S{1,200}) = \1\s*[,/]/.test(code) ? strip(splitExports(text)) : code;

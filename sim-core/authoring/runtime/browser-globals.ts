@@ -1,0 +1,30 @@
+/** The browser's globals that have a plain meaning for a machine (`source/machine-files.ts`). */
+import { InertAbortController } from '../program/abort-controller.ts';
+
+const ignore = (): void => {};
+
+/** Storage starts empty. No step can read it, so a step's writes need not be kept. */
+const STORAGE = { loading: { getItem: () => null }, step: { setItem: ignore, removeItem: ignore } };
+
+const ALWAYS = {
+  AbortController: InertAbortController,
+  clearInterval: ignore,
+  clearTimeout: ignore,
+  navigator: { onLine: true },
+};
+
+export const BROWSER_GLOBALS = [...Object.keys(ALWAYS), 'localStorage', 'sessionStorage'];
+
+/**
+ * Throws as for an undeclared variable, unless the global has this member in this phase.
+ * @param phase null in a handler
+ */
+export function readGlobal(
+  name: string,
+  member: string,
+  phase: keyof typeof STORAGE | null,
+): unknown {
+  const value: object | null = phase && (Reflect.get(ALWAYS, name) ?? STORAGE[phase]);
+  if (value && (member === '' || member in value)) return value;
+  throw new ReferenceError(`'${name}' is not defined`);
+}
