@@ -204,7 +204,7 @@ describe('a stretch of time', () => {
     expect(recording.verdicts[0]).toMatchObject({ outcome: 'violated' });
     expect(recording.verdicts[0]).not.toHaveProperty('culprit');
     expect(recording.verdicts[0]!.witness).toEqual([]);
-    expect(recording.verdicts[0]!.sentence).toContain('at 9000 s, outside the stretch');
+    expect(recording.verdicts[0]!.sentence).toContain('at 2 h 30 min, outside the stretch');
   });
 
   it('is chosen around a failed span, and names a span that is too long for a bar', () => {
@@ -216,7 +216,7 @@ describe('a stretch of time', () => {
     ];
     const { recording } = open([toFile('spans', JSON.stringify(spans))]);
     expect(getDurations(recording)).toEqual([5e6]);
-    expect(recording.summary).toContain('pipeline failed after 7200 s');
+    expect(recording.summary).toContain('pipeline failed after 2 h');
   });
 
   it.each([
