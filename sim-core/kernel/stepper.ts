@@ -334,3 +334,14 @@ export function readHistory({ historyValue }: MachineState): Json {
 export function readState(state: MachineState): { value: Json; context: Payload } {
   return { value: state.value as Json, context: state.context as Payload };
 }
+
+/**
+ * Returns the ids of the active states that have eventless transitions, oldest first, if there are
+ * several. XState takes those transitions in this order, which the state value does not show.
+ */
+export function listRacingStates({ _nodes: nodes }: MachineState): string[] {
+  const mayLeave = (node?: AnyStateNode): boolean =>
+    node !== undefined && (node.always !== undefined || mayLeave(node.parent));
+  const racing = nodes.filter((node) => Object.keys(node.states).length === 0 && mayLeave(node));
+  return racing.length > 1 ? racing.map(({ id }) => id) : [];
+}

@@ -84,7 +84,8 @@ const CHART = { root: STATE, delays: z.record(TIMER, integer()) };
 export const MACHINE = object<Declared.MachineDeclaration>({
   ...CHART,
   value: DATA,
-  contexts: z.record(NAME, FIELDS),
+  contexts: z.record(NAME, FIELDS.check(z.refine((one) => Object.keys(one).every(isOwnKey)))),
+  context: z.nullable(integer()),
   receive: integer(),
   invokes: z.boolean(),
   children: list(object<Declared.ChartDeclaration>(CHART), MAX_ITEMS),
@@ -176,6 +177,7 @@ export function createCallParser(declaration: Declaration, role: RoleDeclaration
       lines: list(LINE, MAX_EFFECTS + 1),
       local: z.exactOptional(list(createLocalSchema(role), MAX_EFFECTS)),
       skipped: z.exactOptional(list(KEY, MAX_EFFECTS)),
+      missing: z.exactOptional(list(KEY, MAX_EFFECTS)),
       losses: z.optional(LOSSES),
       readsCallsOf: CALLERS,
     }),

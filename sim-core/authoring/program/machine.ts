@@ -22,6 +22,8 @@ export interface MachineDeclaration extends ChartDeclaration {
   readonly value: Json;
   /** The initial context of each node, packed. */
   readonly contexts: { readonly [node: string]: Fields };
+  /** The function that computes the context again at each start, if it draws or reads a clock. */
+  readonly context: number | null;
   /** The function that accepts a message or a command, before the machine handles it. */
   readonly receive: number;
   /** True if any of its states invokes an actor. */
@@ -128,6 +130,8 @@ export interface MachineRequest {
   readonly system?: { readonly [systemId: string]: string };
   /** The number of calls before this one, in a step that has drawn a random number. */
   readonly serial?: number;
+  /** True to get `missing` in the reply, which is slow. */
+  readonly watchesFields?: true;
   readonly fidelity?: Fidelity;
 }
 
@@ -145,6 +149,8 @@ export interface MachineResult extends CallIdReads {
   readonly local?: readonly LocalAction[];
   /** The names of the plain functions that it has left out. */
   readonly skipped?: readonly string[];
+  /** The fields that its event lacks, if reading them has made a context field undefined or NaN. */
+  readonly missing?: readonly string[];
   readonly losses?: readonly Loss[];
 }
 

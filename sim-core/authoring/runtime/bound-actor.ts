@@ -3,8 +3,7 @@ import { formatAlternatives } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { formatShortData } from '../../base/packed.ts';
 import type { Input } from '../../kernel/stepper.ts';
-import { keepIds } from '../program/call-id-reads.ts';
-import { pack, unpack } from '../program/data.ts';
+import { pack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { LocalActionBody } from '../program/machine.ts';
 import type { Activation } from './activation.ts';
@@ -12,6 +11,7 @@ import { isRecord, type Options } from './arguments.ts';
 import { resolveNodes } from './definition.ts';
 import { getName } from './machine-actions.ts';
 import type { Binding, OutcomeBinding, OutcomeKind, RequestBinding } from './machine-definition.ts';
+import { packValue, unpackValue } from './machine-events.ts';
 import { getParent, identifyNode } from './machine-refs.ts';
 import { receiveMessage, sendMessage, startCall, unpackMessage } from './messages.ts';
 import { addNote } from './node.ts';
@@ -40,11 +40,11 @@ function runRequest(binding: RequestBinding, step: ActorStep): Json {
       type,
       from: _,
       ...body
-    }: Options = Object(unpack(event['$event'] ?? { type: event.type }));
+    }: Options = Object(unpackValue(event['$event'] ?? { type: event.type }));
     sendMessage(activation, node, { type, body });
     return null;
   }
-  const input = unpack(event['input'] ?? null);
+  const input = unpackValue(event['input'] ?? null);
   const body = input === undefined || isRecord(input) ? input : { input };
   const callId = startCall(activation);
   sendMessage(activation, node, { type: binding.request, body, callId });
@@ -75,12 +75,7 @@ function readReply({ name, replies, output }: RequestBinding, step: ActorStep): 
     error: () => (body instanceof Error ? body : Object.assign(new Error(type), fields)),
     event: () => ({ from, ...fields, type }),
   };
-  const value = toValue[kind]();
-  report(
-    step,
-    kind,
-    keepIds(() => pack(value, `The ${kind} of “${name}”`)),
-  );
+  report(step, name, kind, toValue[kind]());
   return null;
 }
 
@@ -104,13 +99,15 @@ function runOutcomes({ name, timer, range, outcomes }: OutcomeBinding, step: Act
         );
   const outcome = outcomes.get(chosen ?? '');
   if (outcome === undefined) throw new UsageError(`The actor “${name}” has no ${chosen}.`);
-  const text = `${name} ${VERBS[outcome.kind]} ${formatShortData(outcome.value)}`;
+  const text = `${name} ${VERBS[outcome.kind]} ${formatShortData(pack(outcome.value, name))}`;
   activation.emit({ type: 'note', params: { text, why: 'choice' } });
-  report(step, outcome.kind, outcome.value);
+  report(step, name, outcome.kind, outcome.value);
 }
 
-function report({ actor, act }: ActorStep, kind: OutcomeKind, value: Json): void {
+function report(step: ActorStep, name: string, kind: OutcomeKind, given: unknown): void {
+  const { actor, act, activation } = step;
+  const value = packValue(given, `${name}.${kind}`, activation);
   if (kind !== 'event') return act({ does: kind === 'result' ? 'finish' : 'fail', value });
-  const [to, event] = [getParent(actor), { type: getName(value), $event: value }];
+  const [to, event] = [getParent(actor), { type: getName(given), $event: value }];
   act({ does: 'send', to, isChild: false, event, delay: null });
 }

@@ -3,7 +3,6 @@ import type { Fields } from '../../base/fields.ts';
 import { canonical } from '../../base/json.ts';
 import { formatKey } from '../../base/packed.ts';
 import { unescapeTimer } from '../../base/timer-names.ts';
-import { classes, shareFunctions } from '../program/classes.ts';
 import { pack } from '../program/data.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import type { ChartDeclaration, MachineDeclaration } from '../program/machine.ts';
@@ -12,14 +11,13 @@ import { addRole, createHandle, listShownFields, nameNodes } from './declare-rol
 import { NODE_OPTIONS } from './declare-role.ts';
 import type { Definition, RoleDefinition } from './definition.ts';
 import { addChart, addFunction, describeChart, isMachine } from './describe-chart.ts';
-import { CONSTANT_SOURCES, guards } from './guards.ts';
-import { nameTimer, refuseSpawn } from './machine-actions.ts';
+import { createContexts, shareLaterFunctions } from './initial-context.ts';
+import { nameTimer } from './machine-actions.ts';
 import { checkBindings } from './machine-bindings.ts';
 import { declareEvents, listRoutes } from './machine-commands.ts';
-import { mayAssign, packContext } from './machine-context.ts';
+import { mayAssign } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
-import { watchMissingFields } from './machine-events.ts';
-import { defineReferences, identifyNode, references } from './machine-refs.ts';
+import { identifyNode } from './machine-refs.ts';
 import { toFieldKey } from './state-fields.ts';
 
 export function declareMachine(definition: Definition, [name, machine, given]: unknown[]): object {
@@ -32,8 +30,11 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
   );
   const own = addChart(source, machine);
   const receive = addFunction(source, { kind: 'receive', chart: own, code: null });
-  const missing = new Set<string>();
-  const contexts = createContexts(source, own, options['input'] === undefined ? missing : null);
+  const { contexts, missingInput, isVarying } = createContexts(
+    source,
+    own,
+    options['input'] === undefined,
+  );
   const chart = describeOwnChart(source, own, findLine(definition.file));
   shareLaterFunctions(source, findLine(definition.file));
   const { role, saves } = addMachineRole(definition, { name, options, contexts }, source, own);
@@ -50,6 +51,9 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
     ...chart,
     value: pack(machine.resolveState({ value: {}, context: {} }).value, 'The state value'),
     contexts,
+    context: isVarying
+      ? addFunction(source, { kind: 'context', chart: own, code: machine.config.context })
+      : null,
     receive,
     invokes: own.childIds.size > 0,
     children: source.children,
@@ -57,7 +61,7 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
     results,
     commands: commands.map((one) => ({ name: one.name, args: one.args })),
     skipped: [...source.skipped],
-    missingInput: hasUndefinedField(contexts) ? [...missing] : [],
+    missingInput,
     saves,
   };
   const readers = new Map(commands.map((one) => [one.name, one.read]));
@@ -93,52 +97,6 @@ function toTable(options: Options, name: string): Options {
   throw new UsageError(
     `“${name}” should be an object with a field for each name, not ${show(table)}.`,
   );
-}
-
-/** @param missing collects the fields that the context reads, and the default input lacks */
-function createContexts(
-  { inputs }: MachineSource,
-  { machine }: Chart,
-  missing: Set<string> | null,
-): Record<string, Fields> {
-  const [{ context = {} }, sources] = [machine.config, guards.machine];
-  defineReferences();
-  [references.nodes, guards.machine] = [inputs, CONSTANT_SOURCES];
-  try {
-    const contexts = [...inputs].map(([self, given]) => {
-      const input = missing
-        ? watchMissingFields(Object(given), (field) => missing.add(field))
-        : given;
-      const args = { input, self, spawn: refuseSpawn };
-      const created: unknown = typeof context === 'function' ? context(args) : context;
-      return [self, shareFunctions(() => packContext(created))] as const;
-    });
-    if (new Set(contexts.map(([, one]) => Object.keys(one).sort().join())).size > 1)
-      throw new UsageError('The context should have the same fields on every node.');
-    return Object.fromEntries(contexts);
-  } finally {
-    [references.nodes, guards.machine] = [null, sources];
-  }
-}
-
-/** A step may copy a function from the input, and it creates the context of a child machine. */
-function shareLaterFunctions({ inputs, charts }: MachineSource, line: number): void {
-  const contexts = charts.map(({ machine }) => machine.config.context);
-  for (const value of [...inputs.values(), ...contexts].flatMap((one) =>
-    Object.values(one ?? {}),
-  )) {
-    try {
-      shareFunctions(() => pack(value, ''));
-    } catch {
-      // The same error stops a step that does put this value in a context.
-    }
-  }
-  // A function of the context may have captured the input.
-  if (classes.table.has('0closure')) guards.keep(line, 'input', true, () => inputs);
-}
-
-function hasUndefinedField(contexts: Record<string, Fields>): boolean {
-  return canonical(contexts).includes(canonical(pack(undefined, '')));
 }
 
 /** A stack trace from deep inside the machine is too short to reach the user's line. */

@@ -6,7 +6,14 @@ import type { ChartDeclaration, FunctionDeclaration } from '../program/machine.t
 import type { InvokeDeclaration, StateDeclaration } from '../program/machine.ts';
 import type { TransitionDeclaration } from '../program/machine.ts';
 import { toEventType, toList, toTitle, type Options } from './arguments.ts';
-import { findAction, getName, getVerb, nameAction, nameTimer } from './machine-actions.ts';
+import {
+  findAction,
+  getName,
+  getVerb,
+  listEnqueuedPlain,
+  nameAction,
+  nameTimer,
+} from './machine-actions.ts';
 import { toBinding } from './machine-bindings.ts';
 import type { Binding, Chart, MachineFunction, MachineSource } from './machine-definition.ts';
 
@@ -206,6 +213,8 @@ function describeActions(
     const name = action === null ? nameAction(code, place) : getName(code);
     if (action === null && source.ignore.includes(name)) return [];
     if (action === null) source.skipped.add(name);
+    for (const one of listEnqueuedPlain(chart, action, name || place))
+      if (!source.ignore.includes(one)) source.skipped.add(one);
     if (action?.delay !== undefined) addTimer(chart, action.delay, getName(action.event));
     const index = addFunction(source, { kind: 'action', chart, code, place: name || place });
     return [{ index, name, does: getVerb(action) }];

@@ -48,6 +48,22 @@ export function nameAction(reference: unknown, place: string): string {
   return (name === '' || isInferred ? place : name).replace(/[\p{Cc}\p{Cs}]/gu, ' ').slice(0, 120);
 }
 
+/** Matches `enqueue('name')`, `enqueue({ type: 'name' })` and `enqueue(() => …)`. */
+const ENQUEUED =
+  /\benqueue\(\s*(?:(?:\{\s*type:\s*)?(['"])(.+?)\1|(?:async\s*)?(?:\([^()]*\)|\w+)\s*=>)/g;
+
+/** Finds plain functions in the text of an `enqueueActions`, because a run may not reach them. */
+export function listEnqueuedPlain(
+  chart: Chart,
+  action: BuiltInAction | null,
+  place: string,
+): string[] {
+  if (action?.collect === undefined) return [];
+  return [...String(action.collect).matchAll(ENQUEUED)].flatMap(([, , name]) =>
+    name !== undefined && findAction(chart, name) ? [] : [nameAction(name, `${place}.enqueued`)],
+  );
+}
+
 const VERBS: Readonly<Record<string, FunctionDeclaration['does']>> = {
   'xstate.sendTo': 'send',
   'xstate.raise': 'raise',

@@ -69,13 +69,12 @@ function toOutcomeBinding(name: string, options: Options): OutcomeBinding {
     const values = options[`${kind}s`] ?? [];
     if (!Array.isArray(values))
       throw new UsageError(`The ${kind}s of “${name}” should be a list, not ${show(values)}.`);
-    return Array.from(values, (value: unknown, index) => {
+    return Array.from(values, (given: unknown, index) => {
+      const value = kind === 'event' && typeof given === 'string' ? { type: given } : given;
       if (kind === 'event') toEventType(isRecord(value) ? getName(value) : value);
-      const packed = pack(
-        typeof value === 'string' && kind === 'event' ? { type: value } : value,
-        `${name}.${kind}s[${index}]`,
-      );
-      return [`${kind} ${index + 1}`, { kind, value: packed }] as const;
+      // This throws if the value is not data.
+      pack(value, `${name}.${kind}s[${index}]`);
+      return [`${kind} ${index + 1}`, { kind, value }] as const;
     });
   });
   if (outcomes.length > MAX_OPTIONS)

@@ -140,3 +140,37 @@ test.each([
   const { scenario } = loadMachine(`{ context: ({ input }) => ({ id: ${field} }) }`, options);
   expect(scenario.findWarnings('main', 1)).toEqual(warnings);
 });
+
+test('a context that draws is computed at each start, so no search proves a claim', () => {
+  const config = `{ context: () => ({ key: crypto.randomUUID(), tell: () => 1 }),
+    entry: x.log(({ context }) => context.key) }`;
+  const rest = `sim.crash(m, { at: 5, for: 1 }); sim.always('a', () => true);`;
+  const countKeys = (options) => new Set(loadMachine(config, options, rest).listNotes()).size;
+  expect([countKeys(''), countKeys(`durable: ['key']`)]).toEqual([2, 1]);
+  expect(loadMachine(config, '', rest).check().at(-1).search.outcome).toBe('not judged');
+});
+
+test.each([
+  [`enqueue('refund')`, 'refund'],
+  [`enqueue({ type: 'refund' })`, 'refund'],
+  [`enqueue(({ event }) => event)`, 'entry.enqueued'],
+])('%s gets a warning although no seed reaches it', (code, name) => {
+  const config = `{ entry: x.enqueueActions(({ enqueue, context }) => context.no && ${code}) }`;
+  expect(loadMachine(config).scenario.findWarnings('main', 1)).toEqual([
+    expect.stringContaining(`ignore: ['${name}']`),
+  ]);
+});
+
+test.each([
+  ['event.m + 1', 'event.output', [/m reads event.m, which “go” lacks/]],
+  ['event.m ?? 1', 'event.output.id', [/m reads event.output.id, .* the actor’s result/]],
+  ['event.n', 'event.output.id ?? null', []],
+])('storing %s and %s has its warnings', (ofMessage, ofResult, warnings) => {
+  const keep = (value) => `{ actions: x.assign({ it: ({ event }) => ${value} }) }`;
+  const config = `{ on: { go: ${keep(ofMessage)} },
+    invoke: { src: 'ask', onDone: ${keep(ofResult)} } }`;
+  const { scenario } = loadMachine(config, `actors: { ask: { results: [{}] } }`, send('go'));
+  expect(scenario.findWarnings('main', 1)).toEqual(
+    warnings.map((one) => expect.stringMatching(one)),
+  );
+});

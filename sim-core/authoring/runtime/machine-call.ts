@@ -11,10 +11,11 @@ import { Activation, type Ghost, type Site } from './activation.ts';
 import { runBoundActor } from './bound-actor.ts';
 import { NondeterminismError } from './globals.ts';
 import { guards, type MachineSources } from './guards.ts';
+import { renewContext } from './initial-context.ts';
 import { refuseSpawn } from './machine-actions.ts';
 import { packContext, widenRole } from './machine-context.ts';
 import type { MachineDefinition, MachineFunction } from './machine-definition.ts';
-import { packEvent, unpackEvent, watchMissingFields } from './machine-events.ts';
+import { packEvent, packValue, unpackEvent, watchMissingFields } from './machine-events.ts';
 import { references } from './machine-refs.ts';
 import { receiveMessage } from './messages.ts';
 import { addNote } from './node.ts';
@@ -32,7 +33,7 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
   guards.iterations = 0;
   guards.log = (text) => addNote(activation, text);
   guards.machine = createSources(activation, request);
-  references.nodes = site.definition.roleByNode;
+  [references.nodes, references.node] = [site.definition.roleByNode, site.node];
   try {
     const reply = call.run();
     if (activation.stopped === null) return reply;
@@ -54,6 +55,9 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
 /** Replaces the advice for handlers in the errors of `globals.ts`. */
 const NO_ME = 'A machine waits with “after” or “invoke”.';
 
+/** Such an error may come from the simulator, as for a missing global. `onError` would hide it. */
+const MISTAKES = [UsageError, ReferenceError, TypeError, RangeError];
+
 const NO_RESULT: MachineResult = {
   result: null,
   changes: null,
@@ -74,6 +78,7 @@ function createSources(activation: Activation, { serial = 0 }: MachineRequest): 
 
 class MachineCall {
   readonly activation: Activation;
+  private readonly missing: string[] = [];
   private readonly performer: Performer;
   private readonly site: { -readonly [Field in keyof Site]: Site[Field] };
 
@@ -100,7 +105,7 @@ class MachineCall {
   }
 
   run(): MachineResult {
-    const { activation, performer, site } = this;
+    const { activation, performer, site, missing } = this;
     const { state, ghost, effects } = activation;
     const result = this.evaluate();
     const { raised, lines, local, skipped, context } = performer;
@@ -116,13 +121,14 @@ class MachineCall {
       lines: [activation.line, ...lines],
       ...(local.length > 0 && { local }),
       ...(skipped.length > 0 && { skipped }),
+      ...(performer.hasStoredNothing && missing.length > 0 && { missing }),
     };
   }
 
   /** As in XState, an exception in a child machine goes to its parent's `onError`. */
   escalate(error: unknown): MachineResult | null {
-    if (error instanceof UsageError || !this.request.actor || this.called.kind === 'actor')
-      return null;
+    const isMistake = MISTAKES.some((kind) => error instanceof kind);
+    if (isMistake || !this.request.actor || this.called.kind === 'actor') return null;
     const { line = 0, file } = describeError(error, this.site.definition.file);
     try {
       const local = [{ position: 0, does: 'fail', value: pack(error, 'The error') } as const];
@@ -139,6 +145,8 @@ class MachineCall {
     if (event.type === 'xstate.init' && !actor)
       return { type: event.type, input: this.source.inputs.get(node) };
     const unpacked = unpackEvent(event);
+    if (this.request.watchesFields)
+      return watchMissingFields(unpacked, (path) => this.missing.push(path));
     const isCommand = input.from === undefined && 'args' in input && '$event' in event;
     const type = isCommand && this.source.commands.get(String(input['name']))?.([])['type'];
     if (typeof type !== 'string' || !`/${type}`.endsWith(`/${event.type}`)) return unpacked;
@@ -157,9 +165,10 @@ class MachineCall {
       case 'guard':
         return performer.test(called.code);
       case 'output':
-        return pack(performer.evaluate(called.code) ?? (actor ? undefined : null), 'output');
+        if (actor) return packValue(performer.evaluate(called.code), 'output', activation);
+        return pack(performer.evaluate(called.code) ?? null, 'output');
       case 'input':
-        return pack(performer.evaluate(called.code), 'input');
+        return packValue(performer.evaluate(called.code), 'input', activation);
       case 'actor':
         return runBoundActor(called.binding, {
           activation,
@@ -183,9 +192,14 @@ class MachineCall {
   }
 
   private createContext(code: unknown): object {
-    const { actor: self, event } = this.request;
-    const args = { input: Reflect.get(unpackEvent(event), 'input'), self, spawn: refuseSpawn };
+    const { actor, node } = this.request;
+    const args = {
+      input: Reflect.get(this.getEvent(), 'input'),
+      self: actor ?? node,
+      spawn: refuseSpawn,
+    };
     const context: object = typeof code === 'function' ? code(args) : code;
+    if (!actor) return renewContext(this.performer.context, context);
     packContext(context);
     return context;
   }

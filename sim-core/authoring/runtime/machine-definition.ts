@@ -1,7 +1,6 @@
 /** A user's XState machine on the runtime's side: what `sim.machine` collects about it. */
 import type { AnyStateMachine } from 'xstate';
 import type { Range } from '../../base/integers.ts';
-import type { Json } from '../../base/json.ts';
 import type { ChartDeclaration, MachineDeclaration } from '../program/machine.ts';
 import type { Options } from './arguments.ts';
 
@@ -73,7 +72,7 @@ export interface OutcomeBinding {
   readonly timer: string;
   readonly range: Range;
   /** By the name under which a link repeats the choice. */
-  readonly outcomes: ReadonlyMap<string, { readonly kind: OutcomeKind; readonly value: Json }>;
+  readonly outcomes: ReadonlyMap<string, { readonly kind: OutcomeKind; readonly value: unknown }>;
 }
 
 export type OutcomeKind = 'result' | 'error' | 'event';

@@ -1,18 +1,22 @@
 /** The events that a machine's functions get, from the kernel's inputs and from packed events. */
 import { matchesState, type StateValue } from 'xstate';
-import { getFields } from '../../base/fields.ts';
+import { getFields, type Fields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import { isOwnKey } from '../../base/packed.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import { CALL_ID, keepIds, watchCallId } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
 import type { PackedEvent } from '../program/machine.ts';
 import { toBody } from '../program/payload.ts';
-import { unpackBody } from './faithful/keeper.ts';
+import type { Activation } from './activation.ts';
+import { current, unpackBody } from './faithful/keeper.ts';
+import { createFieldGuard } from './field-guard.ts';
 
 /** A message's own field `from` wins over its sender, so a forwarded event stays the same. */
 export function unpackEvent(input: Input): object {
   const { type, from, request, $event, ...fields } = input;
-  if ($event !== undefined) return Object(unpack($event));
+  if ($event !== undefined) return Object(unpackValue($event));
   if (from !== undefined) {
     const body: object = Object(unpackBody(toBody(input), input[EXACT_FIELD]));
     const event = { ...body, type, from: 'from' in body ? body.from : from };
@@ -20,17 +24,39 @@ export function unpackEvent(input: Input): object {
   }
   // XState's own events have packed data in these fields.
   const event: Record<string, unknown> = { type };
-  for (const field of ['input', 'output', 'error', 'actorId', 'snapshot']) {
+  for (const field of ['input', 'output', 'error', 'actorId']) {
     const value = fields[field];
-    if (value !== undefined) event[field] = unpack(value);
+    if (value !== undefined) event[field] = unpackValue(value);
   }
-  if (event['snapshot']) {
-    // The value comes from a machine.
-    const value = getFields(fields['snapshot'] ?? null)['value'] as StateValue;
-    const matches = (state: StateValue): boolean => matchesState(state, value);
-    Object.defineProperty(event['snapshot'], 'matches', { value: matches });
-  }
+  if (fields['snapshot']) event['snapshot'] = unpackSnapshot(getFields(fields['snapshot']));
   return event;
+}
+
+const guardSnapshot = createFieldGuard('A snapshot');
+
+function unpackSnapshot({ value = null, context = null }: Fields): object {
+  const own = Object.entries(getFields(context)).filter(([key]) => isOwnKey(key));
+  const snapshot = {
+    status: 'active',
+    value: unpack(value),
+    context: unpack(Object.fromEntries(own)),
+  };
+  // The value comes from a machine.
+  const matches = (state: StateValue): boolean => matchesState(state, value as StateValue);
+  const hidden = { matches: { value: matches }, output: {}, error: {} };
+  return guardSnapshot(Object.defineProperties(snapshot, hidden));
+}
+
+/** Packs what one actor passes to another. A faithful run keeps its order, as for a message. */
+export function packValue(value: unknown, name: string, { line }: Activation): Json {
+  const packed = keepIds(() => pack(value, name));
+  const exact = current.keeper?.keepBody(value, name, line);
+  return exact === undefined ? packed : { [EXACT_FIELD]: exact };
+}
+
+export function unpackValue(value: Json): unknown {
+  const exact = getFields(value)[EXACT_FIELD];
+  return exact === undefined ? unpack(value) : unpackBody({}, exact);
 }
 
 export function packEvent(type: string, event: object): PackedEvent {
@@ -38,15 +64,20 @@ export function packEvent(type: string, event: object): PackedEvent {
 }
 
 /** Types are erased, so only a read shows that an event or an input should have had a field. */
-export function watchMissingFields(object: object, report: (field: string) => void): object {
+export function watchMissingFields(object: object, report: (path: string) => void): object {
   const known = new Set([CALL_ID, 'toJSON']);
   return new Proxy(object, {
     get(target, field) {
-      if (typeof field === 'string' && !(field in target) && !known.has(field)) {
+      const value: unknown = Reflect.get(target, field);
+      if (typeof field !== 'string' || known.has(field)) return value;
+      if (!(field in target)) {
         known.add(field);
         report(field);
       }
-      return Reflect.get(target, field);
+      const isOutput = field === 'output' && Object.getPrototypeOf(value ?? 0) === Object.prototype;
+      return isOutput
+        ? watchMissingFields(Object(value), (inner) => report(`output.${inner}`))
+        : value;
     },
   });
 }

@@ -2,7 +2,7 @@
  * What an application's machine imports. Its file may start a demo, or import a client that cannot
  * load here. Neither matters to a protocol, which takes only the machine.
  */
-import { createActor, type AnyActorLogic, type AnyStateMachine } from 'xstate';
+import { createActor, SimulatedClock, type AnyActorLogic, type AnyStateMachine } from 'xstate';
 import { VIEW_PACKAGES } from '../../base/machine-file.ts';
 import { quoted } from '../../base/quoted.ts';
 import { listStates } from '../../kernel/stepper.ts';
@@ -19,15 +19,21 @@ export function wrapActors(isLoading: () => boolean): object {
   return { createActor: create, interpret: create };
 }
 
-/** The actor does not start if it would wait in real time. */
+/** Its timers never fire, and it does not start if it would run an actor's own code. */
 function createDemoActor(logic: AnyActorLogic, options?: object): object {
-  const actor = createActor(logic, { ...options, logger: () => {} });
+  const clock = new SimulatedClock();
+  const actor = createActor(logic, { clock, ...options, logger: () => {} });
   // Other kinds of logic have no root.
   const { root } = logic as Partial<AnyStateMachine>;
-  const waits = !root || listStates(root).some(({ invoke, after }) => invoke[0] ?? after[0]);
-  // XState throws an error in a later task unless there is an observer.
-  const subscription = actor.subscribe({ error: () => {} });
-  return Object.assign(actor, { subscribe: () => subscription }, waits && { start: () => actor });
+  const invokes = !root || listStates(root).some(({ invoke }) => invoke.length > 0);
+  // XState throws an error in a later task unless every observer takes errors.
+  const subscribe = actor.subscribe.bind(actor);
+  const observe = (next: unknown, error = () => {}, complete?: () => void) =>
+    subscribe(
+      typeof next === 'function' ? Object({ next, error, complete }) : { error, ...Object(next) },
+    );
+  observe({});
+  return Object.assign(actor, { subscribe: observe }, invokes && { start: () => actor });
 }
 
 /** Returns a `require` whose failure is thrown only when the code uses one of the exports. */

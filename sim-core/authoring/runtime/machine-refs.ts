@@ -8,8 +8,8 @@
 import type { NodeIdentity } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
 
-/** The nodes of the protocol, while a function of one of its machines runs. */
-export const references = { nodes: null as { has(node: string): boolean } | null };
+/** The nodes of the protocol and the current one, while a function of one of its machines runs. */
+export const references = { nodes: null as { has(node: string): boolean } | null, node: '' };
 
 /** The other members of an `ActorRef`. */
 const UNAVAILABLE =
@@ -25,6 +25,7 @@ export function defineReferences(): void {
   define('_parent', (name) => (name.includes('/') ? getParent(name) : undefined));
   for (const member of UNAVAILABLE.split(' ')) {
     define(member, (name) => {
+      if (getNode(name) !== references.node) return undefined;
       const advice = 'Use sendTo or raise to send it an event, and system.get to find another.';
       throw new UsageError(`The actor “${name}” has an id, but no “${member}”. ${advice}`);
     });

@@ -40,7 +40,11 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
       const known = foreign ?? [...(role?.messages.keys() ?? [])];
       const ofChildren = role?.machine ? known.filter((one) => one.endsWith(`/${type}`)) : [];
       const hint = suggestName(type, ofChildren.length > 0 ? ofChildren : known);
-      throw new UsageError(`${name} has no handler for “${type}”. ${hint}`);
+      const isLate = activation.site.role.machine && role && !role.machine && !isReply;
+      const advice = isLate
+        ? ' To answer a call later, keep event.callId and send it as callId.'
+        : '';
+      throw new UsageError(`${name} has no handler for “${type}”. ${hint}${advice}`);
     }
     if (role.machine || !role.messages.has(type)) toEventType(message.type, 'A message type');
     const body = activation.ghost?.isTraitor ? chooseBody(activation, name, type, truth) : truth;

@@ -13,7 +13,7 @@ import { guards } from './guards.ts';
 import { ACTION_LINES, findAction, getName, nameAction, nameTimer } from './machine-actions.ts';
 import { refuseSpawn, type BuiltInAction } from './machine-actions.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
-import { packEvent } from './machine-events.ts';
+import { packEvent, packValue } from './machine-events.ts';
 import { getNode, getParent } from './machine-refs.ts';
 import { sendMessage } from './messages.ts';
 import { addNote } from './node.ts';
@@ -36,6 +36,8 @@ export class Performer {
   readonly skipped: string[] = [];
   /** One per effect. */
   readonly lines: number[] = [];
+  /** True once an `assign` has stored undefined or NaN. */
+  hasStoredNothing = false;
   private readonly self: string;
   private readonly system = { get: (name: string) => this.findInSystem(name) };
 
@@ -150,6 +152,10 @@ export class Performer {
     const fields = Object.entries(Object(assignment)).map(([field, code]) => [field, get(code)]);
     const changes = typeof assignment === 'function' ? get(assignment) : Object.fromEntries(fields);
     this.context = { ...args.context, ...Object(changes) };
+    if (this.site.request.watchesFields)
+      this.hasStoredNothing ||= Object.values(Object(changes)).some(
+        (one) => one === undefined || Number.isNaN(one),
+      );
   }
 
   private send(invoked: Invoked): void {
@@ -160,7 +166,12 @@ export class Performer {
       throw new UsageError('The machine sends with a delay to a node. Wait with “after” instead.');
     if (target === null) return this.sendToNode(to, event);
     const delay = isDelayed ? this.toDelay(invoked) : null;
-    this.act({ does: 'send', ...target, event: packEvent(getName(event), event), delay });
+    this.act({
+      does: 'send',
+      ...target,
+      event: { type: getName(event), $event: packValue(event, 'event', this.activation) },
+      delay,
+    });
   }
 
   /** What a node's own machine sends to itself crosses the network, like any message to itself. */

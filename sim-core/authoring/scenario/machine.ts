@@ -49,7 +49,7 @@ export function createUserMachine(
   machine.getInitialSnapshot = (scope, input) => {
     const [context, $answers] = [restore(input), input?.$answers];
     const start = { type: START, ...($answers && { $answers }) };
-    const state = run(scope, context, start, (system) => system.start(input, context));
+    const state = run(scope, context, start, (system) => system.start(input, restore));
     return state ?? machine.resolveState({ value: {}, context, status: 'stopped' });
   };
   machine.transition = (before, input: Input, scope) => {

@@ -7,6 +7,7 @@
  * write within the step can delay the rest of it, so a timer never precedes one from before it.
  */
 import { toMultiset, type LooseJson } from '../../base/json.ts';
+import { listRacingStates } from '../stepper.ts';
 import { armedTimers, type TimerSlot } from '../timers.ts';
 import type { NodeState, PartState, World } from '../world.ts';
 import { describeNode } from './describe-node.ts';
@@ -27,7 +28,7 @@ export function describeSearchedNode(
   return order === null ? description : [description, order];
 }
 
-/** Describes what the order adds to a node's state. Returns null if it adds nothing. */
+/** Describes the order of a node's timers and eventless transitions, or returns null for none. */
 function describeTimerOrder({ parts }: NodeState): LooseJson {
   const facts = parts.flatMap((part): LooseJson[] => {
     if (!part.spec.crashPoints) return [];
@@ -35,7 +36,11 @@ function describeTimerOrder({ parts }: NodeState): LooseJson {
     const pairs = running.flatMap((first) =>
       running.filter((second) => precedes(first, second)).map(({ label }) => [first.label, label]),
     );
-    return [...pairs, ...describeSuspended(part, running)];
+    const racing =
+      part.snapshot && typeof part.snapshot.value !== 'string'
+        ? listRacingStates(part.snapshot)
+        : [];
+    return [...pairs, ...describeSuspended(part, running), ...(racing.length > 0 ? [racing] : [])];
   });
   return facts.length > 0 ? toMultiset(facts) : null;
 }

@@ -52,8 +52,10 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
   }
 
   /** Starts the machine, or restores its durable state. */
-  start(input: PartInput, context: Fields): MachineState {
+  start(given: PartInput, restore: (input: PartInput) => Fields): MachineState {
     const { root, charts, step } = this;
+    const input = this.renewContext(given);
+    const context = restore(input);
     const saved = readSaved(context);
     if (saved?.value === undefined) {
       this.runMachine(root, (scope) => charts.own.start(scope, input));
@@ -178,6 +180,14 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     actor.outcome = { does: last.does, value: last.value, line: reply.lines[0] ?? 0 };
     if (actor.chart === null) return reply;
     throw new Error('The child machine has thrown.');
+  }
+
+  private renewContext(input: PartInput): PartInput {
+    const { context: index, saves } = this.charts.declared;
+    if (index === null || (saves?.fields === 'all' && readSaved(input.restored ?? {})))
+      return input;
+    const { changes } = this.call(index, { context: {}, event: { type: 'xstate.init' } });
+    return { ...input, restored: { ...changes, ...input.restored } };
   }
 
   private count(): void {

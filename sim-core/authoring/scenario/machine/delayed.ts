@@ -9,6 +9,7 @@ import type { MachineStep } from './step.ts';
 /** Within a step, an actor that is stopping may share its name with a new one. */
 type DelayedEvent<Party> = {
   readonly timer: string;
+  readonly key: string;
   readonly from: Party;
   readonly to: Party;
   /** The id by which the sender can cancel it. */
@@ -21,7 +22,7 @@ type DelayedEvent<Party> = {
 type Pending = DelayedEvent<Actor | undefined>;
 
 export class DelayedEvents {
-  /** By the key of its timer. */
+  /** By the name and key of its timer. */
   private readonly events = new Map<string, Pending>();
 
   constructor(private readonly step: MachineStep) {}
@@ -40,10 +41,11 @@ export class DelayedEvents {
   ): void {
     const { timer, id, range } = delay;
     this.untrack(from, id);
-    let number = 1;
-    while (this.events.has(`${from.name}/${number}`)) number++;
-    const key = `${from.name}/${number}`;
-    this.events.set(key, { ...sent, from, timer, id });
+    // Each key has its own budget in a search. The id of an `after` ends with its state.
+    const label = `${from.name}/${(id ?? sent.event.type).replace(/^xstate\.after\.[^.]*\./, '')}`;
+    let key = label;
+    for (let number = 2; this.events.has(`${timer} ${key}`); number++) key = `${label} (${number})`;
+    this.events.set(`${timer} ${key}`, { ...sent, from, timer, key, id });
     this.step.emit({ type: 'setTimer', params: { name: timer, key, fires: timer, range } }, line);
   }
 
@@ -52,15 +54,18 @@ export class DelayedEvents {
     for (const [key, one] of this.events) {
       if (one.from !== from || one.isUntracked || (id !== undefined && one.id !== id)) continue;
       this.events.delete(key);
-      this.step.emit({ type: 'clearTimer', params: { name: one.timer, key, fires: one.timer } });
+      this.step.emit({
+        type: 'clearTimer',
+        params: { name: one.timer, key: one.key, fires: one.timer },
+      });
     }
   }
 
   /** Returns the event whose timer has fired, if the input is such a timer. */
   take({ type, from, key }: Input): Pending | undefined {
-    const event = from === undefined ? this.events.get(String(key)) : undefined;
-    if (event?.timer !== type) return undefined;
-    this.events.delete(String(key));
+    const event = from === undefined ? this.events.get(`${type} ${key}`) : undefined;
+    if (event === undefined) return undefined;
+    this.events.delete(`${type} ${key}`);
     this.untrack(event.from, event.id);
     return event;
   }

@@ -196,6 +196,15 @@ describe('a child machine', () => {
         states: { a: { invoke: { id: 'kid', src: x.createMachine({}) } } } }`,
       /Line 3: The machine sends to “m\/kid”, which it is not invoking now/,
     ],
+    [
+      `{ invoke: { src: x.createMachine({ entry: x.log(() => window.name) }), onError: {} } }`,
+      /window/,
+    ],
+    [
+      `{ invoke: { src: x.createMachine({}),
+        onSnapshot: { actions: x.log(({ event }) => event.snapshot.tags) } } }`,
+      /A snapshot has no field “tags”/,
+    ],
   ])('a mistake violates no-errors (%#)', (config, error) => {
     expect(getVerdict(loadMachine(config).run(), 'no-errors').sentence).toMatch(error);
   });
@@ -259,4 +268,49 @@ test('an inline actor has the name of its id, or else of its state', () => {
   const config = `{ initial: 'a', invoke: { id: 'top', src: ${NEVER} },
     states: { a: { initial: 'b', states: { b: { invoke: { src: ${NEVER} } } } } } }`;
   expect(loadTrustedScenario(writeMachine(config)).error).toMatch(/\{ top: .*, 'a.b': \{ results/);
+});
+
+/** `p` and `q` give one state value in either order, but the older region goes first. */
+const RACE = `{ type: 'parallel', context: { isOn: false, log: '' },
+  on: { go: { actions: x.assign({ isOn: true }) } },
+  states: Object.fromEntries(['p', 'q'].map((name) => [name, { initial: 'a', states: { c: {},
+    a: { on: { [name]: 'b' } },
+    b: { always: { guard: ({ context }) => context.isOn, target: 'c',
+      actions: x.sendTo('s', { type: 'log', name }) } } } }])) }`;
+
+test.each([
+  ['own', RACE, ''],
+  ['child', `{ invoke: { id: 'kid', src: x.createMachine(${RACE}) } }`, 'kid/'],
+])('the search tells apart the ages of the %s machine’s regions', (_, config, prefix) => {
+  const rest = `sim.network({ link: 'fifo' }); const s = sim.role('s', { state: { log: '' } });
+    s.on('log', (me, { name }) => { me.state.log += name; });
+    sim.role('c').onStart((me) => [...me.choose(['pq', 'qp']), 'go'].forEach((type) =>
+      me.send(m, '${prefix}' + type)));
+    for (const log of ['pq', 'qp']) sim.always(log, () => s.state.log !== log);`;
+  const { findings } = loadMachine(config, '', rest).search();
+  expect(findings.map(({ outcome }) => outcome)).toEqual(['holds', 'violated', 'violated']);
+});
+
+test.each([
+  [`{ invoke: { src: 'ask', onDone: KEEP } }`, `actors: { ask: { results: [{ z: 1, a: 2 }] } }`],
+  [`{ invoke: { src: 'ask', onDone: KEEP } }`, `actors: { ask: 's' }`],
+  [
+    `{ invoke: { src: x.createMachine({ type: 'final', output: { z: 1, a: 2 } }), onDone: KEEP } }`,
+    '',
+  ],
+])('a verdict that depends on the order in an output is no proof (%#)', (config, options) => {
+  const keep = `{ actions: x.assign({ first: ({ event }) => Object.keys(event.output)[0] }) }`;
+  const rest = `${serve(`me.reply('done', { z: 1, a: 2 })`)}
+    sim.always('a', () => m.state.context.first !== 'z');`;
+  const [, row] = loadMachine(config.replace('KEEP', keep), options, rest).check();
+  expect(row.search.outcome).toBe('not judged');
+});
+
+test('each timer of a child machine has its own budget', () => {
+  const child = `x.createMachine({ initial: 'a', states: { a: { after: { 5: 'b' } },
+    b: { after: { 5: 'c' } }, c: { type: 'final' } } })`;
+  const config = `{ initial: 'a', states: { b: {},
+    a: { invoke: { src: ${child}, onDone: 'b' } } } }`;
+  const protocol = loadMachine(config, '', `sim.always('a', () => m.state.matches('a'));`);
+  expect(getVerdict(protocol.replayCounterexample('a'), 'a').outcome).toBe('violated');
 });

@@ -7,7 +7,13 @@ import { assert } from '../../../base/assert.ts';
 import { getFields, type Fields } from '../../../base/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { isOwnKey } from '../../../base/packed.ts';
-import { listStates, readHistory, readState, type MachineState } from '../../../kernel/stepper.ts';
+import {
+  listRacingStates,
+  listStates,
+  readHistory,
+  readState,
+  type MachineState,
+} from '../../../kernel/stepper.ts';
 import { SAVED_FIELD, type MachineDeclaration } from '../../program/machine.ts';
 import { GHOST_FIELD, RUNTIME_FIELD } from '../../program/program.ts';
 import type { Actor } from './actor.ts';
@@ -21,6 +27,8 @@ type Invocation = {
   readonly value?: Json;
   readonly context?: Fields;
   readonly history?: Json;
+  /** See `listRacingStates`. */
+  readonly order?: readonly string[];
 };
 
 /** By the actor's name. An actor that has ended has no entry. */
@@ -68,25 +76,26 @@ function toSaved(declared: MachineDeclaration, root: Actor, state: MachineState)
       : Boolean(saves?.fields.includes(key));
   const context = Object.fromEntries(Object.entries(readState(state).context).filter(isKept));
   if (!saves?.value) return { context };
-  const invoked = Object.entries(toInvocations(root, true)).map(([name, { callId: _, ...one }]) => [
-    name,
-    one,
-  ]);
+  const invoked = Object.entries(toInvocations(root, true)).map(
+    ([name, { callId: _, order: __, ...one }]) => [name, one],
+  );
   return { ...describeState(state), context, invoked: Object.fromEntries(invoked) };
 }
-
-/** XState orders eventless transitions by the age of their states, which only a snapshot has. */
-const SNAPSHOTS = new WeakMap<object, MachineState>();
 
 function toInvocations(parent: Actor, keepsInputs: boolean): Invocations {
   const invocations: Record<string, Invocation> = {};
   for (const child of parent.children.values()) {
     const { name, invoke, state, callId, input, status } = child;
     if (status !== 'running' || invoke === null) continue;
+    const order = state ? listRacingStates(state) : [];
     const invocation: Invocation = state
-      ? { actor: invoke.actor, ...describeState(state), context: state.context }
+      ? {
+          actor: invoke.actor,
+          ...describeState(state),
+          context: state.context,
+          ...(order.length > 0 && { order }),
+        }
       : { actor: invoke.actor, ...(callId !== null && { callId }), ...(keepsInputs && { input }) };
-    if (state) SNAPSHOTS.set(invocation, state);
     Object.assign(invocations, { [name]: invocation }, toInvocations(child, keepsInputs));
   }
   return invocations;
@@ -96,16 +105,20 @@ export function restoreState(
   machine: AnyStateMachine,
   saved: Omit<Invocation, 'actor'>,
 ): MachineState {
-  const known = SNAPSHOTS.get(saved);
-  if (known?.machine === machine) return known;
   const findStates = (ids: Json) =>
     [ids].flat().flatMap((id) => listStates(machine.root).filter((one) => one.id === id));
   const history = Object.entries(getFields(saved.history ?? null));
-  return machine.resolveState({
+  const state = machine.resolveState({
     value: typeof saved.value === 'string' ? saved.value : Object(saved.value),
     context: saved.context,
     historyValue: Object.fromEntries(history.map(([id, ids]) => [id, findStates(ids)])),
   });
+  const { order } = saved;
+  if (order === undefined) return state;
+  return {
+    ...state,
+    _nodes: state._nodes.toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id)),
+  };
 }
 
 function describeState(state: MachineState): { value: Json; history?: Json } {

@@ -1,32 +1,37 @@
-/** Warnings about what a machine does in its application, but not here: actions and input. */
+/** Warnings about what a machine does in its application, but not here: actions and data. */
 import { formatList } from '../../../base/format.ts';
 import type { Declaration, RoleDeclaration } from '../../program/declaration.ts';
+import type { MachineRequest } from '../../program/machine.ts';
 import type { Build } from '../../program/program.ts';
 
 export class MachineWarnings {
   private readonly byRole: ReadonlyMap<RoleDeclaration, Set<string>>;
+  private readonly missing = new Set<string>();
 
   constructor({ roles }: Declaration) {
     this.byRole = new Map(roles.map((role) => [role, new Set(role.machine?.skipped)]));
   }
 
-  /** Only a run shows the functions that `enqueueActions` adds. */
+  /** Only a run shows the fields that an event lacks, and all that `enqueueActions` adds. */
   watch(build: Build): Build {
     const callMachine: Build['callMachine'] = (request) => {
-      const reply = build.callMachine(request);
-      if ('error' in reply || !reply.skipped) return reply;
+      const reply = build.callMachine({ ...request, watchesFields: true });
+      if ('error' in reply) return reply;
+      for (const field of reply.missing ?? [])
+        this.missing.add(describeMissingField(request, field));
       for (const [{ nodes }, names] of this.byRole)
-        if (nodes.includes(request.node)) reply.skipped.forEach((name) => names.add(name));
+        if (nodes.includes(request.node)) reply.skipped?.forEach((name) => names.add(name));
       return reply;
     };
     return { ...build, callMachine };
   }
 
   describe(): string[] {
-    return [...this.byRole].flatMap(([role, skipped]) => [
+    const ofRoles = [...this.byRole].flatMap(([role, skipped]) => [
       ...describeSkipped(role, [...skipped]),
       ...describeMissingInput(role),
     ]);
+    return [...ofRoles, ...this.missing];
   }
 }
 
@@ -48,4 +53,12 @@ function describeMissingInput({ name, machine }: RoleDeclaration): string[] {
   const list = formatList(fields.map((field) => `input.${field}`));
   const option = `input: { ${fields.map((field) => `${field}: …`).join(', ')} }`;
   return [`The machine “${name}” gets undefined for ${list}. Add ${option}.`];
+}
+
+function describeMissingField({ node, event }: MachineRequest, field: string): string {
+  const remedy = field.startsWith('output.') ? 'the actor’s result' : 'the message';
+  return (
+    `${node} reads event.${field}, which “${event.type}” lacks, and stores undefined or NaN. ` +
+    `Add that field to ${remedy}.`
+  );
 }
