@@ -16,7 +16,7 @@ import type { Guide } from './guide.ts';
 import { isLogEdge, listSenders } from './relatives.ts';
 import type { DisplayEvent, NodeSnapshot, Trace } from './trace.ts';
 import { formatUserCall, SLEEP_TIMER } from './user-events.ts';
-import { describeScript, getScript } from './user-script.ts';
+import { describeScript, getScript, listChildMachines } from './user-script.ts';
 import { phraseFact } from './words/facts.ts';
 
 /** Event kinds that are omitted by default, because they add little to the previous line. */
@@ -183,6 +183,8 @@ function flattenUserState(state: NodeSnapshot | null): Map<string, string> {
   const { value = null, context = {}, runtime } = state?.parts[0] ?? {};
   const fields = new Map(listOwnFields(context).map(([field, held]) => [field, formatData(held)]));
   if (value !== null && canonical(value) !== '{}') fields.set('(state)', formatData(value));
+  for (const [, { actor, value: inner = null }] of listChildMachines(runtime))
+    fields.set(`(${String(actor)})`, formatData(inner));
   const waits = describeScript(runtime);
   if ('waiting' in getScript(runtime ?? null)) fields.set('(script)', waits).set('(waits)', 'none');
   else fields.set('(script)', 'ended').set('(waits)', waits || 'none');

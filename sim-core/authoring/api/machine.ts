@@ -23,7 +23,13 @@ interface MachineFields<Value, Context> {
 export interface MachineState<Value, Context> extends MachineFields<Value, Context> {
   /** True in this state or one of its children, as in XState: `matches('paying.card')`. */
   matches(state: StatePattern): boolean;
+  /** The child machines that are running, by `id`, or else by `src`. */
+  readonly children: Readonly<Record<string, ChildState | undefined>>;
 }
+
+type ChildState = MachineState<unknown, Record<string, unknown>>;
+
+type EventData = Readonly<Record<string, unknown>>;
 
 type StatePattern = string | { readonly [state: string]: StatePattern };
 
@@ -36,8 +42,13 @@ export interface MachineOptions<Context, Input> extends Omit<NodeOptions<Context
    * no entry.
    */
   readonly actors?: Readonly<Record<string, Who | RequestBinding | OutcomeBinding>>;
-  /** An example of each event that has data. Its strings and integers are a command's arguments. */
-  readonly events?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  /**
+   * An example of each event that has data. Its strings and integers are a command's arguments. A
+   * function computes the data of each such command or message, as a screen does from the context.
+   */
+  readonly events?: Readonly<
+    Record<string, EventData | ((state: { context: Context }) => EventData)>
+  >;
   /**
    * The fields of the context that survive a crash, and `'value'` for the state. `true` keeps all
    * of them, as a persisted snapshot does.

@@ -107,6 +107,16 @@ const ISO = new RegExp(`^${ISO_DATE}${ISO_TIME}(?:Z|([+-])(\\d\\d):?(\\d\\d))?$`
 /** The parts of a date. A setter also takes the later parts of its group. */
 const PARTS = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Milliseconds', 'Day'];
 
+/** The methods that take a language ignore it, and give ISO text. */
+const LOCAL_FORMATS = { Date: [0, -14], Time: [-13, -5] };
+
+for (const [part, range] of Object.entries(LOCAL_FORMATS)) {
+  const value = function (this: UtcDate): string {
+    return this.iso?.slice(...range) ?? 'Invalid Date';
+  };
+  Object.defineProperty(UtcDate.prototype, `toLocale${part}String`, { value, writable: true });
+}
+
 Object.defineProperty(UtcDate, 'name', { value: 'Date' });
 for (const [index, part] of PARTS.entries()) {
   const get = function (this: UtcDate): number | undefined {

@@ -8,7 +8,7 @@ import type { Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import type { NodeView } from '../../kernel/system-view.ts';
 import type { Fidelity, Loss } from './fidelity.ts';
-import type { CallIdReads } from './program.ts';
+import { RUNTIME_FIELD, type CallIdReads } from './program.ts';
 
 /** The statechart of a role's machine, or of a child machine. */
 export interface ChartDeclaration {
@@ -186,13 +186,18 @@ export function nameChild(parent: string, id: string): string {
   return `${parent}/${id.replaceAll('%', '%25').replaceAll('/', '%2F')}`;
 }
 
-/** Returns a node's state value and context. A crashed node has those that it would restore. */
+/** Returns a node's state value, context and child machines, or those that it would restore. */
 export function readMachine(
   declared: MachineDeclaration,
   { name, value, fields }: NodeView,
-): { readonly value: Json; readonly fields: Fields } {
+): { readonly value: Json; readonly fields: Fields; readonly children: Fields } {
   const saved = getFields(fields[SAVED_FIELD] ?? null);
+  const { invoked = null } = value === null ? saved : getFields(fields[RUNTIME_FIELD] ?? null);
+  const machines = Object.entries(getFields(invoked)).filter(
+    ([, one]) => 'value' in getFields(one),
+  );
   return {
+    children: Object.fromEntries(machines),
     value: value ?? saved['value'] ?? declared.value,
     fields: { ...declared.contexts[name], ...getFields(saved['context'] ?? null), ...fields },
   };

@@ -6,7 +6,7 @@ import { protocol } from '../api/protocol.ts';
 import { findLine, listLines, SCRIPT_LINES, UsageError } from '../program/errors.ts';
 import type { ProtocolModule } from './create-program.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
-import { CONSTANT_SOURCES, guards } from './guards.ts';
+import { guards } from './guards.ts';
 import { UncarriedError, wrapActors } from './machine-imports.ts';
 import { ACTION_LINES } from './machine-actions.ts';
 import { runModules, type FileFunction, type Linked } from './modules.ts';
@@ -66,7 +66,7 @@ function importModule(name: string, file: string): unknown {
     return {
       ...xstate,
       ...Object.fromEntries(actions),
-      ...wrapActors(() => guards.machine === CONSTANT_SOURCES),
+      ...wrapActors(() => guards.machine?.isLoading === true),
     };
   }
   if (!NODE_MODULES.includes(name.replace(/[:/].*/, '')))

@@ -46,7 +46,7 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
   const types = [...own.events, ...Object.keys(routes)];
   for (const type of types) role.messages.set(type, unused);
   for (const timer of [...listDelays(source), ...results]) role.timers.set(timer, unused);
-  const commands = declareEvents(types, toTable(options, 'events'));
+  const commands = declareEvents(types, source.events);
   const declaration: MachineDeclaration = {
     ...chart,
     value: pack(machine.resolveState({ value: {}, context: {} }).value, 'The state value'),
@@ -80,6 +80,7 @@ function createSource(options: Options, nodes: readonly string[]): MachineSource
     inputs: new Map(nodes.map((node) => [node, toInput(node)])),
     delays: { ...Object(options['delays']) },
     actors: toTable(options, 'actors'),
+    events: toTable(options, 'events'),
     ignore: toList(options['ignore'] ?? []),
     charts: [],
     children: [],

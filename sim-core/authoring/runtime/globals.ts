@@ -7,7 +7,7 @@ import { joinParts, parseDate, UtcDate } from '../program/date.ts';
 import { UsageError } from '../program/errors.ts';
 import { clone } from './clone.ts';
 import { CONSOLE } from './console.ts';
-import { CONSTANT_SOURCES, guards, type MachineSources } from './guards.ts';
+import { guards, type MachineSources } from './guards.ts';
 
 /** A use of real time or randomness. `advice` names the replacement that a handler has. */
 export class NondeterminismError extends UsageError {
@@ -66,7 +66,7 @@ function refuse(problem: string, advice?: string): () => never {
 /** A machine's file may start a demo as it loads. Its timers never fire. */
 function refuseTimer(name: string): () => number {
   const refused = refuse(`${name} waits in real time.`, USE_TIMER);
-  return () => (guards.machine === CONSTANT_SOURCES ? 0 : refused());
+  return () => (guards.machine?.isLoading === true ? 0 : refused());
 }
 
 function getSources(name: string, advice: string): MachineSources {

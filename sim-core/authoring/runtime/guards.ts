@@ -27,10 +27,16 @@ export interface MachineSources {
   now(): number;
   /** At least 0, and less than 1. */
   random(): number;
+  /** True at a file's top level and in an initial context. */
+  readonly isLoading?: boolean;
 }
 
 /** For code that runs before any node does, such as a file's top level. */
-export const CONSTANT_SOURCES: MachineSources = { now: () => 0, random: () => 0.5 };
+export const CONSTANT_SOURCES: MachineSources = {
+  now: () => 0,
+  random: () => 0.5,
+  isLoading: true,
+};
 
 const ASYNC_IN_MACHINE =
   'A machine’s step calls this async function, which a protocol cannot run. ' +
@@ -83,12 +89,12 @@ export const guards = {
 
   /** Stands for the body of an async function. A machine's file may call one as it loads. */
   refuseAsync(line: number, message: string): object {
-    if (guards.machine === CONSTANT_SOURCES) return PENDING;
+    if (guards.machine?.isLoading) return PENDING;
     return guards.refuse(line, guards.machine ? ASYNC_IN_MACHINE : message);
   },
 
   readGlobal(name: string, member: string): unknown {
-    const phase = guards.machine === CONSTANT_SOURCES ? 'loading' : 'step';
+    const phase = guards.machine?.isLoading ? 'loading' : 'step';
     return readGlobal(name, member, guards.machine && phase);
   },
 

@@ -29,7 +29,11 @@ export function createContexts(
   const watch = (read: () => number) => (): number => ((isVarying = true), read());
   defineReferences();
   references.nodes = inputs;
-  guards.machine = { now: watch(CONSTANT_SOURCES.now), random: watch(CONSTANT_SOURCES.random) };
+  guards.machine = {
+    now: watch(CONSTANT_SOURCES.now),
+    random: watch(CONSTANT_SOURCES.random),
+    isLoading: true,
+  };
   try {
     const entries = [...inputs].map(([self, given]) => {
       const input = isDefaultInput

@@ -36,9 +36,7 @@ export function findAction({ machine }: Chart, reference: unknown): BuiltInActio
   const action: BuiltInAction = Object(
     name === '' ? reference : machine.implementations.actions[name],
   );
-  if (typeof action.resolve !== 'function') return null;
-  if (action.type !== 'xstate.spawnChild' && action.type !== 'xstate.stopChild') return action;
-  throw new UsageError(SPAWNS, ACTION_LINES.get(action));
+  return typeof action.resolve === 'function' ? action : null;
 }
 
 /** The name by which `ignore` lists an action. An anonymous function has the name of its place. */

@@ -174,3 +174,18 @@ test.each([
     warnings.map((one) => expect.stringMatching(one)),
   );
 });
+
+test('an event can get data from the context, as from a screen', () => {
+  const config = `{ context: { id: 7 }, on: { go: { actions: x.log(({ event }) => event) } } }`;
+  const events = 'events: { go: ({ context }) => ({ id: context.id, n: 0 }) }';
+  expect(loadMachine(config, events, send('go')).listNotes()).toEqual([
+    '{from: "c", id: 7, n: 2, type: "go"}',
+  ]);
+});
+
+test('a date has one format in any language', () => {
+  const format = `[new Date().toLocaleDateString('de'), new Date(61000).toLocaleTimeString()]`;
+  expect(loadMachine(`{ entry: x.log(() => ${format}) }`).listNotes()).toEqual([
+    '["1970-01-01", "00:01:01"]',
+  ]);
+});

@@ -32,7 +32,7 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
   const { activation } = call;
   guards.iterations = 0;
   guards.log = (text) => addNote(activation, text);
-  guards.machine = createSources(activation, request);
+  guards.machine = { ...createSources(activation, request), isLoading: called.kind === 'context' };
   [references.nodes, references.node] = [site.definition.roleByNode, site.node];
   try {
     const reply = call.run();
@@ -210,15 +210,28 @@ class MachineCall {
     if (input.from === undefined) {
       const event = this.source.commands.get(String(input['name']))?.(input['args']);
       assert(event !== undefined, 'only a declared command is given');
-      return void this.performer.raised.push(
-        packEvent(String(event['type']), { from: node, ...event }),
-      );
+      return this.raise(String(event['type']), { from: node, ...event });
     }
     const { type, body } = receiveMessage(this.activation, input);
     const field = ['type', 'callId'].find((one) => one in body);
-    if (field === undefined || isReplyToCall(node, input)) return;
+    if (isReplyToCall(node, input)) return;
+    if (field === undefined)
+      return this.findData(type) ? this.raise(type, unpackEvent(input)) : undefined;
     throw new UsageError(
       `A machine’s event has its own “${field}”. Rename that field of “${type}”.`,
     );
+  }
+
+  /** The event's own fields win over the computed ones. */
+  private raise(type: string, event: object): void {
+    const { performer } = this;
+    const data: object = Object(performer.evaluate(this.findData(type) ?? {}));
+    const whole = Object.defineProperties({ ...data }, Object.getOwnPropertyDescriptors(event));
+    performer.raised.push(packEvent(type, whole));
+  }
+
+  private findData(type: string): unknown {
+    const { events } = this.source;
+    return Object.hasOwn(events, type) && typeof events[type] === 'function' ? events[type] : null;
   }
 }

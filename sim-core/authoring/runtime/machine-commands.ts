@@ -25,12 +25,13 @@ export function declareEvents(types: readonly string[], given: unknown): EventCo
   for (const [type, example] of Object.entries(examples)) {
     if (!matchesType(types, type))
       throw new UsageError(`The machine has no event “${type}”. ${suggestName(type, types)}`);
-    if (!isRecord(example))
+    if (!isRecord(example) && typeof example !== 'function')
       throw new UsageError(`The example of “${type}” should be an object, not ${show(example)}.`);
   }
   const exact = [...types, ...Object.keys(examples)].filter((type) => !WILDCARD.test(type));
   const commands = exact.map((type) => {
-    const command = toCommand(type, Object.hasOwn(examples, type) ? Object(examples[type]) : {});
+    const example = Object.hasOwn(examples, type) ? examples[type] : {};
+    const command = toCommand(type, isRecord(example) ? { ...example } : {});
     return [command.name, command] as const;
   });
   return [...new Map(commands).values()];

@@ -11,6 +11,7 @@ export interface MachineSource {
   /** The options of `sim.machine`. */
   readonly delays: Options;
   readonly actors: Options;
+  readonly events: Options;
   readonly ignore: readonly unknown[];
   /** The role's own machine comes first. */
   readonly charts: Chart[];

@@ -2,7 +2,6 @@
 import { matchesState, type StateValue } from 'xstate';
 import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { isOwnKey } from '../../base/packed.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import { CALL_ID, keepIds, watchCallId } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
@@ -12,6 +11,7 @@ import { toBody } from '../program/payload.ts';
 import type { Activation } from './activation.ts';
 import { current, unpackBody } from './faithful/keeper.ts';
 import { createFieldGuard } from './field-guard.ts';
+import { unpackContext } from './machine-context.ts';
 
 /** A message's own field `from` wins over its sender, so a forwarded event stays the same. */
 export function unpackEvent(input: Input): object {
@@ -35,11 +35,10 @@ export function unpackEvent(input: Input): object {
 const guardSnapshot = createFieldGuard('A snapshot');
 
 function unpackSnapshot({ value = null, context = null }: Fields): object {
-  const own = Object.entries(getFields(context)).filter(([key]) => isOwnKey(key));
   const snapshot = {
     status: 'active',
     value: unpack(value),
-    context: unpack(Object.fromEntries(own)),
+    context: unpackContext(context),
   };
   // The value comes from a machine.
   const matches = (state: StateValue): boolean => matchesState(state, value as StateValue);

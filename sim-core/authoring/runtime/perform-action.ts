@@ -130,6 +130,9 @@ export class Performer {
         return this.raise(invoked);
       case 'xstate.cancel':
         return this.cancel(String(this.evaluate(action.sendId, params)));
+      case 'xstate.spawnChild':
+      case 'xstate.stopChild':
+        return refuseSpawn();
       case 'xstate.emit':
         return addNote(activation, `emits ${getName(this.getEvent(invoked))}`);
       default: {

@@ -1,5 +1,4 @@
 /** What a claim reads: node states, messages in flight and true time. Each read returns a copy. */
-import { matchesState, type StateValue } from 'xstate';
 import type { Fields } from '../../base/fields.ts';
 import { canonical } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
@@ -14,7 +13,8 @@ import { isTraitor } from '../program/program.ts';
 import type { Definition, Reading, RoleDefinition } from './definition.ts';
 import { createFieldGuard } from './field-guard.ts';
 import { guards } from './guards.ts';
-import { checkPattern, getContextGuard, widenRole } from './machine-context.ts';
+import { widenRole } from './machine-context.ts';
+import { getContextGuard, toMachineState } from './machine-state.ts';
 import { current, unpackBody } from './faithful/keeper.ts';
 
 /** Thrown if a claim reads a time during model checking. */
@@ -60,21 +60,19 @@ export function readNodes(definition: Definition, role: RoleDefinition): NodeRea
 export function readState(role: RoleDefinition, view: NodeView, reads: Reading['reads']): object {
   if (role.machine === null) return readFields(role, view, reads);
   const { machine } = role;
-  const { value, fields } = readMachine(machine.declaration, view);
-  const readValue = (): StateValue => {
-    reads?.push([view.name, '$value']);
-    return Object(unpack({ value })).value;
-  };
+  const { value, fields, children } = readMachine(machine.declaration, view);
   const wide = widenRole(role, Object.keys(fields));
-  const state = {
-    get value() {
-      return readValue();
-    },
-    context: readFields(wide, { ...view, fields }, reads, getContextGuard(machine)),
-  };
-  const matches = (pattern: StateValue): boolean =>
-    matchesState(checkPattern(machine.own.machine.root, pattern), readValue());
-  return guardState(Object.defineProperty(state, 'matches', { value: matches }));
+  const context = readFields(
+    wide,
+    { ...view, fields },
+    reads,
+    getContextGuard(machine, machine.own),
+  );
+  const see = (field: string): void => void reads?.push([view.name, field]);
+  return toMachineState(
+    { machine, children, see },
+    { name: view.name, chart: machine.own, value, context },
+  );
 }
 
 function readFields(

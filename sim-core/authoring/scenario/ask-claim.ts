@@ -76,11 +76,11 @@ export function isRelevantChange(claim: UserClaim, before: NodeView, after: Node
   // A step that changes nothing leaves no trace in a search, so it does not count in a run either.
   const role = claim.build.declaration.roles.find(({ nodes }) => nodes.includes(after.name));
   const describe = (view: NodeView): string => {
-    const { value, fields } = role?.machine
+    const { value, fields, children } = role?.machine
       ? readMachine(role.machine, view)
-      : { value: null, fields: { ...role?.state, ...view.fields } };
+      : { value: null, children: null, fields: { ...role?.state, ...view.fields } };
     const keys = Object.keys(fields).filter((key) => isOwnKey(key) || key === CLASS);
-    return canonical([value, keys.sort().map((key) => [key, fields[key] ?? null])]);
+    return canonical([value, children, keys.sort().map((key) => [key, fields[key] ?? null])]);
   };
   return describe(before) !== describe(after);
 }

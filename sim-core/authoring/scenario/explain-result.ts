@@ -2,7 +2,7 @@
  * The verdict of a user's claim. Its sentence quotes the fields that the condition read, and its
  * witness is the steps that last changed them.
  */
-import { getFields, getOwn } from '../../base/fields.ts';
+import { getFields, getOwn, type Fields } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { formatKey } from '../../base/packed.ts';
@@ -127,17 +127,26 @@ function hasWaitingScript({ status, fields }: NodeView): boolean {
   return status === 'up' && describeScript(fields[RUNTIME_FIELD]) !== '';
 }
 
+/** Returns the state value of each child machine, by the name of its actor. */
+function describeChildren(children: Fields): Json {
+  const all = Object.values(children).map(getFields);
+  return Object.fromEntries(all.map(({ actor, value = null }) => [String(actor), value]));
+}
+
 function describeField(claim: UserClaim, run: RunSoFar, node: string, field: string): Detail {
   const role = claim.build.declaration.roles.find(({ nodes }) => nodes.includes(node));
   const read = (view: NodeView): Json => {
     if (field === '$up') return view.status !== 'down';
     if (field === '$traitor') return isTraitor(view);
+    if (field === '$children' && role?.machine)
+      return describeChildren(readMachine(role.machine, view).children);
     const { value, fields } = role?.machine
       ? readMachine(role.machine, view)
       : { value: view.value, fields: { ...role?.state, ...view.fields } };
     return (field === '$value' ? value : getOwn(fields, field)) ?? null;
   };
-  const name = `${node}.${field === '$value' ? 'value' : formatKey(field)}`;
+  const isOfMachine = field === '$value' || field === '$children';
+  const name = `${node}.${isOfMachine ? field.slice(1) : formatKey(field)}`;
   const { change } = run.subject;
   if (change) {
     const [before, after] = change.map((view) => formatBriefly(read(view)));

@@ -27,7 +27,7 @@ export interface SearchedClaim {
 }
 
 const READINGS =
-  `a node reads a clock, or calls me.random with more than ${MAX_DRAWN_VALUES} values or ` +
+  `a node reads a clock, or draws a random number with more than ${MAX_DRAWN_VALUES} values or ` +
   `${formatNumber(MAX_DRAWN_COMBINATIONS)} combinations in one step. The search tries only one ` +
   'value there';
 

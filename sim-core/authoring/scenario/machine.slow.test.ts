@@ -266,8 +266,6 @@ describe('crashes', () => {
 
 test.each([
   [`{ context: ({ spawn }) => ({ a: spawn('b') }) }`, '', /^Line 3: The machine spawns/],
-  [`{ entry: x.spawnChild('a') }`, '', /^Line 3: .* spawns or stops an actor/],
-  [`{ exit: x.stopChild('a') }`, '', /^Line 3: .* spawns or stops an actor/],
   [`{ on: { a: { guard: 'b' } } }`, '', /^Line 4: The machine has no guard “b”/],
   [`{ context: { a: /b/ } }`, '', /^Line 4: context.a is an instance of RegExp/],
   [`{ after: { soon: {} } }`, '', /^Line 4: The delay “soon” has no length/],
@@ -290,6 +288,8 @@ test.each([
   [`on: { go: { actions: x.assign({ n: () => () => 1 }) } }`, /Line 3: context.n is a function/],
   [`entry: x.assign({ n: ({ spawn }) => spawn('a') })`, /Line 3: The machine spawns/],
   [`entry: x.enqueueActions(({ enqueue }) => enqueue.raise({ type: 'a' }, { delay: 1 }))`, /named/],
+  [`entry: x.spawnChild('a')`, /Line 3: .* spawns or stops an actor/],
+  [`entry: x.stopChild('a')`, /Line 3: .* spawns or stops an actor/],
   [`entry: x.sendParent({ type: 'a' })`, /Line 3: The machine sends to its parent/],
   [`entry: x.sendTo('c', { type: 'a' }, { delay: 1 })`, /Line 3: .* sends with a delay/],
   [`entry: x.log(({ self }) => self.getSnapshot())`, /Line 3: .* has an id, but no “getSnapshot”/],

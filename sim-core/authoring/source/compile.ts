@@ -113,6 +113,7 @@ function replaceNode(
   const defers = file.isImported || (file.hasMachine && !isHandler);
   const meta = defers ? replaceMeta(node) : null;
   if (meta !== null) return [replaceCode(file.code, node, meta)];
+  if (defers && isDateFormat(node)) return null;
   const refusal = findRefusal(node, file.lines);
   if (refusal === null) return null;
   const method = 'params' in node ? 'refuseAsync' : 'refuse';
@@ -155,6 +156,12 @@ function isAssigned(name: string, node: AnyNode): boolean {
   if (node.type === 'UpdateExpression' && isVariable(node.argument)) return true;
   if (node.type === 'AssignmentExpression' && isVariable(node.left)) return true;
   return listChildren(node).some((child) => isAssigned(name, child));
+}
+
+/** Only a date has these methods, and a protocol's date has one fixed format for each. */
+function isDateFormat(node: AnyNode): boolean {
+  if (node.type !== 'MemberExpression' || node.property.type !== 'Identifier') return false;
+  return /^toLocale(?:Date|Time)String$/.test(node.property.name);
 }
 
 /** Returns why the node would make a run differ between JavaScript engines, or null. */

@@ -160,6 +160,19 @@ describe('a child machine', () => {
       ]);
     });
 
+    test.each([
+      [`children.kid?.matches('on') !== true`, /m.children = \{kid: "on"\}/],
+      ['children.kid?.context.n !== 2', /m.children/],
+      ['!children.kit', /no field “kit”. Did you mean “kid”/],
+    ])('is seen by the claim %s', (claim, sentence) => {
+      const inner = `x.createMachine({ initial: 'off', states: { on: {},
+        off: { on: { go: { target: 'on', actions: x.assign({ n: 2 }) } } } } })`;
+      const parent = `{ invoke: { id: 'kid', src: ${inner} } }`;
+      const rest = `${send('kid/go')} sim.always('a', () => { const { children } = m.state;
+        return ${claim}; });`;
+      expect(getVerdict(loadMachine(parent, '', rest).run(), 'a').sentence).toMatch(sentence);
+    });
+
     test('gets a command', () => {
       const { scenario, spec } = loadMachine(config, `events: { 'kid/go': { n: 1 } }`);
       const interventions = [{ do: 'command', at: 5, node: 'm', name: 'kid/go', args: ['4'] }];

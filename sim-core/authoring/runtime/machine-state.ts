@@ -1,0 +1,94 @@
+/** What a claim reads of a machine. A misspelt field, state or child is an error. */
+import { matchesState, pathToStateValue, type AnyStateNode, type StateValue } from 'xstate';
+import { getItem } from '../../base/checked.ts';
+import { getFields, type Fields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import { suggestName, UsageError } from '../program/errors.ts';
+import { nameChild } from '../program/machine.ts';
+import { createFieldGuard, type FieldGuard } from './field-guard.ts';
+import { mayAssign, unpackContext } from './machine-context.ts';
+import type { Chart, MachineSource } from './machine-definition.ts';
+
+interface NodeReading {
+  readonly machine: MachineSource;
+  /** The running child machines at any depth, by name. */
+  readonly children: Fields;
+  /** Records a read, for the claim's explanation. */
+  readonly see: (field: '$value' | '$children') => void;
+}
+
+interface ActorReading {
+  readonly name: string;
+  readonly chart: Chart;
+  readonly value: Json;
+  readonly context: object;
+}
+
+const guardState = createFieldGuard('The state');
+
+export function toMachineState(node: NodeReading, actor: ActorReading): object {
+  const readValue = (): StateValue => {
+    if (!actor.name.includes('/')) node.see('$value');
+    return JSON.parse(JSON.stringify(actor.value));
+  };
+  const state = {
+    get value() {
+      return readValue();
+    },
+    context: actor.context,
+  };
+  const matches = (pattern: StateValue): boolean =>
+    matchesState(checkPattern(actor.chart.machine.root, pattern), readValue());
+  const children = { get: () => readChildren(node, actor) };
+  return guardState(Object.defineProperties(state, { matches: { value: matches }, children }));
+}
+
+/** A child machine that is not running is undefined. */
+function readChildren(node: NodeReading, parent: ActorReading): object {
+  const { machine, children, see } = node;
+  see('$children');
+  const states: Record<string, object | undefined> = {};
+  for (const { prefix, id, child } of parent.chart.machines) {
+    const [name, chart] = [nameChild(parent.name, id), getItem(machine.charts, child + 1)];
+    const { value, context = null } = getFields(children[name] ?? null);
+    const read = () => getContextGuard(machine, chart)(unpackContext(context));
+    states[prefix] ??=
+      value === undefined
+        ? undefined
+        : toMachineState(node, { name, chart, value, context: read() });
+  }
+  return createFieldGuard('“children”')(states);
+}
+
+const GUARDS = new WeakMap<Chart, FieldGuard>();
+
+/** Lets a claim read an optional field, but not a misspelt one. */
+export function getContextGuard(machine: MachineSource, chart: Chart): FieldGuard {
+  const known = GUARDS.get(chart);
+  if (known) return known;
+  const optional = new Set<string>();
+  const isOptional = (field: string): boolean =>
+    optional.has(field) || (mayAssign(machine, chart, field) && Boolean(optional.add(field)));
+  const guard = createFieldGuard('The state', isOptional);
+  GUARDS.set(chart, guard);
+  return guard;
+}
+
+/** Throws for a state that does not exist. XState would say that it does not match. */
+function checkPattern(parent: AnyStateNode, pattern: StateValue): StateValue {
+  const path = typeof pattern === 'string' && !Object.hasOwn(parent.states, pattern);
+  const value = path ? pathToStateValue(pattern.split('.')) : pattern;
+  const entries =
+    typeof value === 'string' ? [[value, {}] as const] : Object.entries(Object(value));
+  for (const [key, within] of entries) {
+    const child = Object.hasOwn(parent.states, key) ? parent.states[key] : undefined;
+    if (child === undefined) {
+      const hint = suggestName(key, Object.keys(parent.states));
+      throw new UsageError(
+        `The machine has no state “${[...parent.path, key].join('.')}”. ${hint}`,
+      );
+    }
+    checkPattern(child, typeof within === 'string' ? within : Object(within));
+  }
+  return pattern;
+}
