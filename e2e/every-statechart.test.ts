@@ -53,7 +53,7 @@ async function inspectRun(page: Page, run: SampledRun): Promise<void> {
     const tab = inspector(page).getByRole('tab', { name: part, exact: true });
     if (await tab.isVisible()) await tab.click();
     const statechart = inspector(page).getByRole('img', {
-      name: `State machine of ${node}’s ${part}: in`,
+      name: `State machine of ${node}${part === node ? '' : `’s ${part}`}: in`,
     });
     await expectNoFailure(page, link);
     // The classics are written with handlers, which have transitions but no states.

@@ -8,14 +8,32 @@ test.use({ viewport: { width: 1280, height: 720 } });
 
 test('a lane’s name opens its statechart, which follows the playhead', async ({ page }) => {
   await open(page, '#/raft/election?seed=1');
-  await page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name: 'S3' }).click();
-  await page.getByRole('menu').press('Escape');
+  await selectLane(page, 'S3');
   const time = page.getByRole('slider', { name: 'Time' });
   await time.press('End');
   await expectActiveState(page, 'leader');
   await time.press('Home');
   await expectActiveState(page, 'candidate');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expectActiveState(page, 'leader');
+});
+
+test('a question and its answer show a selected node’s statechart', async ({ page }) => {
+  await open(page, '#/raft/forgotten-vote');
+  await selectLane(page, 'S2');
+  await expectActiveState(page, 'follower');
+  await page.getByRole('button', { name: 'Show me' }).click();
+  await expect(page.getByRole('region', { name: 'Chart' })).toHaveCount(0);
+  await selectLane(page, 'S2');
+  await page.keyboard.press('n');
+  await expect(page.getByRole('img', { name: /^State machine of S2/ })).toBeInViewport();
+});
+
+test('a phone shows a selected node’s statechart in the lab', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await open(page, '#/raft/election?seed=1');
+  await selectLane(page, 'S3');
+  await page.getByRole('slider', { name: 'Time' }).press('End');
   await expectActiveState(page, 'leader');
 });
 
@@ -43,6 +61,11 @@ test('a machine’s live event moves its statechart, and the link replays it', a
   await page.reload();
   await expectActiveState(page, 'ajar');
 });
+
+async function selectLane(page: Page, name: string): Promise<void> {
+  await page.getByRole('list', { name: 'Nodes' }).getByRole('button', { name }).click();
+  await page.getByRole('menu').press('Escape');
+}
 
 async function expectActiveState(page: Page, name: string): Promise<void> {
   const chart = page.getByRole('region', { name: 'Chart' });

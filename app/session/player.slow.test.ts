@@ -19,12 +19,8 @@ import {
   type PlayerChange,
   type Player,
 } from './player.ts';
-import {
-  findOtherEnd,
-  findNeighbour,
-  findNeighbourOnLane,
-  listVisibleEvents,
-} from '../model/axis/steps.ts';
+import { findNeighbour, findNeighbourOnLane, listVisibleEvents } from '../model/axis/steps.ts';
+import { findOtherEnd } from '../model/axis/other-end.ts';
 
 const { trace, spans } = sampleRun();
 const shown = listVisibleEvents(trace, false);

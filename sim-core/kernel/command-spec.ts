@@ -8,6 +8,8 @@ export interface CommandSpec {
   /** What the command does, in a few words: "Creates an entry". */
   readonly about: string;
   readonly args: readonly ArgumentSpec[];
+  /** Set for an event of a user's machine. Its arguments come from the option `events`. */
+  readonly isEvent?: true;
 }
 
 export interface ArgumentSpec {

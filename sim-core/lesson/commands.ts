@@ -40,7 +40,11 @@ export function findCommandError(command: Command, known: readonly NodeCommand[]
   const usage = `Write “${formatUsage(spec)}”.`;
   if (args.length > spec.args.length) {
     const extra = quoted(args[spec.args.length]);
-    return `${name} has no use for ${extra}. ${usage} Put quotes around a value with spaces.`;
+    const advice =
+      spec.isEvent && spec.args.length === 0
+        ? 'To give it data, add an example to the machine’s option “events”.'
+        : 'Put quotes around a value with spaces.';
+    return `${name} has no use for ${extra}. ${usage} ${advice}`;
   }
   for (const [index, expected] of spec.args.entries()) {
     const given = args[index];

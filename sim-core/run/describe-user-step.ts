@@ -12,7 +12,7 @@ import { CLASS, formatKey, isAtomic, listOwnFields, MAP, SET, shorten } from '..
 import type { DisplayEvent, PartSnapshot, Trace } from '../trace/trace.ts';
 import { describeSkipped, findTimedActor, formatUserCall } from '../trace/user-events.ts';
 import { listMailbox, listRequests } from '../trace/user-script.ts';
-import { formatLeaves } from '../trace/value-intervals.ts';
+import { formatMachineState } from '../trace/value-intervals.ts';
 import { phraseFact } from '../trace/words/facts.ts';
 import { describeUserMessage } from '../trace/words/messages.ts';
 
@@ -136,8 +136,8 @@ function describeChanges(trace: Trace, { index, type }: DisplayEvent): string[] 
   const [before, after] = [getPart(trace, lane, previous), getPart(trace, lane, index)];
   if (!after) return [];
   const changes = formatChanges(before?.context ?? {}, omitBookkeeping(trace, lane, after.context));
-  const state = formatLeaves(after.value);
-  const hasMoved = state !== '' && state !== formatLeaves(before?.value ?? null);
+  const state = formatMachineState(after.value, after.runtime);
+  const hasMoved = state !== '' && state !== formatMachineState(before?.value, before?.runtime);
   const isKept = listMailbox(after.runtime).length > listMailbox(before?.runtime).length;
   const requests = new Map(listRequests(after.runtime));
   const resumed = listRequests(isStart ? null : before?.runtime)

@@ -1,4 +1,5 @@
 /** Intervals during which a node held each value, such as `car = roadster`. */
+import { getFields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import { formatData, formatShortData, shorten } from '../base/packed.ts';
 import { matchesFields, type Pattern } from '../kernel/pattern.ts';
@@ -45,19 +46,25 @@ export function findValueIntervals(
 ): readonly ValueInterval[] {
   const { part, path, fact, nodes } = location;
   const [field = '', ...inside] = path;
+  const isState = path.length === 0;
+  const trace = isState ? openTrace(data) : null;
   const found: { -readonly [Field in keyof ValueInterval]: ValueInterval[Field] }[] = [];
   const open = new Map<number, (typeof found)[number]>();
   const changes = fact
     ? listFactChanges(data, { ...fact, kind: 'fact', part }, field)
-    : listMachineChanges(data, new Set([field]));
+    : listMachineChanges(data, new Set([isState ? '$runtime' : field]));
   const formatField = data.guide?.words?.isLiteral ? formatOwnValue : formatValue;
-  const format = path.length === 0 ? formatLeaves : formatField;
   for (const change of changes) {
     const name = data.nodes[change.lane]?.name ?? '';
-    if (change.part !== part || change.field !== field || !(nodes?.includes(name) ?? true))
+    if (
+      change.part !== part ||
+      !(isState || change.field === field) ||
+      !(nodes?.includes(name) ?? true)
+    )
       continue;
-    const value = valueAt(change.value, inside);
-    const words = format(value);
+    const machine = trace?.stateAt(change.lane, change.step)?.parts[0];
+    const value = machine ? machine.value : valueAt(change.value, inside);
+    const words = isState ? formatMachineState(value, machine?.runtime) : formatField(value);
     const isShown = keepsEmpty ? !change.isRemoved : !/^(?:null|undefined|\{\}|\[\])$/.test(words);
     const text = isShown ? formatLabel(location, words) : '';
     const before = open.get(change.lane);
@@ -118,8 +125,17 @@ export function formatOwnValue(value: Json, maxLength?: number): string {
   return shorten(formatData(value).replace(/"((?:[^"\\]|\\.)*)"/g, unquote), maxLength);
 }
 
+/** Names a machine's state and those of its child machines: `checking (kyc: verifying)`. */
+export function formatMachineState(value: Json = null, runtime: Json = null): string {
+  const children = Object.values(getFields(getFields(runtime)['invoked'] ?? null))
+    .map(getFields)
+    .filter((one) => one['value'])
+    .map((one) => ` (${String(one['actor'])}: ${formatLeaves(one['value']!)})`);
+  return formatLeaves(value) + children.sort().join('');
+}
+
 /** Names a machine's innermost states, each with its parent: `payment.asking, stock.done`. */
-export function formatLeaves(value: Json, parent = ''): string {
+function formatLeaves(value: Json, parent = ''): string {
   if (typeof value === 'string') return parent === '' ? value : `${parent}.${value}`;
   const leaves = Object.entries(value ?? {}).map(([name, inner]) => formatLeaves(inner, name));
   return leaves.join(', ') || parent;

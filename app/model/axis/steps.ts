@@ -1,10 +1,8 @@
 /** Event navigation: in execution order, within a lane, or along a message. */
 import { bisectRight } from 'd3-array';
-import { isInTransit, type EventKind } from '../../../sim-core/trace/event.ts';
-import type { MessageSpan } from '../../../sim-core/trace/spans.ts';
+import type { EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { getContent } from '../../../sim-core/trace/annotations.ts';
-import { isLogEdge, listReceivers, listSenders } from '../../../sim-core/trace/relatives.ts';
+import { isLogEdge } from '../../../sim-core/trace/relatives.ts';
 
 /** Event kinds that are hidden by default, because neighbouring events imply them. */
 const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
@@ -63,25 +61,6 @@ export function findNeighbourOnLane(
     next = findNeighbour(visible, next, by);
   }
   return null;
-}
-
-/** Returns the other end of the message that this event sent or ended, or null. */
-export function findOtherEnd(
-  trace: Trace,
-  messages: readonly MessageSpan[],
-  from: number,
-  by: Direction,
-): number | null {
-  if (getContent(trace.data) === 'log') {
-    return (by === 1 ? listReceivers : listSenders)(trace, from)[0] ?? null;
-  }
-  const kind = trace.kind(from);
-  if (by === -1) {
-    const hasMessage = kind === 'deliver' || isInTransit(kind);
-    return hasMessage && trace.cause(from) >= 0 ? trace.cause(from) : null;
-  }
-  const message = messages.find(({ sent, from: set }) => sent === from || set === from);
-  return message && message.until >= 0 ? message.until : null;
 }
 
 /** Counts the sorted numbers that are at most `limit`. This is also the insertion index. */

@@ -2,13 +2,13 @@
 import { expect, it } from 'vitest';
 import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import {
-  describeCorrectStore,
   labelVerdict,
   formatMarkLabel,
   splitVerdict,
   describeVerdict,
   describeVerdictFully,
 } from './claim-text.ts';
+import { describeCorrectStore } from './correct-store.ts';
 import type { DisplayVerdict } from './tone.ts';
 
 const createVerdict = (change: Partial<DisplayVerdict>): DisplayVerdict => {

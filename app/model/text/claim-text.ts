@@ -90,20 +90,6 @@ export function describeVerdictFully(verdict: VerdictText): string {
   return splitVerdict(describeVerdict(verdict), verdict).join('');
 }
 
-/**
- * Returns "The store did nothing wrong" if the history is linearizable and only `never` claims are
- * violated. Otherwise returns null.
- */
-export function describeCorrectStore(verdicts: readonly DisplayVerdict[]): string | null {
-  const linearizable = verdicts.find(
-    ({ claim, tone }) => tone === 'holds' && LINEARIZABLE.test(claim),
-  );
-  const violations = verdicts.filter(({ tone }) => tone === 'violated');
-  if (!linearizable || violations.length === 0 || violations.some(({ kind }) => kind !== 'never'))
-    return null;
-  return `The ${formatClaimId(linearizable.claim.replace(LINEARIZABLE, ''))} did nothing wrong`;
-}
-
 export const LINEARIZABLE = /-is-linearizable$/;
 
 /** Lowercases the first letter for use mid-sentence. Leaves names such as `WATCH` unchanged. */

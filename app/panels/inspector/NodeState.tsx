@@ -10,7 +10,7 @@ import { findTimedActor } from '../../../sim-core/trace/user-events.ts';
 import { describeScript } from '../../../sim-core/trace/user-script.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import { findInputRange, partsAfter, type PartView } from '../../model/trace-index/changes.ts';
-import { listChildViews } from './child-machines.ts';
+import { listChildViews } from './machine/child-machines.ts';
 import { Tree, type TreeProps } from './context/Tree.tsx';
 import {
   getFormatter,

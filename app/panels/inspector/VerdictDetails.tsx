@@ -4,12 +4,8 @@ import { isLiveSpec } from '../../../sim-core/lesson/live.ts';
 import { CounterexampleButton, SearchHarderButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import { goToEvidence, player } from '../../session/player.ts';
-import {
-  describeCorrectStore,
-  LINEARIZABLE,
-  describeVerdict,
-  omitTitle,
-} from '../../model/text/claim-text.ts';
+import { LINEARIZABLE, describeVerdict, omitTitle } from '../../model/text/claim-text.ts';
+import { describeCorrectStore } from '../../model/text/correct-store.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Timestamp } from '../../ui/controls/Timestamp.tsx';

@@ -5,7 +5,8 @@ import { buildRecording } from '../../../sim-core/formats/imports/build-recordin
 import type { Draft, DraftEvent } from '../../../sim-core/formats/imports/draft.ts';
 import { STEP, type Content } from '../../../sim-core/trace/annotations.ts';
 import { transcript } from '../../../sim-core/trace/transcript.ts';
-import { findOtherEnd, listVisibleEvents } from '../../model/axis/steps.ts';
+import { findOtherEnd } from '../../model/axis/other-end.ts';
+import { listVisibleEvents } from '../../model/axis/steps.ts';
 import { formatPosition } from '../../routes/lab/position.ts';
 import { computeHighlights } from '../../model/run/highlights.ts';
 import { openRecording } from '../../model/run/open-recording.ts';

@@ -7,7 +7,8 @@ import { ms } from '../../../sim-core/base/time.ts';
 import { explainSteps, listMachines } from '../../../sim-core/run/inspect-machines.ts';
 import { buildCluster } from '../../../sim-core/run/run.ts';
 import { openTrace } from '../../../sim-core/trace/trace.ts';
-import { listChildViews } from './child-machines.ts';
+import { findValueIntervals } from '../../../sim-core/trace/value-intervals.ts';
+import { listChildViews } from './machine/child-machines.ts';
 import { buildBox } from './machine/groups.ts';
 import { formatTransition } from './machine/machine-text.ts';
 
@@ -57,4 +58,12 @@ it('shows the state of a child machine, and what has changed in it', () => {
     value: 'driving',
   });
   expect(child?.fields.branches).toMatchObject([{ name: 'stops', became: 'changed' }]);
+});
+
+it('names the state of a child machine on the lane', () => {
+  const intervals = findValueIntervals(view.trace, { name: '', part: 'order', path: [] });
+  expect(intervals.slice(-2).map(({ text }) => text)).toEqual([
+    'shipping (courier: packing)',
+    'shipping (courier: driving)',
+  ]);
 });

@@ -8,11 +8,8 @@ import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
 import { describeEventFully } from '../../model/text/sentences.ts';
 import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
-import {
-  describeCorrectStore,
-  describeSolution,
-  describeVerdictFully,
-} from '../../model/text/claim-text.ts';
+import { describeSolution, describeVerdictFully } from '../../model/text/claim-text.ts';
+import { describeCorrectStore } from '../../model/text/correct-store.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { shorten } from '../../model/text/shorten.ts';
 

@@ -8,12 +8,8 @@ import { showVerdict } from '../../session/navigate.ts';
 import { CRAMPED, useMedia } from '../../ui/page/use-media.ts';
 import { ExploreButton, CounterexampleButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
-import {
-  describeCorrectStore,
-  LINEARIZABLE,
-  splitVerdict,
-  describeVerdict,
-} from '../../model/text/claim-text.ts';
+import { LINEARIZABLE, splitVerdict, describeVerdict } from '../../model/text/claim-text.ts';
+import { describeCorrectStore } from '../../model/text/correct-store.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { findNewTerms } from '../../model/text/terms.ts';
 import { HoldsIcon } from '../../ui/controls/icons.tsx';

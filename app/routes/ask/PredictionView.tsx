@@ -8,6 +8,7 @@ import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { Diagram } from '../../panels/diagram/Diagram.tsx';
+import { ChartDock } from '../../panels/inspector/machine/ChartDock.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { getStage } from '../../model/run/stage.ts';
@@ -52,6 +53,7 @@ export function PredictionView({ run, asking, mode }: StageProps) {
         ) : (
           <QuestionStage run={run} asking={asking} mode={mode} />
         )}
+        <ChartDock run={run} />
       </main>
       <p className={controls['hidden']} role="status">
         <AfterDiagram>

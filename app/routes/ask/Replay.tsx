@@ -4,7 +4,7 @@ import type { QuestionState } from '../../model/run/question-state.ts';
 import { arriveAtQuestion } from '../../session/asking.ts';
 import { current } from '../../session/current.ts';
 import { togglePlay } from '../../session/navigate.ts';
-import { isAtEnd, player } from '../../session/player.ts';
+import { isAtEnd, keepPinned, player } from '../../session/player.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { PauseIcon, PlayIcon } from '../../ui/controls/icons.tsx';
 
@@ -21,7 +21,7 @@ export function Replay({ asking }: { readonly asking: QuestionState }) {
 
 /** A replay starts where the figure starts, which may be long after the run does. */
 export function playOrReplay(asking: QuestionState): void {
-  if (hasFinished()) player.setState(arriveAtQuestion(asking, false).player);
+  if (hasFinished()) player.setState(keepPinned(() => arriveAtQuestion(asking, false).player));
   else togglePlay();
 }
 

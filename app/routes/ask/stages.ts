@@ -6,7 +6,7 @@ import { getExampleSpec, getVariantSpec, type Example } from '../../model/run/st
 import { arriveAtQuestion, arriveAtStep, storeEntryAnswer } from '../../session/asking.ts';
 import type { StageArrival } from '../../session/asking.ts';
 import { current } from '../../session/current.ts';
-import { player } from '../../session/player.ts';
+import { keepPinned, player } from '../../session/player.ts';
 import { cancelRequests, notifyNavigated, requestExample } from '../../session/visit.ts';
 import { prefersReducedMotion } from '../../ui/page/motion.ts';
 
@@ -48,7 +48,7 @@ export function loadExample(
 
 /** Shows a frame of the stage's run, or with null its overview. */
 export function showStageStep(asking: QuestionState, step: number | null): void {
-  player.setState(arriveAtStep(asking, step).player);
+  player.setState(keepPinned(() => arriveAtStep(asking, step).player));
 }
 
 /** Opens the full lab, on the overview of the run on the screen. */

@@ -1,14 +1,18 @@
 /**
  * The inspector as a selection opens it. It lies over the story, so that the diagram does not move.
- * If there is no story column, it floats over the diagram, away from the click.
+ * If there is no story column, it floats over the diagram, away from the click. A narrow screen has
+ * room only for a selected node's statechart.
  */
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { hasStatechart } from '../../model/run/diagram-settings.ts';
+import { hasSpec } from '../../model/run/open-run.ts';
+import { ChartDock } from '../../panels/inspector/machine/ChartDock.tsx';
 import { current } from '../../session/current.ts';
 import { player, stopInspecting, type Player } from '../../session/player.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { NARROW, useMedia } from '../../ui/page/use-media.ts';
 import { useIsPanelOpen } from './keys/panels.ts';
 import styles from './inspector-overlay.module.css';
 
@@ -20,7 +24,13 @@ export interface InspectorOverlayProps {
 
 type Placement = 'story' | 'left' | 'right';
 
-export function InspectorOverlay({ hasStory, hasEditor, children }: InspectorOverlayProps) {
+export function InspectorOverlay(props: InspectorOverlayProps) {
+  const run = useStore(current, (state) => state.run);
+  if (!useMedia(NARROW)) return <WideOverlay {...props} />;
+  return run && hasSpec(run) && <ChartDock run={run} />;
+}
+
+function WideOverlay({ hasStory, hasEditor, children }: InspectorOverlayProps) {
   const isDocked = useIsPanelOpen('inspector');
   const coversStory = useIsPanelOpen('story') && hasStory;
   // The editor marks the line of a selected event. A node has none, and its run must stay in view.

@@ -72,11 +72,9 @@ function FullLab({ run }: { readonly run: OpenRecording }) {
         <Busy />
         {hasStoryColumn && <Side side="story">{story}</Side>}
         {isProtocol && <Editor run={run} />}
-        {!narrow && (
-          <InspectorOverlay hasStory={hasStoryColumn} hasEditor={isProtocol}>
-            {inspector}
-          </InspectorOverlay>
-        )}
+        <InspectorOverlay hasStory={hasStoryColumn} hasEditor={isProtocol}>
+          {inspector}
+        </InspectorOverlay>
         <div className={styles['picture']}>
           <Section name="The toolbar" about={run}>
             <DiagramToolbar

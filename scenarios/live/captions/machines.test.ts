@@ -15,8 +15,10 @@ test('a caption says how a command, a result or a reply moved the machine', () =
     'order went from checking.screening to charging. ' +
       'Its actor screen returns 1. It sent “charge” to the bank.',
     'The bank sent “done” to order. The bank had received “charge” from order.',
-    'order went from charging to shipping. ' +
+    'order went from charging to shipping (courier: packing). ' +
       'It received “done” from the bank. It sent “thanks” to the bank.',
+    'order went from shipping (courier: packing) to shipping (courier: driving). ' +
+      'Its “30ms” timer fired.',
   ]);
 });
 
@@ -27,6 +29,10 @@ test('a result is no timeout, and a late reply is told', () => {
     'order ignored the late reply “done” from the bank. ' +
       'It had left the state that made the request.',
   );
+});
+
+test('an event without an example points to the option that gives it data', () => {
+  expect(JSON.stringify(startLive(scenario).act('ADD 5'))).toContain('option “events”');
 });
 
 function tell(lines: readonly string[]): string[] {

@@ -29,7 +29,8 @@ export function createPart(
 ): Part {
   const { name, machine: declared, commands = declared?.commands } = role;
   const durable = declared?.saves ? [...role.durable, SAVED_FIELD] : role.durable;
-  const specs = commands?.map((one) => [one.name, { about: '', args: one.args }] as const);
+  const common = { about: '', ...(declared && { isEvent: true as const }) };
+  const specs = commands?.map((one) => [one.name, { ...common, args: one.args }] as const);
   return definePart({
     name,
     machine,

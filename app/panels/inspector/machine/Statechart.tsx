@@ -4,7 +4,8 @@ import { useMemo, useState } from 'react';
 import type { ExplainedStep, StateDiagram } from '../../../../sim-core/run/inspect-machines.ts';
 import type { RunSpec } from '../../../../sim-core/spec/spec.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { partsAfter } from '../../../model/trace-index/changes.ts';
+import { findInputRange, partsAfter } from '../../../model/trace-index/changes.ts';
+import { listChildViews } from './child-machines.ts';
 import { getHighlights } from './highlights.ts';
 import { withTimerNames } from './machine-text.ts';
 import { MachineDialog } from './MachineDialog.tsx';
@@ -40,8 +41,12 @@ export function Statechart(props: StatechartProps) {
   const wanted = choice.subject === subject ? choice.part : acting;
   const part = parts.includes(wanted) ? wanted : findMainPart(machines, node, parts);
   const diagram = findDiagram(machines, node, part);
+  const snapshot = event < 0 ? null : trace.stateAt(lane, findInputRange(trace, event).last);
+  const isDown = snapshot?.parts.every(({ value }) => value === null);
   const state = running.find(({ name }) => name === part)?.value ?? 'no state';
-  const label = `State machine of ${node}’s ${part}: in ${state}`;
+  const subjectName = part === node ? node : `${node}’s ${part}`;
+  const label = `State machine of ${subjectName}: ${isDown ? 'the node is down' : `in ${state}`}`;
+  const children = event < 0 ? [] : listChildViews(trace, event);
   return (
     <Tabs.Root
       className={styles['statechart'] ?? ''}
@@ -60,6 +65,15 @@ export function Statechart(props: StatechartProps) {
       <Tabs.Content value={part} tabIndex={-1}>
         {diagram && <PartChart {...props} part={part} diagram={diagram} label={label} />}
       </Tabs.Content>
+      {children.length > 0 && (
+        <ul className={styles['children']} aria-label="Child machines">
+          {children.map(({ name, value }, place) => (
+            <li key={`${place} ${name}`}>
+              {name}: <b>{value}</b>
+            </li>
+          ))}
+        </ul>
+      )}
     </Tabs.Root>
   );
 }

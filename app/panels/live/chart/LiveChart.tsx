@@ -42,7 +42,7 @@ function Events({ spec, trace, lane }: EventsProps) {
     return commands.map((command) => toCommandItem(command, listGivenCommands(now)));
   });
   const diagram = useMachines(spec)?.find((one) => one.node === node)?.diagram;
-  const state = trace.stateAt(lane, trace.length - 1)?.parts[0]?.value ?? null;
+  const { value = null, runtime } = trace.stateAt(lane, trace.length - 1)?.parts[0] ?? {};
   if (!diagram || items.length === 0) return null;
   return (
     // A clicked button does not take the focus, so that Space plays instead of repeating it.
@@ -52,7 +52,7 @@ function Events({ spec, trace, lane }: EventsProps) {
       className={styles['events']}
       onMouseDown={leaveFocus}
     >
-      {listEventButtons(items, diagram, state).map(({ item, isAccepted }) => (
+      {listEventButtons(items, diagram, value, runtime).map(({ item, isAccepted }) => (
         <button
           key={item.command}
           type="button"

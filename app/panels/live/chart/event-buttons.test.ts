@@ -44,7 +44,13 @@ it('has buttons only for the accepted events if there are many', () => {
   expect(buttons.map(({ item }) => item.label)).toEqual(['remove', 'push-hard']);
 });
 
-function listButtons(commands: readonly string[], state: Json) {
+it('accepts the events of a child machine while it runs', () => {
+  const runtime = { invoked: { 'door/main': { actor: 'lock', value: 'set' } } };
+  const buttons = listButtons(['main/TURN', 'bell/RING'], 'shut', runtime);
+  expect(buttons.map(({ isAccepted }) => isAccepted)).toEqual([true, false]);
+});
+
+function listButtons(commands: readonly string[], state: Json, runtime?: Json) {
   const items = commands.map((command) => ({ command, label: command, action: command }));
-  return listEventButtons(items, machine!.diagram, state);
+  return listEventButtons(items, machine!.diagram, state, runtime);
 }

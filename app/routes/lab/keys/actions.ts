@@ -1,7 +1,8 @@
 /** Navigation actions of the shortcuts and the command palette. They load after the diagram. */
 import { currentSpan, findFigureView } from '../../../session/span.ts';
 import { goTo, inspectedEvent, setView, player } from '../../../session/player.ts';
-import { findOtherEnd, type Direction } from '../../../model/axis/steps.ts';
+import { findOtherEnd } from '../../../model/axis/other-end.ts';
+import type { Direction } from '../../../model/axis/steps.ts';
 import { hasSpec } from '../../../model/run/open-run.ts';
 import { isMarked } from '../../../model/text/tone.ts';
 import { vary } from '../../../session/change-run.ts';

@@ -213,6 +213,9 @@ function listTexts(drawing: Drawing, interval: ValueInterval): [inside: string[]
   ];
 }
 
+/** Splits `a.b, c (child: d)`. */
+const BETWEEN_LEAVES = /, | \(|\)/;
+
 /** A machine's state is named before its fields. A narrow band names only the state entered. */
 function listStateTexts(
   drawing: Drawing,
@@ -223,10 +226,14 @@ function listStateTexts(
     return [[text, `${state.text} · ${changes[0]?.text ?? '…'}`, state.text], brief];
   const { stays } = getLaneValues(drawing.traceIndex, drawing.options);
   const before = stays.find((one) => one.endStep === step && one.lane === lane)?.state?.text;
-  const leaves = state.text.split(', ');
-  const [entered = leaves[0]!] = leaves.filter((leaf) => !before?.split(', ').includes(leaf));
+  const leaves = state.text.split(BETWEEN_LEAVES);
+  const [entered = leaves[0]!] = leaves.filter(
+    (leaf) => !before?.split(BETWEEN_LEAVES).includes(leaf),
+  );
   const short = leaves.length > 1 ? `${entered}, …` : entered.replace(/.*\./, '');
-  return [[text, state.text, short], short];
+  const children = state.text.replace(/^[^(]*\(?/, '');
+  const both = children && !children.startsWith(entered) ? `${short} (${children}` : '';
+  return [[text, state.text, both, short], short];
 }
 
 /** True for a value that a step set, in a run of steps. */

@@ -22,6 +22,7 @@ const command = objectOf<NodeCommand>({
   node: text,
   name: text,
   about: text,
+  isEvent: mark,
   args: listOf(
     objectOf<ArgumentSpec>({
       name: text,

@@ -6,7 +6,7 @@ import { readFact } from '../../../../../sim-core/checkers/stated.ts';
 import { displayValues } from '../../../../../sim-core/trace/display-message.ts';
 import { readDrawing } from '../../../../../sim-core/trace/drawings.ts';
 import {
-  formatLeaves,
+  formatMachineState,
   formatOwnValue,
   isFactOf,
   valueAt,
@@ -48,7 +48,8 @@ function listDeclared({ run: { trace }, node, lane }: NodeSource): HeldValue[] {
 function readHeld(source: NodeSource, held: HeldValue): Json | undefined {
   const { part, path, fact } = held;
   if (path.length === 0) {
-    return formatLeaves(source.node.state?.parts[0]?.value ?? null) || undefined;
+    const machine = source.node.state?.parts[0];
+    return formatMachineState(machine?.value, machine?.runtime) || undefined;
   }
   const fields = fact
     ? getFields(source.facts.findLast((one) => isFactOf(held, one))?.data ?? null)

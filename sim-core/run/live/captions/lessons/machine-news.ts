@@ -7,7 +7,7 @@ import type { PartReading } from '../../../../kernel/recorder.ts';
 import type { TraceEvent } from '../../../../trace/event.ts';
 import { formatCommand } from '../../../../trace/faults/phrases.ts';
 import { findTimedActor } from '../../../../trace/user-events.ts';
-import { formatLeaves, formatOwnValue } from '../../../../trace/value-intervals.ts';
+import { formatMachineState, formatOwnValue } from '../../../../trace/value-intervals.ts';
 import { formatWords } from '../../../../trace/words/values.ts';
 import type { PreparedRun } from '../../../prepare.ts';
 import { readCommand } from '../calls.ts';
@@ -85,7 +85,7 @@ export class MachineNews {
 
   private readStates(node: NodeId): [from: string, to: string] {
     const [before, now] = [this.earlier.get(node), this.telling.scene.listParts(node)[0]];
-    return [formatLeaves(before?.value ?? null), formatLeaves(now?.value ?? null)];
+    return [formatPart(before), formatPart(now)];
   }
 
   private describeCause(trigger: TraceEvent | null): string {
@@ -119,4 +119,8 @@ export class MachineNews {
   private nameMessage({ cause, peer }: TraceEvent): string {
     return `${quoteMessage(cause, this.telling)} from ${nameNode(peer)}`;
   }
+}
+
+function formatPart(part: PartReading | undefined): string {
+  return formatMachineState(part?.value, part?.context['$runtime']);
 }

@@ -1,10 +1,10 @@
 /** The child machines that a node runs, which the inspector shows like its parts. */
-import { getFields } from '../../../sim-core/base/fields.ts';
-import { toOwnData } from '../../../sim-core/trace/display-message.ts';
-import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { listChildMachines } from '../../../sim-core/trace/user-script.ts';
-import { findInputRange, formatState, type PartView } from '../../model/trace-index/changes.ts';
-import { diffValues } from '../../model/trace-index/difference.ts';
+import { getFields } from '../../../../sim-core/base/fields.ts';
+import { toOwnData } from '../../../../sim-core/trace/display-message.ts';
+import type { Trace } from '../../../../sim-core/trace/trace.ts';
+import { listChildMachines } from '../../../../sim-core/trace/user-script.ts';
+import { findInputRange, formatState, type PartView } from '../../../model/trace-index/changes.ts';
+import { diffValues } from '../../../model/trace-index/difference.ts';
 
 /** Returns the child machines after the event's input is handled, with their changes. */
 export function listChildViews(trace: Trace, event: number): PartView[] {
