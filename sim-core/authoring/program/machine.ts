@@ -191,6 +191,12 @@ export function readMachine(
   declared: MachineDeclaration,
   { name, value, fields }: NodeView,
 ): { readonly value: Json; readonly fields: Fields; readonly children: Fields } {
+  if (!declared.invokes && declared.saves === null)
+    return {
+      value: value ?? declared.value,
+      fields: { ...declared.contexts[name], ...fields },
+      children: {},
+    };
   const saved = getFields(fields[SAVED_FIELD] ?? null);
   const { invoked = null } = value === null ? saved : getFields(fields[RUNTIME_FIELD] ?? null);
   const machines = Object.entries(getFields(invoked)).filter(

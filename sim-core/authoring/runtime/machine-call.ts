@@ -32,8 +32,9 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
   const { activation } = call;
   guards.iterations = 0;
   guards.log = (text) => addNote(activation, text);
-  guards.machine = { ...createSources(activation, request), isLoading: called.kind === 'context' };
-  [references.nodes, references.node] = [site.definition.roleByNode, site.node];
+  guards.machine = createSources(activation, request, called.kind === 'context');
+  references.nodes = site.definition.roleByNode;
+  references.node = site.node;
   try {
     const reply = call.run();
     if (activation.stopped === null) return reply;
@@ -67,12 +68,17 @@ const NO_RESULT: MachineResult = {
 };
 
 /** All calls of a step derive their numbers from one number of the kernel. */
-function createSources(activation: Activation, { serial = 0 }: MachineRequest): MachineSources {
+function createSources(
+  activation: Activation,
+  { serial = 0 }: MachineRequest,
+  isLoading: boolean,
+): MachineSources {
   const size = 0x1_0000_0000;
   activation.draws = serial * 0x1_0000;
   return {
     now: () => activation.readClock('clock') / 1000,
     random: () => activation.draw(0, size) / size,
+    isLoading,
   };
 }
 
@@ -91,7 +97,7 @@ class MachineCall {
     const { node, actor, context: fields, input } = request;
     const state = actor ? fields : { ...source.declaration.contexts[node], ...fields };
     const base = actor ? { ...site.role, state: {}, hasTags: false } : site.role;
-    this.site = { ...site, role: widenRole(base, Object.keys(state)) };
+    this.site = { definition: site.definition, node, role: widenRole(base, Object.keys(state)) };
     // Only the kernel writes the answers, and only the runtime writes the ghost.
     this.activation = new Activation(this.site, state, Object(input['$answers']), false);
     this.activation.ghost = (state[GHOST_FIELD] ?? null) as Ghost | null;
@@ -109,7 +115,9 @@ class MachineCall {
     const { state, ghost, effects } = activation;
     const result = this.evaluate();
     const { raised, lines, local, skipped, context } = performer;
-    site.role = widenRole(site.role, Object.keys(context).map(toFieldKey));
+    for (const field in context)
+      if (!Object.hasOwn(site.role.state, field))
+        site.role = widenRole(site.role, [toFieldKey(field)]);
     const next = activation.packState(context);
     let changes: Fields | null = next === state ? null : findChanges(state, next);
     if (activation.ghost !== ghost) changes = { ...changes, [GHOST_FIELD]: activation.ghost };
@@ -147,9 +155,9 @@ class MachineCall {
     const unpacked = unpackEvent(event);
     if (this.request.watchesFields)
       return watchMissingFields(unpacked, (path) => this.missing.push(path));
-    const isCommand = input.from === undefined && 'args' in input && '$event' in event;
-    const type = isCommand && this.source.commands.get(String(input['name']))?.([])['type'];
-    if (typeof type !== 'string' || !`/${type}`.endsWith(`/${event.type}`)) return unpacked;
+    if (input['args'] === undefined || input.from !== undefined) return unpacked;
+    const type = this.source.commands.get(String(input['name']))?.([])['type'];
+    if (!`/${String(type)}`.endsWith(`/${event.type}`)) return unpacked;
     return watchMissingFields(unpacked, (field) =>
       addNote(
         this.activation,

@@ -11,8 +11,9 @@ import { packInitialState } from './state-fields.ts';
 
 /** Returns the role with the fields that these keys name, for packing and unpacking. */
 export function widenRole(role: RoleDefinition, keys: readonly string[]): RoleDefinition {
-  const added = keys.filter((key) => !Object.hasOwn(role.state, key) && isOwnKey(key));
-  if (added.length === 0) return role;
+  const isNew = (key: string): boolean => !Object.hasOwn(role.state, key) && isOwnKey(key);
+  if (!keys.some(isNew)) return role;
+  const added = keys.filter(isNew);
   return {
     ...role,
     state: { ...role.state, ...Object.fromEntries(added.map((key) => [key, null])) },

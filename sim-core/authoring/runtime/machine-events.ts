@@ -15,20 +15,24 @@ import { unpackContext } from './machine-context.ts';
 
 /** A message's own field `from` wins over its sender, so a forwarded event stays the same. */
 export function unpackEvent(input: Input): object {
-  const { type, from, request, $event, ...fields } = input;
+  const { type, from, request, $event, snapshot } = input;
   if ($event !== undefined) return Object(unpackValue($event));
   if (from !== undefined) {
+    // The body is a fresh copy, but it may be an instance of a class.
     const body: object = Object(unpackBody(toBody(input), input[EXACT_FIELD]));
-    const event = { ...body, type, from: 'from' in body ? body.from : from };
+    const isPlain = Object.getPrototypeOf(body) === Object.prototype;
+    const event: Record<string, unknown> = isPlain ? Object(body) : { ...body };
+    event['type'] = type;
+    if (!('from' in event)) event['from'] = from;
     return request ? watchCallId(event, request) : event;
   }
   // XState's own events have packed data in these fields.
   const event: Record<string, unknown> = { type };
   for (const field of ['input', 'output', 'error', 'actorId']) {
-    const value = fields[field];
+    const value = input[field];
     if (value !== undefined) event[field] = unpackValue(value);
   }
-  if (fields['snapshot']) event['snapshot'] = unpackSnapshot(getFields(fields['snapshot']));
+  if (snapshot) event['snapshot'] = unpackSnapshot(getFields(snapshot));
   return event;
 }
 

@@ -3,6 +3,7 @@ import { matchesState, pathToStateValue, type AnyStateNode, type StateValue } fr
 import { getItem } from '../../base/checked.ts';
 import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
+import { unpack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { nameChild } from '../program/machine.ts';
 import { createFieldGuard, type FieldGuard } from './field-guard.ts';
@@ -14,7 +15,7 @@ interface NodeReading {
   /** The running child machines at any depth, by name. */
   readonly children: Fields;
   /** Records a read, for the claim's explanation. */
-  readonly see: (field: '$value' | '$children') => void;
+  readonly see: ((field: '$value' | '$children') => void) | null;
 }
 
 interface ActorReading {
@@ -24,29 +25,37 @@ interface ActorReading {
   readonly context: object;
 }
 
-const guardState = createFieldGuard('The state');
+/** The key under which a state has what `matches` and `children` need. */
+const SOURCE = Symbol();
+
+function getSource(state: object): readonly [NodeReading, ActorReading] {
+  return Reflect.get(state, SOURCE);
+}
+
+const guardState = createFieldGuard('The state', {
+  computed: {
+    matches: (state) => (pattern: StateValue) =>
+      matchesState(
+        checkPattern(getSource(state)[1].chart.machine.root, pattern),
+        Reflect.get(state, 'value'),
+      ),
+    children: (state) => readChildren(...getSource(state)),
+  },
+});
 
 export function toMachineState(node: NodeReading, actor: ActorReading): object {
-  const readValue = (): StateValue => {
-    if (!actor.name.includes('/')) node.see('$value');
-    return JSON.parse(JSON.stringify(actor.value));
-  };
-  const state = {
-    get value() {
-      return readValue();
-    },
-    context: actor.context,
-  };
-  const matches = (pattern: StateValue): boolean =>
-    matchesState(checkPattern(actor.chart.machine.root, pattern), readValue());
-  const children = { get: () => readChildren(node, actor) };
-  return guardState(Object.defineProperties(state, { matches: { value: matches }, children }));
+  const [{ see }, value] = [node, unpack(actor.value)];
+  const state = { value, context: actor.context, [SOURCE]: [node, actor] };
+  // An accessor makes an object slow, so only an explanation gets one.
+  if (see && !actor.name.includes('/'))
+    Object.defineProperty(state, 'value', { get: () => (see('$value'), value) });
+  return guardState(state);
 }
 
 /** A child machine that is not running is undefined. */
 function readChildren(node: NodeReading, parent: ActorReading): object {
   const { machine, children, see } = node;
-  see('$children');
+  see?.('$children');
   const states: Record<string, object | undefined> = {};
   for (const { prefix, id, child } of parent.chart.machines) {
     const [name, chart] = [nameChild(parent.name, id), getItem(machine.charts, child + 1)];
@@ -69,7 +78,7 @@ export function getContextGuard(machine: MachineSource, chart: Chart): FieldGuar
   const optional = new Set<string>();
   const isOptional = (field: string): boolean =>
     optional.has(field) || (mayAssign(machine, chart, field) && Boolean(optional.add(field)));
-  const guard = createFieldGuard('The state', isOptional);
+  const guard = createFieldGuard('The state', { isOptional });
   GUARDS.set(chart, guard);
   return guard;
 }

@@ -1,5 +1,5 @@
 /** Performs XState's built-in actions and guards, for one call of a machine's function. */
-import { and, matchesState, type StateValue } from 'xstate';
+import { and, matchesState, type AnyStateMachine, type StateValue } from 'xstate';
 import type { Range } from '../../base/integers.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import { peekCallId } from '../program/call-id-reads.ts';
@@ -30,6 +30,26 @@ interface Invoked {
   readonly params: unknown;
 }
 
+/** XState evaluates any kind of guard in the `check` of a built-in guard. */
+const ANY_GUARD: { check(...args: unknown[]): unknown } = Object(and([]));
+
+/** The parts of a snapshot that XState's guards read. */
+class GuardSnapshot {
+  constructor(
+    readonly machine: AnyStateMachine,
+    readonly context: object,
+    private readonly value: StateValue,
+  ) {}
+
+  get _nodes(): unknown {
+    return this.machine.resolveState({ value: this.value, context: this.context })._nodes;
+  }
+
+  matches(state: StateValue): boolean {
+    return matchesState(state, this.value);
+  }
+}
+
 export class Performer {
   readonly raised: Input[] = [];
   readonly local: LocalAction[] = [];
@@ -54,10 +74,8 @@ export class Performer {
     return typeof code === 'function' ? code(this.args, params) : code;
   }
 
-  /** XState evaluates any kind of guard in the `check` of a built-in guard. */
   test(guard: unknown): boolean {
-    const wrapper: { check(...args: unknown[]): unknown } = Object(and([]));
-    return Boolean(wrapper.check(this.getSnapshot(), this.args, { guards: [guard] }));
+    return Boolean(ANY_GUARD.check(this.getSnapshot(), this.args, { guards: [guard] }));
   }
 
   perform(reference: unknown, place: string): void {
@@ -94,19 +112,10 @@ export class Performer {
     return source.systemIds.has(name) ? request.system?.[name] : name;
   }
 
-  /** Returns the parts of a snapshot that XState's guards read. */
-  private getSnapshot(): object {
-    const [{ machine }, { context }] = [this.site.chart, this];
+  private getSnapshot(): GuardSnapshot {
+    const { chart, request } = this.site;
     // The value comes from a machine with the same states.
-    const value = this.site.request.value as StateValue;
-    return {
-      machine,
-      context,
-      matches: (state: StateValue) => matchesState(state, value),
-      get _nodes() {
-        return machine.resolveState({ value, context })._nodes;
-      },
-    };
+    return new GuardSnapshot(chart.machine, this.context, request.value as StateValue);
   }
 
   private skip(name: string): void {

@@ -68,7 +68,7 @@ export function readState(role: RoleDefinition, view: NodeView, reads: Reading['
     reads,
     getContextGuard(machine, machine.own),
   );
-  const see = (field: string): void => void reads?.push([view.name, field]);
+  const see = reads && ((field: string): void => void reads.push([view.name, field]));
   return toMachineState(
     { machine, children, see },
     { name: view.name, chart: machine.own, value, context },

@@ -71,12 +71,13 @@ export class DelayedEvents {
   }
 
   toJson(): Json {
+    if (this.events.size === 0) return null;
     const toName = (actor?: Actor): string => (actor?.status === 'running' ? actor.name : '');
     const entries = [...this.events].map(([key, one]) => [
       key,
       { ...one, from: toName(one.from), to: toName(one.to) },
     ]);
-    return entries.length === 0 ? null : Object.fromEntries(entries);
+    return Object.fromEntries(entries);
   }
 
   private untrack(from: Actor | undefined, id: string | null): void {

@@ -56,6 +56,9 @@ export function storeActors(
   const [{ state }, { saves }] = [root, declared];
   assert(state !== null, 'a machine has a state');
   const before = readState(state).context;
+  const hasActors =
+    declared.invokes || saves !== null || delayed !== null || RUNTIME_FIELD in before;
+  if (!hasActors && ghost === before[GHOST_FIELD]) return state;
   const invoked = toInvocations(root, Boolean(saves?.value));
   const isIdle = Object.keys(invoked).length === 0 && delayed === null;
   const runtime = isIdle ? undefined : { invoked, ...(delayed !== null && { delayed }) };
