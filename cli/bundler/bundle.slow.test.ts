@@ -142,6 +142,29 @@ test('a machine’s file needs only the imports that its running code uses', asy
   expect(source).not.toContain('secret');
 });
 
+test('a machine’s file may use Deno’s specifiers', async () => {
+  const source = bundle(`import { N } from './machine.ts';`, 'N', {
+    'machine.ts': `import { fromPromise } from 'npm:xstate@^5.20.2'; import { get } from './no.ts';
+      import { log } from 'npm:absent@1'; export { N } from 'npm:@a/p@2/n.js';
+      export const all = [fromPromise(async () => get()), () => log()];`,
+    'node_modules/@a/p/n.js': 'export const N = 3;',
+  });
+  expect(await findFailure(source)).toBeNull();
+});
+
+test.each([
+  ['@/n', 'The import “@/n” was not found. If it is an alias, check “paths”'],
+  ['./outer.ts', 'The import “#/n” in inner.ts was not found. If it is an alias'],
+])('a machine’s file names the import that fails behind %s', async (specifier, error) => {
+  const source = bundle(`import { get } from './machine.ts';`, 'get()', {
+    'machine.ts': `import { setup } from 'xstate'; import { N } from '${specifier}';
+      export const get = () => N + 0;`,
+    'outer.ts': `export { N } from './inner.ts';`,
+    'inner.ts': `export { N } from '#/n';`,
+  });
+  expect((await findFailure(source)).sentence).toContain(error);
+});
+
 test('a machine’s file may have components, and call a missing package as it loads', async () => {
   const source = bundle(`import { N } from './app';`, 'N', {
     'tsconfig.json': '{ "compilerOptions": { "jsx": "react-jsx" } }',

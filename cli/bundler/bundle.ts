@@ -3,7 +3,7 @@
  * files. The user's own are carried unchanged, so that they are compiled like the protocol's file.
  */
 import type { Message, Metafile } from 'esbuild';
-import { importsXState } from '../../sim-core/base/machine-file.ts';
+import { FAILED, importsXState, stripNpm } from '../../sim-core/base/machine-file.ts';
 import { err, ok, ProblemError, withLine } from '../../sim-core/base/result.ts';
 import type { Problem, Result } from '../../sim-core/base/result.ts';
 import { getLineBase } from '../../sim-core/base/source-line.ts';
@@ -37,7 +37,7 @@ const ASSETS = Object.fromEntries(
  */
 export function bundleImports(main: string, file: string): Result<Bundle> {
   const needsBundler = [...main.matchAll(SPECIFIER)].some(([, , name = '']) => {
-    return !PROVIDED.includes(name) && !name.startsWith('node:');
+    return !PROVIDED.includes(stripNpm(name)) && !name.startsWith('node:');
   });
   if (!needsBundler || splitSource(main).rest !== '') return ok({ source: main, paths: [] });
   try {
@@ -68,28 +68,34 @@ function collect(main: string, file: string): Bundle {
   const names = new Set<string>();
   const listMissing = (path: string) =>
     missing.filter((one) => one.location?.file === path && !isForJsx(path, findUnresolved(one)));
-  const canCarry = (target: string): boolean =>
-    listReached(built.inputs, folder, target).every(
-      (path) => listMissing(path).length === 0 && (isInPackage(path) || isCode(path)),
-    );
+  /** Returns why the file cannot be carried, if so. */
+  const findObstacle = (target: string): string | undefined =>
+    listReached(built.inputs, folder, target).flatMap((path) => {
+      if (!isInPackage(path) && !isCode(path)) return describeNotCode(path);
+      const place = toFileName(path);
+      return listMissing(path).map((one) => describeMissing(findUnresolved(one) ?? '', place));
+    })[0];
   const link = (path: string, text: string): Imports => {
     // A machine's file loads without an import, until its code uses one of the names.
     const hasMachine = importsXState(text);
     const unused = hasMachine ? listUnusedImports(text) : [];
     const isOptional = (specifier: string): boolean =>
       unused.includes(specifier) || (hasMachine && !(isMain(path) && /^[./]/.test(specifier)));
-    listMissing(path).forEach((error) => isOptional(findUnresolved(error) ?? '') || fail(error));
-    const carried = listImports(built.inputs, path).filter(
-      ({ target, specifier }) =>
-        !isOptional(specifier) || (!unused.includes(specifier) && canCarry(target)),
-    );
-    const imports = carried.map(({ target, specifier }) => {
+    const failed = listMissing(path).flatMap((error) => {
+      const specifier = findUnresolved(error) ?? '';
+      if (!isOptional(specifier)) fail(error);
+      return unused.includes(specifier) ? [] : [[specifier, FAILED + describeMissing(specifier)]];
+    });
+    const used = listImports(built.inputs, path).filter((one) => !unused.includes(one.specifier));
+    const imports = used.map(({ target, specifier }) => {
+      const obstacle = isOptional(specifier) && findObstacle(target);
+      if (obstacle) return [specifier, FAILED + obstacle];
       if (isMain(target)) return [specifier, MAIN];
       if (isInPackage(target)) return [specifier, packages.add(target, specifier, text)];
       names.add(target);
       return [specifier, target];
     });
-    return Object.fromEntries(imports);
+    return Object.fromEntries([...failed, ...imports]);
   };
   const imports = link(STDIN, main);
   const files: CarriedFile[] = [];
@@ -136,9 +142,7 @@ function isCode(name: string): boolean {
 }
 
 function readImported(folder: string, name: string): string {
-  if (!isCode(name)) {
-    throw new ProblemError(`A protocol can import TypeScript, JavaScript and JSON, not “${name}”.`);
-  }
+  if (!isCode(name)) throw new ProblemError(describeNotCode(name));
   const text = getFiles().readFileSync(getPaths().resolve(folder, name), 'utf8');
   return text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
 }
@@ -155,7 +159,16 @@ function describeMessage(message: Message, isMain: (path: string) => boolean): P
     : withLine(place, `Syntax error. ${text}`, 'syntax-error');
 }
 
-function describeMissing(specifier: string): string {
-  if (/^[./]/.test(specifier)) return `The imported file “${specifier}” does not exist.`;
-  return `The import “${specifier}” was not found. If it is a package, install it with npm.`;
+function describeNotCode(name: string): string {
+  return `A protocol can import TypeScript, JavaScript and JSON, not “${name}”.`;
+}
+
+/** @param importer the file with the import, if the error will have another place */
+function describeMissing(specifier: string, importer?: string): string {
+  const name = `“${specifier}”${importer ? ` in ${importer}` : ''}`;
+  if (/^[./]/.test(specifier)) return `The imported file ${name} does not exist.`;
+  const advice = /^(?:@\/|[#~$])/.test(specifier)
+    ? 'If it is an alias, check “paths” in tsconfig.json.'
+    : 'If it is a package, install it with npm. “paths” in tsconfig.json can map it to a file.';
+  return `The import ${name} was not found. ${advice}`;
 }

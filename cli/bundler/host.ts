@@ -3,7 +3,7 @@
  * import would break its bundle for browsers.
  */
 import type { BuildFailure, BuildOptions, Message, Metafile } from 'esbuild';
-import { VIEW_PACKAGES, XSTATE_MODULES } from '../../sim-core/base/machine-file.ts';
+import { stripNpm, VIEW_PACKAGES, XSTATE_MODULES } from '../../sim-core/base/machine-file.ts';
 
 export const getFiles = () => process.getBuiltinModule('node:fs');
 export const getModules = () => process.getBuiltinModule('node:module');
@@ -59,12 +59,18 @@ export function build(
     const { errors = [] } = thrown as Partial<BuildFailure>;
     const [error] = errors;
     if (error === undefined) throw thrown;
+    const aliases = errors.flatMap((one) => {
+      const name = findUnresolved(one) ?? '';
+      return name === stripNpm(name) || options.alias?.[name] ? [] : [[name, stripNpm(name)]];
+    });
+    const alias = { ...options.alias, ...Object.fromEntries(aliases) };
+    if (aliases.length > 0) return build(contents, folder, { ...options, alias }, missing);
     // The runtime refuses one of Node's modules, but only if the code does load it.
     const external = options.external ?? PROVIDED;
     const skipped = errors.flatMap((one) => {
       const name = findUnresolved(one);
-      if (name === null || external.includes(name)) return [];
-      return getModules().isBuiltin(name) || missing?.push(one) ? name : [];
+      if (name === null || external.includes(stripNpm(name))) return [];
+      return getModules().isBuiltin(name) || missing?.push(one) ? stripNpm(name) : [];
     });
     if (skipped.length === 0) return { error };
     return build(contents, folder, { ...options, external: [...external, ...skipped] }, missing);
@@ -73,7 +79,7 @@ export function build(
 
 /** Returns the specifier, if the error is about an import that was not found. */
 export function findUnresolved({ text }: Message): string | null {
-  return /^Could not resolve "(.*)"$/.exec(text)?.[1] ?? null;
+  return /^Could not resolve (?:".*" \(originally )?"(.*)"\)?$/.exec(text)?.[1] ?? null;
 }
 
 export function isInPackage(path: string): boolean {

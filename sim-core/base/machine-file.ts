@@ -2,7 +2,12 @@
 
 /** True for a file that may hold an application's machine, which gets more lenient rules. */
 export function importsXState(text: string): boolean {
-  return /\bfrom\s*['"]xstate(?:\/\w+)?['"]/.test(text);
+  return /\bfrom\s*['"](?:xstate|npm:\/?xstate(?:@[^/'"]+)?)(?:\/\w+)?['"]/.test(text);
+}
+
+/** Turns Deno's `npm:name@version/path` into `name/path`. Any other specifier stays. */
+export function stripNpm(specifier: string): string {
+  return specifier.replace(/^npm:\/?(@?[^@]+)(?:@[^/]*)?/, '$1');
 }
 
 /** True also for a protocol that imports its machine, and may pass it an application's code. */
@@ -18,3 +23,6 @@ export const VIEW_PACKAGES = ['@xstate/react', '@statelyai/inspect'];
 
 /** XState's functions whose argument a protocol never calls. */
 export const ACTOR_CREATOR = /^from(?:Promise|Callback|Observable|EventObservable)$/;
+
+/** Among a file's carried imports, this precedes the error of one that it goes without. */
+export const FAILED = 'failed:';

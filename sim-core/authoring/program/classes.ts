@@ -6,6 +6,7 @@
 import { InertAbortController } from './abort-controller.ts';
 import { isClosedFunction } from './closed-function.ts';
 import { UtcDate } from './date.ts';
+import { ENTRY_LISTS } from './entry-lists.ts';
 import { UsageError } from './errors.ts';
 
 export type Constructor = new (...args: never[]) => object;
@@ -52,6 +53,7 @@ export class ClassTable {
     ...BUILT_IN,
     ['Date', UtcDate],
     ['AbortController', InertAbortController],
+    ...Object.entries(ENTRY_LISTS),
   ]);
   private readonly counts = new Map<string, number>();
   private readonly layouts = new Map<object, Layout>();

@@ -28,16 +28,30 @@ export function describeError(error: unknown, file: string, fallbackLine = 0): P
   // Packages such as zod throw messages of many lines.
   const thrown = describeThrown(error);
   const message = SCRIPT_LINES.has(file) ? thrown.replace(/\s*\n\s*/g, ' ') : thrown;
-  const advice = HOST_GLOBAL.test(message) ? NO_HOST : '';
-  return withLine(line, message + origin + advice, 'exception');
+  return withLine(line, message + origin + adviseOnGlobal(error, message), 'exception');
+}
+
+const MACHINE_ERRORS = new WeakSet<object>();
+
+/** Notes that an application's code threw the error, so an unknown name is probably a global. */
+export function blameMachine(error: unknown): unknown {
+  if (error instanceof Error) MACHINE_ERRORS.add(error);
+  return error;
+}
+
+function adviseOnGlobal(error: unknown, message: string): string {
+  if (HOST_GLOBAL.test(message)) return ` A protocol has no browser. Set ${SUBSTITUTE}`;
+  const isMissing = /^ReferenceError: \S+ is not defined/.test(message);
+  return isMissing && MACHINE_ERRORS.has(Object(error))
+    ? ` If it is a global, set ${SUBSTITUTE}`
+    : '';
 }
 
 const HOST_NAMES =
   'window|document|navigator|location|indexedDB|Intl|Audio\\w*|Blob|File|FormData|WebSocket|' +
   'Worker|Notification|Text..coder|atob|btoa|\\w+Storage|Abort\\w+|URL\\w*|\\w+AnimationFrame';
 const HOST_GLOBAL = new RegExp(`^ReferenceError: '?(?:${HOST_NAMES})\\b`);
-const NO_HOST =
-  ' A protocol has no browser. Set a substitute on globalThis, in a file that you import first.';
+const SUBSTITUTE = 'a substitute on globalThis, in a file that you import first.';
 
 /** Returns " in line 8", or nothing if the line is unknown. */
 export function inLine(line: number): string {

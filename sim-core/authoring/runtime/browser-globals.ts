@@ -1,5 +1,6 @@
 /** The browser's globals that have a plain meaning for a machine (`source/machine-files.ts`). */
 import { InertAbortController } from '../program/abort-controller.ts';
+import { ENTRY_LISTS } from '../program/entry-lists.ts';
 
 const ignore = (): void => {};
 
@@ -8,6 +9,7 @@ const STORAGE = { loading: { getItem: () => null }, step: { setItem: ignore, rem
 
 const ALWAYS = {
   AbortController: InertAbortController,
+  ...ENTRY_LISTS,
   clearInterval: ignore,
   clearTimeout: ignore,
   navigator: { onLine: true },

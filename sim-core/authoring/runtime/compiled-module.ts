@@ -1,7 +1,7 @@
 /** The calling convention of compiled source (`source/compile.ts`). */
 import * as xstate from 'xstate';
 import { quoted } from '../../base/quoted.ts';
-import { XSTATE_MODULES } from '../../base/machine-file.ts';
+import { stripNpm, XSTATE_MODULES } from '../../base/machine-file.ts';
 import { protocol } from '../api/protocol.ts';
 import { findLine, listLines, SCRIPT_LINES, UsageError } from '../program/errors.ts';
 import type { ProtocolModule } from './create-program.ts';
@@ -36,7 +36,8 @@ export function toModule(main: Compiled): ProtocolModule {
   return {
     file,
     hidesState: linked?.layout.hidesState ?? false,
-    load: () => runModules(main, linked, (name) => importModule(name, file)).exports['default'],
+    load: () =>
+      runModules(main, linked, (name) => importModule(stripNpm(name), file)).exports['default'],
   };
 }
 

@@ -16,6 +16,7 @@ import {
 } from './machine-actions.ts';
 import { toBinding } from './machine-bindings.ts';
 import type { Binding, Chart, MachineFunction, MachineSource } from './machine-definition.ts';
+import { checkLoaded } from './machine-imports.ts';
 
 export function isMachine(value: unknown): value is AnyStateMachine {
   const { root, implementations }: Options = Object(typeof value === 'object' && value);
@@ -133,6 +134,7 @@ function describeInvoke(
     hasOnSnapshot: Boolean(onSnapshot),
   };
   const addInput = (code: unknown): number => addFunction(source, { kind: 'input', chart, code });
+  if (bound === undefined) checkLoaded(actor, logic);
   if (bound === undefined && isMachine(logic)) {
     const { child, run } = describeChild(source, logic);
     chart.machines.push({ prefix: names.at(-1) ?? id, id, child });

@@ -3,7 +3,7 @@ import type { Fields } from '../../base/fields.ts';
 import { canonical } from '../../base/json.ts';
 import { classes, shareFunctions } from '../program/classes.ts';
 import { pack } from '../program/data.ts';
-import { UsageError } from '../program/errors.ts';
+import { blameMachine, UsageError } from '../program/errors.ts';
 import { CONSTANT_SOURCES, guards } from './guards.ts';
 import { refuseSpawn } from './machine-actions.ts';
 import { packContext } from './machine-context.ts';
@@ -49,6 +49,8 @@ export function createContexts(
     const contexts = Object.fromEntries(entries);
     const hasUndefined = canonical(contexts).includes(canonical(pack(undefined, '')));
     return { contexts, missingInput: hasUndefined ? [...missing] : [], isVarying };
+  } catch (error) {
+    throw blameMachine(error);
   } finally {
     [references.nodes, guards.machine] = [null, sources];
   }

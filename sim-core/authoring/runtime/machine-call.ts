@@ -3,7 +3,7 @@ import { assert } from '../../base/assert.ts';
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { pack } from '../program/data.ts';
-import { describeError, UsageError } from '../program/errors.ts';
+import { blameMachine, describeError, UsageError } from '../program/errors.ts';
 import type { MachineReply, MachineRequest, MachineResult } from '../program/machine.ts';
 import { isReplyToCall } from '../program/payload.ts';
 import { GHOST_FIELD } from '../program/program.ts';
@@ -40,6 +40,7 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
     if (activation.stopped === null) return reply;
   } catch (error) {
     if (activation.stopped === null) {
+      blameMachine(error);
       if (error instanceof NondeterminismError) error.message = `${error.problem} ${NO_ME}`;
       return (
         call.escalate(error) ?? describeError(error, site.definition.file, activation.line || line)

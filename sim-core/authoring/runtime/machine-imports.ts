@@ -3,14 +3,17 @@
  * load here. Neither matters to a protocol, which takes only the machine.
  */
 import { createActor, SimulatedClock, type AnyActorLogic, type AnyStateMachine } from 'xstate';
-import { VIEW_PACKAGES } from '../../base/machine-file.ts';
+import { stripNpm, VIEW_PACKAGES } from '../../base/machine-file.ts';
 import { quoted } from '../../base/quoted.ts';
 import { listStates } from '../../kernel/stepper.ts';
-import { UsageError } from '../program/errors.ts';
-import { createStandIn } from './stand-ins.ts';
+import { blameMachine, describeError, UsageError } from '../program/errors.ts';
+import { checkValue, createStandIn } from './stand-ins.ts';
 
 /** The import of a module that the source does not carry. */
 export class UncarriedError extends UsageError {}
+
+/** The import of a module that the bundler could not find or carry. */
+export class FailedImportError extends UsageError {}
 
 /** Returns XState's exports for creating an actor, which only the user's own code calls. */
 export function wrapActors(isLoading: () => boolean): object {
@@ -43,7 +46,7 @@ export function deferFailures(require: (name: string) => unknown): (name: string
       return require(name);
     } catch (error) {
       const fail = (): never => {
-        throw explainFailure(name, error);
+        throw explainFailure(stripNpm(name), blameMachine(error));
       };
       const standIn = createStandIn(fail);
       const get = (_: object, key: PropertyKey): unknown =>
@@ -58,17 +61,25 @@ function explainFailure(name: string, error: unknown): unknown {
   const isPackage = /^@?\w/.test(name);
   if (VIEW_PACKAGES.includes(name))
     return new UsageError(`A protocol never loads ${quoted(name)}. Export the machine itself.`);
-  if (error instanceof UncarriedError) {
-    const problem = isPackage
-      ? `The package ${quoted(name)} is not installed or cannot load. Install it, or ${stub}.`
-      : `The file ${quoted(name)} is missing, or needs a package that is not installed.`;
-    return new UsageError(`${problem} The playground cannot add imports.`);
-  }
+  // A new error has the line of the use.
+  if (error instanceof UncarriedError || error instanceof FailedImportError)
+    return new UsageError(error.message);
   if (!isPackage || !(error instanceof Error)) return error;
   const reason = error.message.replace(/\.$/, '');
   // All packages share one script, so only the stack tells which one has failed.
   const problem = `A package cannot load: ${reason}. To go without it, ${stub}.`;
   return Object.assign(new UsageError(problem), { stack: error.stack });
+}
+
+/** Throws if the logic is a stand-in. It may be a machine, whose own actors are then unknown. */
+export function checkLoaded(actor: string, logic: unknown): void {
+  try {
+    checkValue(logic);
+  } catch (error) {
+    const reason = describeError(error, '').error;
+    const advice = 'If the actor is not a machine, you can bind it in “actors” instead.';
+    throw new UsageError(`The actor “${actor}” did not load. ${reason} ${advice}`);
+  }
 }
 
 /** Stands for JSX's `createElement`. */

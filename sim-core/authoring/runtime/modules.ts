@@ -1,9 +1,11 @@
 /** Runs the files and the packages that a protocol imports (`source/link.ts`). */
+import { FAILED } from '../../base/machine-file.ts';
 import { quoted } from '../../base/quoted.ts';
 import { getLineBase } from '../../base/source-line.ts';
 import { UsageError, type LineOrigins } from '../program/errors.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
 import { CONSTANT_SOURCES, guards } from './guards.ts';
+import { FailedImportError } from './machine-imports.ts';
 import { loadPackages } from './packages.ts';
 import { standIns } from './stand-ins.ts';
 
@@ -51,6 +53,7 @@ export function runModules(main: FileFunction, linked: Linked | null, provide: P
     const require = (specifier: string): unknown => {
       const name = Object.hasOwn(imports, specifier) ? imports[specifier] : undefined;
       if (name === undefined || linked === null) return provide(specifier);
+      if (name.startsWith(FAILED)) throw new FailedImportError(name.slice(FAILED.length));
       const index = linked.layout.files.findIndex((one) => one.name === name);
       const unit = linked.units.at(index);
       if (modules.has(name) || unit === undefined) return modules.get(name)?.exports;

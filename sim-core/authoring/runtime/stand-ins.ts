@@ -3,6 +3,8 @@
  * While the files load, a stand-in's members and results are stand-ins. Any other use throws the
  * original failure. No trap sees a test or a comparison, so compiled code calls `checkValue`.
  */
+import { blameMachine } from '../program/errors.ts';
+
 const FAILURES = new WeakMap<object, () => never>();
 
 export const standIns = { isLoading: false };
@@ -40,7 +42,7 @@ export function attempt(initialise: () => unknown): unknown {
     return initialise();
   } catch (error) {
     return createStandIn(() => {
-      throw error;
+      throw blameMachine(error);
     });
   }
 }

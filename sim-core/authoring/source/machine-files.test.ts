@@ -30,11 +30,17 @@ test.each([
 test.each([
   ['', 'a.run(async () => {});', 'Line 3: A protocol has no async functions.'],
   ['', 'Math.random();', 'Line 3: Math.random would give'],
-  [`import { MAX } from './limits'; MAX + 1;`, '', 'The file “./limits” is missing'],
-  [`import { on } from 'flags'; if (on) {}`, '', 'The package “flags” is not installed'],
-  [`import { all } from 'flags'; all.forEach(() => {});`, '', 'is not installed'],
-  [`import { all } from 'flags'; ({ ...all });`, '', 'is not installed'],
+  [`import { MAX } from './limits'; MAX + 1;`, '', 'does not carry “./limits”'],
+  [`import { on } from 'flags'; if (on) {}`, '', 'does not carry “flags”'],
+  [`import { all } from 'flags'; all.forEach(() => {});`, '', 'does not carry'],
+  [`import { all } from 'flags'; ({ ...all });`, '', 'does not carry'],
   ['const m = x.createMachine(null);', `sim.machine('m', m);`, 'Line 2: TypeError'],
+  ['new Request();', '', 'If it is a global, set a substitute on globalThis'],
+  [
+    `import { src } from './child'; const m = x.createMachine({ invoke: { id: 'child', src } });`,
+    `sim.machine('m', m, { actors: { inner: { results: [1] } } });`,
+    'The actor “child” did not load. This protocol does not carry “./child”.',
+  ],
   ['await 1;', '', 'Line 2: A file cannot use “await” at its top level.'],
   ['localStorage.setItem(1, 2);', '', 'A protocol has no browser.'],
 ])('%s%s stops it from loading', (top, body, error) => {
@@ -71,6 +77,9 @@ test.each([
   ['', 'input', 'typeof c.f', '{ f: async () => {} }', 'function'],
   ['', '{ a: new AbortController() }', '(c.a.abort(), c.a.signal.aborted)', '{}', 'true'],
   ['', `{ a: localStorage.getItem('a') }`, '[c.a === null, navigator.onLine]', '{}', 'true,true'],
+  ['', `{ a: new Headers([['B', 1], ['a', 2], ['b', 3]]) }`, '[...c.a]', '{}', 'a,2,b,1, 3'],
+  ['', `{ a: new URLSearchParams('?a=+%21&b&c==') }`, 'c.a', '{}', 'a=+%21&b=&c=%3D'],
+  ['', '{ a: new FormData() }', `(c.a.set('n', 1), c.a.get('n') + 1)`, '{}', '11'],
   ['', '{}', 'typeof navigator + typeof clearTimeout', '{}', 'undefinedundefined'],
   ['let a = 1; try { a = navigator.onLine; } catch {}', '{}', 'a', '{}', '1'],
   ['const navigator = { onLine: 0 }', '{}', 'navigator.onLine', '{}', '0'],
@@ -83,14 +92,17 @@ test.each([
 const MISSING = `import { create } from 'rpc'; const { client } = create()`;
 
 test.each([
-  [MISSING, '{ client }', '1', '“rpc” is not installed'],
+  [MISSING, '{ client }', '1', 'does not carry “rpc”'],
   ...['client.get()', 'client === 1', 'client ? 1 : 2', '!client', 'client ?? 1'].map((value) => [
     MISSING,
     '{}',
     value,
-    '“rpc” is not installed',
+    'does not carry “rpc”',
   ]),
   ['', '{ f: async () => {} }', 'c.f()', 'A machine’s step calls this async function'],
+  ['', '{ a: new Request() }', '1', 'set a substitute on globalThis'],
+  ['', '{}', 'new Request()', 'set a substitute on globalThis'],
+  ['const a = new Request()', '{}', 'a.url', 'set a substitute on globalThis'],
   ['let n = 0', '{ f: () => n++ }', 'c.f()', '“n” is declared outside the nodes'],
   ['', '{}', `localStorage.getItem('a')`, 'Set a substitute on globalThis'],
 ])('after “%s”, the context %s and the step %s fail', (top, context, value, error) => {
