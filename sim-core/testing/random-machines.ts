@@ -179,6 +179,10 @@ class Generator {
       systemId &&
         `x.enqueueActions(({ enqueue, system, context }) => system.get('${systemId}') &&
         context.steps < 20 && enqueue.sendTo(system.get('${systemId}'), ${event}))`,
+      level === 0 &&
+        systemId &&
+        `x.assign({ seen: ({ system }) =>
+        system.get('${systemId}')?.getSnapshot().context.hash ?? 0 })`,
       level > 0 && `x.sendParent(${event})`,
       level > 0 && `x.sendTo(({ context }) => context.parent, ${event})`,
       level > 0 && `x.sendTo(({ self }) => self, ${event})`,

@@ -80,6 +80,8 @@ interface RequestBinding {
   readonly errors?: string | readonly string[];
   /** The types of reply that are events, as from a callback's `sendBack`. The actor continues. */
   readonly events?: string | readonly string[];
+  /** The types of reply that lead to `onSnapshot`, as an observable's values do. */
+  readonly snapshots?: string | readonly string[];
 }
 
 /** The actor has one of these outcomes. A run draws it, and the model checker tries each. */
@@ -90,6 +92,8 @@ interface OutcomeBinding {
   readonly errors?: readonly unknown[];
   /** Events, as from a callback's `sendBack`. */
   readonly events?: readonly { readonly type: string; readonly [field: string]: unknown }[];
+  /** The values of `event.snapshot.context`, as from an observable. */
+  readonly snapshots?: readonly unknown[];
   /** How long the actor takes in a run, by default 1 to 10 ms. The model checker tries any time. */
   readonly after?: Time;
 }

@@ -155,7 +155,7 @@ function createLocalSchema(role: RoleDeclaration): Schema<Declared.LocalAction> 
       delay,
     }),
     z.strictObject({ position, does: z.literal('cancel'), id: z.string() }),
-    z.strictObject({ position, does: z.enum(['finish', 'fail']), value: DATA }),
+    z.strictObject({ position, does: z.enum(['finish', 'fail', 'publish']), value: DATA }),
   ]);
 }
 
@@ -178,6 +178,7 @@ export function createCallParser(declaration: Declaration, role: RoleDeclaration
       local: z.exactOptional(list(createLocalSchema(role), MAX_EFFECTS)),
       skipped: z.exactOptional(list(KEY, MAX_EFFECTS)),
       missing: z.exactOptional(list(KEY, MAX_EFFECTS)),
+      needsSnapshots: z.exactOptional(z.literal(true)),
       losses: z.optional(LOSSES),
       readsCallsOf: CALLERS,
     }),

@@ -130,6 +130,8 @@ export interface MachineRequest {
   readonly system?: { readonly [systemId: string]: string };
   /** The number of calls before this one, in a step that has drawn a random number. */
   readonly serial?: number;
+  /** The value and context of each machine on the node, once a reply has asked for them. */
+  readonly snapshots?: { readonly [actor: string]: Fields };
   /** True to get `missing` in the reply, which is slow. */
   readonly watchesFields?: true;
   readonly fidelity?: Fidelity;
@@ -146,6 +148,8 @@ export interface MachineResult extends CallIdReads {
   readonly effects: readonly Effect[];
   /** The line of the function or 0, and then one line per effect. */
   readonly lines: readonly number[];
+  /** If present, the rest is empty, and the call must be repeated with `snapshots`. */
+  readonly needsSnapshots?: true;
   readonly local?: readonly LocalAction[];
   /** The names of the plain functions that it has left out. */
   readonly skipped?: readonly string[];
@@ -167,8 +171,8 @@ export type LocalActionBody =
       readonly delay: LocalDelay | null;
     }
   | { readonly does: 'cancel'; readonly id: string }
-  /** An actor ends with this packed output or error. */
-  | { readonly does: 'finish' | 'fail'; readonly value: Json };
+  /** An actor ends with this packed output or error, or has this as its snapshot's context. */
+  | { readonly does: 'finish' | 'fail' | 'publish'; readonly value: Json };
 
 export type PackedEvent = { readonly type: string; readonly $event: Json };
 

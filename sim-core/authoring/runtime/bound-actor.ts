@@ -73,13 +73,19 @@ function readReply({ name, replies, output }: RequestBinding, step: ActorStep): 
   const toValue = {
     result: () => output(body),
     error: () => (body instanceof Error ? body : Object.assign(new Error(type), fields)),
+    snapshot: () => output(body),
     event: () => ({ from, ...fields, type }),
   };
   report(step, name, kind, toValue[kind]());
   return null;
 }
 
-const VERBS = { result: 'returns', error: 'fails with', event: 'sends' } as const;
+const VERBS = {
+  result: 'returns',
+  error: 'fails with',
+  event: 'sends',
+  snapshot: 'emits',
+} as const;
 
 function runOutcomes({ name, timer, range, outcomes }: OutcomeBinding, step: ActorStep): void {
   const { activation, actor, event } = step;
@@ -104,10 +110,12 @@ function runOutcomes({ name, timer, range, outcomes }: OutcomeBinding, step: Act
   report(step, name, outcome.kind, outcome.value);
 }
 
+const ACTIONS = { result: 'finish', error: 'fail', snapshot: 'publish' } as const;
+
 function report(step: ActorStep, name: string, kind: OutcomeKind, given: unknown): void {
   const { actor, act, activation } = step;
   const value = packValue(given, `${name}.${kind}`, activation);
-  if (kind !== 'event') return act({ does: kind === 'result' ? 'finish' : 'fail', value });
+  if (kind !== 'event') return act({ does: ACTIONS[kind], value });
   const [to, event] = [getParent(actor), { type: getName(given), $event: value }];
   act({ does: 'send', to, isChild: false, event, delay: null });
 }

@@ -140,12 +140,6 @@ function describeInvoke(
     chart.machines.push({ prefix: names.at(-1) ?? id, id, child });
     return { ...declared, timer: null, input: addInput(input), child, run };
   }
-  if (onSnapshot) {
-    const advice = `List what it emits under “events” in its binding, and handle those in “on”.`;
-    throw new UsageError(
-      `The actor “${actor}” is not a machine, so it has no snapshots. ${advice}`,
-    );
-  }
   const binding = findBinding(source, actor);
   const timer = binding && 'timer' in binding ? binding.timer : null;
   return {

@@ -19,10 +19,10 @@ export function toBinding(name: string, given: unknown): Binding {
     );
   }
   if ('to' in given) {
-    const known = ['to', 'request', 'reply', 'output', 'errors', 'events'];
+    const known = ['to', 'request', 'reply', 'output', 'errors', 'events', 'snapshots'];
     return toRequestBinding(name, toOptions(given, `The binding of ${what}`, known));
   }
-  const known = ['to', 'results', 'errors', 'events', 'after'];
+  const known = ['to', 'results', 'errors', 'events', 'snapshots', 'after'];
   return toOutcomeBinding(name, toOptions(given, `The binding of ${what}`, known));
 }
 
@@ -59,13 +59,17 @@ function toRequestBinding(name: string, options: Options): RequestBinding {
     name,
     to,
     request: toEventType(request),
-    replies: new Map([...ended, ...types(events, 'event')]),
+    replies: new Map([
+      ...ended,
+      ...types(events, 'event'),
+      ...types(options['snapshots'] ?? [], 'snapshot'),
+    ]),
     output: output === undefined ? (body) => body : toFunction(output, '“output”'),
   };
 }
 
 function toOutcomeBinding(name: string, options: Options): OutcomeBinding {
-  const outcomes = (['result', 'error', 'event'] as const).flatMap((kind) => {
+  const outcomes = (['result', 'error', 'event', 'snapshot'] as const).flatMap((kind) => {
     const values = options[`${kind}s`] ?? [];
     if (!Array.isArray(values))
       throw new UsageError(`The ${kind}s of “${name}” should be a list, not ${show(values)}.`);

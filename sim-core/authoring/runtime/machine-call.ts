@@ -1,6 +1,6 @@
 /** One call of a function of a user's machine. XState itself runs in `scenario/`. */
 import { assert } from '../../base/assert.ts';
-import type { Fields } from '../../base/fields.ts';
+import { getFields, getOwn, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { pack } from '../program/data.ts';
 import { blameMachine, describeError, UsageError } from '../program/errors.ts';
@@ -15,7 +15,13 @@ import { renewContext } from './initial-context.ts';
 import { refuseSpawn } from './machine-actions.ts';
 import { packContext, widenRole } from './machine-context.ts';
 import type { MachineDefinition, MachineFunction } from './machine-definition.ts';
-import { packEvent, packValue, unpackEvent, watchMissingFields } from './machine-events.ts';
+import {
+  packEvent,
+  packValue,
+  unpackEvent,
+  unpackSnapshot,
+  watchMissingFields,
+} from './machine-events.ts';
 import { references } from './machine-refs.ts';
 import { receiveMessage } from './messages.ts';
 import { addNote } from './node.ts';
@@ -35,6 +41,7 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
   guards.machine = createSources(activation, request, called.kind === 'context');
   references.nodes = site.definition.roleByNode;
   references.node = site.node;
+  references.findSnapshot = (actor) => call.findSnapshot(actor);
   try {
     const reply = call.run();
     if (activation.stopped === null) return reply;
@@ -47,10 +54,11 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
       );
     }
   } finally {
-    guards.log = guards.machine = references.nodes = null;
+    guards.log = guards.machine = references.nodes = references.findSnapshot = null;
   }
   const { stopped } = activation;
-  assert(stopped !== null && stopped !== 'waiting', 'a machine stops only for a request');
+  assert(stopped !== null, 'only a stop interrupts a machine');
+  if (stopped === 'waiting') return { ...NO_RESULT, needsSnapshots: true };
   return { ...NO_RESULT, effects: [{ type: 'request', params: stopped }] };
 }
 
@@ -132,6 +140,18 @@ class MachineCall {
       ...(skipped.length > 0 && { skipped }),
       ...(performer.hasStoredNothing && missing.length > 0 && { missing }),
     };
+  }
+
+  /** Few functions read a snapshot, so a request has none until the code stops here. */
+  findSnapshot(actor: string): object | null {
+    const { snapshots = this.activation.stop('waiting'), node } = this.request;
+    const snapshot = getOwn(snapshots, actor);
+    if (snapshot === undefined) return null;
+    const initial = actor === node ? this.source.declaration.contexts[node] : null;
+    return unpackSnapshot({
+      ...snapshot,
+      context: { ...initial, ...getFields(snapshot['context'] ?? null) },
+    });
   }
 
   /** As in XState, an exception in a child machine goes to its parent's `onError`. */

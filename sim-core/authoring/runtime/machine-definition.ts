@@ -76,4 +76,4 @@ export interface OutcomeBinding {
   readonly outcomes: ReadonlyMap<string, { readonly kind: OutcomeKind; readonly value: unknown }>;
 }
 
-export type OutcomeKind = 'result' | 'error' | 'event';
+export type OutcomeKind = 'result' | 'error' | 'event' | 'snapshot';

@@ -38,16 +38,17 @@ export function unpackEvent(input: Input): object {
 
 const guardSnapshot = createFieldGuard('A snapshot');
 
-function unpackSnapshot({ value = null, context = null }: Fields): object {
-  const snapshot = {
-    status: 'active',
-    value: unpack(value),
-    context: unpackContext(context),
-  };
+/** A bound actor's snapshot has no state value, and any data as its context. */
+export function unpackSnapshot({ status = 'active', value, context = null }: Fields): object {
+  const unset = { output: {}, error: {} };
+  if (value === undefined)
+    return guardSnapshot(Object.defineProperties({ status, context: unpackValue(context) }, unset));
+  const snapshot = { status, value: unpack(value), context: unpackContext(context) };
   // The value comes from a machine.
   const matches = (state: StateValue): boolean => matchesState(state, value as StateValue);
-  const hidden = { matches: { value: matches }, output: {}, error: {} };
-  return guardSnapshot(Object.defineProperties(snapshot, hidden));
+  return guardSnapshot(
+    Object.defineProperties(snapshot, { ...unset, matches: { value: matches } }),
+  );
 }
 
 /** Packs what one actor passes to another. A faithful run keeps its order, as for a message. */

@@ -8,12 +8,16 @@
 import type { NodeIdentity } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
 
-/** The nodes of the protocol and the current one, while a function of one of its machines runs. */
-export const references = { nodes: null as { has(node: string): boolean } | null, node: '' };
+/** What the names refer to, while a function of a machine runs. */
+export const references = {
+  nodes: null as { has(node: string): boolean } | null,
+  node: '',
+  /** Returns null if no machine on the node has this name and a state. */
+  findSnapshot: null as ((actor: string) => object | null) | null,
+};
 
 /** The other members of an `ActorRef`. */
-const UNAVAILABLE =
-  'send getSnapshot getPersistedSnapshot subscribe on stop ref src sessionId systemId system';
+const UNAVAILABLE = 'send getPersistedSnapshot subscribe on stop ref src sessionId systemId system';
 
 /** Call this before a machine's code first runs. */
 export function defineReferences(): void {
@@ -23,6 +27,11 @@ export function defineReferences(): void {
     return id.replaceAll('%2F', '/').replaceAll('%25', '%');
   });
   define('_parent', (name) => (name.includes('/') ? getParent(name) : undefined));
+  define('getSnapshot', (name) => () => {
+    const snapshot = references.findSnapshot?.(name);
+    if (snapshot) return snapshot;
+    throw new UsageError(`“${name}” has no snapshot. Only a running machine on this node has one.`);
+  });
   for (const member of UNAVAILABLE.split(' ')) {
     define(member, (name) => {
       if (getNode(name) !== references.node) return undefined;

@@ -165,7 +165,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     const event =
       type === 'xstate.init' ? { type, ...(actor.parent && { input: actor.input }) } : args.event;
     const system = this.actors.length > 1 ? this.listSystem() : [];
-    const reply = this.step.call({
+    const request = {
       index,
       value,
       context,
@@ -174,7 +174,11 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
       ...(system.length > 0 && {
         system: Object.fromEntries(system.map(([id, one]) => [id, one.name])),
       }),
-    });
+    };
+    const first = this.step.call(request);
+    const reply = first.needsSnapshots
+      ? this.step.call({ ...request, snapshots: listSnapshots(this.actors) })
+      : first;
     const last = reply.local?.at(-1);
     if (!actor.parent || (last?.does !== 'finish' && last?.does !== 'fail')) return reply;
     actor.outcome = { does: last.does, value: last.value, line: reply.lines[0] ?? 0 };
@@ -300,6 +304,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     line: number,
   ): void {
     if (action.does === 'cancel') return actor.defer(() => this.delayed.cancel(actor, action.id));
+    if (action.does === 'publish') return actor.defer(() => actor.publish(action.value));
     if (action.does !== 'send') return;
     const { to, isChild, event, delay } = action;
     const receiver = isChild
@@ -346,4 +351,14 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
 /** The program needs neither field, and in a sandbox each call would copy them. */
 function omitActors({ [RUNTIME_FIELD]: _, [SAVED_FIELD]: __, ...context }: Fields): Fields {
   return context;
+}
+
+/** An actor that is taking a macrostep still has the state from before it, as in XState. */
+function listSnapshots(actors: readonly Actor[]): Record<string, Fields> {
+  const entries = actors.flatMap(({ name, state }) =>
+    state
+      ? [[name, { status: state.status, value: state.value, context: omitActors(state.context) }]]
+      : [],
+  );
+  return Object.fromEntries(entries);
 }

@@ -3,8 +3,9 @@
  * they are kept: a step's effects wait until its macrostep has ended, a receiver that is not busy
  * handles an event at once, and a stop is an event in the mailbox.
  */
-import { isObject } from '../../../base/fields.ts';
+import { isObject, type Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
+import { LITERAL } from '../../../base/packed.ts';
 import { readState, type Input, type MachineState } from '../../../kernel/stepper.ts';
 import type { InvokeDeclaration, StateDeclaration } from '../../program/machine.ts';
 import type { Statechart } from './chart.ts';
@@ -78,6 +79,7 @@ export class Actor {
       for (const child of this.children.values()) if (child.outcome === null) child.launch();
     }
     this.update();
+    if (this.chart === null) this.publish({ [LITERAL]: 'undefined' });
     this.isOpen = true;
     this.flush();
   }
@@ -91,6 +93,12 @@ export class Actor {
     if (this.status !== 'running') return;
     this.logic.handle(this, input);
     this.update();
+  }
+
+  publish(context: Json, fields: Fields = {}): void {
+    const { invoke, parent } = this;
+    if (invoke?.hasOnSnapshot)
+      parent?.send({ type: `xstate.snapshot.${invoke.id}`, snapshot: { context, ...fields } });
   }
 
   defer(work: () => void): void {
@@ -134,11 +142,9 @@ export class Actor {
 
   private update(isStopping = false): void {
     for (let work = this.deferred.shift(); work; work = this.deferred.shift()) work();
-    const { outcome, invoke, state } = this;
+    const { outcome, state } = this;
     if (isStopping || outcome) return this.end(outcome);
-    if (!invoke?.hasOnSnapshot || state === null) return;
-    const snapshot = { context: state.context, status: 'active', value: state.value };
-    this.parent?.send({ type: `xstate.snapshot.${invoke.id}`, snapshot });
+    if (state) this.publish(state.context, { value: state.value });
   }
 
   private end(outcome: Outcome | null): void {

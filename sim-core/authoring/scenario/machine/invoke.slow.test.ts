@@ -327,3 +327,14 @@ test('each timer of a child machine has its own budget', () => {
   const protocol = loadMachine(config, '', `sim.always('a', () => m.state.matches('a'));`);
   expect(getVerdict(protocol.replayCounterexample('a'), 'a').outcome).toBe('violated');
 });
+
+test.each([
+  [`{ snapshots: [4] }`, ['undefined', 'ask emits 4', '4']],
+  [`{ to: 's', snapshots: 'next', output: ({ n }) => n }`, ['undefined', '1', '2']],
+])('an observable that is bound to %s has snapshots', (binding, notes) => {
+  const config = `{ invoke: { src: 'ask',
+    onSnapshot: { actions: x.log(({ event }) => event.snapshot.context) } } }`;
+  const rest = `${serve(`[1, 2].forEach((n) => me.reply('next', { n }))`)}
+    sim.network({ link: 'fifo' });`;
+  expect(loadMachine(config, `actors: { ask: ${binding} }`, rest).listNotes()).toEqual(notes);
+});
