@@ -3,7 +3,7 @@
  * way on every machine. They are no defence against hostile code, which needs a sandbox.
  */
 import { classes } from '../program/classes.ts';
-import { blameMachine, UsageError } from '../program/errors.ts';
+import { UsageError } from '../program/errors.ts';
 import { readGlobal } from './browser-globals.ts';
 import { cloneAsReleased } from './clone.ts';
 import { deferFailures, JSX, PENDING } from './machine-imports.ts';
@@ -46,7 +46,6 @@ export const guards = {
   classes,
   cloneAsReleased,
   attempt,
-  blameMachine,
   checkValue,
   jsx: JSX,
   iterations: 0,

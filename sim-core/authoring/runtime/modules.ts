@@ -2,7 +2,7 @@
 import { FAILED } from '../../base/machine-file.ts';
 import { quoted } from '../../base/quoted.ts';
 import { getLineBase } from '../../base/source-line.ts';
-import { UsageError, type LineOrigins } from '../program/errors.ts';
+import { blameMachine, UsageError, type LineOrigins } from '../program/errors.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
 import { CONSTANT_SOURCES, guards } from './guards.ts';
 import { FailedImportError } from './machine-imports.ts';
@@ -79,6 +79,8 @@ export function runModules(main: FileFunction, linked: Linked | null, provide: P
   standIns.isLoading = true;
   try {
     run(main, root, linked?.layout.imports ?? {});
+  } catch (error) {
+    throw guards.machine ? blameMachine(error) : error;
   } finally {
     [guards.machine, standIns.isLoading] = [null, false];
   }

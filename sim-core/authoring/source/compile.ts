@@ -40,10 +40,8 @@ export function compileFile(source: string, options: FileOptions): string {
   // The block lets the file declare its own `console` or `fetch`.
   const block = `{${insert(code, file.insertions)}\n}`;
   const released = `{const structuredClone=${GUARDS}.cloneAsReleased;${block}}`;
-  const own = source.includes(RELEASED_RULES) ? released : block;
-  const start = `require=${GUARDS}.startMachineFile(require);`;
-  const blamed = `${start}try${own}catch(error){throw ${GUARDS}.blameMachine(error)}`;
-  const body = `'use strict';${hasMachine ? blamed : own}`;
+  const start = hasMachine ? `require=${GUARDS}.startMachineFile(require);` : '';
+  const body = `'use strict';${start}${source.includes(RELEASED_RULES) ? released : block}`;
   const text = `(function(${PARAMETERS.join()}){${body}})`;
   return addEngineGuards(text, options.isPackage ? null : options.toLine);
 }

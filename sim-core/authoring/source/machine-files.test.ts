@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadSource } from '../../testing/user-protocol.ts';
+import { findDifference } from './differences.ts';
+import { compileSource } from './link.ts';
 
 function write(top: string, body = ''): string {
   return `import { protocol } from 'lightcone'; import * as x from 'xstate';
@@ -114,4 +116,9 @@ test('a state can hold a function that returns an object', () => {
   const load = (value: string) => loadSource(write(`function f() { return ${value}; }`, body));
   expect(load('{ no: 0, ok: true }').listNotes()).toEqual(['true']);
   expect(() => load('{ ok: true ? x : 1 }')).toThrow('is a function');
+});
+
+test('the guards of a machine’s file do not send it to QuickJS', () => {
+  const top = `import { client } from 'rpc'; const m = ${WAITS}; const on = navigator.onLine;`;
+  expect(findDifference(compileSource(write(top, `sim.machine('m', m);`)).value)).toBeNull();
 });

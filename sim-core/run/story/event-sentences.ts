@@ -1,4 +1,5 @@
 /** Generated sentences for single events. Each states only what its event records. */
+import { findTimedActor } from '../../trace/user-events.ts';
 import { getFields } from '../../base/fields.ts';
 import { capitalise } from '../../base/format.ts';
 import { shorten } from '../../base/packed.ts';
@@ -35,8 +36,11 @@ export function describeEvent(trace: Trace, index: number): Wording | null {
     case 'delay':
     case 'duplicate':
       return wordFate(trace, event);
-    case 'timerFired':
-      return { sentence: describeCause(trace, event), label: `“${nameTimer(trace, event)}” fires` };
+    case 'timerFired': {
+      const ended = findTimedActor(event.node, event.type, event.peerPart);
+      const label = ended === null ? `“${nameTimer(trace, event)}” fires` : `“${ended}” ends`;
+      return { sentence: describeCause(trace, event), label };
+    }
     case 'timerSet':
       return toWording(actor, `sets its “${nameTimer(trace, event)}” timer${getLength(event)}`);
     case 'start':
