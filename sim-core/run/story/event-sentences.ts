@@ -1,5 +1,4 @@
 /** Generated sentences for single events. Each states only what its event records. */
-import { findTimedActor } from '../../trace/user-events.ts';
 import { getFields } from '../../base/fields.ts';
 import { capitalise } from '../../base/format.ts';
 import { shorten } from '../../base/packed.ts';
@@ -16,6 +15,7 @@ import { getActor, phraseFact, type FactPhrase } from '../../trace/words/facts.t
 import { describeWait, nameMessage } from '../../trace/words/messages.ts';
 import { readDrawing } from '../../trace/drawings.ts';
 import { isHoldReason, type FactName } from '../../trace/event.ts';
+import { findTimedActor } from '../../trace/user-events.ts';
 
 /** Returns null for an event that means nothing to a reader by itself. */
 export function describeEvent(trace: Trace, index: number): Wording | null {
