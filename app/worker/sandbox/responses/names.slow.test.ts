@@ -101,7 +101,7 @@ test.each(['', '*', 'xstate.init', 'a\nb'])('“%s” is refused as a message ty
 
 test('a machine’s dates and random numbers are the same in the sandbox', async () => {
   const stamp = `x.enqueueActions(({ enqueue }) => {
-    const stamp = { at: new Date(), id: crypto.randomUUID(), luck: Math.random() };
+    const stamp = { at: new Date(), id: crypto.randomUUID(), draw: Math.random() };
     enqueue.sendTo('log', { type: 'stamp', ...stamp });
   })`;
   const log = `sim.role('log').on('stamp', (me, { at, id }) => me.note(at.toISOString() + id));`;
