@@ -8,7 +8,8 @@ import { run } from '../sim-core/run/run.ts';
 import { loadAssets } from './assets.ts';
 import { DEFAULT_LIMITS, loadIsolatedProgram } from './load.ts';
 
-const SMALL = { ...DEFAULT_LIMITS, perCall: 3e7 };
+/** Loading the runtime is one call, and needs over half of this. */
+const SMALL = { ...DEFAULT_LIMITS, perCall: 5e7 };
 
 /** Lets a handler replace the function that writes its reply. */
 const HOOK =

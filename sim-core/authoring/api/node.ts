@@ -27,8 +27,9 @@ export type Message<M, T extends MessageType<M> = MessageType<M>> = T extends T
   : never;
 
 /** The body is optional if its type has no required field. */
-type Body<M, T extends MessageType<M>> =
-  Record<never, never> extends M[T] ? [body?: M[T]] : [body: M[T]];
+type Body<M, T extends MessageType<M>> = NoFields extends M[T] ? [body?: M[T]] : [body: M[T]];
+
+type NoFields = Record<never, never>;
 
 /** A node's position in its role. */
 export interface NodeIdentity {

@@ -27,9 +27,9 @@ export interface SearchedClaim {
 }
 
 const READINGS =
-  `a node reads a clock, or draws a random number with more than ${MAX_DRAWN_VALUES} values or ` +
-  `${formatNumber(MAX_DRAWN_COMBINATIONS)} combinations in one step. The search tries only one ` +
-  'value there';
+  'a node reads a clock, calls Math.random, or calls me.random with more than ' +
+  `${MAX_DRAWN_VALUES} values or ${formatNumber(MAX_DRAWN_COMBINATIONS)} combinations in one ` +
+  'step. The search tries only one value there';
 
 const ONLY_AT_REST = 'Only runs that come to rest without a fault are checked.';
 
