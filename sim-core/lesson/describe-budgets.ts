@@ -52,11 +52,16 @@ function describeTimerBudgets(timeouts: Budgets['timeouts']): string[] {
 
 function describeTimerLimit(max: number, timers: readonly string[]): string {
   const verb = timers.length === 1 ? 'fires' : 'fire';
-  const names = formatList(timers.map((timer) => timer.replace(/[^/]+$/, formatTimer)));
+  const names = formatList(timers.map(formatBudgetedTimer));
   if (max === 0) return `${names} never ${verb}`;
   const areNodeSpecific = timers.every((timer) => timer.split('/').length === 3);
   const each = !areNodeSpecific ? ' per node' : timers.length > 1 ? ' each' : '';
   return `${names} ${verb} at most ${formatTimes(max)}${each}`;
+}
+
+/** `trip/86400000ms` becomes `trip/1 day`. */
+export function formatBudgetedTimer(timer: string): string {
+  return timer.replace(/[^/]+$/, formatTimer);
 }
 
 function describeDefaultLimit(max: number, timer: string): string {

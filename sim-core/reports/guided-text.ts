@@ -2,6 +2,7 @@
 import { count, formatList, formatNumber } from '../base/format.ts';
 import type { Budgets } from '../lesson/budgets.ts';
 import type { GuidedExtent } from '../lesson/check-row.ts';
+import { formatBudgetedTimer } from '../lesson/describe-budgets.ts';
 
 /** "6,000,000 steps in 4 searches, with runs of up to 60 steps" */
 export function describeExtent({ searches, steps, depth }: GuidedExtent): string {
@@ -18,5 +19,5 @@ export function describeRaisedTimers({ timeouts }: Budgets, exhaustive: Budgets)
   if (raised.length === 0) return '';
   const max = Math.max(...raised.map(getMax));
   const often = max === Infinity ? 'any number of times' : `up to ${max} times`;
-  return `It let ${formatList(raised)} fire ${often}.`;
+  return `It let ${formatList(raised.map(formatBudgetedTimer))} fire ${often}.`;
 }
