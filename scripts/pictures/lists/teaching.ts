@@ -1,0 +1,4 @@
+/** The pictures of the guides for teachers. */
+import type { PictureList } from '../picture.ts';
+
+export const TEACHING: PictureList = {};
