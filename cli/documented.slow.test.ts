@@ -31,8 +31,9 @@ const EXIT_WITH_1 = [
   'node lightcone judge history.json',
   'some-other-program | node lightcone judge -',
   'node lightcone judge history.edn',
-  'node lightcone judge examples/postgres/read-committed.edn',
-  'node lightcone test -w broadcast --bin broadcast.mjs --nemesis partition --open',
+  'node lightcone judge skew.edn',
+  'node lightcone judge lost.edn',
+  'node lightcone test -w broadcast --bin broadcast.mjs --time-limit 5 --nemesis partition --open',
   'node lightcone check checkout.ts --variant main',
   'node lightcone explore checkout.ts --crashes 1 --timeouts 500ms=0',
 ];
@@ -58,6 +59,7 @@ describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (pag
     const folder = createFolder();
     writeExamples(page.tree, folder);
     if (page.name === 'docs/reference/cli.md') copyOwnFiles(folder);
+    if (page.name === 'docs/guide/testing-programs.md') writeFixedNode(page.tree, folder);
     for (const { typed, quoted } of page.commands) {
       const { exit, output } = await runCommand(typed, folder);
       expect.soft(exit, `${typed}\n${output}`).toBe(EXIT_WITH_1.includes(typed) ? 1 : 0);
@@ -92,7 +94,7 @@ function listCommands({ language, text }) {
 function createFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-documented-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const name of ['package.json', 'lightcone.js', 'node_modules', 'docs', 'examples']) {
+  for (const name of ['package.json', 'lightcone.js', 'lib', 'node_modules', 'docs', 'examples']) {
     symlinkSync(join(root, name), join(folder, name));
   }
   return folder;
@@ -106,6 +108,12 @@ function writeExamples(tree, folder: string): void {
   const program = join(folder, 'some-other-program');
   writeFileSync(program, '#!/bin/sh\ncat history.json\n');
   chmodSync(program, 0o755);
+}
+
+/** The reader copies the guide's node, and appends the fix. */
+function writeFixedNode(tree, folder: string): void {
+  const parts = listCodeBlocks(tree).filter(({ language }) => language === 'js');
+  writeFileSync(join(folder, 'fixed.mjs'), parts.map(({ text }) => text).join('\n'));
 }
 
 /** The examples of the command table name files that a reader already has. */

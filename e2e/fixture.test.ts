@@ -1,4 +1,4 @@
-/** The `lightcone/playwright` fixture, as documented in docs/guide/playwright.md. */
+/** The `lightcone/playwright` fixture, as documented in docs/reference/playwright.md. */
 import { mergeTests } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { expect, test as lessonTest, type LessonFixtures } from '../package/playwright/fixture.ts';
@@ -8,7 +8,7 @@ const test = mergeTests(plainTest, lessonTest);
 
 test('the documented test works without a server', async ({ openLesson }) => {
   const body = /async \(\{ openLesson \}\) => \{\n(.*?)\n\}\);/s;
-  const [, example = ''] = body.exec(readFileSync('docs/guide/playwright.md', 'utf8')) ?? [];
+  const [, example = ''] = body.exec(readFileSync('docs/reference/playwright.md', 'utf8')) ?? [];
   expect(example.split('\n')).toHaveLength(2);
   const run = new Function('openLesson', 'expect', `return (async () => { ${example} })();`);
   await (run as (open: LessonFixtures['openLesson'], check: typeof expect) => Promise<void>)(

@@ -6,7 +6,9 @@ import { gzipSync } from 'node:zlib';
 import { freshTest, test } from './fixtures.ts';
 import { inspector, open, openTables, verdict, waitForIdle } from './page-actions.ts';
 
-const manual = readFileSync('docs/guide/importing.md', 'utf8');
+const manual = ['guide/importing', 'reference/imports']
+  .map((page) => readFileSync(`docs/${page}.md`, 'utf8'))
+  .join('');
 const EXAMPLES = new Map(
   [...manual.matchAll(/^```\w+ (\S+)\n(.*?)^```/gms)].map(([, name, text]) => [name!, text!]),
 );

@@ -110,8 +110,8 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
     expect(judged).toMatchObject({ exit: 1, error: '' });
   });
 
-  test('its command and its library test the guide’s echo node', async () => {
-    const node = extract('docs/guide/testing-programs.md', /^```js echo\.mjs\n(.*?)^```$/ms);
+  test('its command and its library test the manual’s echo node', async () => {
+    const node = extract('docs/reference/programs.md', /^```js echo\.mjs\n(.*?)^```$/ms);
     writeFileSync(join(home, 'echo.mjs'), node);
     const args = 'test -w echo --bin echo.mjs --time-limit 1 --test-count 1 --json'.split(' ');
     const { fingerprints } = JSON.parse((await runProgram(command, args, home)).out);
@@ -245,20 +245,28 @@ for (const strict of [false, true]) {
   });
 }`;
 
-test('the guide’s tests need no browser, and “strict” makes a warning an error', async () => {
+test('the manual’s tests need no browser, and “strict” makes a warning an error', async () => {
+  const reference = readFileSync(join(root, 'docs/reference/playwright.md'), 'utf8');
+  const blocks = [...reference.matchAll(/^```ts\n(.*?)^```$/gms)];
   const guide = readFileSync(join(root, 'docs/guide/playwright.md'), 'utf8');
-  const blocks = [...guide.matchAll(/^```ts(?: raft\S+)?\n(.*?)^```$/gms)];
+  const first = extract('docs/guide/playwright.md', /^```ts deposit\.spec\.ts\n(.*?)^```$/ms);
   const home = createPlaywrightProject('no-browser', join(folder, 'missing-browser'), {
     'accident.spec.cts': ACCIDENT,
-    'guide.spec.mts': blocks.map(([, code]) => code).join('\n'),
+    'bug.spec.ts': first.replace("'correct'", "'no-keys'"),
+    'guide.spec.ts': first,
+    'reference.spec.mts': blocks.map(([, code]) => code).join('\n'),
     'deposit.ts': readFileSync(join(root, 'examples/starter.ts'), 'utf8'),
   });
   const playwright = tool('playwright', 'test', '--reporter=json');
   const { suites, errors } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
   expect(errors).toEqual([]);
   const list = (suite) => [...suite.specs, ...(suite.suites ?? []).flatMap(list)];
-  const [lax, strict, ...documented] = suites.flatMap(list).map(({ tests }) => tests[0].results[0]);
-  expect(documented.map((one) => one.errors)).toEqual([[], [], [], [], []]);
+  const [lax, strict, bug, ...documented] = suites
+    .flatMap(list)
+    .map(({ tests }) => tests[0].results[0]);
+  expect(documented.map((one) => one.errors)).toEqual(Array.from({ length: 10 }, () => []));
+  expect(guide).toContain(bug.error.message);
+  expect(guide).toContain(atob(bug.attachments.find(({ name }) => name === 'link').body));
   const text = expect.stringContaining('The time 20000 has no unit');
   expect(lax).toMatchObject({ status: 'passed', annotations: [{ description: text }] });
   expect(lax.stderr).toContainEqual({ text });

@@ -134,7 +134,7 @@ export const TEST = {
   guide: 'docs/guide/testing-programs.md',
   notes: [
     `The flags have Maelstrom's meanings and defaults, but a test in virtual time has several runs,
-    and [the hard plan](../guide/testing-programs.md#the-hard-plan) waits longer than Maelstrom's
+    and [the hard plan](programs.md#the-hard-plan) waits longer than Maelstrom's
     10 s for the final reads. Nodes start at \`n0\`; without \`--node-count\`, Maelstrom's are \`n1\` to
     \`n5\`. \`--rate 0 --log-stderr\` shows what idle nodes do until the time limit, and gives no
     verdict.`,

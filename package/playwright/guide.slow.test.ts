@@ -1,11 +1,11 @@
-/** The guide's table of bugs: each check passes on the correct system, and fails with its bug. */
+/** The manual's table of bugs: each check passes on the correct system, and fails with its bug. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { openStrict } from './testing/strict.ts';
 
-const guide = readFileSync(new URL('../../docs/guide/playwright.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../docs/reference/playwright.md', import.meta.url), 'utf8');
 const ROW = /^\| `(live\/\w+)` +\|([^|]+)\|[^|]+\| `(to\w+)\('(.+)'\)`/gm;
-const rows = [...guide.matchAll(ROW)].flatMap(([, system, variants, matcher, claim]) =>
+const rows = [...page.matchAll(ROW)].flatMap(([, system, variants, matcher, claim]) =>
   variants.match(/[\w-]+/g).map((variant) => ({ system, variant, matcher, claim })),
 );
 

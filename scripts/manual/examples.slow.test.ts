@@ -86,10 +86,10 @@ test.for([
   expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
 });
 
-test('the Vitest test and the workload of the guide to real programs work', async () => {
-  const guide = listBlocks('docs/guide/testing-programs.md');
-  for (const { name, text } of guide) if (name) writeFileSync(join(folder, name), text);
-  const [vitest, declaration] = guide.filter(({ language }) => language === 'ts');
+test('the Vitest test and the workload of the reference on programs work', async () => {
+  const page = listBlocks('docs/reference/programs.md');
+  for (const { name, text } of page) if (name) writeFileSync(join(folder, name), text);
+  const [vitest, declaration] = page.filter(({ language }) => language === 'ts');
   const testOnce = ({ bin, ...options }) =>
     testNodes({ ...options, bin: join(folder, bin), testCount: 1, timeLimit: 5 });
   const body = `return ${vitest.text.replace(/^import .*\n+/gm, '')}`;

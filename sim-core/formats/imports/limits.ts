@@ -1,4 +1,4 @@
-/** Limits on the files of other tools. `docs/guide/importing.md` states them. */
+/** Limits on the files of other tools. `docs/reference/imports.md` states them. */
 
 /** The limit for all files of one input together, both before and after decompression. */
 export const MAX_INPUT_BYTES = 256 * 1024 * 1024;

@@ -14,7 +14,9 @@ import { REFUSALS } from './refusals.ts';
 import type { ImportOptions, InputFile } from './source.ts';
 import { unpack } from './unpack.ts';
 
-const manual = readFileSync(new URL('../../../docs/guide/importing.md', import.meta.url), 'utf8');
+const manual = ['guide/importing', 'reference/imports']
+  .map((page) => readFileSync(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8'))
+  .join('');
 const EXAMPLES = new Map(
   [...manual.matchAll(/^```\w+ (\S+)\n(.*?)^```/gms)].map(([, name, text]) => [name!, text!]),
 );

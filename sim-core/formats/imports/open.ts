@@ -1,6 +1,6 @@
 /**
  * The entry point for files of other tools, shared by the page, the terminal and the library.
- * `docs/guide/importing.md` describes the formats.
+ * `docs/reference/imports.md` describes the formats.
  *
  *     files ─▶ detect ─▶ input ─▶ reader ─▶ source ─(options)─▶ draft ─▶ stretch ─▶ recording
  */
