@@ -33,6 +33,8 @@ const terminal = { ink, width: 100, progress: () => undefined };
 
 /** Returns what is wrong with an address. */
 function listErrors(hash) {
+  // A lesson's golden test already makes its default run.
+  if (SCENARIOS.some(({ lesson }) => hash === `#/${lesson.id}`)) return [];
   const route = parsePageRoute(hash);
   if (!route) {
     const link = parseExploreHash(hash) ?? hash;
@@ -55,6 +57,14 @@ test('every address opens a run or a page', () => {
   const addresses = [...new Set([...linked, ...inCode])].filter((hash) => /^#\/./.test(hash));
   expect(addresses.length).toBeGreaterThan(100);
   expect(addresses.flatMap((hash) => listErrors(hash).map((error) => [hash, error]))).toEqual([]);
+});
+
+test('every lesson has a row in a table of docs/systems', () => {
+  const rows = files
+    .filter((file) => file.startsWith('docs/systems/'))
+    .flatMap((file) => read(file).match(/^\|.*/gm) ?? []);
+  const ids = SCENARIOS.map(({ lesson }) => lesson.id);
+  expect(ids.filter((id) => !rows.some((row) => row.includes(`\`#/${id}\``)))).toEqual([]);
 });
 
 test.for(listExamples('protocol'))('the protocol $name passes its check', async ({ text }) => {
