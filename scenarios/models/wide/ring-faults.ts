@@ -1,10 +1,6 @@
 /**
  * The repaired ring under random faults. Any link can fail, and any node can crash and restart.
  * Every variant claims that each job gets exactly one result, and that the ring resumes.
- *
- * The 20,000 runs in docs/systems/ring.md use consecutive seeds from 10,001: 2,000 of `leases`,
- * 1,500 of `standby`, 5,000 each of `no-leases` and `long-partitions`, 4,000 of `reboots`, 2,200 of
- * `late-results` and 300 of `on-raft`.
  */
 import { ratio, uniformBelow, uniformBetween } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
