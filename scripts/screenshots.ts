@@ -1,6 +1,6 @@
 /**
- * Screenshots. Takes the manual's pictures, the social card and the icons from the built page, so
- * run `npm run prepare` first if the page has changed. Look at the results before you commit.
+ * Screenshots. Takes the manual's pictures, the README's animation, the social card and the icons
+ * from the built page. Run `npm run prepare` first, and look at the results before you commit.
  *
  *     npm run screenshots                  all of them
  *     npm run screenshots -- lease card    only these
@@ -13,12 +13,14 @@ import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { BROWSER_ARGS, findBrowser } from './browser.ts';
 import { ROOT } from './command.ts';
 import { PICTURES } from './pictures/all.ts';
+import { takeAnimation } from './pictures/animation.ts';
 import { takeCard, takeIcons } from './pictures/brand.ts';
 import { takePicture } from './pictures/picture.ts';
 
 type Task = (browser: Browser, address: string) => Promise<void>;
 
 const TASKS = new Map<string, Task>([
+  ['animation', takeAnimation],
   ['card', takeCard],
   ['icons', takeIcons],
 ]);

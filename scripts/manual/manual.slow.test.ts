@@ -49,6 +49,6 @@ test('each guide, the README and CONTRIBUTING.md stay short', () => {
   expect(guides.filter(({ source }) => countWords(source) >= 2000).map(({ path }) => path)).toEqual(
     [],
   );
-  expect(getBytes('README.md')).toBeLessThan(6000);
+  expect(getBytes('README.md')).toBeLessThan(7000);
   expect(getBytes('CONTRIBUTING.md')).toBeLessThanOrEqual(10_000);
 });
