@@ -54,6 +54,7 @@ export const PAGE = {
     'index.html',
     'scripts/manual',
     'ARCHITECTURE.md',
+    'CHANGELOG.md',
     'CONTRIBUTING.md',
     'cli/site/seal-build.ts',
   ],

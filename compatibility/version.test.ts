@@ -33,6 +33,11 @@ test('runs and formats change only with a higher package version', async () => {
   expect(changed, `These have changed since ${recorded}. ${advice}`).toEqual([]);
 });
 
+test('the changelog starts with the package version', () => {
+  const { version } = JSON.parse(read('package.json'));
+  expect(/^## (.*)/m.exec(read('CHANGELOG.md'))?.[1]).toBe(version);
+});
+
 function listFormats(): string[] {
   const formats = {
     engine: ENGINE_FORMAT,

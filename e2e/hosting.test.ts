@@ -129,6 +129,7 @@ async function copySources(): Promise<string> {
     'dist',
     'docs',
     'ARCHITECTURE.md',
+    'CHANGELOG.md',
     'CONTRIBUTING.md',
     'examples',
     'grading',

@@ -26,6 +26,7 @@ export function listPages(root: string): ListedPage[] {
 /** Returns a file's route after `#/docs/`. Both READMEs lead to the contents. */
 export function toPagePath(file: string): string {
   if (posix.basename(file) === 'README.md') return '';
+  if (file === 'CHANGELOG.md') return 'reference/changelog';
   const path = file.replace(/\.md$/, '');
   return path.startsWith('docs/') ? path.slice('docs/'.length) : `internals/${path.toLowerCase()}`;
 }
