@@ -12,16 +12,16 @@ export function readExamples(page: string): Record<string, string> {
   return Object.fromEntries(blocks.flatMap(({ name, text }) => (name ? [[name, text]] : [])));
 }
 
-/** Calls `use` with a temporary folder that has the page's named code blocks as files. */
+/** Calls `work` with a temporary folder that has the page's named code blocks as files. */
 export async function withExamples<T>(
   page: string,
-  use: (folder: string) => T | Promise<T>,
+  work: (folder: string) => T | Promise<T>,
 ): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-guide-'));
   try {
     for (const [name, text] of Object.entries(readExamples(page)))
       writeFileSync(join(folder, name), text);
-    return await use(folder);
+    return await work(folder);
   } finally {
     rmSync(folder, { recursive: true });
   }
