@@ -86,7 +86,7 @@ function getRowStyle({ y }: Row, rows: readonly Row[]): CSSProperties {
   return { top: y, '--pitch': `${Math.min(44, ...gaps)}px` } as CSSProperties;
 }
 
-/** The packed lanes of a comparison or a live run may leave no room for a name's second line. */
+/** The packed lanes of a comparison may leave no room for a name's second line. */
 function hasRoomBelow({ row, y, strand }: Row, plot: Scene['plot']): boolean {
   const { rows, height, isPaired } = plot;
   const next = rows[row + 1];

@@ -52,14 +52,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   // The results of searches and samples: their schemas and their wording.
   'sim-core/reports': ['sim-core/base', 'sim-core/kernel', 'sim-core/checkers', ...RUNS, 'zod'],
   // Each operation, once for all front ends.
-  'sim-core/jobs': [
-    'sim-core/base',
-    'sim-core/kernel',
-    ...RUNS,
-    'sim-core/reports',
-    'sim-core/explore',
-    'zod',
-  ],
+  'sim-core/jobs': ['sim-core/base', ...RUNS, 'sim-core/reports', 'sim-core/explore', 'zod'],
   // The algorithms. Front ends reach them only through jobs.
   'sim-core/explore': [
     'sim-core/reports',
@@ -87,7 +80,6 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     ...RUNS,
     'sim-core/explore',
     'zod',
-    'fflate',
   ],
   // A user's protocol. `program` is the boundary between its runtime and the engine.
   'sim-core/authoring/program': ['sim-core/base', 'sim-core/kernel'],
@@ -95,7 +87,6 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/base',
     'sim-core/kernel/drawing.ts',
     'sim-core/authoring/program',
-    'xstate',
   ],
   'sim-core/authoring/runtime': [
     'sim-core/base',
@@ -252,7 +243,6 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'node:',
     '@playwright/test',
     '@axe-core/playwright',
-    'acorn',
     'puppeteer-core',
     'scripts/browser.ts',
     'scripts/test/cpu-time.ts',
@@ -264,7 +254,6 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/testing/engine-cases.ts',
     'sim-core/testing/large-histories.ts',
     'sim-core/testing/learned.ts',
-    'sim-core/testing/paths.ts',
     'sim-core/testing/recording-file.ts',
     'sim-core/testing/repository.ts',
     'sim-core/testing/walk.ts',

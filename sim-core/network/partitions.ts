@@ -1,5 +1,6 @@
 /** Network partitions, which define the nodes that cannot reach each other. */
 import { unreachable } from '../base/assert.ts';
+import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 
 export type Partition =
@@ -35,6 +36,11 @@ export interface RandomPartition {
   readonly of: readonly NodeId[];
   /** For `reaches`. */
   readonly node?: NodeId;
+}
+
+/** Types a partition from a trace. The cast is safe because the network recorded it. */
+export function asPartition(recorded: Json): Partition {
+  return recorded as unknown as Partition;
 }
 
 export function separates(partition: Partition, from: NodeId, to: NodeId): boolean {

@@ -53,5 +53,10 @@ export type { Intervention, Step, Steps, TimedAction, TimerName } from '../kerne
 export type { Command, Fault, FaultOfType } from '../network/faults.ts';
 export type { MessageIntervention, MessageName } from '../network/interventions.ts';
 export type { LinkFilter, LinkKind, Rule } from '../network/rules.ts';
-export { separates, type RandomPartition, type Partition } from '../network/partitions.ts';
+export {
+  asPartition,
+  separates,
+  type RandomPartition,
+  type Partition,
+} from '../network/partitions.ts';
 export { isFlightEdit, messageKey } from '../network/interventions.ts';

@@ -31,8 +31,6 @@ export interface TimeScale {
 }
 
 interface Elasticity {
-  /** The factor by which the figure's demands are met at one pixel per axis unit. */
-  readonly ease: number;
   /** True if the figure needed no stretching, so that the axis is true to time. */
   readonly isLinear: boolean;
   /** Periods in which time runs much faster than usual, in time order. */

@@ -3,7 +3,7 @@
  * depends on more than the run's events, so whoever opens a run supplies its plan.
  */
 import type { Break, TimeScale, TimedRun } from './axis.ts';
-import { computeEase, solveElastic, type ElasticProblem } from './elastic.ts';
+import { solveElastic, type ElasticProblem } from './elastic.ts';
 import { before } from './intervals.ts';
 import { addMargins, interpolate, type PiecewiseLine } from './line.ts';
 import { createWarpedScale } from './warped.ts';
@@ -60,7 +60,6 @@ export function createStoryScale(run: TimedRun): TimeScale {
     breaks: [],
     minSpan: Math.min(MAX_MIN_SPAN, MIN_DURATION / Math.max(...rates)),
     elastic: {
-      ease: computeEase(plan),
       isLinear: line.x.length === 2,
       // Columns of a fixed width do not show durations at all.
       compressed: data.isStepwise ? [] : findCompressed(line, rates, plan),

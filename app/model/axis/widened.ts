@@ -43,7 +43,7 @@ export function createWidenedScale(
     ends: run.ends,
     breaks: [],
     minSpan: MIN_SPAN,
-    elastic: { ease: 1, isLinear: false, compressed: pauses },
+    elastic: { isLinear: false, compressed: pauses },
     toAxis: (at) => interpolate(x, y, at),
     at: (position) => interpolate(y, x, position),
     position: (event) => positions[event] ?? interpolate(x, y, run.ends),

@@ -14,7 +14,7 @@
  * time. An event that occurs only because of the loss has no counterpart.
  */
 import type { NarrowArray } from '../../../sim-core/trace/columns.ts';
-import { firstDifference, type Difference } from '../../../sim-core/trace/difference.ts';
+import { firstDifference } from '../../../sim-core/trace/difference.ts';
 import { isInTransit, isSilent, type EventKind } from '../../../sim-core/trace/event.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 
@@ -28,8 +28,6 @@ export const CHANGED = 2;
 export interface Comparison {
   /** Index in each run at which the runs diverge, or the run's length if it has ended by then. */
   readonly first: readonly [a: number, b: number] | null;
-  /** Details of the first difference, used to describe it. */
-  readonly difference: Difference | null;
   /** SAME, ABSENT or CHANGED for each event of the run. */
   readonly differsA: Uint8Array;
   readonly differsB: Uint8Array;
@@ -54,7 +52,7 @@ export function compareRuns(a: Trace, b: Trace): Comparison {
   for (let index = j; index < b.length; index++) {
     if (isSilent(b.kind(index))) differsB[index] = SAME;
   }
-  return { first, difference, differsA, differsB, pairs };
+  return { first, differsA, differsB, pairs };
 }
 
 type Divergence = readonly [a: number, b: number];

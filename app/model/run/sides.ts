@@ -3,8 +3,7 @@
  * own side and no other, in both directions. A single cut link, a bridge or a one-way cut has none.
  * A client that the partitions omit is no bridge, because it relays nothing.
  */
-import type { Json } from '../../../sim-core/base/json.ts';
-import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
+import { asPartition, separates } from '../../../sim-core/spec/spec.ts';
 import type { Moment } from '../../../sim-core/trace/moment.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { getWindow } from '../axis/window.ts';
@@ -73,11 +72,6 @@ export function isCut(
   return (
     from !== to && partitions.some(({ wall }) => separates(asPartition(wall), sender, receiver))
   );
-}
-
-/** The cast is safe because the network recorded the partition. */
-export function asPartition(partition: Json): Partition {
-  return partition as unknown as Partition;
 }
 
 /** Returns the equivalence classes of a reflexive relation, or none if it is no equivalence. */

@@ -4,12 +4,9 @@ import { getContent, hasLogicalTime, toStep } from '../../../sim-core/trace/anno
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 
-/**
- * Formats a point in time: "12.4 ms", or "step 12".
- * @param format formats real time
- */
-export function formatTraceTime(trace: Trace, at: Micros, format = formatTime): string {
-  return formatStep(trace, at) ?? format(at);
+/** Formats a point in time: "12.4 ms", or "step 12". */
+export function formatTraceTime(trace: Trace, at: Micros): string {
+  return formatStep(trace, at) ?? formatTime(at);
 }
 
 /** Returns "step 12", or null if the trace has real time. */

@@ -12,8 +12,6 @@ export interface Calls {
   /** Each call from one track to another, in the order of arrival. */
   readonly spans: readonly MessageSpan[];
   readonly intervals: Intervals;
-  /** The call that an event made or received. */
-  readonly byEvent: ReadonlyMap<number, MessageSpan>;
 }
 
 const cache = new WeakMap<TraceIndex, Calls>();
@@ -35,27 +33,16 @@ const [CALL, DELIVER, STEP] = (['call', 'deliver', 'step'] as const).map((kind) 
 function findCalls({ trace, trackByPlace }: TraceIndex): Calls {
   const { kind, cause, place } = trace.data;
   const spans: MessageSpan[] = [];
-  const byEvent = new Map<number, MessageSpan>();
   for (let until = 0; until < trace.length; until++) {
     if (kind[until] !== DELIVER && kind[until] !== STEP) continue;
     const sent = cause[until] ?? -1;
     if (kind[sent] !== CALL) continue;
     if (trackByPlace[place[sent] ?? 0] === trackByPlace[place[until] ?? 0]) continue;
-    const span: MessageSpan = {
-      sent,
-      from: sent,
-      until,
-      fate: 'delivered',
-      why: '',
-      copy: 0,
-      delays: [],
-    };
-    spans.push(span);
-    byEvent.set(sent, span).set(until, span);
+    spans.push({ sent, from: sent, until, fate: 'delivered', why: '', copy: 0, delays: [] });
   }
   const intervals = indexIntervals(
     Float64Array.from(spans, ({ sent }) => trace.at(sent)),
     Float64Array.from(spans, ({ until }) => trace.at(until)),
   );
-  return { spans, intervals, byEvent };
+  return { spans, intervals };
 }

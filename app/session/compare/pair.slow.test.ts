@@ -64,7 +64,7 @@ describe('the differences between two runs', () => {
   it('are empty for identical runs', () => {
     const same = getRunPair({ run: PUT, against: sampleRun({ variant: 'both-put' }) }, START)!;
     expect(listDifferences(same, true)).toEqual([]);
-    expect(same.comparison.difference).toBeNull();
+    expect(same.comparison.first).toBeNull();
   });
 });
 

@@ -8,17 +8,12 @@ import { getFigure } from '../../model/figure/figure.ts';
 import type { Drawing } from '../plot/drawing.ts';
 import { clipX, distanceTo, line, pointAtX } from '../../model/canvas/geometry.ts';
 import type { Polyline, Point } from '../../model/canvas/geometry.ts';
-import {
-  asPartition,
-  findStripBetween,
-  getStrips,
-  type PartitionStrip,
-} from '../plot/partition-strips.ts';
+import { findStripBetween, getStrips, type PartitionStrip } from '../plot/partition-strips.ts';
 import { findEventY } from './deferred.ts';
 import { measureLane } from './lane-boxes.ts';
 import type { Row } from '../plot/row-layout.ts';
 import { getContent } from '../../../sim-core/trace/annotations.ts';
-import { separates } from '../../../sim-core/spec/spec.ts';
+import { asPartition, separates } from '../../../sim-core/spec/spec.ts';
 import { getLaneValues } from '../../model/trace-index/lane-values.ts';
 
 export interface ArrowPath {

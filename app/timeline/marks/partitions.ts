@@ -3,6 +3,7 @@ import { pairs } from 'd3-array';
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
+import { asPartition } from '../../../sim-core/spec/spec.ts';
 import {
   fillBox,
   fillPath,
@@ -24,7 +25,7 @@ import {
 import type { LegendEntry } from '../plot/legend-entry.ts';
 import type { Palette } from '../../model/canvas/palette.ts';
 import { findFirst, labelBox, CHARACTER_WIDTH } from '../../model/canvas/label-placer.ts';
-import { asPartition, getStrips, type PartitionStrip } from '../plot/partition-strips.ts';
+import { getStrips, type PartitionStrip } from '../plot/partition-strips.ts';
 import { placeAlongBox } from './box-labels.ts';
 import { listClearSpots } from './clear-spots.ts';
 import { shorten } from '../../model/text/shorten.ts';

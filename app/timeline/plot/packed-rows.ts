@@ -1,6 +1,6 @@
 /**
- * The rows of a live run, or of a compared run that is short of height. Each gap gets only what it
- * needs. In a comparison, the bars shrink before the lanes come closer than a fair distance.
+ * The rows of a compared run that is short of height. Each gap gets only what it needs. The bars
+ * shrink before the lanes come closer than a fair distance.
  */
 import { range, sum } from 'd3-array';
 import type { Box } from '../../model/canvas/geometry.ts';

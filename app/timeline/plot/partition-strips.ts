@@ -1,7 +1,7 @@
 /** The strips of partitions, between the rows that they separate. A lost message ends at one. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
-import { separates, type Partition } from '../../../sim-core/spec/spec.ts';
+import { asPartition, separates } from '../../../sim-core/spec/spec.ts';
 import type { PartitionSpan } from '../../../sim-core/trace/spans.ts';
 import { memoize } from '../../ui/page/memoize.ts';
 import type { Box } from '../../model/canvas/geometry.ts';
@@ -122,9 +122,4 @@ function blockedBetween(
   const up = separates(asPartition(partition), lower, upper);
   if (down && up) return 'both';
   return down ? 'down' : up ? 'up' : null;
-}
-
-/** The cast is safe because the network produced this payload. */
-export function asPartition(partition: Json): Partition {
-  return partition as unknown as Partition;
 }

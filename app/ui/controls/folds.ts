@@ -10,8 +10,7 @@ export type FoldName =
   | 'context'
   | 'why'
   | 'file'
-  | 'log'
-  | 'hand';
+  | 'log';
 
 /** Sections that the user has toggled. The others use their default. */
 export type Folds = { readonly [name in FoldName]?: boolean };

@@ -303,12 +303,5 @@ function findPastArrival(whole: TraceData, sent: number, from: number): Micros |
 }
 
 function describeSetup({ scenario, cluster }: PreparedRun, settings: LiveSettings): LiveSetup {
-  const { lesson, family } = scenario;
-  const protocols = family?.protocols ?? [];
-  return {
-    ...settings,
-    lesson: omitFaultModel(lesson),
-    links: cluster.network.links,
-    protocols,
-  };
+  return { ...settings, lesson: omitFaultModel(scenario.lesson), links: cluster.network.links };
 }

@@ -80,7 +80,6 @@ interface LiveVerdict extends Verdict {
 export interface LiveSetup extends LiveSettings {
   readonly lesson: Lesson;
   readonly links: LinkKind;
-  readonly protocols: readonly string[];
 }
 
 /** What actions can refer to at one moment. */

@@ -19,12 +19,8 @@ export function getEditGroups(
 }
 
 /** Like `getEditGroups`, but without the edits of the whole network. */
-export function getLocalEditGroups(
-  run: OpenRun,
-  target: EditTarget,
-  order?: readonly number[],
-): EditGroup[] {
-  return localGroups(resolveTarget(run, target), target, order ?? allLanes(run));
+export function getLocalEditGroups(run: OpenRun, target: EditTarget): EditGroup[] {
+  return localGroups(resolveTarget(run, target), target, allLanes(run));
 }
 
 /** Returns the most specific edit with this id for the target, or null. */

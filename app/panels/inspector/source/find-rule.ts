@@ -12,10 +12,9 @@ export type Files = ReadonlyMap<string, string>;
 
 export interface RuleText {
   readonly file: string;
-  /** 1-based lines of the comment's start, the declaration and the end. */
+  /** 1-based lines of the comment's start and of the declaration. */
   readonly first: number;
   readonly line: number;
-  readonly last: number;
   readonly lines: readonly string[];
 }
 
@@ -155,7 +154,7 @@ function findDefinition(text: string, name: string): Omit<RuleText, 'file'> | nu
   if (at < 0) return null;
   const end = findEnd(lines, at);
   const begin = findCommentStart(lines, at);
-  return { first: begin + 1, line: at + 1, last: end + 1, lines: lines.slice(begin, end + 1) };
+  return { first: begin + 1, line: at + 1, lines: lines.slice(begin, end + 1) };
 }
 
 /** Finds the first line that starts with one of the patterns, trying the patterns in order. */

@@ -3,7 +3,7 @@
  */
 import { cross } from 'd3-array';
 import { formatTimes } from '../../../../sim-core/base/format.ts';
-import { separates, type Partition } from '../../../../sim-core/spec/spec.ts';
+import { asPartition, separates, type Partition } from '../../../../sim-core/spec/spec.ts';
 import type { Operation } from '../../../../sim-core/trace/spans.ts';
 import { getTermName } from '../../../../sim-core/trace/words/term.ts';
 import type { Box, Label } from '../../../model/canvas/geometry.ts';
@@ -23,7 +23,6 @@ import type { WaitMark } from '../../../timeline/marks/waits.ts';
 import type { Row } from '../../../timeline/plot/row-layout.ts';
 import { getLaneBoxes, PADDING } from '../../../timeline/marks/lane-boxes.ts';
 import type { BandMark } from '../../../timeline/marks/lane/bands.ts';
-import { asPartition } from '../../../timeline/plot/partition-strips.ts';
 import type { Drawing } from '../../../timeline/plot/drawing.ts';
 import type { LiveFigure } from './figure.ts';
 

@@ -5,9 +5,8 @@
  */
 import { getFields } from '../../../../sim-core/base/fields.ts';
 import { readFact } from '../../../../sim-core/checkers/stated.ts';
-import { separates } from '../../../../sim-core/spec/spec.ts';
+import { asPartition, separates } from '../../../../sim-core/spec/spec.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { asPartition } from '../../../model/run/sides.ts';
 import type { TraceIndex } from '../../../model/trace-index/trace-index.ts';
 import {
   addRequests,

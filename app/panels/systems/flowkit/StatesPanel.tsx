@@ -36,7 +36,7 @@ export function StatesPanel({ run, event, table }: StatesPanelProps) {
             <SlotRow key={`${slots.node} ${slots.title}`} slots={slots} />
           ))}
         </div>
-        <p className={styles['worked']}>
+        <p>
           {table.works.title}: <b>{formatRoundedTime(now.worked)}</b>
         </p>
         {now.things.length > 0 && <ItemTable trace={trace} table={table} things={now.things} />}

@@ -10,7 +10,6 @@ import type { StoreStep } from '../shared/store-step.ts';
 import { PRIMARY, readRank } from './kvs-state.ts';
 
 export interface RankRow {
-  readonly lane: number;
   readonly name: string;
   /** `leader`, `down`, `paused`, or '' for a running follower. */
   readonly standing: string;
@@ -29,12 +28,11 @@ export interface RankRow {
 
 export function computeRanks(trace: Trace, { stores, last }: StoreStep): readonly RankRow[] {
   const newest = Math.max(-1, ...stores.map(({ now, part }) => readRank(now, part).rootseq ?? -1));
-  return stores.map(({ lane, part, now, before }, place): RankRow => {
+  return stores.map(({ part, now, before }, place): RankRow => {
     const rank = readRank(now, part);
     const { rootseq: version, objects } = rank;
     const old = before ? readRank(before, part) : rank;
     return {
-      lane,
       name: now.name,
       version,
       objects,

@@ -1,4 +1,4 @@
-/** Watch lifetimes in a run of Flux's KVS: the client, the start and the end of each watch. */
+/** Watch lifetimes in a run of Flux's KVS: the start and the end of each watch. */
 import { errorName } from '../../../../sim-core/base/errno.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { TraceEvent } from '../../../../sim-core/trace/event.ts';
@@ -12,8 +12,6 @@ import { read, type Shape } from '../../../model/shapes/shape.ts';
  * (rank).
  */
 export interface WatchLifetime {
-  readonly lane: number;
-  readonly client: string;
   /** The name used by facts and checkers. `JSC.2` is the client and its request number. */
   readonly name: string;
   readonly key: string;
@@ -32,7 +30,7 @@ export function findWatchLifetimes(trace: Trace): readonly WatchLifetime[] {
   return memoize(cache, trace, () => {
     const reader = new Reader();
     for (let event = 0; event < trace.length; event++) {
-      if (KINDS.has(trace.kind(event))) reader.see(trace.event(event), trace.lane(event));
+      if (KINDS.has(trace.kind(event))) reader.see(trace.event(event));
     }
     return reader.found;
   });
@@ -48,10 +46,10 @@ class Reader {
   /** Keyed by node and instance. A restarted rank numbers its watchers from 1 again. */
   private readonly standing = new Map<string, MutableLifetime>();
 
-  see(event: TraceEvent, lane: number): void {
+  see(event: TraceEvent): void {
     const { kind, node, part, peerPart, type, index, data } = event;
     if (kind === 'open' && type === 'watcher') {
-      const lifetime = createLifetime(index, lane, data);
+      const lifetime = createLifetime(index, data);
       this.found.push(lifetime);
       this.standing.set(`${node}/${peerPart}`, lifetime);
     } else if (kind === 'close') this.end(`${node}/${peerPart}`, index, '');
@@ -88,12 +86,10 @@ const WATCHER = {
 } satisfies Shape<Watcher>;
 
 /** Reads the client's request, which the module passes to a new watcher. */
-function createLifetime(opened: number, lane: number, data: Json): MutableLifetime {
+function createLifetime(opened: number, data: Json): MutableLifetime {
   const { key, flags, msg } = read(WATCHER, data);
   const [client = ''] = msg.route;
   return {
-    lane,
-    client,
     opened,
     name: `${client}.${msg.matchtag}`,
     key,

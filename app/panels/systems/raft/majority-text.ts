@@ -1,7 +1,7 @@
 /** Text for the majorities panel. */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import { formatList } from '../../../../sim-core/base/format.ts';
-import type { Partition } from '../../../../sim-core/spec/spec.ts';
+import { asPartition, type Partition } from '../../../../sim-core/spec/spec.ts';
 import { describeFault } from '../../../../sim-core/lesson/describe-fault.ts';
 import { findShared, type Contender, type Majorities, type VoterSet } from './majorities-at.ts';
 
@@ -76,12 +76,9 @@ export function describeFaults(
   return [...sentences, ...(down.length === 0 ? [] : [`Down: ${listed(down)}.`])];
 }
 
-/**
- * Removes clients from a partition's groups. The cast is safe because the network recorded the
- * partition.
- */
+/** Removes clients from a partition's groups. */
 function restrictToServers(recorded: Json, names: readonly string[]): Partition {
-  const partition = recorded as unknown as Partition;
+  const partition = asPartition(recorded);
   if (partition.type !== 'groups') return partition;
   const groups = partition.groups.map((group) => group.filter((name) => names.includes(name)));
   return { ...partition, groups: groups.filter((group) => group.length > 0) };

@@ -1,10 +1,9 @@
 /** Scene of the majorities diagram: every shape and label with its position. */
 import type { Json } from '../../../../sim-core/base/json.ts';
-import { separates, type Partition } from '../../../../sim-core/spec/spec.ts';
+import { asPartition, separates, type Partition } from '../../../../sim-core/spec/spec.ts';
 import type { Spans } from '../../../../sim-core/trace/spans.ts';
 import type { Point } from '../../../model/canvas/geometry.ts';
 import { memoize } from '../../../ui/page/memoize.ts';
-import { asPartition } from '../../../model/run/sides.ts';
 import { computeCuts, type Cut } from '../../topology/scene/cuts.ts';
 import {
   outlinePath,

@@ -9,11 +9,10 @@
 import { unreachable } from '../../../../sim-core/base/assert.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../../sim-core/base/names.ts';
-import { separates, type Partition } from '../../../../sim-core/spec/spec.ts';
+import { asPartition, separates, type Partition } from '../../../../sim-core/spec/spec.ts';
 import { turnsRight, between, distance, type Point } from '../../../model/canvas/geometry.ts';
 import type { Placement } from './layout.ts';
 import type { LanePair } from './communication.ts';
-import { asPartition } from '../../../model/run/sides.ts';
 
 export interface Cut {
   readonly from: Point;

@@ -42,7 +42,7 @@ const SKETCHES = [
 export function AddStep() {
   const id = useId();
   return (
-    <section aria-labelledby={`${id}-title`} className={styles['add']}>
+    <section aria-labelledby={`${id}-title`}>
       <h2 id={`${id}-title`}>Add a step</h2>
       <LessonPicker />
       <LinkForm />

@@ -154,6 +154,5 @@ function createSetupSchema(code: string | undefined): z.ZodMiniType<Live.LiveSet
     featured: z.optional(emptyList),
     lesson: createLessonSchema(code),
     links,
-    protocols: emptyList,
   });
 }
