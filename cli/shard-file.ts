@@ -10,7 +10,7 @@ import manifest from '../package.json' with { type: 'json' };
 import { quoted } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import type { Shard } from '../sim-core/jobs/job.ts';
-import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../sim-core/base/engine-format.ts';
 import { commandResult, inputError, type CommandResult } from './command-result.ts';
 import type { Arguments } from './arguments.ts';
 

@@ -10,7 +10,7 @@ import { RUN_VERSION } from '../sim-core/spec/write-run-file.ts';
 import { ANSWERS_VERSION } from '../sim-core/teaching/submission.ts';
 import { packText } from '../sim-core/teaching/packed-text.ts';
 import { PACK_VERSION } from '../sim-core/teaching/pack.ts';
-import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../sim-core/base/engine-format.ts';
 
 const RECORD = 'compatibility/testdata/version.txt';
 const UPDATE = 'run `npx vitest run compatibility/version -u`';

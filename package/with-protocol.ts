@@ -1,7 +1,8 @@
 /** Conversion of the library's inputs into scenarios. Each call gets a fresh scenario. */
 import { loadProtocolSource } from '../quickjs/load-source.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { PROTOCOL_ID, unpackCode } from '../sim-core/spec/protocol-code.ts';
+import { unpackCode } from '../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../sim-core/spec/protocol-link.ts';
 import { findVariantId } from '../sim-core/lesson/protocol-names.ts';
 import type { ParsedLink } from '../sim-core/spec/link.ts';
 import { toLink } from './convert.ts';

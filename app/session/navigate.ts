@@ -22,16 +22,6 @@ import {
 import { current } from './current.ts';
 import type { OpenRecording } from '../model/run/open-run.ts';
 import type { DisplayVerdict } from '../model/text/tone.ts';
-import { seedAfter } from './seeds.ts';
-import { vary } from './change-run.ts';
-
-/**
- * Opens the next seed. Checks run the seeds in the same order, so the user sees the same races that
- * a check counts.
- */
-export function newSeed(): void {
-  withRun(() => void vary(({ seed }) => ({ seed: seedAfter(seed) })));
-}
 
 export function togglePlay(): void {
   withRun((run) => player.setState(playOrPause(currentSpan(run))));

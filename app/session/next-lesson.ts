@@ -10,7 +10,7 @@ import { findIntroduction } from '../../sim-core/lesson/introduction.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { startsWithQuestion } from '../../sim-core/spec/link-fields.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { createTabFlag } from '../ui/page/tab-storage.ts';
 import { hasSpec } from '../model/run/open-run.ts';
 import { skipsQuestions } from './asking.ts';

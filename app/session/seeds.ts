@@ -6,10 +6,19 @@ import { requestRun } from './client.ts';
 import { reportRunFailure, current } from './current.ts';
 import { type OpenRun, hasSpec } from '../model/run/open-run.ts';
 import { vary } from './change-run.ts';
+import { withRun } from './navigate.ts';
 
 /** Wraps to 0 after the highest seed. */
 export function seedAfter(seed: number): number {
   return seed === MAX_SEED ? 0 : seed + 1;
+}
+
+/**
+ * Opens the next seed. Checks run the seeds in the same order, so the user sees the same races that
+ * a check counts.
+ */
+export function newSeed(): void {
+  withRun(() => void vary(({ seed }) => ({ seed: seedAfter(seed) })));
 }
 
 export function parseSeed(typed: string): Result<number> {

@@ -7,7 +7,7 @@ import type { Result } from '../../sim-core/base/result.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';

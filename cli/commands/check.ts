@@ -9,7 +9,7 @@ import { findVariantId } from '../../sim-core/lesson/protocol-names.ts';
 import { resolveSpec } from '../../sim-core/lesson/resolve.ts';
 import { isNamed, selectLessons } from '../../sim-core/lesson/select-lessons.ts';
 import { applyStrict, STRICT_NEEDS_PROTOCOL } from '../../sim-core/reports/strict.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';

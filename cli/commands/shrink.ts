@@ -22,7 +22,7 @@ import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
 import { findTiming, replayExample } from '../../sim-core/run/example.ts';
 import { isPerturbed } from '../../sim-core/run/steps.ts';
 import { writeRunLink } from '../../sim-core/spec/link.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { parseSpec } from '../../sim-core/spec/schema.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
 import { parseNumber, readArguments, readCount, readStateLimit } from '../arguments.ts';

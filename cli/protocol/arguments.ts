@@ -6,7 +6,7 @@ import { isAbsolute } from 'node:path';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { findClaimId, findVariantId } from '../../sim-core/lesson/protocol-names.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { getOptions } from '../command-options.ts';
 import type { CommandResult } from '../command-result.ts';
 import type { Command } from '../help/table.js';

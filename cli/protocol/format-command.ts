@@ -1,6 +1,6 @@
 /** Commands that the output suggests. They can be pasted into a shell. */
 import { quoteArgument } from '../../sim-core/base/shell.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import type { ProtocolOrigin } from './load.ts';
 
 const LAUNCHER = import.meta.url.includes('/node_modules/') ? 'npx lightcone' : 'node lightcone';

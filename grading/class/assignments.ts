@@ -1,6 +1,6 @@
 /** The assignments that a class is graded against. */
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { fullName, type AssignmentStep, type Pack } from '../../sim-core/teaching/pack.ts';
 import { toStarter } from '../../sim-core/teaching/students-copy.ts';
 import type { WantedAssignment } from '../downloads/choose-code.ts';

@@ -1,5 +1,5 @@
 /** The class as the JSON of `grade --json`. */
-import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../../sim-core/base/engine-format.ts';
 import type { GradedClass, GradedCode, GradedStudent } from './graded-class.ts';
 import { hasSketches, listMissedCells } from './sketch-summary.ts';
 import { computePoints, computeScore, getCredit } from './summary.ts';

@@ -2,7 +2,7 @@
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import type { ChallengeAnswer, ProtocolAnswer } from '../../sim-core/teaching/answer.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import { createLessonMarker, markAttempt, markCustom } from '../../sim-core/teaching/mark.ts';

@@ -1,7 +1,7 @@
 /** The class list: each student's name, answers and submissions. */
 import { canonical } from '../../sim-core/base/json.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
-import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../../sim-core/base/engine-format.ts';
 import { compareTimes, describeNothing, describeUnread, findLater } from './attempts.ts';
 import { joinFlags, sortByTime } from './attempts.ts';
 import { describeOwner, nameKey } from './owner.ts';

@@ -1,5 +1,5 @@
 /** Warnings of `grade`: unreadable entries, and results that the teacher should check. */
-import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../../sim-core/base/engine-format.ts';
 import type { Student } from './list-students.ts';
 import type { UnreadableEntry } from './submissions.ts';
 import { isSameName, nameKey } from './owner.ts';

@@ -18,7 +18,7 @@ import { isObservation } from '../lesson/observation.ts';
 import { DEFAULT_SEEDS, type ShrinkReport } from '../reports/search.ts';
 import { buildCluster, runCluster, type RunResult } from '../run/run.ts';
 import type { Cluster, Scenario } from '../lesson/scenario.ts';
-import { PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { extractSteps } from '../run/extract-steps.ts';
 import { findSteps } from '../run/steps.ts';

@@ -22,7 +22,7 @@ import type { SeedRange } from '../reports/sample.ts';
 import type { SearchReport } from '../reports/search.ts';
 import { applyStrict, STRICT_NEEDS_PROTOCOL } from '../reports/strict.ts';
 import { withCoverage } from '../run/claim-coverage.ts';
-import { PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { splitSeeds, takeShard, type Job, type JobFactory } from './job.ts';
 import type { JobResult } from './schemas.ts';
 

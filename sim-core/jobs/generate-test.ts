@@ -4,7 +4,8 @@
  */
 import { fieldsToSource, oneLine, toSource, toTemplate } from '../base/to-source.ts';
 import { writeLink } from '../spec/link.ts';
-import { PROTOCOL_ID, unpackCode } from '../spec/protocol-code.ts';
+import { unpackCode } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { run } from '../run/run.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { pickEnd, type RunSpec, type Steps } from '../spec/spec.ts';

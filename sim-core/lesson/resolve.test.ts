@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../base/engine-format.ts';
 import type { Lesson } from './lesson.ts';
 import { parseLink } from '../spec/schema.ts';
 import { nearest } from '../base/nearest.ts';

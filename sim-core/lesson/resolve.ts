@@ -8,7 +8,7 @@ import { formatList } from '../base/format.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { describeChoices, type LessonCard, type Parameter } from './lesson.ts';
 import type { Link, ParsedLink } from '../spec/link.ts';
-import { PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { pickEnd, type RunSpec, type Settings, type PartialSpec } from '../spec/spec.ts';
 import { validateText } from '../spec/typed-text.ts';
 import { quoted } from '../base/quoted.ts';

@@ -24,7 +24,7 @@ import { getParameters, runCluster, type RunResult } from './run.ts';
 import { parseSpec } from '../spec/schema.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { PartialSpec } from '../spec/schema.ts';
-import { PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { findSteps } from './steps.ts';
 import type { LocatedBeat, WatchedRun } from './story/beat.ts';

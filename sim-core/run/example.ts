@@ -6,7 +6,7 @@ import type { Lesson } from '../lesson/lesson.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { flagVerdict } from '../lesson/verdict-flags.ts';
 import { writeRunLink } from '../spec/link.ts';
-import { PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { describeSteps, openGuidedTrace } from './describe-steps.ts';
 import { run, type RunResult } from './run.ts';

@@ -8,7 +8,7 @@
 import { formatList } from '../base/format.ts';
 import { isExercised } from '../checkers/claim.ts';
 import { createMatcher } from '../kernel/pattern.ts';
-import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../base/engine-format.ts';
 import { findCorrections, VERDICT_CORRECTIONS, type Correction } from '../lesson/corrections.ts';
 import { RELEASES } from '../lesson/corrections/releases.ts';
 import { writeRunLink, type LinkView, type ParsedLink } from '../spec/link.ts';

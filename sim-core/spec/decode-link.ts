@@ -14,7 +14,7 @@ import {
 } from './link-fields.ts';
 import type { Link, LinkView, ParsedLink } from './link.ts';
 import { unpackInterventions } from './pack-interventions.ts';
-import { PROTOCOL_ID } from './protocol-code.ts';
+import { PROTOCOL_ID } from './protocol-link.ts';
 import { decodeText, readFragment, repairLink, splitQuery, TRACKING } from './repair-link.ts';
 import { PARAMETER, type Settings, type PartialSpec } from './spec.ts';
 import { unpackStamp } from './stamp.ts';

@@ -2,7 +2,7 @@
  * The fields of a link: their names, their total length, and whether they ask the question. They
  * are separate from `link.ts`, so that the worker starts without `writeLink`.
  */
-import { getMaxCodeLength, PROTOCOL_ID } from './protocol-code.ts';
+import { getMaxCodeLength, PROTOCOL_ID } from './protocol-link.ts';
 import type { ParsedLink } from './link.ts';
 
 /** Like `STORY_FIELDS`, these names have a dot so that no parameter can have them. */

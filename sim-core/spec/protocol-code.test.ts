@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { writeLink } from './link.ts';
 import { parseLink } from './schema.ts';
-import { packCode, PROTOCOL_ID, unpackCode } from './protocol-code.ts';
+import { packCode, unpackCode } from './protocol-code.ts';
+import { PROTOCOL_ID } from './protocol-link.ts';
 import { readRunFile, writeRunFile } from './run-file.ts';
 import { MAX_SOURCE_BYTES } from './protocol-source.ts';
 

@@ -7,6 +7,7 @@ import { err, ok, type Result } from '../base/result.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { API_VERSION } from '../base/api-version.ts';
 import { deflate, inflate } from './deflate.ts';
+import { IMPORTS_VERSION, MAX_BUNDLE_LENGTH } from './protocol-link.ts';
 import {
   findSizeError,
   MAX_BUNDLE_BYTES,
@@ -14,18 +15,6 @@ import {
   RELEASED_RULES,
   splitSource,
 } from './protocol-source.ts';
-
-/** The scenario id of every run of a user's protocol. */
-export const PROTOCOL_ID = 'playground/protocol';
-
-/** For a source that carries imports, or that `RELEASED_RULES` would change. */
-const IMPORTS_VERSION = 100 + API_VERSION;
-
-/** Maximum length of packed source. Any source within `MAX_SOURCE_BYTES` fits. */
-const MAX_CODE_LENGTH = 135_000;
-
-/** The same, with imports. It leaves room in a run file. */
-const MAX_BUNDLE_LENGTH = 350_000;
 
 export const PACKED_CODE = /^\d{1,4}\.[\w-]{1,350000}$/;
 
@@ -43,10 +32,6 @@ function mayNeedCorrections(source: string): boolean {
   const code = source.replace(RELEASED_RULES, '');
   const hasBuiltIns = /\bcatch\b|\d(?:Clamped)?Array\b|DataView|(?<!throw new \w*)Error\b/;
   return code.includes('asUintN') || (code.includes('structuredClone') && hasBuiltIns.test(code));
-}
-
-export function getMaxCodeLength(link: string): number {
-  return link.includes(`${IMPORTS_VERSION}.`) ? MAX_BUNDLE_LENGTH : MAX_CODE_LENGTH;
 }
 
 /** Returns why no link can carry the source, or null. */

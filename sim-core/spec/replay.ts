@@ -1,5 +1,5 @@
 /** Replay check. Compares a run with the fingerprint stored in its link or run file. */
-import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../base/engine-format.ts';
 import type { ParsedLink } from './link.ts';
 import { CURRENT_STAMP } from './stamp.ts';
 

@@ -3,7 +3,7 @@
  * of the lessons in one number: 4002 is revision 4 in format 2. Release 0.3.0 opens a run with any
  * such number, but rejects a link with an unknown field.
  */
-import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../base/engine-format.ts';
 
 export interface Stamp {
   /** The engine's format. Another format may give a different fingerprint. */

@@ -3,7 +3,7 @@
  * graded again by the teacher's `lightcone grade`.
  */
 import type { Replies } from '../sketches/mark.ts';
-import { PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import type { Settings } from '../spec/spec.ts';
 import type { Attempt } from './challenge.ts';
 

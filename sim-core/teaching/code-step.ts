@@ -1,6 +1,7 @@
 /** Steps with the teacher's own code: their links, and their students' copy. */
 import { ok, type Result } from '../base/result.ts';
-import { packCode, PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { packCode } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import {
   fullName,
   writeRunFields,

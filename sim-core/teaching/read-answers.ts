@@ -10,7 +10,7 @@ import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { MAX_SKETCH_LENGTH } from '../sketches/rows.ts';
 import { listOf, oneOf, text, integer, word } from '../spec/field-schemas.ts';
-import { PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { parseSpec } from '../spec/schema.ts';
 import {
   CONFIDENCE_LEVELS,

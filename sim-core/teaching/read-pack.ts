@@ -6,7 +6,8 @@ import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { listOf, parseWith, text, integer } from '../spec/field-schemas.ts';
 import { EXPLORE_SECTIONS, isReserved } from '../spec/link-fields.ts';
-import { findPackingError, PROTOCOL_ID } from '../spec/protocol-code.ts';
+import { findPackingError } from '../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { parseSpec, parseView } from '../spec/schema.ts';
 import { withoutSolution } from './code-step.ts';
 import {

@@ -2,7 +2,7 @@
  * Student submissions: an optional name and the answers, written as a file or a link. The reader is
  * in `read-answers.ts`.
  */
-import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../base/engine-format.ts';
 import type { StudentAnswer } from './answer.ts';
 import { packText } from './packed-text.ts';
 

@@ -12,9 +12,6 @@ import { isSilent, type TraceEvent } from '../kernel/event.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import { signedWords } from './growable.ts';
 
-/** Engine format version. It changes whenever the same spec may give a different fingerprint. */
-export const ENGINE_FORMAT = 2;
-
 /** Reused buffers for the words of one event and of one draw. */
 const EVENT_WORDS = new Int32Array(16).fill(hashName(''));
 /** The names that are hashed in `EVENT_WORDS`. */

@@ -7,7 +7,7 @@ import { isObservationIn } from '../../../sim-core/lesson/observation.ts';
 import { isLiveId } from '../../../sim-core/lesson/live.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import type { LocatedBeat } from '../../../sim-core/run/display-run.ts';
-import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import type { OpenRun } from './open-run.ts';
 
 interface CheckedRun {

@@ -2,7 +2,8 @@
 import { ok, type Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { writeLink, type LinkView } from '../../../sim-core/spec/link.ts';
-import { packCode, PROTOCOL_ID, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
+import { packCode, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import { toStarter, toStudentsCopy } from '../../../sim-core/teaching/students-copy.ts';
 
 export interface StudentsLinks {

@@ -1,6 +1,7 @@
 /** Opens a classic lesson's run in the playground. */
 import { writeLink } from '../../../sim-core/spec/link.ts';
-import { packCode, PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { packCode } from '../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { rememberCode } from '../../session/protocol/consent.ts';
 import { loadClassicSource } from './classic-source.ts';

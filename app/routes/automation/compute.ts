@@ -5,7 +5,7 @@ import type { Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
 import { findLesson, resolveSpec } from '../../../sim-core/lesson/resolve.ts';
-import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import { parseSpec, type PartialSpec } from '../../../sim-core/spec/schema.ts';
 import { flagVerdict, type VerdictFlags } from '../../../sim-core/lesson/verdict-flags.ts';
 import { hasSpec } from '../../model/run/open-run.ts';

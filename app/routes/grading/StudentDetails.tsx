@@ -4,7 +4,8 @@ import type { GradedStudent, Mark } from '../../../grading/class/graded-class.ts
 import { describeCells, describeWrongCell } from '../../../grading/class/sketch-summary.ts';
 import { describeQuestion, labelMark, stripMarkup } from '../../../grading/class/summary.ts';
 import { writeSketchLink } from '../../../sim-core/sketches/link.ts';
-import { packCode, PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { packCode } from '../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import type { SketchMarks } from '../../../sim-core/teaching/mark-sketches.ts';
 import { formatCredit } from '../../../sim-core/teaching/sketch-step.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';

@@ -1,5 +1,5 @@
 /** Turns a pack into the open course, whose steps lead to each other. */
-import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import { fullName, isView, listNumberedSteps } from '../../../sim-core/teaching/pack.ts';
 import type { Pack, Step } from '../../../sim-core/teaching/pack.ts';
 import { listSketchLinks } from '../../../sim-core/teaching/sketch-step.ts';

@@ -1,7 +1,7 @@
 /** Loads a protocol into the sandbox. No code runs unless `loadProtocol` was given it. */
 import { toProblem, type Problem, type Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
-import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
 import { closeSpareFrame, loadEngine, prepareSpareFrame } from '../../worker/sandbox/frame.ts';
 import { Sandbox, type EngineKind } from '../../worker/sandbox/sandbox.ts';

@@ -24,7 +24,7 @@ import type { Timing } from '../../../sim-core/lesson/check-row.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import { getStoredDoubts } from '../../../sim-core/run/claim-coverage.ts';
 import { writeRunLink } from '../../../sim-core/spec/link.ts';
-import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import {
   describeObservation,
   isObservationInSearch,

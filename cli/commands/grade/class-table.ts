@@ -20,7 +20,7 @@ import {
   type MarkLabel,
 } from '../../../grading/class/summary.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
-import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../../../sim-core/base/engine-format.ts';
 import { formatBlock, indent, formatTable, type Ink, type Terminal } from '../../terminal.ts';
 
 /** Of a run with more than `MAX_STEPS` steps, only the last ones are printed without `--steps`. */

@@ -11,7 +11,7 @@ import {
   readText,
   type GeneratedFiles,
 } from '../../../sim-core/testing/repository.ts';
-import { ENGINE_FORMAT } from '../../../sim-core/trace/fingerprint.ts';
+import { ENGINE_FORMAT } from '../../../sim-core/base/engine-format.ts';
 import { listVariantRuns, SEEDS, type RunFingerprint } from './variant-runs.ts';
 
 /** A variant's hashes as they are printed, by `<lesson> <variant>`. */

@@ -4,7 +4,7 @@ import type { ClaimInfo } from '../../checkers/claim.ts';
 import type { Family } from '../../lesson/family.ts';
 import type { Expectation, HeldValue, Lesson, Parameter, Variant } from '../../lesson/lesson.ts';
 import { isReserved } from '../../spec/link-fields.ts';
-import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../spec/protocol-link.ts';
 import type { DisplayNames, Guide } from '../../trace/guide.ts';
 import { CALLS_RETURN } from '../../base/calls-return.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';

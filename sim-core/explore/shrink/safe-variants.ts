@@ -7,7 +7,7 @@ import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { buildCluster, runCluster } from '../../run/run.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
-import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../spec/protocol-link.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../run/steps.ts';
 import { isSafe } from '../check-interleavings.ts';

@@ -10,7 +10,7 @@ import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
 import { buildCluster } from '../../run/run.ts';
 import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
-import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../spec/protocol-link.ts';
 import type { Fault, RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../../run/steps.ts';
 import type { SearchOptions } from '../../reports/search.ts';

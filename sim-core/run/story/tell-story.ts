@@ -4,7 +4,7 @@
  */
 import { isLiveId, isLiveSpec } from '../../lesson/live.ts';
 import { isModelId } from '../../lesson/model-id.ts';
-import { PROTOCOL_ID } from '../../spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../spec/protocol-link.ts';
 import { findSteps } from '../steps.ts';
 import { matchBeats } from './authored.ts';
 import { disarmMarkup, type LocatedBeat } from './beat.ts';

@@ -1,11 +1,8 @@
 /** The toolbar of an assignment's editor, and the notices about the draft. */
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import {
-  findPackingError,
-  packCode,
-  PROTOCOL_ID,
-} from '../../../../sim-core/spec/protocol-code.ts';
+import { findPackingError, packCode } from '../../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { SafeText } from '../../../ui/controls/SafeText.tsx';
 import { copyText } from '../../../ui/page/clipboard.ts';

@@ -2,8 +2,7 @@
 import { useState, type FormEvent } from 'react';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { RenewIcon } from '../../../ui/controls/icons.tsx';
-import { newSeed } from '../../../session/navigate.ts';
-import { parseSeed } from '../../../session/seeds.ts';
+import { newSeed, parseSeed } from '../../../session/seeds.ts';
 import { vary } from '../../../session/change-run.ts';
 import styles from './settings.module.css';
 

@@ -7,7 +7,8 @@ import { editorStore, showCommands, typeAhead } from '../../../panels/editing/ed
 import { player, toggleCone } from '../../../session/player.ts';
 import { current, dismissPreviousRun } from '../../../session/current.ts';
 import { redoLast, undo } from '../../../session/change-run.ts';
-import { newSeed, step, toEnd, togglePlay, toStart } from '../../../session/navigate.ts';
+import { step, toEnd, togglePlay, toStart } from '../../../session/navigate.ts';
+import { newSeed } from '../../../session/seeds.ts';
 import { fitSelection, followMessage, nextVariant, nextVerdict, panBy, zoomBy } from './actions.ts';
 import { stepInStory } from '../../../session/story-steps.ts';
 import { keyName } from '../../../ui/page/key-name.ts';

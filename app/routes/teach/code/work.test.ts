@@ -1,6 +1,7 @@
 /** A course's own lessons and assignments: their steps, their answers and their code. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { packCode, PROTOCOL_ID } from '../../../../sim-core/spec/protocol-code.ts';
+import { packCode } from '../../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';
 import type { Pack } from '../../../../sim-core/teaching/pack.ts';
 import { enterCourse } from '../../../session/courses/enter-course.ts';
 import { course, findRunStop } from '../../../session/course.ts';

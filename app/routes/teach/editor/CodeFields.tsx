@@ -1,5 +1,6 @@
 /** Settings of a step with the teacher's own code. */
-import { packCode, PROTOCOL_ID } from '../../../../sim-core/spec/protocol-code.ts';
+import { packCode } from '../../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';
 import { getStepName, type CodeStep } from '../../../../sim-core/teaching/pack.ts';
 import { writeRunFields } from '../../../../sim-core/teaching/pack.ts';
 import { getStepTarget } from '../../../session/courses/targets.ts';

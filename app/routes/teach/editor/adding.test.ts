@@ -1,7 +1,8 @@
 /** What a pasted link or a teacher's file adds to a draft. */
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../../../sim-core/base/result.ts';
-import { packCode, PROTOCOL_ID } from '../../../../sim-core/spec/protocol-code.ts';
+import { packCode } from '../../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';
 import { writePack, writeStepLink } from '../../../../sim-core/teaching/pack.ts';
 import { readPack } from '../../../../sim-core/teaching/read-pack.ts';
 import { draftToPack, emptyDraft, packToDraft, type Draft } from './draft.ts';

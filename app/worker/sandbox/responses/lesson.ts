@@ -29,7 +29,7 @@ import {
 import { MAX_SEED } from '../../../../sim-core/base/rng.ts';
 import { integer } from '../../../../sim-core/spec/field-schemas.ts';
 import { isReserved } from '../../../../sim-core/spec/link-fields.ts';
-import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-code.ts';
+import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';
 import { PARAMETER } from '../../../../sim-core/spec/schema.ts';
 import { absent, emptyList, json } from './parse.ts';
 
