@@ -102,9 +102,9 @@ export const lesson: Lesson = {
   alsoCalled: ['missed update', 'late subscriber', 'race condition'],
   theme: 'notification',
   level: 'intermediate',
-  setting: prose`A launcher (wreck) creates a job and writes its states to a key-value store
-    (rank0, through rank1). A monitor (JSC) wants to see every state, and uses watches, which report
-    a key’s current value and its later changes.`,
+  setting: prose`A launcher (wreck) writes each job’s states to a key-value store (rank0), through a
+    relay (rank1). A monitor (JSC) must see every state, and uses watches, which report a key’s
+    current value and then each change.`,
   explanation: prose`A watch reports the present and the future, but not the past. If one
     notification starts the next watch, the writer carries on in between, so that watch can begin
     before the key exists or after values have been overwritten.`,
