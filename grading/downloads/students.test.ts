@@ -6,6 +6,7 @@ import {
   BOB,
   file,
   link,
+  PAGE,
   NAMELESS,
   read,
   toItems,
@@ -178,7 +179,13 @@ test('two rows with one name get a warning', async () => {
 });
 
 test.each([
-  ['each named student', `Name,Link\nAda,${ADA}\nBob,\nCleo,\nBob,\n,late`, ['Ada', 'Bob', 'Cleo']],
+  ['each named student', `Name,Link\nAda,${ADA}\nBob,\nCleo,\nBob,`, ['Ada', 'Bob', 'Cleo']],
+  ['a row without a name', `Name,Link\nAda,${ADA}\n,10:15`, ['Ada', '(a.csv, line 3)']],
+  ['the names of a table without headings', `Ada,${ADA}\nBob,\nBob,soon`, ['Ada', 'Bob']],
+  ['no second row without headings', `ada1,${ADA}\nada1,\nAda,`, ['Ada']],
+  ['a student with another link', `Name,Link\nAda,${ADA}\nBob,${PAGE}`, ['Ada', 'Bob']],
+  ['a student with a cut link', `Ada,${ADA}\nBob,${BOB.slice(0, -30)}`, ['Ada', 'Bob']],
+  ['no second row for two cells', `Time,Link,Link\n10:15,${ADA},${PAGE}`, ['Ada']],
   ['a namesake', `Name,ID,Link\nAda,1001,${ADA}\nAda,1002,`, ['Ada (1001)', 'Ada (1002)']],
   ['no second row for a student with a link', `Name,Link\nAda,\nAda,${ADA}`, ['Ada']],
   ['nobody if the table has no submission', 'Name,Count\nBob,1\nCleo,2', []],

@@ -31,14 +31,28 @@ export function groupByStudent(submissions: readonly Submission[]): readonly Sub
     const likely = candidates
       .filter((group) => group.some((other) => isLinked(one, other)))
       .filter((group) => !group.some((other) => conflicts(one, other)));
-    const group = certain ?? chooseGroup(one, likely) ?? [];
-    if (group.length === 0 && one.problem?.hasRow === false && !one.problem.isBlank) continue;
+    const group = certain ?? chooseGroup(one, likely) ?? findSameRow(one, groups) ?? [];
+    if (group.length === 0 && one.problem?.hasRow === false && !one.problem.isListed) continue;
     if (group.length === 0) groups.push(group);
     group.push(one);
     groupsByFolder.set(folderKey, group);
     for (const key of keys) groupsByKey.set(key, (groupsByKey.get(key) ?? new Set()).add(group));
   }
   return groups;
+}
+
+/**
+ * Finds the student of an unreadable row that has only a label, as in a table without headings. The
+ * student may have a link in another cell, or may have tried again.
+ */
+function findSameRow(one: Submission, groups: readonly Submission[][]): Submission[] | undefined {
+  if (!one.problem?.isListed) return undefined;
+  const { alias, name, email, id } = one.owner;
+  const isNamesake = ({ owner, typedName }: Submission) =>
+    [owner.alias, owner.name, typedName].some((other) => isSameName(alias, other));
+  const isSameRow = ({ from, row }: Submission) => row !== undefined && from === one.from;
+  if ((name ?? email ?? id) !== undefined) return undefined;
+  return groups.find((group) => group.some((other) => isSameRow(other) || isNamesake(other)));
 }
 
 /** Two submissions can belong to one student only if they share one of these keys. */

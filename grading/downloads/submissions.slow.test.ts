@@ -144,7 +144,7 @@ describe('a table', () => {
     'does not take “%s” for a heading',
     async (text) => {
       expect(await read({ 'a.csv': `Bob Ray,${text}\nAda,${NAMELESS}` })).toEqual({
-        called: ['Ada'],
+        called: ['Ada', 'Bob Ray'],
         errors: [`In a.csv, line 1 (Bob Ray): ${NO_LINK}`],
       });
     },
@@ -161,7 +161,7 @@ describe('a table', () => {
       `Fay,${link('Fay')} ${COURSE}`,
     ];
     expect(await read({ 'a.csv': lines.join('\n') })).toEqual({
-      called: ['Ada', 'Bob', 'Fay'],
+      called: ['Ada', 'Bob', 'Cleo', 'Dan', 'Eve', 'Fay'],
       errors: [
         `In a.csv, line 4 (row 3) (Bob): ${NO_LINK}`,
         expect.stringMatching(/row 4\) \(Cleo\): .*cut off/),
@@ -174,7 +174,7 @@ describe('a table', () => {
 
   test('loses no row to a missing header or an unbalanced quote', async () => {
     expect(await read({ 'a.csv': `Bob,forgot it\nAda,${NAMELESS}` })).toEqual({
-      called: ['Ada'],
+      called: ['Ada', 'Bob'],
       errors: [`In a.csv, line 1 (Bob): ${NO_LINK}`],
     });
     expect(
@@ -206,25 +206,14 @@ describe('an export', () => {
     ['a.json', toJson({ count: 3, data: nested })],
     ['a.json', toJson({ values: [['Name', 'Link'], ...records.map(Object.values)] })],
     ['a.html', `<a href="${PAGE}">Home</a><table><tr><th>Name<th>Link${cells.join('')}</table>`],
-  ])(
-    '%# (%s) has a field for names, and lists the student without a link',
-    async (name, content) => {
-      expect(await read({ [name]: content })).toEqual({
-        called: ['Ada', 'Bob', 'Zoë'],
-        errors: [expect.stringContaining(`(Bob): ${NO_LINK}`)],
-      });
-    },
-  );
-
-  test.each([
     ['a.json', toJson(records.map(({ name, link: text }) => ({ user: name, date: '1', text })))],
     ['a.html', `<table>${cells.join('')}</table>`],
     ['a.json', toJson(Object.fromEntries(records.map(Object.values)))],
     ['a.html', `<ul>${records.map((one) => `<li>${one.name}: ${one.link}</li>`).join('')}</ul>`],
     ['a.txt', records.map((one) => `${one.name}: ${one.link}`).join('\n')],
-  ])('%# (%s) has names, and reports the record without a link', async (name, content) => {
+  ])('%# (%s) has names, and lists the student without a link', async (name, content) => {
     expect(await read({ [name]: content })).toEqual({
-      called: ['Ada', 'Zoë'],
+      called: ['Ada', 'Bob', 'Zoë'],
       errors: [expect.stringContaining(`(Bob): ${NO_LINK}`)],
     });
   });

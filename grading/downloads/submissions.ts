@@ -50,8 +50,11 @@ export interface Submission extends StudentAnswers {
   readonly problem?: {
     readonly error: string;
     readonly weight: Source['weight'];
+    /** True if the input stands for a student, who is listed even without a submission. */
     readonly hasRow: boolean;
-    /** True for a table's row that names a student and has no link. That student is listed. */
+    /** True for a row of a table, or a named line of a list. Its student is listed too. */
+    readonly isListed: boolean;
+    /** True if such a row has no link at all. */
     readonly isBlank: boolean;
   };
   /** The position among all submissions. The later one counts if the times are equal. */
@@ -208,11 +211,14 @@ function toSubmission(
   const owner = attempt ? pathOwner : isOtherStudent ? {} : { ...pathOwner, ...entry.owner };
   const { name = '', saved, pack, engine, answers } = handed;
   const isLink = source.file === '' || entry.where !== '';
-  const isListed = entry.row !== undefined && (owner.name ?? owner.email ?? owner.id) !== undefined;
-  const isBlank = read === NO_LINK && isListed && hasSubmission && !attempt;
+  const isRow = entry.row !== undefined || (read === NO_LINK && entry.owner.alias !== undefined);
+  const isListed = isRow && hasSubmission && !attempt;
+  const isBlank = isListed && read === NO_LINK;
   return {
     ...handed,
-    ...(!read.ok && { problem: { error: read.error, weight: source.weight, hasRow, isBlank } }),
+    ...(!read.ok && {
+      problem: { error: read.error, weight: source.weight, hasRow, isListed, isBlank },
+    }),
     label: entry.where === '' ? source.label : `${source.label}, ${entry.where}`,
     file: source.file,
     isLink,
