@@ -27,6 +27,23 @@ test('a recording opens in the lab, with search, causes and tables', async ({ pa
   }
 });
 
+test('Back and Forward move between screens and recordings, until a reload', async ({ page }) => {
+  const heading = page.getByRole('heading', { level: 1 });
+  const title = await heading.innerText();
+  await page.getByRole('link', { name: 'Lightcone: all lessons' }).click();
+  await page.getByRole('link', { name: 'Courses' }).click();
+  await page.getByLabel('Run file').setInputFiles('examples/postgres/serializable.edn');
+  await expect(heading).toHaveText(/serializable/);
+  await page.goBack();
+  await expect(heading).toHaveText('Courses');
+  await page.goForward();
+  await expect(heading).toHaveText(/serializable/);
+  await page.evaluate(() => history.go(-3));
+  await expect(heading).toHaveText(title);
+  await page.reload();
+  await expect(page.getByText('Open the file again.')).toBeVisible();
+});
+
 test('buttons, menus and keys that would rerun a recording are absent', async ({ page }) => {
   for (const name of ['Settings', 'Compare', 'Story']) {
     await expect(page.getByRole('button', { name })).toHaveCount(0);

@@ -1,13 +1,17 @@
-/** Opens files as a recording. The recording is not in the URL, so a reload discards it. */
+/**
+ * Opens files as a recording. Each recording gets an address of its own, so that Back and Forward
+ * work. The files are not in that address, so after a reload it leads to the home page.
+ */
 import type { ImportOptions } from '../../sim-core/formats/imports/source.ts';
 import { openRecording } from '../model/run/open-recording.ts';
 import { arriveAtRecording } from '../model/run/recording-view.ts';
-import { current, reportRunFailure, showProblem } from './current.ts';
+import { onReset } from '../ui/page/state.ts';
+import { current, enterPage, reportRunFailure, showProblem } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
 import { player, START } from './player.ts';
 import { startVisit } from './protocol-store.ts';
 import { requestImport } from './recording/import-client.ts';
-import { imports } from './recording/import-state.ts';
+import { imports, recordingLinks, type ImportOrigin } from './recording/import-state.ts';
 import { cancelRequests } from './visit.ts';
 
 /** Shows the files, or an error. */
@@ -23,27 +27,13 @@ export async function showRecording(files: readonly File[], options: ImportOptio
     }
     const { recording, choices, original } = read.value;
     const run = openRecording(recording, files[0]?.name.replace(/\.(?:jsonl?|ndjson)$/i, '') ?? '');
-    imports.setState({ origin: { run, files, options, choices, original } });
-    const [worst] = run.verdicts;
-    // Whoever chooses a consistency model wants to see its valid order too.
-    const claim = options.consistency && worst?.evidence ? worst.claim : undefined;
-    const opened = claim && { claim, isInspecting: true };
-    player.setState({ ...START, ...opened, ...arriveAtRecording(run) });
-    current.setState({
-      run,
-      place: 'lab',
-      linkView: claim ? { claim } : {},
-      notices: recording.notices,
-      history: NO_HISTORY,
-      pending: null,
-      problem: null,
-      replay: null,
-      previousRun: null,
-      before: null,
-      against: null,
-      comparedSpec: null,
-      embed: false,
-    });
+    const origin = { run, files, options, choices, original, notices: recording.notices };
+    const link = links.get(files) ?? createLink();
+    links.set(files, link);
+    recordingLinks.set(link, () => reopen(files, options));
+    imports.setState({ origin });
+    if (location.hash === link) show(origin);
+    else location.hash = link;
   } catch (error) {
     reportRunFailure(error);
   }
@@ -60,4 +50,43 @@ export function changeImport(change: ImportOptions, kept?: readonly (keyof Impor
     kept?.some((one) => one === name) ?? true;
   const options = Object.fromEntries(Object.entries(origin.options).filter(applies));
   void showRecording(origin.files, { ...options, ...change });
+}
+
+const links = new WeakMap<readonly File[], string>();
+onReset(() => recordingLinks.clear());
+
+/** The time tells an address from those that the tab's history has from before a reload. */
+function createLink(): string {
+  // The files of `lightcone open` are the first screen, and a reload fetches them again.
+  const isServed = location.search === '?files' && location.hash === '';
+  return isServed && recordingLinks.size === 0 ? '' : `#/?recording=${Date.now().toString(36)}`;
+}
+
+/** Only the latest recording stays in memory. An earlier one is read again. */
+async function reopen(files: readonly File[], options: ImportOptions): Promise<void> {
+  const { origin } = imports.getState();
+  if (origin?.files === files) show(origin);
+  else await showRecording(files, options);
+}
+
+function show({ run, options, notices }: ImportOrigin): void {
+  const [worst] = run.verdicts;
+  // Whoever chooses a consistency model wants to see its valid order too.
+  const claim = options.consistency && worst?.evidence ? worst.claim : undefined;
+  const opened = claim && { claim, isInspecting: true };
+  // After a screen without a run, the player still has the user's place in this recording.
+  const isKept = current.getState().run === run;
+  if (!isKept) player.setState({ ...START, ...opened, ...arriveAtRecording(run) });
+  current.setState({
+    ...enterPage({ place: 'lab', query: '' }),
+    run,
+    linkView: claim ? { claim } : {},
+    notices,
+    history: NO_HISTORY,
+    replay: null,
+    previousRun: null,
+    before: null,
+    against: null,
+    comparedSpec: null,
+  });
 }

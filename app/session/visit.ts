@@ -55,6 +55,7 @@ import { loadLinkParser, tryParseLink } from '../model/run/link-parser.ts';
 import { onReset } from '../ui/page/state.ts';
 import { OVERVIEW, readStep } from '../model/run/opening-step.ts';
 import { canChooseStep } from './opening.ts';
+import { recordingLinks } from './recording/import-state.ts';
 import { repairLink } from '../../sim-core/spec/repair-link.ts';
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */
@@ -63,6 +64,8 @@ export async function follow(hash: string): Promise<void> {
   dismissPageError();
   noteFollowedLink(hash);
   const visit = startVisit();
+  const reopen = recordingLinks.get(hash);
+  if (reopen) return reopen();
   const repaired = repairLink(hash);
   if (isGallery(repaired)) {
     present(false);

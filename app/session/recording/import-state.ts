@@ -19,12 +19,16 @@ interface Reading extends ImportProgress {
   readonly cancel: () => void;
 }
 
-interface ImportOrigin {
+export interface ImportOrigin {
   readonly run: OpenRecording;
   readonly files: readonly File[];
   readonly options: ImportOptions;
   readonly choices: Choices;
   readonly original?: OriginalHistory | undefined;
+  readonly notices: readonly string[];
 }
 
 export const imports = createStore<ImportState>(() => ({ reading: null, origin: null }));
+
+/** The addresses of the recordings that this tab has opened, and how to show each again. */
+export const recordingLinks = new Map<string, () => Promise<void>>();
