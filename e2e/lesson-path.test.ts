@@ -72,6 +72,8 @@ test('a reload and Back return to the answer, and a double click shows the fix',
 }) => {
   await open(page, '#/store/counter');
   await answerQuestion(page, 'ends at 11');
+  const stored = await page.evaluate(() => localStorage.getItem('lightcone.answers'));
+  expect(JSON.parse(stored!).answers).toMatchObject([{ sure: 'think so', isSureChosen: false }]);
   await page.reload();
   await openChoices(page);
   await expect(answer(page)).toContainText(/Not quite.*You ticked this/);

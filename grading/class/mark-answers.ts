@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import type { ChallengeAnswer, ProtocolAnswer } from '../../sim-core/teaching/answer.ts';
-import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
+import { getConfidence, type StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import { createLessonMarker, markAttempt, markCustom } from '../../sim-core/teaching/mark.ts';
 import type { MarkedAnswer } from '../../sim-core/teaching/mark.ts';
 import { fullName, isNamed, type Pack, type ProtocolStep } from '../../sim-core/teaching/pack.ts';
@@ -40,7 +40,8 @@ export function createMarker(
   return async (given) => {
     const marked = await mark(given);
     if (!marked.ok) return { ...NOT_MARKED, reason: marked.error };
-    return { ...marked.value, ...('sure' in given && given.sure === 'sure' && { isSure: true }) };
+    const isSure = 'sure' in given && getConfidence(given) === 'sure';
+    return { ...marked.value, ...(isSure && { isSure }) };
   };
 }
 
@@ -83,7 +84,7 @@ function createProtocolMarker({ source, parameters }: ProtocolStep): Marker<Prot
   let current: Awaited<ReturnType<typeof open>> | undefined;
   const failures = new Map<string, Result<MarkedAnswer>>();
   return async (answer) => {
-    const key = JSON.stringify({ ...answer, sure: null, often: null });
+    const key = JSON.stringify({ ...answer, sure: null, isSureChosen: null, often: null });
     const first = failures.get(key) ?? current?.(answer);
     if (first && (first.ok || failures.has(key))) return first;
     const fresh = await open();

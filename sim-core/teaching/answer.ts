@@ -49,7 +49,10 @@ interface AnsweredRun {
   readonly variant: string;
   readonly seed: number;
   readonly parameters: Settings;
+  /** Earlier releases require a level, so an answer without one has the middle level here. */
   readonly sure: Confidence;
+  /** False if the student chose no level. Read both fields with `getConfidence`. */
+  readonly isSureChosen?: boolean;
   /** The student's guess for the `RateQuestion`, out of 100 runs. */
   readonly often?: number;
 }
@@ -76,6 +79,18 @@ export function toLessonAnswer(answer: ProtocolAnswer, choices: readonly string[
 
 export const CONFIDENCE_LEVELS = ['guess', 'think so', 'sure'] as const;
 export type Confidence = (typeof CONFIDENCE_LEVELS)[number];
+
+type ConfidenceFields = Pick<AnsweredRun, 'sure' | 'isSureChosen'>;
+
+/** @param level null if the student chose none */
+export function toConfidenceFields(level: Confidence | null): ConfidenceFields {
+  return level ? { sure: level } : { sure: 'think so', isSureChosen: false };
+}
+
+/** Returns null if the student chose no level. */
+export function getConfidence({ sure, isSureChosen }: ConfidenceFields): Confidence | null {
+  return isSureChosen === false ? null : sure;
+}
 
 /** The attempt that solved a challenge, or else the latest attempt. */
 export type ChallengeAnswer = Attempt & {

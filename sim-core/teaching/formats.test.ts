@@ -48,6 +48,7 @@ const ANSWERS: readonly StudentAnswer[] = [
     parameters: { think: 80 },
     choice: 2,
     sure: 'think so',
+    isSureChosen: false,
     often: 40,
   },
   { challenge: 'make/lost-booking', link: '#/store/counter?seed=7', hints: 1 },

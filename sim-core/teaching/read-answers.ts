@@ -104,6 +104,7 @@ const RUN = z.object({
       ),
   ),
   sure: oneOf('The confidence (“sure”)', CONFIDENCE_LEVELS),
+  isSureChosen: z.exactOptional(z.boolean('“isSureChosen” should be true or false.')),
   often: z.exactOptional(integer('The guessed rate (“often”)', 0, 100)),
 });
 

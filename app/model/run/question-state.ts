@@ -41,7 +41,8 @@ export interface ExampleRun {
 export interface GivenChoice {
   /** Indices of the choices. There is at least one. */
   readonly picked: readonly number[];
-  readonly sure: Confidence;
+  /** Null if the user has not said. */
+  readonly sure: Confidence | null;
   /** The user's first answer, if they have answered this question before. Only that one counts. */
   readonly firstPicked?: readonly number[];
 }

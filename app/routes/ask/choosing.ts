@@ -1,5 +1,5 @@
 /** Selected choices, and their submission as the user's answer. */
-import { listPicked } from '../../../sim-core/teaching/answer.ts';
+import { listPicked, toConfidenceFields } from '../../../sim-core/teaching/answer.ts';
 import type {
   Confidence,
   LessonAnswer,
@@ -23,9 +23,6 @@ export interface ChoiceState {
 
 const NOTHING_CHOSEN: ChoiceState = { picked: [], sure: null };
 
-/** Every stored answer has a confidence. The middle level says the least. */
-const USUAL_CONFIDENCE: Confidence = 'think so';
-
 export const chosen = createStore<ChoiceState>(() => NOTHING_CHOSEN);
 
 /** Selects the choice at a position on the screen, or toggles it if several are allowed. */
@@ -46,7 +43,7 @@ export function toggleConfidence(level: Confidence): void {
 export function submitAnswer(asking: QuestionState): void {
   const { picked, sure } = chosen.getState();
   if (picked.length === 0) return showAnswer(asking);
-  const given = { picked, sure: sure ?? USUAL_CONFIDENCE };
+  const given = { picked, sure };
   const answer = toLessonAnswer(asking, given);
   const earlier = answer && notePrediction(answer);
   showAnswer({
@@ -81,7 +78,7 @@ function toLessonAnswer(
   if (!run) return null;
   const possible = given.picked.toSorted((a, b) => a - b);
   const choices = question.possibilities ? { possible } : { choice: possible[0]! };
-  const answer = { ...run, ...choices, sure: given.sure };
+  const answer = { ...run, ...choices, ...toConfidenceFields(given.sure) };
   if ('lesson' in answer) return answer;
   return { ...answer, texts: possible.map((index) => question.choices[index]?.text ?? '') };
 }

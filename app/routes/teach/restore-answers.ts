@@ -90,8 +90,8 @@ function restoreCode({ assignment, source }: CodeAnswer, starters: Starters): ((
 }
 
 /**
- * True if the question has a different stored answer, ignoring points and the guessed rate
- * (`often`).
+ * True if the question has a different stored answer, ignoring points, the guessed rate (`often`)
+ * and `isSureChosen`, which earlier releases drop.
  */
 export function hasConflict(stored: Answers, answer: StudentAnswer): boolean {
   if ('assignment' in answer) {
@@ -99,7 +99,13 @@ export function hasConflict(stored: Answers, answer: StudentAnswer): boolean {
   }
   const other = findAnswer(stored, answer);
   const content = (one: StudentAnswer) =>
-    canonical({ ...one, points: undefined, often: undefined, texts: undefined });
+    canonical({
+      ...one,
+      points: undefined,
+      often: undefined,
+      texts: undefined,
+      isSureChosen: undefined,
+    });
   return other !== null && content(other) !== content(answer);
 }
 
