@@ -2,6 +2,8 @@
 import { expect, type Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { toConfidenceFields } from '../sim-core/teaching/answer.ts';
+import { writeAnswers } from '../sim-core/teaching/submission.ts';
 import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
 import { readCli } from './node.ts';
@@ -107,10 +109,16 @@ freshTest(
   },
 );
 
-test('on a course, one file of answers and a history open as elsewhere', async ({ page }) => {
+test('on a course, one file of answers can be graded, and a history opens', async ({ page }) => {
   await open(page, '#/teach?course=syllabus');
-  await choose(page, 'Run file', handIn('Ada', [0]));
+  const run = { lesson: 'store/counter', variant: 'get-update', seed: 1, parameters: {} };
+  const answers = [{ ...run, choice: 0, ...toConfidenceFields(null) }];
+  await choose(page, 'Run file', writeAnswers({ name: 'Ada', answers }));
   await expect(page.getByRole('button', { name: 'Restore my answers' })).toBeVisible();
+  await expect(page.getByText('One outcome predicted, confidence not chosen')).toBeVisible();
+  await page.getByRole('button', { name: 'Grade these answers' }).click();
+  await expect(page.getByRole('row', { name: /^Ada/ })).toBeVisible(LONG_WAIT);
+  await expect(page).toHaveURL(/course=syllabus&grade$/);
   await open(page, '#/teach?course=syllabus');
   const write = ':process 0 :f :write :value 1';
   await choose(

@@ -1,10 +1,10 @@
 /** Leads to grading if the opened files are a class's download, and the user may mean to grade. */
 import {
   askClassWorker,
-  classDownload,
   prepareClassWorker,
-  toGradingLink,
+  showGrading,
 } from '../../session/grading/class-download.ts';
+import { load } from '../../ui/page/loads.ts';
 import { course } from '../../session/course.ts';
 import { parsePageRoute } from '../../session/routes.ts';
 
@@ -24,7 +24,7 @@ export async function openDownload(files: readonly File[], isOwnFormat: boolean)
   const isBundle = files.length > 1 || /\/|\.(?:zip|xlsx|csv)$/i.test(files[0]?.name ?? '');
   const query = teachingQuery ?? `course=${open?.id}`;
   const fields = new URLSearchParams(query);
-  // A student's single file offers to restore the answers, and the editor has its own use for one.
+  // One file of answers offers both restoring and grading. The editor has its own use for a file.
   const takesAnyFile = isTeaching && (fields.has('grade') || !(isOwnFormat || fields.has('make')));
   if (!takesAnyFile && !(isBundle && (isTeaching || open))) return false;
   const isExpected = isTeaching && (isBundle || fields.has('grade'));
@@ -34,12 +34,21 @@ export async function openDownload(files: readonly File[], isOwnFormat: boolean)
       resolve(response.type === 'recognised' ? response.isDownload : !needsSubmission);
     });
   });
-  if (!isDownload) return false;
-  const link = toGradingLink(query);
-  classDownload.setState({ chosen: { files, link } });
-  location.hash = link;
-  return true;
+  if (isDownload) showGrading(files, query);
+  return isDownload;
 }
+
+/** True on the grading screen, and on a course with an assignment. They grade a file of code. */
+export async function isGradingCode(): Promise<boolean> {
+  const fields = new URLSearchParams(findTeachingQuery() ?? '');
+  const id = fields.get('course');
+  if (fields.has('grade') || id === null) return fields.has('grade');
+  const { findPack, packs } = await fetchPacks();
+  const steps = findPack(id, packs.getState().opened)?.steps ?? [];
+  return steps.some((step) => 'assignment' in step);
+}
+
+const fetchPacks = load(() => import('../../session/courses/packs.ts'));
 
 /** Returns null outside the teaching pages and the list of assignments. */
 function findTeachingQuery(): string | null {

@@ -1,6 +1,8 @@
 /** File import: navigation and errors. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { current, dismissProblem } from '../../session/current.ts';
+import { takeDroppedSource } from '../../session/protocol/dropped-source.ts';
+import { isGradingCode } from './open-download.ts';
 import { openByFormat } from './opener.ts';
 
 beforeEach(() => void vi.stubGlobal('location', { hash: '' }));
@@ -33,7 +35,25 @@ test.each([
   }
 });
 
-async function opened(text: string): Promise<string> {
-  await openByFormat([new File([text], 'a.json')], {});
+test.each(['#/', '#/teach', '#/assignments', '#/teach?course=ninety-minutes', '#/teach?course=x'])(
+  'a protocol’s file on %s opens in the playground, whatever it quotes',
+  async (hash) => {
+    location.hash = hash;
+    const source = '// Saved as { "format": "lightcone-run" }';
+    expect(await opened(source, 'a.ts')).toBe('#/playground');
+    expect(takeDroppedSource()).toBe(source);
+  },
+);
+
+test.each(['#/teach?grade', '#/teach?grade=paxos', '#/teach?course=syllabus'])(
+  '%s grades a file of code',
+  async (hash) => {
+    location.hash = hash;
+    expect(await isGradingCode()).toBe(true);
+  },
+);
+
+async function opened(text: string, name = 'a.json'): Promise<string> {
+  await openByFormat([new File([text], name)], {});
   return location.hash;
 }

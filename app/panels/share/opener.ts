@@ -19,7 +19,7 @@ import { prepareImport } from '../../session/recording/import-client.ts';
 import { showRecording } from '../../session/show-recording.ts';
 import { followFile } from '../../session/visit.ts';
 import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
-import { openDownload, prepareDownload } from './open-download.ts';
+import { isGradingCode, openDownload, prepareDownload } from './open-download.ts';
 
 /** Starts the workers that the files will need. */
 export function prepareWorkers(): void {
@@ -34,9 +34,12 @@ export async function openByFormat(all: readonly File[], options: ImportOptions)
   const [first] = files;
   const isSmall = first !== undefined && files.length === 1 && first.size <= 3 * MAX_PACK_SIZE;
   const file = isSmall ? await toUtf8(first) : first;
-  const handler = file && files.length === 1 ? await chooseHandler(file) : null;
-  if (await openDownload(all, handler !== null)) return;
-  if (file && files.length === 1 && !handler && isSourceFile(file)) return openInPlayground(file);
+  const isSource = file !== undefined && files.length === 1 && isSourceFile(file);
+  const handler = file && files.length === 1 && !isSource ? await chooseHandler(file) : null;
+  // A folder with one file of code may still be a class's download.
+  const mayBeDownload = !isSource || file.name.includes('/') || (await isGradingCode());
+  if (mayBeDownload && (await openDownload(all, handler !== null))) return;
+  if (isSource) return openInPlayground(file);
   if (first && files.length === 1 && !handler && (await tryAsSketch(first, options))) return;
   if (!file || !handler) return showRecording(files, options);
   const opened = await handler(file);

@@ -2,14 +2,24 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../../scenarios/cards.ts';
+import { assert } from '../../../sim-core/base/assert.ts';
 import { count } from '../../../sim-core/base/format.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
 import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
-import { type LessonChoices, type StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import {
+  getConfidence,
+  type LessonChoices,
+  type RunAnswer,
+  type StudentAnswer,
+} from '../../../sim-core/teaching/answer.ts';
 import { fullName, isNamed } from '../../../sim-core/teaching/pack.ts';
+import { unpackText } from '../../../sim-core/teaching/packed-text.ts';
 import { writeSketchLink } from '../../../sim-core/sketches/link.ts';
 import { readAnswersInLink } from '../../../sim-core/teaching/read-answers.ts';
+import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
 import { SafeText as Quoting } from '../../ui/controls/SafeText.tsx';
+import { course } from '../../session/course.ts';
+import { showGrading } from '../../session/grading/class-download.ts';
 import { getStepTarget } from '../../session/courses/targets.ts';
 import { findAnswer, note, notebook } from '../../session/notebook.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -25,13 +35,13 @@ export function Answers({ packed }: { readonly packed: string }) {
   const read = useMemo(() => readAnswersInLink(packed), [packed]);
   const [isRestored, setIsRestored] = useState(false);
   if (!read.ok) return <Courses error={read.error} />;
-  const { name, answers } = read.value.handed;
+  const { name, pack, answers } = read.value.handed;
   return (
     <>
       <h1>{name ?? 'Anonymous answers'}</h1>
       <p className={styles['lead']}>
-        {count(answers.length, 'answer')} submitted. A lecturer can{' '}
-        <a href="#/teach?grade">grade them with the class’s other files</a>.
+        {count(answers.length, 'answer')} submitted.{' '}
+        <Button onClick={() => grade(packed, pack)}>Grade these answers</Button>
       </p>
       {read.value.notices.length > 0 && (
         <p role="status" className={styles['notice']}>
@@ -53,6 +63,13 @@ export function Answers({ packed }: { readonly packed: string }) {
       </ol>
     </>
   );
+}
+
+/** Grades against the course that the answers name, or else against the open one. */
+function grade(packed: string, id = course.getState().open?.id): void {
+  const written = unpackText(packed, MAX_SUBMISSION_SIZE);
+  assert(written.ok, 'the answers on the screen can be unpacked');
+  showGrading([new File([written.value], 'answers.json')], id ? `course=${id}` : '');
 }
 
 /** Marks an answer that was not restored. Free text is not a prediction, so it can be replaced. */
@@ -81,6 +98,10 @@ function describeChoices(answer: LessonChoices): string {
   return `${length} ${length === 1 ? 'outcome' : 'outcomes'} ticked`;
 }
 
+function describeConfidence(answer: RunAnswer): string {
+  return getConfidence(answer) ?? 'confidence not chosen';
+}
+
 /** The title of a teacher's own step is known only if its course is on this device. */
 function findTitle(name: string): string {
   for (const pack of listPacks(packs.getState().opened)) {
@@ -96,7 +117,7 @@ function findTitle(name: string): string {
 
 function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
   if ('lesson' in answer) {
-    const { lesson: scenario, variant, seed, parameters, sure } = answer;
+    const { lesson: scenario, variant, seed, parameters } = answer;
     const spec = { scenario, variant, seed, parameters, interventions: [] };
     const title = CARDS.find(({ id }) => id === scenario)?.title ?? scenario;
     return (
@@ -104,7 +125,9 @@ function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
         <h3>
           <a href={writeLink({ spec, view: {} })}>{title}</a>
         </h3>
-        <p className={styles['soft']}>{`${describeChoices(answer)}, ${sure}`}</p>
+        <p
+          className={styles['soft']}
+        >{`${describeChoices(answer)}, ${describeConfidence(answer)}`}</p>
       </>
     );
   }
@@ -113,7 +136,7 @@ function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
       <>
         <h3>{findTitle(answer.protocol)}</h3>
         <p className={styles['soft']}>
-          {`${answer.texts?.join('; ') ?? describeChoices(answer)}, ${answer.sure}`}
+          {`${answer.texts?.join('; ') ?? describeChoices(answer)}, ${describeConfidence(answer)}`}
         </p>
       </>
     );

@@ -22,6 +22,13 @@ export function toGradingLink(query: string): string {
   return course === null ? '#/teach?grade' : `#/teach?course=${encodeURIComponent(course)}&grade`;
 }
 
+/** Opens the grading screen with these files, for the course or assignment that a query names. */
+export function showGrading(files: readonly File[], query: string): void {
+  const link = toGradingLink(query);
+  classDownload.setState({ chosen: { files, link } });
+  location.hash = link;
+}
+
 const NOT_LOADED = 'Check the connection, and try again.';
 
 const spare = createSpareWorker(startWorker);
