@@ -47,7 +47,10 @@ export function readGallery(
 ): readonly [wanted: GalleryFilter, notices: readonly string[]] {
   const fields = new URLSearchParams(/\?(.*)/s.exec(hash)?.[1] ?? '');
   const words = (fields.get('find') ?? '').slice(0, MAX_QUERY_LENGTH);
-  const notices: string[] = [];
+  // A recording's address leads here once the tab has lost its files (`show-recording.ts`).
+  const notices = fields.has('recording')
+    ? ['The recording is not in this link. Open the file again.']
+    : [];
   const readChoice = (name: string, known: readonly string[]): string | null => {
     const requested = fields.get(name);
     if (requested === null || known.includes(requested)) return requested;

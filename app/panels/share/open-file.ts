@@ -4,16 +4,8 @@ import { load, trackWork } from '../../ui/page/loads.ts';
 import { reportRunFailure } from '../../session/current.ts';
 
 /** A file's name may be a path. */
-export async function openFiles(
-  files: readonly File[],
-  options: ImportOptions = {},
-): Promise<void> {
-  try {
-    const { openByFormat } = await fetchOpener();
-    await trackWork(openByFormat(files, options));
-  } catch (error) {
-    reportRunFailure(error);
-  }
+export function openFiles(files: readonly File[], options: ImportOptions = {}): Promise<void> {
+  return callOpener(({ openByFormat }) => openByFormat(files, options));
 }
 
 /** Loads the code that opening needs. A failure is reported only when a file is opened. */
@@ -27,11 +19,14 @@ export function prepareToOpen(): void {
 /** Must be called during the drop event, because the browser withdraws the data afterwards. */
 export function openDrop({ files, items }: DataTransfer): void {
   const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
-  if (!entries.some(({ isDirectory }) => isDirectory)) return void openFiles([...files]);
-  load(async () => (await import('./dropped-files.ts')).listDroppedFiles(entries))().then(
-    openFiles,
-    reportRunFailure,
-  );
+  const dropped = [...files];
+  void callOpener(({ openDropped }) => openDropped(dropped, entries));
 }
 
 const fetchOpener = load(() => import('./opener.ts'));
+
+type Opener = Awaited<ReturnType<typeof fetchOpener>>;
+
+function callOpener(call: (opener: Opener) => Promise<void>): Promise<void> {
+  return trackWork(fetchOpener().then(call)).catch(reportRunFailure);
+}

@@ -45,6 +45,11 @@ test.each(['#/', '#/teach', '#/assignments', '#/teach?course=ninety-minutes', '#
   },
 );
 
+test('several files of code get an explanation', async () => {
+  await openByFormat([new File([''], 'a.ts'), new File([''], 'b.ts')], {});
+  expect(current.getState().problem?.sentence).toContain('one file at a time');
+});
+
 test.each(['#/teach?grade', '#/teach?grade=paxos', '#/teach?course=syllabus'])(
   '%s grades a file of code',
   async (hash) => {

@@ -19,12 +19,22 @@ import { prepareImport } from '../../session/recording/import-client.ts';
 import { showRecording } from '../../session/show-recording.ts';
 import { followFile } from '../../session/visit.ts';
 import { installRecordingMarks } from '../../timeline/marks/recording-marks.ts';
+import { listDroppedFiles } from './dropped-files.ts';
 import { isGradingCode, openDownload, prepareDownload } from './open-download.ts';
 
 /** Starts the workers that the files will need. */
 export function prepareWorkers(): void {
   prepareImport();
   prepareDownload();
+}
+
+/** Only the entries of a drop lead into its folders. */
+export async function openDropped(
+  files: readonly File[],
+  entries: readonly FileSystemEntry[],
+): Promise<void> {
+  const hasFolder = entries.some(({ isDirectory }) => isDirectory);
+  return openByFormat(hasFolder ? await listDroppedFiles(entries) : files, {});
 }
 
 /** Opens the files' content, or shows an error. */
@@ -40,6 +50,7 @@ export async function openByFormat(all: readonly File[], options: ImportOptions)
   const mayBeDownload = !isSource || file.name.includes('/') || (await isGradingCode());
   if (mayBeDownload && (await openDownload(all, handler !== null))) return;
   if (isSource) return openInPlayground(file);
+  if (first && files.every(isSourceFile)) return current.setState(showProblem(SEVERAL_SOURCES));
   if (first && files.length === 1 && !handler && (await tryAsSketch(first, options))) return;
   if (!file || !handler) return showRecording(files, options);
   const opened = await handler(file);
@@ -48,6 +59,13 @@ export async function openByFormat(all: readonly File[], options: ImportOptions)
   const manual = handler === followRun ? 'reference/run-format' : 'reference/course-format';
   current.setState(showProblem({ sentence: opened.error, links: [gallery], manual }));
 }
+
+const SEVERAL_SOURCES = {
+  sentence:
+    'The playground opens one file at a time. If a protocol imports other files, open it with ' +
+    'lightcone open.',
+  links: [],
+};
 
 /** JSON and EDN start with a brace, and need not wait for the code of sketches. */
 async function tryAsSketch(file: File, options: ImportOptions): Promise<boolean> {

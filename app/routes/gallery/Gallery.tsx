@@ -22,7 +22,6 @@ import { StarterCard } from './Card.tsx';
 import { handleCardKeys } from './card-keys.ts';
 import { HeroFigure } from './HeroFigure.tsx';
 import { Filters } from './Filters.tsx';
-import { LostRecording } from './LostRecording.tsx';
 import { Models } from './Models.tsx';
 import { useSearch } from './use-search.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
@@ -57,7 +56,6 @@ export function Gallery() {
         <ThemeSwitch />
       </header>
       <Banners />
-      <LostRecording />
       <main>
         <SiteCourse />
         <Opening />
