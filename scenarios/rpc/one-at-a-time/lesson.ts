@@ -29,7 +29,7 @@ export const lesson: Lesson = {
   theme: 'waiting',
   level: 'beginner',
   setting: prose`A and B are clients of server S, and call it at random times within about two
-    seconds. Nothing is lost or crashes; REQ and REP label request and reply sockets.`,
+    seconds. No message is lost, and no node crashes.`,
   explanation: prose`When requests share one queue and one thread, a slow request delays everything
     behind it. A short request’s latency then depends on what arrived before it, and not on its own
     cost.`,
