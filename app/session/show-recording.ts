@@ -5,7 +5,6 @@
 import type { ImportOptions } from '../../sim-core/formats/imports/source.ts';
 import { openRecording } from '../model/run/open-recording.ts';
 import { arriveAtRecording } from '../model/run/recording-view.ts';
-import { onReset } from '../ui/page/state.ts';
 import { current, enterPage, reportRunFailure, showProblem } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
 import { player, START } from './player.ts';
@@ -53,7 +52,6 @@ export function changeImport(change: ImportOptions, kept?: readonly (keyof Impor
 }
 
 const links = new WeakMap<readonly File[], string>();
-onReset(() => recordingLinks.clear());
 
 /** The time tells an address from those that the tab's history has from before a reload. */
 function createLink(): string {

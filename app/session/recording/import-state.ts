@@ -6,7 +6,7 @@ import type {
 } from '../../../sim-core/formats/imports/source.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
 import type { ImportProgress } from '../../worker/imports/messages.ts';
-import { createStore } from '../../ui/page/state.ts';
+import { createStore, onReset } from '../../ui/page/state.ts';
 
 export interface ImportState {
   /** Null unless files are being read. */
@@ -32,3 +32,4 @@ export const imports = createStore<ImportState>(() => ({ reading: null, origin: 
 
 /** The addresses of the recordings that this tab has opened, and how to show each again. */
 export const recordingLinks = new Map<string, () => Promise<void>>();
+onReset(() => recordingLinks.clear());
