@@ -21,7 +21,7 @@ export async function showRecording(files: readonly File[], options: ImportOptio
     const read = await requestImport({ files, options }, startVisit());
     if (read === null) return;
     if (!read.ok) {
-      const manual = read.manual ?? 'guide/importing';
+      const manual = read.manual ?? 'reference/imports';
       return current.setState(showProblem({ sentence: read.error, links: [], manual }));
     }
     const { recording, choices, original } = read.value;
