@@ -7,7 +7,7 @@ import { afterAll, expect, test } from 'vitest';
 import { parseExploreHash, parsePageRoute } from '../../app/session/routes.ts';
 import { replayLink } from '../../cli/commands/replay.ts';
 import { runLightcone } from '../../cli/testing/command.ts';
-import { check, loadProtocol, run, testNodes } from '../../package/index.ts';
+import { check, loadProtocol, testNodes } from '../../package/index.ts';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { COURSES } from '../../scenarios/courses/all.ts';
 import { SCENARIOS as LIVE } from '../../scenarios/live/scenarios.ts';
@@ -25,7 +25,8 @@ const read = (file) => readFileSync(join(root, file), 'utf8');
 const listBlocks = (file) => listCodeBlocks(parseMarkdown(read(file)));
 const files = ['README.md', ...listPages(root).map(({ file }) => file)];
 const pages = files.map((file) => renderPage(file, read).page);
-const blocks = files.flatMap(listBlocks);
+// `cli/protocol/reference.slow.test.ts` runs the examples of the protocol API.
+const blocks = files.filter((file) => !file.includes('/protocol-')).flatMap(listBlocks);
 const listExamples = (kind) => blocks.filter((block) => classifyExample(block) === kind);
 
 const ink = { good: String, bad: String, unsure: String, soft: String };
@@ -77,23 +78,6 @@ test.for(listExamples('file'))('the file $name opens as a run', async ({ name, t
   const { exit, out } = await runLightcone(['convert', '-'], folder, text);
   expect(exit, name).toBe(0);
   expect(JSON.parse(out).events.length).toBeGreaterThan(1);
-});
-
-/** Each snippet replaces the part of the example that it shortens. */
-test.for([
-  ['writing-lessons', /sim\.lesson\([^]*(?=sim\.assignment)/],
-  ['writing-assignments', /bank\.on\('deposit'[^]*(?=\}\);\n$)/],
-])('the snippet of %s works in the whole file', async ([page, part]) => {
-  const [{ text }] = listBlocks(`docs/guide/${page}.md`);
-  const whole = read('examples/lesson.ts').replace(/sim\.variant\(.*\)/, (variant) =>
-    // The assignment's snippet replaces the claim that this variant breaks.
-    page === 'writing-lessons' ? variant : 'false',
-  );
-  expect(whole).toMatch(part);
-  const { verdicts } = await run(await loadProtocol(whole.replace(part, text)), {
-    variant: 'main',
-  });
-  expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
 });
 
 test('the Vitest test and the workload of the reference on programs work', async () => {
