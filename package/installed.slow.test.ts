@@ -306,6 +306,10 @@ test('the XState guide’s test passes with the fix, and fails with the bug', as
   const { suites } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
   const messages = suites.map(({ specs }) => specs[0].tests[0].results[0].error?.message);
   expect(messages).toEqual([undefined, expect.stringContaining(failure.trim()), undefined]);
+  // The link has the protocol's code, so it is too long for Playwright to print.
+  const { attachments, stderr } = suites[1].specs[0].tests[0].results[0];
+  const link = atob(attachments.find(({ name }) => name === 'link').body);
+  expect(stderr).toContainEqual({ text: expect.stringContaining(link) });
   // XState's declarations need inexact optional properties.
   const { program, args } = tool('tsc', '-p', home, '--exactOptionalPropertyTypes', 'false');
   expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });

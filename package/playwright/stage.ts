@@ -9,6 +9,9 @@ import { checkFingerprint, goToEnd, needsConsent, showLink } from './show-link.t
 /** Each call that shows a run extends the test's time limit by this many milliseconds. */
 const SHOW_TIME = 15_000;
 
+/** Playwright cuts off a text attachment in the terminal after this many characters. */
+const MAX_PRINTED_ATTACHMENT = 300;
+
 /** Matches the source of a test that takes the fixture `page`. */
 const TAKES_PAGE = /^[^)]*\bpage\b/;
 
@@ -61,6 +64,7 @@ export class Stage {
   async attachRun(address: string, link: string): Promise<void> {
     const { info } = this;
     await info.attach('link', { body: link, contentType: 'text/plain' });
+    if (link.length > MAX_PRINTED_ATTACHMENT) console.warn(`The link of “${info.title}”:\n${link}`);
     // Without a browser, the test's own failure must remain its only error.
     const tab = await this.openTab().catch(() => null);
     if (!tab) return;

@@ -24,7 +24,7 @@ test('the contents list every page once', () => {
 
 test('the code names only pages and sections that exist', () => {
   const named =
-    /\b(?:(?<![\w./-])|(?<=#\/))docs\/([a-z]+(?:\/[a-z-]+|[a-z-]*(?=\.md)))(?:\.md)?(#[\w-]+)?/g;
+    /\b(?:(?<![\w./-])|(?<=#\/))docs\/(?!pictures)([a-z]+(?:\/[a-z-]+|[a-z-]*(?=\.md)))(?:\.md)?(#[\w-]+)?/g;
   const linked =
     /(?:\bto=|manual[ :=]+|\? |[:?] )["']((?:guide|reference)\/[a-z-]+)(#[\w-]+)?["']/g;
   const sources = files.filter(

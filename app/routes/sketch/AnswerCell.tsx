@@ -30,7 +30,7 @@ export function AnswerCell({
       <span className={controls['hidden']}>{`${cell.name}: `}</span>
       {marked && (
         <span role="img" aria-label={marked.isRight ? 'right,' : 'wrong,'}>
-          {marked.isRight ? '✓' : '✗'}
+          {marked.isRight ? '✓' : '✕'}
         </span>
       )}
       {marked && !marked.isRight && (

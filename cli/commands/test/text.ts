@@ -96,7 +96,7 @@ function formatVerdict(report: TestReport, { ink, width }: Terminal): string {
   const { outcome, claim, sentence, runs, seed } = report;
   const heading = {
     holds: ink.good(`✓ ${claim} holds in ${countLarge(runs, 'run')}.`),
-    violated: ink.bad(`✗ ${claim} is violated, with ${nameSeed(seed)}.`),
+    violated: ink.bad(`✕ ${claim} is violated, with ${nameSeed(seed)}.`),
     unknown: ink.unsure(`? ${claim} has no verdict, with ${nameSeed(seed)}.`),
   }[outcome];
   const prefix = outcome === 'holds' && runs > 1 ? `${capitalise(nameSeed(seed))}: ` : '';
