@@ -7,8 +7,6 @@ import { plainTest, test } from './fixtures.ts';
 import { expectSeed } from './header-actions.ts';
 import { openTables, waitForIdle, getFingerprint, open, BRIEF, LONG_WAIT } from './page-actions.ts';
 
-const lessons = readFileSync('docs/guide/lessons.md', 'utf8');
-
 plainTest('the three-line test passes in an ordinary project', async ({ browser, baseURL }) => {
   const [example = ''] = findCodeBlocks('ts', readFileSync('docs/reference/api.md', 'utf8'));
   expect(example.split('\n')).toHaveLength(3);
@@ -18,10 +16,10 @@ plainTest('the three-line test passes in an ordinary project', async ({ browser,
   await page.close();
 });
 
-test('the links in docs/guide/lessons.md open as described', async ({ page }) => {
-  const links = lessons.match(/(?<=`)#\/[\w/-]+\?[^`]+/g) ?? [];
-  const [duplicated = '', shared = '', explored = '', ...more] = links;
-  expect(more).toEqual([]);
+test('the links in the pages for learners open as described', async ({ page }) => {
+  const diagram = readFileSync('docs/reference/diagram.md', 'utf8');
+  const explored = findLink(readFileSync('docs/guide/explore.md', 'utf8'), '#/explore/');
+  const solved = findLink(readFileSync('docs/guide/lessons.md', 'utf8'), '&x=');
 
   await page.goto(`/${explored}&${BRIEF}`);
   const shortest = {
@@ -29,15 +27,18 @@ test('the links in docs/guide/lessons.md open as described', async ({ page }) =>
   };
   await expect(page.getByRole('heading', shortest)).toBeVisible(LONG_WAIT);
 
-  await open(page, duplicated);
+  await open(page, findLink(diagram, '&x='));
   await openTables(page, 'Verdicts');
   await page.getByRole('row', { name: /store is linearizable/ }).click();
   const text = 'B got roadster after its own update of sedan had returned';
-  expect(lessons).toContain(text);
+  expect(diagram).toContain(text);
   await page.getByRole('button', { name: 'Close the inspector' }).click();
   await expect(page.getByRole('complementary', { name: 'Story' })).toContainText(text);
 
-  await open(page, shared);
+  await open(page, solved);
+  await expect(page.getByRole('banner')).toContainText('Solved');
+
+  await open(page, findLink(diagram, '&at='));
   await expectSeed(page, 19);
   await waitForIdle(page);
   await expect(page).toHaveURL(/at=40/);
@@ -54,6 +55,12 @@ test('the copied terminal command reproduces the run', async ({ page }) => {
   const { stdout } = await promisify(exec)(command);
   expect(stdout).toContain(`The run is identical (fingerprint ${fingerprint}).`);
 });
+
+/** Returns the first address in backticks that contains this text. */
+function findLink(markdown: string, text: string): string {
+  const links = markdown.match(/(?<=`)#\/[^`]+/g) ?? [];
+  return links.find((link) => link.includes(text)) ?? '';
+}
 
 /** Returns the fenced code blocks in this language. */
 function findCodeBlocks(language: string, markdown: string): string[] {

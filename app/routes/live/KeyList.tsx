@@ -14,7 +14,7 @@ export function KeyList() {
       <p className={styles['words']}>
         Click a node or a message to act on it. Draw a line between the nodes to partition them.
         Commands that you give while the run is paused start together. The manual lists{' '}
-        <ManualLink to="guide/live">every action and command</ManualLink>.
+        <ManualLink to="reference/live">every action and command</ManualLink>.
       </p>
       <h3 className={controls['heading']}>Keys</h3>
       <dl className={styles['keys']}>
