@@ -4,6 +4,7 @@
  * A retry counts as a send, but a network duplicate does not. A job that a server starts by itself
  * has only executions.
  */
+import { formatTimes } from '../../../sim-core/base/format.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { getExecutions } from './executions.ts';
 
@@ -92,8 +93,4 @@ function describeExecutions({ executed, servers }: Attempts): string {
 
 function describeCount(verb: string, number: number): string {
   return number === 0 ? `never ${verb}` : `${verb} ${formatTimes(number)}`;
-}
-
-function formatTimes(number: number): string {
-  return ['', 'once', 'twice'][number] ?? `${number} times`;
 }

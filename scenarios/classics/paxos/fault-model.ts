@@ -1,6 +1,7 @@
 /** Fault model of Paxos: nodes may stop and restart, and messages may be lost, late or repeated. */
+import { majoritySize } from '../../../sim-core/base/integers.ts';
 import { matchesName, type FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
-import { countMajority, selectNodes } from '../../../sim-core/lesson/evidence/quorum.ts';
+import { selectNodes } from '../../../sim-core/lesson/evidence/quorum.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 
 const PAPER = 'Lamport, Paxos Made Simple (2001)';
@@ -54,7 +55,7 @@ export const faultModel: FaultModel = {
     const group = run.end.findLargestGroup([...others, ...reached]);
     return (
       others.every((node) => group.includes(node)) &&
-      group.length >= others.length + countMajority(acceptors)
+      group.length >= others.length + majoritySize(acceptors.length)
     );
   },
 };
@@ -63,7 +64,7 @@ export const faultModel: FaultModel = {
 export function findMissingAcceptors(run: FaultyRun): string | null {
   const acceptors = selectNodes(run, 'A*');
   const { length } = acceptors.filter((node) => run.end.isRunning(node));
-  return length < countMajority(acceptors)
+  return length < majoritySize(acceptors.length)
     ? `That leaves ${length} of ${acceptors.length} acceptors.`
     : null;
 }

@@ -1,8 +1,9 @@
 /** Fault model of ABD: reliable links with any delay, and nodes that stop for good. */
+import { majoritySize } from '../../../sim-core/base/integers.ts';
 import { isLeftOpen } from '../../../sim-core/kernel/event.ts';
 import { selectEvents } from '../../../sim-core/lesson/evidence/events.ts';
 import type { FaultyRun } from '../../../sim-core/lesson/evidence/faulty-run.ts';
-import { countMajority, selectNodes } from '../../../sim-core/lesson/evidence/quorum.ts';
+import { selectNodes } from '../../../sim-core/lesson/evidence/quorum.ts';
 import type { FaultModel } from '../../../sim-core/lesson/fault-model.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -49,7 +50,7 @@ function findMissingReplies(run: FaultyRun): string | null {
       (one) => one.request === request,
     );
     const { size } = new Set(replies.map(({ peer }) => peer));
-    if (size < countMajority(replicas))
+    if (size < majoritySize(replicas.length))
       return `The last request of ${node} got replies from ${size} of ${replicas.length} replicas.`;
   }
   return null;

@@ -1,4 +1,5 @@
 /** Evidence about quorums: the nodes that are running and connected when a run ends. */
+import { majoritySize } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
 import { isLeftOpen } from '../../kernel/event.ts';
 import { matchesName, type ObservedRun } from './faulty-run.ts';
@@ -7,15 +8,11 @@ export function selectNodes({ nodes }: ObservedRun, pattern: string): NodeId[] {
   return nodes.filter((node) => matchesName(pattern, node));
 }
 
-export function countMajority({ length }: readonly NodeId[]): number {
-  return Math.floor(length / 2) + 1;
-}
-
 export function findMissingMajority(
   { end }: ObservedRun,
   servers: readonly NodeId[],
 ): string | null {
-  const [needed, { length }] = [countMajority(servers), end.findLargestGroup(servers)];
+  const [needed, { length }] = [majoritySize(servers.length), end.findLargestGroup(servers)];
   if (length >= needed) return null;
   const rule = `A commit needs ${needed} of ${servers.length} servers`;
   return `${rule}, and the largest connected group has ${length}.`;

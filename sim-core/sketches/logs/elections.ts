@@ -1,6 +1,7 @@
 /** Who can win an election now, and who can lead in any continuation of the run. */
+import { majoritySize } from '../../base/integers.ts';
 import { getItem } from '../../base/checked.ts';
-import { compareLogs, countShared, getMajority, HOLE, type Log, type Logs } from './logs.ts';
+import { compareLogs, countShared, HOLE, type Log, type Logs } from './logs.ts';
 
 export interface Election {
   /** Both are positions in `servers`. A server that is down is in neither. */
@@ -14,13 +15,13 @@ export function holdElection({ servers }: Logs, candidate: number): Election {
   const running = servers.flatMap(({ isDown }, server) => (isDown ? [] : server));
   const voters = running.filter((server) => compareLogs(log, getItem(servers, server).log) >= 0);
   const refusers = running.filter((server) => !voters.includes(server));
-  const isWon = running.includes(candidate) && voters.length >= getMajority(servers.length);
+  const isWon = running.includes(candidate) && voters.length >= majoritySize(servers.length);
   return { voters, refusers, isWon };
 }
 
 export function canWin(candidate: Log, logs: readonly Log[]): boolean {
   const votes = logs.filter((log) => compareLogs(candidate, log) >= 0);
-  return votes.length >= getMajority(logs.length);
+  return votes.length >= majoritySize(logs.length);
 }
 
 export interface FutureLeader {

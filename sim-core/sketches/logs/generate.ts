@@ -2,10 +2,11 @@
  * Generator of Raft logs. A small simulation takes legal steps, so its logs are possible. One
  * mutation of such logs gives impossible ones.
  */
+import { majoritySize } from '../../base/integers.ts';
 import { getItem } from '../../base/checked.ts';
 import type { Dice, Level } from '../dice.ts';
 import { canWin, findSafety, holdElection } from './elections.ts';
-import { countShared, getMajority, isPrefix, TOPICS, type Log, type Logs } from './logs.ts';
+import { countShared, isPrefix, TOPICS, type Log, type Logs } from './logs.ts';
 import { judgeLogs, type Breach } from './rules.ts';
 
 interface Size {
@@ -112,7 +113,7 @@ function hasLongestLoser(logs: Logs): boolean {
 /** As in Figure 8. */
 function hasUnsafeMajority(logs: Logs): boolean {
   const holders = findSafety(logs).threat?.holders ?? [];
-  return holders.length >= getMajority(logs.servers.length);
+  return holders.length >= majoritySize(logs.servers.length);
 }
 
 function isPlain(logs: Logs): boolean {

@@ -51,10 +51,6 @@ export type LogsFocus =
   /** The servers that a question is about, and those of their entries that break a rule. */
   | { readonly on: 'rule'; readonly servers: readonly number[]; readonly places: readonly Place[] };
 
-export function getMajority(servers: number): number {
-  return Math.floor(servers / 2) + 1;
-}
-
 /** Returns 0 for an empty log. */
 export function getLastTerm(log: Log): number {
   return log.at(-1) ?? 0;

@@ -1,7 +1,7 @@
 /** Checks that each row of logs is meant as a server, because every server changes the majority. */
+import { majoritySize } from '../../base/integers.ts';
 import { quoted } from '../../base/quoted.ts';
 import { listWords, reject, type Row, type SketchResult } from '../rows.ts';
-import { getMajority } from './logs.ts';
 
 /** Names that are not a server's, in lower case and without separators, and what to do instead. */
 const KEYWORDS: readonly (readonly [RegExp, string])[] = [
@@ -45,7 +45,7 @@ export function warnOfOddNames(servers: readonly Row[]): string[] {
   const followers = servers.filter(({ name }) => !/^(?:L$|[Ll]eader)/.test(name));
   const patterns = followers.map(({ name }) => toPattern(name));
   const usual = patterns.find((one, at) => patterns.includes(one, at + 1)) ?? patterns[0];
-  const majority = `A majority is ${getMajority(servers.length)} of ${servers.length}.`;
+  const majority = `A majority is ${majoritySize(servers.length)} of ${servers.length}.`;
   return followers
     .filter(({ name }) => toPattern(name) !== usual)
     .map(({ name, line }) => {

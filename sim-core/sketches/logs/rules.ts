@@ -1,9 +1,10 @@
 /** Whether Raft can produce given logs, and if not, the rule that they break. */
+import { majoritySize } from '../../base/integers.ts';
 import { getItem } from '../../base/checked.ts';
 import { count, formatList } from '../../base/format.ts';
 import { quoted } from '../../base/quoted.ts';
 import { canWin } from './elections.ts';
-import { compareLogs, countShared, getLastTerm, getMajority, HOLE } from './logs.ts';
+import { compareLogs, countShared, getLastTerm, HOLE } from './logs.ts';
 import type { Log, Logs, Place } from './logs.ts';
 import { findOrigin, type LostElection } from './origins.ts';
 import { describeEnd, describeEntry, nameServer, nameServers } from './words.ts';
@@ -109,7 +110,7 @@ function checkLeader(logs: Logs): Breach | null {
   if (canWin(log, all)) return null;
   const refusers = ahead.map(({ server }) => server);
   const reason =
-    `A leader needs ${count(getMajority(all.length), 'vote')}. ${name}’s log ` +
+    `A leader needs ${count(majoritySize(all.length), 'vote')}. ${name}’s log ` +
     `${describeEnd(logs, log)}, so ${nameServers(logs, refusers)} would have refused.`;
   return { rule: 'votes', reason, places: ahead };
 }
@@ -126,7 +127,7 @@ function describeLostElection(logs: Logs, lost: LostElection): Breach {
   const entries = ahead.map(({ server, offset }) => {
     return describeEntry(logs, getItem(lost.logs, server), offset);
   });
-  const votes = count(getMajority(lost.logs.length), 'vote');
+  const votes = count(majoritySize(lost.logs.length), 'vote');
   const reason =
     `A leader needs ${votes}, and the leader of term ${lost.term} could not get them. Its log ` +
     `${describeEnd(logs, log, 'was')}, while ${count(ahead.length, 'server')} already had ` +

@@ -1,10 +1,11 @@
 /** The answer key of sketched Raft logs. Its questions do not depend on their answers. */
+import { majoritySize } from '../../base/integers.ts';
 import { getItem } from '../../base/checked.ts';
 import { count, formatList } from '../../base/format.ts';
 import type { AnswerKey, Cell, Question, QuestionRow } from '../answer-key.ts';
 import { findSafety, holdElection, listFutureLeaders } from './elections.ts';
 import type { Election, Threat } from './elections.ts';
-import { countShared, getLastTerm, getMajority } from './logs.ts';
+import { countShared, getLastTerm } from './logs.ts';
 import type { Log, Logs, Topic } from './logs.ts';
 import { judgeLogs, judgeSome, type Verdict } from './rules.ts';
 import { tellRun } from './tell-run.ts';
@@ -36,7 +37,7 @@ export function findServerCell(logs: Logs, server: number): string | null {
 
 function listGivens(logs: Logs): string[] {
   const { servers, firstIndex, leader, term, asked } = logs;
-  const majority = getMajority(servers.length);
+  const majority = majoritySize(servers.length);
   const givens = [`The cluster has ${count(servers.length, 'server')}. A majority is ${majority}.`];
   if (firstIndex > 1) givens.push(`All servers have the same entries before index ${firstIndex}.`);
   if (leader !== null) {
@@ -110,7 +111,7 @@ function explainElection(logs: Logs, candidate: number, { voters, refusers }: El
     `${name}’s log ${describeEnd(logs, log)}, and ${name} votes for itself.`,
     ...explain(others, `votes for ${name}`, `vote for ${name}`),
     ...explain(refusers, 'refuses', 'refuse'),
-    `${name} gets ${count(voters.length, 'vote')} and needs ${getMajority(logs.servers.length)}.`,
+    `${name} gets ${count(voters.length, 'vote')} and needs ${majoritySize(logs.servers.length)}.`,
   ].join(' ');
 }
 
@@ -144,7 +145,7 @@ function explainRest(logs: Logs, length: number): string {
 
 function explainThreat(logs: Logs, { offset, term, holders, rival }: Threat): string {
   const name = nameServer(logs, rival.server);
-  const isOnMajority = holders.length >= getMajority(logs.servers.length);
+  const isOnMajority = holders.length >= majoritySize(logs.servers.length);
   const where = isOnMajority ? 'on a majority' : `only on ${nameServers(logs, holders)}`;
   const fact = `The entry of term ${term} at index ${logs.firstIndex + offset} is ${where}`;
   if (rival.after === null) {

@@ -1,11 +1,10 @@
 /** What lies on the live timeline's lanes: states, jobs, watches and the latest key's values. */
+import { indexByTime } from '../../../model/trace-index/resources.ts';
 import { getFields } from '../../../../sim-core/base/fields.ts';
 import { listMachineChanges } from '../../../../sim-core/trace/states.ts';
 import { findValueIntervals } from '../../../../sim-core/trace/value-intervals.ts';
 import type { ValueInterval as Stored } from '../../../../sim-core/trace/value-intervals.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { indexIntervals, type Intervals } from '../../../model/axis/intervals.ts';
-import type { TimeView } from '../../../model/axis/view.ts';
 import type { RunWindow } from '../../../model/axis/window.ts';
 import type { FoldedWait } from '../../../model/figure/fold/waits.ts';
 import { getMemberColor } from '../../../model/run/member-colors.ts';
@@ -43,9 +42,9 @@ export function fillLanes(
   const table = picture?.holds && stored?.shape !== 'ring' ? null : stored;
   const key = findActiveKey(whole) ?? '';
   const withValues = (stays: readonly ValueInterval[], states: readonly StateInterval[] = []) => {
-    const traceIndex = { ...whole, states, stateIntervals: indexTimes(states) };
+    const traceIndex = { ...whole, states, stateIntervals: indexByTime(states) };
     const lanes = new Set(stays.map(({ lane }) => lane));
-    setLaneValues(traceIndex, { stays, intervals: indexTimes(stays), lanes });
+    setLaneValues(traceIndex, { stays, intervals: indexByTime(stays), lanes });
     return { traceIndex, bandKey: null };
   };
   // A client's calls say more than its states.
@@ -78,13 +77,6 @@ export function fillLanes(
       return { ...withValues(stays, states.filter(isShown)), covered };
     }
   }
-}
-
-function indexTimes(items: readonly TimeView[]): Intervals {
-  return indexIntervals(
-    Float64Array.from(items, ({ from }) => from),
-    Float64Array.from(items, ({ until }) => until),
-  );
 }
 
 interface Content {

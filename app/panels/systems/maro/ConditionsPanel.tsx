@@ -4,6 +4,7 @@
  * its leaves (units). It labels each message with its sender, which the table itself ignores.
  */
 import { useMemo } from 'react';
+import { formatTimes } from '../../../../sim-core/base/format.ts';
 import type { StateTableSpec } from '../../../../sim-core/trace/guide.ts';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
 import { jumpTo } from '../../../session/navigate.ts';
@@ -11,7 +12,7 @@ import { findInputRange } from '../../../model/trace-index/changes.ts';
 import { ConditionField } from './ConditionField.tsx';
 import { computeTables, type EventView, type TableView } from './conditions-at.ts';
 import type { ConditionView, UnitView } from './conditions-at.ts';
-import { describeCap, summarizeTable, formatTimes } from './conditions-text.ts';
+import { describeCap, summarizeTable } from './conditions-text.ts';
 import { Tokens, type Senders } from './Tokens.tsx';
 import beside from '../../../ui/style/beside.module.css';
 import styles from './conditions.module.css';

@@ -1,5 +1,5 @@
 /** Text for the register table panel. */
-import { count } from '../../../../sim-core/base/format.ts';
+import { count, formatTimes } from '../../../../sim-core/base/format.ts';
 import type { TableMessage } from '../../../../sim-core/conditions/register-table.ts';
 import { formatListOrNone } from '../../../../sim-core/lesson/resolve.ts';
 import type { TableView, UnitView } from './conditions-at.ts';
@@ -92,12 +92,6 @@ const NUMBER_NAMES: readonly string[] = [
   'Nine',
   'Ten',
 ];
-
-/** "twice", "3 times" */
-export function formatTimes(times: number): string {
-  if (times === 1) return 'once';
-  return times === 2 ? 'twice' : `${times} times`;
-}
 
 interface SenderCount {
   readonly source: string;

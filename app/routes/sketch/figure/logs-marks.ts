@@ -1,8 +1,9 @@
 /** What the figure of sketched logs adds to the entries: a note for each row, and rings. */
+import { majoritySize } from '../../../../sim-core/base/integers.ts';
 import { getItem } from '../../../../sim-core/base/checked.ts';
 import { count } from '../../../../sim-core/base/format.ts';
 import { findSafety, holdElection } from '../../../../sim-core/sketches/logs/elections.ts';
-import { compareLogs, getLastTerm, getMajority } from '../../../../sim-core/sketches/logs/logs.ts';
+import { compareLogs, getLastTerm } from '../../../../sim-core/sketches/logs/logs.ts';
 import type { Log, Logs, LogsFocus, Place } from '../../../../sim-core/sketches/logs/logs.ts';
 import { judgeLogs } from '../../../../sim-core/sketches/logs/rules.ts';
 import type { PictureView } from './picture.ts';
@@ -64,7 +65,7 @@ function markWinners(logs: Logs, given: readonly Note[]): Note[] {
 function markElection(logs: Logs, candidate: number, given: readonly Note[]): Partial<LogMarks> {
   const { voters, isWon } = holdElection(logs, candidate);
   const own = getItem(logs.servers, candidate).log;
-  const tally = `${count(voters.length, 'vote')}, needs ${getMajority(logs.servers.length)}`;
+  const tally = `${count(voters.length, 'vote')}, needs ${majoritySize(logs.servers.length)}`;
   const notes = logs.servers.map(({ log, isDown }, server): Note => {
     if (server === candidate) return { text: `${isWon ? 'wins' : 'loses'}: ${tally}`, ink: 'ink' };
     return isDown ? getItem(given, server) : describeVote(own, log);
