@@ -1,6 +1,6 @@
 /**
- * Runs the CI matrix and the Kubernetes Job from docs/guide/many-machines.md on one machine. The
- * commands run verbatim, with one process per shard. One shard is killed and run again.
+ * Runs the manual's CI matrix and Kubernetes Job on one machine. The commands run verbatim, with
+ * one process per shard. One shard is killed and run again.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,7 +16,9 @@ import { COMMAND } from './testing/command.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-machines-'));
-const page = readFileSync(join(root, 'docs/guide/many-machines.md'), 'utf8');
+const page = ['docs/guide/many-machines.md', 'docs/reference/shards.md']
+  .map((name) => readFileSync(join(root, name), 'utf8'))
+  .join('');
 const [workflow = '', job = '', mergeJob = ''] = page.match(/(?<=^```yaml\n).*?(?=^```)/gms) ?? [];
 
 interface Launch {
@@ -24,28 +26,28 @@ interface Launch {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-const SWARM = /node lightcone explore .*?(?= --shard)/;
-const CHECK = /(?<=`)node lightcone check .*?(?=`)/.exec(page)?.[0] ?? '';
+const CHECK = /node lightcone check .*?(?= --shard)/;
+const SWARM = /(?<=`)node lightcone explore .*?(?=`)/.exec(page)?.[0] ?? '';
 
 const MATRIX = {
   name: 'the matrix',
   shards: (/ shard: \[(.*)\]/.exec(workflow)?.[1] ?? '').split(', ').map((shard): Launch => {
-    return { command: findCommand(workflow, 'explore').replaceAll('${{ matrix.shard }}', shard) };
+    return { command: findCommand(workflow, 'check').replaceAll('${{ matrix.shard }}', shard) };
   }),
   merge: findCommand(workflow, 'merge'),
   output: 'shards',
-  lesson: 'raft/election',
+  lesson: 'store/counter',
 };
 
 const SCHEDULERS = [
   MATRIX,
   {
     ...MATRIX,
-    name: 'the matrix with check',
+    name: 'the matrix with a swarm',
     shards: MATRIX.shards.map(({ command }): Launch => ({
-      command: command.replace(SWARM, CHECK),
+      command: command.replace(CHECK, SWARM),
     })),
-    lesson: 'store/counter',
+    lesson: 'raft/election',
   },
   {
     name: 'the Indexed Job',
