@@ -59,7 +59,7 @@ export async function grade(
   const shown = read.switches.has('json') ? withPaths(graded, restorePath) : graded;
   const broken = graded.unreadable.map(describeUnreadable).map(printable);
   if (graded.students.length === 0) {
-    const none = broken.length > 0 ? broken : ['There are no answers in these files.'];
+    const none = broken.length > 0 ? broken : [describeNoAnswers(read)];
     return { ...getDetails(graded.unreadable.at(-1)), out: '', errors: none, exit: 2 };
   }
   const errors = [...broken, ...graded.warnings.map(printable)];
@@ -112,4 +112,9 @@ function format(graded: GradedClass, { switches }: Arguments, terminal: Terminal
   return switches.has('json')
     ? toJson(toJsonReport(graded))
     : formatClassTable(graded, terminal, switches.has('steps'));
+}
+
+function describeNoAnswers({ values }: Arguments): string {
+  const none = 'There are no answers in these files.';
+  return values.has('protocol') ? `${none} The file of --protocol does not count as one.` : none;
 }

@@ -21,7 +21,8 @@ const folder = fileURLToPath(new URL('../../docs/reference', import.meta.url));
 const blocks = readdirSync(folder)
   .filter((page) => page.startsWith('protocol-'))
   .flatMap((page) => listCodeBlocks(parseMarkdown(readFileSync(join(folder, page), 'utf8'))))
-  .filter(({ name }) => name !== '');
+  // The command in the section on imports runs its two files.
+  .filter(({ name }) => !['', 'merge.ts', 'imports.ts'].includes(name));
 const sources = Object.fromEntries(blocks.map(({ name, text }) => [name, text]));
 
 /** Members that a protocol never writes as a property. Lightcone or the compiler reads them. */

@@ -76,7 +76,7 @@ function findProblem(build: Build, { history, matches }: SampledRun): [string, s
     .filter(isPlain);
   if (!first || !second) return null;
   const both = `“${first.text}” and “${second.text}” of ${question} are both true`;
-  return ['several', `${both}. Both count as possible, but the run is told as the first.`];
+  return ['several', `${both}. Both count as possible, but this run shows only the first.`];
 }
 
 function checkFix(lesson: Lesson, getBuild: BuildSource): string[] {
