@@ -11,7 +11,9 @@ import { findDiagram, openLink, type Picture, type PictureList } from '../pictur
 const LESSON = '#/store/put-versus-update';
 
 /** The server's reply to A's put is dropped. */
-const LOST_REPLY = `${LESSON}?variant=both-put&seed=19&x=2.i45WSinKL1DSUSpOLSpLLQIyHIG4KLUgp1JJx0DHIDYWAA`;
+const LOST_REPLY =
+  `${LESSON}?variant=both-put&seed=19&axis=story` +
+  '&x=2.i45WSinKL1DSUSpOLSpLLQIyHIG4KLUgp1JJx0DHIDYWAA';
 
 /** A's update is duplicated, and the copy is delayed by 10 ms. */
 const LATE_COPY =
