@@ -124,6 +124,9 @@ const TAMPERING = [
 
 /** Until the next reload, the sandbox has no time limit that a slow machine could reach first. */
 const HOLD_WATCHDOG = 'window.setInterval = () => 0; 0';
+/** Until the next reload, the time limit passes three times as fast. */
+const HURRY_WATCHDOG = `window.setInterval = ((repeat) => (tick, ms) => repeat(tick, ms / 3))(
+  setInterval.bind(window)); 0`;
 
 async function expectStopped(tab: Page, prelude: string, message: string): Promise<void> {
   expect(await open(tab, linkTo(prelude), true)).toMatchObject({ place: 'playground' });
@@ -276,6 +279,7 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
     }
     // Firefox gives up on this regular expression, so an uncounted loop follows it.
     const backtracking = `try { /^(a+)+$/.test('a'.repeat(60) + 'b'); } catch {}`;
+    await tab.evaluate(HURRY_WATCHDOG);
     await expectStopped(tab, backtracking + unguarded('for (;;);'), 'seconds without a result');
     expect(await open(tab, linkTo(), true)).toMatchObject({ place: 'lab' });
   });

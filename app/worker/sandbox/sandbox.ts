@@ -24,7 +24,10 @@ export interface SandboxOwner {
 
 /** Seconds without a response after which a run is stopped. */
 const RUN_PATIENCE = 10;
-/** QuickJS is slower, and other requests respond only after a batch of runs. */
+/**
+ * QuickJS is slower, and other requests respond only after a batch of runs. A frame's first request
+ * also compiles the code, and in WebKit it loads QuickJS.
+ */
 const LONG_PATIENCE = 30;
 /** Packed code of this length, such as a large package, takes seconds to compile. */
 const LARGE_CODE = 20_000;
@@ -51,6 +54,7 @@ export class Sandbox implements SimulationWorker {
   private allowance = MAX_BURST;
   private receivedAt = 0;
   private hasStarted = false;
+  private hasResponded = false;
 
   constructor(owner: SandboxOwner) {
     this.owner = owner;
@@ -93,6 +97,7 @@ export class Sandbox implements SimulationWorker {
     frame.port.postMessage({ code, isConfirmed: engine === 'confirmed' } satisfies SandboxCode);
     this.allowance = MAX_BURST;
     this.hasStarted = false;
+    this.hasResponded = false;
     return frame;
   }
 
@@ -111,6 +116,7 @@ export class Sandbox implements SimulationWorker {
     const response = readResponse(data, request);
     if (!response.ok) return this.fail(response.error);
     this.silentSeconds = 0;
+    this.hasResponded = true;
     if (isLastResponse(response.value)) this.requests.delete(request.id);
     this.updateWatchdog();
     this.emit(response.value);
@@ -128,7 +134,7 @@ export class Sandbox implements SimulationWorker {
   private tick(): void {
     const isRun = [...this.requests.values()].every(({ type }) => /^(?:run|lesson)$/.test(type));
     const isFast = this.owner.engine === 'confirmed' && this.owner.code.length < LARGE_CODE;
-    const patience = isRun && isFast ? RUN_PATIENCE : LONG_PATIENCE;
+    const patience = isRun && isFast && this.hasResponded ? RUN_PATIENCE : LONG_PATIENCE;
     if (++this.silentSeconds < patience) return;
     // The spare frame may have been in a process that ran out of memory.
     closeSpareFrame();
