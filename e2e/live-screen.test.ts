@@ -105,6 +105,19 @@ freshTest('Present fills the window without the standard zoom, as in Safari', as
   expect(await scaled.boundingBox()).toEqual({ x: 0, y: 0, width: 1400, height: 770 });
 });
 
+test('a laptop at 200% zoom shows the cluster, its buttons and the verdict', async ({ page }) => {
+  await page.setViewportSize({ width: 683, height: 330 });
+  await open(page, '#/live/raft');
+  await press(page, 'More', 'Finish');
+  for (const part of [region(page, 'Topology'), region(page, 'Logs'), button(page, 'Play')])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  const screen = page.locator('[data-layout=pair]');
+  for (const part of [screen, button(page, /^Verdict: .*holds/).getByText('holds')])
+    expect(await part.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+  // The logs leave room to scroll, so a vertical swipe on the cluster draws a partition.
+  await expect(screen).not.toHaveCSS('--cluster-touch', 'pan-y');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 750 }, hasTouch: true });
 
