@@ -1,18 +1,28 @@
 /**
- * Cross-engine determinism test. Runs every variant over 20 seeds in each JavaScript engine on this
- * machine, and compares the results with each other and with the stored fingerprints. Some small
- * protocols must also have QuickJS's results. Exits with 1 on any difference, or if there is no
- * browser to compare Node with.
+ * Cross-engine test, in each JavaScript engine on this machine. First it runs every variant over 20
+ * seeds, and compares the results with each other and with the stored fingerprints. Some small
+ * protocols must also have QuickJS's results. Then it uses the built page in each browser. Exits
+ * with 1 on any difference or failure, if a browser fails to start, or if there is no browser.
  *
- *     npm run test:engines                       compares
- *     npm run test:engines -- raft store         compares only these families
+ *     npm run test:engines                       does both
+ *     npm run test:engines -- raft store         only compares these families
  *     npm run test:engines -- raft --update      writes their fingerprints.txt, if all agree
+ *     npm run test:engines -- page               only uses the page
+ *     npm run test:engines -- page/sketch        only does this task of `engines/page/tasks.ts`
+ *     npm run test:engines -- page --screenshots /tmp/pages    also saves each task's last screen
  */
+import { parseArgs } from 'node:util';
 import { SCENARIOS } from '../scenarios/all.ts';
+import { assert } from '../sim-core/base/assert.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { findDifferingSpecs, describeDivergence } from './engines/agreement.ts';
 import { bundleProgram } from './engines/bundle.ts';
-import { loadEngine, type Engine, type EngineLauncher } from './engines/engine.ts';
+import {
+  loadEngine,
+  type Engine,
+  type EngineLauncher,
+  type OpenedEngine,
+} from './engines/engine.ts';
 import { firefox } from './engines/firefox.ts';
 import {
   describeChanges,
@@ -23,14 +33,26 @@ import {
   type FingerprintTable,
 } from '../scenarios/testing/stored/fingerprints.ts';
 import { node } from './engines/node.ts';
+import { runTasks } from './engines/page/run-tasks.ts';
+import { TASKS } from './engines/page/tasks.ts';
 import { systemChromium } from './engines/playwright.ts';
 import { listVariantRuns, SEEDS } from '../scenarios/testing/stored/variant-runs.ts';
 import { webkit } from './engines/webkit.ts';
 import { writeFiles } from './update/files.ts';
 
-const families = process.argv.slice(2).filter((word) => word !== '--update');
+const { values: options, positionals: words } = parseArgs({
+  options: { update: { type: 'boolean' }, screenshots: { type: 'string' } },
+  allowPositionals: true,
+});
+const tasks = TASKS.filter(({ name }) => {
+  if (words.length === 0) return !options.update;
+  return words.includes('page') || words.includes(`page/${name}`);
+});
+const families = words.filter((word) => {
+  return word !== 'page' && !tasks.some(({ name }) => word === `page/${name}`);
+});
 const unknown = families.filter((family) => !SCENARIOS.some(isInFamily(family)));
-if (unknown.length > 0) throw new Error(`Unknown family: ${unknown.join(', ')}.`);
+if (unknown.length > 0) throw new Error(`Unknown family or task: ${unknown.join(', ')}.`);
 const scenarios = SCENARIOS.filter((scenario) => {
   return families.length === 0 || families.some((family) => isInFamily(family)(scenario));
 });
@@ -40,34 +62,49 @@ const LAUNCHERS: readonly EngineLauncher[] = [node, systemChromium, firefox, web
 /** Maximum number of divergences to print, because one bug changes many runs. */
 const MAX_DIVERGENCES = 5;
 
-const bundle = await bundleProgram();
-const engines: Engine[] = [];
+const opened = new Map<string, OpenedEngine>();
 try {
-  for (const launcher of LAUNCHERS) await open(launcher);
-  process.exitCode = (await compareEngines()) ? 0 : 1;
+  process.exitCode = (await testEngines()) ? 0 : 1;
 } finally {
-  for (const engine of engines) await engine.close();
+  await Promise.all([...opened.values()].map(({ evaluator }) => evaluator.close()));
 }
 
-/** Opens an engine, and prints its version or why it is unavailable. */
-async function open(launcher: EngineLauncher): Promise<void> {
+async function testEngines(): Promise<boolean> {
+  const broken: string[] = [];
+  for (const launcher of LAUNCHERS) if (!(await open(launcher))) broken.push(launcher.name);
+  if (![...opened.values()].some(({ tab }) => tab)) {
+    print('Nothing to test. This test needs at least one browser.');
+    return false;
+  }
+  const agrees = (words.length > 0 && families.length === 0) || (await compareEngines());
+  const works = tasks.length === 0 || (await runTasks(tasks, opened, print, options.screenshots));
+  if (broken.length > 0) print(`The test fails, because ${broken.join(' and ')} did not start.`);
+  return agrees && works && broken.length === 0;
+}
+
+/** Opens an engine and prints its version. Returns false if it is installed but fails to start. */
+async function open(launcher: EngineLauncher): Promise<boolean> {
+  const name = launcher.name.padEnd(9);
   try {
-    const opened = await launcher.open();
-    if (!opened) return print(`${launcher.name.padEnd(9)} not found on this machine`);
-    engines.push(await loadEngine(launcher.name, opened.evaluator, bundle));
-    print(`${launcher.name.padEnd(9)} ${opened.evaluator.version.padEnd(14)} ${opened.where}`);
+    const engine = await launcher.open();
+    if (engine) opened.set(launcher.name, engine);
+    const found = engine && `${engine.evaluator.version.padEnd(14)} ${engine.where}`;
+    print(`${name} ${found ?? 'not found on this machine'}`);
+    return true;
   } catch (error) {
-    print(`${launcher.name.padEnd(9)} is installed but failed to start: ${String(error)}`);
+    print(`${name} is installed but failed to start: ${String(error)}`);
+    return false;
   }
 }
 
 /** Returns true if all engines agree with each other and with the stored fingerprints. */
 async function compareEngines(): Promise<boolean> {
+  const bundle = await bundleProgram();
+  const engines: Engine[] = [];
+  for (const [name, { evaluator }] of opened)
+    engines.push(await loadEngine(name, evaluator, bundle));
   const [first, ...others] = engines;
-  if (!first || others.length === 0) {
-    print('Nothing to compare. This test needs Node and at least one browser.');
-    return false;
-  }
+  assert(first !== undefined, 'a browser is open');
   const hashes = new Map<string, string>();
   const divergences: string[] = [];
   for (const engine of engines) {
@@ -105,7 +142,7 @@ function compareWithStored(hashes: FingerprintTable): boolean {
   });
   const current = new Map([...others, ...hashes]);
   const changes = describeChanges(stored, current);
-  if (process.argv.includes('--update')) {
+  if (options.update) {
     writeFiles(printFingerprints(current));
     print(...changes);
     return true;

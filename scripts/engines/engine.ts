@@ -12,6 +12,19 @@ export interface Evaluator {
   close(): Promise<void>;
 }
 
+/** A browser's tab. Its clicks and keystrokes are real input, not events that a script makes. */
+export interface Tab {
+  /** Loads a URL in a window of the size `WINDOW`. */
+  visit(url: string): Promise<void>;
+  click(x: number, y: number): Promise<void>;
+  /** Presses a key for each character. A line break presses Enter. */
+  type(text: string): Promise<void>;
+  /** Returns a PNG image. */
+  screenshot(): Promise<Uint8Array>;
+}
+
+export const WINDOW = { width: 1280, height: 800 };
+
 /** Starts one kind of engine. */
 export interface EngineLauncher {
   /** Display name, such as "Firefox". */
@@ -22,6 +35,8 @@ export interface EngineLauncher {
 
 export interface OpenedEngine {
   readonly evaluator: Evaluator;
+  /** The tab in which `evaluator` works. Node has none. */
+  readonly tab?: Tab;
   /** The engine's path, or a description of its build. */
   readonly where: string;
 }
@@ -34,7 +49,6 @@ export interface Engine {
   events(spec: RunSpec): Promise<readonly TraceEvent[]>;
   differences(): Promise<readonly string[]>;
   reportsLines(): Promise<boolean>;
-  close(): Promise<void>;
 }
 
 /** @param bundle the test program's script */
@@ -56,6 +70,5 @@ export async function loadEngine(
     events: async (spec) => (await call('events', spec)) as TraceEvent[],
     differences: async () => (await call('differences', null)) as string[],
     reportsLines: async () => (await call('reportsLines', null)) as boolean,
-    close: () => evaluator.close(),
   };
 }

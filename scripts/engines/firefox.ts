@@ -4,8 +4,8 @@
  */
 import puppeteer from 'puppeteer-core';
 import { findSystemFirefox } from '../browser.ts';
-import type { EngineLauncher, OpenedEngine } from './engine.ts';
-import { openBundledFirefox } from './playwright.ts';
+import { WINDOW, type EngineLauncher, type OpenedEngine } from './engine.ts';
+import { openBundledFirefox, toTab } from './playwright.ts';
 
 /** Timeout for one call, which may record all runs of a variant. */
 const TIMEOUT_MILLISECONDS = 600_000;
@@ -22,6 +22,7 @@ async function openSystemFirefox(): Promise<OpenedEngine | null> {
     browser: 'firefox',
     executablePath,
     headless: true,
+    defaultViewport: WINDOW,
     protocolTimeout: TIMEOUT_MILLISECONDS,
   });
   const page = await browser.newPage();
@@ -30,5 +31,5 @@ async function openSystemFirefox(): Promise<OpenedEngine | null> {
     evaluate: async (expression: string) => String(await page.evaluate(expression)),
     close: () => browser.close(),
   };
-  return { evaluator, where: executablePath };
+  return { evaluator, tab: toTab(page), where: executablePath };
 }

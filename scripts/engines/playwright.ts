@@ -2,12 +2,13 @@
 import { chromium, firefox, webkit, type BrowserType } from '@playwright/test';
 import { existsSync } from 'node:fs';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
-import type { EngineLauncher, OpenedEngine } from './engine.ts';
+import { WINDOW, type EngineLauncher, type OpenedEngine, type Tab } from './engine.ts';
 
 export const systemChromium: EngineLauncher = {
   name: 'Chromium',
   async open() {
-    const { path } = await findBrowser();
+    const { path, sentence } = await findBrowser();
+    if (path === null && process.env['LIGHTCONE_BROWSER']) throw new Error(sentence);
     return path === null ? null : launch(chromium, path, BROWSER_ARGS);
   },
 };
@@ -22,6 +23,23 @@ export function openBundledWebKit(): Promise<OpenedEngine | null> {
   return openBundled(webkit);
 }
 
+/** The methods that the pages of Playwright and Puppeteer have in common. */
+interface DrivenPage {
+  readonly mouse: { click(x: number, y: number): Promise<void> };
+  readonly keyboard: { type(text: string): Promise<void> };
+  goto(url: string, options: { timeout: number }): Promise<unknown>;
+  screenshot(): Promise<Uint8Array>;
+}
+
+export function toTab(page: DrivenPage): Tab {
+  return {
+    visit: async (url) => void (await page.goto(url, { timeout: 150_000 })),
+    click: (x, y) => page.mouse.click(x, y),
+    type: (text) => page.keyboard.type(text),
+    screenshot: () => page.screenshot(),
+  };
+}
+
 async function openBundled(type: BrowserType): Promise<OpenedEngine | null> {
   const path = type.executablePath();
   return existsSync(path) ? launch(type, path) : null;
@@ -33,11 +51,11 @@ async function launch(
   args: readonly string[] = [],
 ): Promise<OpenedEngine> {
   const browser = await type.launch({ executablePath, args: [...args] });
-  const page = await browser.newPage();
+  const page = await browser.newPage({ viewport: WINDOW });
   const evaluator = {
     version: browser.version(),
     evaluate: (expression: string) => page.evaluate<string>(expression),
     close: () => browser.close(),
   };
-  return { evaluator, where: executablePath };
+  return { evaluator, tab: toTab(page), where: executablePath };
 }

@@ -12,7 +12,7 @@ export interface Screen {
 
 /** Starts a virtual X display. The server picks an unused display number and reports it. */
 export async function openScreen(xvfb: string): Promise<Screen> {
-  const args = ['-displayfd', '3', '-screen', '0', '800x600x24', '-nolisten', 'tcp'];
+  const args = ['-displayfd', '3', '-screen', '0', '1600x1200x24', '-nolisten', 'tcp'];
   const child = spawn(xvfb, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
   const number = await readFirstLine(child, child.stdio[3] as Readable);
   return { process: child, display: `:${number}` };

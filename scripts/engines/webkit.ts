@@ -16,8 +16,9 @@ export const webkit: EngineLauncher = {
 
 async function openSystemWebKit(): Promise<OpenedEngine | null> {
   const driver = findOnPath('WebKitWebDriver');
+  if (driver === null) return null;
   const xvfb = findOnPath('Xvfb');
-  if (driver === null || xvfb === null) return null;
+  if (xvfb === null) throw new Error('WebKitGTK needs a virtual display. Install xvfb.');
   const started: ChildProcess[] = [];
   const stopAll = async () => {
     for (const child of started.toReversed()) await stopProcess(child);
@@ -28,12 +29,9 @@ async function openSystemWebKit(): Promise<OpenedEngine | null> {
     const env = { DISPLAY: screen.display, GDK_BACKEND: 'x11', ...withoutSandbox() };
     const { process: driving, address } = await startOnPort(driver, (port) => ['-p', port], env);
     started.push(driving);
-    const session = await openSession(address);
-    const close = async () => {
-      await session.close();
-      await stopAll();
-    };
-    return { evaluator: { ...session, close }, where: `driven by ${driver}` };
+    const { evaluator, tab } = await openSession(address);
+    const close = () => evaluator.close().finally(stopAll);
+    return { evaluator: { ...evaluator, close }, tab, where: `driven by ${driver}` };
   } catch (error) {
     await stopAll();
     throw error;
