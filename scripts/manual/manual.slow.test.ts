@@ -24,7 +24,7 @@ test('the contents list every page once', () => {
 
 test('the code names only pages and sections that exist', () => {
   const named =
-    /\b(?:(?<![\w./-])|(?<=#\/))docs\/(?!pictures)([a-z]+(?:\/[a-z-]+|[a-z-]*(?=\.md)))(?:\.md)?(#[\w-]+)?/g;
+    /\b(?:(?<![\w./-])|(?<=#\/))docs\/([a-z]+(?:\/[a-z-]+|[a-z-]*(?=\.md)))(?:\.md)?(#[\w-]+)?/g;
   const linked =
     /(?:\bto=|manual[ :=]+|\? |[:?] )["']((?:guide|reference)\/[a-z-]+)(#[\w-]+)?["']/g;
   const sources = files.filter(
@@ -34,6 +34,7 @@ test('the code names only pages and sections that exist', () => {
     [...source.matchAll(named), ...source.matchAll(linked)].map(([, page, id]) => [path, page, id]),
   );
   const missing = places.filter(([, page, id]) => {
+    if (page.startsWith('pictures/')) return false;
     const document = documents.find(({ path }) => toPagePath(path) === page);
     if (!document || !id) return !document;
     const headings = findElements(parseMarkdown(document.source), 'h2', 'h3');
@@ -41,6 +42,16 @@ test('the code names only pages and sections that exist', () => {
   });
   expect(places.length).toBeGreaterThan(40);
   expect(missing).toEqual([]);
+});
+
+test('each guide and each system’s page opens with a picture or real output', () => {
+  const pages = documents.filter(({ path }) => /^docs\/(?:guide|systems)\//.test(path));
+  const lacking = pages.filter(({ source }) => {
+    const [opening] = source.split(/^## /m);
+    return !/^(?:!\[|```(?:console|text))/m.test(opening);
+  });
+  expect(pages.length).toBeGreaterThan(20);
+  expect(lacking.map(({ path }) => path)).toEqual([]);
 });
 
 test('each guide, the README and CONTRIBUTING.md stay short', () => {
