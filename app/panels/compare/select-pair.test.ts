@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { findSend } from '../../../sim-core/trace/words/messages.ts';
 import { getFigure } from '../../model/figure/figure.ts';
+import { isCrowded } from '../../model/run/opening-step.ts';
 import { findCounterpart, getRunPair } from '../../session/compare/pair.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
 import { describeDivergence, listNamedEvents } from './describe-divergence.ts';
@@ -59,6 +60,12 @@ it('opens full diagrams on a step at which the runs differ', () => {
   expect(sentences.map(({ upper, lower }) => [upper?.number, lower?.number])).toEqual([
     [5, undefined],
   ]);
+});
+
+it('opens on a step if a run that fits a whole screen is too full for half of one', () => {
+  const votes = compare('raft/forgotten-vote', 1, ['in-memory', 'on-the-disk']);
+  expect([votes.upper, votes.lower].some((half) => isCrowded(half, false))).toBe(false);
+  expect(findOpeningFrame(votes)).toBe(6);
 });
 
 it('prints each step on a page of its own, although the stepper joins some', () => {
