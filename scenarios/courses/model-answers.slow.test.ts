@@ -18,7 +18,7 @@ it.each([
 it('tears the pair of week 3 with one delay', () => {
   const spec = { scenario: 'store/two-entries', variant: 'version-last', seed: 2 };
   const message = { from: 'A', to: 'server', type: 'update', n: 1, copy: 0 };
-  const interventions = [{ do: 'delay', by: 40_000, ...message }] as const;
+  const interventions = [{ do: 'delay', by: 100_000, ...message }] as const;
   expect(listViolations(spec)).toEqual([]);
   expect(listViolations({ ...spec, interventions })).toContain('torn-pair-accepted');
 });

@@ -40,7 +40,7 @@ interface VariantText {
 /** It reads the same as a claim, when the run ends. A mark counts as true, and decides the run. */
 type OutcomeCondition<Data> = (history: History<Data>) => boolean | Mark<Data> | undefined;
 
-/** The outcomes by their text, or as a list. Stored answers refer to them by position. */
+/** The outcomes by their text, or as a list. A stored answer names its text, or else its place. */
 export type Outcomes<M, Data> =
   | { readonly [text: string]: OutcomeCondition<Data> | Outcome<M, Data> }
   | readonly (Outcome<M, Data> & { readonly text: string })[];
