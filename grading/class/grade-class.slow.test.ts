@@ -55,6 +55,17 @@ async function run(files, subject = { pack: PACK }, grade = gradeSource) {
   return { graded, marks, tasks, progress };
 }
 
+test('flags answers that were handed in for another course with the same title', async () => {
+  const { graded } = await run({
+    'Ada.json': handIn('Ada', tick([0, 1])),
+    'Ben.json': writeAnswers({ name: 'Ben', pack: 'bank-2', answers: [tick([0])] }),
+  });
+  expect(graded.students.map(({ flags }) => flags)).toEqual([
+    [],
+    [expect.stringContaining('handed in for the course “bank-2”, and this course is “bank”')],
+  ]);
+});
+
 test('marks a pack’s lesson and assignment, with code in or beside the answers', async () => {
   const { graded, marks, tasks, progress } = await run({
     'Ada/answers.json': handIn('Ada', tick([0, 1]), { assignment: 'bank/once', source: SOLUTION }),

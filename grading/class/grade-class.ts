@@ -41,7 +41,11 @@ export async function gradeClass(
     marks: questions.map((one, column) => {
       return ('origin' in one ? codeMarks[row]?.get(one) : marks[row]?.[column]) ?? null;
     }),
-    flags: [...(handIns[row]?.flags ?? []), ...flagSketches(marks[row] ?? [], marks)],
+    flags: [
+      ...(handIns[row]?.flags ?? []),
+      ...flagSketches(marks[row] ?? [], marks),
+      ...flagOtherCourse(student, pack),
+    ],
   }));
   const asked = questions.map(toGradedQuestion);
   return {
@@ -71,6 +75,14 @@ function choosePack(subject: Subject, { packs, students }: Download): Pack | nul
     .filter(({ steps }) => !steps.some((step) => 'source' in step || 'sketch' in step));
   const solved = [...own, ...named.filter(({ id }) => id === (own[0]?.id ?? id))];
   return solved.find(({ solutions }) => solutions) ?? solved[0] ?? copies[0] ?? null;
+}
+
+/** A course's own questions have its id in their names, so another course's answers miss them. */
+function flagOtherCourse({ submissions }: Student, pack: Pack | null): readonly string[] {
+  const named = submissions.filter(({ answers }) => answers.length > 0).map((one) => one.pack);
+  const other = named.find((id) => id !== undefined);
+  if (!pack || other === undefined || named.includes(pack.id)) return [];
+  return [`The answers were handed in for the course “${other}”, and this course is “${pack.id}”.`];
 }
 
 function isCodeFile({ source }: Student['submissions'][number]): boolean {
