@@ -91,9 +91,9 @@ function Files({ pack }: { readonly pack: Pack }) {
         <p className={styles['soft']}>This course is too large for a link. Share the file.</p>
       )}
       <p className={styles['soft']}>
-        To use your own web server, put the file next to this page in a folder named{' '}
-        <code>courses</code>. Students then add <code>#/teach?pack=courses/{name}</code> to the
-        page’s URL.
+        To use your own web server, put the students’ file next to this page as{' '}
+        <code>courses/{pack.id}.json</code>, as <code>lightcone site</code> does. Students then add{' '}
+        <code>#/teach?pack=courses/{pack.id}.json</code> to the page’s URL.
       </p>
     </>
   );
