@@ -113,11 +113,11 @@ test('on a course, one file of answers can be graded, and a history opens', asyn
   await open(page, '#/teach?course=syllabus');
   const run = { lesson: 'store/counter', variant: 'get-update', seed: 1, parameters: {} };
   const answers = [{ ...run, choice: 0, ...toConfidenceFields(null) }];
-  await choose(page, 'Run file', writeAnswers({ name: 'Ada', answers }));
+  await choose(page, 'Run file', writeAnswers({ answers }), 'late-s1234.json');
   await expect(page.getByRole('button', { name: 'Restore my answers' })).toBeVisible();
   await expect(page.getByText('One outcome predicted, confidence not chosen')).toBeVisible();
   await page.getByRole('button', { name: 'Grade these answers' }).click();
-  await expect(page.getByRole('row', { name: /^Ada/ })).toBeVisible(LONG_WAIT);
+  await expect(page.getByRole('row', { name: /late-s1234/ })).toBeVisible(LONG_WAIT);
   await expect(page).toHaveURL(/course=syllabus&grade$/);
   await open(page, '#/teach?course=syllabus');
   const write = ':process 0 :f :write :value 1';

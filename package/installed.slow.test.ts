@@ -276,17 +276,18 @@ test('the manual’s tests need no browser, and “strict” makes a warning an 
   expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
 });
 
-test('the README’s test passes, and fails with a link if the server has no keys', async () => {
+test('the README’s test needs no browser, and fails if the server has no keys', async () => {
   const [, code] = /^```ts \S+\n(.*?)^```$/ms.exec(readFileSync(join(root, 'README.md'), 'utf8'));
-  const quiet = `${code}\ntest.use({ strict: true, show: false });\n`;
   const home = createPlaywrightProject('readme', join(folder, 'missing-browser'), {
-    'correct.spec.ts': quiet,
-    'no-keys.spec.ts': quiet.replace("'correct'", "'no-keys'"),
+    'correct.spec.ts': code,
+    'no-keys.spec.ts': code.replace("'correct'", "'no-keys'"),
   });
   const playwright = tool('playwright', 'test', '--reporter=json');
   const { suites } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
-  const messages = suites.map(({ specs }) => specs[0].tests[0].results[0].error?.message);
-  expect(messages).toEqual([undefined, expect.stringMatching(/executed-twice.*#\/live\/rpc/s)]);
+  const [correct, wrong] = suites.map(({ specs }) => specs[0].tests[0].results[0]);
+  expect(correct.errors).toEqual([]);
+  expect(wrong.error.message).toContain('“executed-twice” happens.');
+  expect(wrong.attachments.map(({ name }) => name)).toContain('link');
 });
 
 test('the XState guide’s test passes with the fix, and fails with the bug', async () => {

@@ -56,7 +56,7 @@ const links = new WeakMap<readonly File[], string>();
 /** The time tells an address from those that the tab's history has from before a reload. */
 function createLink(): string {
   // The files of `lightcone open` are the first screen, and a reload fetches them again.
-  const isServed = location.search === '?files' && location.hash === '';
+  const isServed = location.search === '?files' && location.hash.length < 3;
   return isServed && recordingLinks.size === 0 ? '' : `#/?recording=${Date.now().toString(36)}`;
 }
 

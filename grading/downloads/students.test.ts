@@ -181,6 +181,7 @@ test('two rows with one name get a warning', async () => {
 test.each([
   ['each named student', `Name,Link\nAda,${ADA}\nBob,\nCleo,\nBob,`, ['Ada', 'Bob', 'Cleo']],
   ['a row without a name', `Name,Link\nAda,${ADA}\n,10:15`, ['Ada', '(a.csv, line 3)']],
+  ['a remark without a name', `Name,Link\nAda,${ADA}\n,I sent it`, ['Ada', '(a.csv, line 3)']],
   ['the names of a table without headings', `Ada,${ADA}\nBob,\nBob,soon`, ['Ada', 'Bob']],
   ['no second row without headings', `ada1,${ADA}\nada1,\nAda,`, ['Ada']],
   ['a student with another link', `Name,Link\nAda,${ADA}\nBob,${PAGE}`, ['Ada', 'Bob']],

@@ -206,14 +206,22 @@ describe('an export', () => {
     ['a.json', toJson({ count: 3, data: nested })],
     ['a.json', toJson({ values: [['Name', 'Link'], ...records.map(Object.values)] })],
     ['a.html', `<a href="${PAGE}">Home</a><table><tr><th>Name<th>Link${cells.join('')}</table>`],
-    ['a.json', toJson(records.map(({ name, link: text }) => ({ user: name, date: '1', text })))],
     ['a.html', `<table>${cells.join('')}</table>`],
     ['a.json', toJson(Object.fromEntries(records.map(Object.values)))],
-    ['a.html', `<ul>${records.map((one) => `<li>${one.name}: ${one.link}</li>`).join('')}</ul>`],
-    ['a.txt', records.map((one) => `${one.name}: ${one.link}`).join('\n')],
   ])('%# (%s) has names, and lists the student without a link', async (name, content) => {
     expect(await read({ [name]: content })).toEqual({
       called: ['Ada', 'Bob', 'Zoë'],
+      errors: [expect.stringContaining(`(Bob): ${NO_LINK}`)],
+    });
+  });
+
+  test.each([
+    ['a.json', toJson(records.map(({ name, link: text }) => ({ user: name, date: '1', text })))],
+    ['a.html', `<ul>${records.map((one) => `<li>${one.name}: ${one.link}</li>`).join('')}</ul>`],
+    ['a.txt', records.map((one) => `${one.name}: ${one.link}`).join('\n')],
+  ])('%# (%s) may be a chat, so a line without a link is only reported', async (name, content) => {
+    expect(await read({ [name]: content })).toEqual({
+      called: ['Ada', 'Zoë'],
       errors: [expect.stringContaining(`(Bob): ${NO_LINK}`)],
     });
   });

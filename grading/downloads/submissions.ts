@@ -52,7 +52,7 @@ export interface Submission extends StudentAnswers {
     readonly weight: Source['weight'];
     /** True if the input stands for a student, who is listed even without a submission. */
     readonly hasRow: boolean;
-    /** True for a row of a table, or a named line of a list. Its student is listed too. */
+    /** True for a row of a table. Its student is listed too. */
     readonly isListed: boolean;
     /** True if such a row has no link at all. */
     readonly isBlank: boolean;
@@ -211,7 +211,8 @@ function toSubmission(
   const owner = attempt ? pathOwner : isOtherStudent ? {} : { ...pathOwner, ...entry.owner };
   const { name = '', saved, pack, engine, answers } = handed;
   const isLink = source.file === '' || entry.where !== '';
-  const isRow = entry.row !== undefined || (read === NO_LINK && entry.owner.alias !== undefined);
+  // Whoever writes in a chat need not be a student.
+  const isRow = entry.row !== undefined && entry.owner.speaker === undefined;
   const isListed = isRow && hasSubmission && !attempt;
   const isBlank = isListed && read === NO_LINK;
   return {

@@ -40,9 +40,12 @@ export function readTable(all: readonly Row[], separator = ' '): readonly Entry[
     const ownerCells = cells.map((cell, index) => (isIgnored[index] ? '' : cell));
     const owner = findOwner(headings.map((heading, index) => [heading, ownerCells[index] ?? '']));
     const labels = cells.filter((cell) => cell.trim() !== '' && !hasSubmissionLink(cell));
+    // A remark in the place of a link is no name.
+    const hasRemark = header !== null && width > 1 && !cells.some(hasSubmissionLink);
+    const names = hasRemark ? ownerCells.filter((_, index) => !isExpected[index]) : ownerCells;
     return {
       where,
-      owner: Object.keys(owner).length > 0 ? withStudentNumber(owner) : guessOwner(ownerCells),
+      owner: Object.keys(owner).length > 0 ? withStudentNumber(owner) : guessOwner(names),
       row: labels.length > 0 ? labels.join() : where,
       time: times[position],
       handIns: readCells(cells, separator, isExpected),

@@ -84,6 +84,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/worker/sandbox',
     'app/worker/offline/messages.ts',
     'sim-core/jobs/job.ts',
+    'grading/downloads/code.ts',
     'scenarios/assignments/all.ts?data',
     'scenarios/challenges/all.ts',
     'scenarios/courses/all.ts',

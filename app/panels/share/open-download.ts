@@ -38,17 +38,15 @@ export async function openDownload(files: readonly File[], isOwnFormat: boolean)
   return isDownload;
 }
 
-/** True on the grading screen, and on a course with an assignment. They grade a file of code. */
-export async function isGradingCode(): Promise<boolean> {
+/** True on the grading screen, and on a course if the code answers one of its assignments. */
+export async function isGradingCode(file: File): Promise<boolean> {
   const fields = new URLSearchParams(findTeachingQuery() ?? '');
   const id = fields.get('course');
   if (fields.has('grade') || id === null) return fields.has('grade');
-  const { findPack, packs } = await fetchPacks();
-  const steps = findPack(id, packs.getState().opened)?.steps ?? [];
-  return steps.some((step) => 'assignment' in step);
+  return (await fetchMatcher()).isAnswerToCourse(await file.text(), id);
 }
 
-const fetchPacks = load(() => import('../../session/courses/packs.ts'));
+const fetchMatcher = load(() => import('../../session/courses/match-code.ts'));
 
 /** Returns null outside the teaching pages and the list of assignments. */
 function findTeachingQuery(): string | null {

@@ -54,9 +54,18 @@ test.each(['#/teach?grade', '#/teach?grade=paxos', '#/teach?course=syllabus'])(
   '%s grades a file of code',
   async (hash) => {
     location.hash = hash;
-    expect(await isGradingCode()).toBe(true);
+    expect(await isGradingCode(toCode('The Paxos acceptor'))).toBe(true);
   },
 );
+
+test('a course with assignments does not grade some other protocol', async () => {
+  location.hash = '#/teach?course=syllabus';
+  expect(await isGradingCode(toCode('Mine'))).toBe(false);
+});
+
+function toCode(title: string): File {
+  return new File([`export default protocol('${title}', () => {});`], 'a.ts');
+}
 
 async function opened(text: string, name = 'a.json'): Promise<string> {
   await openByFormat([new File([text], name)], {});

@@ -13,6 +13,7 @@ import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../../sim-core/teaching/pack.ts';
 import { load } from '../../ui/page/loads.ts';
 import { current, reportRunFailure, showProblem } from '../../session/current.ts';
+import { classDownload } from '../../session/grading/class-download.ts';
 import { openInPlayground } from '../../session/protocol/dropped-source.ts';
 import { isSourceFile } from '../../session/protocol/source-file.ts';
 import { prepareImport } from '../../session/recording/import-client.ts';
@@ -47,7 +48,7 @@ export async function openByFormat(all: readonly File[], options: ImportOptions)
   const isSource = file !== undefined && files.length === 1 && isSourceFile(file);
   const handler = file && files.length === 1 && !isSource ? await chooseHandler(file) : null;
   // A folder with one file of code may still be a class's download.
-  const mayBeDownload = !isSource || file.name.includes('/') || (await isGradingCode());
+  const mayBeDownload = !isSource || file.name.includes('/') || (await isGradingCode(file));
   if (mayBeDownload && (await openDownload(all, handler !== null))) return;
   if (isSource) return openInPlayground(file);
   if (first && files.every(isSourceFile)) return current.setState(showProblem(SEVERAL_SOURCES));
@@ -127,7 +128,9 @@ const END_BYTES = 10_000;
 async function followCourse(file: File): Promise<Result<unknown>> {
   const { fileToLink } = await fetchTeaching();
   const link = fileToLink(await file.text());
-  if (link.ok) location.hash = link.value;
+  if (!link.ok) return link;
+  classDownload.setState({ dropped: { link: link.value, name: file.name } });
+  location.hash = link.value;
   return link;
 }
 

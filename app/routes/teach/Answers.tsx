@@ -19,7 +19,7 @@ import { readAnswersInLink } from '../../../sim-core/teaching/read-answers.ts';
 import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
 import { SafeText as Quoting } from '../../ui/controls/SafeText.tsx';
 import { course } from '../../session/course.ts';
-import { showGrading } from '../../session/grading/class-download.ts';
+import { classDownload, showGrading } from '../../session/grading/class-download.ts';
 import { getStepTarget } from '../../session/courses/targets.ts';
 import { findAnswer, note, notebook } from '../../session/notebook.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -69,7 +69,9 @@ export function Answers({ packed }: { readonly packed: string }) {
 function grade(packed: string, id = course.getState().open?.id): void {
   const written = unpackText(packed, MAX_SUBMISSION_SIZE);
   assert(written.ok, 'the answers on the screen can be unpacked');
-  showGrading([new File([written.value], 'answers.json')], id ? `course=${id}` : '');
+  const { dropped } = classDownload.getState();
+  const name = dropped?.link === location.hash ? dropped.name : 'answers.json';
+  showGrading([new File([written.value], name)], id ? `course=${id}` : '');
 }
 
 /** Marks an answer that was not restored. Free text is not a prediction, so it can be replaced. */

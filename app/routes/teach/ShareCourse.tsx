@@ -48,6 +48,8 @@ function ShareOptions({ read }: { readonly read: Result<ParsedPack> }) {
 }
 
 function Files({ pack }: { readonly pack: Pack }) {
+  // `lightcone site` publishes the course under the same name.
+  const path = `courses/${pack.id}.json`;
   const name = fileName([pack.title.toLowerCase()], 'json');
   const link = useMemo(() => `#/teach?packed=${packText(writePackForLink(pack))}`, [pack]);
   const hasSolutions = pack.steps.some(isNamed);
@@ -91,9 +93,8 @@ function Files({ pack }: { readonly pack: Pack }) {
         <p className={styles['soft']}>This course is too large for a link. Share the file.</p>
       )}
       <p className={styles['soft']}>
-        To use your own web server, put the students’ file next to this page as{' '}
-        <code>courses/{pack.id}.json</code>, as <code>lightcone site</code> does. Students then add{' '}
-        <code>#/teach?pack=courses/{pack.id}.json</code> to the page’s URL.
+        To use your own web server, put the students’ file next to this page, and name it{' '}
+        <code>{path}</code>. Students then add <code>#/teach?pack={path}</code> to the page’s URL.
       </p>
     </>
   );

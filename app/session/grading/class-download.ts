@@ -10,9 +10,13 @@ export interface ClassDownload {
   readonly link: string;
 }
 
-export const classDownload = createStore<{ readonly chosen: ClassDownload | null }>(() => ({
-  chosen: null,
-}));
+interface DownloadState {
+  readonly chosen: ClassDownload | null;
+  /** The latest file that became a link. Its name may be all that identifies its student. */
+  readonly dropped: { readonly link: string; readonly name: string } | null;
+}
+
+export const classDownload = createStore<DownloadState>(() => ({ chosen: null, dropped: null }));
 
 /** Returns the link of the grading screen, for the course or assignment that a query names. */
 export function toGradingLink(query: string): string {
