@@ -4,7 +4,7 @@ import { createSpareWorker } from '../../ui/page/spare-worker.ts';
 import { createStore } from '../../ui/page/state.ts';
 import type { ClassRequest, ClassResponse } from '../../worker/class/messages.ts';
 
-export interface ClassDownload {
+interface ClassDownload {
   readonly files: readonly File[];
   /** The link of the screen that grades them. */
   readonly link: string;
