@@ -28,7 +28,6 @@ const CRASHED_HOLDER =
 const CUT = 'P: a>m1 b | c<m3\nQ: d<m1 e>m2 | f>m3\nR: g | h<m2';
 
 export const LEARNING: PictureList = {
-  'lesson-race': cropToDiagram(`${LESSON}?story.stage=answer`),
   'lesson-edit': cropToDiagram(LOST_REPLY),
   verdict: cropToDiagram(LATE_COPY),
   live: { window: [1280, 720], show: (page) => openLink(page, playStaleRead()) },
