@@ -22,11 +22,13 @@ export function describeRun(run: TestRun): string {
       [id, kind && `(${kind})`, rule].filter(Boolean).join(' '),
     ),
     Parameters: parameters.map(({ name, title, usual }) => `${name} = ${usual} (${title})`),
-    Nodes: nodes.flatMap(({ name }) => describeNode(run.readNode(name))),
+    Nodes: [nodes.map(({ name }) => name).join(', ')],
     Aliases: Object.keys(aliases),
     Commands: commands.map((one) => `${one.node} ${formatUsage(one)}`),
     Messages: describeMessageTypes(listSampleSends(run, variants)),
     Claims: describeClaims(run, variants),
+    // These lines are long, and few tests need them.
+    States: nodes.flatMap(({ name }) => describeNode(run.readNode(name))),
   };
   return Object.entries(sections)
     .filter(([, lines]) => lines.length > 0)
@@ -65,8 +67,7 @@ function listSampleSends(run: TestRun, variants: readonly Variant[]): TraceEvent
 }
 
 function giveEachCommand(run: TestRun): TestRun {
-  const commands = new Map(run.look().status.commands.map((one) => [one.name, one]));
-  for (const { node, name, args } of commands.values()) {
+  for (const { node, name, args } of run.look().status.commands) {
     try {
       run.act([{ type: 'command', node, name, args: args.map(({ example = '' }) => example) }]);
     } catch (error) {

@@ -52,7 +52,8 @@ test('describe() gives each field’s type', async () => {
 
 test.each([
   ['classics/two-phase-commit', /decision { outcome } from coordinator/],
-  ['live/store', /get_update {.*} from [AB] to server/],
+  ['live/store', /get_update {.*} from A, B to server/],
+  ['live/rpc', /reply {.*} from S to A, B, C$[^]*pipes/m],
   ['live/rpc', /toAvoid\('executed-twice'\)$/m],
   ['store/counter', /'cas-loop-ends'\), only in .*compare-and-swap/],
 ])('describe() of %s goes beyond the open run, and leaves it alone', async (id, line) => {
