@@ -127,5 +127,5 @@ const MESSAGES: Readonly<Record<SessionGuarantee, SuccessMessages>> = {
 const COMBINED_MESSAGES: SuccessMessages = {
   describe: (times) =>
     `No client went back to an older version (${count(times, 'pair')} of calls compared).`,
-  vacuous: 'No client returned to a key that it had read or written.',
+  vacuous: 'No client followed a successful read or write of a key with another in one session.',
 };

@@ -32,7 +32,6 @@ import {
   STORE_IS_LINEARIZABLE,
   WAIT_FOR_PUT,
 } from './claim-words.ts';
-import { nameError } from '../../trace/words/errors.ts';
 
 /** @param contents initial values of the entries */
 export function storeIsLinearizable(contents: Readonly<Record<string, string>>): Claim {
@@ -188,11 +187,11 @@ function gatherBeliefs() {
 }
 
 export function conflictRefused(): Claim {
-  const evidence = onOperationEnd(({ error, node, name, key, ended }) =>
-    error === 'alias_already_exists' || error === 'unmatched_content'
-      ? holds(`${node}'s ${name} of ${key} was rejected: ${nameError(error)}.`, 1, [ended])
-      : null,
-  );
+  const evidence = onOperationEnd(({ error, node, name, key, ended }) => {
+    if (error !== 'alias_already_exists' && error !== 'unmatched_content') return null;
+    const reason = error === 'unmatched_content' ? 'the value did not match' : 'the key existed';
+    return holds(`${node}'s ${name} of ${key} was rejected because ${reason}.`, 1, [ended]);
+  });
   return eventually(CONFLICT_REFUSED, evidence, 'No call returned a conflict error.');
 }
 
