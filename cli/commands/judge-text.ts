@@ -30,8 +30,11 @@ export function formatText(rows: readonly HistoryReport[], { ink, width }: Termi
       : `${row.milliseconds} ms`,
     row.failures?.length || row.workload || hasBoth(row) ? '' : printable(row.sentence),
   ]);
-  const lines = alignRows(cells, width).flatMap((line, index) => {
-    const details = listDetails(rows[index]!).map((row) => row.map(printable));
+  // A sentence that does not fit beside its verdict goes below it.
+  const areBelow = alignRows(cells, width).map((line) => line.includes('\n'));
+  const heads = cells.map((row, index) => (areBelow[index] ? row.with(-1, '') : row));
+  const lines = alignRows(heads, width).flatMap((line, index) => {
+    const details = listDetails(rows[index]!, areBelow[index]!).map((row) => row.map(printable));
     return [line, ...alignRows(details, width - 2).map((text) => indent(text, 2))];
   });
   return lines.join('\n');
@@ -44,7 +47,7 @@ function hasBoth({ verdicts = [] }: HistoryReport): boolean {
 }
 
 /** Returns a heading and a text for each line below a file's verdict. */
-function listDetails(row: HistoryReport): string[][] {
+function listDetails(row: HistoryReport, isSentenceBelow: boolean): string[][] {
   const { property, sentence, workload, verdicts = [], failures = [], orders = [], remark } = row;
   const isListed = (text: string): boolean => failures.some((one) => one.sentence === text);
   const results = verdicts.map((one) => {
@@ -53,9 +56,10 @@ function listDetails(row: HistoryReport): string[][] {
       `${one.verdict}.${isListed(one.sentence) ? '' : ` ${one.sentence}`}`,
     ];
   });
+  const hasResult = isSentenceBelow || (workload && !isListed(sentence));
   return [
     ...(property ? [['property', property]] : []),
-    ...(hasBoth(row) ? results : workload && !isListed(sentence) ? [['result', sentence]] : []),
+    ...(hasBoth(row) ? results : hasResult ? [['result', sentence]] : []),
     ...failures.flatMap(describeFailure),
     ...orders.map(describeOrder).filter(([, list = '']) => !sentence.includes(list)),
     ...(remark ? [['note', remark]] : []),

@@ -146,6 +146,11 @@ describe('the report', () => {
     expect(out).toMatch(/^\S+good {2}✓ linearizable {2}2 operations {2}12\.3 ms {2}[A-Z]/);
   });
 
+  test('has the sentence below the verdict if it does not fit beside it', async () => {
+    const { out } = await judge(['-'], pieces(GOOD), { ...terminal, width: 100 }, clock());
+    expect(out).toMatch(/^- {2}✓ linearizable .* ms\n {2}result {2}One order .*\.$/);
+  });
+
   test('accepts standard input and an empty history', async () => {
     const { out, exit } = await runJudgeWithInput(history([]), '-', '--json');
     expect(exit).toBe(0);
