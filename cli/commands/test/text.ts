@@ -131,6 +131,7 @@ function listFacts(report: TestReport, { workload, settings }: TestQuestion): Fa
   return [
     [nameSeed(report.seed), isFailed && formatSize(original)],
     ['shrunk to', shrunk && formatSize(shrunk)],
+    ['', shrunk && 'The verdict describes this run. Shrinking may renumber clients and nodes.'],
     ['test', test.join(', ')],
     ['faults', !isFailed && nemesis.length > 0 && describeFaults(report)],
     ...(['no-errors', 'run-is-bounded'].includes(report.claim) ? [] : listFigures(report)),
