@@ -55,7 +55,8 @@ export function listProblems(report: MutantReport): string[] {
 export function summarizeMutants({ solution, starter, mutants, survivors }: MutantReport): string {
   if (solution.mark !== 'right') return '';
   const start = `The solution passes${starter.mark === 'wrong' ? ', and the starter fails' : ''}.`;
-  return `${start} The grader fails ${mutants - survivors.length} of ${count(mutants, 'mutant')}.`;
+  const rejected = mutants - survivors.length;
+  return `${start} The grader rejects ${rejected} of ${count(mutants, 'mutant')}.`;
 }
 
 export function describeMutation({ from, to }: Mutation): string {
