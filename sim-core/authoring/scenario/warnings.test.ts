@@ -26,6 +26,13 @@ it.each([
   expect(findWarnings(BODY.replace(right, wrong))).toEqual([expect.stringContaining(warning)]);
 });
 
+it('suspects a missing me.reply only if an operation fails after a timeout', () => {
+  const failing = BODY.replace('me.ok();', `me.fail('no'); else me.fail('timeout');`);
+  expect(findWarnings(failing)).toEqual([expect.stringMatching(/me\.ok\. Check .* me\.fail\.$/)]);
+  const silent = failing.replace('me.reply(', 'me.send(client, ');
+  expect(findWarnings(silent)).toEqual([expect.stringContaining('uses me.reply')]);
+});
+
 it('rejects a restart after the end of the run', () => {
   expect(() => loadBody(`${BODY} sim.duration(4);`)).toThrow('Line 2: This crash may not fit');
 });

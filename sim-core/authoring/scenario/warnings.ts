@@ -11,7 +11,7 @@ import { MAX_USAGE_SEEDS } from '../../lesson/coverage.ts';
 import { runCluster } from '../../run/run.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Declaration } from '../program/declaration.ts';
-import type { Build } from '../program/program.ts';
+import { WAIT_TIMER, type Build } from '../program/program.ts';
 import { createCluster } from './cluster.ts';
 import { MachineWarnings } from './machine/warnings.ts';
 import { describeLine } from '../../base/source-line.ts';
@@ -53,6 +53,10 @@ class Usage {
   private readonly timers = new Map<string, boolean>();
   /** By operation: true if it has ever succeeded. */
   private readonly operations = new Map<string, boolean>();
+  /** The nodes whose current operation has had a timeout. */
+  private readonly timedOut = new Set<string>();
+  /** The operations that have ended with `me.fail` without a timeout, and so lacked no reply. */
+  private readonly refused = new Set<string>();
 
   constructor(declaration: Declaration) {
     this.declaration = declaration;
@@ -60,6 +64,9 @@ class Usage {
 
   see({ kind, node, part, type, why, data }: TraceEvent): void {
     if (kind === 'crash' && 'crashPoint' in getFields(data)) this.crashedMidStep.add(node);
+    if (kind === 'begin') this.timedOut.delete(node);
+    if (kind === 'timerFired' && type === WAIT_TIMER) this.timedOut.add(node);
+    if (kind === 'end' && why === 'fail' && !this.timedOut.has(node)) this.refused.add(type);
     if (kind === 'end') raiseFlag(this.operations, type, why === 'ok');
     if (kind.startsWith('timer'))
       raiseFlag(this.timers, `“${type}” timer of ${part}`, kind !== 'timerSet');
@@ -77,10 +84,14 @@ class Usage {
       });
     const tooShort = `A run ends after ${formatTime(duration)}, unless sim.duration allows more.`;
     const useReply = 'If it uses me.call, check that the receiver uses me.reply and not me.send.';
+    const advise = (name: string) =>
+      this.refused.has(name) ? 'Check the condition under which it calls me.fail.' : useReply;
     return [
       ...crashes,
       ...listFalse(this.timers).map((timer) => `the ${timer} was set but never fired. ${tooShort}`),
-      ...listFalse(this.operations).map((name) => `“${name}” never ended with me.ok. ${useReply}`),
+      ...listFalse(this.operations).map(
+        (name) => `“${name}” never ended with me.ok. ${advise(name)}`,
+      ),
     ];
   }
 }
