@@ -85,6 +85,10 @@ describe('an answer', () => {
       said: 'The counter ends at *10*',
       right: 'The counter ends at *12*; The counter ends at *11*',
     });
+    expect(mark({ possible: [1, 2] }).value.slips).toEqual({
+      missed: ['The counter ends at *12*'],
+      extra: ['The counter ends at *10*'],
+    });
   });
 
   it('is rejected if it does not fit the question', () => {

@@ -105,6 +105,12 @@ test('a pack in a student’s upload does not replace the course', async () => {
   expect((await run(files, { known: [] })).graded.title).toBeNull();
 });
 
+test('only code without an assignment needs one', async () => {
+  const needs = async (files) => (await run(files, { known: [] })).graded.needsAssignment;
+  expect(await needs({ 'ada.ts': FORGETFUL })).toBe(true);
+  expect(await needs({ 'ada.json': '{' })).toBe(false);
+});
+
 test('code that gets no mark has the reason in its row, and does not count as 0', async () => {
   const subject = { assignment: { source: SOLUTION, isTrusted: true } };
   const { graded } = await run({ 'ada.ts': FORGETFUL }, subject, async () =>

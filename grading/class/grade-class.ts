@@ -56,6 +56,7 @@ export async function gradeClass(
     commonest: findMisconceptions(rows, asked),
     unsolved: pack ? listUnsolved(pack) : [],
     unreadable: [...download.unreadable, ...misfits],
+    needsAssignment: !takes.code && misfits.length > 0,
     warnings: [...listWarnings(rows), ...download.notices, ...problems],
   };
 }

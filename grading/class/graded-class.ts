@@ -15,6 +15,8 @@ export interface GradedClass {
   /** The text of each multiple-choice question whose solution the pack lacks. */
   readonly unsolved: readonly string[];
   readonly unreadable: readonly UnreadableEntry[];
+  /** True if there is code, but no assignment to grade it against. */
+  readonly needsAssignment: boolean;
   readonly warnings: readonly string[];
 }
 
@@ -68,6 +70,8 @@ export interface GradedCode extends CodeGrade {
 /** A wrong answer and the number of students who gave it. */
 export interface Misconception {
   readonly question: GradedQuestion;
+  /** The index of the question. */
+  readonly column: number;
   readonly marked: MarkedAnswer;
   readonly students: number;
   /** Number of those students who said that they were sure. */

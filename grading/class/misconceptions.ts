@@ -13,7 +13,7 @@ export function findMisconceptions(
       const question = asked[index];
       if (!question || marked?.mark !== 'wrong' || marked.code || marked.sketches) continue;
       const key = `${index} ${marked.key}`;
-      const before = found.get(key) ?? { question, marked, students: 0, sure: 0 };
+      const before = found.get(key) ?? { question, column: index, marked, students: 0, sure: 0 };
       const sure = before.sure + Number(marked.isSure ?? false);
       found.set(key, { ...before, students: before.students + 1, sure });
     }

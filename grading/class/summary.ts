@@ -109,15 +109,24 @@ export function describePasses({ students }: GradedClass, column: number): strin
   return `A pass checks ${claims}. ${least}${isSame ? '' : ' Some passes checked more.'}`;
 }
 
-export function describeMisconception({ marked, students, sure }: Misconception): {
+export function describeMisconception(misconception: Misconception): {
   readonly who: string;
   readonly words: string;
 } {
-  const instead = marked.right === '' ? '' : `, instead of “${marked.right}”`;
+  const { students, sure } = misconception;
   return {
     who: `${count(students, 'student')}${sure > 0 ? `, ${sure} sure` : ''}`,
-    words: stripMarkup(`“${marked.said}”${instead}: ${marked.ask}`),
+    words: stripMarkup(describeMistake(misconception)),
   };
+}
+
+function describeMistake({ question, column, marked }: Misconception): string {
+  const { said, right, ask, slips } = marked;
+  if (!slips) return `“${said}”${right === '' ? '' : `, instead of “${right}”`}: ${ask}`;
+  const describe = (verb: string, texts: readonly string[]) =>
+    texts.length === 0 ? '' : ` ${verb} ${formatList(texts.map((text) => `“${text}”`))}.`;
+  const mistakes = describe('Missed', slips.missed) + describe('Wrongly ticked', slips.extra);
+  return `Question ${column + 1} (${question.title}).${mistakes}`;
 }
 
 /** Removes the markup for identifiers and values. */

@@ -34,6 +34,8 @@ export interface MarkedAnswer {
   readonly key: string;
   /** URL fragment of a run that shows the answer. */
   readonly link: string | null;
+  /** Present for a tick-all question: the right choices left out, and the wrong ones ticked. */
+  readonly slips?: { readonly missed: readonly string[]; readonly extra: readonly string[] };
 }
 
 type LessonMarker = (
@@ -95,13 +97,17 @@ function markChoices(
   const picked = [...new Set(listPicked(answer))].toSorted((a, b) => a - b);
   const { choices, possibilities } = question;
   if (picked.some((choice) => !choices[choice]) || !(isPrediction || possibilities)) return null;
-  const describe = (indices: readonly number[]) => indices.map((i) => choices[i]?.text).join('; ');
+  const correct = listCorrectChoices(question);
+  const listTexts = (indices: readonly number[], except: readonly number[] = []) =>
+    indices.filter((i) => !except.includes(i)).flatMap((i) => choices[i]?.text ?? []);
+  const slips = { missed: listTexts(correct, picked), extra: listTexts(picked, correct) };
   return {
     mark: isCorrectAnswer(question, picked) ? 'right' : 'wrong',
     ask: question.text,
-    said: describe(picked),
-    right: describe(listCorrectChoices(question)),
+    said: listTexts(picked).join('; '),
+    right: listTexts(correct).join('; '),
     key: isPrediction ? String(picked) : `possible ${picked}`,
+    ...(!isPrediction && { slips }),
   };
 }
 

@@ -36,7 +36,10 @@ export function ClassResult({
     return (
       <>
         <p role="alert">
-          There is nothing to grade in these files. <ManualLink to="guide/grading" />
+          {graded.needsAssignment
+            ? 'To grade code, first choose its assignment under “Grade against”.'
+            : 'There is nothing to grade in these files.'}{' '}
+          <ManualLink to="guide/grading" />
         </p>
         <Sentences heading="Unreadable input" sentences={unreadable} />
         <Sentences heading="Warnings" sentences={warnings} />
