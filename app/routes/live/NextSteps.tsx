@@ -23,7 +23,7 @@ import { openInLab } from './lab-links.ts';
 import { returnTo, visitLesson } from './lesson-visit.ts';
 import { ListButton, ListItem } from './ListButton.tsx';
 import { downloadRunFile } from './run-file.ts';
-import { describeSuggestion, listNextSteps, type NextStep } from './next-steps.ts';
+import { describeSuggestion, hasSkipStalled, listNextSteps, type NextStep } from './next-steps.ts';
 import styles from './caption.module.css';
 
 /** @param isBrief true to leave the second step to More */
@@ -120,7 +120,8 @@ function start(suggestion: Suggestion): Promise<void> {
 }
 
 async function skipWait(): Promise<void> {
-  const { isPlaying } = live.getState();
+  const { isPlaying, view } = live.getState();
   await skipToNextCaption();
+  if (hasSkipStalled(live.getState(), view?.narration.current ?? null)) await skipToNextCaption();
   if (isPlaying) playLive();
 }

@@ -11,7 +11,7 @@ import { seekLive, skipLive, undoLive } from '../../session/live/controls.ts';
 import { live } from '../../session/live/live.ts';
 import { moveTo, replaceRun, toRequest } from '../../session/live/requests.ts';
 import { resetState } from '../../ui/page/state.ts';
-import { listNextSteps } from './next-steps.ts';
+import { hasSkipStalled, listNextSteps } from './next-steps.ts';
 import { shownCaption } from '../../session/live/shown-caption.ts';
 
 const server = createLiveServer();
@@ -166,4 +166,18 @@ test('a lesson leads to Finish, and another variant then finishes at its own end
   const { spec, setup } = live.getState();
   expect(spec.ends).toBe(setup.scriptEnds);
   expect(spec.ends).toBeGreaterThan(scriptEnds);
+});
+
+test('a skip goes on from the end of a script only if it has shown nothing new', async () => {
+  await open('live/rpc');
+  await perform('A audit');
+  await wait(220);
+  const state = live.getState();
+  const { at, narration } = state.view;
+  const atEnd = { ...state, setup: { ...state.setup, scriptEnds: at } };
+  expect(hasSkipStalled(atEnd, narration.current)).toBe(true);
+  expect(hasSkipStalled(atEnd, null)).toBe(false);
+  expect(hasSkipStalled(state, narration.current)).toBe(false);
+  const finished = { ...atEnd, spec: { ...state.spec, open: false } };
+  expect(hasSkipStalled(finished, narration.current)).toBe(false);
 });

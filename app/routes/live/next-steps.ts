@@ -47,6 +47,18 @@ export function hasPlayedOut(state: LiveState): boolean {
   return view?.at === view?.ends && listScriptSteps(state)[0]?.type === 'finish';
 }
 
+/**
+ * True if a skip has stopped at the end of the script with nothing new to show, and another skip is
+ * the next step. The user's action has then made the run longer than its script.
+ */
+export function hasSkipStalled(state: LiveState, before: Caption | null): boolean {
+  const { view, setup } = state;
+  if (!view || view.at !== setup?.scriptEnds) return false;
+  const caption = view.narration.current;
+  const isSame = caption?.id === before?.id && caption?.text === before?.text;
+  return isSame && listNextSteps(state, caption)[0]?.type === 'skip';
+}
+
 /** A lesson leads through its script to Finish, which decides the claims that are pending. */
 function listScriptSteps({ view, spec, setup }: LiveState): NextStep[] {
   if (!view || !spec?.open || setup?.scriptEnds === undefined) return [];
