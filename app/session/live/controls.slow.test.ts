@@ -111,6 +111,16 @@ it('steps to the next event and back, and looking back loses nothing', async () 
   expect([player.getState().at, buildLiveHash()]).toEqual([first, link]);
 });
 
+it('says that nothing more happens only until the playhead moves', async () => {
+  const spec = { ...NEW_RUN, scenario: 'classics/two-phase-commit' };
+  await replaceRun({ spec: { ...spec, variant: 'coordinator-stays-down' } });
+  await skipLive(1_000_000);
+  await stepLive();
+  expect(current.getState().notices).toEqual(['Nothing more happens until you act.']);
+  await seekLive(0);
+  expect(current.getState().notices).toEqual([]);
+});
+
 it('drops later actions when the user acts in the past, until Undo', async () => {
   await play(20);
   await perform('crash S1');

@@ -134,6 +134,13 @@ export async function stepLive(): Promise<void> {
 
 const NOTHING_NEXT = 'Nothing more happens until you act.';
 
+/** That notice is about one moment, which the next control may leave. */
+function dismissNothingNext(): void {
+  const { notices } = current.getState();
+  if (notices.includes(NOTHING_NEXT))
+    current.setState({ notices: notices.filter((one) => one !== NOTHING_NEXT) });
+}
+
 /** Pauses, and looks back at the previous time at which something can be seen to happen. */
 export async function stepBackLive(): Promise<void> {
   live.setState({ isPlaying: false });
@@ -216,6 +223,7 @@ function withRun<T>(task: (now: LiveSnapshot) => Promise<Result<T>>): Promise<Re
   return enqueue(async () => {
     const now = getLiveSnapshot();
     if (!now) return CLOSED;
+    dismissNothingNext();
     live.setState({ isComputing: true });
     const result = await task(now).finally(() => live.setState({ isComputing: false }));
     replaceAddress();
