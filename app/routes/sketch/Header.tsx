@@ -1,4 +1,5 @@
 /** The sketch screen's header, with the choice of kind and between typing and practising. */
+import { useEffect, useState } from 'react';
 import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
 import { Brand } from '../../ui/controls/Brand.tsx';
@@ -57,16 +58,36 @@ export function Header({ link, exercise, course }: HeaderProps) {
           <Button disabled={!isValid} onClick={() => setPresenting(link, true)}>
             Present
           </Button>
-          <WindowButton
-            button={{ className: controls['button'], disabled: !isValid, children: 'Share' }}
-            title="Share this sketch"
-          >
-            {exercise && <ShareSketch exercise={exercise} />}
-          </WindowButton>
+          <ShareButton exercise={exercise} disabled={!isValid} />
         </div>
       </header>
       <Banners />
       <CourseBar link={link} />
     </div>
+  );
+}
+
+interface ShareButtonProps {
+  readonly exercise: Exercise | null;
+  readonly disabled: boolean;
+}
+
+/** The dialog closes when the address changes to another sketch. */
+function ShareButton({ exercise, disabled }: ShareButtonProps) {
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => {
+    const close = (): void => setOpen(false);
+    addEventListener('hashchange', close);
+    return () => removeEventListener('hashchange', close);
+  }, []);
+  return (
+    <WindowButton
+      button={{ className: controls['button'], disabled, children: 'Share' }}
+      title="Share this sketch"
+      open={isOpen}
+      onOpenChange={setOpen}
+    >
+      {exercise && <ShareSketch exercise={exercise} />}
+    </WindowButton>
   );
 }
