@@ -10,6 +10,7 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { load } from '../../../ui/page/loads.ts';
 import { EditorPanel } from '../EditorPanel.tsx';
 import { PlaygroundLayout } from './PlaygroundLayout.tsx';
+import { changeTutorial } from '../tutorial-state.ts';
 import { runWatchedFile } from '../watch.ts';
 import { openLatest, runText } from '../workspace.ts';
 import styles from '../playground.module.css';
@@ -22,6 +23,8 @@ export function Playground({ query }: { readonly query: string }) {
   useEffect(() => {
     if (status !== 'none') return;
     const fields = new URLSearchParams(query);
+    // A reload of the tutorial has its code in the address, so this visit is about another text.
+    if (!fields.has('tutorial')) changeTutorial({ isOpen: false });
     if (fields.has('tutorial') || fields.has('example')) openExample(fields);
     else (IS_WATCHING ? runWatchedFile : openLatest)();
   }, [status, query]);
