@@ -34,7 +34,11 @@ export function AnswerReveal({ run, asking, mode }: StageProps) {
             className={styles['mark']}
             data-is={given ? (isCorrect ? 'right' : 'wrong') : 'stage'}
           >
-            {given ? (isCorrect ? 'Correct' : describeMistake(asking, given.picked)) : 'Answer'}
+            {given
+              ? isCorrect
+                ? describeSuccess(asking)
+                : describeMistake(asking, given.picked)
+              : 'Answer'}
           </span>{' '}
           <span className={styles['scope']}>In this run:</span>{' '}
           <Prose text={describeOutcome(asking)} />
@@ -54,6 +58,13 @@ export function AnswerReveal({ run, asking, mode }: StageProps) {
       </div>
     </section>
   );
+}
+
+/** A user's outcome may be a bare value, which would look like the only right answer. */
+function describeSuccess({ question, whole }: StageProps['asking']): string {
+  const { length } = listCorrectChoices(question);
+  const hasSeveral = whole.spec.code !== undefined && length > 1;
+  return hasSeveral ? `Correct: ${length} outcomes can happen` : 'Correct';
 }
 
 /** The run on the screen may end just as the student said, so this says what is missing. */
