@@ -19,7 +19,10 @@ export const FAMILY: Family = {
   guide: {
     lanes: { Redis: 'lock server', Replica: 'lock server' },
     steps: {
-      facts: { 'believes number': 'gets token {value}' },
+      facts: {
+        'believes number': 'gets token {value}',
+        'committed file': 'stores count = {value}',
+      },
       calls: { move: 'transfer' },
       results: { read: ['returns the lines “{result}”'] },
     },

@@ -177,7 +177,7 @@ function findGuidePhrase(
   const phrases = steps?.facts;
   if (!phrases) return undefined;
   const { about, label, text, data = null } = fields;
-  const name = formatWords(about ?? label ?? fields['name'] ?? text);
+  const name = formatWords(about ?? label ?? fields['name'] ?? text ?? fields['key']);
   const value = data === null ? formatWords(fields['value']) || 'nothing' : formatMarkValue(data);
   const names = name === node ? [name, 'itself'] : [name];
   const keys = [...names.flatMap((one) => [`${type} ${one} ${value}`, `${type} ${one}`]), type];
