@@ -46,6 +46,9 @@ it('says that the view is zoomed in if its first level is not the run’s first'
     const { levels } = layOutCurve(CHANCES, { area: plot, xOf: (event) => 10 * event + offset });
     return levels.map((level) => listZoomLabels(CHANCES, level));
   };
-  expect(listLabels(-100)).toEqual([['zoomed in; the run starts at 10%', 'zoomed in'], []]);
+  expect(listLabels(-100)).toEqual([
+    ['zoomed in; the run starts at 10%', 'the run starts at 10%', 'was 10%'],
+    [],
+  ]);
   expect(listLabels(60).flat()).toEqual([]);
 });

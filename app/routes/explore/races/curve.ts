@@ -64,7 +64,7 @@ export function layOutCurve(
 export function listZoomLabels({ points }: ProbabilityCurve, { chance, jump }: Level): string[] {
   const first = formatPercent(points[0]?.chance ?? chance);
   if (jump || formatPercent(chance) === first) return [];
-  return [`zoomed in; the run starts at ${first}`, 'zoomed in'];
+  return [`zoomed in; the run starts at ${first}`, `the run starts at ${first}`, `was ${first}`];
 }
 
 export function probabilityToY(chance: number): number {
