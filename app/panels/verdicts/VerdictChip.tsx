@@ -74,6 +74,9 @@ function summariseVerdicts({ verdicts, conflict }: OpenRecording): string {
     const tested = claims.filter(({ tone }) => tone !== 'untested');
     const held = tested.filter(({ tone }) => tone === 'holds').length;
     if (held < tested.length) return `${held} of ${tested.length} claims hold`;
+    // A correct protocol may give up a liveness claim, as two-phase commit does.
+    if (verdicts.some((one) => one.isLiteral && one.kind === 'eventually' && one.tone === 'absent'))
+      return 'every safety claim holds';
     return tested.length < claims.length ? 'every exercised claim holds' : 'every claim holds';
   }
   const words = describeVerdict(worst);
