@@ -75,9 +75,11 @@ function summariseVerdicts({ verdicts, conflict }: OpenRecording): string {
     const held = tested.filter(({ tone }) => tone === 'holds').length;
     if (held < tested.length) return `${held} of ${tested.length} claims hold`;
     // A correct protocol may give up a liveness claim, as two-phase commit does.
-    if (verdicts.some((one) => one.isLiteral && one.kind === 'eventually' && one.tone === 'absent'))
-      return 'every safety claim holds';
-    return tested.length < claims.length ? 'every exercised claim holds' : 'every claim holds';
+    const isStalled = verdicts.some(({ isLiteral, kind, tone }) => {
+      return isLiteral && kind === 'eventually' && tone === 'absent';
+    });
+    const exercised = tested.length < claims.length ? 'exercised ' : '';
+    return `every ${exercised}${isStalled ? 'safety ' : ''}claim holds`;
   }
   const words = describeVerdict(worst);
   const isSeen = worst.tone === 'violated' && conflict === 'noticed';
