@@ -142,7 +142,7 @@ test('an embedded run has the diagram, playback controls and a link out', async 
 test('the home page leads to the manual, whose search finds a section', async ({ page }) => {
   await open(page);
   await page.getByRole('link', { name: 'Manual', exact: true }).click();
-  await page.getByRole('searchbox').fill('shrink the bug');
+  await page.getByRole('searchbox', { name: 'Search the manual' }).fill('shrink the bug');
   await expect(title(page)).toHaveText('Search results');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: '6. Shrink the bug' })).toBeInViewport();
