@@ -153,7 +153,7 @@ test('a round ends when its Job fails, and does not repeat the previous result',
   const files = {
     'bin/kubectl': KUBECTL,
     'bin/sleep': '#!/bin/sh',
-    'round.sh': /^```bash\n(.*?)^```/ms.exec(page)?.[1] ?? '',
+    'round.sh': /^```bash\n(#!.*?)^```/ms.exec(page)?.[1] ?? '',
     'shards.yaml': job
       .replace('completions: 8', 'completions: 2')
       .replace('/8 ', '/2 ')
