@@ -27,7 +27,7 @@ interface Launch {
 }
 
 const CHECK = /node lightcone check .*?(?= --shard)/;
-const SWARM = /(?<=`)node lightcone explore .*?(?=`)/.exec(page)?.[0] ?? '';
+const SWARM = /^node lightcone explore .*?(?= --shard)/m.exec(page)?.[0] ?? '';
 
 const MATRIX = {
   name: 'the matrix',
@@ -45,7 +45,7 @@ const SCHEDULERS = [
     ...MATRIX,
     name: 'the matrix with a swarm',
     shards: MATRIX.shards.map(({ command }): Launch => ({
-      command: command.replace(CHECK, SWARM),
+      command: command.replace(CHECK, SWARM).replace(/--searches \d+/, '--searches 4000'),
     })),
     lesson: 'raft/election',
   },
@@ -205,8 +205,10 @@ async function runToEnd(one: Launch) {
 async function killWhileRunning(one: Launch): Promise<void> {
   const watcher = watch(folder);
   const child = launch(one);
-  await once(watcher, 'change');
+  const closed = once(child, 'close');
+  // A command that fails at once writes nothing.
+  await Promise.race([once(watcher, 'change'), closed]);
   watcher.close();
   child.kill('SIGKILL');
-  expect(await once(child, 'close')).toEqual([null, 'SIGKILL']);
+  expect(await closed).toEqual([null, 'SIGKILL']);
 }
