@@ -9,7 +9,7 @@
  *     npm run test:engines -- raft --update      writes their fingerprints.txt, if all agree
  *     npm run test:engines -- page               only uses the page
  *     npm run test:engines -- page/sketch        only does this task of `engines/page/tasks.ts`
- *     npm run test:engines -- page --screenshots /tmp/pages    also saves each task's last screen
+ *     npm run test:engines -- page --screenshots screens       also saves each task's last screen
  */
 import { parseArgs } from 'node:util';
 import { SCENARIOS } from '../scenarios/all.ts';
