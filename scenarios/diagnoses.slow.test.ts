@@ -21,7 +21,11 @@ describe('a pause', () => {
     expect(runEdits('ring/resize repaired', paused).violated).toEqual([]);
     const { verdicts } = runEdits('ring/resize repaired', paused, faultAt(3000, resume('A')));
     for (const claim of ['stopped-before-phase-2', 'two-member-lists-at-work'])
-      expect(verdicts[claim].sentence).toContain('A resumed work with the list A B C after');
+      expect(verdicts[claim].sentence).toContain('A ran a job with the list A B C after');
+  });
+
+  it('lets a ring member read an old health check before its overdue lease timer', () => {
+    expect(runFile('ring-backlog').violated).toEqual([]);
   });
 
   it('keeps the minority’s client from reading its reply', () => {

@@ -1,6 +1,9 @@
 /**
- * The working members, and the list that each uses. A paused member does no work, so it conflicts
- * with the rest of the ring only if it resumes.
+ * The working members, and the list that each uses.
+ *
+ * A member is dormant from a pause until it next runs a job, and its conflicts count only then.
+ * Resuming is not enough, because the member first reads its backlog. There an old health check may
+ * give it a job, which an overdue lease timer takes away before the job starts.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -9,56 +12,65 @@ import { projectMap, serializeState } from '../../checkers/monitor-state.ts';
 import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
-export const WORK_EVENTS = ['holds', 'releases', 'crash', 'pause', 'resume'] as const;
+export const WORK_EVENTS = ['holds', 'releases', 'executed', 'crash', 'pause'] as const;
 
 interface ListUse {
   /** The member names, separated by spaces. */
   readonly list: string;
   readonly event: number;
-  isPaused: boolean;
-  /** The first event that conflicted with this use during a pause. */
+  /** The first event that conflicted with this use while the member was dormant. */
   overtakenBy: number | null;
 }
 
 export class ActiveMembers {
   private readonly held = new Map<NodeId, ListUse>();
+  private readonly dormant = new Set<NodeId>();
 
-  /** Returns the member's entry if it starts work with this event. */
+  /** Returns the member's entry if the member counts as working from this event on. */
   see(event: TraceEvent): ListUse | null {
     const { kind, node, index } = event;
+    if (kind === 'pause') this.dormant.add(node);
+    if (kind === 'crash') this.dormant.delete(node);
     if (kind === 'crash' || readFact(event, 'releases')) this.held.delete(node);
-    const use = this.held.get(node);
-    if (use && (kind === 'pause' || kind === 'resume')) use.isPaused = kind === 'pause';
+    if (readFact(event, 'executed') && this.dormant.delete(node))
+      return this.held.get(node) ?? null;
     const taken = readFact(event, 'holds');
     if (!taken) return null;
-    const entry = { list: taken.resource, event: index, isPaused: false, overtakenBy: null };
-    this.held.set(node, entry);
-    return entry;
+    const use = { list: taken.resource, event: index, overtakenBy: null };
+    this.held.set(node, use);
+    return this.dormant.has(node) ? null : use;
   }
 
   /**
-   * Returns the running members whose work conflicts with an event, and remembers the paused ones.
+   * Returns the working members that conflict with an event, and remembers the dormant ones.
    * @param allowedList work with this list is no conflict
    */
   overtake({ index }: TraceEvent, allowedList?: string): [NodeId, ListUse][] {
     const conflicts = [...this.held].filter(([, { list }]) => list !== allowedList);
-    for (const [, use] of conflicts) if (use.isPaused) use.overtakenBy ??= index;
-    return conflicts.filter(([, { isPaused }]) => !isPaused);
+    for (const [node, use] of conflicts) if (this.dormant.has(node)) use.overtakenBy ??= index;
+    return conflicts.filter(([node]) => !this.dormant.has(node));
   }
 
-  /** @param conflict a clause for the event that overtook the member */
-  judgeResume({ node, index }: TraceEvent, conflict: string): Judgement | null {
-    const use = this.held.get(node);
-    if (!use || use.overtakenBy === null) return null;
-    const sentence = `${node} resumed work with the list ${use.list} after ${conflict}.`;
-    return violated(sentence, [use.event, use.overtakenBy, index]);
+  /** Remembers a working member whose list differs from the one that a dormant member takes up. */
+  noteOtherLists(dormant: NodeId): void {
+    const use = this.held.get(dormant);
+    for (const [node, { list, event }] of this.held)
+      if (use && list !== use.list && !this.dormant.has(node)) use.overtakenBy ??= event;
   }
 
   state(): Json {
-    return serializeState(
-      projectMap(this.held, ({ list, isPaused, overtakenBy }) =>
-        isPaused ? [list, overtakenBy !== null] : list,
-      ),
-    );
+    const uses = projectMap(this.held, ({ list, overtakenBy }) => [list, overtakenBy !== null]);
+    return serializeState([uses, this.dormant]);
   }
+}
+
+/**
+ * Judges the job with which a member ends its dormancy.
+ * @param conflict a clause for the event that overtook the member
+ */
+export function judgeLateJob(job: TraceEvent, use: ListUse, conflict: string): Judgement | null {
+  if (use.overtakenBy === null) return null;
+  const sentence = `${job.node} ran a job with the list ${use.list} after ${conflict}.`;
+  const starts = [use.event, use.overtakenBy].toSorted((a, b) => a - b);
+  return violated(sentence, [...starts, job.index]);
 }

@@ -1,8 +1,8 @@
 /** Ring claims on hand-written traces, with and without stopped members. */
 import { describe, expect, it } from 'vitest';
-import { crashes, reports } from '../../testing/request-events.ts';
-import { judgeEvents } from '../../testing/event-builder.ts';
-import { twoMemberListsAtWork } from './claims.ts';
+import { crashes, executes, reports } from '../../testing/request-events.ts';
+import { event, judgeEvents } from '../../testing/event-builder.ts';
+import { stoppedBeforePhase2, twoMemberListsAtWork } from './claims.ts';
 import { livingMemberDropped } from './fault-claims.ts';
 import { RING_STOPPED } from './messages.ts';
 import { memberStoppedForever, ringStoppedForever, theRingResumes } from './progress-claims.ts';
@@ -11,6 +11,8 @@ const believes = (node, value) => reports(node, { fact: 'believes', about: 'the 
 const stops = (node) => believes(node, RING_STOPPED);
 const resumes = (node) => believes(node, 'is at work');
 const works = (by, list) => reports(by, { fact: 'holds', resource: list, mode: 'shared' });
+const rests = (by, list) => reports(by, { fact: 'releases', resource: list, mode: 'shared' });
+const pauses = (node) => [event('pause', { node }), event('resume', { node })];
 
 describe('a ring', () => {
   it('has stopped forever if all its live members stay stopped', () => {
@@ -65,6 +67,52 @@ describe('its members', () => {
     expect(judgeEvents(livingMemberDropped(), [crashes('A'), dropsA]).outcome).toBe('holds');
     expect(judgeEvents(livingMemberDropped(), [dropsA]).sentence).toBe(
       'The Master dropped A at 0 ms, but it was alive.',
+    );
+  });
+});
+
+describe('a member that was paused', () => {
+  const judge = (...events) => judgeEvents(twoMemberListsAtWork(), events);
+  const late =
+    'A ran a job with the list A B after another member had started with a different list.';
+
+  it('may take up its old list if it runs no job', () => {
+    const backlog = [...pauses('A'), works('A', 'A B'), rests('A', 'A B')];
+    expect(judge(works('B', 'B'), ...backlog)).toMatchObject({ outcome: 'holds', premises: 2 });
+  });
+
+  it('conflicts with a member that stops during its job', () => {
+    const events = [works('B', 'B'), ...pauses('A'), works('A', 'A B'), rests('B', 'B')];
+    expect(judge(...events, executes('A', 'job 1'))).toMatchObject({
+      sentence: late,
+      witness: [0, 3, 5],
+    });
+  });
+
+  it('conflicts with a member that starts during the pause', () => {
+    const events = [works('A', 'A B'), ...pauses('A'), works('B', 'B'), rests('B', 'B')];
+    expect(judge(...events).outcome).toBe('holds');
+    expect(judge(...events, executes('A', 'job 1')).sentence).toBe(late);
+  });
+
+  it('conflicts with another paused member only if both run a job', () => {
+    const both = [...pauses('A'), ...pauses('B'), works('B', 'B'), works('A', 'A B')];
+    expect(judge(...both, executes('B', 'job 2')).outcome).toBe('holds');
+    expect(judge(...both, executes('B', 'job 2'), executes('A', 'job 1')).sentence).toBe(late);
+  });
+
+  it('works as any other member after its first job, or after a crash', () => {
+    for (const ends of [executes('A', 'job 1'), crashes('A')]) {
+      const { sentence } = judge(...pauses('A'), ends, works('A', 'A B'), works('B', 'B'));
+      expect(sentence).toBe('B uses the list B, but A uses A B.');
+    }
+  });
+
+  it('has stopped in time for phase 2, unless it runs a job', () => {
+    const events = [works('A', 'A B'), ...pauses('A'), believes('Master', 'has stopped')];
+    expect(judgeEvents(stoppedBeforePhase2(), events).outcome).toBe('holds');
+    expect(judgeEvents(stoppedBeforePhase2(), [...events, executes('A', 'job 1')]).sentence).toBe(
+      'A ran a job with the list A B after the Master had started phase 2.',
     );
   });
 });

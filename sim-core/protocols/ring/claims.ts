@@ -9,7 +9,7 @@ import { violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
 import { toKeySet } from '../../checkers/monitor-state.ts';
 import { readFact } from '../../checkers/stated.ts';
-import { ActiveMembers, WORK_EVENTS } from './active-members.ts';
+import { ActiveMembers, judgeLateJob, WORK_EVENTS } from './active-members.ts';
 import {
   RESUMED_MEETS_UNSYNCHRONISED,
   STOPPED_BEFORE_PHASE_2,
@@ -28,10 +28,9 @@ export function stoppedBeforePhase2(): Claim {
       ignoresOtherEvents: true,
       state: () => [active, masters],
       see(event) {
-        active.see(event);
+        const started = active.see(event);
         masters.see(event);
-        if (event.kind === 'resume')
-          return active.judgeResume(event, 'the Master had started phase 2');
+        if (started) return judgeLateJob(event, started, 'the Master had started phase 2');
         if (masters.isReplaced(event.node)) return null;
         if (!isBelief(event, 'the ring', 'has stopped')) return null;
         const [working] = active.overtake(event);
@@ -79,6 +78,8 @@ export function resumedMeetsUnsynchronised(): Claim {
   );
 }
 
+const OTHER_LIST_IN_USE = 'another member had started with a different list';
+
 function describeSameList(times: number): string {
   return `Members started work ${formatTimes(times)}, and no two lists were in use together.`;
 }
@@ -92,11 +93,14 @@ export function twoMemberListsAtWork(): Claim {
       state: () => active,
       see(event) {
         const started = active.see(event);
-        if (event.kind === 'resume')
-          return active.judgeResume(event, 'another member had started with a different list');
-        if (!started) return null;
+        const starts = readFact(event, 'holds') ? 'fine' : null;
+        if (!started) {
+          if (starts) active.noteOtherLists(event.node);
+          return starts;
+        }
+        if (started.overtakenBy !== null) return judgeLateJob(event, started, OTHER_LIST_IN_USE);
         const [other] = active.overtake(event, started.list);
-        if (!other) return 'fine';
+        if (!other) return starts;
         const [node, { list, event: since }] = other;
         const lists = `${event.node} uses the list ${started.list}, but ${node} uses ${list}`;
         return violated(`${lists}.`, [since, event.index]);
