@@ -105,7 +105,7 @@ const MESSAGES: Readonly<Record<SessionGuarantee, SuccessMessages>> = {
     describe: (times) =>
       `${count(times, 'read')} followed the client's own write, and none returned an older ` +
       'version.',
-    vacuous: 'No client read a key that it had written.',
+    vacuous: 'No client read a key after its own successful write.',
   },
   'monotonic reads': {
     describe: (times) =>
@@ -115,12 +115,12 @@ const MESSAGES: Readonly<Record<SessionGuarantee, SuccessMessages>> = {
   'monotonic writes': {
     describe: (times) =>
       `${count(times, 'write')} followed an earlier write, and none was applied before it.`,
-    vacuous: 'No client wrote anything twice.',
+    vacuous: 'No client had two successful writes of one key.',
   },
   'writes follow reads': {
     describe: (times) =>
       `${count(times, 'write')} followed a read, and none preceded the version that was read.`,
-    vacuous: 'No client wrote a key that it had read.',
+    vacuous: 'No client had a successful write of a key that it had read.',
   },
 };
 
