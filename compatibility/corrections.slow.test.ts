@@ -20,15 +20,14 @@ import { writeStepLink } from '../sim-core/teaching/pack.ts';
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 1000, progress: () => undefined };
 
+const ALL = [...SCENARIOS, ...MODELS, ...LIVE];
 const OLD = 'fp=0123456789abcdef&v=2';
 const corrected = [...new Set(CORRECTIONS.flatMap(({ lessons }) => lessons))].sort();
 
 describe('the list of corrections', () => {
   test('names only lessons, variants and parameters that exist', () => {
     for (const { lessons, variants = [], above } of CORRECTIONS) {
-      const named = lessons.map(
-        (id) => [...SCENARIOS, ...MODELS, ...LIVE].find((one) => one.lesson.id === id).lesson,
-      );
+      const named = lessons.map((id) => ALL.find((one) => one.lesson.id === id).lesson);
       const known = named.flatMap((lesson) => lesson.variants.map((one) => one.id));
       expect(known).toEqual(expect.arrayContaining(variants));
       for (const lesson of named) {
@@ -112,6 +111,28 @@ describe('a corrected run', () => {
       expect.stringContaining('a broker that loses its parent'),
       expect.stringContaining('now counts as late only if'),
     ]);
+  });
+
+  test.each([
+    [
+      'The fair lock now wakes',
+      '#/models/locks-calls?variant=fair&seed=685&fp=b0313df55f888604&v=2',
+    ],
+    [
+      'A client now keeps its broker',
+      '#/kvs/out-of-band-trigger?variant=commit-version&x=2.i65WSixRsjI2MjQ101FKyVeyUkpLLM0pUdK' +
+        'B0lbVSnn5KalAcUegWEllAYiZXJRYnKFUWxsLAA&seed=4&fp=0e5752515c23e3ef&v=2',
+    ],
+    [
+      'A leader that is added back',
+      '#/live/raft?variant=correct&x=2.i65WSixKL1ayilYKNlaK1VFKLFGyMjQAAx2llHwlK6Xk_NzcxLwUJR2l' +
+        'vMTcVKBAUWpuflkqiJ-fAuI7KtXq4DbGEJcxiSlgDsQMJ6XaWAA&seed=1&run.until=6000000&fp=a515dab5' +
+        '6b998726&v=2',
+    ],
+  ])('of 0.3.0 differs, and says: %s', (cause, link) => {
+    const { same, correction } = replay(link);
+    expect(same).toBe(false);
+    expect(correction.causes).toContainEqual(expect.stringContaining(cause));
   });
 
   test('offers a run that does not ask the question again', () => {
@@ -244,7 +265,7 @@ function edited(scenario: string, variant: string, interventions: readonly Inter
 }
 
 function replay(link: string) {
-  const { out, errors, exit } = replayLink([link, '--json'], SCENARIOS, terminal);
+  const { out, errors, exit } = replayLink([link, '--json'], ALL, terminal);
   return { ...JSON.parse(out || '{}'), errors, exit };
 }
 

@@ -1,6 +1,7 @@
 /** Edited runs of the Flux lessons, in which a fix must hold and a claim must keep its meaning. */
 import { expect, it } from 'vitest';
 import { run } from '../../sim-core/run/run.ts';
+import { runEdited } from '../testing/run-edited.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 const fault = (type: string, node: string, at: number) => ({
@@ -119,4 +120,11 @@ it.each([
   const { verdicts, notApplied } = run(scenario, { ...spec, interventions });
   expect(notApplied).toEqual([]);
   expect(verdicts.find((one) => one.claim === claim)).toMatchObject({ outcome: 'holds' });
+});
+
+it('a client keeps its broker when another client crashes', () => {
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === 'kvs/out-of-band-trigger')!;
+  const { events, results } = runEdited(scenario, 'commit-version', crash('A', 32_156));
+  expect(events).toContainEqual(expect.objectContaining({ kind: 'linkDown', node: 'B' }));
+  expect(results).toEqual(['commit ok', 'wait_version ok', 'lookup ok']);
 });

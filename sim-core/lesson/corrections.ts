@@ -15,6 +15,7 @@ import { RAFT_CORRECTIONS } from './corrections/raft.ts';
 import { filterCorrections } from './corrections/releases.ts';
 import { REPLICATION_CORRECTIONS } from './corrections/replication.ts';
 import { RING_CORRECTIONS } from './corrections/ring.ts';
+import { RULE_CORRECTIONS } from './corrections/rules.ts';
 import { STORE_CORRECTIONS } from './corrections/store.ts';
 
 export type { Correction };
@@ -31,6 +32,7 @@ export const CORRECTIONS: readonly Correction[] = [
   ...RING_CORRECTIONS,
   ...STORE_CORRECTIONS,
   ...PREMISE_CORRECTIONS,
+  ...RULE_CORRECTIONS,
 ];
 
 /** These apply to every lesson, wherever a verdict has the code. */

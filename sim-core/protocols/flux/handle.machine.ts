@@ -52,6 +52,11 @@ const otherInputs = [
 
 const futuresFail = [call(handle.failFutures), update(handle.clearFutures)];
 
+/** The program may also have connections to other clients, which do not concern its handle. */
+function onOwnBroker(transition: object): readonly object[] {
+  return [{ guard: when(handle.isOwnBroker), ...transition }, {}];
+}
+
 /** Nothing can be sent until the program reconnects. */
 const cutOff = {
   on: {
@@ -75,7 +80,7 @@ const reconnecting = {
   on: {
     invoke: { actions: update(handle.queueCall) },
     start: { actions: update(handle.queueCall) },
-    'link.up': { target: 'reconnecting', reenter: true },
+    'link.up': onOwnBroker({ target: 'reconnecting', reenter: true }),
     [responseType(READY)]: {
       target: 'idle',
       actions: [call(handle.replayQueuedCalls), update(handle.clearQueue)],
@@ -126,7 +131,10 @@ function createHandleMachine(after: object): AnyStateMachine {
               send(handle.sendRequest),
             ],
           },
-          'link.down': { target: 'cutOff', actions: [call(handle.commsError), ...futuresFail] },
+          'link.down': onOwnBroker({
+            target: 'cutOff',
+            actions: [call(handle.commsError), ...futuresFail],
+          }),
           '*': otherInputs,
         },
       },
@@ -136,7 +144,7 @@ function createHandleMachine(after: object): AnyStateMachine {
           ...asyncCalls,
           // The kernel rejects a second concurrent operation.
           invoke: { actions: begin(handle.beginOperation) },
-          'link.down': {
+          'link.down': onOwnBroker({
             target: 'cutOff',
             actions: [
               end(handle.connectionLost),
@@ -144,7 +152,7 @@ function createHandleMachine(after: object): AnyStateMachine {
               update(handle.clearOperation),
               ...futuresFail,
             ],
-          },
+          }),
           '*': [
             {
               guard: when(handle.isAwaited),

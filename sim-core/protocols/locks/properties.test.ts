@@ -34,6 +34,14 @@ describe('the next holder after a writer, when a reader was waiting first', () =
   ])('%s', (kind, answer) => expect(after(kind, ...calls)).toBe(answer));
 });
 
+describe('the last reader’s promotion while a writer waits', () => {
+  const calls = [read('R'), write('W'), promote('R')];
+  it.each([
+    ['RWLock', 'R | W'],
+    ['fair', 'W | R'],
+  ])('%s', (kind, answer) => expect(after(kind, ...calls)).toBe(answer));
+});
+
 describe('a nested read while a writer waits', () => {
   const calls = [read('R'), write('W'), read('R')];
   it.each([

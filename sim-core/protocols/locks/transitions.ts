@@ -42,7 +42,8 @@ export function createTransitions(rules: LockRules) {
       const releasesReadLock = call.type === 'promote' && !rules.promotesOne;
       const holders = releasesReadLock ? removeHolder(lock, request.thread) : lock.holders;
       const waiter = { ...request, waits: true, timeout: call.timeout ?? FOREVER, woken: false };
-      return { fields, holders, waiting: [...lock.waiting, waiter] };
+      const queued = { fields, holders, waiting: [...lock.waiting, waiter] };
+      return releasesReadLock ? notify(queued) : queued;
     },
     isNotHeld: ({ fields }: Lock, { from }: ReleaseCall) =>
       (rules.releaseError?.(fields, from) ?? '') !== '',

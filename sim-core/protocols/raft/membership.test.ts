@@ -60,6 +60,21 @@ it('a new leader leaves the joint configuration that another leader began', () =
   expect(driven.server.configuration).toEqual(createConfiguration(['S1', 'S2']));
 });
 
+it('a leader that is added back before its removal commits redirects the request', () => {
+  const driven = startLeader(FOUR);
+  acknowledge(driven, { matchIndex: 1 });
+  operate(driven, { op: 'RemoveServer', oldServer: 'S1' });
+  const effects = [
+    ...operate(driven, { op: 'AddServer', newServer: 'S1' }, 2),
+    ...driven.take({ type: 'heartbeat', key: '' }),
+    ...acknowledge(driven, { matchIndex: 2 }),
+    ...acknowledge(driven, { from: 'S3', matchIndex: 2 }),
+  ];
+  expect(sentBy(effects).map(({ to }) => to)).not.toContain('S1/raft');
+  expect(statuses(effects)).toEqual(['OK', 'NOT_LEADER']);
+  expect(driven.server.leaderId).toBeNull();
+});
+
 describe('a learner', () => {
   it('receives entries', () => {
     const driven = startLeader(FOUR);

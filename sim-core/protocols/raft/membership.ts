@@ -103,10 +103,11 @@ function parseChanges({ type, command }: ConfigurationRequest): readonly Change[
 
 // Catch-up of new voters.
 
-function getNewVoters({ configuration, changing }: Server): readonly NodeId[] {
+/** A leader that is added back before its removal commits has nothing to catch up on. */
+function getNewVoters({ self, configuration, changing }: Server): readonly NodeId[] {
   const changes = changing?.asked[0]?.changes ?? [];
   const voters = changes.filter((change) => change.do === 'voter').map(({ server }) => server);
-  return voters.filter((server) => !configuration.voters.includes(server));
+  return voters.filter((server) => server !== self && !configuration.voters.includes(server));
 }
 
 export function mustCatchUp(server: Server): boolean {
