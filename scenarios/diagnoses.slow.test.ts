@@ -16,12 +16,12 @@ function runFile(name, changes = {}) {
 }
 
 describe('a pause', () => {
-  it('stops a ring member’s work until the member resumes', () => {
+  it('stops a ring member’s work until the member continues its job', () => {
     const paused = faultAt(300, pause('A'));
     expect(runEdits('ring/resize repaired', paused).violated).toEqual([]);
     const { verdicts } = runEdits('ring/resize repaired', paused, faultAt(3000, resume('A')));
     for (const claim of ['stopped-before-phase-2', 'two-member-lists-at-work'])
-      expect(verdicts[claim].sentence).toContain('A ran a job with the list A B C after');
+      expect(verdicts[claim].sentence).toContain('A worked with the list A B C after');
   });
 
   it('lets a ring member read an old health check before its overdue lease timer', () => {

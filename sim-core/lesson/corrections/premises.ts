@@ -33,7 +33,7 @@ export const PREMISE_CORRECTIONS: readonly Correction[] = [
     isEdited: true,
     events: [{ kind: 'pause' }],
     claims: ['stopped-before-phase-2', 'two-member-lists-at-work'],
-    sentence: 'After a pause, a member now counts as working only once it runs a job.',
+    sentence: 'A paused member now counts as working only once it starts or continues a job.',
   },
   {
     after: '0.3.0',

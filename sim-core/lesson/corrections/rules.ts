@@ -1,4 +1,4 @@
-/** Corrections after release 0.3.0, to rules that only a rare order or an edit reaches. */
+/** Corrections after release 0.3.0, to the rules of three protocols. */
 import type { Correction } from './correction.ts';
 
 const ADDED_BACK =

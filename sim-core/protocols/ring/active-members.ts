@@ -1,9 +1,9 @@
 /**
  * The working members, and the list that each uses.
  *
- * A member is dormant from a pause until it next runs a job, and its conflicts count only then.
- * Resuming is not enough, because the member first reads its backlog. There an old health check may
- * give it a job, which an overdue lease timer takes away before the job starts.
+ * A member is dormant from a pause until it continues or starts a job, and its conflicts count only
+ * then. Resuming between jobs is not enough, because the member first reads its backlog. There an
+ * old health check may give it a job, which an overdue lease timer takes away before it starts.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -12,7 +12,15 @@ import { projectMap, serializeState } from '../../checkers/monitor-state.ts';
 import { readFact } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
-export const WORK_EVENTS = ['holds', 'releases', 'executed', 'crash', 'pause'] as const;
+export const WORK_EVENTS = [
+  'holds',
+  'releases',
+  'take',
+  'executed',
+  'crash',
+  'pause',
+  'resume',
+] as const;
 
 interface ListUse {
   /** The member names, separated by spaces. */
@@ -25,6 +33,7 @@ interface ListUse {
 export class ActiveMembers {
   private readonly held = new Map<NodeId, ListUse>();
   private readonly dormant = new Set<NodeId>();
+  private readonly inJob = new Set<NodeId>();
 
   /** Returns the member's entry if the member counts as working from this event on. */
   see(event: TraceEvent): ListUse | null {
@@ -32,13 +41,21 @@ export class ActiveMembers {
     if (kind === 'pause') this.dormant.add(node);
     if (kind === 'crash') this.dormant.delete(node);
     if (kind === 'crash' || readFact(event, 'releases')) this.held.delete(node);
-    if (readFact(event, 'executed') && this.dormant.delete(node))
-      return this.held.get(node) ?? null;
+    if (this.followJob(event) && this.dormant.delete(node)) return this.held.get(node) ?? null;
     const taken = readFact(event, 'holds');
     if (!taken) return null;
     const use = { list: taken.resource, event: index, overtakenBy: null };
     this.held.set(node, use);
     return this.dormant.has(node) ? null : use;
+  }
+
+  /** Returns true if the member starts, continues or finishes a job with this event. */
+  private followJob(event: TraceEvent): boolean {
+    const { kind, node, type } = event;
+    const finishes = !!readFact(event, 'executed');
+    if (finishes || kind === 'crash') this.inJob.delete(node);
+    if (kind === 'take' && type === 'work') this.inJob.add(node);
+    return finishes || ((kind === 'take' || kind === 'resume') && this.inJob.has(node));
   }
 
   /**
@@ -51,26 +68,18 @@ export class ActiveMembers {
     return conflicts.filter(([node]) => !this.dormant.has(node));
   }
 
-  /** Remembers a working member whose list differs from the one that a dormant member takes up. */
-  noteOtherLists(dormant: NodeId): void {
-    const use = this.held.get(dormant);
-    for (const [node, { list, event }] of this.held)
-      if (use && list !== use.list && !this.dormant.has(node)) use.overtakenBy ??= event;
-  }
-
   state(): Json {
     const uses = projectMap(this.held, ({ list, overtakenBy }) => [list, overtakenBy !== null]);
-    return serializeState([uses, this.dormant]);
+    return serializeState([uses, this.dormant, this.inJob]);
   }
 }
 
 /**
- * Judges the job with which a member ends its dormancy.
+ * Judges the event with which a member ends its dormancy.
  * @param conflict a clause for the event that overtook the member
  */
-export function judgeLateJob(job: TraceEvent, use: ListUse, conflict: string): Judgement | null {
+export function judgeLateWork(work: TraceEvent, use: ListUse, conflict: string): Judgement | null {
   if (use.overtakenBy === null) return null;
-  const sentence = `${job.node} ran a job with the list ${use.list} after ${conflict}.`;
-  const starts = [use.event, use.overtakenBy].toSorted((a, b) => a - b);
-  return violated(sentence, [...starts, job.index]);
+  const sentence = `${work.node} worked with the list ${use.list} after ${conflict}.`;
+  return violated(sentence, [use.event, use.overtakenBy, work.index]);
 }

@@ -12,6 +12,7 @@ const stops = (node) => believes(node, RING_STOPPED);
 const resumes = (node) => believes(node, 'is at work');
 const works = (by, list) => reports(by, { fact: 'holds', resource: list, mode: 'shared' });
 const rests = (by, list) => reports(by, { fact: 'releases', resource: list, mode: 'shared' });
+const startsJob = (node) => event('take', { node, type: 'work' });
 const pauses = (node) => [event('pause', { node }), event('resume', { node })];
 
 describe('a ring', () => {
@@ -73,20 +74,29 @@ describe('its members', () => {
 
 describe('a member that was paused', () => {
   const judge = (...events) => judgeEvents(twoMemberListsAtWork(), events);
-  const late =
-    'A ran a job with the list A B after another member had started with a different list.';
+  const late = 'A worked with the list A B after another member had started with a different list.';
 
   it('may take up its old list if it runs no job', () => {
     const backlog = [...pauses('A'), works('A', 'A B'), rests('A', 'A B')];
     expect(judge(works('B', 'B'), ...backlog)).toMatchObject({ outcome: 'holds', premises: 2 });
   });
 
-  it('conflicts with a member that stops during its job', () => {
-    const events = [works('B', 'B'), ...pauses('A'), works('A', 'A B'), rests('B', 'B')];
-    expect(judge(...events, executes('A', 'job 1'))).toMatchObject({
-      sentence: late,
-      witness: [0, 3, 5],
+  it('works from the start of its next job', () => {
+    const events = [works('B', 'B'), ...pauses('A'), works('A', 'A B'), startsJob('A')];
+    expect(judge(...events, crashes('A'))).toMatchObject({
+      sentence: 'A uses the list A B, but B uses B.',
+      witness: [0, 4],
     });
+  });
+
+  it('works at once if it resumes in a job', () => {
+    const events = [works('A', 'A B'), startsJob('A'), ...pauses('A'), works('B', 'B')];
+    expect(judge(...events, crashes('A')).sentence).toBe('B uses the list B, but A uses A B.');
+  });
+
+  it('does not work if it resumes after a job', () => {
+    const job = [works('A', 'A B'), startsJob('A'), executes('A', 'job 1')];
+    expect(judge(...job, ...pauses('A'), works('B', 'B')).outcome).toBe('holds');
   });
 
   it('conflicts with a member that starts during the pause', () => {
@@ -112,7 +122,7 @@ describe('a member that was paused', () => {
     const events = [works('A', 'A B'), ...pauses('A'), believes('Master', 'has stopped')];
     expect(judgeEvents(stoppedBeforePhase2(), events).outcome).toBe('holds');
     expect(judgeEvents(stoppedBeforePhase2(), [...events, executes('A', 'job 1')]).sentence).toBe(
-      'A ran a job with the list A B after the Master had started phase 2.',
+      'A worked with the list A B after the Master had started phase 2.',
     );
   });
 });

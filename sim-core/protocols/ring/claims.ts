@@ -9,7 +9,7 @@ import { violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
 import { toKeySet } from '../../checkers/monitor-state.ts';
 import { readFact } from '../../checkers/stated.ts';
-import { ActiveMembers, judgeLateJob, WORK_EVENTS } from './active-members.ts';
+import { ActiveMembers, judgeLateWork, WORK_EVENTS } from './active-members.ts';
 import {
   RESUMED_MEETS_UNSYNCHRONISED,
   STOPPED_BEFORE_PHASE_2,
@@ -30,7 +30,7 @@ export function stoppedBeforePhase2(): Claim {
       see(event) {
         const started = active.see(event);
         masters.see(event);
-        if (started) return judgeLateJob(event, started, 'the Master had started phase 2');
+        if (started) return judgeLateWork(event, started, 'the Master had started phase 2');
         if (masters.isReplaced(event.node)) return null;
         if (!isBelief(event, 'the ring', 'has stopped')) return null;
         const [working] = active.overtake(event);
@@ -94,11 +94,8 @@ export function twoMemberListsAtWork(): Claim {
       see(event) {
         const started = active.see(event);
         const starts = readFact(event, 'holds') ? 'fine' : null;
-        if (!started) {
-          if (starts) active.noteOtherLists(event.node);
-          return starts;
-        }
-        if (started.overtakenBy !== null) return judgeLateJob(event, started, OTHER_LIST_IN_USE);
+        if (!started) return starts;
+        if (started.overtakenBy !== null) return judgeLateWork(event, started, OTHER_LIST_IN_USE);
         const [other] = active.overtake(event, started.list);
         if (!other) return starts;
         const [node, { list, event: since }] = other;
