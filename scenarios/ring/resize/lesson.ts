@@ -316,7 +316,7 @@ export const lesson: Lesson = {
       kind: 'tempting',
       rule: prose`No message is lost, and the Master waits for replies only to *stop*, then pauses
         briefly before *resume*.`,
-      ends: 'resized, but only by chance',
+      ends: 'resized, thanks to ordered delivery',
       expect: { ...allHold, 'resumed-meets-unsynchronised': sometimes(46) },
       story: [
         begins,
