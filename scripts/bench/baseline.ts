@@ -6,8 +6,8 @@ import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { ROOT } from '../command.ts';
 import { linkPackages } from '../source-copy.ts';
 
-/** A commit of the current version. An older one has other runs, and cannot be compared. */
-export const BASELINE_COMMIT = 'ced7b5be';
+/** A commit with the current runs and state counts. Move it on if a correction changes either. */
+export const BASELINE_COMMIT = '5e8f24e55';
 
 export const TASK_PROGRAM = 'scripts/bench/task-program.ts';
 
