@@ -93,11 +93,11 @@ export function twoMemberListsAtWork(): Claim {
       state: () => active,
       see(event) {
         const started = active.see(event);
-        const starts = readFact(event, 'holds') ? 'fine' : null;
-        if (!started) return starts;
+        const withoutConflict = readFact(event, 'holds') ? 'fine' : null;
+        if (!started) return withoutConflict;
         if (started.overtakenBy !== null) return judgeLateWork(event, started, OTHER_LIST_IN_USE);
         const [other] = active.overtake(event, started.list);
-        if (!other) return starts;
+        if (!other) return withoutConflict;
         const [node, { list, event: since }] = other;
         const lists = `${event.node} uses the list ${started.list}, but ${node} uses ${list}`;
         return violated(`${lists}.`, [since, event.index]);
