@@ -13,7 +13,7 @@ import { runCluster } from '../sim-core/run/run.ts';
 
 const LESSONS = [...SCENARIOS, ...LIVE].map(withCachedBuilds);
 
-const LINKS = ['f44e75c', '9150c62', '09a683c', '45537a2'].flatMap((release) => {
+const LINKS = ['f0c7a47', 'f44e75c', '9150c62', '09a683c', '45537a2'].flatMap((release) => {
   const file = new URL(`testdata/links-${release}.json`, import.meta.url);
   return JSON.parse(readFileSync(file, 'utf8')).map((entry, index) => {
     return { ...entry, name: `${release}, line ${index + 2}: ${entry.link.split('?')[0]}` };
@@ -21,7 +21,7 @@ const LINKS = ['f44e75c', '9150c62', '09a683c', '45537a2'].flatMap((release) => 
 });
 
 test('the sample is complete', () => {
-  expect(LINKS).toHaveLength(1436);
+  expect(LINKS).toHaveLength(1928);
 });
 
 test.each(LINKS.map((one) => [one.name, one]))(
