@@ -1,12 +1,17 @@
 /** `lightcone site`, on a small stand-in for the built page. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { writeFileSync } from 'node:fs';
+import { renameSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WORKER_FILE } from '../../app/worker/offline/messages.ts';
 import { site } from './site.ts';
+
+vi.mock('node:fs', async (load) => {
+  const fs = await load();
+  return { ...fs, renameSync: vi.fn(fs.renameSync), writeFileSync: vi.fn(fs.writeFileSync) };
+});
 
 const LESSON = readFileSync('examples/lesson.ts', 'utf8');
 const PACK = {
@@ -41,11 +46,37 @@ beforeEach(() => {
     write(`dist/${path}`, path);
   }
 });
-afterEach(() => rmSync(root, { recursive: true }));
+afterEach(() => {
+  vi.resetAllMocks();
+  rmSync(root, { recursive: true });
+});
 
-test('a site has only the build, and the students’ copy of its course', () => {
+/** Every name below the root, with the text of each file. */
+const readAll = () =>
+  readdirSync(root, { recursive: true })
+    .toSorted()
+    .map((path) => [path, statSync(at(path)).isFile() && read(path)]);
+
+async function expectRefusal(message: string, ...args: string[]) {
+  const before = readAll();
+  const errors = [expect.stringContaining(message)];
+  expect(await run(...args)).toMatchObject({ exit: 2, errors });
+  expect(readAll()).toEqual(before);
+}
+
+function changeBuild() {
+  rmSync(at('dist/assets/a.js'));
+  write('dist/scripts/b.js', 'b');
+}
+
+/** Up to 0.4.0, the list has no hashes. */
+function removeHashes() {
+  write('site/.lightcone-site', read('site/.lightcone-site').replaceAll(/^\S+ /gm, ''));
+}
+
+test('a site has only the build, and the students’ copy of its course', async () => {
   const pack = write('pack.json', JSON.stringify(PACK));
-  const { out, exit } = run('--course', pack, '--address', 'https://host.test/a');
+  const { out, exit } = await run('--course', pack, '--address', 'https://host.test/a');
   expect(exit).toBe(0);
   expect(out).toContain('https://host.test/a/#/teach?pack=courses/bank.json');
   expect(readdirSync(at('site/courses'))).toEqual(['bank.json']);
@@ -60,12 +91,12 @@ test('a site has only the build, and the students’ copy of its course', () => 
   expect(course.title).toBe(PACK.title);
 });
 
-test('the worker lists each file with its hash, and a changed course is another build', () => {
-  const publish = (text: string) => {
-    run('--course', write('pack.json', JSON.stringify({ ...PACK, text })));
+test('the worker lists each file’s hash, and a changed course is another build', async () => {
+  const publish = async (text: string) => {
+    await run('--course', write('pack.json', JSON.stringify({ ...PACK, text })));
     return readSeal();
   };
-  const { id, files } = publish('First');
+  const { id, files } = await publish('First');
   const hash = (path: string) =>
     createHash('sha256')
       .update(read(`site/${path}`))
@@ -75,41 +106,46 @@ test('the worker lists each file with its hash, and a changed course is another 
   );
   expect(read('site/index.html')).toContain(`<meta name="lightcone-build" content="${id} `);
   expect(read(`site/${WORKER_FILE}`).split('\n').slice(1)).toEqual(['work();']);
-  expect(publish('First').id).toBe(id);
-  expect(publish('Second').id).not.toBe(id);
+  expect((await publish('First')).id).toBe(id);
+  expect((await publish('Second')).id).not.toBe(id);
 });
 
-test('a second run replaces its own files, and keeps the user’s', () => {
+test('a second run replaces its own files, and keeps the user’s', async () => {
   write('site/.git/HEAD');
-  run('--course', write('pack.json', JSON.stringify(PACK)));
+  await run('--course', write('pack.json', JSON.stringify(PACK)));
   const own = ['site/CNAME', 'site/courses/other.json', 'outside'].map((path) => write(path));
   write('site/.lightcone-site', `${read('site/.lightcone-site')}../outside\n`);
   rmSync(at('dist/assets/a.js'));
   write('dist/assets/b.js');
-  expect(run('--course', 'syllabus').out).toContain('#/teach?course=syllabus');
+  expect((await run('--course', 'syllabus')).out).toContain('#/teach?course=syllabus');
   expect(readdirSync(at('site/assets'))).toEqual(['b.js']);
   expect(readdirSync(at('site/courses'))).toEqual(['other.json']);
   expect([...own, at('site/.git/HEAD')].filter((path) => !existsSync(path))).toEqual([]);
 });
 
-test('it warns of a step that does not exist, and of solutions that the user has added', () => {
+test('it warns of an unknown step, and of solutions that the user has added', async () => {
   const steps = [PACK.steps[0], { lesson: 'live/raft' }, { lesson: 'raft/electoin' }];
-  expect(run('--course', 'syllabus').errors).toEqual([]);
+  expect((await run('--course', 'syllabus')).errors).toEqual([]);
   write('site/courses/more.json', JSON.stringify(PACK));
-  expect(run('--course', write('pack.json', JSON.stringify({ ...PACK, steps }))).errors).toEqual([
+  expect(
+    (await run('--course', write('pack.json', JSON.stringify({ ...PACK, steps })))).errors,
+  ).toEqual([
     expect.stringMatching(/step “raft\/electoin”\. Did you mean raft\/election/),
     expect.stringMatching(/more\.json has solutions/),
   ]);
 });
 
-test('it overwrites nothing that it did not write', () => {
+test('it overwrites nothing that it did not write', async () => {
   write('site/index.html', 'mine');
-  expect(run()).toMatchObject({ exit: 2, errors: [expect.stringContaining('did not write')] });
+  expect(await run()).toMatchObject({
+    exit: 2,
+    errors: [expect.stringContaining('did not write')],
+  });
   expect(read('site/index.html')).toBe('mine');
   rmSync(at('site/index.html'));
-  run();
+  await run();
   write('site/courses/bank.json', 'mine');
-  expect(run('--course', write('pack.json', JSON.stringify(PACK))).exit).toBe(2);
+  expect((await run('--course', write('pack.json', JSON.stringify(PACK)))).exit).toBe(2);
   expect(read('site/courses/bank.json')).toBe('mine');
 });
 
@@ -123,7 +159,92 @@ test.each([
   ['pack.json', () => run('--course', write('pack.json', '{'))],
   ['would be published', () => run('--course', write('site/pack.json', JSON.stringify(PACK)))],
   ['--address should be', () => run('--address', 'host.test')],
-])('a mistake gives “%s”, and no site', (message, attempt) => {
-  expect(attempt()).toMatchObject({ exit: 2, errors: [expect.stringContaining(message)] });
+])('a mistake gives “%s”, and no site', async (message, attempt) => {
+  expect(await attempt()).toMatchObject({ exit: 2, errors: [expect.stringContaining(message)] });
   expect(existsSync(at('site/index.html'))).toBe(false);
+});
+
+const OWN_FILES = ['404.html', 'index.html', 'assets/a.js', '.nojekyll', WORKER_FILE];
+
+test.each(OWN_FILES)('an edit of %s is refused until the file is moved away', async (path) => {
+  await run();
+  changeBuild();
+  write(`site/${path}`, `${read(`site/${path}`)} edited`);
+  await expectRefusal(`edited after it was written: ${at(`site/${path}`)}.`);
+  rmSync(at(`site/${path}`));
+  expect((await run()).exit).toBe(0);
+});
+
+test.each(['404.html', 'assets'])('a symbolic link in the place of %s stays', async (path) => {
+  await run();
+  renameSync(at(`site/${path}`), at('moved'));
+  symlinkSync(at('moved'), at(`site/${path}`));
+  await expectRefusal(`did not write ${at(`site/${path}`)}.`);
+});
+
+test.each(['scripts', 'scripts/b.js/notes'])('the user’s %s is not replaced', async (path) => {
+  await run();
+  changeBuild();
+  write(`site/${path}`, 'mine');
+  await expectRefusal(`did not write ${at('site/scripts')}`);
+});
+
+test('a site without hashes is replaced if its worker shows that it is unchanged', async () => {
+  await run();
+  removeHashes();
+  changeBuild();
+  expect((await run()).exit).toBe(0);
+  expect(['assets/a.js', 'scripts/b.js'].map((path) => existsSync(at(`site/${path}`)))).toEqual([
+    false,
+    true,
+  ]);
+});
+
+test.each(OWN_FILES)('a site without hashes keeps an edit of %s', async (path) => {
+  await run();
+  removeHashes();
+  write(`site/${path}`, `${read(`site/${path}`)} edited`);
+  await expectRefusal(`you may have edited ${at(`site/${path}`)} since`);
+});
+
+test.each([
+  ['write', writeFileSync, 7],
+  ['move', renameSync, 14],
+])('whichever %s fails, the earlier site stays whole', async (_, mock, calls) => {
+  await run();
+  changeBuild();
+  for (let failing = 1; failing <= calls; failing++) {
+    mock.mockReset();
+    const real = mock.getMockImplementation();
+    mock.mockImplementation((...args) => {
+      if (mock.mock.calls.length !== failing) return real(...args);
+      throw Object.assign(new Error('The disk is full'), { code: 'ENOSPC' });
+    });
+    await expectRefusal('(ENOSPC). The earlier site is unchanged.');
+  }
+  expect((await run()).exit).toBe(0);
+});
+
+test('Ctrl+C leaves no folder at first, and later the earlier site', async () => {
+  for (const state of ['Nothing was written.', 'The earlier site is unchanged.']) {
+    const others = process.listeners('SIGINT');
+    const refused = expectRefusal(`was interrupted. ${state}`);
+    process.listeners('SIGINT').find((one) => !others.includes(one))();
+    await refused;
+    expect((await run()).exit).toBe(0);
+  }
+});
+
+test('an edit during the write is kept', async () => {
+  await run();
+  const running = run();
+  write('site/404.html', 'mine');
+  expect((await running).exit).toBe(2);
+  expect(read('site/404.html')).toBe('mine');
+});
+
+test('the next run removes what a killed one has left', async () => {
+  write('site/.lightcone-unfinished-abc/new-0');
+  expect((await run()).exit).toBe(0);
+  expect(existsSync(at('site/.lightcone-unfinished-abc'))).toBe(false);
 });

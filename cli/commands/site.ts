@@ -14,7 +14,7 @@ import { listPublishedSolutions, listUnknownSteps } from '../site/warnings.ts';
 import { writeSite } from '../site/write-site.ts';
 
 /** @param page the folder of the page's build */
-export function site(args: readonly string[], page = PAGE): CommandResult {
+export async function site(args: readonly string[], page = PAGE): Promise<CommandResult> {
   const read = readArguments(args, getOptions('site'));
   if (!read.ok) return inputError(read);
   const { names, values } = read.value;
@@ -28,7 +28,7 @@ export function site(args: readonly string[], page = PAGE): CommandResult {
   if (!course.ok) return inputError(course);
   const options = { course: course.value, address: address.value };
   const { files, courseLink } = buildSite(readBuild(page), options);
-  const written = writeSite(folder, files);
+  const written = await writeSite(folder, files);
   if (!written.ok) return inputError(written);
   const lines = [`Wrote the site to ${printable(folder)}. Publish that folder on any static host.`];
   if (course.value) {

@@ -22,12 +22,12 @@ export const SITE = {
   summary: 'Writes the page as a static site, with your course',
   examples: ['site _site --course syllabus'],
   operands: '<folder>',
-  description: `Writes the page to a new or empty folder, or replaces its own earlier output.`,
+  description: `Writes the page to a new or empty folder, or replaces its own unchanged output.`,
   options: [
     value('course', 'file', 'A pack, published without solutions, or a built-in course'),
     value('address', 'url', 'The public address, for link previews'),
   ],
-  exits: { 2: 'the folder has other content or cannot be written' },
+  exits: { 2: 'the folder has other content, has an edited file or cannot be written' },
   guide: 'docs/guide/hosting.md',
 };
 

@@ -18,7 +18,7 @@ const NOT_SAVED = /^(?:\.|404\.html$|social-card\.png$|licenses[^/]*$|lightcone-
 /** Returns the two files that the seal changes. */
 export function sealBuild(files: SiteFiles): SiteFiles {
   const readText = (path: string): string => files.get(path)?.toString() ?? '';
-  const code = readText(WORKER_FILE).replace(/^const LIGHTCONE_BUILD = .*\n/, '');
+  const { code } = splitWorker(readText(WORKER_FILE));
   const others = [...files]
     .filter(([path]) => path !== 'index.html' && !NOT_SAVED.test(path))
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
@@ -36,6 +36,16 @@ export function sealBuild(files: SiteFiles): SiteFiles {
     ['index.html', page],
     [WORKER_FILE, Buffer.from(`const LIGHTCONE_BUILD = ${build};\n${code}`)],
   ]);
+}
+
+/** The seal is the worker's first line, or '' in a build that has none yet. */
+export function splitWorker(text: string): { readonly seal: string; readonly code: string } {
+  const [seal = ''] = /^const LIGHTCONE_BUILD = .*\n/.exec(text) ?? [];
+  return { seal, code: text.slice(seal.length) };
+}
+
+export function hashFile(content: Buffer): string {
+  return createHash('sha256').update(content).digest('base64');
 }
 
 /** Sets a `<meta>` that `app/ui/page/site.ts` reads. It precedes the page's first script. */
@@ -67,5 +77,5 @@ export function listFiles(folder: string): readonly string[] {
 }
 
 function describeFile([path, content]: readonly [string, Buffer]) {
-  return [path, createHash('sha256').update(content).digest('base64'), content.length] as const;
+  return [path, hashFile(content), content.length] as const;
 }

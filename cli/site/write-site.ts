@@ -1,49 +1,105 @@
 /**
- * Writer of a site's folder. A hidden file lists what it wrote, so that the next run replaces
- * exactly those files and keeps the user's own, such as `CNAME` or `.git`.
+ * Writer of a site's folder. It writes all files to a hidden folder first, and then moves them into
+ * place, so a full disk or Ctrl+C leaves the earlier site whole. The user's own files, such as
+ * `CNAME` or `.git`, never move.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmdirSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
-import { listFiles, type SiteFiles } from './seal-build.ts';
+import { catchInterrupts } from '../interrupts.ts';
+import { findEarlierSite, formatList, LIST, UNFINISHED, type ListEntry } from './earlier-site.ts';
+import { hashFile, type SiteFiles } from './seal-build.ts';
 
-const LIST = '.lightcone-site';
+/** The steps that take back what was done so far, the latest last. */
+type Undo = (() => void)[];
 
-export function writeSite(folder: string, files: SiteFiles): Result<null> {
+export async function writeSite(folder: string, files: SiteFiles): Promise<Result<null>> {
+  const interrupts = catchInterrupts();
+  const undo: Undo = [];
   try {
-    const earlier = findEarlierOutput(folder, files);
-    if (!earlier.ok) return earlier;
-    const write = (path: string, content: string | Buffer): void => {
-      mkdirSync(dirname(join(folder, path)), { recursive: true });
-      writeFileSync(join(folder, path), content);
-    };
-    // If this run is interrupted, the next one must recognise the files of both.
-    write(LIST, [...earlier.value, ...files.keys(), ''].join('\n'));
-    for (const path of earlier.value) rmSync(join(folder, path));
-    for (const [path, content] of files) write(path, content);
-    write(LIST, [...files.keys(), ''].join('\n'));
-    return ok(null);
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === undefined) throw error;
-    return err(`The site could not be written to ${folder} (${code}). Name another folder.`);
+    const written = await replaceSite(folder, files, undo, interrupts.signal);
+    if (!written.ok) for (const step of undo.toReversed()) step();
+    return written;
+  } finally {
+    interrupts.release();
   }
 }
 
-function findEarlierOutput(folder: string, files: SiteFiles): Result<readonly string[]> {
-  if (!existsSync(folder)) return ok([]);
-  if (!statSync(folder).isDirectory()) return err(`${folder} is a file. Name a folder.`);
-  if (readdirSync(folder).every((name) => name === '.git')) return ok([]);
-  if (!existsSync(join(folder, LIST))) {
-    return err(
-      `${folder} has files that “lightcone site” did not write. Name a new or empty folder.`,
-    );
+async function replaceSite(
+  folder: string,
+  files: SiteFiles,
+  undo: Undo,
+  signal: AbortSignal,
+): Promise<Result<null>> {
+  const name = printable(folder);
+  const state = existsSync(join(folder, LIST))
+    ? 'The earlier site is unchanged.'
+    : 'Nothing was written.';
+  try {
+    const before = findEarlierSite(folder, files);
+    if (!before.ok) return before;
+    createFolder(folder, undo);
+    removeUnfinished(folder);
+    const staging = mkdtempSync(join(folder, UNFINISHED));
+    undo.push(() => rmSync(staging, { recursive: true, force: true }));
+    for (const [index, content] of [...files.values()].entries()) {
+      writeFileSync(join(staging, `new-${index}`), content);
+      await setImmediate();
+      if (signal.aborted) return err(`Writing the site to ${name} was interrupted. ${state}`);
+    }
+    const earlier = findEarlierSite(folder, files);
+    if (!earlier.ok) return earlier;
+    moveIntoPlace({ folder, staging, files, earlier: earlier.value }, undo);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === undefined) throw error;
+    const advice = 'Check the free space and the permissions, or name another folder.';
+    return err(`The site could not be written to ${name} (${code}). ${state} ${advice}`);
   }
-  const listed = new Set(readFileSync(join(folder, LIST), 'utf8').split(/\r?\n/));
-  // Only paths that are found in the folder count, so an edited list cannot reach outside.
-  const present = listFiles(folder);
-  const foreign = present.find((path) => files.has(path) && !listed.has(path));
-  if (foreign === undefined) return ok(present.filter((path) => listed.has(path)));
-  return err(`“lightcone site” did not write ${join(folder, foreign)}. Move it, and try again.`);
+  removeUnfinished(folder);
+  return ok(null);
+}
+
+interface Replacement {
+  readonly folder: string;
+  readonly staging: string;
+  readonly files: SiteFiles;
+  readonly earlier: readonly ListEntry[];
+}
+
+function moveIntoPlace({ folder, staging, files, earlier }: Replacement, undo: Undo): void {
+  const move = (from: string, to: string): void => {
+    renameSync(from, to);
+    undo.push(() => renameSync(to, from));
+  };
+  const remove = (path: string): void =>
+    move(join(folder, path), join(staging, `old-${undo.length}`));
+  const put = (staged: string, path: string): void => {
+    if (existsSync(join(folder, path))) remove(path);
+    else createFolder(dirname(join(folder, path)), undo);
+    move(join(staging, staged), join(folder, path));
+  };
+  const entries = [...files].map(([path, content]): ListEntry => [path, hashFile(content)]);
+  writeFileSync(join(staging, 'both'), formatList([...earlier, ...entries]));
+  writeFileSync(join(staging, 'final'), formatList(entries));
+  // If the process is killed, the next run must recognise the files of both sites.
+  put('both', LIST);
+  for (const [index, [path]] of entries.entries()) put(`new-${index}`, path);
+  for (const [path] of earlier) if (!files.has(path)) remove(path);
+  put('final', LIST);
+}
+
+function createFolder(folder: string, undo: Undo): void {
+  if (existsSync(folder)) return;
+  createFolder(dirname(resolve(folder)), undo);
+  mkdirSync(folder);
+  undo.push(() => rmdirSync(folder));
+}
+
+function removeUnfinished(folder: string): void {
+  for (const name of readdirSync(folder))
+    if (name.startsWith(UNFINISHED)) rmSync(join(folder, name), { recursive: true, force: true });
 }
