@@ -2,10 +2,6 @@
  * Sharding (`--shard 3/8`) and the shard file format. Every machine splits the work in the same
  * way, so machines need no coordination.
  */
-import { createHash, randomUUID } from 'node:crypto';
-import { accessSync, constants, mkdirSync, renameSync, rmSync } from 'node:fs';
-import { statSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import manifest from '../package.json' with { type: 'json' };
 import { quoted } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
@@ -13,6 +9,7 @@ import type { Shard } from '../sim-core/jobs/job.ts';
 import { ENGINE_FORMAT } from '../sim-core/base/engine-format.ts';
 import { commandResult, inputError, type CommandResult } from './command-result.ts';
 import type { Arguments } from './arguments.ts';
+import { checkOutput, hashJson, writeOutput } from './output-file.ts';
 
 /** The parsed flags. `out` is the file to write, or null for standard output. */
 export interface Sharding {
@@ -58,7 +55,7 @@ const STAMP = {
   engine: ENGINE_FORMAT,
 };
 
-/** Returns null without `--shard`. Rejects an unwritable output file before any work starts. */
+/** Returns null without `--shard`. Checks the output file before any work starts. */
 export function parseSharding({ values }: Pick<Arguments, 'values'>): Result<Sharding | null> {
   const [typed, out = null] = [values.get('shard'), values.get('out')];
   if (typed === undefined) return out === null ? ok(null) : err('--out needs --shard.');
@@ -67,7 +64,7 @@ export function parseSharding({ values }: Pick<Arguments, 'values'>): Result<Sha
     const form = `i/n, such as 3/8, with i from 1 to n and n at most ${MAX_SHARDS}`;
     return err(`--shard should be ${form}, not ${quoted(typed)}.`);
   }
-  const error = out === null ? null : checkWritable(out);
+  const error = out === null ? null : checkOutput(out);
   return error === null ? ok({ shard: { part, of }, out }) : err(error);
 }
 
@@ -89,7 +86,7 @@ export function writeShard(
   const content = { ...STAMP, command, shard, asked, found, ...(source && { source }) };
   const text = escapeNonAscii(JSON.stringify({ ...content, sha256: computeChecksum(content) }));
   if (out === null) return commandResult(text);
-  const error = tryWriting(out, () => writeAtomically(out, `${text}\n`));
+  const error = writeOutput(out, `${text}\n`);
   if (error !== null) return inputError(error);
   return commandResult(`Wrote shard ${shard.part} of ${shard.of} to ${out}.`);
 }
@@ -135,45 +132,11 @@ function describeVersion({ lightcone, engine, version }: Fields): string {
 }
 
 function computeChecksum(content: object): string {
-  return createHash('sha256').update(JSON.stringify(content)).digest('hex');
+  return hashJson(JSON.stringify(content));
 }
 
 /** PowerShell's `>` decodes output with the machine's code page, so the file is pure ASCII. */
 function escapeNonAscii(json: string): string {
   const escaped = (one: string) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return json.replace(/[^ -~]/g, escaped);
-}
-
-/** Returns an error message if the file cannot be written. It creates the file's folder. */
-export function checkWritable(file: string): string | null {
-  return tryWriting(file, () => prepareOutput(file));
-}
-
-function prepareOutput(file: string): void {
-  mkdirSync(dirname(file), { recursive: true });
-  accessSync(dirname(file), constants.W_OK);
-  // The final rename would replace anything at that path, even a device.
-  const existing = statSync(file, { throwIfNoEntry: false });
-  if (file === '' || (existing && !existing.isFile())) throw new Error('it is not a file');
-}
-
-/** Writes atomically, by renaming a temporary file, so a killed process leaves no partial file. */
-function writeAtomically(file: string, text: string): void {
-  const unfinished = `${file}.${randomUUID()}.unfinished`;
-  try {
-    writeFileSync(unfinished, text, { flush: true });
-    renameSync(unfinished, file);
-  } finally {
-    rmSync(unfinished, { force: true });
-  }
-}
-
-export function tryWriting(file: string, write: () => void): string | null {
-  try {
-    write();
-    return null;
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    return `${quoted(file)} cannot be written (${code ?? message}).`;
-  }
 }

@@ -1,6 +1,5 @@
 /** `lightcone init [file]`: writes a starter protocol, or the starter file of an assignment. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { ASSIGNMENTS } from '../../scenarios/assignments/all.ts';
 import { listRules } from '../../sim-core/base/assignment.ts';
 import { printable, quoted } from '../../sim-core/base/quoted.ts';
@@ -10,6 +9,7 @@ import { readArguments } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';
 import { findAssignment, readBuiltIn } from '../assignments.ts';
 import { commandResult, inputError, type CommandResult } from '../command-result.ts';
+import { writeOutput } from '../output-file.ts';
 import { PACKAGE_ROOT } from '../package-root.ts';
 import { formatCommand } from '../protocol/format-command.ts';
 import { readSource } from '../protocol/load.ts';
@@ -33,15 +33,8 @@ export function init(args: readonly string[]): CommandResult {
   if (!/\.m?ts$/.test(file)) {
     return inputError(`The file’s name should end in .ts, such as mine.ts, not ${quoted(file)}.`);
   }
-  try {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, starter.value.source, { flag: 'wx' });
-  } catch (error) {
-    const { code, syscall } = error as NodeJS.ErrnoException;
-    const isTaken = code === 'EEXIST' && syscall === 'open';
-    const problem = isTaken ? 'already exists' : `cannot be written (${code})`;
-    return inputError(`${printable(file)} ${problem}. Name another file.`);
-  }
+  const error = writeOutput(file, starter.value.source);
+  if (error !== null) return inputError(error);
   return commandResult(starter.value.paragraphs.join('\n\n'));
 }
 

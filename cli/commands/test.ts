@@ -1,5 +1,4 @@
 /** `lightcone test`: tests a program that speaks Maelstrom's protocol. */
-import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline } from '../../programs/prepare.ts';
@@ -9,8 +8,9 @@ import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Shard } from '../../sim-core/jobs/job.ts';
 import { readCount } from '../arguments.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
+import { checkOutput, sealRecording, writeOutput } from '../output-file.ts';
 import { formatCommand } from '../protocol/format-command.ts';
-import { checkWritable, parseSharding, tryWriting, writeShard } from '../shard-file.ts';
+import { parseSharding, writeShard } from '../shard-file.ts';
 import { throttleProgress, type Terminal } from '../terminal.ts';
 import { findWorker, MAX_CORES, ThreadPool } from '../threads/pool.ts';
 import { readTestArguments, toTypedCommand } from './test/arguments.ts';
@@ -81,7 +81,7 @@ function findRefusal({ bin, names, values, switches }: TestArguments): string | 
     return switches.has('open')
       ? 'A shard has no figure. Use --open with the command that merge prints.'
       : null;
-  return out === undefined ? null : checkWritable(out);
+  return out === undefined ? null : checkOutput(out);
 }
 
 async function runTest(request: TestRequest, execution: Execution): Promise<Result<TestPart>> {
@@ -166,7 +166,7 @@ async function showFigure(
     explanations.find((one) => one.seed === seed)?.recording ?? err('The run did not repeat.');
   if (!figure.ok) return { ...result, errors: [`There is no figure. ${figure.error}`] };
   const out = values.get('out');
-  const error = out === undefined ? null : tryWriting(out, () => writeFileSync(out, figure.value));
+  const error = out === undefined ? null : writeOutput(out, sealRecording(figure.value));
   if (error !== null) return { ...result, errors: [error], exit: 2 };
   if (!switches.has('open'))
     return {
