@@ -42,13 +42,15 @@ test.each([
   expect(JSON.parse(writeRecording(recording.value).value)).toMatchObject(fields);
 });
 
-test.each(['pack.json', '../files-f44e75c/pack.json', '../files-f44e75c/pack-with-solutions.json'])(
-  'the course %s opens',
-  (name) => {
-    const { text, fields } = load(name);
-    expect(readPack(text).value).toMatchObject({ pack: fields, notices: [] });
-  },
-);
+test.each([
+  'pack.json',
+  '../files-f44e75c/pack.json',
+  '../files-f44e75c/pack-with-solutions.json',
+  '../files-f0c7a47/pack.json',
+])('the course %s opens', (name) => {
+  const { text, fields } = load(name);
+  expect(readPack(text).value).toMatchObject({ pack: fields, notices: [] });
+});
 
 test('the answers open and get the same marks', () => {
   const { text, fields } = load('answers.json');
@@ -63,9 +65,17 @@ test('the answers open and get the same marks', () => {
   });
 });
 
+test('answers to typed and generated sketches get the same marks', () => {
+  const files = ['../files-f0c7a47/pack.json', '../files-f0c7a47/answers.json'];
+  expect(lightcone('grade', '--pack', ...files).students).toMatchObject([
+    { marks: ['wrong', 'right', 'wrong', null, 'wrong', null], points: 1.83, flags: [] },
+  ]);
+});
+
 test.each([
   ['that tick possible outcomes', '../files-9150c62/answers.json'],
   ['with code', '../files-f44e75c/answers.json'],
+  ['to sketches', '../files-f0c7a47/answers.json'],
 ])('answers %s open', (_, name) => {
   const { text, fields } = load(name);
   expect(readAnswers(text).value).toMatchObject({ handed: fields, notices: [] });

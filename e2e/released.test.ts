@@ -12,6 +12,8 @@ const STORED = readJson('storage-09a683c.json') as StoredValues;
 const WITH_CODE = readJson('storage-9150c62.json');
 /** A course with its own lesson and assignment, as its author and a student left it. */
 const OWN_COURSE = readJson('storage-f44e75c.json');
+/** A course of sketches, an unchecked reply at `sketchLink`, and two drafts of protocols. */
+const SKETCHES = readJson('storage-f0c7a47.json');
 
 freshTest('stored packs, answers, name and draft are used', async ({ page }) => {
   await restoreStorage(page);
@@ -85,6 +87,26 @@ freshTest('a stored course with code keeps its progress, answers and draft', asy
 
   await open(page, '#/teach?make');
   await expectReleasedPacks(page);
+});
+
+freshTest('stored sketches, replies and playground drafts are used', async ({ page }) => {
+  await restoreStorage(page, SKETCHES);
+  await open(page, SKETCHES.sketchLink);
+  await expect(page.getByRole('textbox', { name: 'Vector stamp of a' })).toHaveValue('1,0');
+
+  const { pack, answers } = readJson('files-f0c7a47/answers.json');
+  await open(page, `#/teach?course=${pack}`);
+  await expect(page.getByText('Score: 50%.')).toBeVisible();
+  expect(JSON.parse(await saveFile(page, 'Save as a file'))).toMatchObject({ pack, answers });
+  await open(page, '#/teach?make');
+  const saved = JSON.parse(await saveFile(page, 'Save for students'));
+  expect(saved).toMatchObject(readJson('files-f0c7a47/pack.json'));
+
+  await open(page, SKETCHES.link);
+  expect(await getFingerprint(page)).toBe(SKETCHES.fingerprint);
+  await page.getByRole('button', { name: 'Drafts', exact: true }).click();
+  const drafts = page.getByRole('dialog', { name: 'Drafts' }).getByRole('listitem');
+  await expect(drafts).toHaveText([/^Second/, /^Ping/]);
 });
 
 test('a released course with code opens, and saving it loses nothing', async ({ page }) => {
