@@ -64,7 +64,9 @@ export function openTrace(data: TraceData): Trace {
   const kind = (index: number): EventKind => EVENT_KINDS[data.kind[index] ?? 0] ?? 'note';
   const detail = (index: number) => data.detail[index] ?? 0;
   const words = data.guide?.words;
-  const stateAt = openStates(data, valueOf);
+  // The index of the states costs a pass over the whole run, and many readers need only events.
+  let states: StateAt | undefined;
+  const stateAt: StateAt = (lane, event) => (states ??= openStates(data, valueOf))(lane, event);
   const unfolded = data.nodes.map(({ group }) => data.guide?.unfolds?.includes(group) ?? false);
   /** The peer of a call between threads is the calling thread. */
   const getThreads = ({ node, part, peer, peerPart, cause }: TraceEvent, lane: number) => {
