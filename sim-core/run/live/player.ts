@@ -4,6 +4,7 @@ import { ok, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
+import type { TraceData } from '../../trace/columns.ts';
 import type { LiveAction } from './actions.ts';
 import { narrateLesson } from './captions/lessons/narrator.ts';
 import { createLiveServer, type LiveServer } from './server.ts';
@@ -16,24 +17,29 @@ import {
 } from './view.ts';
 
 export class LivePlayer {
+  readonly setup: LiveSetup;
   spec: RunSpec;
+  /** The trace of the whole run. `view` has only a window of it. */
+  trace: TraceData;
 
   private constructor(
     private readonly serve: (request: LiveRequest) => ReturnType<LiveServer>,
+    private readonly getServedTrace: () => TraceData,
     requested: RunSpec,
     public view: LiveView,
-    readonly setup: LiveSetup,
   ) {
+    assert(view.setup !== undefined, 'a view has the setup that was requested');
+    this.setup = view.setup;
     this.spec = applyView(requested, view);
+    this.trace = getServedTrace();
   }
 
   static start(scenarios: readonly Scenario[], spec: RunSpec): Result<LivePlayer> {
-    const server = createLiveServer();
+    let served: TraceData;
+    const server = createLiveServer((trace) => void (served = trace));
     const serve = (request: LiveRequest) => server(scenarios, request, narrateLesson);
     const view = serve({ spec, needsSetup: true });
-    if (!view.ok) return view;
-    assert(view.value.setup !== undefined, 'a view has the setup that was requested');
-    return ok(new LivePlayer(serve, spec, view.value, view.value.setup));
+    return view.ok ? ok(new LivePlayer(serve, () => served, spec, view.value)) : view;
   }
 
   act(...actions: readonly (LiveAction | string)[]): Result<LiveView> {
@@ -55,7 +61,10 @@ export class LivePlayer {
 
   private move(request: LiveRequest): Result<LiveView> {
     const view = this.serve(request);
-    if (view.ok) [this.spec, this.view] = [applyView(request.spec, view.value), view.value];
+    if (!view.ok) return view;
+    this.spec = applyView(request.spec, view.value);
+    this.view = view.value;
+    this.trace = this.getServedTrace();
     return view;
   }
 }

@@ -47,7 +47,8 @@ export type LiveServer = (
   narrateScript?: NarrateScript,
 ) => Result<LiveView>;
 
-export function createLiveServer(): LiveServer {
+/** @param onTrace gets the whole trace behind each view, which has only a window of it */
+export function createLiveServer(onTrace?: (whole: TraceData) => void): LiveServer {
   let latest: Session | null = null;
   return (scenarios, request, narrateScript) => {
     const { spec } = request;
@@ -62,7 +63,7 @@ export function createLiveServer(): LiveServer {
       if (!started.ok) return started;
       latest = started.value;
     }
-    return latest.serve(request);
+    return latest.serve(request, onTrace);
   };
 }
 
@@ -127,7 +128,7 @@ class Session {
     return { until: Math.min(this.run.now, ...undone), times: this.run.breachTimes };
   }
 
-  serve(request: LiveRequest): Result<LiveView> {
+  serve(request: LiveRequest, onTrace?: (whole: TraceData) => void): Result<LiveView> {
     const { spec, actions = [], at, span: length = 0, needsSetup, settles } = request;
     const { run, prepared } = this;
     const { pace } = this.settings;
@@ -153,6 +154,7 @@ class Session {
       );
       return { ...verdict, at: time, ...(isObserved && { isObservation: true as const }) };
     });
+    onTrace?.(whole);
     const episode = this.episodes.cut(whole, listActionTimes(this.spec), now);
     return ok({
       ends: run.now,
