@@ -43,7 +43,13 @@ test('openLesson shows a crowded run alike in a new page and in a used one', asy
   expect((await openLesson('raft/figure-8?seed=930')).url()).toBe(first);
 });
 
-test('openLesson warns of a broken link, and still resolves', async ({ openLesson }, info) => {
+test('openLesson refuses a broken link', async ({ openLesson }) => {
+  await expect(openLesson('store/counter?variant=nope')).rejects.toThrow('no variant “nope”');
+});
+
+const laxTest = test.extend({ strict: false });
+
+laxTest('without “strict”, openLesson warns and resolves', async ({ openLesson }, info) => {
   const warn = async (link: string) => {
     const before = info.annotations.length;
     await openLesson(link);

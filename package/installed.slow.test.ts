@@ -236,7 +236,7 @@ test('a saved test passes in an outside project, and fails if its claim is inver
 const ACCIDENT = `import { expect, test } from 'lightcone/playwright';
 for (const strict of [false, true]) {
   test.describe(() => {
-    if (strict) test.use({ strict });
+    if (!strict) test.use({ strict });
     test('strict is ' + strict, async ({ scenario }) => {
       await scenario.open('live/store', { show: false });
       await scenario.advanceTo(20000);
@@ -245,7 +245,7 @@ for (const strict of [false, true]) {
   });
 }`;
 
-test('the manual’s tests need no browser, and “strict” makes a warning an error', async () => {
+test('the manual’s tests need no browser, and “strict: false” allows an accident', async () => {
   const reference = readFileSync(join(root, 'docs/reference/playwright.md'), 'utf8');
   const blocks = [...reference.matchAll(/^```ts\n(.*?)^```$/gms)];
   const guide = readFileSync(join(root, 'docs/guide/playwright.md'), 'utf8');

@@ -56,7 +56,8 @@ describe('toHappen and toAvoid', () => {
     await scenario.finish();
     expect(() => expect(scenario).toAvoid('acknowledged-write-lost')).toThrow('has read “k”');
     expect(scenario).toAvoid('acknowledged-write-lost', { allowUnexercised: true });
-    expect(scenario).toHold('acknowledged-write-lost');
+    expect(() => expect(scenario).toHold('acknowledged-write-lost')).toThrow('has read “k”');
+    expect(() => expect(scenario).not.toViolate('acknowledged-write-lost')).toThrow('has read');
     if (scenario.nodeState('server').is === 'down') await scenario.restart('server');
     await scenario.perform('get k');
     await scenario.finish();
@@ -128,6 +129,162 @@ describe('toHold() of a protocol that waits', () => {
     expect(scenario.operations().at(-1).outcome).toBe('info');
     expect(scenario).toHold();
   });
+});
+
+describe('a claim that nothing exercised', () => {
+  const createTill = (more = '') =>
+    toProtocol(`
+      const till = sim.role('till', { state: { sum: 0 } });
+      till.on('pay', (me, { coins }) => { if (coins <= 5) me.state.sum += coins; });
+      const guest = sim.role('guest');
+      guest.command('pay', (me) => me.send(till, 'pay', { coins: 9 }));
+      sim.always('small sum', () => till.state.sum <= 5);
+      sim.atEnd('no debt', () => till.state.sum >= 0);
+      sim.possible('rich', () => till.state.sum > 5);
+      ${more}`);
+  const CHECKS = [
+    (scenario, ...options) => expect(scenario).toHold('small sum', ...options),
+    (scenario, ...options) => expect(scenario).toHold('no debt', ...options),
+    (scenario, ...options) => expect(scenario).toHold(...options),
+    (scenario, ...options) => expect(scenario).not.toViolate('small sum', ...options),
+    (scenario, ...options) => expect(scenario).not.toHappen('rich', ...options),
+    (scenario, ...options) => expect(scenario).toHappen('no debt', ...options),
+  ];
+  const pay = (scenario) => scenario.command('guest', 'pay');
+
+  test.each([
+    ['nothing happens', '', () => {}],
+    ['only another node works', 'guest.repeat((me) => me.sleep(100));', () => {}],
+    ['the node only restarts', '', (one) => one.perform('crash till; restart till')],
+  ])('is refused if %s', async (_, more, act) => {
+    const scenario = await openStrict(createTill(more), { until: 0 });
+    await act(scenario);
+    await scenario.finish();
+    for (const check of CHECKS) {
+      expect(() => check(scenario)).toThrow(/never exercised.*at till.*allowUnexercised/);
+      check(scenario, { allowUnexercised: true });
+    }
+  });
+
+  test.each([
+    ['a handler refuses its input', '', pay],
+    [
+      'the node’s start changes its state',
+      'till.onStart((me) => { me.state.sum = 1; });',
+      () => {},
+    ],
+  ])('differs from one where %s', async (_, more, act) => {
+    const scenario = await openStrict(createTill(more), { until: 0 });
+    await act(scenario);
+    expect(scenario).toHold('small sum', { soFar: true });
+    await scenario.finish();
+    for (const check of CHECKS) check(scenario);
+  });
+
+  test('is a guarantee whose only input is lost, but not an event that needs it', async () => {
+    const scenario = await openStrict(createTill(), { until: 0 });
+    await pay(scenario);
+    await scenario.drop({ to: 'till' });
+    await scenario.finish();
+    expect(() => expect(scenario).toHold('small sum')).toThrow('never exercised');
+    expect(scenario).not.toHappen('rich');
+  });
+
+  test('differs from a claim about crashes in a run with a crash', async () => {
+    const claim = "sim.always('one is up', () => till.nodes[0].isUp || guest.nodes[0].isUp);";
+    const scenario = await openStrict(createTill(claim), { until: 0 });
+    expect(() => expect(scenario).toHold('one is up')).toThrow('never exercised');
+    await scenario.crash('till');
+    expect(scenario).toHold('one is up');
+  });
+
+  test.each(['store', 'kvs', 'rpc'])('fails toHold() on an idle live/%s', async (system) => {
+    const scenario = await openStrict(`live/${system}`);
+    await scenario.finish();
+    expect(() => expect(scenario).toHold()).toThrow('exercised no');
+  });
+});
+
+describe('the end of a run', () => {
+  const createCounter = (more) =>
+    toProtocol(`
+      const a = sim.role('a', { state: { n: 0 } });
+      a.repeat((me) => { me.sleep(900); me.state.n++; });
+      sim.always('few', () => a.state.n < 3);
+      sim.always('not negative', () => a.state.n >= 0);
+      ${more}`);
+
+  test('hides no violation, unless the protocol or the test has chosen it', async () => {
+    const scenario = await openStrict(createCounter(''));
+    expect(() => expect(scenario).toHold('few')).toThrow(/cut off at 2000 ms.*sim.duration/);
+    expect(scenario).toHold('not negative');
+    expect(await openStrict(createCounter('sim.duration(2000);'))).toHold('few');
+    await scenario.finish('1ms');
+    expect(scenario).toHold('few');
+  });
+
+  test('hides no error that a handler is about to have', async () => {
+    const failing = "sim.role('b').run((me) => { me.sleep(1500); throw new Error('Oops'); });";
+    const scenario = await openStrict(createCounter(failing), { until: '1s' });
+    expect(() => expect(scenario).toHold('not negative')).toThrow(/b fails.*Oops/);
+    expect(scenario).toHold('not negative', { soFar: true });
+  });
+
+  test('leaves nothing for a later fault to disturb', async () => {
+    const STARTER = new URL('../../examples/starter.ts', import.meta.url);
+    const crash = async (options) => {
+      const scenario = await openStrict(STARTER, { faults: false, ...options });
+      await scenario.perform('crash bank', 'restart bank');
+      await scenario.finish();
+      return scenario;
+    };
+    const late = await crash({});
+    expect(() => expect(late).toHold()).toThrow(/after the run had ended.*until/);
+    expect(late).toHold({ allowUnexercised: true });
+    await late.perform('deposit 5');
+    await late.finish();
+    expect(late).toHold();
+    expect(await crash({ until: '1ms' })).toHold();
+  });
+});
+
+test.each([
+  ['advance', (one) => one.advance(500), 'no unit'],
+  ['advance with a text', (one) => one.advance('500'), 'no unit'],
+  ['advanceTo with a text', (one) => one.advanceTo('5000000'), 'no unit'],
+  ['within', (one) => one.drop({}, { within: 500 }), 'no unit'],
+  ['every', (one) => one.advanceUntil(() => true, { every: 5 }), 'no unit'],
+  ['finish', (one) => one.finish(500), 'no unit'],
+  ['a latency', (one) => one.network({ latency: [5, 20] }), 'no unit'],
+  ['a single latency', (one) => one.network({ latency: '5ms' }), 'two times'],
+  ['an empty change', (one) => one.network({}), 'needs “loss”'],
+  ['two nodes', (one) => one.crash('A', 'B'), 'one node'],
+  ['a partial repair', (one) => one.heal('A'), 'every partition'],
+  ['an async condition', (one) => one.advanceUntil(async () => true), 'Remove “async”'],
+  ['a truthy condition', (one) => one.advanceUntil(() => one.messages()), 'comparison'],
+  ['a message’s number', async (one) => one.messages({ number: 0 }), 'counts from 1'],
+  ['a client', async (one) => one.operations('Z'), 'no node “Z”'],
+  ['an option', async (one) => expect(one).toHold({ soFar: 'no' }), 'true or false'],
+])('a mistake in %s is refused', async (_, act, message) => {
+  const scenario = await openStrict('live/store');
+  await expect(act(scenario)).rejects.toThrow(message);
+});
+
+test('a number in the test is no returned time, even if the two are equal', async () => {
+  const LIMIT = 2_000;
+  const scenario = await openStrict(ORDER, { until: '2ms' });
+  const { now } = scenario;
+  expect(now).toBe(2000);
+  await expect(scenario.advanceTo(2000)).rejects.toThrow('no unit');
+  await expect(scenario.advanceTo(LIMIT)).rejects.toThrow('no unit');
+  await expect(scenario.advanceTo(now + 1000)).rejects.toThrow('computed time');
+  expect(() => scenario.nodeState('shop', 2000)).toThrow('no unit');
+  await scenario.advance(0);
+  await scenario.advanceTo(now + 1);
+  await scenario.advanceTo(`${now + 1000}us`);
+  expect(scenario.nodeState('shop', now).is).toBe('up');
+  await expect(scenario.open(ORDER, { seed: 1, until: 2000 })).rejects.toThrow('no unit');
+  await scenario.open(ORDER, { until: now });
 });
 
 test('a bare time warns, unless it comes from a result', async () => {

@@ -31,9 +31,15 @@ export function advanceUntil(
 function evaluate(condition: () => unknown): boolean | VacantAliasError {
   try {
     const isMet = condition();
-    // A promise would count as true.
     if (typeof isMet === 'boolean') return isMet;
-    throw new InputError('A condition should return true or false.');
+    if (isMet instanceof Promise) {
+      // Its own error would only repeat this one, after the test has ended.
+      isMet.catch(() => undefined);
+      throw new InputError('A condition should return true or false at once. Remove “async”.');
+    }
+    throw new InputError(
+      'A condition should return true or false. Write a comparison, such as “list.length > 0”.',
+    );
   } catch (error) {
     if (error instanceof VacantAliasError) return error;
     throw error;

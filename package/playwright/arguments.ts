@@ -3,6 +3,7 @@ import { formatList } from '../../sim-core/base/format.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
 import { InputError } from '../input-error.ts';
+import { isPlainObject } from './read-data.ts';
 import type { Duration, MessageQuery, Time } from './scenario-types.ts';
 
 const DURATION = /^(\d{1,12})(?:\.(\d+?)0*)? ?(us|ms|s|min|h|d)$/;
@@ -10,9 +11,14 @@ const DECIMALS: Readonly<Record<string, number>> = { us: 0, ms: 3, s: 6, min: 6,
 const SECONDS: Readonly<Record<string, number>> = { min: 60, h: 3600, d: 86_400 };
 
 /** A bare number is rejected, because its author may mean milliseconds. */
-export function parseDuration(duration: Duration): Micros {
+export function parseDuration(duration: Duration | 0): Micros {
+  if (duration === 0) return 0;
   const [, whole, fraction = '', unit = ''] = DURATION.exec(duration) ?? [];
   const decimals = DECIMALS[unit] ?? 0;
+  if (/^\d+(?:\.\d+)?$/.test(duration))
+    throw new InputError(
+      `The time ${duration} has no unit. Write it with a unit, as in '${duration}ms'.`,
+    );
   if (whole === undefined || fraction.length > decimals) {
     const expected = 'whole microseconds with a unit, such as “250ms” or “1.5s”';
     throw new InputError(`A duration should be ${expected}, not ${quoted(duration)}.`);
@@ -57,6 +63,12 @@ export function checkQuery(method: string, query: MessageQuery): MessageQuery {
     if (given.has(field) && !isOfType(value, type, field))
       throw new InputError(`“${field}” should have the type ${type}, but is ${quoted(value)}.`);
   }
+  const { number = 1, copy = 0, body = {} } = query;
+  if (!Number.isInteger(number) || number < 1)
+    throw new InputError(`“number” counts from 1, so it cannot be ${number}.`);
+  if (!Number.isInteger(copy) || copy < 0)
+    throw new InputError(`“copy” counts from 0, so it cannot be ${copy}.`);
+  if (!isPlainObject(body)) throw new InputError('“body” should be an object with fields.');
   return query;
 }
 

@@ -2,20 +2,17 @@
 import { formatList } from '../../sim-core/base/format.ts';
 import { formatUsage } from '../../sim-core/lesson/commands.ts';
 import type { Variant } from '../../sim-core/lesson/lesson.ts';
-import { isLiveId, listVariantBugs } from '../../sim-core/lesson/live.ts';
+import { isLiveId } from '../../sim-core/lesson/live.ts';
 import { chooseMatcher } from '../../sim-core/run/live/decided.ts';
-import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { withoutEdits } from '../../sim-core/spec/spec.ts';
-import type { TraceEvent } from '../../sim-core/trace/event.ts';
-import { InputError } from '../input-error.ts';
 import { describeMessageTypes } from './messages.ts';
+import { listMainVariants, listSampleSends } from './sample-sends.ts';
 import type { NodeState, PartState } from './scenario-types.ts';
-import { TestRun } from './test-run.ts';
+import type { TestRun } from './test-run.ts';
 
 export function describeRun(run: TestRun): string {
-  const { variants: all, parameters } = run.prepared.scenario.lesson;
-  // A live system also has a variant for each combination of its bugs.
-  const variants = all.filter(({ id }) => listVariantBugs(id).length < 2);
+  const { parameters } = run.prepared.scenario.lesson;
+  const variants = listMainVariants(run);
+  const sends = [...run.previewEnd().readLog().listSends(), ...listSampleSends(run)];
   const { nodes, aliases, commands } = run.look().status;
   const sections = {
     Variants: variants.map(({ id, kind, rule }) =>
@@ -25,7 +22,7 @@ export function describeRun(run: TestRun): string {
     Nodes: [nodes.map(({ name }) => name).join(', ')],
     Aliases: Object.keys(aliases),
     Commands: commands.map((one) => `${one.node} ${formatUsage(one)}`),
-    Messages: describeMessageTypes(listSampleSends(run, variants)),
+    Messages: describeMessageTypes(sends),
     Claims: describeClaims(run, variants),
     // These lines are long, and few tests need them.
     States: nodes.flatMap(({ name }) => describeNode(run.readNode(name))),
@@ -52,30 +49,6 @@ function describeClaims(run: TestRun, variants: readonly Variant[]): string[] {
     const isShared = isLiveId(run.getSpec().scenario) || [0, variants.length].includes(ids.length);
     return `${matcher}('${name}')${isShared ? '' : `, only in ${formatList(ids)}`}`;
   });
-}
-
-/** One run may end before it sends every type, and a live system waits for commands. */
-function listSampleSends(run: TestRun, variants: readonly Variant[]): TraceEvent[] {
-  const spec = withoutEdits(run.getSpec());
-  const samples = isLiveId(spec.scenario)
-    ? [giveEachCommand(run.copy(spec))]
-    : variants.flatMap(({ id: variant }) => {
-        const prepared = prepareRun([run.prepared.scenario], { ...spec, variant });
-        return prepared.ok ? new TestRun(prepared.value, {}, true) : [];
-      });
-  return [run, ...samples].flatMap((one) => one.previewEnd().listEvents('send'));
-}
-
-function giveEachCommand(run: TestRun): TestRun {
-  for (const { node, name, args } of run.look().status.commands) {
-    try {
-      run.act([{ type: 'command', node, name, args: args.map(({ example = '' }) => example) }]);
-    } catch (error) {
-      // A system may refuse an example, such as the removal of a node that is no member.
-      if (!(error instanceof InputError)) throw error;
-    }
-  }
-  return run;
 }
 
 function describeNode(node: NodeState): string[] {

@@ -1,10 +1,12 @@
 /** Reasons why a claim may hold only by accident. Each is found by running a copy of the run on. */
 import { formatList } from '../../sim-core/base/format.ts';
+import { formatTime } from '../../sim-core/base/time.ts';
 import { DEADLOCK } from '../../sim-core/lesson/scenario.ts';
 import { isDecided } from '../../sim-core/run/live/decided.ts';
 import { buildCluster, runCluster } from '../../sim-core/run/run.ts';
 import { findSteps } from '../../sim-core/run/steps.ts';
-import { MAX_END } from '../../sim-core/spec/spec.ts';
+import { mayMatch } from '../../sim-core/spec/protocol-code.ts';
+import { MAX_END, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { isLeftOpen } from '../../sim-core/trace/event.ts';
 import type { Operation } from './scenario-types.ts';
 import type { TestRun } from './test-run.ts';
@@ -26,6 +28,33 @@ export function findEarlyCheck(run: TestRun, claims: readonly string[]): string 
   return `The verdict on “${broken.claim}” changes when the run goes on. ${broken.sentence}`;
 }
 
+/** Says what goes wrong in a user's protocol beyond the part that has run, or returns null. */
+export function findLaterFailure(present: TestRun, claims: readonly string[]): string | null {
+  const { code } = present.getSpec();
+  if (code === undefined || findSteps(present.getSpec())) return null;
+  const run = present.previewEnd();
+  const { verdicts, ended, spec } = run.record();
+  const failure = verdicts.find((one) => one.code === 'handler-error' || one.claim === BOUNDED);
+  if (failure)
+    return `The run does not reach its end. ${failure.sentence} Fix the protocol’s code.`;
+  // An end that the test or the protocol has chosen stands, but the default one is arbitrary.
+  if (ended !== 'planned' || spec.ends !== undefined || mayMatch(code, [/\bduration\(/]))
+    return null;
+  const broken = extend(run)
+    .record()
+    .verdicts.find(({ claim, kind, outcome, code: cause }) => {
+      const isViolated = kind !== 'eventually' && outcome === 'violated' && cause === undefined;
+      return isViolated && claims.includes(claim);
+    });
+  if (!broken) return null;
+  return (
+    `The run is cut off at ${formatTime(run.getNow())}, and the verdict on “${broken.claim}” ` +
+    `changes after that. ${broken.sentence} Set the length of the run with sim.duration.`
+  );
+}
+
+const BOUNDED = 'run-is-bounded';
+
 /**
  * Says what waits forever in a user's protocol, or returns null. A fault that is never repaired
  * explains a wait, and so does the end of a busy run. Lessons have claims of their own for this.
@@ -45,15 +74,25 @@ export function findEndlessWait(present: TestRun): string | null {
 function listStuck(run: TestRun): Pick<Operation, 'node' | 'name'>[] {
   const open = run.listEvents('end').filter(isLeftOpen);
   if (open.length === 0) return [];
-  const extra = Math.max(run.getNow(), run.prepared.cluster.ends ?? 0, LEAST_PATIENCE);
-  const longer = run.copy({ ...run.getSpec(), ends: Math.min(run.getNow() + extra, MAX_END) });
-  return longer
+  return extend(run)
     .listEvents('end')
     .filter((end) => isLeftOpen(end) && open.some(({ cause }) => cause === end.cause))
     .map(({ node, type }) => ({ node, name: type }));
 }
 
-/** An operation gets at least this many more microseconds to return. */
+const extensions = new WeakMap<RunSpec, TestRun>();
+
+/** Returns a copy of an ended run that lasts at least twice as long. */
+function extend(run: TestRun): TestRun {
+  const spec = run.getSpec();
+  const extra = Math.max(run.getNow(), run.prepared.cluster.ends ?? 0, LEAST_PATIENCE);
+  const ends = Math.min(run.getNow() + extra, MAX_END);
+  const longer = extensions.get(spec) ?? run.copy({ ...spec, ends });
+  extensions.set(spec, longer);
+  return longer;
+}
+
+/** A longer run gets at least this many more microseconds. */
 const LEAST_PATIENCE = 10_000_000;
 
 function findDeadlock(run: TestRun): string | null {

@@ -80,27 +80,42 @@ describe('messages', () => {
   test('a wait in vain lists the messages, and changes nothing', async () => {
     const scenario = await openStrict(createPings(''), { until: 0 });
     const { link } = scenario;
-    await expect(scenario.waitForMessage({ message: 'pong' })).rejects.toThrow(
+    await expect(scenario.waitForMessage({ message: 'ping', from: 'b' })).rejects.toThrow(
       'ping { n } from a to b',
     );
-    await expect(scenario.drop({ from: 'a', to: 'b' })).rejects.toThrow('To wait for one');
+    await expect(scenario.drop({ from: 'b', to: 'a' })).rejects.toThrow('within 10 s');
     await expect(scenario.drop({ from: undefined })).rejects.toThrow('“from” should');
     expect(scenario.link).toBe(link);
     expect(await scenario.waitForMessage({})).toMatchObject({ number: 1 });
   });
 
-  test('drop waits for the first reply to a pending call, and for nothing else', async () => {
-    const scenario = await openStrict('live/rpc', { variant: 'no-keys' });
-    const reply = { from: 'S', to: 'A' };
-    await expect(scenario.drop(reply)).rejects.toThrow('To wait for one');
-    await scenario.command('A', 'deposit', 5);
-    const { link } = scenario;
-    await expect(scenario.drop({ ...reply, message: 'x' })).rejects.toThrow('None followed');
-    expect(scenario.link).toBe(link);
-    await scenario.drop(reply);
-    await expect(scenario.drop(reply)).rejects.toThrow('To wait for one');
+  test('drop and hold wait, and give the run that an explicit wait gives', async () => {
+    const play = async (select) => {
+      const scenario = await openStrict('live/rpc', { variant: 'no-keys' });
+      await scenario.command('A', 'deposit', 5);
+      await scenario.drop(await select(scenario, { message: 'reply' }));
+      await scenario.hold(await select(scenario, { from: 'A', message: 'request' }));
+      expect(scenario.messages({ held: true })).toMatchObject([{ number: 2 }]);
+      return scenario.link;
+    };
+    const explicit = await play((scenario, query) => scenario.waitForMessage(query));
+    expect(await play((_, query) => query)).toBe(explicit);
+  });
+
+  test('drop waits no longer than it may, and not for a message that is over', async () => {
+    const scenario = await openStrict(createPings(''), { until: 0 });
+    await expect(scenario.drop({ to: 'b' }, { within: '5ms' })).rejects.toThrow('within 5 ms');
+    await expect(scenario.hold({ to: 'b' }, { whithin: '1s' })).rejects.toThrow('no field');
+    const first = await scenario.waitForMessage({ to: 'b' });
+    await scenario.advance('1ms');
+    await expect(scenario.drop(first)).rejects.toThrow('ping 1 from a to b arrived at 13.001 ms');
+    await scenario.hold({ ...first, number: 2, body: {} });
+    const [second] = scenario.messages();
+    await expect(scenario.hold(second)).rejects.toThrow('already holds ping 2');
+    await scenario.drop({ ...second, held: false });
+    await expect(scenario.hold(second)).rejects.toThrow('was lost');
     await scenario.finish();
-    expect(scenario).toHappen('executed-twice');
+    expect(scenario.nodeState('b').data.got).toEqual([1, 3]);
   });
 
   test('a wait explains a message without latency', async () => {

@@ -24,7 +24,9 @@ import {
   type TestType,
 } from '@playwright/test';
 import { servePage } from '../../cli/page-server.ts';
+import { checkFields, checkFlag } from './arguments.ts';
 import { toAvoid, toHappen, toHold, toViolate } from './matchers.ts';
+import { isPinned } from './pinned.ts';
 import type { Scenario } from './scenario-types.ts';
 import { createScenario } from './scenario.ts';
 import { goToEnd, isLiveLink, listPageProblems, needsConsent, showLink } from './show-link.ts';
@@ -36,7 +38,7 @@ export interface LessonFixtures {
   /**
    * Opens a link in the test's `page`, and returns the page once it is idle. The run is not
    * animated. The playhead is at its end, unless the link says where to look. A broken link
-   * gives a warning.
+   * is an error.
    *
    * @param link a lesson id with a query (`store/counter?seed=7`), or any Lightcone link
    * @param options `trust` runs a link's code in the page's sandbox. Otherwise it is only shown.
@@ -48,7 +50,7 @@ export interface LessonFixtures {
 
 /** Set these with `test.use`, or in the `use` of Playwright's configuration. */
 export interface ScenarioOptions {
-  /** Makes each warning an error. The default is false. */
+  /** False lets a check that may pass by accident pass with a warning. The default is true. */
   strict: boolean;
   /** The default of the option `show` of `scenario.open`. It is true unless you set it. */
   show: boolean;
@@ -62,8 +64,8 @@ export const expect: Expect<{
 }> = baseExpect.extend({
   toHold: offTheClock(toHold),
   toViolate: offTheClock(toViolate),
-  toHappen,
-  toAvoid,
+  toHappen: offTheClock(toHappen),
+  toAvoid: offTheClock(toAvoid),
 });
 
 /** Lends Playwright's browser, context and page to the stage, if the test uses them. */
@@ -106,11 +108,13 @@ export const test: TestType<
   PlaywrightTestArgs & PlaywrightTestOptions & LessonFixtures & ScenarioOptions,
   PlaywrightWorkerArgs & PlaywrightWorkerOptions
 > = stagedTest.extend<LessonFixtures & ScenarioOptions>({
-  strict: [false, { option: true }],
+  strict: [true, { option: true }],
   show: [true, { option: true }],
   openLesson: ({ page, strict }, provide, info) =>
     withServer((address) =>
-      provide(async (link, { trust = false } = {}) => {
+      provide(async (link, options = {}) => {
+        const { trust = false } = checkFields('openLesson', options, ['trust']);
+        checkFlag('trust', trust);
         const route = link.replace(/^[^#]*#\/?/, '');
         // A link with only a lesson id would start with the lesson's question.
         const whole = route.includes('?') ? route : `${route}?show`;
@@ -127,6 +131,7 @@ export const test: TestType<
         {
           shows: show,
           warn: createWarner(info, strict),
+          warnOfClaim: createWarner(info, strict && !isPinned(info.fn)),
         },
       );
       await provide(control.scenario);
@@ -144,7 +149,7 @@ export const test: TestType<
 /** Matches a link that names a moment, a selection, a window or a presentation. */
 const NAMES_POSITION = /[?&](?:at|time|selected|claim|from|present)(?:[=&]|$)/;
 
-/** The search for warnings runs the simulation on, which must not make an older test time out. */
+/** The search for accidents runs the simulation on, which must not make a test time out. */
 function offTheClock<This, Args extends unknown[], Result>(
   matcher: (this: This, ...args: Args) => Result,
 ): typeof matcher {

@@ -1,11 +1,13 @@
 /**
  * The matchers for claims. They throw if a verdict does not settle the question, so such a test
- * fails with `.not` too. They are synchronous, so they need no `await`. Where `toHold` and
- * `toViolate` passed in 0.3.0 and should not have, they only warn.
+ * fails with `.not` too. They are synchronous, so they need no `await`. A verdict that may hold by
+ * accident gives a warning, which is an error unless the test has `strict: false`.
  */
+import { NO_ERRORS } from '../../sim-core/base/no-errors.ts';
 import { isDecided } from '../../sim-core/run/live/decided.ts';
-import { checkFields } from './arguments.ts';
-import { findEarlyCheck, findEndlessWait } from './doubts.ts';
+import { checkFields, checkFlag } from './arguments.ts';
+import { findEarlyCheck, findEndlessWait, findLaterFailure } from './doubts.ts';
+import { findIdleClaim, findLateFault } from './exercise.ts';
 import type { HoldOptions, Scenario, ScenarioVerdict as Verdict } from './scenario-types.ts';
 import { inspectScenario } from './scenario.ts';
 import type { TestRun } from './test-run.ts';
@@ -18,7 +20,10 @@ export interface MatcherResult {
 /** Playwright's state of the assertion. */
 type Context = { readonly isNot: boolean } | void;
 
-const OPTIONS = ['allowUnexercised', 'soFar'];
+/** A reason to distrust a verdict, with its remedy. */
+type Doubt = string | null;
+
+const ALLOW = 'add the option { allowUnexercised: true }';
 const FINISH = 'Call “await scenario.finish()” first';
 const FINISH_OR_ACCEPT = `${FINISH}, or add { soFar: true } to check only the run so far.`;
 
@@ -28,10 +33,10 @@ export function toHold(
   scenario: Scenario,
   ...args: [claimOrOptions?: string | HoldOptions, options?: HoldOptions]
 ): MatcherResult {
-  const { run, warn } = inspectScenario(scenario);
+  const { run, warn, warnOfClaim } = inspectScenario(scenario);
   const [first, second = {}] = args;
   const hasOnlyOptions = typeof first === 'object';
-  const options = checkFields('toHold', hasOnlyOptions ? first : second, OPTIONS);
+  const options = checkOptions('toHold', hasOnlyOptions ? first : second);
   // A variable that is undefined by mistake must not select all claims.
   const named = args.length > 0 && !hasOnlyOptions ? scenario.verdict(first as string) : null;
   if (named) warnOfObservation(scenario, named);
@@ -41,10 +46,11 @@ export function toHold(
   if (violated.length > 0) return { pass: false, message: () => describe(violated) };
   for (const verdict of chosen) checkDecided(verdict, all, options);
   checkExercised(chosen, options);
-  if (!this?.isNot && options.soFar !== true) {
-    warnIfEarly(scenario, chosen);
-    const wait = named ? null : findEndlessWait(run);
+  if (!this?.isNot) {
+    const wait = named || options.soFar ? null : findEndlessWait(run);
     if (wait) warn(`${wait} No claim covers that. If it is intended, check each claim by name.`);
+    const accident = findEarlyHold(run, chosen, options) ?? findAccident(run, chosen, options);
+    if (accident) (named ? warnOfClaim : warn)(accident);
   }
   return { pass: true, message: () => describe(chosen) };
 }
@@ -56,13 +62,17 @@ export function toViolate(
   claim: string,
   options: HoldOptions = {},
 ): MatcherResult {
-  inspectScenario(scenario);
+  const { run, warnOfClaim } = inspectScenario(scenario);
   const verdict = scenario.verdict(claim);
   warnOfObservation(scenario, verdict);
-  checkDecided(verdict, scenario.verdicts, checkFields('toViolate', options, OPTIONS));
+  checkDecided(verdict, scenario.verdicts, checkOptions('toViolate', options));
   checkExercised([verdict], options);
   const pass = verdict.outcome === 'violated';
-  if (!pass && this?.isNot && options.soFar !== true) warnIfEarly(scenario, [verdict]);
+  if (!pass && this?.isNot) {
+    const accident =
+      findEarlyHold(run, [verdict], options) ?? findAccident(run, [verdict], options);
+    if (accident) warnOfClaim(accident);
+  }
   return { pass, message: () => describe([verdict]) };
 }
 
@@ -73,7 +83,7 @@ export function toHappen(
   claim: string,
   options: HoldOptions = {},
 ): MatcherResult {
-  return judgeEvent(scenario, claim, checkFields('toHappen', options, OPTIONS), !this?.isNot);
+  return judgeEvent(scenario, claim, checkOptions('toHappen', options), !this?.isNot);
 }
 
 /** Passes if the bug in a claim's name does not happen. */
@@ -83,7 +93,7 @@ export function toAvoid(
   claim: string,
   options: HoldOptions = {},
 ): MatcherResult {
-  checkFields('toAvoid', options, OPTIONS);
+  checkOptions('toAvoid', options);
   const { run } = inspectScenario(scenario);
   const { claim: id } = scenario.verdict(claim);
   if (run.getKind(id) !== 'never')
@@ -99,7 +109,7 @@ function judgeEvent(
   options: HoldOptions,
   isExpected: boolean,
 ): MatcherResult {
-  const { run } = inspectScenario(scenario);
+  const { run, warnOfClaim } = inspectScenario(scenario);
   const verdict = scenario.verdict(written);
   const { claim, outcome, sentence } = verdict;
   const isNever = run.getKind(claim) === 'never';
@@ -113,10 +123,13 @@ function judgeEvent(
   checkDecided(verdict, scenario.verdicts, options);
   const happens = (outcome === 'violated') === isNever;
   if (outcome === 'holds' && happens === isExpected) {
-    const doubt = options.soFar === true ? null : findEarlyCheck(run, [claim]);
-    if (doubt) throw new Error(`${doubt} ${FINISH_OR_ACCEPT}`);
+    const early = findEarlyHold(run, [verdict], options);
+    if (early) throw new Error(early);
     checkExercised([verdict], options);
-    checkBlindSpot(run, claim, options);
+    const blindSpot = findBlindSpot(run, [verdict], options);
+    if (blindSpot) throw new Error(blindSpot);
+    const accident = findAccident(run, [verdict], options);
+    if (accident) warnOfClaim(accident);
   }
   const absence = run.getSpec().open ? `has not happened yet. ${FINISH}` : 'does not happen';
   const message = `“${claim}” ${happens ? 'happens' : absence}. ${sentence}`;
@@ -124,19 +137,49 @@ function judgeEvent(
 }
 
 function warnOfObservation(scenario: Scenario, { claim, observation }: Verdict): void {
-  const { run, warn } = inspectScenario(scenario);
+  const { run, warnOfClaim } = inspectScenario(scenario);
   if (!observation || run.getKind(claim) !== 'never') return;
-  warn(
+  warnOfClaim(
     `“${claim}” is an observation: toHold passes if it never happens, and toViolate if it does. ` +
       `Write toHappen('${claim}') or not.toHappen('${claim}').`,
   );
 }
 
-function warnIfEarly(scenario: Scenario, verdicts: readonly Verdict[]): void {
-  const { run, warn } = inspectScenario(scenario);
-  const claims = verdicts.map(({ claim }) => claim);
-  const doubt = findEarlyCheck(run, claims);
-  if (doubt) warn(`${doubt} ${FINISH_OR_ACCEPT}`);
+function checkOptions(matcher: string, options: HoldOptions): HoldOptions {
+  const { allowUnexercised, soFar } = checkFields(matcher, options, ['allowUnexercised', 'soFar']);
+  checkFlag('allowUnexercised', allowUnexercised);
+  checkFlag('soFar', soFar);
+  return options;
+}
+
+function findEarlyHold(run: TestRun, verdicts: readonly Verdict[], { soFar }: HoldOptions): Doubt {
+  const doubt = soFar ? null : findEarlyCheck(run, listClaims(verdicts));
+  return doubt && `${doubt} ${FINISH_OR_ACCEPT}`;
+}
+
+/** Says why claims that hold prove less than the test assumes, and what to do. */
+function findAccident(run: TestRun, verdicts: readonly Verdict[], options: HoldOptions): Doubt {
+  const failure = options.soFar ? null : findLaterFailure(run, listClaims(verdicts));
+  if (failure) return `${failure} To check only the run so far, add { soFar: true }.`;
+  if (options.allowUnexercised) return null;
+  const doubt = findBlindSpot(run, verdicts, options) ?? findIdleRun(run, verdicts, options);
+  if (doubt) return doubt;
+  const late = findLateFault(run);
+  const pause = `Open the run with { until: '0ms' } and act before “finish”`;
+  return late && `${late} ${pause}, give a command after the fault, or ${ALLOW}.`;
+}
+
+/** Any code that runs exercises `no-errors`, so that claim counts only if it is alone. */
+function findIdleRun(run: TestRun, verdicts: readonly Verdict[], { soFar }: HoldOptions): Doubt {
+  const own = verdicts.filter(({ claim }) => claim !== NO_ERRORS || verdicts.length === 1);
+  let reason: Doubt = null;
+  for (const { claim, exercised, sentence } of own) {
+    const idle = exercised === false ? sentence : findIdleClaim(run, claim, soFar === true);
+    if (idle === null) return null;
+    reason ??= `The claim “${claim}” holds only because this run never exercised it. ${idle}`;
+  }
+  const others = own.length > 1 ? ' The run exercised no other claim either.' : '';
+  return `${reason}${others} Give a command or let the run go on, or ${ALLOW}.`;
 }
 
 function checkDecided(verdict: Verdict, all: readonly Verdict[], { soFar }: HoldOptions): void {
@@ -153,14 +196,14 @@ function checkDecided(verdict: Verdict, all: readonly Verdict[], { soFar }: Hold
   throw new Error(`The claim “${claim}” is not decided. ${sentence} ${advice}`);
 }
 
-function checkBlindSpot(run: TestRun, claim: string, options: HoldOptions): void {
-  if (options.allowUnexercised === true || options.soFar === true) return;
-  const blindSpot = run.record().verdicts.find((one) => one.claim === claim)?.blindSpot;
-  if (blindSpot === undefined) return;
-  throw new Error(
-    `“${claim}” may have happened unseen. ${blindSpot} ` +
-      'Add such a call, or add { allowUnexercised: true } after the claim’s name.',
-  );
+function findBlindSpot(run: TestRun, verdicts: readonly Verdict[], options: HoldOptions): Doubt {
+  if (options.allowUnexercised || options.soFar) return null;
+  for (const { claim } of verdicts) {
+    const blindSpot = run.findBlindSpot(claim);
+    if (blindSpot === undefined) continue;
+    return `“${claim}” may have happened unseen. ${blindSpot} Add such a call, or ${ALLOW}.`;
+  }
+  return null;
 }
 
 /** One exercised claim is enough, because few runs exercise all the claims of a system. */
@@ -172,6 +215,10 @@ function checkExercised(verdicts: readonly Verdict[], { allowUnexercised }: Hold
     `The claim “${only.claim}” holds only because this run never exercised it. ${only.sentence} ` +
       'Exercise it, or add { allowUnexercised: true } after its name.',
   );
+}
+
+function listClaims(verdicts: readonly Verdict[]): string[] {
+  return verdicts.map(({ claim }) => claim);
 }
 
 function describe(verdicts: readonly Verdict[]): string {

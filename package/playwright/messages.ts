@@ -1,14 +1,13 @@
 /** The messages of a test's run: listing them, waiting for one, and acting on one. */
 import { isDeepStrictEqual } from 'node:util';
-import { toBody } from '../../sim-core/authoring/program/payload.ts';
-import { getFields } from '../../sim-core/base/fields.ts';
 import { formatList } from '../../sim-core/base/format.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { InputError } from '../input-error.ts';
+import { findMisspelling } from './message-names.ts';
 import { checkNode, getNode, VacantAliasError } from './names.ts';
-import { readData } from './read-data.ts';
+import { isPlainObject, readBody } from './read-data.ts';
 import type { Data, Message, MessageFilter, MessageQuery } from './scenario-types.ts';
 import type { TestRun } from './test-run.ts';
 
@@ -35,9 +34,13 @@ export function waitForMessage(run: TestRun, query: MessageQuery, within: Micros
     for (;;) {
       const found = findMessage(run, query);
       if (found) return found;
+      if (run.getNow() === start) checkNotOver(run, query);
       if (run.getNow() >= start + within) break;
       run.advanceToEvent(start + within);
     }
+    // A field can be checked only once the run has sent a message of the type.
+    const misspelling = findMisspelling(run, query);
+    if (misspelling) throw new InputError(misspelling);
     const advice = wasOpen ? '' : `The run had already ended. Open it with { until: '0ms' }. `;
     throw new InputError(
       `No ${describeQuery(query)} is in flight. None followed within ${formatTime(within)}. ` +
@@ -47,23 +50,19 @@ export function waitForMessage(run: TestRun, query: MessageQuery, within: Micros
   });
 }
 
-/** Returns the exact name of the message that an action should take. It may wait for a reply. */
+/** Returns the exact name of the message that an action should take. */
 export function selectMessage(
   run: TestRun,
   verb: 'drop' | 'hold' | 'release',
   query: MessageQuery,
   within: Micros,
 ): MessageFilter {
-  const [found] = listMessages(
-    run,
-    verb === 'drop' ? query : { ...query, held: verb === 'release' },
-  );
+  const { held: _, ...name } = query;
+  // The test may have held a whole message since it got it.
+  if (verb === 'drop') return waitForMessage(run, isWhole(query) ? name : query, within);
+  if (verb === 'hold') return waitForMessage(run, { ...name, held: false }, within);
+  const [found] = listMessages(run, { ...name, held: true });
   if (found) return found;
-  if (verb !== 'release') {
-    if (awaitsFirstReply(run, query)) return waitForMessage(run, query, within);
-    const advice = `To wait for one, write ${verb}(await scenario.waitForMessage(…)).`;
-    throw new InputError(`No ${describeQuery(query)} is in flight. ${advice}`);
-  }
   const held = listMessages(run, { held: true }).map(({ body: _, ...one }) => describeQuery(one));
   const others = held.length > 0 ? ` The test holds ${formatList(held)}.` : '';
   throw new InputError(`No ${describeQuery(query)} is held.${others}`);
@@ -81,16 +80,33 @@ export function describeMessageTypes(sends: readonly TraceEvent[]): string[] {
   });
 }
 
-/** Only such a message is worth a wait. For any other, tests for 0.3.0 rely on a rejection. */
-function awaitsFirstReply(run: TestRun, { from, to, message }: MessageQuery): boolean {
-  if (to === undefined) return false;
-  const call = run.listOperations(to).findLast(({ outcome }) => outcome === 'pending');
-  if (!call) return false;
-  const sender = from && getNode(from, run.look().status).name;
-  return !run.listEvents('send').some(({ at, node, peer, type }) => {
-    const isOfType = type.toLowerCase() === (message ?? type).toLowerCase();
-    return at >= call.begun && peer === call.node && node === (sender ?? node) && isOfType;
-  });
+/** True if the query names one message, which no later one can replace. */
+function isWhole({ from, to, message, number }: MessageQuery): boolean {
+  return [from, to, message, number].every((field) => field !== undefined);
+}
+
+/** Throws if the query names one message, and it is too late to wait for that message. */
+function checkNotOver(run: TestRun, query: MessageQuery): void {
+  if (!isWhole(query)) return;
+  const { from, to, message, number, copy } = query;
+  const log = run.readLog();
+  const send = log
+    .listSends(message)
+    .find(({ node, peer, n }) => node === from && peer === to && n + 1 === number);
+  if (!send) return;
+  const name = describeQuery({ ...query, body: {} });
+  if (query.held === false && findMessage(run, { ...query, held: true }))
+    throw new InputError(`The test already holds ${name}.`);
+  const { trace } = log;
+  for (let index = send.index; index < trace.length; index++) {
+    const kind = trace.kind(index);
+    const isOwn = trace.cause(index) === send.index && (kind === 'deliver' || kind === 'lose');
+    if (!isOwn || trace.copy(index) !== (copy ?? trace.copy(index))) continue;
+    throw new InputError(
+      `The message ${name} ${kind === 'lose' ? 'was lost' : 'arrived'} at ` +
+        `${formatTime(trace.at(index))}. Act on a message before you let time pass.`,
+    );
+  }
 }
 
 function findMessage(run: TestRun, query: MessageQuery): Message | undefined {
@@ -102,20 +118,24 @@ function findMessage(run: TestRun, query: MessageQuery): Message | undefined {
   }
 }
 
-function readBody({ data }: TraceEvent): Data {
-  return readData(toBody(getFields(data)));
-}
-
 function isMatch(one: Message, query: MessageQuery): boolean {
   const { message = one.message, number = one.number, copy = one.copy, held = one.held } = query;
-  const fields = Object.entries(query.body ?? {});
   return (
     one.message.toLowerCase() === message.toLowerCase() &&
     one.number === number &&
     one.copy === copy &&
     one.held === held &&
-    fields.every(([field, value]) => isDeepStrictEqual(one.body[field], value))
+    hasFields(one.body, query.body ?? {})
   );
+}
+
+/** A nested object may also give only some of its fields. An empty one must be empty. */
+function hasFields(data: Data, wanted: Data): boolean {
+  return Object.entries(wanted).every(([field, value]) => {
+    const own = data[field];
+    const isPartial = isPlainObject(value) && Object.keys(value).length > 0;
+    return isPartial && isPlainObject(own) ? hasFields(own, value) : isDeepStrictEqual(own, value);
+  });
 }
 
 function describeQuery({ message = 'message', number, from, to, body = {} }: MessageQuery): string {
@@ -126,7 +146,7 @@ function describeQuery({ message = 'message', number, from, to, body = {} }: Mes
 }
 
 function describeTraffic(run: TestRun, { message }: MessageQuery, start: Micros): string {
-  const sends = run.listEvents('send');
+  const sends = run.readLog().listSends();
   if (sends.length === 0) return 'The run has sent no message.';
   const last = sends.findLast(({ type }) => type === message);
   const isLate = last !== undefined && last.at <= start;

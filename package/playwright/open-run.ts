@@ -10,6 +10,7 @@ import { makeRun, type RunInput } from '../runs.ts';
 import { withRequest } from '../with-protocol.ts';
 import { addOptions } from './add-options.ts';
 import { checkFields, checkFlag, parseTime } from './arguments.ts';
+import { createMessageReader } from './declared-messages.ts';
 import { describeUnknown } from './names.ts';
 import { addRoleAliases } from './role-aliases.ts';
 import type { OpenOptions, ScenarioInput } from './scenario-types.ts';
@@ -23,6 +24,8 @@ export async function openRun(what: ScenarioInput, options: OpenOptions): Promis
   const { until, allowUnmatched, show, faults, trust } = checkFields('open', options, OPTIONS);
   checkFlag('show', show);
   checkFlag('faults', faults);
+  checkFlag('allowUnmatched', allowUnmatched);
+  checkFlag('trust', trust);
   const input = await toRunInput(what);
   const isTrusted = isProtocolInput(input) || trust === true;
   return withRequest(input, { trust }, (given, scenarios) => {
@@ -31,7 +34,9 @@ export async function openRun(what: ScenarioInput, options: OpenOptions): Promis
     const prepared = unwrap(prepareRun([scenario], request.spec));
     const [skipped] = prepared.skipped;
     if (skipped) throw new InputError(skipped.sentence);
-    const run = new TestRun(prepared, chooseView(request, isTrusted), allowUnmatched === true);
+    const declared = createMessageReader(prepared);
+    const view = chooseView(request, isTrusted);
+    const run = new TestRun(prepared, view, allowUnmatched === true, declared);
     const isNew = prepared.spec.ends === undefined && request.fingerprint === undefined;
     const goesLive = isNew && opensLive(request);
     // The test's own actions may yet cause the message or the event that an intervention names.

@@ -2,15 +2,25 @@
  * Packed values (`base/packed.ts`) as a test reads them. A protocol's classes exist only in its own
  * runtime, so an instance becomes a plain object, set, map or array.
  */
-import { isObject, type Fields } from '../../sim-core/base/fields.ts';
+import { toBody } from '../../sim-core/authoring/program/payload.ts';
+import { getFields, isObject, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { formatKey, isOwnKey, ITEMS, LITERAL, MAP, SET } from '../../sim-core/base/packed.ts';
+import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Data } from './scenario-types.ts';
 
 /** Leaves out the runtime's own fields. */
 export function readData(fields: Fields): Data {
   const own = Object.entries(fields).filter(([key]) => isOwnKey(key));
   return Object.fromEntries(own.map(([key, value]) => [formatKey(key), readValue(value)]));
+}
+
+export function readBody({ data }: TraceEvent): Data {
+  return readData(toBody(getFields(data)));
+}
+
+export function isPlainObject(value: unknown): value is Data {
+  return Object.prototype.toString.call(value) === '[object Object]';
 }
 
 function readValue(value: Json): unknown {

@@ -10,14 +10,14 @@ import { runCluster } from '../../sim-core/run/run.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { unwrap } from '../input-error.ts';
 import { withRequest } from '../with-protocol.ts';
+import { isPinned } from './pinned.ts';
 import { createStrict, openStrict } from './testing/strict.ts';
 
 /** Runs a saved test, and returns the spec that it ends with. */
-async function replay(text) {
-  const { scenario, checkEnd } = createStrict();
+async function replay(text, warnOfClaim = (warning) => expect.fail(warning)) {
+  const { scenario, checkEnd } = createStrict(isPinned(text) ? { warnOfClaim } : {});
   let done;
   const declare = (_, body) => (done = body({ scenario }));
-  declare.use = (options) => expect(options).toEqual({ strict: true });
   new Function('test', 'expect', text.replace(/^import .*/, ''))(declare, expect);
   await done;
   checkEnd();
@@ -90,8 +90,6 @@ test('an edited lesson has a line for each action, and its other edits in the sp
   expect(text).toMatchInlineSnapshot(`
     "import { expect, test } from 'lightcone/playwright';
 
-    test.use({ strict: true });
-
     test('store/counter shows update-lost', async ({ scenario }) => {
       await scenario.open('store/counter', {
         variant: 'get-and-update', seed: 7, until: '1.999ms',
@@ -155,5 +153,14 @@ test('a user’s text and code are escaped', async () => {
   const source = `${starter}// \` \${a} \\`;
   const interventions = [fault(9, 'pause', { node: 'bank' })];
   const saved = await save({ source }, { interventions });
-  expect(await replay(saved)).toMatchObject({ interventions });
+  // The paused bank handles nothing, and the test still repeats that run.
+  const warnings = [];
+  expect(await replay(saved, (one) => warnings.push(one))).toMatchObject({ interventions });
+  expect(warnings).toContainEqual(expect.stringContaining('never exercised'));
+});
+
+test('a test that 0.3.0 saved still passes', async () => {
+  const file = '../../compatibility/testdata/files-f44e75c/live-raft.spec.ts.txt';
+  const text = readFileSync(new URL(file, import.meta.url), 'utf8');
+  expect(await replay(text)).toMatchObject({ scenario: 'live/raft' });
 });

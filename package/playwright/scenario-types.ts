@@ -118,12 +118,12 @@ export interface Scenario {
   partition(...groups: readonly (readonly string[])[]): Promise<void>;
   heal(): Promise<void>;
   /**
-   * Drops the oldest message in flight that matches, such as the one from `waitForMessage`. It
-   * waits only for the first reply to the receiver's pending operation.
+   * Drops the oldest message in flight that matches. If there is none, it first waits for one, as
+   * `waitForMessage` does.
    */
-  drop(message: MessageQuery): Promise<void>;
+  drop(message: MessageQuery, options?: Pick<WaitOptions, 'within'>): Promise<void>;
   /** Like `drop`, but keeps the message until `release`. */
-  hold(message: MessageQuery): Promise<void>;
+  hold(message: MessageQuery, options?: Pick<WaitOptions, 'within'>): Promise<void>;
   release(message: MessageQuery): Promise<void>;
   /** Advances until a message that matches is in flight, and returns it. */
   waitForMessage(message: MessageQuery, options?: Pick<WaitOptions, 'within'>): Promise<Message>;
@@ -156,12 +156,12 @@ export interface Scenario {
   messages(query?: MessageQuery): readonly Message[];
   /** Returns a text with the variants, parameters, nodes, commands, message types and claims. */
   describe(): string;
-  /** Lists the operations of one node or of all nodes, in the order in which they began. */
+  /** Lists every operation of one node or of all nodes, in the order in which they began. */
   operations(node?: string): readonly Operation[];
 }
 
 export interface HoldOptions {
-  /** Accepts a claim that holds only because its premise never occurred. */
+  /** Accepts a claim that holds only because nothing in the run could have violated it. */
   readonly allowUnexercised?: boolean;
   /** Checks only the run so far, although the rest of the run may change the verdict. */
   readonly soFar?: boolean;

@@ -1,11 +1,13 @@
 /** The fixture `scenario`, without a browser. */
-import { formatTime, type Micros } from '../../sim-core/base/time.ts';
+import type { Micros } from '../../sim-core/base/time.ts';
 import type { LiveAction } from '../../sim-core/run/live/actions.ts';
 import { InputError } from '../input-error.ts';
 import { advanceUntil } from './advance-until.ts';
 import { checkFields, checkName, checkQuery, parseDuration, parseTime } from './arguments.ts';
 import { describeRun } from './describe-run.ts';
+import { findMisspelling } from './message-names.ts';
 import { listMessages, selectMessage, waitForMessage } from './messages.ts';
+import { ReturnedTimes } from './returned-times.ts';
 import type { MessageQuery, NetworkChange, NodeState, Scenario } from './scenario-types.ts';
 import type { Time, WaitOptions } from './scenario-types.ts';
 import type { TestRun } from './test-run.ts';
@@ -18,6 +20,8 @@ export interface ScenarioSettings {
   readonly shows?: boolean;
   /** Reports a check that may pass by accident. It throws in a strict test. */
   readonly warn?: (sentence: string) => void;
+  /** Replaces `warn` for a doubt about a named claim. */
+  readonly warnOfClaim?: (sentence: string) => void;
 }
 
 export interface ScenarioControl {
@@ -37,26 +41,27 @@ type Inspectable = Scenario & { readonly [CALLS]?: Calls };
 class Calls {
   run: TestRun | null = null;
   shows = true;
-  /** The times that the test has read from results. */
-  readonly knownTimes = new Set<Micros>();
+  readonly times = new ReturnedTimes();
   private isBusy = false;
 
   constructor(
     private readonly show: ShowRun,
     readonly warn: (sentence: string) => void,
+    readonly warnOfClaim: (sentence: string) => void,
   ) {}
 
-  /** A number is surely meant as microseconds only if it is a result's time, or next to one. */
-  readTime(time: Time): Micros {
+  /** @param method the one that the test has called */
+  readTime(time: Time, method: (...args: never[]) => unknown): Micros {
     const micros = parseTime(time);
-    const isKnown = [-1, 0, 1].some((offset) => this.knownTimes.has(micros + offset));
-    if (typeof time === 'number' && time > 0 && !isKnown) {
-      this.warn(
-        `The time ${time} has no unit, so it counts microseconds and means ${formatTime(time)}. ` +
-          `Write '${time}ms' or '${time}us'.`,
-      );
-    }
+    const doubt = this.times.findDoubt(time, method);
+    if (doubt) this.warn(doubt);
     return micros;
+  }
+
+  readQuery(method: string, query: MessageQuery): MessageQuery {
+    const misspelling = findMisspelling(this.getRun(), checkQuery(method, query));
+    if (misspelling) this.warn(misspelling);
+    return query;
   }
 
   checkIdle(): void {
@@ -86,8 +91,8 @@ class Calls {
 }
 
 export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): ScenarioControl {
-  const { shows = true, warn = console.warn } = settings;
-  const calls = new Calls(show, warn);
+  const { shows = true, warn = console.warn, warnOfClaim = warn } = settings;
+  const calls = new Calls(show, warn, warnOfClaim);
   const change = (work: (run: TestRun) => void) => calls.change(() => work(calls.getRun()));
   const scenario: Inspectable = {
     [CALLS]: calls,
@@ -97,12 +102,12 @@ export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): 
     open: (what, options = {}) =>
       calls.change(async () => {
         calls.run = null;
-        if (options?.until !== undefined) calls.readTime(options.until);
+        if (options?.until !== undefined) calls.readTime(options.until, scenario.open);
         calls.run = await (await import('./open-run.ts')).openRun(what, options);
         calls.shows = options.show ?? shows;
       }),
     advance: (by) => change((run) => run.advanceTo(run.getNow() + parseDuration(by))),
-    advanceTo: (time) => change((run) => run.advanceTo(calls.readTime(time))),
+    advanceTo: (time) => change((run) => run.advanceTo(calls.readTime(time, scenario.advanceTo))),
     advanceUntil: (condition, options) =>
       change((run) =>
         advanceUntil(run, condition, parseWait('advanceUntil', options, ['within', 'every'])),
@@ -111,7 +116,7 @@ export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): 
       change((run) => run.finish(after === undefined ? after : parseDuration(after))),
     get now() {
       const now = calls.getRun().getNow();
-      calls.knownTimes.add(now);
+      calls.times.add(now);
       return now;
     },
     get nodes() {
@@ -137,45 +142,52 @@ export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): 
   };
 }
 
+type Inspected = Pick<Calls, 'warn' | 'warnOfClaim'> & { readonly run: TestRun };
+
 /** Returns what the matchers need beyond a scenario's public members. */
-export function inspectScenario(scenario: Inspectable): { run: TestRun; warn: Calls['warn'] } {
+export function inspectScenario(scenario: Inspectable): Inspected {
   const calls = scenario?.[CALLS];
-  if (calls) return { run: calls.getRun(), warn: calls.warn };
+  if (calls) return { run: calls.getRun(), warn: calls.warn, warnOfClaim: calls.warnOfClaim };
   throw new Error('This matcher needs the fixture itself. Write “expect(scenario)”.');
 }
 
 type Reader = 'verdict' | 'nodeState' | 'operations' | 'messages' | 'describe';
 
 function createReaders(calls: Calls): Pick<Scenario, Reader> {
-  return {
+  const readers: Pick<Scenario, Reader> = {
     verdict: (claim) => calls.getRun().findVerdict(checkName(claim, 'claim')),
     nodeState<Fields>(node: string, at?: Time) {
-      const state = calls.getRun().readNode(node, at === undefined ? at : calls.readTime(at));
+      const time = at === undefined ? at : calls.readTime(at, readers.nodeState);
+      const state = calls.getRun().readNode(node, time);
       // Only the test knows the type of its protocol's data.
       return state as NodeState<Fields>;
     },
     operations(node) {
       const operations = calls.getRun().listOperations(node);
-      for (const { begun, ended } of operations) calls.knownTimes.add(begun).add(ended ?? begun);
+      calls.times.addOperations(operations);
       return operations;
     },
     messages(query = {}) {
       const run = calls.getRun();
       run.hasListedMessages = true;
-      return listMessages(run, checkQuery('messages', query));
+      return listMessages(run, calls.readQuery('messages', query));
     },
     describe: () => describeRun(calls.getRun()),
   };
+  return readers;
 }
 
 type MessageVerb = 'drop' | 'hold' | 'release';
 
 function createMessageActions(calls: Calls): Pick<Scenario, MessageVerb | 'waitForMessage'> {
-  const onMessage = (type: MessageVerb) => (query: MessageQuery) =>
+  const onMessage = (type: MessageVerb) => (query: MessageQuery, options?: WaitOptions) =>
     calls.change(() => {
       const run = calls.getRun();
-      const { within } = parseWait(type);
-      run.act([{ ...selectMessage(run, type, checkQuery(type, query), within), type }]);
+      if (type === 'release' && options !== undefined)
+        throw new InputError('release takes one message, and no options.');
+      const { within } = parseWait(type, options);
+      calls.readQuery(type, query);
+      run.undoOnError(() => run.act([{ ...selectMessage(run, type, query, within), type }]));
     });
   return {
     drop: onMessage('drop'),
@@ -184,7 +196,7 @@ function createMessageActions(calls: Calls): Pick<Scenario, MessageVerb | 'waitF
     waitForMessage: (query, options) =>
       calls.change(() => {
         const { within } = parseWait('waitForMessage', options);
-        return waitForMessage(calls.getRun(), checkQuery('waitForMessage', query), within);
+        return waitForMessage(calls.getRun(), calls.readQuery('waitForMessage', query), within);
       }),
   };
 }
@@ -202,8 +214,14 @@ type Act = (getActions: () => readonly (LiveAction | string)[]) => Promise<void>
 type Verb = Exclude<LiveAction['type'], MessageVerb> | 'perform';
 
 function createActions(act: Act): Pick<Scenario, Verb> {
-  const onNode = (type: 'crash' | 'restart' | 'pause' | 'resume' | 'isolate') => (node: string) =>
-    act(() => [{ type, node: checkName(node) }]);
+  const onNode =
+    (type: 'crash' | 'restart' | 'pause' | 'resume' | 'isolate') =>
+    (node: string, ...others: unknown[]) =>
+      act(() => {
+        if (others.some((one) => typeof one === 'string'))
+          throw new InputError(`${type} takes one node. Call it once for each node.`);
+        return [{ type, node: checkName(node) }];
+      });
   return {
     perform: (...lines) => act(() => [lines.join('; ')]),
     command: (node, name, ...args) =>
@@ -222,7 +240,11 @@ function createActions(act: Act): Pick<Scenario, Verb> {
         return [{ type: 'timeout', node: checkName(node), ...which }];
       }),
     partition: (...groups) => act(() => [{ type: 'partition', groups: groups.map(checkGroup) }]),
-    heal: () => act(() => [{ type: 'heal' }]),
+    heal: (...args: unknown[]) =>
+      act(() => {
+        if (args[0] === undefined) return [{ type: 'heal' }];
+        throw new InputError('heal takes no argument, and ends every partition.');
+      }),
     network: (change) => act(() => [toNetworkAction(change)]),
   };
 }
@@ -239,6 +261,14 @@ function checkGroup(group: readonly string[]): string[] {
 
 function toNetworkAction(change: NetworkChange): LiveAction {
   const { loss, latency } = checkFields('network', change, ['loss', 'latency']);
+  if (loss === undefined && latency === undefined)
+    throw new InputError('network needs “loss” or “latency”.');
+  if (
+    latency !== undefined &&
+    latency !== null &&
+    !(Array.isArray(latency) && latency.length === 2)
+  )
+    throw new InputError("“latency” should be two times with units, such as ['5ms', '20ms'].");
   const range = latency && { low: parseDuration(latency[0]), high: parseDuration(latency[1]) };
   return {
     type: 'network',

@@ -2,6 +2,7 @@
  * The run behind the fixture `scenario`. It is computed in Node, and the page only shows it. While
  * it goes on, a live player continues it. Once it has ended, it is an ordinary run.
  */
+import type { SourceMessages } from '../../sim-core/authoring/source/message-sites.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
 import type { ClaimKind } from '../../sim-core/checkers/claim.ts';
@@ -20,12 +21,12 @@ import { MAX_END, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { cutTrace } from '../../sim-core/trace/cut.ts';
 import type { EventKind, TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Moment } from '../../sim-core/trace/moment.ts';
-import { computeSpans } from '../../sim-core/trace/spans.ts';
 import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
 import { InputError, unwrap } from '../input-error.ts';
 import { checkNode, describeUnknown, getNode } from './names.ts';
 import { planEnd } from './plan-end.ts';
 import { readData } from './read-data.ts';
+import { RunLog } from './run-log.ts';
 import type { NodeState, Operation, ScenarioVerdict } from './scenario-types.ts';
 
 /** The run at one time. */
@@ -40,11 +41,15 @@ export class TestRun {
   hasReportedUnmatched = false;
   /** Tells `advanceUntil` that its condition reads the messages in flight. */
   hasListedMessages = false;
+  /** The times at which the run has ended. It goes on if the test acts again. */
+  readonly endTimes: Micros[] = [];
   private readonly previews = new WeakMap<RunSpec, TestRun>();
   private player: LivePlayer | null = null;
   /** The spec while there is no player. */
   private resting: RunSpec;
   private recorded: RunResult | null = null;
+  /** A log lasts as long as its source, a player or a recorded run, only grows. */
+  private readonly logs = new WeakMap<LivePlayer | RunResult, RunLog>();
   /** An action applies or is refused, so only the opened spec's interventions can be unmatched. */
   private areAllApplied: boolean;
 
@@ -52,6 +57,7 @@ export class TestRun {
     readonly prepared: PreparedRun,
     private readonly view: LinkView,
     private readonly allowsUnmatched: boolean,
+    readonly getDeclaredMessages: () => SourceMessages,
   ) {
     this.resting = prepared.spec;
     this.areAllApplied = prepared.spec.interventions.length === 0;
@@ -91,11 +97,14 @@ export class TestRun {
 
   undoOnError<Value>(work: () => Value): Value {
     const { player } = this;
-    const before = player && { spec: player.spec, view: player.view };
+    const before = player && { spec: player.spec, view: player.view, trace: player.trace };
+    const ends = this.endTimes.length;
     try {
       return work();
     } catch (error) {
       this.player = player && Object.assign(player, before);
+      this.endTimes.length = ends;
+      if (player) this.logs.delete(player);
       throw error;
     }
   }
@@ -109,8 +118,8 @@ export class TestRun {
     return ended;
   }
 
-  copy(spec: RunSpec): TestRun {
-    return new TestRun({ ...this.prepared, spec }, this.view, true);
+  copy(spec: RunSpec, prepared: PreparedRun = this.prepared): TestRun {
+    return new TestRun({ ...prepared, spec }, this.view, true, this.getDeclaredMessages);
   }
 
   finish(after: Micros | undefined): void {
@@ -169,6 +178,11 @@ export class TestRun {
     throw new InputError(describeUnknown('claim', written, claims));
   }
 
+  findBlindSpot(claim: string): string | undefined {
+    const { verdicts } = this.player?.view ?? this.record();
+    return verdicts.find((one) => one.claim === claim)?.blindSpot;
+  }
+
   getKind(claim: string): ClaimKind {
     const found = (this.player?.view ?? this.record()).verdicts.find((one) => one.claim === claim);
     assert(found !== undefined, 'the claim has a verdict');
@@ -193,17 +207,19 @@ export class TestRun {
   }
 
   listOperations(written?: string): Operation[] {
-    const now = this.getNow();
-    const owner = written === undefined ? undefined : this.readNode(written).name;
-    const trace = this.player ? openTrace(unwrap(this.player.look(now, now)).trace) : this.open();
-    const own = computeSpans(trace).operations.filter(({ node }) => node === (owner ?? node));
-    return own.map(({ node, name, key, args, outcome, value, error, begun, ended }) => {
-      const call = { node, name, key, args, begun: trace.at(begun) };
-      const hasEnded = ended >= 0 && ended < trace.length && trace.kind(ended) === 'end';
-      return hasEnded
-        ? { ...call, outcome, value, error, ended: trace.at(ended) }
-        : { ...call, outcome: 'pending', value: null, error: '', ended: null };
-    });
+    const { operations } = this.readLog();
+    if (written === undefined) return [...operations];
+    const { name } = getNode(written, this.player?.view.status ?? this.look().status);
+    return operations.filter(({ node }) => node === name);
+  }
+
+  readLog(): RunLog {
+    const source = this.player ?? this.record();
+    const data = this.player?.trace ?? this.record().trace;
+    assert(data !== null, 'the run was recorded');
+    const log = this.logs.get(source) ?? new RunLog(openTrace(data));
+    this.logs.set(source, log);
+    return log.readOn(log.trace.data === data ? log.trace : openTrace(data));
   }
 
   look(at: Micros = this.getNow()): Snapshot {
@@ -236,6 +252,7 @@ export class TestRun {
   private resume(): LivePlayer {
     if (this.player) return this.player;
     const spec = { ...this.resting, ends: this.getNow(), open: true as const };
+    if (!this.resting.open) this.endTimes.push(spec.ends);
     return unwrap(LivePlayer.start([this.prepared.scenario], spec));
   }
 

@@ -107,6 +107,8 @@ export interface Monitor extends RecorderNeeds {
   state?(): Json;
   /** For a violated claim about states: what its condition read. Called after `verdict`. */
   listReads?(): readonly ClaimRead[];
+  /** For a user's claim: the nodes that it is about, or null if their state has ever changed. */
+  listUnchangedSubjects?(): readonly string[] | null;
 }
 
 export interface RunEnd {

@@ -2,16 +2,16 @@
 import { expect } from 'vitest';
 import { toAvoid, toHappen, toHold, toViolate } from '../matchers.ts';
 import type { OpenOptions, Scenario, ScenarioInput } from '../scenario-types.ts';
-import { createScenario, type ScenarioControl } from '../scenario.ts';
+import { createScenario, type ScenarioControl, type ScenarioSettings } from '../scenario.ts';
 
 expect.extend({ toHold, toViolate, toHappen, toAvoid });
 
 /** A warning is an error that starts with “Warning”. */
-export function createStrict(): ScenarioControl {
+export function createStrict(settings: ScenarioSettings = {}): ScenarioControl {
   const warn = (sentence: string): never => {
     throw new Error(`Warning: ${sentence}`);
   };
-  return createScenario(async () => undefined, { warn });
+  return createScenario(async () => undefined, { warn, ...settings });
 }
 
 export async function openStrict(what: ScenarioInput, options?: OpenOptions): Promise<Scenario> {

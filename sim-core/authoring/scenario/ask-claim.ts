@@ -4,7 +4,7 @@ import { canonical } from '../../base/json.ts';
 import { CLASS, isOwnKey } from '../../base/packed.ts';
 import { readMachine } from '../program/machine.ts';
 import type { NodeView, SystemView } from '../../trace/event.ts';
-import type { ClaimDeclaration } from '../program/declaration.ts';
+import type { ClaimDeclaration, RoleDeclaration } from '../program/declaration.ts';
 import type { Build, Evaluation, HistoryData } from '../program/program.ts';
 
 /** One of a build's claims. */
@@ -74,13 +74,28 @@ export function isReported({ kind }: UserClaim, evaluation: Evaluation): boolean
 export function isRelevantChange(claim: UserClaim, before: NodeView, after: NodeView): boolean {
   if (before.status === 'not started' || !claim.nodes.includes(after.name)) return false;
   // A step that changes nothing leaves no trace in a search, so it does not count in a run either.
-  const role = claim.build.declaration.roles.find(({ nodes }) => nodes.includes(after.name));
-  const describe = (view: NodeView): string => {
-    const { value, fields, children } = role?.machine
-      ? readMachine(role.machine, view)
-      : { value: null, children: null, fields: { ...role?.state, ...view.fields } };
-    const keys = Object.keys(fields).filter((key) => isOwnKey(key) || key === CLASS);
-    return canonical([value, children, keys.sort().map((key) => [key, fields[key] ?? null])]);
-  };
-  return describe(before) !== describe(after);
+  return describeState(claim, before) !== describeState(claim, after);
+}
+
+/** True if a node's views all have the state with which its role declares it. */
+export function hasInitialState(claim: UserClaim, views: readonly NodeView[]): boolean {
+  const started = views.filter(({ status }) => status === 'up');
+  const [first] = started;
+  if (!first) return true;
+  const declared = findRole(claim, first)?.machine ? first : { ...first, fields: {} };
+  const initial = describeState(claim, declared);
+  return started.every((view) => describeState(claim, view) === initial);
+}
+
+function describeState(claim: UserClaim, view: NodeView): string {
+  const role = findRole(claim, view);
+  const { value, fields, children } = role?.machine
+    ? readMachine(role.machine, view)
+    : { value: null, children: null, fields: { ...role?.state, ...view.fields } };
+  const keys = Object.keys(fields).filter((key) => isOwnKey(key) || key === CLASS);
+  return canonical([value, children, keys.sort().map((key) => [key, fields[key] ?? null])]);
+}
+
+function findRole({ build }: UserClaim, { name }: NodeView): RoleDeclaration | undefined {
+  return build.declaration.roles.find(({ nodes }) => nodes.includes(name));
 }

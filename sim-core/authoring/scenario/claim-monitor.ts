@@ -10,7 +10,7 @@ import type { Judgement, Monitor, RunEnd } from '../../checkers/claim.ts';
 import type { ClaimRead } from '../../trace/columns.ts';
 import type { NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
 import type { HistoryData } from '../program/program.ts';
-import { askClaim, HISTORY, isRelevantChange, isReported } from './ask-claim.ts';
+import { askClaim, hasInitialState, HISTORY, isRelevantChange, isReported } from './ask-claim.ts';
 import type { Answer, Subject, UserClaim } from './ask-claim.ts';
 import { listBookkeeping } from './bookkeeping.ts';
 import { explainResult, type NodeChange } from './explain-result.ts';
@@ -103,6 +103,24 @@ export class ClaimMonitor implements Monitor {
       // The diagram has marks of its own for a crash and for a traitor.
       return isOwnKey(field) ? { claim, node, part, field, name: formatKey(field) } : [];
     });
+  }
+
+  /** If nothing that the last evaluation reads has changed, every evaluation has read the same. */
+  listUnchangedSubjects(): readonly string[] | null {
+    const { claim, system, changes } = this;
+    if (!system || claim.kind === 'everyStep' || claim.kind === 'forAllPairs') return null;
+    const answer = askClaim(claim, { system, history: this.history?.data ?? null }, true);
+    const { reads, readsMessages, readsTime, evaluation } = answer;
+    const isAboutAll = readsMessages || readsTime || reads.length === 0 || reads.includes(HISTORY);
+    const fields = evaluation.type === 'value' ? (evaluation.reads ?? []) : [];
+    const subjects = claim.allNodes.filter((_, index) => isAboutAll || reads.includes(index));
+    const isUnchanged = subjects.every((node) => {
+      const views = (changes[claim.allNodes.indexOf(node)] ?? []).map(({ view }) => view);
+      const readsStatus = fields.some(([owner, field]) => owner === node && field === '$up');
+      const hasCrashed = views.some(({ status }) => status === 'down');
+      return hasInitialState(claim, views) && !(readsStatus && hasCrashed);
+    });
+    return isUnchanged ? subjects : null;
   }
 
   /** Returns the judgement and forgets it, because a live run goes on after a verdict. */

@@ -47,8 +47,6 @@ export function writeSavedTest(run: SavedRun): string {
   return [
     `import { expect, test } from 'lightcone/playwright';`,
     '',
-    'test.use({ strict: true });',
-    '',
     ...writeSource(spec),
     `test(${toSource(`${subject} ${result}`)}, async ({ scenario }) => {`,
     ...body.map((line) => line && `  ${line}`),

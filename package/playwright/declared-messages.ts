@@ -1,0 +1,65 @@
+/** The messages that a system declares, whether or not any run sends them. */
+import {
+  readSourceMessages,
+  type SourceMessages,
+} from '../../sim-core/authoring/source/message-sites.ts';
+import { isInputType } from '../../sim-core/kernel/stepper.ts';
+import { buildGuide } from '../../sim-core/lesson/build-guide.ts';
+import type { Cluster } from '../../sim-core/lesson/scenario.ts';
+import { prepareRun, type PreparedRun } from '../../sim-core/run/prepare.ts';
+import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
+import { withoutEdits } from '../../sim-core/spec/spec.ts';
+import { unwrap } from '../input-error.ts';
+
+/** Inputs that a part gets from the kernel or from its own node. */
+const LOCAL_INPUT = /^(?:command|invoke|result|link\..*)$/;
+
+/** A family's guide has Raft's names if just one of its lessons uses Raft. */
+const RAFT_TYPE = /^(?:[A-Z][a-z]+){2,}$/;
+
+/** Returns a function that reads the declarations once, when a test first needs them. */
+export function createMessageReader(prepared: PreparedRun): () => SourceMessages {
+  let messages: SourceMessages | undefined;
+  return () => (messages ??= readMessages(prepared));
+}
+
+function readMessages(prepared: PreparedRun): SourceMessages {
+  const { code } = prepared.spec;
+  if (code === undefined) return toMessages(listBuiltInTypes(prepared));
+  const { sites, properties } = readSourceMessages(unwrap(unpackCode(code)));
+  return { sites: [...sites, ...toMessages(listInputs(prepared.cluster)).sites], properties };
+}
+
+function toMessages(types: readonly string[]): SourceMessages {
+  const sites = [...new Set(types)].map((type) => ({ parts: type.split('*'), fields: [] }));
+  return { sites, properties: new Set() };
+}
+
+function listBuiltInTypes({ scenario, spec, cluster }: PreparedRun): string[] {
+  const variants = scenario.lesson.variants.flatMap(({ id: variant }) => {
+    const prepared = prepareRun([scenario], { ...withoutEdits(spec), variant });
+    return prepared.ok ? prepared.value.cluster : [];
+  });
+  const inputs = [cluster, ...variants].flatMap(listInputs).filter((one) => !LOCAL_INPUT.test(one));
+  // The guide adds the messages of other options, and of machines that take any input.
+  const { words, labels } = buildGuide(scenario);
+  const named = [words?.messages, words?.says, labels?.messages]
+    .flatMap((names = {}) => Object.keys(names))
+    .filter((type) => inputs.includes('AppendEntries') || !RAFT_TYPE.test(type));
+  const types = [...inputs, ...named];
+  return inputs.includes('overlay.hello') ? types.flatMap(listFluxTypes) : types;
+}
+
+/** A Flux request has a response, and its service is told when the client disconnects. */
+function listFluxTypes(type: string): string[] {
+  const [, service] = /^([^.\s]+)\.\S+$/.exec(type) ?? [];
+  return service ? [type, `${type} response`, `${service}.disconnect`] : [type];
+}
+
+function listInputs({ nodes }: Cluster): string[] {
+  return nodes
+    .flatMap(({ parts }) => parts)
+    .flatMap(({ machine, timers }) =>
+      machine.events.filter((type) => isInputType(type) && !Object.hasOwn(timers, type)),
+    );
+}
