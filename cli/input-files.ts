@@ -72,7 +72,7 @@ async function readPipe(
   limit?: PipeLimit,
 ): Promise<Result<readonly InputFile[]>> {
   const chunks: Uint8Array[] = [];
-  const collect = (): InputFile => ({ ...toInputFile(name, Buffer.concat(chunks)), decodeUtf8 });
+  const collect = (): InputFile => toInputFile(name, Buffer.concat(chunks));
   let length = 0;
   for await (const chunk of input) {
     const before = length;
@@ -122,10 +122,5 @@ function openLazily(path: string, size: number): InputFile {
       closeSync(descriptor);
     }
   };
-  return { name: path.replaceAll(sep, '/'), size, read, decodeUtf8 };
-}
-
-/** fflate shares a decoder in streaming mode, which is three times as slow in Node. */
-function decodeUtf8(bytes: Uint8Array): string {
-  return new TextDecoder().decode(bytes);
+  return { name: path.replaceAll(sep, '/'), size, read };
 }

@@ -1,6 +1,6 @@
 /** Reading of small files, with a size limit. */
 import { readFileSync, statSync } from 'node:fs';
-import { detectBomEncoding, NOT_TEXT_ERROR } from '../sim-core/base/encoding.ts';
+import { decodeFileText } from '../sim-core/base/file-text.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 
 /** A stream of chunks. */
@@ -30,7 +30,7 @@ export function isFolder(name: string): boolean {
 export function readSmallFile(file: string, max: number): Result<string> {
   // UTF-16 takes two bytes per character.
   const bytes = readBytes(file, 2 * max + 2, `The file is larger than ${max} bytes.`);
-  return bytes.ok ? decode(bytes.value) : bytes;
+  return bytes.ok ? decodeFileText(bytes.value) : bytes;
 }
 
 /** @param tooLarge the error for a file of more than `max` bytes */
@@ -39,14 +39,6 @@ export function readBytes(file: string, max: number, tooLarge: string): Result<B
     return statSync(file).size <= max ? ok(readFileSync(file)) : err(tooLarge);
   } catch (error) {
     return err(describeReadError(error));
-  }
-}
-
-export function decode(bytes: Uint8Array): Result<string> {
-  try {
-    return ok(new TextDecoder(detectBomEncoding(bytes), { fatal: true }).decode(bytes));
-  } catch {
-    return err(NOT_TEXT_ERROR);
   }
 }
 

@@ -1,6 +1,7 @@
 /** Reader of a course that an option names: a pack file, or a built-in course. */
-import { decodeFile, MAX_FILE_BYTES, TOO_LARGE } from '../grading/downloads/read-file.ts';
+import { MAX_FILE_BYTES, TOO_LARGE } from '../grading/downloads/read-file.ts';
 import { COURSES } from '../scenarios/courses/all.ts';
+import { decodeFileText } from '../sim-core/base/file-text.ts';
 import { suggest } from '../sim-core/base/nearest.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import { err, errIn, ok, type Result } from '../sim-core/base/result.ts';
@@ -15,7 +16,7 @@ export interface NamedPack extends ParsedPack {
 /** A file takes precedence over a built-in course of the same name. */
 export function readNamedPack(named: string): Result<NamedPack> {
   const bytes = readBytes(named, MAX_FILE_BYTES, TOO_LARGE);
-  const text = bytes.ok ? decodeFile(bytes.value) : bytes;
+  const text = bytes.ok ? decodeFileText(bytes.value) : bytes;
   const course = COURSES.find(({ id }) => id === named);
   if (!text.ok && course) return ok({ pack: course, notices: [], isBuiltIn: true });
   if (!text.ok && /^[\w-]+$/.test(named)) {

@@ -1,6 +1,6 @@
 /** Standard input as a short text, for the commands that take a link or a run file. */
 import { readSync } from 'node:fs';
-import { detectBomEncoding, NOT_TEXT_ERROR } from '../sim-core/base/encoding.ts';
+import { decodeFileText } from '../sim-core/base/file-text.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
 import { MAX_RUN_FILE_SIZE } from '../sim-core/spec/run-file.ts';
 
@@ -26,12 +26,7 @@ function read(): Result<string> {
     length += count.value;
     if (length > MAX_BYTES) return err(`The input has more than ${MAX_RUN_FILE_SIZE} characters.`);
   }
-  const bytes = buffer.subarray(0, length);
-  try {
-    return ok(new TextDecoder(detectBomEncoding(bytes), { fatal: true }).decode(bytes));
-  } catch {
-    return err(NOT_TEXT_ERROR);
-  }
+  return decodeFileText(buffer.subarray(0, length));
 }
 
 /** Returns the number of bytes read, and 0 at the end. */

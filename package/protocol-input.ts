@@ -1,6 +1,6 @@
 /** The forms in which the library takes a user's protocol. */
 import type { Protocol } from '../sim-core/authoring/api/protocol.ts';
-import { detectBomEncoding, NOT_TEXT_ERROR } from '../sim-core/base/encoding.ts';
+import { decodeFileText } from '../sim-core/base/file-text.ts';
 import { InputError } from './input-error.ts';
 
 /** A protocol's source text. Its code runs directly, with all the rights of the caller. */
@@ -19,10 +19,6 @@ export type ProtocolLocation = string | { readonly href: string };
 /** The parts of the host that reading a file needs. The library assumes no host's types. */
 interface Host {
   readonly URL: new (url: string) => object;
-  readonly TextDecoder: new (
-    encoding: string,
-    options: { readonly fatal: boolean },
-  ) => { decode(bytes: Uint8Array): string };
   readonly process?: {
     getBuiltinModule?(id: string): { readFile(file: string | object): Promise<Uint8Array> };
   };
@@ -38,8 +34,8 @@ export async function readProtocolSource(location: ProtocolLocation): Promise<Pr
     throw new InputError('loadProtocol needs a path, a file URL or source text.');
   }
   if (/\n|\bexport default\b/.test(name)) return { source: name };
-  // An import of node:fs would break a bundle for browsers. Every host has the other two.
-  const { process, TextDecoder, URL } = globalThis as unknown as Host;
+  // An import of node:fs would break a bundle for browsers. Every host has URL.
+  const { process, URL } = globalThis as unknown as Host;
   const files = process?.getBuiltinModule?.('node:fs/promises');
   if (!files) throw new InputError('Only Node can read a protocol’s file. Pass its source text.');
   const bytes = await files
@@ -48,14 +44,10 @@ export async function readProtocolSource(location: ProtocolLocation): Promise<Pr
       const problem = READ_ERRORS[code ?? ''] ?? `The file cannot be read (${code}).`;
       throw new InputError(`${name}: ${problem}`);
     });
-  let text: string;
-  try {
-    text = new TextDecoder(detectBomEncoding(bytes), { fatal: true }).decode(bytes);
-  } catch {
-    throw new InputError(`${name}: ${NOT_TEXT_ERROR}`);
-  }
+  const text = decodeFileText(bytes);
+  if (!text.ok) throw new InputError(`${name}: ${text.error}`);
   const { bundleImports } = await import('../cli/bundler/bundle.ts');
-  const bundle = bundleImports(text.replace(/\r\n?/g, '\n'), name);
+  const bundle = bundleImports(text.value.replace(/\r\n?/g, '\n'), name);
   if (!bundle.ok) throw new InputError(`${name}: ${bundle.error}`, bundle);
   return { source: bundle.value.source, file: name };
 }

@@ -16,13 +16,17 @@ import { parseImports } from './tidy/imports.ts';
 const ENTRY_POINTS = { index: 'package/index.ts', playwright: 'package/playwright/fixture.ts' };
 
 /** Most commands use small parts of these packages, whose 100 files take 0.15 s to load. */
-const BUNDLED_PACKAGES = ['zod', 'fflate', 'jsonc-parser'];
+const BUNDLED_PACKAGES = ['zod', 'fflate', 'jsonc-parser', '@exodus/bytes', 'get-east-asian-width'];
 
 export default defineConfig({
   root: ROOT,
   publicDir: false,
   plugins: [emitDeclarations(), inlineQuickJS(), inlinePlatform(), emitLicences()],
-  ssr: { noExternal: BUNDLED_PACKAGES, resolve: { mainFields: ['module', 'main'] } },
+  // Without the condition `node`, the bundled packages also run in a browser.
+  ssr: {
+    noExternal: BUNDLED_PACKAGES,
+    resolve: { mainFields: ['module', 'main'], conditions: ['module'] },
+  },
   resolve: { alias: { fflate: 'fflate/browser' } },
   build: {
     // Build for Node, so that the other dependencies are imported instead of bundled.

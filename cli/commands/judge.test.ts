@@ -292,7 +292,7 @@ describe('an unreadable input is rejected before any history is checked:', () =>
       ['long'],
       /^In \S*long: This history is larger than .* 16777216 bytes/,
     ],
-    ['a binary file', ['bytes'], /^In \S*bytes: The file is not UTF-8 text\.$/],
+    ['a binary file', ['bytes'], /^In \S*bytes: The file is not UTF-8 text\. .* Save it as UTF-8/],
     ['a truncated file', ['cut'], /^In \S*cut: Line 1, column 30: .*, but the input ends here\.$/],
     ['an invalid event', ['wrong'], /^In \S*wrong: Event 0, on line 1: “A” has no operation/],
   ])('%s', async (_, names, sentence) => {

@@ -3,6 +3,7 @@
  * parsed first, so one invalid file means that no history is checked.
  */
 import { ok, err, errIn, type Result } from '../../sim-core/base/result.ts';
+import { decodeFileText } from '../../sim-core/base/file-text.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { DEFAULT_BUDGET } from '../../sim-core/checkers/search/problem.ts';
 import {
@@ -25,7 +26,7 @@ import { toJson, inputError, type CommandResult, type ExitCode } from '../comman
 import { readArguments } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';
 import { MAX_STEPS, readImportOptions, toReporter } from '../import-options.ts';
-import { decode, isFolder, STANDARD_INPUT, type InputStream } from '../input.ts';
+import { isFolder, STANDARD_INPUT, type InputStream } from '../input.ts';
 import { catchReadError, describeSource, listFiles } from '../input-files.ts';
 import { findSketch } from '../sketch-file.ts';
 import type { Terminal } from '../terminal.ts';
@@ -136,7 +137,7 @@ function readOne(
   }
   if (isForeign(file)) return readForJudging(files, options, report);
   if (MAX_HISTORY_BYTES < file.size) return err(HISTORY_TOO_LARGE);
-  const text = decode(file.read(file.size));
+  const text = decodeFileText(file.read(file.size));
   return text.ok ? readOwnHistory(text.value, options) : text;
 }
 

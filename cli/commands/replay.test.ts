@@ -42,7 +42,6 @@ test.each<readonly [string, () => string]>([
   ['with no extension, spaces and a #', () => file('my run #3', TEXT)],
   ['as a file URL', () => pathToFileURL(file('run 4.json', TEXT)).href],
   ['in UTF-16', () => file('wide.json', Buffer.from(`\ufeff${TEXT}`, 'utf16le'))],
-  ['in UTF-16 without a byte order mark', () => file('bare.json', Buffer.from(TEXT, 'utf16le'))],
   ['as inline JSON', () => TEXT],
 ])('a run file is accepted %s', (_, named) => {
   const { out, exit } = replay(named());

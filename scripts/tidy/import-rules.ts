@@ -10,7 +10,7 @@ import { FRONT_END, PAGE_IMPORTS, RUNS } from './page-import-rules.ts';
  * names after a `!`.
  */
 export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
-  'sim-core/base': ['jsonc-parser'],
+  'sim-core/base': ['@exodus/bytes', 'jsonc-parser'],
   'sim-core/network': ['sim-core/base'],
   'sim-core/kernel': ['sim-core/base', 'sim-core/network', 'xstate'],
   'sim-core/trace': ['sim-core/base', 'sim-core/network', 'sim-core/kernel', 'fflate'],
@@ -70,6 +70,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sim-core/trace',
     'sim-core/checkers',
     'sim-core/formats/exchange',
+    'get-east-asian-width',
   ],
   'sim-core/teaching': [
     'sim-core/sketches',

@@ -7,9 +7,6 @@
 /** Encoding names as `TextDecoder` spells them. */
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
-/** Error message for bytes that are invalid in the detected encoding. */
-export const NOT_TEXT_ERROR = 'The file is not UTF-8 text.';
-
 export function detectBomEncoding([first, second]: Uint8Array): Encoding {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';

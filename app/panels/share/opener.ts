@@ -2,12 +2,11 @@
  * Opens a run, a protocol, a sketch, a course, a student's answers or a class's download.
  * Recordings and other tools' files go to the worker that reads them.
  */
-import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
+import { decodeFileText } from '../../../sim-core/base/file-text.ts';
 import { writeLink, type ParsedLink } from '../../../sim-core/spec/link.ts';
 import { startsWithQuestion } from '../../../sim-core/spec/link-fields.ts';
 import { MAX_RUN_FILE_SIZE } from '../../../sim-core/spec/write-run-file.ts';
 import { err, type Result } from '../../../sim-core/base/result.ts';
-import { MAX_SKETCH_BYTES } from '../../../sim-core/formats/imports/limits.ts';
 import type { ImportOptions } from '../../../sim-core/formats/imports/source.ts';
 import { MAX_SUBMISSION_SIZE } from '../../../sim-core/teaching/submission.ts';
 import { MAX_PACK_SIZE } from '../../../sim-core/teaching/pack.ts';
@@ -70,7 +69,7 @@ const SEVERAL_SOURCES = {
 
 /** JSON and EDN start with a brace, and need not wait for the code of sketches. */
 async function tryAsSketch(file: File, options: ImportOptions): Promise<boolean> {
-  if (file.size > MAX_SKETCH_BYTES || /^[\s[]*\{/.test(await file.text())) return false;
+  if (/^[\s[]*\{/.test(await file.slice(0, END_BYTES).text())) return false;
   return (await fetchSketchOpener()).openSketch(file, options);
 }
 
@@ -78,9 +77,12 @@ const fetchSketchOpener = load(() => import('./open-sketch.ts'));
 
 /** Converts UTF-16, which some programs write, to the UTF-8 that the parsers expect. */
 async function toUtf8(file: File): Promise<File> {
-  const encoding = detectBomEncoding(new Uint8Array(await file.slice(0, 2).arrayBuffer()));
-  if (encoding === 'utf-8') return file;
-  return new File([new TextDecoder(encoding).decode(await file.arrayBuffer())], file.name);
+  const text = await readText(file);
+  return text.ok ? new File([text.value], file.name) : file;
+}
+
+async function readText(file: File): Promise<Result<string>> {
+  return decodeFileText(new Uint8Array(await file.arrayBuffer()));
 }
 
 type Handler = (file: File) => Promise<Result<unknown>>;
@@ -127,7 +129,8 @@ const END_BYTES = 10_000;
 /** Passes the file in the URL to the courses page, which stores it and removes it from the URL. */
 async function followCourse(file: File): Promise<Result<unknown>> {
   const { fileToLink } = await fetchTeaching();
-  const link = fileToLink(await file.text());
+  const text = await readText(file);
+  const link = text.ok ? fileToLink(text.value) : text;
   if (!link.ok) return link;
   classDownload.setState({ dropped: { link: link.value, name: file.name } });
   location.hash = link.value;
@@ -139,7 +142,8 @@ const fetchTeaching = load(() => import('../../../sim-core/teaching/file-to-link
 async function followRun(file: File): Promise<Result<null>> {
   try {
     const { readRunFile } = await fetchReader();
-    const read = readRunFile(await file.text());
+    const text = await readText(file);
+    const read = text.ok ? readRunFile(text.value) : text;
     if (!read.ok) return read;
     followFile(writeLink(withoutQuestion(read.value)), read.value.notices);
   } catch (error) {

@@ -1,6 +1,6 @@
 /** Courses opened on this device. Each is stored as the text of its file and parsed like one. */
 import { COURSES } from '../../../scenarios/courses/all.ts';
-import { detectBomEncoding } from '../../../sim-core/base/encoding.ts';
+import { decodeFileText } from '../../../sim-core/base/file-text.ts';
 import { err, type Result } from '../../../sim-core/base/result.ts';
 import { unpackText } from '../../../sim-core/teaching/packed-text.ts';
 import {
@@ -126,11 +126,8 @@ export async function fetchPack(path: string): Promise<Result<ParsedPack>> {
     // A host may let browsers cache a course that its author has since changed.
     const response = await fetch(url, { cache: 'no-cache' });
     if (!response.ok) return err(`There is no pack at ${url.pathname}.`);
-    const bytes = await response.arrayBuffer();
-    const text = new TextDecoder(
-      detectBomEncoding(new Uint8Array(bytes, 0, Math.min(2, bytes.byteLength))),
-    );
-    return await readNewPack(text.decode(bytes));
+    const text = decodeFileText(new Uint8Array(await response.arrayBuffer()));
+    return text.ok ? await readNewPack(text.value) : text;
   } catch {
     return err(`The pack at ${url.pathname} could not be loaded. Check your connection.`);
   }

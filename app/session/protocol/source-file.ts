@@ -1,4 +1,5 @@
 /** Reads a protocol's file that the user has chosen or dropped. */
+import { decodeFileText } from '../../../sim-core/base/file-text.ts';
 import { findSizeError, MAX_BUNDLE_BYTES } from '../../../sim-core/spec/protocol-source.ts';
 import { trackWork } from '../../ui/page/loads.ts';
 import { current } from '../current.ts';
@@ -16,7 +17,9 @@ export async function readSourceFile(file: File): Promise<string | null> {
   if (!isSourceFile(file)) return refuse('is not a protocol. Choose a .ts file.');
   const tooLarge = 'is larger than the limit of 100 kB.';
   if (file.size > MAX_BUNDLE_BYTES) return refuse(tooLarge);
-  const text = await trackWork(file.text()).catch(() => null);
-  if (text === null) return refuse('could not be read. Choose the file again.');
-  return findSizeError(text) === null ? text : refuse(tooLarge);
+  const bytes = await trackWork(file.arrayBuffer()).catch(() => null);
+  if (bytes === null) return refuse('could not be read. Choose the file again.');
+  const text = decodeFileText(new Uint8Array(bytes));
+  if (!text.ok) return refuse(`cannot be opened. ${text.error}`);
+  return findSizeError(text.value) === null ? text.value : refuse(tooLarge);
 }

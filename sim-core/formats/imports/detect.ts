@@ -1,4 +1,5 @@
 /** Recognition of a file's format by its content. The first test that fits decides. */
+import { decodeLoosely } from '../../base/file-text.ts';
 import { EVENT_KINDS } from '../../trace/event.ts';
 import { findHeader, hasInvocationRow } from './csv/header.ts';
 import { hasHistoryLines } from './history/lines.ts';
@@ -6,7 +7,7 @@ import type { HistorySyntax } from './history/read.ts';
 import { isShivizLog } from './shiviz/detect.ts';
 import type { Refusal } from './refusals.ts';
 import type { SpanFile } from './spans/read-file.ts';
-import { decodeText, isGzip } from './unpack.ts';
+import { isGzip } from './unpack.ts';
 
 export type Detected =
   | { readonly is: 'recording' | 'journal' | 'maelstrom-results' | 'shiviz' }
@@ -24,7 +25,7 @@ export function detectFormat(bytes: Uint8Array): Detected {
     magic.startsWith(start),
   );
   if (isArchive || isGzip(bytes) || magic.endsWith('ustar')) return refuse('archive');
-  const text = decodeText(bytes);
+  const text = decodeLoosely(bytes);
   if (text.trim() === '') return refuse('empty');
   return detectStructured(text) ?? detectLog(text);
 }

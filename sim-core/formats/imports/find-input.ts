@@ -1,4 +1,5 @@
 /** The choice of one input among the user's files, or the reason why there is none. */
+import { decodeFileText } from '../../base/file-text.ts';
 import { count, formatList } from '../../base/format.ts';
 import { printable } from '../../base/quoted.ts';
 import { ok, err, type Result } from '../../base/result.ts';
@@ -10,7 +11,7 @@ import type { ImportOptions, InputFile, ReportProgress } from './source.ts';
 import { readStart, unpack } from './unpack.ts';
 
 /** A format is recognised by this many bytes at the start. A single log is searched further. */
-const START_BYTES = 1_048_576;
+export const START_BYTES = 1_048_576;
 
 export const IGNORE_PROGRESS: ReportProgress = () => undefined;
 
@@ -46,7 +47,7 @@ export function findInput(
 export function detectFile(file: InputFile, isAlone = true): Detected {
   const start = readStart(file, START_BYTES);
   const detected = detectFormat(start);
-  if (!isAlone || start.length < START_BYTES || !isRefused(detected, 'unknown')) return detected;
+  if (!isAlone || start.length < START_BYTES || !isVague(detected)) return detected;
   return file.size > MAX_INPUT_BYTES ? detected : detectFormat(readStart(file, 64 * START_BYTES));
 }
 
@@ -54,17 +55,28 @@ function isRefused(detected: Detected, reason: keyof typeof REFUSALS): boolean {
   return detected.is === 'refused' && detected.reason === reason;
 }
 
+function isVague(detected: Detected): boolean {
+  return isRefused(detected, 'unknown') || isRefused(detected, 'empty');
+}
+
 /** Explains why no file can be drawn, by the most specific reason. */
 function explainRefusal(all: readonly DetectedFile[]): Result<never> {
-  const isVague = ({ detected }: DetectedFile): boolean =>
-    isRefused(detected, 'unknown') || isRefused(detected, 'empty');
-  const { file, detected } = all.find((one) => !isVague(one)) ?? all[0] ?? {};
+  const { file, detected } = all.find((one) => !isVague(one.detected)) ?? all[0] ?? {};
   if (!file || detected?.is !== 'refused') return err('There is no file to open.');
   const refusal = { ...err(REFUSALS[detected.reason]), manual: REFUSAL_PAGES[detected.reason] };
   if (all.length > 1) return { ...refusal, error: `${printable(file.name)}: ${refusal.error}` };
   if (file.size > MAX_INPUT_BYTES) return err(INPUT_TOO_LARGE);
-  const unpacked = isVague(all[0]!) ? unpack(file, MAX_INPUT_BYTES, IGNORE_PROGRESS) : null;
-  return unpacked?.ok === false ? err(unpacked.error) : refusal;
+  if (!isVague(detected)) return refusal;
+  const unpacked = unpack(file, MAX_INPUT_BYTES, IGNORE_PROGRESS);
+  if (!unpacked.ok) return err(unpacked.error);
+  const { bytes, isCut } = unpacked.value;
+  const text = decodeFileText(bytes, isCut);
+  return text.ok || isBinary(bytes) ? refusal : text;
+}
+
+/** True for a file such as a picture, which no other encoding would make readable. */
+function isBinary(bytes: Uint8Array): boolean {
+  return bytes.subarray(0, 1000).some((byte) => byte > 0 && byte < 8);
 }
 
 function describeUnread(

@@ -1,8 +1,9 @@
 /** Verdicts on histories and on the folders of runs, for the `judge` command and the library. */
+import { decodeLoosely } from '../../base/file-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { appliesToObjects } from '../../checkers/consistency.ts';
 import { findModel, parseHistory, readInitial } from '../exchange/history-file.ts';
-import type { HistoryFile } from '../exchange/history-file.ts';
+import { MAX_HISTORY_BYTES, type HistoryFile } from '../exchange/history-file.ts';
 import { TOOLS, type Checkable, type PublishedVerdicts, type Tool } from './checkable.ts';
 import { hasJsonSteps } from './detect.ts';
 import { detectFile, findInput, IGNORE_PROGRESS, listNames } from './find-input.ts';
@@ -12,7 +13,7 @@ import { WORKLOAD_NAMES } from './history/workloads.ts';
 import { isResults } from './inputs.ts';
 import { loadInput, readHistoryInput } from './load-input.ts';
 import type { ImportOptions, InputFile, ReportProgress } from './source.ts';
-import { decodeText, isGzip } from './unpack.ts';
+import { isGzip } from './unpack.ts';
 
 /** A history that is ready to be checked, a run that has only its own verdict, or a sketch. */
 export type JudgeInput =
@@ -33,19 +34,20 @@ export interface InputVerdict extends HistoryVerdict {
 }
 
 /**
- * True if a file is compressed or has another tool's format. Any other file gets the errors of
- * Lightcone's own format, whose events may have any additional fields.
+ * True if a file is empty, compressed or in another tool's format. Any other file gets the errors
+ * of Lightcone's own format, whose events may have any additional fields.
  */
 export function isForeign(file: InputFile): boolean {
   const start = file.read(Math.min(file.size, 65_536));
   if (isGzip(start)) return true;
-  const text = decodeText(start);
+  const text = decodeLoosely(start);
   if (/"operation"\s*:/.test(text) && /"type"\s*:\s*"\W*invoke/i.test(text)) return false;
   const detected = detectFile(file);
   if (detected.is === 'refused') {
     // A damaged history still starts like JSON, or is not valid text.
     if (detected.reason === 'unknown') return !/^\s*[{["/]|\ufffd/.test(text);
-    return detected.reason !== 'empty' && detected.reason !== 'lightcone';
+    if (detected.reason === 'empty') return file.size <= MAX_HISTORY_BYTES;
+    return detected.reason !== 'lightcone';
   }
   if (detected.is !== 'history') return detected.is !== 'recording';
   if (detected.syntax === 'json') return /"f"\s*:/.test(text) || hasJsonSteps(text);

@@ -10,6 +10,3 @@ export const INPUT_TOO_LARGE =
 export const MAX_FILES = 20_000;
 
 export const TOO_MANY_FILES = 'There are more than 20,000 files. Open the folder of one run.';
-
-/** A larger file is not taken for a sketch. The reader of sketches states their own limit. */
-export const MAX_SKETCH_BYTES = 65_536;

@@ -2,6 +2,7 @@
  * Loading of an input's files, and their dispatch to the readers of histories. The other readers
  * are in `read-input.ts`, so that `judge` starts without them.
  */
+import { decodeFileText, decodeLoosely } from '../../base/file-text.ts';
 import { printable } from '../../base/quoted.ts';
 import { ok, err, type Result } from '../../base/result.ts';
 import type { Detected } from './detect.ts';
@@ -10,10 +11,12 @@ import { isLog, isResults, type Input } from './inputs.ts';
 import { INPUT_TOO_LARGE, MAX_INPUT_BYTES } from './limits.ts';
 import { readRun } from './maelstrom/read.ts';
 import type { InputFile, ReportProgress, Source, TextFile } from './source.ts';
-import { decodeText, readStart, unpack, type Unpacked } from './unpack.ts';
+import { readStart, unpack, type Unpacked } from './unpack.ts';
 
-interface LoadedFile extends Unpacked, Pick<InputFile, 'name' | 'decodeUtf8'> {
+interface LoadedFile extends Unpacked, Pick<InputFile, 'name'> {
   readonly detected: Detected;
+  /** It is '' for a journal, which is binary. */
+  readonly text: string;
 }
 
 export interface LoadedInput {
@@ -31,15 +34,31 @@ export function loadInput(
   const loaded: LoadedFile[] = [];
   for (const { file, detected } of files) {
     report('Reading', loaded.length / files.length);
-    const unpacked = unpack(file, room, report);
-    if (!unpacked.ok) {
-      return files.length > 1 ? err(`${printable(file.name)}: ${unpacked.error}`) : unpacked;
-    }
-    room -= unpacked.value.bytes.length;
-    loaded.push({ name: file.name, decodeUtf8: file.decodeUtf8, detected, ...unpacked.value });
+    const one = loadFile(file, detected, room, report);
+    if (!one.ok) return files.length > 1 ? err(`${printable(file.name)}: ${one.error}`) : one;
+    room -= one.value.bytes.length;
+    loaded.push(one.value);
   }
   report('Parsing');
-  return ok({ files: loaded, log: log ? decodeText(readStart(log, LOG_START)) : '' });
+  return ok({ files: loaded, log: log ? decodeLoosely(readStart(log, LOG_START)) : '' });
+}
+
+function loadFile(
+  file: InputFile,
+  detected: Detected,
+  room: number,
+  report: ReportProgress,
+): Result<LoadedFile> {
+  const unpacked = unpack(file, room, report);
+  if (!unpacked.ok) return unpacked;
+  const text = decodeContent(unpacked.value, detected);
+  return text.ok ? ok({ name: file.name, detected, ...unpacked.value, text: text.value }) : text;
+}
+
+/** Logs and spans get no verdict, so one bad byte in them is no reason to refuse the file. */
+function decodeContent({ bytes, isCut }: Unpacked, { is }: Detected): Result<string> {
+  if (is === 'history' || is === 'recording') return decodeFileText(bytes, isCut);
+  return ok(is === 'journal' ? '' : decodeLoosely(bytes));
 }
 
 /** A log states the test's options within this many bytes. */
@@ -75,8 +94,7 @@ export function readHistoryInput(
   return history && history === files[0] ? readHistory(toText(history), syntax, report) : null;
 }
 
-export function toText({ name, bytes, isCut, decodeUtf8 }: LoadedFile): TextFile {
-  const decoded = decodeText(bytes, decodeUtf8);
+export function toText({ name, text: decoded, isCut }: LoadedFile): TextFile {
   const text = decoded.includes('\n') ? decoded : decoded.replaceAll('\r', '\n');
   // Messages cut a long name, and its folders matter least.
   return { name: name.slice(name.lastIndexOf('/') + 1), text, isCut };

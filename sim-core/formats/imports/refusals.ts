@@ -1,4 +1,5 @@
 /** Files that Lightcone recognises and does not draw. Each message says what to do instead. */
+import { EMPTY_FILE_ERROR } from '../../base/file-text.ts';
 
 const RECORDING_FORMAT = 'reference/recording-format';
 const WRITE_RECORDING = `write a recording, as docs/${RECORDING_FORMAT}.md describes`;
@@ -31,7 +32,7 @@ export const REFUSALS = {
   lightcone:
     'This is a run file, a course pack or an answers file of Lightcone. Drop it onto the page ' +
     'uncompressed and without other files.',
-  empty: 'This file is empty.',
+  empty: EMPTY_FILE_ERROR,
   unknown:
     'Lightcone does not recognise this file. It opens Jepsen histories, Maelstrom runs, spans as ' +
     'OTLP, Jaeger or Zipkin JSON, ShiViz logs, its own runs, histories and recordings, and one ' +

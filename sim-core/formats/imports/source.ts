@@ -15,8 +15,6 @@ export interface InputFile {
   readonly size: number;
   /** Returns the first `length` bytes. */
   read(length: number): Uint8Array;
-  /** The host's decoder, if it is faster than fflate's. It drops a byte order mark. */
-  readonly decodeUtf8?: ((bytes: Uint8Array) => string) | undefined;
 }
 
 /** A decompressed and decoded file, without a byte order mark. */

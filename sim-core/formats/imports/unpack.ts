@@ -1,6 +1,5 @@
-/** Reading of input files: size limits, gzip and text encodings. */
-import { Gunzip, strFromU8 } from 'fflate';
-import { detectBomEncoding } from '../../base/encoding.ts';
+/** Reading of input files: size limits and gzip. */
+import { Gunzip } from 'fflate';
 import { ok, err, type Result } from '../../base/result.ts';
 import { concatenate } from '../../base/bytes.ts';
 import { INPUT_TOO_LARGE, MAX_INPUT_BYTES } from './limits.ts';
@@ -27,24 +26,6 @@ export function unpack(file: InputFile, room: number, report: ReportProgress): R
   if (unzipped.ending === 'large') return err(INPUT_TOO_LARGE);
   if (unzipped.ending === 'damaged') return err('The gzip data is damaged. Copy the file again.');
   return ok({ bytes: unzipped.bytes, isCut: unzipped.ending === 'cut' });
-}
-
-/** Drops a byte order mark. An invalid byte becomes U+FFFD, because logs often mix encodings. */
-export function decodeText(
-  bytes: Uint8Array,
-  decodeUtf8: InputFile['decodeUtf8'] = strFromU8,
-): string {
-  const encoding = bytes.length < 2 ? 'utf-8' : detectBomEncoding(bytes);
-  if (encoding === 'utf-8') return decodeUtf8(bytes);
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const units = new Uint16Array(bytes.length >> 1).map((_, unit) => {
-    return view.getUint16(2 * unit, encoding === 'utf-16le');
-  });
-  let text = '';
-  for (let from = units[0] === 0xfeff ? 1 : 0; from < units.length; from += CHUNK_SIZE) {
-    text += String.fromCharCode(...units.subarray(from, from + CHUNK_SIZE));
-  }
-  return text;
 }
 
 export function isGzip(bytes: Uint8Array): boolean {

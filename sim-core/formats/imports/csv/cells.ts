@@ -2,7 +2,7 @@
 import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
-import { readEdnPrefix } from '../edn/read.ts';
+import { isTooDeep, readEdnPrefix, TOO_DEEP } from '../edn/read.ts';
 import { readNumber, type DecimalMark } from './numbers.ts';
 
 const CONSTANTS = new Map<string, Json>(
@@ -32,7 +32,9 @@ export function readTextCell(cell: string): Result<Json> {
 /** Returns an error if saving has destroyed the cell's content. */
 export function refuseDamaged(cell: string): Result<never> | null {
   if (cell.includes('\ufffd'))
-    return err(`${quoted(cell)} is not UTF-8 text. Save the file as “CSV UTF-8”.`);
+    return err(
+      `${quoted(cell)} has lost a character to a wrong encoding. Export it again as UTF-8.`,
+    );
   return /^(?:#{3,}|#N\/A|#[A-Z/\d]+[!?]|Err:\d+|=[^"].*)$/.test(cell)
     ? err(`${quoted(cell)} is a spreadsheet’s error or formula. Replace it with the value.`)
     : null;
@@ -56,6 +58,7 @@ function readCollection(cell: string): Result<Json> {
   // In EDN, a semicolon would start a comment.
   const read = edn.replace(/"(?:[^"\\]|\\.)*"/g, '').includes(';') ? null : readEdnPrefix(edn);
   if (read?.rest.trim() === '') return ok(read.value);
+  if (isTooDeep(edn)) return err(TOO_DEEP);
   return err(
     `${quoted(cell)} is not one whole value, such as [1 2]. ` +
       'If a cell contains the separator, put the cell in double quotes.',

@@ -1,4 +1,6 @@
 /** The header row of a history in CSV. It decides the separator, and title lines may precede it. */
+import { toHalfWidth } from '../../../base/characters.ts';
+import { FULL_WIDTH_SEPARATORS } from './full-width.ts';
 import { readDirective, SEPARATORS } from './separators.ts';
 
 export interface Header {
@@ -27,7 +29,7 @@ const SEARCHED_LENGTH = 65_536;
 export function findHeader(text: string): Header | null {
   const { stated, body } = readDirective(text.slice(0, SEARCHED_LENGTH));
   // A spreadsheet may keep the directive as a row, and then save with another separator.
-  const separators = stated === undefined ? SEPARATORS : [stated, ...SEPARATORS];
+  const separators = [...(stated ?? []), ...SEPARATORS, ...FULL_WIDTH_SEPARATORS];
   for (const [index, line] of body.split(/\r\n?|\n/).entries()) {
     const separator = separators.find((one) => line.includes(one) && isHeader(line.split(one)));
     if (separator !== undefined) return { index, separator };
@@ -43,7 +45,7 @@ export function isHeader(cells: readonly string[]): boolean {
 /** Returns Jepsen's name for each heading. An alias counts unless that name has its own column. */
 export function nameColumns(headings: readonly string[]): string[] {
   const names = headings.map((one) =>
-    one.replaceAll('"', '').trim().replace(/^:/, '').toLowerCase(),
+    toHalfWidth(one).replaceAll('"', '').trim().replace(/^:/, '').toLowerCase(),
   );
   return names.map((name) => {
     const usual = ALIASES.get(name) ?? name;

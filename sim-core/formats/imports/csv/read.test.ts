@@ -199,6 +199,47 @@ it('does not take another table for a history', () => {
     expect(detectFile(toFile(text))).toEqual({ is: 'refused', reason: 'unknown' });
 });
 
+describe('characters that look alike', () => {
+  const writeAndRead = (written, read) =>
+    `${HEADER}0,invoke,write,${written}\n0,ok,write,${written}\n1,invoke,read\n1,ok,read,${read}\n`;
+  const refuse = (text) => readForJudging([toFile(text)], {}).error;
+
+  it.each([
+    ['12', '１２'],
+    ['-1.5', 'ー１。５'],
+    ['[1 2 3]', '［１\u3000２\u3000３］'],
+    ['Zo\u00eb', 'Zoe\u0308'],
+    ['7', '\u200b7'],
+  ])('%j is the value %j', (written, read) => {
+    expect(judge(writeAndRead(written, read)).verdict).toBe('linearizable');
+    expect(judge(writeAndRead('3', read)).verdict).toBe('not linearizable');
+  });
+
+  it('reads a file that has only full-width characters', () => {
+    const wide = STALE.replace(/[!-~]/g, (one) => String.fromCharCode(one.charCodeAt(0) + 0xfee0));
+    expect(judge(wide).verdict).toBe('not linearizable');
+  });
+
+  it('keeps text as it is, and refuses two texts that differ only in width', () => {
+    const { entries } = readCsvEntries({ text: writeAndRead('好，Ａ！', '="１"') }).value;
+    expect(entries.map(({ value }) => value)).toEqual(['好，Ａ！', '好，Ａ！', null, '１']);
+    expect(refuse(writeAndRead('k1', 'k１'))).toMatch(/^Line 5: .* only in full-width/);
+    expect(judge(writeAndRead('k1', '="k１"')).verdict).toBe('not linearizable');
+  });
+
+  it.each(['1，ok，read，1', '1，ok,read,1', '1,ok,read，1'])('refuses the row %j', (row) => {
+    expect(refuse(STALE.replace('1,ok,read,1', row))).toMatch(/^Line 7: .* mixes separators/);
+  });
+});
+
+it('reads rows of any length, with line breaks in their cells', () => {
+  const text = 'process,type,f,value,error\n0,invoke,write,"a\nb"\n0,fail,write,"a,",late\n';
+  expect(readCsvEntries({ text }).value.entries).toMatchObject([
+    { line: 2, value: 'a\nb', error: null },
+    { line: 4, value: 'a,', error: 'late' },
+  ]);
+});
+
 function toFile(content: string | Uint8Array) {
   return toInputFile('events', typeof content === 'string' ? Buffer.from(content) : content);
 }

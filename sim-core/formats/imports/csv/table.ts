@@ -1,9 +1,11 @@
 /** The rows of a history in CSV, below its header. A row that may be misread is an error. */
+import { hasFullWidth, toHalfWidth, toVisible } from '../../../base/characters.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { describeCut } from '../history/entries.ts';
 import { REFUSALS } from '../refusals.ts';
 import type { TextFile } from '../source.ts';
+import { findWidthProblem, narrowCell } from './full-width.ts';
 import { findHeader, hasEntryRow, isHeader, nameColumns } from './header.ts';
 import { parseRecords } from './records.ts';
 
@@ -17,13 +19,14 @@ export interface Table {
   readonly warnings: readonly string[];
 }
 
-interface Row {
+export interface Row {
   readonly line: number;
   /** Trimmed. */
   readonly cells: readonly string[];
 }
 
-export function readTable({ text, isCut = false }: TextFile): Result<Table> {
+export function readTable({ text: written, isCut = false }: TextFile): Result<Table> {
+  const text = toVisible(written);
   const found = findHeader(text);
   if (!found) return err(REFUSALS['no-header']);
   const { index, separator } = found;
@@ -39,11 +42,14 @@ export function readTable({ text, isCut = false }: TextFile): Result<Table> {
     return err(withLine(index + 1, problem));
   }
   const named = nameColumns(header.cells);
-  const filled = others.filter(({ cells }) => !isFiller(cells, named));
+  const isWide = hasFullWidth(text) || text.includes('、');
+  const narrow = isWide ? others.map((row) => narrowRow(row, named)) : others;
+  const filled = narrow.filter(({ cells }) => !isFiller(cells, named));
   const notes = new Set(filled.filter(isNote));
   const rows = filled.filter((row) => !notes.has(row));
   const columns = separator === '\t' && hasLoggedErrors(rows, named) ? [...named, 'error'] : named;
-  const misfit = findMisfit(rows, columns, separator);
+  const misfit =
+    (isWide && findWidthProblem(rows, columns)) || findMisfit(rows, columns, separator);
   if (misfit) return misfit;
   const [note] = notes;
   const [before, last] = [rows.at(-2), rows.at(-1)];
@@ -59,6 +65,10 @@ export function readTable({ text, isCut = false }: TextFile): Result<Table> {
       ...(isShort ? [`Line ${last.line} lacks cells and a line break. It may be cut off.`] : []),
     ],
   });
+}
+
+function narrowRow({ line, cells }: Row, columns: readonly string[]): Row {
+  return { line, cells: cells.map((cell, at) => narrowCell(cell, columns[at])) };
 }
 
 /** A row such as "Status,OK" may be part of a title. */
@@ -98,7 +108,7 @@ function isFiller(cells: readonly string[], columns: readonly string[]): boolean
 /** A comment or a footer. A single word or number may be what is left of an entry. */
 function isNote({ cells }: Row): boolean {
   const [text = '', more] = cells.filter((cell) => cell !== '');
-  if (more !== undefined || /\b(?:invoke|ok|fail|info)\b/i.test(text)) return false;
+  if (more !== undefined || /\b(?:invoke|ok|fail|info)\b/i.test(toHalfWidth(text))) return false;
   return /^(?:#|\/\/|\(?\d+ rows?\)?$)|^\p{L}.*\s/u.test(text);
 }
 

@@ -57,6 +57,15 @@ export function readEdnPrefix(text: string): { value: Json; rest: string } | nul
   return value === undefined ? null : { value, rest: text.slice(reader.position) };
 }
 
+export const TOO_DEEP = `values are nested more than ${MAX_DEPTH} deep, which is the limit.`;
+
+/** True if the limit on nesting is why `readEdnPrefix` finds no value. */
+export function isTooDeep(text: string): boolean {
+  const reader = new EdnReader(text);
+  reader.readValue(0);
+  return reader.isTooDeep;
+}
+
 type Visit = (value: Json, line: number) => void;
 
 const END = -1;
@@ -91,6 +100,7 @@ const STRINGS = new WordCache((word) => word);
 class EdnReader {
   position = 0;
   isCut = false;
+  isTooDeep = false;
   error: Problem | null = null;
   private line = 1;
   /** The depth of the entries: 1 inside a top-level vector or list, otherwise 0. */
@@ -337,10 +347,8 @@ class EdnReader {
   }
 
   private refuseDepth(): undefined {
-    return this.fail(
-      this.line,
-      `values are nested more than ${MAX_DEPTH} deep, which is the limit.`,
-    );
+    this.isTooDeep = true;
+    return this.fail(this.line, TOO_DEEP);
   }
 
   private fail(line: number, problem: string): undefined {

@@ -7,7 +7,7 @@ import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { convertAtom } from '../edn/atoms.ts';
-import { readEdnPrefix } from '../edn/read.ts';
+import { isTooDeep, readEdnPrefix, TOO_DEEP } from '../edn/read.ts';
 import type { TextFile } from '../source.ts';
 import { describeCut, type Located } from './entries.ts';
 
@@ -31,6 +31,10 @@ const TEST_START = /jepsen\.core(?: -|:)? Running test/;
 
 export function hasHistoryLines(text: string): boolean {
   return LOGGED.test(text) || BARE.test(text);
+}
+
+export function isLoggedLine(text: string): boolean {
+  return LOGGED.test(text);
 }
 
 /** Returns the text after an entry's function: its value, and perhaps its error. */
@@ -64,6 +68,7 @@ export function readLines(file: TextFile): Result<{ values: Located[]; warnings:
     }
     isAnalysis = !match && pattern === LOGGED && (isAnalysis || ANALYSIS.test(text));
     const read = match && readLine(match, pattern === BARE ? values.length : null);
+    if (match && !read && isTooDeep(cutValueText(text))) return err(withLine(line, TOO_DEEP));
     // The last line has no line break, so it may be incomplete.
     if (line === lines.length && (isCut || read === null)) {
       isCut ||= match !== null || (text.trim() !== '' && values.at(-1)?.line === index);

@@ -1,14 +1,13 @@
 /** Reader of histories: Jepsen's in EDN, JSON, CSV or lines, Porcupine's, and Lightcone's own. */
-import { formatNumber } from '../../../base/format.ts';
 import type { Json } from '../../../base/json.ts';
 import { err, ok, withLine, type Problem, type Result } from '../../../base/result.ts';
-import { MAX_EVENTS } from '../../exchange/recording/recording.ts';
 import { readCsvEntries } from '../csv/read.ts';
 import { visitEdn } from '../edn/read.ts';
 import { readJsonDocuments } from '../json-documents.ts';
 import type { ReportProgress, Source, TextFile } from '../source.ts';
 import { toCheckable } from './check.ts';
 import { convertHistory } from './convert.ts';
+import { refuseLongText, refuseTooMany } from './count-entries.ts';
 import { EntryBuilder } from './edn-entry.ts';
 import { completeEntries } from './elle.ts';
 import { describeCut, NANOSECONDS, readEntries, readEntry } from './entries.ts';
@@ -40,15 +39,11 @@ export function readHistory(
 }
 
 export function readJepsenHistory(file: TextFile, syntax: JepsenSyntax): Result<History> {
-  const read = readJepsenEntries(file, syntax);
+  const read = refuseLongText(file.text, syntax) ?? readJepsenEntries(file, syntax);
   if (!read.ok) return read;
   const { length } = read.value.entries;
   if (length === 0) return err('This history has no whole entry.');
-  if (length > MAX_EVENTS) {
-    const [size, limit] = [length, MAX_EVENTS].map(formatNumber);
-    return err(`This history has ${size} entries. The limit is ${limit}. Open a shorter one.`);
-  }
-  const completed = completeEntries(read.value);
+  const completed = refuseTooMany(length) ?? completeEntries(read.value);
   return completed.ok ? buildHistory(completed.value, 'jepsen') : completed;
 }
 
