@@ -38,6 +38,18 @@ test('the figure follows the text, and survives a mistake and a reload', async (
   await expect(drawing(page)).toHaveCount(0);
 });
 
+test('a link from 0.4.0 says that its answer has changed, until it is edited', async ({ page }) => {
+  await open(page, link('A:  |-W(x)1-|\n读者甲:       |-R(x)0-|'));
+  const notice = page.getByRole('note').filter({ hasText: 'Lightcone 0.4.0 misread' });
+  await expect(notice).toContainText('It said “Linearizable: yes.”');
+  await expect(button(page, /^Linearizable: ?no/)).toBeVisible();
+  await page.getByRole('textbox').pressSequentially(' ');
+  await expect(notice).toHaveCount(0);
+  await page.reload();
+  await expect(button(page, /^Linearizable: /)).toBeVisible();
+  await expect(notice).toHaveCount(0);
+});
+
 test('a long figure scrolls to the event that it explains', async ({ page }) => {
   await open(page, link(`P: ${Array.from({ length: 60 }, (_, n) => `e${n}`).join(' ')}`));
   const last = page.locator('figure').getByRole('button').last();

@@ -6,7 +6,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import { basename } from 'node:path';
 import { ok, type Result } from '../../sim-core/base/result.ts';
 import { toInputFile } from '../../sim-core/formats/imports/given.ts';
-import { writeSketchLink } from '../../sim-core/sketches/link.ts';
+import { stampReading, writeSketchLink } from '../../sim-core/sketches/link.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
 import { readArguments, readCount } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';
@@ -61,7 +61,8 @@ export async function open(
   const { sketch } = listed.value;
   if (sketch) {
     if (flag !== undefined) return inputError(`--${flag} does not apply to a sketch.`);
-    return serve(await servePage(port.value), writeSketchLink({ text: sketch.text }), 'The sketch');
+    const link = writeSketchLink({ text: sketch.text, ...stampReading(sketch.text) });
+    return serve(await servePage(port.value), link, 'The sketch');
   }
   const imported = importFiles(listed.value, terminal);
   if (!imported.ok) return inputError(imported);

@@ -68,6 +68,27 @@ test('the points include partial credit, and “Right” counts whole answers', 
   ]);
 });
 
+test('an answer from 0.4.0 to a sketch that it misread counts, with a flag', async () => {
+  const text = 'A:  |-W(x)1-|\n读者甲:       |-R(x)0-|\nask: linearizable';
+  const pack = { id: 'time', title: 'Time', steps: [{ sketch: 'wide', rows: text }] };
+  const say = (name, linearizable, fields = {}) =>
+    handIn(name, { sketch: 'time/wide', number: 1, text, replies: { linearizable }, ...fields });
+  const files = {
+    'ada.json': say('Ada', 'yes'),
+    'bob.json': say('Bob', 'no'),
+    'cy.json': say('Cy', 'yes', { reading: 2 }),
+    'di.json': say('Di', 'no', { reading: 2 }),
+  };
+  const { students } = await grade(files, { pack });
+  const flag = expect.stringMatching(/^Question 1: Lightcone 0\.4\.0 misread .* both count/);
+  expect(students.map(({ marks, flags }) => [marks[0].mark, flags])).toEqual([
+    ['right', [flag]],
+    ['right', [flag]],
+    ['wrong', []],
+    ['right', []],
+  ]);
+});
+
 test('the reports name the cells that the class got wrong', async () => {
   const graded = await grade(CLASS);
   expect(describeMissedCells(graded)).toMatchObject([

@@ -1,5 +1,6 @@
-/** Marking of a class's sketches, with a flag for each text that is not the course's. */
+/** Marking of a class's sketches, with a flag for each text that is changed or was misread. */
 import { count } from '../../sim-core/base/format.ts';
+import { FORMERLY_MISREAD } from '../../sim-core/sketches/former-reading.ts';
 import { computeCredit, createSketchMarker } from '../../sim-core/teaching/mark-sketches.ts';
 import type { Difference, SketchMarks } from '../../sim-core/teaching/mark-sketches.ts';
 import type { Student } from '../downloads/list-students.ts';
@@ -20,6 +21,8 @@ export function createColumnMarker(question: SketchQuestion): (student: Student)
   };
 }
 
+const CORRECTED = `${FORMERLY_MISREAD} Its answers and the corrected ones both count as right.`;
+
 const OUTCOMES: Readonly<Record<Difference, string>> = {
   changed: 'It is marked as submitted.',
   unreadable: 'It cannot be marked, and counts as zero.',
@@ -39,14 +42,16 @@ export function flagSketches(
   return marks.flatMap((marked, column) => {
     const sketches: SketchMarks = marked?.sketches ?? [];
     return sketches.flatMap((sketch, index) => {
-      if (!sketch?.difference) return [];
-      const { text, difference } = sketch;
+      if (!sketch) return [];
+      const { text, difference, isCorrected } = sketch;
+      const where = `Question ${column + 1}${sketches.length > 1 ? `, sketch ${index + 1}` : ''}`;
+      const corrected = isCorrected ? [`${where}: ${CORRECTED}`] : [];
+      if (!difference) return corrected;
       const others =
         table.filter((row) => row[column]?.sketches?.[index]?.text === text).length - 1;
       const who = others === 0 ? 'no other student' : count(others, 'other student');
-      const where = `Question ${column + 1}${sketches.length > 1 ? `, sketch ${index + 1}` : ''}`;
       const what = `the text is not the course’s, and ${who} handed it in.`;
-      return `${where}: ${what} ${OUTCOMES[difference]}`;
+      return [`${where}: ${what} ${OUTCOMES[difference]}`, ...corrected];
     });
   });
 }

@@ -3,7 +3,23 @@ import { MAX_SEED } from '../base/rng.ts';
 import { LEVELS, type Level } from './dice.ts';
 import { SKETCH_KINDS, type SketchKind } from './sketch.ts';
 
-export interface SketchLink {
+/** The revision of the rules for reading a text. 0.4.0 had the first, and stamped nothing. */
+export const READING = 2;
+
+/** Links, course steps and answers have it if their text is not plain. */
+export type ReadingStamp = { readonly reading?: typeof READING | undefined };
+
+/** True if every editor and every release reads the text alike. */
+export function isPlainText(text: string): boolean {
+  return /^[\n\r -~]*$/.test(text);
+}
+
+/** Returns the stamp for a text that is typed, opened or answered now. */
+export function stampReading(text: string): ReadingStamp {
+  return isPlainText(text) ? {} : { reading: READING };
+}
+
+export interface SketchLink extends ReadingStamp {
   /** Without a text, the page generates a sketch of `kind`, or else shows an example. */
   readonly text?: string | undefined;
   readonly kind?: SketchKind | undefined;
@@ -33,6 +49,7 @@ const FIELDS = [
   'embed',
   'theme',
   'present',
+  'reading',
   'cell',
   'text',
 ] as const;
@@ -71,6 +88,7 @@ export function readSketchLink(query: string): SketchLink {
     embed: isSet('embed'),
     theme: fields.get('theme'),
     present: isSet('present'),
+    reading: readInteger('reading') === READING ? READING : undefined,
   };
 }
 

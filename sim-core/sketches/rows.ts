@@ -1,22 +1,21 @@
 /**
- * The rows of a sketch's text, which all kinds of sketch share. Each character keeps its column,
+ * The rows of a sketch's text, which all kinds of sketch share. Each character keeps its place,
  * because a column is a time in a history, and because an error names its column.
  */
 import { formatNumber } from '../base/format.ts';
 import { quoted } from '../base/quoted.ts';
 import { err, type Problem } from '../base/result.ts';
+import { toPlainLine, type PlainLine, type Spelling } from './plain-line.ts';
 
 /** In characters. */
 export const MAX_SKETCH_LENGTH = 8000;
-export const MAX_NAME_LENGTH = 24;
+const MAX_NAME_LENGTH = 24;
 
-export interface Row {
+export interface Row extends PlainLine {
   /** The line in the text, from 1. */
   readonly line: number;
   /** What precedes the colon, or the `a` of `(a)`. It is '' if the row has no name. */
   readonly name: string;
-  /** The whole line, with typographic characters replaced by plain ones. Tabs remain. */
-  readonly text: string;
   /** The index in `text` after the name. */
   readonly start: number;
 }
@@ -33,9 +32,9 @@ export interface SketchProblem extends Problem {
   readonly column: number;
 }
 
-export type SketchResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | ({ readonly ok: false } & SketchProblem);
+export type SketchMistake = { readonly ok: false } & SketchProblem;
+
+export type SketchResult<T> = { readonly ok: true; readonly value: T } | SketchMistake;
 
 export interface Word {
   readonly text: string;
@@ -48,15 +47,25 @@ export function accept<T>(value: T): SketchResult<T> {
 
 /** @param index the position of the mistake in the row's text, from 0 */
 export function reject(
-  row: Pick<Row, 'line'>,
+  row: Row | Pick<Row, 'line'>,
   index: number,
   message: string,
-): SketchResult<never> {
-  const [line, column] = [row.line, index + 1];
+): SketchMistake {
+  const { line } = row;
+  const column = ('offsets' in row ? toWrittenIndex(row, index) : index) + 1;
   return { ...err(`Row ${line}, column ${column}: ${message}`), line, column };
 }
 
-export function splitRows(text: string): SketchResult<SketchText> {
+export function toWrittenIndex({ offsets }: Row, index: number): number {
+  return offsets[index] ?? index;
+}
+
+/** A combining mark does not count as a character. */
+export function isTooLong(name: string): boolean {
+  return [...name.replace(/\p{M}/gu, '')].length > MAX_NAME_LENGTH;
+}
+
+export function splitRows(text: string, spelling: Spelling = 'visible'): SketchResult<SketchText> {
   const lines = splitLines(text.slice(0, MAX_SKETCH_LENGTH));
   if (text.length > MAX_SKETCH_LENGTH) {
     const limit = `A sketch can have ${formatNumber(MAX_SKETCH_LENGTH)} characters.`;
@@ -65,12 +74,13 @@ export function splitRows(text: string): SketchResult<SketchText> {
   const caption: string[] = [];
   const rows: Row[] = [];
   for (const [index, written] of lines.entries()) {
-    const comment = /^\s*(?:#+|\/\/)(.*)$/s.exec(written)?.[1]?.trim();
+    const plain = toPlainLine(written, spelling);
+    const sign = /^\s*(?:#+|\/\/)/.exec(plain.text)?.[0];
+    const row = nameRow({ ...plain, line: index + 1 });
+    const comment = sign && written.slice(toWrittenIndex(row, sign.length)).trim();
     if (comment) caption.push(comment);
-    const plain = toPlain(written);
-    if (comment !== undefined || /^\s*(?:```\w*\s*)?$/.test(plain)) continue;
-    const row = nameRow(index + 1, plain);
-    if (row.name.length > MAX_NAME_LENGTH) return rejectLongName(row, 0, row.name);
+    if (sign || /^\s*(?:```\w*\s*)?$/.test(plain.text)) continue;
+    if (isTooLong(row.name)) return rejectLongName(row, 0, row.name);
     rows.push(row);
   }
   return accept({ caption, rows });
@@ -83,7 +93,7 @@ export function rejectLongName(row: Row, index: number, name: string): SketchRes
 
 /** Names a row that has no colon after its first word, as in `S1  1 1 2`. */
 export function nameByFirstWord(row: Row): Row {
-  const match = row.name === '' ? /^\s*([\p{L}\p{N}_']+)(?=\s|$)/u.exec(row.text) : null;
+  const match = row.name === '' ? /^\s*([\p{L}\p{M}\p{N}_']+)(?=\s|$)/u.exec(row.text) : null;
   return match?.[1] ? { ...row, name: match[1], start: match[0].length } : row;
 }
 
@@ -109,30 +119,21 @@ export function findRepeatedName(rows: readonly Row[]): SketchResult<never> | nu
   return null;
 }
 
+/** Finds the name at the start of a row's text. */
+export function nameRow(row: Omit<Row, 'name' | 'start'>): Row {
+  const [all = '', beforeColon, inBrackets] = NAME.exec(row.text) ?? [];
+  return { ...row, name: (beforeColon ?? inBrackets ?? '').trim(), start: all.length };
+}
+
 function splitLines(text: string): string[] {
   return text.replace(/^\ufeff/, '').split(/\r\n|[\n\r\u2028\u2029]/);
 }
 
-const NAME = /^\s*(?:([\p{L}\p{N}_][\p{L}\p{N}_' .-]*):|\(?([\p{L}\p{N}_]+)\):?(?=\s|$))/u;
+/** One emoji, or a part of one. */
+export const EMOJI = String.raw`(?:\p{EPres}|\p{ExtPict}\ufe0f|\u200d\p{ExtPict})`;
 
-function nameRow(line: number, text: string): Row {
-  const [all = '', beforeColon, inBrackets] = NAME.exec(text) ?? [];
-  return { line, text, name: (beforeColon ?? inBrackets ?? '').trim(), start: all.length };
-}
-
-/** What word processors, slides and PDF files put in place of a keyboard's characters. */
-const TYPOGRAPHIC: readonly (readonly [RegExp, string])[] = [
-  [/[\u00ad\u2010-\u2015\u2212\u2500\u2501]/g, '-'],
-  [/[\u00a0\u2000-\u200d\u202f\u205f\u2060\u3000\ufeff]/g, ' '],
-  [/[\u00a6\u2223\u2502\u2503\u251c\u2524]/g, '|'],
-  [/[\u201c-\u201e]/g, '"'],
-  [/[\u2018\u2019\u2032]/g, "'"],
-];
-
-/** Subscript digits and full-width forms, each of which normalizes to one character. */
-const COMPATIBLE = /[\u2080-\u2089\uff01-\uff5e]/g;
-
-function toPlain(line: string): string {
-  const narrow = line.replace(COMPATIBLE, (character) => character.normalize('NFKC'));
-  return TYPOGRAPHIC.reduce((text, [pattern, plain]) => text.replace(pattern, plain), narrow);
-}
+const LETTER = String.raw`(?:[\p{L}\p{M}\p{N}_]|${EMOJI})`;
+const NAME = new RegExp(
+  String.raw`^\s*(?:(${LETTER}(?:${LETTER}|[' .・-])*):|\(?([\p{L}\p{M}\p{N}_]+)\):?(?=\s|$))`,
+  'u',
+);

@@ -2,6 +2,7 @@
  * Student answers, as plain data. They are stored on the device, submitted as a file or link, and
  * graded again by the teacher's `lightcone grade`.
  */
+import type { ReadingStamp } from '../sketches/link.ts';
 import type { Replies } from '../sketches/mark.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import type { Settings } from '../spec/spec.ts';
@@ -102,7 +103,7 @@ export type ChallengeAnswer = Attempt & {
 };
 
 /** The replies to one sketch of a course's step. */
-export type SketchAnswer = {
+export type SketchAnswer = ReadingStamp & {
   /** The step's full name: `databases/cuts`. */
   readonly sketch: string;
   /** The sketch's position in the step, from 1. */

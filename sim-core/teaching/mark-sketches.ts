@@ -4,10 +4,11 @@
  *
  * Replies are marked against the text that the student saw, so neither a later generator nor a
  * corrected course changes a mark. A student could edit that text, so each one that differs from
- * the course's is reported.
+ * the course's is reported. An answer from 0.4.0 also counts if it is right by that release's key.
  */
 import { formatAnswer, formatSet } from '../sketches/answer-key.ts';
-import { markReplies, type MarkedCell } from '../sketches/mark.ts';
+import { findFormerKey } from '../sketches/former-reading.ts';
+import { markByEither, markReplies, type MarkedCell, type MarkedSketch } from '../sketches/mark.ts';
 import type { SketchAnswer } from './answer.ts';
 import type { SketchStep } from './pack.ts';
 import { generateSet, poseSketch } from './sketch-texts.ts';
@@ -20,6 +21,8 @@ export interface SketchMark {
   readonly wrong: readonly WrongCell[];
   /** Null if the text is the course's. */
   readonly difference: Difference | null;
+  /** Present if 0.4.0 read the text otherwise, and the answer may come from that release. */
+  readonly isCorrected?: true;
 }
 
 /** Only a `changed` text is marked. */
@@ -55,14 +58,20 @@ export function createSketchMarker(step: SketchStep): SketchMarker {
       const { text, replies } = answer;
       const refuse = (difference: Difference) => ({ text, right: 0, of: 0, wrong: [], difference });
       const posed = pose(text);
-      if (!posed.ok) return refuse('unreadable');
       const isChanged = text !== expected[index];
+      const difference = isChanged ? 'changed' : null;
+      if (!posed.ok) {
+        const formerKey = isChanged || answer.reading ? null : findFormerKey(text, null);
+        if (!formerKey) return refuse('unreadable');
+        return { ...toMark(text, markReplies(formerKey, replies), difference), isCorrected: true };
+      }
+      const { sketch, key } = posed.value;
       const original = isChanged ? pose(expected[index] ?? '') : posed;
-      if (original.ok && original.value.kind !== posed.value.kind) return refuse('other-kind');
+      if (original.ok && original.value.sketch.kind !== sketch.kind) return refuse('other-kind');
       if (isChanged && isRepeated(given, expected, index)) return refuse('repeated');
-      const { cells, right } = markReplies(posed.value.key, replies);
-      const wrong = cells.filter(({ isRight }) => !isRight).map(toWrongCell);
-      return { text, right, of: cells.length, wrong, difference: isChanged ? 'changed' : null };
+      const formerKey = answer.reading ? null : posed.value.formerKey;
+      const mark = toMark(text, markByEither(key, formerKey, replies), difference);
+      return formerKey ? { ...mark, isCorrected: true } : mark;
     });
   };
 }
@@ -84,6 +93,15 @@ function isRepeated(
   return given.some((text, other) => {
     return text === given[index] && other !== index && (other < index || text === expected[other]);
   });
+}
+
+function toMark(
+  text: string,
+  { cells, right }: MarkedSketch,
+  difference: Difference | null,
+): SketchMark {
+  const wrong = cells.filter(({ isRight }) => !isRight).map(toWrongCell);
+  return { text, right, of: cells.length, wrong, difference };
 }
 
 function toWrongCell({ cell: { id, name, answer }, reply }: MarkedCell): WrongCell {

@@ -7,6 +7,7 @@
 import { isLiveId } from '../lesson/live.ts';
 import { isModelId } from '../lesson/model-id.ts';
 import type { Draw } from '../sketches/generate.ts';
+import type { ReadingStamp } from '../sketches/link.ts';
 import { writeExploreFields, writeLink, type ExploreFields, type LinkView } from '../spec/link.ts';
 import { pickEnd, type PartialSpec } from '../spec/spec.ts';
 import { unpackStamp } from '../spec/stamp.ts';
@@ -125,7 +126,7 @@ interface SketchStepBase extends StepBase {
   readonly title?: string;
 }
 
-export interface TypedSketchStep extends SketchStepBase {
+export interface TypedSketchStep extends SketchStepBase, ReadingStamp {
   /** The sketch's text. */
   readonly rows: string;
 }

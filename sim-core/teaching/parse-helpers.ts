@@ -101,6 +101,7 @@ const NUMBERS = [
   'level',
   'count',
   'number',
+  'reading',
 ];
 
 /** Converts "7" to 7 in numeric fields. */

@@ -32,6 +32,7 @@ import {
 import { unpackText } from './packed-text.ts';
 import { MAX_CHOICES, MAX_LENGTHS, MAX_SET_SIZE } from './pack.ts';
 import { parseFields, atItem, readList, Notices, openObject, freeText } from './parse-helpers.ts';
+import { READING_FIELD } from './read-sketch-step.ts';
 
 export interface ParsedSubmission {
   readonly handed: StudentAnswers;
@@ -147,6 +148,7 @@ const SKETCH = z.object({
   sketch: z.string(NO_SKETCH).check(z.regex(FULL_NAME, NO_SKETCH)),
   number: integer('The “number” of a sketch', 1, MAX_SET_SIZE),
   text: freeText('The “text” of a sketch', MAX_SKETCH_LENGTH),
+  reading: READING_FIELD,
   replies: z.record(z.string(), z.union([REPLY, z.array(z.string())], NO_REPLIES), NO_REPLIES),
 });
 

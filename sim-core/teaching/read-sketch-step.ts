@@ -5,25 +5,27 @@ import { count } from '../base/format.ts';
 import { MAX_SEED } from '../base/rng.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { LEVELS } from '../sketches/dice.ts';
+import { READING, type ReadingStamp } from '../sketches/link.ts';
 import { MAX_SKETCH_LENGTH } from '../sketches/rows.ts';
 import { SKETCH_KINDS } from '../sketches/sketch.ts';
 import { integer, listOf, oneOf } from '../spec/field-schemas.ts';
 import { MAX_SET_SIZE, type SketchSet } from './pack.ts';
 import { freeText, parseFields, type Notices } from './parse-helpers.ts';
 
-export const SKETCH_FIELDS = ['rows', 'generate'];
+export const SKETCH_FIELDS = ['rows', 'reading', 'generate'];
 
-type SketchFields = { readonly rows: string } | { readonly generate: SketchSet };
+type SketchFields = ({ readonly rows: string } & ReadingStamp) | { readonly generate: SketchSet };
 
 export function parseSketchFields(fields: Fields, notices: Notices): Result<SketchFields> {
-  const { rows, generate } = fields;
+  const { rows, reading, generate } = fields;
   if ((rows === undefined) === (generate === undefined)) {
     return err('a sketch needs either its “rows”, or a set to “generate”.');
   }
   if (rows !== undefined) {
     // In JSON, only a list shows the columns of a history below each other.
     const isList = Array.isArray(rows) && rows.every((row) => typeof row === 'string');
-    return parseFields(TYPED, { rows: isList ? rows.join('\n') : rows }, notices);
+    const stamp = reading === undefined ? {} : { reading };
+    return parseFields(TYPED, { rows: isList ? rows.join('\n') : rows, ...stamp }, notices);
   }
   if (!isObject(generate)) {
     return err('“generate” should be an object with a “kind”, a “level”, a “count” and a “seed”.');
@@ -36,7 +38,14 @@ export function parseSketchFields(fields: Fields, notices: Notices): Result<Sket
   return err(`${mismatch} Remove “texts” to generate the set again.`);
 }
 
-const TYPED = z.object({ rows: freeText('The “rows” of a sketch', MAX_SKETCH_LENGTH) });
+export const READING_FIELD = z.exactOptional(
+  z.literal(READING, { error: `The “reading” of a sketch should be ${READING}.` }),
+);
+
+const TYPED = z.object({
+  rows: freeText('The “rows” of a sketch', MAX_SKETCH_LENGTH),
+  reading: READING_FIELD,
+});
 
 const SET = z.object({
   kind: oneOf('The “kind” of a set', SKETCH_KINDS),

@@ -3,7 +3,7 @@
  * so it imports no reader and no generator. `sketch-texts.ts` has those.
  */
 import { LEVEL_NAMES } from '../sketches/dice.ts';
-import { writeSketchLink } from '../sketches/link.ts';
+import { writeSketchLink, type SketchLink } from '../sketches/link.ts';
 import { splitRows } from '../sketches/rows.ts';
 import type { SketchKind } from '../sketches/sketch.ts';
 import { fullName, MAX_LENGTHS, type Pack, type SketchStep } from './pack.ts';
@@ -40,13 +40,20 @@ export function listSketchTexts(step: SketchStep): readonly string[] {
 
 export function listSketchLinks(pack: Pick<Pack, 'id'>, step: SketchStep): readonly string[] {
   const name = fullName(pack, step);
-  return listSketchTexts(step).map((text, index) => writeSketchStepLink(name, index + 1, text));
+  const reading = 'rows' in step ? step.reading : undefined;
+  return listSketchTexts(step).map((text, index) =>
+    writeSketchStepLink(name, index + 1, { text, reading }),
+  );
 }
 
 /**
  * @param step the step's full name
  * @param number the sketch's position in the step, from 1
  */
-export function writeSketchStepLink(step: string, number: number, text: string): string {
-  return writeSketchLink({ step, number, ask: true, text });
+export function writeSketchStepLink(
+  step: string,
+  number: number,
+  { text, reading }: SketchLink,
+): string {
+  return writeSketchLink({ step, number, ask: true, text, reading });
 }

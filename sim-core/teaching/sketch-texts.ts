@@ -1,24 +1,18 @@
 /** The texts of a course's sketches: generation of a set, and the check that each can be asked. */
 import { MAX_SEED } from '../base/rng.ts';
 import { err, ok, type Result } from '../base/result.ts';
-import type { AnswerKey } from '../sketches/answer-key.ts';
 import { generateSketch } from '../sketches/generate.ts';
+import type { ReadingStamp } from '../sketches/link.ts';
 import { markReplies } from '../sketches/mark.ts';
 import { readSketch } from '../sketches/read.ts';
-import type { SketchKind } from '../sketches/sketch.ts';
-import { solveSketch } from '../sketches/solve.ts';
+import { solveText, type SolvedSketch } from '../sketches/solve-text.ts';
 import type { SketchSet, SketchStep } from './pack.ts';
 import { atItem } from './parse-helpers.ts';
-
-export interface PosedSketch {
-  readonly kind: SketchKind;
-  readonly key: AnswerKey;
-}
 
 /** Returns the step with the texts of its set, or the first mistake in a text. */
 export function completeSketchStep(step: SketchStep): Result<SketchStep> {
   if ('rows' in step) {
-    const posed = poseSketch(step.rows);
+    const posed = poseSketch(step.rows, step);
     return posed.ok ? ok(step) : err(posed.error);
   }
   const { kind, texts } = step.generate;
@@ -43,10 +37,8 @@ export function generateSet({ kind, level, count, seed }: SketchSet): Required<S
 }
 
 /** Computes the key of a text. It is an error if the key has no cell to mark. */
-export function poseSketch(text: string): Result<PosedSketch> {
-  const read = readSketch(text);
-  if (!read.ok) return read;
-  const key = solveSketch(read.value);
-  if (markReplies(key, {}).cells.length > 0) return ok({ kind: read.value.kind, key });
+export function poseSketch(text: string, stamp: ReadingStamp = {}): Result<SolvedSketch> {
+  const solved = solveText(text, stamp);
+  if (!solved.ok || markReplies(solved.value.key, {}).cells.length > 0) return solved;
   return err('This sketch has no question that Lightcone can mark.');
 }

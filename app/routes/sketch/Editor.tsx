@@ -1,5 +1,6 @@
 /** The text box of a sketch, with its first mistake and a summary of the notation. */
 import { Fragment, useId, useRef } from 'react';
+import { stampReading } from '../../../sim-core/sketches/link.ts';
 import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
 import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -40,7 +41,9 @@ export function Editor({ link: { text, level, cell }, kind, problem }: EditorPro
         autoCorrect="off"
         translate="no"
         value={text}
-        onChange={({ target }) => changeLink({ level, cell, text: target.value })}
+        onChange={({ target }) =>
+          changeLink({ level, cell, text: target.value, ...stampReading(target.value) })
+        }
       />
       <div id={id} role="status" className={styles['mistake']}>
         {problem && (

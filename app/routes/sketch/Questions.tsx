@@ -1,6 +1,8 @@
 /** A sketch's questions, as tables of answers or of fields to fill in. */
 import { useId, type ReactNode } from 'react';
-import { listCells, type Cell, type Question } from '../../../sim-core/sketches/answer-key.ts';
+import { listCells, stateAnswer } from '../../../sim-core/sketches/answer-key.ts';
+import type { AnswerKey, Cell, Question } from '../../../sim-core/sketches/answer-key.ts';
+import { FORMERLY_MISREAD } from '../../../sim-core/sketches/former-reading.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { AnswerCell } from './AnswerCell.tsx';
 import styles from './questions.module.css';
@@ -16,11 +18,17 @@ export interface QuestionsProps {
 }
 
 export function Questions({ exercise, showsWarnings, children }: QuestionsProps) {
-  const { sketch, key, isAsking, isPresented } = exercise;
+  const { sketch, key, formerKey, isAsking, isPresented } = exercise;
   const hidden = new Set(listHidden(exercise));
   return (
     <section className={styles['questions']} aria-label={isAsking ? 'Questions' : 'Answers'}>
       <div className={styles['tables']}>
+        {formerKey && (
+          <Remarks
+            className={styles['warning']}
+            texts={[describeCorrection(exercise, formerKey)]}
+          />
+        )}
         {showsWarnings && <Remarks className={styles['warning']} texts={sketch.warnings} />}
         {key.givens.length > 0 && (isAsking || !isPresented) && (
           <p className={styles['given']}>{key.givens.join(' ')}</p>
@@ -38,6 +46,20 @@ export function Questions({ exercise, showsWarnings, children }: QuestionsProps)
       {children}
     </section>
   );
+}
+
+/** Gives the first answer of 0.4.0 that has changed, unless the answers are hidden. */
+function describeCorrection(
+  { key, isAsking, isPresented }: Exercise,
+  formerKey: AnswerKey,
+): string {
+  const answers = listCells(key).map(stateAnswer);
+  const changed = listCells(formerKey)
+    .map(stateAnswer)
+    .find((one) => !answers.includes(one));
+  return isAsking || isPresented || !changed
+    ? FORMERLY_MISREAD
+    : `${FORMERLY_MISREAD} It said “${changed}”`;
 }
 
 /** The cells that a presentation has not reached. The figure shows all stamps at once. */

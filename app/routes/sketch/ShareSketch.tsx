@@ -41,8 +41,11 @@ export function ShareSketch({ exercise }: TabProps) {
 }
 
 /** A shared link belongs to no course. */
-function buildUrl({ link: { text, kind, level, seed } }: Exercise, view: SketchLink): string {
-  return toFullUrl(writeSketchLink({ text, kind, level, seed, ...view }));
+function buildUrl(
+  { link: { text, reading, kind, level, seed } }: Exercise,
+  view: SketchLink,
+): string {
+  return toFullUrl(writeSketchLink({ text, reading, kind, level, seed, ...view }));
 }
 
 function LinkTab({ exercise }: TabProps) {

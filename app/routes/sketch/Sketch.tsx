@@ -22,7 +22,7 @@ export function Sketch({ query }: { readonly query: string }) {
   const given = useMemo(() => readSketchLink(query), [query]);
   const link = useMemo(() => completeLink(given), [given]);
   const course = useCourseSketch(link);
-  const { solved, problem } = useSolved(link.text);
+  const { solved, problem } = useSolved(link);
   const isPresented = useStore(presenting, ({ on }) => on) && problem === null && !link.embed;
   const exercise = useExercise(link, solved, course, isPresented);
   const question = link.ask ? link.text : null;

@@ -1,24 +1,17 @@
 /** The state of the screen: the sketch, its key, and the student's replies. */
 import { useEffect, useMemo, useState } from 'react';
 import { listCells } from '../../../sim-core/sketches/answer-key.ts';
-import type { AnswerKey, Cell } from '../../../sim-core/sketches/answer-key.ts';
+import type { Cell } from '../../../sim-core/sketches/answer-key.ts';
 import { solveConcurrent } from '../../../sim-core/sketches/diagram/solve.ts';
-import { markReplies } from '../../../sim-core/sketches/mark.ts';
+import { markByEither, markReplies } from '../../../sim-core/sketches/mark.ts';
 import type { MarkedSketch, Replies, Reply } from '../../../sim-core/sketches/mark.ts';
-import { readSketch } from '../../../sim-core/sketches/read.ts';
 import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
-import type { Sketch } from '../../../sim-core/sketches/sketch.ts';
-import { solveSketch } from '../../../sim-core/sketches/solve.ts';
+import { solveText, type SolvedSketch } from '../../../sim-core/sketches/solve-text.ts';
 import type { CourseSketch } from './course/use-course-sketch.ts';
 import { readDraft, writeDraft } from './drafts.ts';
 import { changeLink, type FullLink } from './navigation.ts';
 
-export interface Solved {
-  readonly sketch: Sketch;
-  readonly key: AnswerKey;
-}
-
-export interface Exercise extends Solved {
+export interface Exercise extends SolvedSketch {
   readonly link: FullLink;
   /** True while the answers are hidden. */
   readonly isAsking: boolean;
@@ -35,12 +28,12 @@ export interface Exercise extends Solved {
 }
 
 /** While the text has a mistake, `solved` is the last text without one. */
-export function useSolved(text: string): { solved: Solved | null; problem: SketchProblem | null } {
-  const read = useMemo(() => readSketch(text), [text]);
-  const latest = useMemo(
-    () => (read.ok ? { sketch: read.value, key: solveSketch(read.value) } : null),
-    [read],
-  );
+export function useSolved({ text, reading }: FullLink): {
+  solved: SolvedSketch | null;
+  problem: SketchProblem | null;
+} {
+  const read = useMemo(() => solveText(text, { reading }), [text, reading]);
+  const latest = read.ok ? read.value : null;
   const [kept, keep] = useState(latest);
   if (latest && latest !== kept) keep(latest);
   useEffect(() => {
@@ -61,7 +54,7 @@ interface Attempt {
 
 export function useExercise(
   link: FullLink,
-  solved: Solved | null,
+  solved: SolvedSketch | null,
   course: CourseSketch | null,
   isPresented: boolean,
 ): Exercise | null {
@@ -79,6 +72,7 @@ export function useExercise(
   const isPractised = link.ask === true && !isPresented;
   const isChecked = isPractised && (attempt.isChecked || Boolean(course?.replies));
   const isAsking = isPresented ? chosen === null : isPractised && !isChecked;
+  const formerKey = course?.isFormerAnswer ? solved.formerKey : null;
   const choose = (cell: string | undefined): void => changeLink({ ...link, cell });
   return {
     link,
@@ -86,7 +80,7 @@ export function useExercise(
     isAsking,
     isPresented,
     replies,
-    marks: isChecked ? markReplies(solved.key, replies) : null,
+    marks: isChecked ? markByEither(solved.key, formerKey, replies) : null,
     chosen: isAsking ? null : chosen,
     choose,
     reply(cell, reply) {
@@ -105,7 +99,7 @@ export function useExercise(
 }
 
 /** A click on a diagram may choose an event that no question is about. */
-function findCell({ sketch, key }: Solved, id: string | undefined): Cell | null {
+function findCell({ sketch, key }: SolvedSketch, id: string | undefined): Cell | null {
   const cell = listCells(key).find((one) => one.id === id);
   if (cell || sketch.kind !== 'diagram') return cell ?? null;
   const event = sketch.events.findIndex(({ name }) => id === `concurrent ${name}`);

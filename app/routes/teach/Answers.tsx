@@ -155,12 +155,12 @@ function AnswerSummary({ answer }: { readonly answer: StudentAnswer }) {
     );
   }
   if ('sketch' in answer) {
-    const { sketch, number, text, replies } = answer;
+    const { sketch, number, text, reading, replies } = answer;
     const filled = count(Object.keys(replies).length, 'cell');
     return (
       <>
         <h3>
-          <a href={writeSketchLink({ ask: true, text })}>{findTitle(sketch)}</a>
+          <a href={writeSketchLink({ ask: true, text, reading })}>{findTitle(sketch)}</a>
         </h3>
         <p className={styles['soft']}>{`Sketch ${number}, ${filled} filled in`}</p>
       </>

@@ -1,6 +1,6 @@
 /** The words of a diagram's row: events, such as `b<m1>m2`, and the bars of cuts. */
 import { quoted } from '../../base/quoted.ts';
-import { accept, MAX_NAME_LENGTH, reject, rejectLongName } from '../rows.ts';
+import { accept, isTooLong, reject, rejectLongName } from '../rows.ts';
 import type { Row, SketchResult } from '../rows.ts';
 
 /** A name and its position in the text. */
@@ -28,7 +28,7 @@ interface BarToken extends Label {
 
 export type Token = EventToken | BarToken;
 
-export const NAME = String.raw`[\p{L}\p{N}_][\p{L}\p{N}_'^]*(?:\.\p{N}+)*`;
+export const NAME = String.raw`[\p{L}\p{M}\p{N}_][\p{L}\p{M}\p{N}_'^]*(?:\.\p{N}+)*`;
 
 /** Dashes may draw the lane, brackets may enclose a list, and a remark may end the row. */
 const GAP = /(?:[\s,;.{}[\]]|-(?!-*>)|(?:#|\/\/).*)+/uy;
@@ -56,7 +56,7 @@ export function readTokens(row: Row, isCutName: (name: string) => boolean): Sket
     if (row.text[index] === '|') {
       const word = matchAt(WORD, row, index + 1)?.[0] ?? '';
       const name = isCutName(word) ? word : '';
-      if (name.length > MAX_NAME_LENGTH) return rejectLongName(row, index + 1, name);
+      if (isTooLong(name)) return rejectLongName(row, index + 1, name);
       tokens.push({ is: 'bar', name, row, index });
       index += 1 + name.length;
       continue;
@@ -64,7 +64,7 @@ export function readTokens(row: Row, isCutName: (name: string) => boolean): Sket
     const read = readEvent(row, index);
     if (!read.ok) return read;
     const { event, end } = read.value;
-    const long = [event, ...event.arrows].find(({ name }) => name.length > MAX_NAME_LENGTH);
+    const long = [event, ...event.arrows].find(({ name }) => isTooLong(name));
     if (long) return rejectLongName(row, long.index, long.name);
     tokens.push(event);
     index = end;

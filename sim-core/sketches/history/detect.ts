@@ -5,10 +5,10 @@ import { removeComment } from './remarks.ts';
 import { findConsistency, isAskRow, isInitialRow } from './settings.ts';
 
 /** `|--`, `[--` or `<--`. In a diagram, `a <-- b` is a message and `a --|-- b` is a cut. */
-const OPENING_BAR = /^\s*(?:\p{L}[\p{L}\p{N}_']*\s*(?=\|--))?(?:[|[]-|<--)/u;
+const OPENING_BAR = /^\s*(?:\p{L}[\p{L}\p{M}\p{N}_']*\s*(?=\|--))?(?:[|[]-|<--)/u;
 
 /** What only diagrams have: `a>m1`, `a->b` and `send(m1)`. */
-const MESSAGE = /[\p{L}\p{N}](?:[<>]|->)\p{L}|\b(?:s|send|recv|rcv|receive)\s*\(/iu;
+const MESSAGE = /[\p{L}\p{M}\p{N}](?:[<>]|->)\p{L}|\b(?:s|send|recv|rcv|receive)\s*\(/iu;
 
 /** Other calls: `Wk=1`, `Wx`, `R?`, `read x -> 1`, `put x 1`, `w[x]` and `| W k a |`. */
 const LOOSE_CALLS = [
@@ -39,13 +39,13 @@ function hasCall({ text, start }: Row): boolean {
   const content = text.slice(start);
   // An entry of a log may have a command after its term.
   if (/^\s*\d/.test(content)) return false;
-  const names = [...content.matchAll(/(?<![\p{L}_])([\p{L}_]+)\d* ?\(/gu)].map(
+  const names = [...content.matchAll(/(?<![\p{L}\p{M}_])([\p{L}\p{M}_]+)\d* ?\(/gu)].map(
     ([, name = '']) => name,
   );
   if (names.some((name) => findOperation(name) !== undefined || isStackOperation(name)))
     return true;
   if (LOOSE_CALLS.some((pattern) => pattern.test(content))) return true;
   // In a diagram, `rm1` may be the receipt of m1.
-  const words = content.match(/[\p{L}\p{N}_?]+/gu) ?? [];
+  const words = content.match(/[\p{L}\p{M}\p{N}_?]+/gu) ?? [];
   return words.some((word) => isCompactCall(word) && !/^r[^x-z]\d/.test(word));
 }

@@ -124,6 +124,7 @@ function toHistory(draft: readonly DraftCall[], blank: DraftCall | null): Histor
     blanks: blank ? [draft.indexOf(blank)] : [],
     asked: CONSISTENCIES,
     warnings: [],
+    otherViews: [],
   };
 }
 

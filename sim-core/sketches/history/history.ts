@@ -1,4 +1,5 @@
 /** A sketched history: the calls of some processes, with the text's columns as their times. */
+import type { SketchMistake } from '../rows.ts';
 
 export interface History {
   readonly kind: 'history';
@@ -14,7 +15,17 @@ export interface History {
   readonly blanks: readonly number[];
   readonly asked: readonly Consistency[];
   readonly warnings: readonly string[];
+  /** The history in editors that show its calls in another order. */
+  readonly otherViews: readonly OtherView[];
 }
+
+export interface OtherView {
+  readonly history: History;
+  /** What to tell the author if this view has another answer. */
+  readonly problem: SketchMistake;
+}
+
+export type Interval = Pick<Call, 'start' | 'end'>;
 
 export const CONSISTENCIES = ['linearizable', 'sequential', 'causal'] as const;
 export type Consistency = (typeof CONSISTENCIES)[number];
@@ -46,7 +57,7 @@ export type Operation =
 export interface Call {
   /** An index into `processes`. */
   readonly process: number;
-  /** The column of its first character, from 0, with tabs expanded. */
+  /** The column of its first character, from 0, as an editor shows it. */
   readonly start: number;
   /**
    * The column of its last character, or null if it never returns. A call precedes those that start

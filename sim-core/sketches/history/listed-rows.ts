@@ -2,7 +2,6 @@
  * Rows that only list their calls. Their columns count as real time like any others, but the author
  * may have meant only the order within each row.
  */
-import { measureCall } from './columns.ts';
 import type { History } from './history.ts';
 import type { TypedCall } from './scan-row.ts';
 
@@ -13,7 +12,7 @@ export function hasImplicitTimes({ hasBars, asked }: History): boolean {
 
 /** @param calls in order of invocation */
 export function warnOfListedRows(history: History, calls: readonly TypedCall[]): string | null {
-  if (!hasImplicitTimes(history) || !looksListed(calls)) return null;
+  if (!hasImplicitTimes(history) || !looksListed(history, calls)) return null;
   return (
     'These rows look like lists, but linearizability takes each column as a real time. ' +
     'Add spaces to move each call to its time, or draw bars, as in “|--W(x)1--|”. ' +
@@ -22,9 +21,10 @@ export function warnOfListedRows(history: History, calls: readonly TypedCall[]):
 }
 
 /** No row is indented, except to line up with a longer name, and no gap is wider than a space. */
-function looksListed(calls: readonly TypedCall[]): boolean {
+function looksListed(history: History, calls: readonly TypedCall[]): boolean {
   const firsts = calls.filter((call) => calls.find(({ row }) => row === call.row) === call);
-  const isFlush = new Set(firsts.map((call) => measureCall(call).start)).size === 1;
+  const isFlush =
+    new Set(firsts.map((call) => history.calls[calls.indexOf(call)]?.start)).size === 1;
   const followsClosely = (call: TypedCall, index: number): boolean => {
     const { row, first } = call;
     const last = calls.slice(0, index).findLast((other) => other.row === row)?.last ?? null;

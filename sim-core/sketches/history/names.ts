@@ -50,5 +50,5 @@ export function isStackOperation(name: string): boolean {
 
 /** True for a word such as `Wx1`, `Rx?` or `Wxa`, which is hardly the name of anything else. */
 export function isCompactCall(word: string): boolean {
-  return /^(?:[WwRr]\p{L}(?:\d+|\?\w*)|[WR][x-z]\w+|[wr][x-z][a-d])$/u.test(word);
+  return /^(?:[WwRr]\p{L}\p{M}*(?:\d+|\?\w*)|[WR][x-z]\w+|[wr][x-z][a-d])$/u.test(word);
 }

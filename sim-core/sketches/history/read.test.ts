@@ -137,14 +137,6 @@ describe('warnings', () => {
     ]);
   });
 
-  test('name two calls whose overlap depends on the width of a tab', () => {
-    expect(warn('A: |----Wx1----|', 'B:\t\t|-Rx0-|')).toMatch(
-      /W\(x\)1 precedes R\(x\)0\. With tabs 4 columns wide, it overlaps/,
-    );
-    expect(warn('A:\t|-------Wx1--------|', 'B:\t\t|-Rx0-|')).toMatch(/overlaps .* table cells/);
-    expect(warn('A:\t|-Wx1-|', 'B:\t|-Rx0-|')).toBe('');
-  });
-
   test.each([
     ['A: Wx1 Wy1\nB: Ry1 Rx?', true],
     ['Alice: W(x)1\nB: R(x)1', true],

@@ -3,14 +3,14 @@
  * spans: `C1: |--Wx1--|  |--Rx?--|`.
  */
 import { getItem } from '../../base/checked.ts';
-import { accept, findRepeatedName, MAX_NAME_LENGTH, reject, rejectLongName } from '../rows.ts';
+import { accept, findRepeatedName, isTooLong, reject, rejectLongName } from '../rows.ts';
 import type { Row, SketchResult } from '../rows.ts';
-import { nameCalls } from './call-names.ts';
 import { chooseModel } from './choose-model.ts';
-import { measureCall, warnOfTabs } from './columns.ts';
+import { createRuler, measureCall, type Ruler } from './columns.ts';
 import type { Call, History, Term } from './history.ts';
 import { warnOfListedRows } from './listed-rows.ts';
 import { findOperation, isCompactCall } from './names.ts';
+import { listOtherViews } from './other-editors.ts';
 import { removeRemarks } from './remarks.ts';
 import { roundBrackets } from './scan-call.ts';
 import { scanRow, type TypedCall } from './scan-row.ts';
@@ -20,19 +20,23 @@ import { warnOfSharedColumns } from './shared-columns.ts';
 import { formatLabel } from './terms.ts';
 import { isBlank, isNil, readArgument, readResult, rejectIfLong, unquote } from './values.ts';
 import type { ValueContext } from './values.ts';
+import { USUAL_DISPLAY } from './widths.ts';
 
 const MAX_PROCESSES = 12;
 const MAX_CALLS = 120;
 const MAX_BLANKS = 4;
 
-export function readHistory(written: readonly Row[]): SketchResult<History> {
+export function readHistory(
+  written: readonly Row[],
+  ruler: Ruler = createRuler(USUAL_DISPLAY),
+): SketchResult<History> {
   const rows = written.map(removeRemarks).map(roundBrackets);
   const eventList = rejectEventList(rows);
   if (eventList) return eventList;
   const processes = rows.filter(isProcessRow).map(nameProcess);
   const shaped = scanProcesses(processes, getItem(rows, 0));
   if (!shaped.ok) return shaped;
-  const typed = shaped.value.toSorted((a, b) => measureCall(a).start - measureCall(b).start);
+  const typed = shaped.value.toSorted((a, b) => ruler(a.row, a.first) - ruler(b.row, b.first));
   const model = chooseModel(shaped.value);
   if (!model.ok) return model;
   const asked = readAsked(rows.filter(isAskRow));
@@ -50,7 +54,7 @@ export function readHistory(written: readonly Row[]): SketchResult<History> {
     if (!terms.ok) return terms;
     const content = { ...terms.value, operation: call.operation, key };
     const process = processes.indexOf(call.row);
-    calls.push({ ...content, ...measureCall(call), process, label: formatLabel(content) });
+    calls.push({ ...content, ...measureCall(call, ruler), process, label: formatLabel(content) });
   }
   const history: History = {
     kind: 'history',
@@ -62,12 +66,11 @@ export function readHistory(written: readonly Row[]): SketchResult<History> {
     blanks: blanks.map((call) => typed.indexOf(call)),
     asked: asked.value,
     warnings: [],
+    otherViews: [],
   };
   const listed = warnOfListedRows(history, typed);
-  const warnings = listed
-    ? [listed]
-    : [...warnOfTabs(typed, nameCalls(history)), ...warnOfSharedColumns(history)];
-  return accept({ ...history, warnings });
+  const warnings = listed ? [listed] : warnOfSharedColumns(history);
+  return accept({ ...history, warnings, otherViews: listOtherViews(history, typed) });
 }
 
 /** False for a setting, and for a time axis or a rule that was pasted with the rows. */
@@ -91,7 +94,7 @@ function rejectEventList(rows: readonly Row[]): SketchResult<never> | null {
 function nameProcess(row: Row, index: number): Row {
   if (row.name !== '') return row;
   const [all = '', name = ''] =
-    /^\s*([\p{L}\p{N}_']+(?: \d+(?=\s))?)(?=[\s|[<]|$)/u.exec(row.text) ?? [];
+    /^\s*([\p{L}\p{M}\p{N}_']+(?: \d+(?=\s))?)(?=[\s|[<]|$)/u.exec(row.text) ?? [];
   const isCall = isCompactCall(name) || (name.length > 1 && findOperation(name) !== undefined);
   if (name === '' || isCall) return { ...row, name: `P${index + 1}` };
   return { ...row, name, start: all.length };
@@ -107,7 +110,7 @@ function scanProcesses(rows: readonly Row[], first: Row): SketchResult<ShapedCal
   if (repeated) return repeated;
   const typed: TypedCall[] = [];
   for (const row of rows) {
-    if (row.name.length > MAX_NAME_LENGTH) return rejectLongName(row, 0, row.name);
+    if (isTooLong(row.name)) return rejectLongName(row, 0, row.name);
     const calls = scanRow(row);
     if (!calls.ok) return calls;
     typed.push(...calls.value);

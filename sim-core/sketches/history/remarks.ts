@@ -3,7 +3,7 @@ import type { Row } from '../rows.ts';
 import { findOperation, isCompactCall } from './names.ts';
 
 /** Words in brackets after a gap. The group is the first of them. */
-const IN_BRACKETS = /(?<!\s)\s+\((\p{L}+)(?:[,:]? (?:[^()]|\([^()]*\))*)?[.!]?\)$/u;
+const IN_BRACKETS = /(?<!\s)\s+\(([\p{L}\p{M}]+)(?:[,:]? (?:[^()]|\([^()]*\))*)?[.!]?\)$/u;
 
 export function removeComment(row: Row): Row {
   // Within quotation marks or brackets, the signs belong to a value.
@@ -16,7 +16,7 @@ export function removeComment(row: Row): Row {
 export function removeRemarks(row: Row): Row {
   const text = removeComment(row)
     .text.trimEnd()
-    .replace(/(?<=[\p{L}\p{N})])\.$/u, '');
+    .replace(/(?<=[\p{L}\p{M}\p{N})])\.$/u, '');
   const match = IN_BRACKETS.exec(text);
   if (match === null || match.index < row.start) return { ...row, text };
   const before = text.slice(0, match.index);

@@ -1,6 +1,6 @@
 /** Scanner of one call, in the notations that courses use: `Wx1`, `r(x) -> 1`, `q.enq(a)`. */
 import { quoted } from '../../base/quoted.ts';
-import { accept, type Row, type SketchResult, type Word } from '../rows.ts';
+import { accept, EMOJI, type Row, type SketchResult, type Word } from '../rows.ts';
 import type { Cursor } from './cursor.ts';
 import type { Operation } from './history.ts';
 import { findOperation, isCompactCall, isStackOperation } from './names.ts';
@@ -17,18 +17,20 @@ export interface CallWords {
 }
 
 const QUOTED = String.raw`"[^"]*"|'[^']*'`;
-const ATOM = String.raw`(?:${QUOTED}|\?+[\p{L}\p{N}_]*|[⊥∅]|-?[\p{L}\p{N}_]+(?:\.\d+)?)`;
+const BARE = String.raw`[⊥∅]|(?:${EMOJI}\p{M}*)+|-?[\p{L}\p{M}\p{N}_]+(?:\.\d+)?`;
+const ATOM = String.raw`(?:${QUOTED}|\?+[\p{L}\p{M}\p{N}_]*|${BARE})`;
 export const VALUE = new RegExp(String.raw`${ATOM}(?:[+*]${ATOM}|-\d+)?`, 'uy');
 const PART = new RegExp(String.raw`(?:${QUOTED}|(?!->)[^,;:=→←()|"])+`, 'uy');
 const RESULT_SIGN = /\s*(?:-*>|=>|==?|:=?|[→⇒⟶←/]|returns?\b)\s*/uy;
-const WORD = /[\p{L}\p{N}_]+/uy;
+const WORD = /[\p{L}\p{M}\p{N}_]+/uy;
 
 /** What follows the first word of a row's name: a colon, and then a call. */
-export const END_OF_ROW_NAME = /(?: \d+)?:(?=\s*(?:[|[<]|--|[\p{L}\p{N}.]+\(|[WR][x-z][\w?]))/iuy;
+export const END_OF_ROW_NAME =
+  /(?: \d+)?:(?=\s*(?:[|[<]|--|[\p{L}\p{M}\p{N}.]+\(|[WR][x-z][\w?]))/iuy;
 
 /** @param isInBars true if no other call can follow before a bar */
 export function scanCall(cursor: Cursor, isInBars: boolean): SketchResult<CallWords> {
-  const object = cursor.take(/[\p{L}\p{N}_]+(?=\.\p{L})/uy);
+  const object = cursor.take(/[\p{L}\p{M}\p{N}_]+(?=\.\p{L})/uy);
   if (object) cursor.index += 1;
   const word = cursor.take(WORD);
   if (word === null) return rejectUnknown(cursor, cursor.peek(/\S*/y));
@@ -69,14 +71,17 @@ function scanCompact(cursor: Cursor, word: Word, isInBars: boolean): SketchResul
   }
   const tail = { text: word.text.slice(1), index: word.index + 1 };
   // After `Wx1` or `Wxa`, a gap ends the call.
-  const isComplete = /\d$|^..$/u.test(tail.text) && cursor.peek(/[\s-]+[\p{L}\p{N}?]/uy) !== null;
+  const isComplete =
+    /\d$|^(?:\P{M}\p{M}*){2}$/u.test(tail.text) &&
+    cursor.peek(/[\s-]+[\p{L}\p{M}\p{N}?]/uy) !== null;
   const suffix = isComplete ? null : scanSuffix(cursor, isInBars);
   if (suffix && !isAcknowledgement(suffix)) {
     return accept({ operation, object: null, parts: tail.text === '' ? [] : [tail], suffix });
   }
-  const key = /^\p{L}+(?=\d+$)|^\p{L}?/u.exec(tail.text)?.[0] ?? '';
+  const key = /^[\p{L}\p{M}]+(?=\d+$)|^(?:\p{L}\p{M}*)?/u.exec(tail.text)?.[0] ?? '';
   // Otherwise any word that starts with r or w would be a call.
-  if (/^\p{L}{3,}$/u.test(tail.text) && !/^[x-z]/i.test(key)) return rejectUnknown(cursor, word);
+  if (/^(?:\p{L}\p{M}*){3,}$/u.test(tail.text) && !/^[x-z]/i.test(key))
+    return rejectUnknown(cursor, word);
   const { index } = cursor;
   cursor.index = tail.index + key.length;
   const value = cursor.take(VALUE);
@@ -145,7 +150,7 @@ function scanValue(cursor: Cursor): Word | null {
 }
 
 function isAtCall(cursor: Cursor): boolean {
-  const word = cursor.peek(/[\p{L}\p{N}_?]+/uy)?.text ?? '';
+  const word = cursor.peek(/[\p{L}\p{M}\p{N}_?]+/uy)?.text ?? '';
   return isCompactCall(word) || /^[WR][\d?]/.test(word) || findOperation(word) !== undefined;
 }
 

@@ -42,7 +42,7 @@ export function scanRow(row: Row): SketchResult<TypedCall[]> {
 function findRowName(cursor: Cursor): Word | null {
   return cursor.attempt(() => {
     cursor.take(/[|/•]*\s*/y);
-    const name = cursor.take(/\p{L}[\p{L}\p{N}_']*/uy);
+    const name = cursor.take(/\p{L}[\p{L}\p{M}\p{N}_']*/uy);
     if (name === null) return null;
     const mayBeCall = /^[WR]/i.test(name.text) || findOperation(name.text) !== undefined;
     const rest = cursor.take(mayBeCall ? END_OF_ROW_NAME : /(?: \d+)?:/y);

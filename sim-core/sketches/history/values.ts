@@ -22,7 +22,7 @@ export function isNil({ text }: Word): boolean {
 }
 
 export function isBlank(word: Word | null): boolean {
-  return word !== null && /^\?+[\p{L}\p{N}_]*$/u.test(word.text);
+  return word !== null && /^\?+[\p{L}\p{M}\p{N}_]*$/u.test(word.text);
 }
 
 export function unquote(text: string): string {
@@ -36,7 +36,7 @@ export function toValue(word: Word, model: ModelName): string {
 }
 
 export function rejectIfLong(row: Row, { text, index }: Word): SketchResult<never> | null {
-  if (unquote(text).length <= MAX_VALUE_LENGTH) return null;
+  if (unquote(text).replace(/\p{M}/gu, '').length <= MAX_VALUE_LENGTH) return null;
   const limit = `A key or a value can have ${MAX_VALUE_LENGTH} characters.`;
   return reject(row, index, `${limit} Shorten ${quoted(text)}.`);
 }
@@ -74,7 +74,9 @@ export function readArgument(
   word: Word,
   context: ValueContext,
 ): SketchResult<Term> {
-  const formula = /^(\??[\p{L}\p{N}_]+)(\s*([+*-])\s*)(\??[\p{L}\p{N}_]+)$/u.exec(word.text);
+  const formula = /^(\??[\p{L}\p{M}\p{N}_]+)(\s*([+*-])\s*)(\??[\p{L}\p{M}\p{N}_]+)$/u.exec(
+    word.text,
+  );
   if (formula === null) return readOperand(call, word, context);
   const [, before = '', gap = '', sign, after = ''] = formula;
   const left = readOperand(call, { text: before, index: word.index }, context);

@@ -3,7 +3,7 @@
  * (`2:x`, `(2,x)`), or a term with its index in either order (`3.2`, `<3,2>`, `<2,3,x>`).
  */
 import { quoted } from '../../base/quoted.ts';
-import { accept, reject, rejectLongName, MAX_NAME_LENGTH } from '../rows.ts';
+import { accept, reject, rejectLongName, isTooLong } from '../rows.ts';
 import type { Row, SketchResult, Word } from '../rows.ts';
 import { MAX_ENTRIES, MAX_NUMBER } from './logs.ts';
 
@@ -18,7 +18,8 @@ export interface TypedEntry {
 /** It may contain an arrow and end in arguments, as in `1:x<-3` and `1:put(x,3)`. */
 const WORD = /(?:<-|->|[^\s,;|()[\]{}<>⟨⟩])+(?:\([^()]*\))?/g;
 /** Innermost brackets, apart from a command's arguments. */
-const GROUP = /(?<![\p{L}\d])[([{<⟨](?:<-|->|(?<=\p{L})\([^()]*\)|[^()[\]{}<>⟨⟩])*[)\]}>⟩]/gu;
+const GROUP =
+  /(?<![\p{L}\p{M}\d])[([{<⟨](?:<-|->|(?<=[\p{L}\p{M}])\([^()]*\)|[^()[\]{}<>⟨⟩])*[)\]}>⟩]/gu;
 const EMPTY_CELL = /(?<=\|)\s+(?=\|)/g;
 const TOKEN = new RegExp(`(${GROUP.source})|${EMPTY_CELL.source}|${WORD.source}`, 'gu');
 
@@ -90,6 +91,6 @@ function readEntry(row: Row, fields: readonly Word[]): SketchResult<TypedEntry> 
     return reject(row, index, `${typed} is not a log entry. ${advice}`);
   }
   const command = words.join(' ');
-  if (command.length > MAX_NAME_LENGTH) return rejectLongName(row, index, command);
+  if (isTooLong(command)) return rejectLongName(row, index, command);
   return accept({ index, numbers, command });
 }

@@ -1,13 +1,15 @@
 /** What surrounds the rows of logs on a line: a comment, a full stop, and semicolons. */
 import { quoted } from '../../base/quoted.ts';
-import { reject, splitRows, type Row, type SketchResult } from '../rows.ts';
+import { nameRow, reject, type Row, type SketchResult } from '../rows.ts';
 import { MAX_SERVERS } from './logs.ts';
 
 /** A comment has a word, unlike `index # 1 2` and the command `x <- 3`. */
-const COMMENT = /(?<=[\s\d.])(?:(?:#|\/\/)(?=.*\p{L}|\s*$)|(?<=\s)(?:<-+|←)(?=\s*\p{L}{2}))/gu;
+const COMMENT =
+  /(?<=[\s\d.])(?:(?:#|\/\/)(?=.*\p{L}|\s*$)|(?<=\s)(?:<-+|←)(?=\s*\p{L}[\p{L}\p{M}]))/gu;
 const FULL_STOP = /(?<!\.)\.\s*$/;
 /** `S2:`, `S2 (down):`, `S2 1` or `(b) 1`, but not the entry `t2`. */
-const NEXT_ROW = /;(?=\s*\(?(?!t\d)\p{L}(?:[\w' ]*(?:\([^()]*\)\s*)?[:=]|\w*\)?\s+\d))/giu;
+const NEXT_ROW =
+  /;(?=\s*\(?(?!t\d)\p{L}(?:[\p{L}\p{M}\w' ]*(?:\([^()]*\)\s*)?[:=]|\w*\)?\s+\d))/giu;
 /** Semicolons between lists of terms, as in `1 1; 1 2`. */
 const BETWEEN_LISTS = /;(?:(?<=\d[\s,]+\d+\s*;)(?=\s*\d)|(?<=\d\s*;)(?=\s*\d+[\s,]+\d))/g;
 /** Enough for all servers and settings. Each row is as long as its line, so more would be slow. */
@@ -19,9 +21,7 @@ export function splitLine(row: Row): Row[] {
   const ends = findOutsideBrackets({ ...row, text }, NEXT_ROW).slice(0, MAX_ROWS);
   const others = ends.map((end, at) => {
     const own = ' '.repeat(end + 1) + text.slice(end + 1, ends[at + 1]);
-    const split = splitRows(own);
-    const [named] = split.ok ? split.value.rows : [];
-    return { name: '', start: 0, ...named, text: own, line: row.line };
+    return nameRow({ ...row, text: own });
   });
   return [{ ...row, text: text.slice(0, ends[0]) }, ...others];
 }

@@ -56,6 +56,6 @@ export function warnOfOddNames(servers: readonly Row[]): string[] {
 
 /** `S1` and `S2` share a pattern, as do `a` and `b`, `Node A` and `Node B`, and all other words. */
 function toPattern(name: string): string {
-  const stem = /^(.*?)(?:\d+|(?<=^|[\s_-])\p{L})'*$/u.exec(name)?.[1];
+  const stem = /^(.*?)(?:\d+|(?<=^|[\s_-])\p{L}\p{M}*)'*$/u.exec(name)?.[1];
   return stem === undefined ? 'word' : `${stem.toLowerCase()}#`;
 }

@@ -20,7 +20,7 @@ const HEADER = /^(?:(?:log )?(?:index|indexes|indices|idx)|slots?|positions?|ser
 /** A line of a table, such as `|---|---|`. */
 const RULE = /^(?=.*[=-]{2})[\s|+:=-]*$/;
 const TITLE = /leader(?: (?:for|of|in))? term \d+|log index|current term|(?:server|node|peer) \w+/;
-const WORD = /\p{L}[\p{L}\p{N}_']*/u;
+const WORD = /\p{L}[\p{L}\p{M}\p{N}_']*/u;
 const REMARK = /\((\s*\p{L}{2}[^()]*)\)/u;
 /** A name in a table's first cell, before a remark, or without a colon. */
 const NAME = new RegExp(

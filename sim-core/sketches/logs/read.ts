@@ -1,7 +1,7 @@
 /** Reader of sketched Raft logs, such as `S1: 1 1 3`. */
 import { getItem } from '../../base/checked.ts';
 import { accept, findRepeatedName, isSetting, reject, rejectLongName } from '../rows.ts';
-import { MAX_NAME_LENGTH, type Row, type SketchResult } from '../rows.ts';
+import { isTooLong, type Row, type SketchResult } from '../rows.ts';
 import { HOLE, MAX_SERVERS, TOPICS, type Logs } from './logs.ts';
 import { hasTuples, readEntries, type TypedEntry } from './read-entries.ts';
 import { findJoinedLogs, warnOfComments } from './read-lines.ts';
@@ -10,7 +10,7 @@ import { classifyRows, DOWN } from './read-rows.ts';
 import { readSettings } from './read-settings.ts';
 
 /** A number, perhaps after brackets and holes, or a command and a term in brackets. */
-const STARTS_AS_LOG = /^[\s|([{<⟨_,-]*\d|^[\s[]*[(<⟨]\p{L}+,\s*\d|^\s*(t\d+)[\s,]+\1\b/iu;
+const STARTS_AS_LOG = /^[\s|([{<⟨_,-]*\d|^[\s[]*[(<⟨][\p{L}\p{M}]+,\s*\d|^\s*(t\d+)[\s,]+\1\b/iu;
 /** A diagram's `1>m` or `1->2`. */
 const MESSAGE = /(?:^|\s)\w+(?:[<>]|->)\w/;
 
@@ -68,7 +68,7 @@ function checkServers(rows: readonly Row[], lastLine: number): SketchResult<neve
   if (rows.length === 0) return reject({ line: lastLine }, 0, 'Add a log, such as “S1: 1 1 2”.');
   const extra = rows[MAX_SERVERS];
   if (extra) return reject(extra, 0, `A sketch can have ${MAX_SERVERS} logs. Remove this row.`);
-  const long = rows.find(({ name }) => name.length > MAX_NAME_LENGTH);
+  const long = rows.find(({ name }) => isTooLong(name));
   return long ? rejectLongName(long, 0, long.name) : findRepeatedName(rows);
 }
 

@@ -1,5 +1,5 @@
 /** A sketch as a step of the open course: its position, its neighbours and its stored answer. */
-import type { SketchLink } from '../../../../sim-core/sketches/link.ts';
+import { stampReading, type SketchLink } from '../../../../sim-core/sketches/link.ts';
 import type { Replies } from '../../../../sim-core/sketches/mark.ts';
 import type { SketchAnswer, StudentAnswer } from '../../../../sim-core/teaching/answer.ts';
 import { writeSketchStepLink } from '../../../../sim-core/teaching/sketch-step.ts';
@@ -12,6 +12,8 @@ export interface CourseSketch {
   readonly title: string;
   /** The stored first answer. */
   readonly replies: Replies | null;
+  /** True if that answer may come from 0.4.0. */
+  readonly isFormerAnswer: boolean;
   save(replies: Replies): void;
   readonly next: NextLink | null;
   readonly previous: string | null;
@@ -31,14 +33,15 @@ export function findCourseSketch(
   const { step = '', number = 1, text = '' } = link;
   const stop = findSketchStop(link, open);
   const sketches = stop?.sketches ?? [];
-  if (!stop || sketches[number - 1] !== writeSketchStepLink(step, number, text)) return null;
-  const blank = { sketch: step, number, text, replies: {} };
+  if (!stop || sketches[number - 1] !== writeSketchStepLink(step, number, link)) return null;
+  const blank = { sketch: step, number, text, ...stampReading(text), replies: {} };
   const stored = findAnswer<SketchAnswer>(answers, blank);
   const following = sketches[number];
   const before = open.stops[open.stops.indexOf(stop) - 1];
   return {
     title: sketches.length > 1 ? `${stop.title}: ${number} of ${sketches.length}` : stop.title,
     replies: stored?.text === text ? stored.replies : null,
+    isFormerAnswer: stored?.text === text && !stored.reading,
     save: (replies) => noteSketch({ ...blank, replies: clipReplies(replies) }),
     next: following ? { href: following, label: 'Next sketch' } : findNextLink(open, stop),
     previous: sketches[number - 2] ?? before?.sketches?.at(-1) ?? before?.href ?? null,

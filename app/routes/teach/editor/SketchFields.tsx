@@ -2,7 +2,7 @@
 import { useId, useMemo, useState } from 'react';
 import { MAX_SEED } from '../../../../sim-core/base/rng.ts';
 import { LEVEL_NAMES, LEVELS } from '../../../../sim-core/sketches/dice.ts';
-import { writeSketchLink } from '../../../../sim-core/sketches/link.ts';
+import { stampReading, writeSketchLink } from '../../../../sim-core/sketches/link.ts';
 import { MAX_SKETCH_LENGTH } from '../../../../sim-core/sketches/rows.ts';
 import { SKETCH_KINDS } from '../../../../sim-core/sketches/sketch.ts';
 import { MAX_LENGTHS, MAX_SET_SIZE } from '../../../../sim-core/teaching/pack.ts';
@@ -40,8 +40,9 @@ export function SketchFields({ step, set }: FieldsProps<SketchStep>) {
 }
 
 function TypedFields({ step, set }: FieldsProps<TypedSketchStep>) {
+  const { reading, ...unstamped } = step;
   const { rows } = step;
-  const posed = useMemo(() => poseSketch(rows), [rows]);
+  const posed = useMemo(() => poseSketch(rows, { reading }), [rows, reading]);
   const id = useId();
   return (
     <>
@@ -60,14 +61,16 @@ function TypedFields({ step, set }: FieldsProps<TypedSketchStep>) {
           maxLength={MAX_SKETCH_LENGTH}
           placeholder={'P: a>m1 b\nQ: c d<m1'}
           value={rows}
-          onChange={({ target }) => set({ ...step, rows: target.value }, 'rows')}
+          onChange={({ target }) =>
+            set({ ...unstamped, rows: target.value, ...stampReading(target.value) }, 'rows')
+          }
         />
         <p id={`${id}-mistake`} role="status" className={rowStyles['mistake']}>
           {!posed.ok && rows !== '' && <SafeText text={posed.error} />}
         </p>
       </div>
       <p className={styles['ways']}>
-        <a href={writeSketchLink({ text: rows || undefined })}>
+        <a href={writeSketchLink({ text: rows || undefined, reading })}>
           {rows === '' ? 'See examples' : 'See the sketch'}
         </a>
         {posed.ok && <PrintButtons step={step} hasSolutions />}

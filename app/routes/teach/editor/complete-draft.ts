@@ -12,7 +12,7 @@ export function completeDraft(draft: Draft): Pack {
 
 function completeStep(step: Step): Step {
   if ('heading' in step) return { ...step, heading: step.heading || 'Untitled heading' };
-  if ('rows' in step && !poseSketch(step.rows).ok) {
+  if ('rows' in step && !poseSketch(step.rows, step).ok) {
     // The unfinished rows become the caption of a valid sketch.
     const rows = `P: unfinished\n${step.rows.replace(/^/gm, '#')}`;
     return { ...step, rows: rows.slice(0, MAX_SKETCH_LENGTH) };

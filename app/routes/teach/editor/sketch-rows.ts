@@ -1,13 +1,15 @@
 /** New rows with sketches. A set gets its texts at once, so that the draft holds what is asked. */
 import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
-import type { SketchLink } from '../../../../sim-core/sketches/link.ts';
+import type { ReadingStamp, SketchLink } from '../../../../sim-core/sketches/link.ts';
 import type { Draw } from '../../../../sim-core/sketches/generate.ts';
 import type { SketchSet } from '../../../../sim-core/teaching/pack.ts';
 import { generateSet, poseSketch } from '../../../../sim-core/teaching/sketch-texts.ts';
 import { addRow, type Draft } from './draft.ts';
 import { newQuestion } from './merge-drafts.ts';
 
-export type SketchContent = { readonly rows: string } | { readonly generate: SketchSet };
+export type SketchContent =
+  | ({ readonly rows: string } & ReadingStamp)
+  | { readonly generate: SketchSet };
 
 const SET_SIZE = 4;
 
@@ -30,10 +32,10 @@ export function createSet({
 
 /** A link with a text gives that sketch. A link with only a kind gives a set, from its seed. */
 export function readLinkedSketch(link: SketchLink): Result<SketchContent> {
-  const { text, kind } = link;
+  const { text, reading, kind } = link;
   if (text !== undefined) {
-    const posed = poseSketch(text);
-    return posed.ok ? ok({ rows: text }) : posed;
+    const posed = poseSketch(text, link);
+    return posed.ok ? ok({ rows: text, ...(reading && { reading }) }) : posed;
   }
   if (kind !== undefined) return ok(createSet({ ...link, kind }));
   return err('This link has no sketch. Type one there, and copy the link again.');

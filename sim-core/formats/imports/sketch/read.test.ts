@@ -107,6 +107,36 @@ it('converts a diagram, and refuses logs', () => {
   expect(read('S1: 1 2\nS2: 1').value.convert({}).error).toContain('“lightcone open”');
 });
 
+it.each([
+  ['rows', 'P1: |--W(x)1--|\n'.repeat(9000)],
+  ['one row of calls', `A: ${'|-W(x)1-| '.repeat(120_000)}`],
+  ['one row of events', `P: a>m ${'b c '.repeat(20_000)}\nQ: d<m`],
+  ['one log', `S1: ${'1 '.repeat(40_000)}\nS2: 1`],
+  ['one bar', `A: |--W(x)1${'-'.repeat(70_000)}|`],
+  ['its caption', `${'# 标题\n'.repeat(20_000)}A: |--W(x)1--|`],
+])('names the limit of a sketch that is long in %s', (_, text) => {
+  expect(read(text).error).toContain('A sketch can have 8,000 characters.');
+});
+
+it('has no verdict and no conversion if the width of a tab decides', () => {
+  const text = 'A: |----Wx1----|\nB:\t\t|-Rx0-|';
+  const advice = /^Row 2, column 5: .* tabs are 4 columns wide .* Replace the tabs with spaces/;
+  expect(judge(text)).toMatchObject({
+    verdict: 'unknown',
+    sentence: expect.stringMatching(advice),
+  });
+  expect(judge(text.replace('Rx0', 'Rx?')).verdict).toBe('unknown');
+  expect(read(text).value.convert({ consistency: 'sequential' }).error).toMatch(advice);
+  expect(judge(`${text}\nask: causal`).verdict).toBe('unknown');
+});
+
+it('reads on if the width of a tab changes an overlap, but not the verdict', () => {
+  const text = 'A: |----Wx1----|\nB:\t\t|-Rx1-|';
+  expect(judge(text)).toMatchObject({ verdict: 'linearizable', warnings: [] });
+  expect(read(text).value.convert({}).ok).toBe(true);
+  expect(judge(text.replace('Rx1', 'Rx0'), 'sequential').verdict).toBe('sequentially consistent');
+});
+
 function read(content) {
   const bytes = typeof content === 'string' ? strToU8(content) : content;
   const candidate = findCandidate([toInputFile('sketch.txt', bytes)], {});

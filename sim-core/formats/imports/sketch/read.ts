@@ -8,7 +8,7 @@ import type { JudgeInput } from '../judge-files.ts';
 import { convertSource, type Imported } from '../open.ts';
 import type { ImportOptions, TextFile } from '../source.ts';
 import { toSource } from './draw.ts';
-import { toJudgeInput } from './judge.ts';
+import { describeDoubt, judgeInEveryEditor } from './other-editors.ts';
 import { isSketch } from './recognise.ts';
 
 export interface SketchFile {
@@ -28,6 +28,9 @@ export function readSketchFile({ name, text }: TextFile): Result<SketchFile> | n
     text,
     convert(options) {
       if (sketch.kind === 'logs') return refuse(sketch, 'have no events to convert');
+      // The converted file has only one order, whichever consistency model is checked later.
+      const doubt = sketch.kind === 'history' ? describeDoubt(sketch, {}) : null;
+      if (doubt !== null) return err(doubt);
       const title = sketch.caption[0] ?? name;
       const source =
         sketch.kind === 'history' ? toSource(sketch) : ok(recordDiagram(sketch, title));
@@ -35,7 +38,7 @@ export function readSketchFile({ name, text }: TextFile): Result<SketchFile> | n
       return convertSource(source.value, title, options, { report: IGNORE_PROGRESS });
     },
     prepareJudging(options) {
-      if (sketch.kind === 'history') return toJudgeInput(sketch, options);
+      if (sketch.kind === 'history') return judgeInEveryEditor(sketch, options);
       return refuse(sketch, `${sketch.kind === 'logs' ? 'have' : 'has'} no calls to check`);
     },
   });

@@ -9,13 +9,17 @@ import { isProcessRow, readHistory } from '../../../sketches/history/read.ts';
 import { classifyRows } from '../../../sketches/logs/read-rows.ts';
 import { isLogs, readLogs } from '../../../sketches/logs/read.ts';
 import { isSetting, listWords, nameByFirstWord, splitRows } from '../../../sketches/rows.ts';
-import type { Row } from '../../../sketches/rows.ts';
+import { MAX_SKETCH_LENGTH, type Row } from '../../../sketches/rows.ts';
 
 /** A longer text is judged by its start. */
 const MAX_LINES = 100;
+/** Likewise each row of a text that is too long for a sketch. */
+const ROW_START = 600;
 
 export function isSketch(text: string): boolean {
-  const splits = text.split('\n', MAX_LINES).map(splitRows);
+  const lines = text.split('\n').filter((line) => !/^\s*(?:#|\/\/|$)/.test(line));
+  const isLong = text.length > MAX_SKETCH_LENGTH;
+  const splits = lines.slice(0, MAX_LINES).map((line) => splitRows(isLong ? shorten(line) : line));
   const rows = splits.flatMap((split) => (split.ok ? split.value.rows : []));
   if (rows.length === 0 || text.includes('\0')) return false;
   const overlong = splits.filter((split) => !split.ok).length;
@@ -26,10 +30,16 @@ export function isSketch(text: string): boolean {
   });
 }
 
+function shorten(line: string): string {
+  const tight = line.replace(/\s{3,}|-{3,}/g, (run) => run.slice(0, 2));
+  return tight.length > ROW_START ? tight.slice(0, ROW_START).replace(/(?<=\S)\s\S*$/, '') : tight;
+}
+
 /** A closed bar with a text, such as `|--Wx1--|`, or a read or write such as `W(x)` or `Rx1`. */
-const CALL = /[|[]-+ ?\p{L}[^|\]]*-[|\]]|(?:^|[\s|[-])[WR](?:\(\p{L}\w*[,)]|[x-z][\d?])/u;
+const CALL =
+  /[|[]-+ ?\p{L}[^|\]]*-[|\]]|(?:^|[\s|[-])[WR](?:\(\p{L}[\p{L}\p{M}\w]*[,)]|[x-z][\d?])/u;
 /** `A`, `C1` or `client2`. */
-const SHORT_NAME = /^(?:\p{L}|\p{L}+\d+)$/u;
+const SHORT_NAME = /^(?:\p{L}\p{M}*|[\p{L}\p{M}]+\d+)$/u;
 
 function testHistory(rows: readonly Row[]): boolean[] {
   if (!isHistory(rows)) return [];
@@ -42,14 +52,16 @@ function testHistory(rows: readonly Row[]): boolean[] {
   });
 }
 
-const SERVER = /^(?:(?:\p{L}|server|node|peer|replica|follower|leader)[ _]?\d*|leader .*)$/iu;
+const SERVER = /^(?:(?:\p{L}\p{M}*|server|node|peer|replica|follower|leader)[ _]?\d*|leader .*)$/iu;
 /** A term or an index, or a part of a short command such as `x←3`. */
 const ENTRY = /^(?:\p{L}?\d{1,2}|\p{L})$/u;
 
 /** Rows of numbers are common, so logs need the names of servers, or a shared first term. */
 function testLogs(rows: readonly Row[]): boolean[] {
   const { servers } = classifyRows(rows);
-  const logs = servers.map(({ text, start }) => text.slice(start).match(/[\p{L}\p{N}.]+/gu) ?? []);
+  const logs = servers.map(
+    ({ text, start }) => text.slice(start).match(/[\p{L}\p{M}\p{N}.]+/gu) ?? [],
+  );
   const firsts = logs.flatMap((words) => words.slice(0, 1));
   const hasEntries = logs.some((words) => words.length > 1) || /^S\d$/.test(servers[1]?.name ?? '');
   if (!hasEntries || !(isLogs(rows) || firsts.some((word) => /^\d+$/.test(word)))) return [];
@@ -65,7 +77,7 @@ function testLogs(rows: readonly Row[]): boolean[] {
 }
 
 /** A label such as `a`, `e12` or `b'`, a cut, or an event with a message. `List<T>` is none. */
-const EVENT = /^(?:\p{L}[\p{N}_.]*'*|[|*•●]\w{0,2}|(?=.*[<>→←])[\w<>→←-]+(?<!<\w*>))$/u;
+const EVENT = /^(?:\p{L}[\p{M}\p{N}_.]*'*|[|*•●]\w{0,2}|(?=.*[<>→←])[\w<>→←-]+(?<!<\w*>))$/u;
 const SEND = /[\w\s][>→]\s?(\p{L}\w*)/gu;
 const RECEIPT = /[<←]\s?(\p{L}\w*)(?![\w/]|>(?!\w))/gu;
 
