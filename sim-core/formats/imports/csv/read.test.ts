@@ -207,7 +207,6 @@ describe('characters that look alike', () => {
   it.each([
     ['12', '１２'],
     ['-1.5', 'ー１。５'],
-    ['[1 2 3]', '［１\u3000２\u3000３］'],
     ['Zo\u00eb', 'Zoe\u0308'],
     ['7', '\u200b7'],
   ])('%j is the value %j', (written, read) => {
@@ -218,6 +217,14 @@ describe('characters that look alike', () => {
   it('reads a file that has only full-width characters', () => {
     const wide = STALE.replace(/[!-~]/g, (one) => String.fromCharCode(one.charCodeAt(0) + 0xfee0));
     expect(judge(wide).verdict).toBe('not linearizable');
+  });
+
+  it('reads a list in full-width characters, apart from its strings', () => {
+    const { entries } = readCsvEntries({ text: writeAndRead('［ｘ\u3000２］', '[１ "２"]') }).value;
+    expect([entries[0].value, entries[3].value]).toEqual([
+      ['x', 2],
+      [1, '２'],
+    ]);
   });
 
   it('keeps text as it is, and refuses two texts that differ only in width', () => {
