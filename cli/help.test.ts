@@ -101,7 +101,7 @@ describe('the command table', () => {
     const stated = SETTING_NAMES.filter((name) => settings[name] !== null).map((name) => {
       const { usual } = find('test', toFlagName(name));
       // These also state their default with a nemesis.
-      return [name, ['recovery', 'seed'].includes(name) ? parseInt(usual) : usual];
+      return [name, ['recovery', 'seed'].includes(name) ? /^\d+\+?/.exec(usual)[0] : usual];
     });
     expect(readSettings(Object.fromEntries(stated), String).value).toEqual(settings);
   });

@@ -47,6 +47,7 @@ export function* explainRun(
     isFullLength: !options.plan,
     journal: isDrawn && !shrinks ? new Journal() : undefined,
     cutOff,
+    maxExtraWait: first.extraWait,
   });
   const repeats = cutOff ? null : again.summary.fingerprint === first.fingerprint;
   if (!shrinks || !repeats)
@@ -58,7 +59,8 @@ export function* explainRun(
   const shrunk = { ...summary.size, plan: { ...run.plan, requests: run.made, ...wait } };
   const explanation = { ...plain, repeats, shrunk, shown: summary };
   if (!isDrawn) return explanation;
-  const drawing = { ...run.options, title: 'Drawing', journal: new Journal() };
+  const maxExtraWait = summary.extraWait;
+  const drawing = { ...run.options, title: 'Drawing', journal: new Journal(), maxExtraWait };
   const shown = yield* executePlan(subject, run.plan, drawing);
   return { ...explanation, recording: drawRun(shown, conclusion, options.title, true) };
 }
@@ -75,7 +77,10 @@ export function drawRun(
   const failed = history.operations.find(({ name }) => name === refused);
   const verdicts = failed
     ? [{ ...toRequestVerdict(sentence, failed), outcome }]
-    : finished.verdicts;
+    : finished.verdicts.map((one) =>
+        // Only all runs together show that a pass lacks evidence.
+        one.outcome === 'holds' && outcome === 'unknown' ? { ...one, outcome, sentence } : one,
+      );
   const { nodes, operations } = original.size;
   const size = `${countLarge(operations, 'operation')} on ${count(nodes, 'node')}`;
   const time = `${capitalise(nameSeed(original.seed))}, in ${subject.runtime.time} time`;

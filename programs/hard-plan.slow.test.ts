@@ -6,10 +6,13 @@ import { testNode } from './testing/test-node.ts';
 const PARTITIONS = { workload: 'broadcast', timeLimit: 20, rate: 10, nemesis: ['partition'] };
 const SMALL = { ...PARTITIONS, nodeCount: 2, rate: 2, testCount: 1, noShrink: true };
 
-it.each(['gives-up', 'on-change'])('fails %s in the first run, unlike seed 1', async (mode) => {
+it.each([
+  ['gives-up', 'lost-value'],
+  ['on-change', 'not-recovered'],
+])('fails %s in the first run, unlike seed 1', async (mode, type) => {
   const options = { ...PARTITIONS, noShrink: true };
   const report = await testNode(`retries.mjs ${mode}`, options);
-  expect(report).toMatchObject({ type: 'lost-value', runs: 1, seed: -1, repeats: true });
+  expect(report).toMatchObject({ type, runs: 1, seed: -1, repeats: true });
   expect(JSON.parse(report.recording).summary).toMatch(/^The hard plan, in virtual time/);
   const seeded = await testNode(`retries.mjs ${mode}`, { ...options, seed: 1, testCount: 1 });
   expect(seeded.outcome).toBe('holds');

@@ -25,7 +25,7 @@ export function locateProgram(bin: string): Result<ProgramLocation> {
   return err(explainMissing(bin, path), { code: 'missing-file' });
 }
 
-const JAVASCRIPT_EXTENSION = /^\.[cm]?[jt]s$/;
+export const JAVASCRIPT_EXTENSION = /^\.[cm]?[jt]s$/;
 const NODE_COMMANDS = /^(?:node|nodejs|tsx|ts-node(?:-[a-z-]+)?)$/;
 const OTHER_ENGINES = /^(?:deno|bun)$/;
 

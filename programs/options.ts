@@ -24,7 +24,10 @@ export interface TestOptions {
   readonly latencyDist?: 'constant' | 'uniform' | 'exponential' | undefined;
   readonly nemesis?: readonly Nemesis[] | undefined;
   readonly nemesisInterval?: number | undefined;
-  readonly recovery?: number | undefined;
+  /** The deadline for the final reads. With `'30+'`, they start after 30 s and have none. */
+  readonly recovery?: number | `${number}+` | undefined;
+  /** The deadline for each reply, in seconds. */
+  readonly replyTimeout?: number | undefined;
   readonly topology?: string | undefined;
   readonly consistencyModels?: string | readonly string[] | undefined;
   readonly availability?: number | 'total' | undefined;
@@ -52,7 +55,7 @@ export interface Plan {
   /** In order of time. */
   readonly requests: readonly PlannedRequest[];
   readonly faults: readonly PlannedFault[];
-  /** The wait before the final reads, unless the options give one. The default is 10 s. */
+  /** The first wait before the final reads, unless the options give one. The default is 10 s. */
   readonly recovery?: number | undefined;
 }
 

@@ -8,7 +8,7 @@ import { createTestJob, type TestJob, type TestSpec, type TestTask } from './job
 import type { Plan } from './options.ts';
 import { loadProgram, openRuntime, type Program } from './program.ts';
 import type { TestPart } from './report.ts';
-import type { NamedWorkload } from './run/plan.ts';
+import { toMicros, type NamedWorkload } from './run/plan.ts';
 import type { Settings } from './settings.ts';
 import { completeWork } from './work.ts';
 import { WORKLOADS } from './workloads/all.ts';
@@ -88,7 +88,14 @@ export async function runInline(job: TestJob, options: InlineOptions = {}): Prom
   return job.merge([first, await runAll(job.planFollowUps?.(first).flat() ?? [])]);
 }
 
-function createWorkload({ workload, settings }: TestInput): Result<NamedWorkload> {
+function createWorkload(input: TestInput): Result<NamedWorkload> {
+  const found = findWorkload(input);
+  const { replyTimeout } = input.settings;
+  if (!found.ok || replyTimeout === null) return found;
+  return ok({ ...found.value, timeout: toMicros(replyTimeout), isTimeoutGiven: true });
+}
+
+function findWorkload({ workload, settings }: TestInput): Result<NamedWorkload> {
   if (typeof workload !== 'string') return ok({ ...workload, name: workload.claim });
   const create = WORKLOADS.get(workload);
   const created = create?.(settings);

@@ -4,9 +4,9 @@ import { isObject, type Fields } from '../sim-core/base/fields.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { MAX_SEED } from '../sim-core/base/rng.ts';
 import type { Plan } from './options.ts';
-import { MAX_RECOVERY_SECONDS, TAIL_SECONDS } from './run/hard-plan.ts';
+import { TAIL_SECONDS } from './run/hard-plan.ts';
 import { SECOND } from './run/plan.ts';
-import { MAX_CLIENTS, MAX_NODES, MAX_SECONDS, NEMESES } from './settings.ts';
+import { MAX_CLIENTS, MAX_NODES, MAX_RECOVERY_SECONDS, MAX_SECONDS, NEMESES } from './settings.ts';
 
 export function readPlan(given: unknown): Result<Plan> {
   const upTo = (low: number, high: number) => z.int().check(z.gte(low), z.lte(high));

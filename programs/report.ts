@@ -1,14 +1,13 @@
 /** The parts of a test, their merger, and the report. A merge of shards loads no program. */
-import { getItem } from '../sim-core/base/checked.ts';
 import { countLarge, formatNumber } from '../sim-core/base/format.ts';
 import { sum } from '../sim-core/base/lists.ts';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { groupBy } from '../sim-core/checkers/linearizability-parts.ts';
-import { isUntested, mergeUntested } from '../sim-core/checkers/transactions/untested.ts';
-import type { Warning } from '../sim-core/checkers/workloads/workload.ts';
+import { isUntested } from '../sim-core/checkers/transactions/untested.ts';
+import { countAll, findLackOfEvidence, findRefusal, getWarnings } from './evidence.ts';
 import type { Latencies, TestReport } from './options.ts';
-import { measureLatencies, REQUESTS_SUCCEED } from './run/judge.ts';
-import type { OperationCounts, RunSummary } from './run/judge.ts';
+import { NOT_RECOVERED } from './run/damage.ts';
+import { measureLatencies, REQUESTS_SUCCEED, type RunSummary } from './run/judge.ts';
 
 export interface TestPart {
   /** In the order of their seeds, up to the first failure. */
@@ -30,14 +29,6 @@ export interface Conclusion extends Pick<TestReport, 'outcome' | 'claim' | 'type
   readonly refused?: string;
 }
 
-/** Fewer calls may all fail by chance, such as before a leader is elected. */
-const ENOUGH_CALLS = 10;
-/** Most calls of `cas` find another value. This many may all do so by chance, or rarely. */
-const MISMATCHES = { often: 20, rarely: 100 };
-const TOO_SHORT = {
-  outcome: 'unknown',
-  sentence: 'No run had a result that could be wrong. Raise the rate or the time limit.',
-} as const;
 const MAX_WARNINGS = 6;
 /** The claims that every test has, besides its workload's. */
 const COMMON_CLAIMS = ['no-errors', 'run-is-bounded', REQUESTS_SUCCEED];
@@ -66,10 +57,12 @@ export function concludeRuns(runs: readonly RunSummary[]): Conclusion | null {
     first;
   const { outcome, claim, type, sentence } = run.verdict;
   const conclusion = { outcome, claim, type, sentence, run };
-  // A shrunk plan has too few requests to say anything about the ones that fail.
-  if (type !== null || first.isPlanGiven) return conclusion;
-  const isVacuous = outcome === 'holds' && !run.isExercised;
-  return findRefusal(runs, first) ?? (isVacuous ? { ...conclusion, ...TOO_SHORT } : conclusion);
+  if (type !== null && type !== NOT_RECOVERED) return conclusion;
+  // A shrunk plan has too few requests to blame a program for the ones that fail.
+  const refusal = first.isPlanGiven ? null : findRefusal(runs, first);
+  if (refusal && (type === null || refusal.outcome === 'violated')) return refusal;
+  const lack = outcome === 'holds' ? findLackOfEvidence(runs) : null;
+  return lack === null ? conclusion : { ...conclusion, outcome: 'unknown', sentence: lack };
 }
 
 export function toReport(
@@ -109,43 +102,6 @@ export function toReport(
   });
 }
 
-/** As in Maelstrom, each kind of operation must succeed at least once, here in any run. */
-function findRefusal(runs: readonly RunSummary[], first: RunSummary): Conclusion | null {
-  const all = countAll(runs);
-  const common = { claim: REQUESTS_SUCCEED, run: first };
-  const isMismatch = ({ name, calls, ordinary, excused }: OperationCounts) =>
-    name === 'cas' && ordinary > 0 && ordinary + excused === calls;
-  const isByChance = (one: OperationCounts) => isMismatch(one) && one.ordinary < MISMATCHES.often;
-  const refused = all.filter((one) => one.succeeded === 0 && !isByChance(one));
-  const [worst] = refused.sort((a, b) => b.calls - a.calls);
-  if (!worst) return null;
-  const { name, calls, excused, example } = worst;
-  const isSure = calls - excused >= (isMismatch(worst) ? MISMATCHES.rarely : ENOUGH_CALLS);
-  return {
-    ...common,
-    outcome: isSure ? 'violated' : 'unknown',
-    type: isSure ? 'never-succeeds' : null,
-    sentence: `No ${name} succeeded, in ${countLarge(calls, 'attempt')}. ${example}`,
-    run: runs.find(({ outcomes }) => outcomes.some((one) => one.name === name)) ?? first,
-    refused: name,
-  };
-}
-
-function countAll(runs: readonly RunSummary[]): OperationCounts[] {
-  const groups = groupBy(
-    runs.flatMap(({ outcomes }) => outcomes),
-    ({ name }) => name,
-  );
-  return [...groups].map(([name, all]) => ({
-    name,
-    calls: sum(all.map(({ calls }) => calls)),
-    succeeded: sum(all.map(({ succeeded }) => succeeded)),
-    ordinary: sum(all.map(({ ordinary }) => ordinary)),
-    excused: sum(all.map(({ excused }) => excused)),
-    example: all.find(({ example }) => example !== '')?.example ?? '',
-  }));
-}
-
 /** Keeps the first warning of each kind. */
 function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion): string[] {
   const failing = countAll(runs).flatMap(({ name, calls, succeeded, ordinary, example }) => {
@@ -155,17 +111,10 @@ function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion)
     return { kind: `failed ${name}`, sentence: `${share} failed or timed out. ${example}` };
   });
   const shown = outcome === 'holds' ? runs : [run];
-  // A shrunk plan is too short to show that a program stores or replicates its writes.
-  const full = shown.filter(({ isExercised, isPlanGiven }) => isExercised && !isPlanGiven);
-  const untested = mergeUntested(full.map(getWarnings));
   const others = shown.flatMap(getWarnings).filter((one) => !isUntested(one));
-  const all = [...untested, ...others, ...failing];
+  const all = [...others, ...failing];
   const kinds = groupBy(all, ({ kind }) => kind);
   return [...kinds.values()].flatMap(([first]) => first?.sentence ?? []).slice(0, MAX_WARNINGS);
-}
-
-function getWarnings({ warnings, warningKinds }: RunSummary): Warning[] {
-  return warnings.map((sentence, index) => ({ kind: getItem(warningKinds, index), sentence }));
 }
 
 function mergeLatencies(all: readonly Latencies[]): Latencies | null {

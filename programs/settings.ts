@@ -5,7 +5,6 @@ import { err, ok, ProblemError, type Result } from '../sim-core/base/result.ts';
 import { MAX_SEED } from '../sim-core/base/rng.ts';
 import type { Nemesis } from './options.ts';
 import { getLongRecovery, HARD_SEED, listEffective } from './run/hard-plan.ts';
-import { MAX_RECOVERY_SECONDS } from './run/hard-plan.ts';
 import { SERVICES } from './services/all.ts';
 import { TOPOLOGIES, type WorkloadSettings } from './workloads/workload.ts';
 
@@ -16,6 +15,7 @@ export const MAX_NODES = 100;
 export const MAX_CLIENTS = 1000;
 /** A recording lasts at most 4,294 s. */
 export const MAX_SECONDS = 3600;
+export const MAX_RECOVERY_SECONDS = 86_400;
 const MAX_REQUESTS = 1_000_000;
 
 export interface Settings extends WorkloadSettings {
@@ -31,6 +31,10 @@ export interface Settings extends WorkloadSettings {
   readonly nemesis: readonly Nemesis[];
   readonly nemesisInterval: number;
   readonly recovery: number;
+  /** True if the recovery is only the first wait, and no deadline. */
+  readonly isRecoveryOpen: boolean;
+  /** In seconds. Null for the workload's default, which is no deadline. */
+  readonly replyTimeout: number | null;
   /** The share of operations that must succeed. */
   readonly availability: number | null;
   /** Null if it depends on the size of a run. */
@@ -50,6 +54,7 @@ export const SETTING_NAMES: readonly (keyof Settings)[] = [
   'nemesis',
   'nemesisInterval',
   'recovery',
+  'replyTimeout',
   'topology',
   'consistencyModels',
   'availability',
@@ -108,7 +113,8 @@ function readAll(read: SettingReader): Settings {
     latencyDist: read.keyword('latencyDist', DISTRIBUTIONS) ?? 'constant',
     nemesis: NEMESES.filter((one) => nemesis.includes(one)),
     nemesisInterval: read.number('nemesisInterval', 0.01, MAX_SECONDS) ?? 10,
-    recovery: read.number('recovery', 0, MAX_RECOVERY_SECONDS) ?? recovery,
+    ...(read.recovery() ?? { recovery, isRecoveryOpen: true }),
+    replyTimeout: read.number('replyTimeout', 0.001, MAX_SECONDS),
     topology: read.keyword('topology', TOPOLOGIES) ?? 'grid',
     consistencyModels: models.length > 0 ? models : ['strict-serializable'],
     availability: read.availability(),
@@ -176,6 +182,15 @@ class SettingReader {
     );
   }
 
+  recovery(): Pick<Settings, 'recovery' | 'isRecoveryOpen'> | null {
+    const { recovery: value } = this.given;
+    if (value === undefined) return null;
+    const isRecoveryOpen = typeof value === 'string' && value.endsWith('+');
+    const recovery = toNumber(isRecoveryOpen ? value.slice(0, -1) : value);
+    if (recovery >= 0 && recovery <= MAX_RECOVERY_SECONDS) return { recovery, isRecoveryOpen };
+    return this.refuse('recovery', `a number from 0 to ${MAX_RECOVERY_SECONDS}, such as 30 or 30+`);
+  }
+
   availability(): number | null {
     if (this.given.availability === 'total') return 1;
     return this.inRange('availability', 'total, or a number from 0 to 1', (n) => n >= 0 && n <= 1);
@@ -194,13 +209,18 @@ class SettingReader {
   private inRange(name: keyof Settings, form: string, isValid: (n: number) => boolean) {
     const value = this.given[name];
     if (value === undefined) return null;
-    const isText = typeof value === 'string' && /^[\d.]+(?:e-?\d+)?$/.test(value);
-    const number = isText ? Number(value) : value;
-    return typeof number === 'number' && isValid(number) ? number : this.refuse(name, form);
+    const number = toNumber(value);
+    return isValid(number) ? number : this.refuse(name, form);
   }
 
   private refuse(name: keyof Settings, form: string): never {
     const value = quoted(this.given[name]);
     throw new ProblemError(`${this.nameOption(name)} should be ${form}, not ${value}.`);
   }
+}
+
+/** Returns NaN for anything but a number or its digits. */
+function toNumber(value: unknown): number {
+  if (typeof value === 'number') return value;
+  return typeof value === 'string' && /^[\d.]+(?:e-?\d+)?$/.test(value) ? Number(value) : NaN;
 }

@@ -57,6 +57,6 @@ function readOptions(options: TestOptions): Result<TestInput> {
 
 /** A plan has its own seed, so it gets the hard plan's recovery only if it says so. */
 function applyPlan(options: TestOptions, { seed, recovery }: Plan): TestOptions {
-  const planned = recovery === undefined ? undefined : recovery / SECOND;
+  const planned = recovery === undefined ? undefined : (`${recovery / SECOND}+` as const);
   return { ...options, seed, testCount: 1, recovery: options.recovery ?? planned };
 }

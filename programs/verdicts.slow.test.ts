@@ -69,7 +69,10 @@ it('shows the kill that a shrunk failure needs', async () => {
 
 it('omits periodic messages from a shrunk figure', async () => {
   const options = { workload: 'broadcast', nemesis: ['partition'], nodeCount: 2, timeLimit: 3 };
-  const { shrunk, recording } = await testNode('broadcast.mts chatty', options);
+  const { shrunk, recording } = await testNode('broadcast.mts chatty', {
+    ...options,
+    recovery: 13,
+  });
   const { events, summary, verdicts } = JSON.parse(recording);
   const drawn = events.filter(({ kind }) => kind === 'send').length;
   expect(drawn).toBeLessThan(15);

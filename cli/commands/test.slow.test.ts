@@ -1,7 +1,7 @@
 /** `lightcone test` as a process: its output, threads, shards and files. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -29,6 +29,33 @@ it('gives equal results for twenty seeds on any cores, and from shards', async (
   expect(await run('merge --json', ...files)).toMatchObject({ exit: 0, out: one.out });
 });
 
+it('merges the shards of a copied script, but not of an edited one', async () => {
+  const script = 'read line\nexit 1\n';
+  const flags = '-w echo --node-count 1 --time-limit 0.1 --test-count 2 --cores 1';
+  const write = async (name: string, part: number, text: string) => {
+    const file = join(folder, `${name}.json`);
+    writeFileSync(join(folder, name), text);
+    await run(
+      `test ${flags} --shard ${part}/2 --out`,
+      file,
+      '--bin',
+      'sh',
+      '--',
+      join(folder, name),
+    );
+    return file;
+  };
+  const first = await write('first.sh', 1, script);
+  expect(await run('merge', first, await write('copy.sh', 2, script))).toMatchObject({
+    exit: 1,
+    out: expect.stringContaining('first.sh'),
+  });
+  expect(await run('merge', first, await write('edited.sh', 2, `${script}\n`))).toMatchObject({
+    exit: 2,
+    error: expect.stringContaining('differ in program'),
+  });
+});
+
 it('prints a command that repeats a failure, and writes the same figure', async () => {
   const files = ['first.json', 'second.json'].map((name) => join(folder, name));
   const first = await run(`${LOSS} --seed 4 --out`, files[0]);
@@ -50,7 +77,9 @@ it.each([
   const { command, fingerprints } = JSON.parse(first.out);
   expect(first.error).toContain(`with ${name}:`);
   expect(first.error).toContain(command);
-  const again = await run(command.replace(/^.*lightcone test/, 'test --json'));
+  // The user set no deadline, so the command sets none.
+  expect(command).not.toMatch(/--recovery \d+ /);
+  const again = await run(command.replace(/^.*lightcone test/, 'test --json').replaceAll('"', ''));
   expect(JSON.parse(again.out).fingerprints).toEqual(fingerprints.slice(-1));
 });
 

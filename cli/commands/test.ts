@@ -1,6 +1,7 @@
 /** `lightcone test`: tests a program that speaks Maelstrom's protocol. */
 import { resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
+import { digestProgram } from '../../programs/digest.ts';
 import { DEFAULT_WORKLOAD, openTest, prepareTest, runInline } from '../../programs/prepare.ts';
 import type { OpenTest, TestRequest } from '../../programs/prepare.ts';
 import { concludeRuns, type TestPart } from '../../programs/report.ts';
@@ -15,7 +16,7 @@ import { throttleProgress, type Terminal } from '../terminal.ts';
 import { findWorker, MAX_CORES, ThreadPool } from '../threads/pool.ts';
 import { readTestArguments, toTypedCommand } from './test/arguments.ts';
 import type { TestArguments } from './test/arguments.ts';
-import { formatFinding, formatTest, type TestQuestion } from './test/text.ts';
+import { formatFinding, formatTest, toShardWork, type TestQuestion } from './test/text.ts';
 
 /** A thread that needs more ends by itself, before the system has to end the whole process. */
 const MAX_HEAP_MB = 2048;
@@ -59,16 +60,17 @@ export async function test(
   const usual = program.kind === 'executable' ? 1 : availableCores;
   const cores = readCount(read.value, 'cores', MAX_CORES, Math.min(usual, MAX_CORES));
   if (!cores.ok) return inputError(cores);
-  const digest = program.kind === 'executable' ? null : program.digest;
   const command = toTypedCommand(read.value);
-  const asked: TestQuestion = { workload, settings, runtime: program.kind, digest, command };
+  const asked: TestQuestion = { workload, settings, runtime: program.kind, command };
   const shard = sharding.value?.shard;
+  const digest = shard ? await digestProgram(request.value) : ok('');
+  if (!digest.ok) return inputError(digest);
   // The log would break into the line of progress.
   const shown = request.value.printsLog ? { ...terminal, progress: () => undefined } : terminal;
   const part = await runTest(request.value, { cores: cores.value, shard, terminal: shown, asked });
   if (!part.ok) return inputError(part);
   if (sharding.value)
-    return writeShard(sharding.value, { command: 'test', asked, found: part.value });
+    return writeShard(sharding.value, toShardWork(asked, digest.value, part.value));
   const result = formatTest(part.value, asked, switches.has('json'), terminal);
   return isDrawn && result.out !== '' ? showFigure(result, part.value, read.value) : result;
 }

@@ -106,9 +106,10 @@ export const TEST = {
     value(
       'recovery',
       's',
-      'The wait before the final reads',
-      '10; with the hard plan, the time limit plus 10, up to 300',
+      'The deadline for the final reads; `30+` reads after 30 s, and then keeps waiting',
+      '10+; with the hard plan, the time limit plus 10',
     ),
+    value('reply-timeout', 's', 'The deadline for each reply'),
     value('topology', 't', 'grid, line, total, tree, tree2, tree3 or tree4', 'grid'),
     value('availability', 'x', 'The share of requests that must succeed: `total`, or 0 to 1'),
     value('consistency-models', 'a,b', 'Isolation levels', 'strict-serializable'),
@@ -129,12 +130,12 @@ export const TEST = {
   ],
   exits: {
     1: 'a claim is violated, or a node crashes or breaks the protocol',
-    2: 'there is no verdict, as after an endless loop or an unsupported API',
+    2: 'there is no verdict: nothing was tested, or the nodes may only be slow',
   },
   guide: 'docs/guide/testing-programs.md',
   notes: [
     `The flags have Maelstrom's meanings and defaults, but a test in virtual time has several runs,
-    and [the hard plan](programs.md#the-hard-plan) waits longer than Maelstrom's
+    and [waits longer](programs.md#slow-programs) than Maelstrom's
     10 s for the final reads. Nodes start at \`n0\`; without \`--node-count\`, Maelstrom's are \`n1\` to
     \`n5\`. \`--rate 0 --log-stderr\` shows what idle nodes do until the time limit, and gives no
     verdict.`,

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { requireGo } from '../../scripts/go.ts';
+import { digestProgram } from '../digest.ts';
 import { ProcessOutput } from '../output.ts';
 import { createFolder } from '../real-time/testing/folder.ts';
 import { startNode } from '../real-time/testing/start-node.ts';
@@ -32,8 +33,10 @@ describe('building Go', () => {
 
   it('gives a digest that depends on the source, and not on its folder', async () => {
     const digests = [];
-    for (const source of [ALONE, ALONE, ALONE.replace('alone', 'other')])
-      digests.push((await buildGo(createFolder({ 'a.go': source }))).value.digest);
+    for (const name of [NAME, NAME, NAME.replace('shared', 'other')]) {
+      const bin = join(createFolder({ ...MODULE, 'a.go': MAIN, 'b.go': name }), 'a.go');
+      digests.push((await digestProgram({ bin, args: [], program: { kind: 'go' } })).value);
+    }
     expect(digests[1]).toBe(digests[0]);
     expect(digests[2]).not.toBe(digests[0]);
   });

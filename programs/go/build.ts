@@ -1,5 +1,4 @@
 /** Go source as a program for virtual time: a WebAssembly module that every node instantiates. */
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { Supervisor } from '../real-time/supervisor.ts';
@@ -9,8 +8,6 @@ import { patchFunctions } from './patch.ts';
 /** It can be posted to a worker thread. */
 export interface GoProgram {
   readonly kind: 'go';
-  /** The SHA-256 hash of the binary. It depends on Go's version, but not on the machine. */
-  readonly digest: string;
   readonly module: WebAssembly.Module;
   /** The path of the user's module, or an empty text if there is no go.mod. */
   readonly modulePath: string;
@@ -24,13 +21,12 @@ export async function buildGo(path: string): Promise<Result<GoProgram>> {
     const binary = await compileGo(path, 'wasm', supervisor);
     if (!binary.ok) return binary;
     const bytes = readFileSync(binary.value.path);
-    const digest = createHash('sha256').update(bytes).digest('hex');
     const patched = patchFunctions(bytes);
     if (!patched) return err('Virtual time does not know this version of Go. Use --real-time.');
     const module = await WebAssembly.compile(patched);
     const { modulePath, sources } = binary.value;
     const variables = selectVariables(sources);
-    return ok({ kind: 'go', digest, module, modulePath, variables });
+    return ok({ kind: 'go', module, modulePath, variables });
   } finally {
     await supervisor.close();
   }

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { findCommand } from '../real-time/executable.ts';
-import type { Supervisor } from '../real-time/supervisor.ts';
+import { Supervisor } from '../real-time/supervisor.ts';
 
 export type GoTarget = 'wasm' | 'native';
 
@@ -22,13 +22,9 @@ export async function compileGo(
   target: GoTarget,
   supervisor: Supervisor,
 ): Promise<Result<GoBinary>> {
-  const go = findCommand('go');
-  if (go === null)
-    return err(
-      `${showPath(path)} needs “go”, which is not on the PATH. Install Go, or name a binary.`,
-    );
-  const folder = statSync(path).isDirectory() ? path : dirname(path);
-  const run: RunGo = (to, args) => runGo(supervisor, { go, folder, target: to }, args);
+  const toolchain = openToolchain(path, supervisor);
+  if (!toolchain.ok) return toolchain;
+  const { folder, run } = toolchain.value;
   const choices = await listChoices(path, folder, (args) => run(target, args));
   if (!choices.ok) return choices;
   const name = basename(path, '.go') + (process.platform === 'win32' ? '.exe' : '');
@@ -47,6 +43,39 @@ export async function compileGo(
     for (const files of choices.value)
       if ((await build('native', files)).isOk) return err(`${shown} ${NOT_FOR_WASM}\n${errors}`);
   return err(`${shown} does not compile.\n${errors}`, { code: 'syntax-error' });
+}
+
+/** Lists the files that a program is built from on any system, except Go's own library. */
+export async function listGoInputs(path: string): Promise<Result<string[]>> {
+  const supervisor = new Supervisor();
+  try {
+    const toolchain = openToolchain(path, supervisor);
+    if (!toolchain.ok) return toolchain;
+    const run = (args: readonly string[]) => toolchain.value.run('native', args);
+    const choices = await listChoices(path, toolchain.value.folder, run);
+    if (!choices.ok) return choices;
+    const fields = ['GoFiles', 'IgnoredGoFiles', 'CgoFiles', 'CFiles', 'HFiles', 'EmbedFiles'];
+    const ranges = fields.map((field) => `{{range .${field}}}{{$.Dir}}/{{.}}\n{{end}}`);
+    const format = `{{if not .Standard}}${ranges.join('')}{{end}}`;
+    const listed = await run(['list', '-e', '-deps', '-f', format, ...(choices.value[0] ?? [])]);
+    const files = listed.stdout.split('\n').filter((line) => line !== '');
+    return files.length > 0 ? ok(files) : err(`Go cannot list the sources.\n${listed.stderr}`);
+  } finally {
+    await supervisor.close();
+  }
+}
+
+function openToolchain(
+  path: string,
+  supervisor: Supervisor,
+): Result<{ folder: string; run: RunGo }> {
+  const go = findCommand('go');
+  if (go === null)
+    return err(
+      `${showPath(path)} needs “go”, which is not on the PATH. Install Go, or name a binary.`,
+    );
+  const folder = statSync(path).isDirectory() ? path : dirname(path);
+  return ok({ folder, run: (target, args) => runGo(supervisor, { go, folder, target }, args) });
 }
 
 /** These flags leave out the paths and the state of this machine, and keep the functions' names. */

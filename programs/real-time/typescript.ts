@@ -4,7 +4,7 @@
  */
 import { build, type BuildFailure, type BuildOptions, type Plugin } from 'esbuild';
 import { readFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve as resolvePath } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 
@@ -30,6 +30,23 @@ export async function bundleTypeScript(entry: string, folder: string): Promise<R
       location ? `${location.file}:${location.line}: ${text}` : text,
     );
     return err(`The program does not compile.\n${lines.join('\n')}`, { code: 'syntax-error' });
+  }
+}
+
+/** Lists a file of JavaScript or TypeScript, and the files that it imports, except packages. */
+export async function listImportedFiles(entry: string): Promise<string[]> {
+  try {
+    const options = { format: 'esm', write: false, metafile: true, packages: 'external' } as const;
+    const { metafile } = await build({
+      ...describeBuild(resolvePath(entry)),
+      ...options,
+      absWorkingDir: process.cwd(),
+    });
+    return Object.keys(metafile.inputs);
+  } catch (error) {
+    if (!isBuildFailure(error)) throw error;
+    // Node may still run it, as when it catches the error of a missing import.
+    return [entry];
   }
 }
 

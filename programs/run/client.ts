@@ -41,6 +41,8 @@ export interface ClientOperation extends Operation {
   readonly errorText: string;
   /** True for an error that a correct node gives in normal use. */
   readonly isOrdinary: boolean;
+  /** True if a reply came after the timeout. */
+  readonly hasLateReply: boolean;
 }
 
 type OpenOperation = { -readonly [Field in keyof ClientOperation]: ClientOperation[Field] };
@@ -72,8 +74,8 @@ export class Client {
   private planned: PlannedRequest | null = null;
   private open: { readonly call: Call; readonly operation: OpenOperation } | null = null;
   private delayed: Call | null = null;
-  /** The ids of the requests that timed out, and a wrong reply to the current one. */
-  private readonly abandoned = new Set<number>();
+  /** The operations that timed out, by id, and a wrong reply to the current one. */
+  private readonly abandoned = new Map<number, OpenOperation>();
   private stray = '';
   private lastId = 0;
   private unknowns = 0;
@@ -100,7 +102,7 @@ export class Client {
   readonly act: Actor = ({ type, from, line }) => {
     if (from !== undefined) return this.receive(from, String(line));
     if (type === TIMEOUT) {
-      this.abandoned.add(this.lastId);
+      if (this.open) this.abandoned.set(this.lastId, this.open.operation);
       return this.end(this.toError(0, NO_REPLY, this.stray));
     }
     if (type === DELAY && this.delayed) return this.begin(this.delayed);
@@ -136,6 +138,7 @@ export class Client {
       error: '',
       errorText: '',
       isOrdinary: false,
+      hasLateReply: false,
       begun: history.events++,
       ended: -1,
       begunAt: state.readClock(),
@@ -169,7 +172,9 @@ export class Client {
     const { body } = rereadMessage(line);
     const { type, code, text, in_reply_to: answered } = body;
     if (!this.open || answered !== this.lastId) {
-      if (this.open && !this.abandoned.delete(Number(answered))) this.noteStray(from, answered);
+      const late = this.abandoned.get(Number(answered));
+      if (late && !late.hasLateReply) late.hasLateReply = true;
+      else if (this.open) this.noteStray(from, answered);
       return [];
     }
     const { call } = this.open;

@@ -8,7 +8,7 @@ import { assert } from '../../sim-core/base/assert.ts';
 import type { Choices } from '../../sim-core/base/choices.ts';
 import { at, type Micros } from '../../sim-core/base/time.ts';
 import { wallClock } from '../../sim-core/kernel/clock.ts';
-import type { Effect } from '../../sim-core/kernel/effects.ts';
+import type { Effect, Payload } from '../../sim-core/kernel/effects.ts';
 import { receive } from '../../sim-core/kernel/inbox.ts';
 import { injectFault } from '../../sim-core/kernel/inject-fault.ts';
 import { defineNode, definePart } from '../../sim-core/kernel/part.ts';
@@ -71,6 +71,11 @@ export class Cluster {
   /** The time of the next delivery or timer. */
   get next(): Micros {
     return this.world.queue.earliest() ?? Infinity;
+  }
+
+  listInFlight(): Payload[] {
+    const pending = this.world.queue.pending();
+    return pending.flatMap(({ action }) => (action.happens === 'deliver' ? [action.payload] : []));
   }
 
   readWallClock(node: string): Micros {

@@ -17,7 +17,7 @@ export const HARD_SEED = -1;
 export const TAIL_SECONDS = 5;
 /** Retries pile up during a fault, at a cost that grows with the square of its length. */
 const MAX_OVERLAP_SECONDS = 30;
-export const MAX_RECOVERY_SECONDS = 300;
+const MAX_LONG_RECOVERY_SECONDS = 300;
 
 /** In seconds. */
 export interface Interval {
@@ -45,7 +45,7 @@ export function listShortFaults(timeLimit: number, interval: number, phase: numb
  * It may have failed since the first fault, in any plan. This is also twice the long fault or more.
  */
 export function getLongRecovery(timeLimit: number): number {
-  return Math.min(MAX_RECOVERY_SECONDS, Math.ceil(timeLimit) + 2 * TAIL_SECONDS);
+  return Math.min(MAX_LONG_RECOVERY_SECONDS, Math.ceil(timeLimit) + 2 * TAIL_SECONDS);
 }
 
 /** A single node has no network. */

@@ -44,6 +44,18 @@ export class Journal implements Recorder {
     return this.input;
   }
 
+  /** Returns a function that removes all later entries. Nothing is recorded after its call. */
+  mark(): () => void {
+    const entries = this.entries.length;
+    const operationEvents = this.operationEvents.length;
+    const { input } = this;
+    return () => {
+      this.entries.length = entries;
+      this.operationEvents.length = operationEvents;
+      this.input = input;
+    };
+  }
+
   event(event: TraceEvent): void {
     const { kind, index, node } = event;
     const cause = this.positions.get(event.cause) ?? -1;

@@ -1,14 +1,16 @@
 /** The verdict on a finished run, and its statistics. */
 import { getFields } from '../../sim-core/base/fields.ts';
-import { countLarge, formatNumber } from '../../sim-core/base/format.ts';
-import { groupBy } from '../../sim-core/checkers/linearizability-parts.ts';
+import { countLarge } from '../../sim-core/base/format.ts';
 import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';
 import type { RecordedVerdict } from '../../sim-core/formats/exchange/recording/recording.ts';
-import type { Latencies, NodeOutput, Plan, PlannedFault } from '../options.ts';
+import type { Latencies, NodeOutput, Plan } from '../options.ts';
 import type { RunSize, TestReport } from '../options.ts';
 import type { WorkloadCheck } from '../workloads/workload.ts';
-import { NO_REPLY, type ClientOperation } from './client.ts';
-import { toMicros } from './plan.ts';
+import { countOutcomes, findShortfall } from './availability.ts';
+import type { OperationCounts, Shortfall } from './availability.ts';
+import { checkHistory } from './check-history.ts';
+import type { ClientOperation } from './client.ts';
+import { assessDamage, NOT_RECOVERED } from './damage.ts';
 import type { NodeError, NodeErrorType } from './run-state.ts';
 import type { Run } from './run.ts';
 
@@ -25,6 +27,10 @@ export interface Judged {
   readonly verdicts: readonly RecordedVerdict[];
   readonly findings: readonly Finding[];
   readonly summary: RunSummary;
+  /** True if later final reads can change the verdict. */
+  readonly isWorthWaiting?: boolean;
+  /** True if the verdict lacks only the answers to some final requests. */
+  readonly isUnanswered?: boolean;
 }
 
 /** Plain data, which leaves a thread or goes into a shard. */
@@ -39,6 +45,8 @@ export interface RunSummary {
   readonly requests: number;
   readonly steps: number;
   readonly micros: number;
+  /** How long the final reads waited beyond the recovery. */
+  readonly extraWait: number;
   readonly faultMicros: TestReport['faultSeconds'];
   readonly latencies: Latencies | null;
   readonly stableLatencies: Latencies | null;
@@ -49,19 +57,10 @@ export interface RunSummary {
   readonly warningKinds: readonly string[];
 }
 
-export interface OperationCounts {
-  readonly name: string;
-  readonly calls: number;
-  readonly succeeded: number;
-  /** Errors that a correct node gives in normal use. */
-  readonly ordinary: number;
-  /** Other failures during a fault of the hard plan, which leaves a node little time to work. */
-  readonly excused: number;
-  /** Describes a call that did not succeed, or is ''. */
-  readonly example: string;
-}
-
 export const REQUESTS_SUCCEED = 'requests-succeed';
+
+const UNANSWERED_ADVICE =
+  'Give a slow node longer with --reply-timeout, or demand answers with --availability total.';
 
 export const ERROR_TITLES: Readonly<Record<NodeErrorType, string>> = {
   crash: 'crashed',
@@ -69,6 +68,7 @@ export const ERROR_TITLES: Readonly<Record<NodeErrorType, string>> = {
   'invalid-message': 'sent an invalid message',
   'invalid-reply': 'sent an invalid reply',
   'no-set-up-reply': 'did not start',
+  'slow-set-up': 'has not started',
   'endless-loop': 'is in an endless loop',
   flood: 'floods the run',
   unsupported: 'needs real time',
@@ -76,6 +76,7 @@ export const ERROR_TITLES: Readonly<Record<NodeErrorType, string>> = {
 };
 /** These errors may be due to Lightcone's own limits, so they give no verdict. */
 const UNDECIDED: readonly NodeErrorType[] = [
+  'slow-set-up',
   'endless-loop',
   'flood',
   'unsupported',
@@ -83,27 +84,44 @@ const UNDECIDED: readonly NodeErrorType[] = [
 ];
 
 export function judgeRun(run: Run): Judged {
-  const { state, history, subject } = run;
+  const { state, subject } = run;
   if (state.error) {
     const judged = judgeError(state.error);
     return { ...judged, summary: summarise(run, judged.verdict, null) };
   }
-  const check = subject.workload.check(history.operations);
+  const check = checkHistory(subject.workload, run.history.operations, run.finalRound.start);
+  const judged = judgeCheck(run, check);
+  const shortfall = judged.verdict.outcome === 'violated' ? null : findShortfall(run);
+  if (shortfall) return judgeShortfall(run, shortfall, check);
+  return { ...judged, summary: summarise(run, judged.verdict, check) };
+}
+
+function judgeCheck(run: Run, check: WorkloadCheck): Omit<Judged, 'summary'> {
+  const { settings, workload } = run.subject;
   const { findings } = check;
-  const outcome = check.verdicts[0]?.outcome ?? 'unknown';
-  const hint = [...(outcome === 'violated' ? state.staleReplies : [])]
+  const found = check.verdicts[0]?.outcome ?? 'unknown';
+  const damage = check.mayRecover && settings.isRecoveryOpen ? assessDamage(run, check) : null;
+  const isOpen = damage?.isLasting === false;
+  const outcome = isOpen ? 'unknown' : found;
+  const hint = [...(found === 'violated' ? run.state.staleReplies : [])]
     .map(([service, count]) => ` ${service} gave ${countLarge(count, 'stale reply')}, as it may.`)
     .join('');
-  const sentence = check.sentence + hint;
   const verdicts = check.verdicts.map((one, index) =>
-    index === 0 ? { ...one, sentence: one.sentence + hint } : one,
+    index === 0 ? { ...one, outcome, sentence: one.sentence + hint } : one,
   );
-  const { claim } = subject.workload;
-  const type = outcome === 'violated' ? (findings[0]?.type ?? claim) : null;
-  const verdict = { outcome, claim, type, sentence, signature: `${type}`, isShrinkable: true };
-  const unavailable = outcome === 'violated' ? null : judgeAvailability(run);
-  if (unavailable) return { ...unavailable, summary: summarise(run, unavailable.verdict, null) };
-  return { verdict, verdicts, findings, summary: summarise(run, verdict, check) };
+  const { claim } = workload;
+  const violation = outcome === 'violated' ? (findings[0]?.type ?? claim) : null;
+  const type = isOpen ? NOT_RECOVERED : violation;
+  const isUnanswered = found === 'unknown' && check.mayRecover === true;
+  const reason = isUnanswered ? ` ${UNANSWERED_ADVICE}` : violation && damage?.reason;
+  const sentence = check.sentence + (reason ?? '') + hint;
+  return {
+    verdict: { outcome, claim, type, sentence, signature: `${type}`, isShrinkable: !isOpen },
+    verdicts,
+    findings,
+    isUnanswered,
+    isWorthWaiting: damage?.isWorthWaiting === true,
+  };
 }
 
 /** Returns the figure's verdict for a claim about all requests, at one that did not succeed. */
@@ -135,43 +153,24 @@ function judgeError({ type, node, sentence, signature }: NodeError): Omit<Judged
   };
 }
 
-function judgeAvailability(run: Run): Omit<Judged, 'summary'> | null {
-  const { subject, history } = run;
-  const { availability, nemesis } = subject.settings;
-  const isStopped = nemesis.includes('kill') || nemesis.includes('pause');
-  const required = availability ?? (subject.workload.needsEveryReply && !isStopped ? 1 : 0);
-  // A share is meant for faults that come and go, and the long one would decide it alone.
-  const end = required < 1 ? findLongFault(run) : undefined;
-  const calls = history.operations.filter(
-    ({ request, planned }) => request !== null && (!end || (planned && planned.at < end.at)),
-  );
-  const failed = calls.filter(({ outcome }) => outcome !== 'ok');
-  const [first] = failed;
-  if (!first || (calls.length - failed.length) / calls.length >= required) return null;
-  const when = end ? ' before the long fault' : '';
-  const done = formatNumber(calls.length - failed.length);
-  const share = `${done} of ${countLarge(calls.length, 'request')}${when}`;
-  const percent = Math.round(required * 1e4) / 100;
-  const sentence =
-    required === 1
-      ? `Every request must succeed, but ${describeFailure(first)}`
-      : `${share} succeeded, but ${percent}% must. ${describeFailure(first)}`;
+function judgeShortfall(run: Run, shortfall: Shortfall, check: WorkloadCheck): Judged {
+  const { sentence, example, isDecided, isTotal } = shortfall;
+  const outcome = isDecided ? 'violated' : 'unknown';
   const verdict: RunVerdict = {
-    outcome: 'violated',
+    outcome,
     claim: REQUESTS_SUCCEED,
-    type: 'unavailable',
+    type: isDecided ? 'unavailable' : null,
     sentence,
-    signature: `unavailable ${first.code}`,
+    signature: isDecided ? `unavailable ${example.code}` : '',
     // A few requests during one fault say nothing about a share of all requests.
-    isShrinkable: required === 1,
+    isShrinkable: isTotal,
   };
-  return { verdict, verdicts: [toRequestVerdict(sentence, first)], findings: [] };
-}
-
-/** Only the hard plan has a fault that outlasts the time limit. */
-function findLongFault({ plan, subject, options }: Run): PlannedFault | undefined {
-  const end = toMicros(subject.settings.timeLimit);
-  return options.isFullLength ? plan.faults.find(({ until }) => until > end) : undefined;
+  return {
+    verdict,
+    verdicts: [{ ...toRequestVerdict(sentence, example), outcome }],
+    findings: [],
+    summary: summarise(run, verdict, isDecided ? null : check),
+  };
 }
 
 /** Faults that overlap count once. An error may have ended the run before the plan's end. */
@@ -184,15 +183,6 @@ function measureFaults({ faults }: Plan, elapsed: number): RunSummary['faultMicr
     covered = Math.max(covered, end);
   }
   return { total, longest };
-}
-
-function describeFailure(operation: ClientOperation): string {
-  const { lane, name, server, code, error, errorText } = operation;
-  if (error === NO_REPLY && errorText !== '') return `${lane}’s ${name} got no reply: ${errorText}`;
-  if (error === NO_REPLY) return `${server} did not reply to ${lane}’s ${name} in time.`;
-  const words = errorText === '' ? '.' : `: ${errorText}`;
-  const reply = error === `error ${code}` ? error : `error ${code} (${error})`;
-  return `${server} answered ${lane}’s ${name} with ${reply}${words}`;
 }
 
 function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): RunSummary {
@@ -208,7 +198,6 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
     state.error?.node ?? calls.find((one) => one.outcome !== 'ok' && !one.isOrdinary)?.server;
   const server = run.servers.find(({ name }) => name === suspect);
   const warnings = [...state.warnings.values(), ...(check?.warnings ?? [])];
-  const excuses = findLongFault(run) ? plan.faults : [];
   return {
     seed: plan.seed,
     verdict,
@@ -225,37 +214,14 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
     requests: state.requests,
     steps: state.steps,
     micros: cluster.now,
+    extraWait: run.extraWait,
     faultMicros: measureFaults(plan, run.elapsed),
     latencies: measureLatencies(durations),
     stableLatencies: median === undefined ? null : stable,
-    outcomes: [...groupBy(calls, ({ name }) => name)].map(([name, all]) =>
-      countOutcomes(name, all, excuses),
-    ),
+    outcomes: countOutcomes(run, calls),
     lastOutput: server ? { node: server.name, ...server.output.readLast() } : null,
     warnings: warnings.map(({ sentence }) => sentence),
     warningKinds: warnings.map(({ kind }) => kind),
-  };
-}
-
-function countOutcomes(
-  name: string,
-  calls: readonly ClientOperation[],
-  excuses: readonly PlannedFault[],
-): OperationCounts {
-  const failed = calls.filter(({ outcome }) => outcome !== 'ok');
-  const isExcused = ({ isOrdinary, planned, begunAt, endedAt }: ClientOperation): boolean => {
-    if (isOrdinary || !planned) return false;
-    const end = planned.at + (endedAt ?? 0) - (begunAt ?? 0);
-    return excuses.some(({ at, until }) => at <= end && planned.at <= until);
-  };
-  const example = failed.find(({ isOrdinary }) => !isOrdinary) ?? failed[0];
-  return {
-    name,
-    calls: calls.length,
-    succeeded: calls.length - failed.length,
-    ordinary: failed.filter(({ isOrdinary }) => isOrdinary).length,
-    excused: failed.filter(isExcused).length,
-    example: example ? describeFailure(example) : '',
   };
 }
 

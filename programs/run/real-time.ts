@@ -11,7 +11,11 @@ const MAX_LAG = 200_000;
 /** A timer cannot wait for less than a millisecond. */
 const MIN_SLEEP = 300;
 
-export function* runInRealTime(run: Run, text: () => string): Work<void> {
+export function* runInRealTime(
+  run: Run,
+  schedule: Generator<Wait, void>,
+  text: () => string,
+): Work<void> {
   const { cluster, state } = run;
   const ready = new Set<Server>();
   const detector = new LoopDetector(run);
@@ -37,7 +41,7 @@ export function* runInRealTime(run: Run, text: () => string): Work<void> {
       };
     });
   try {
-    for (const { until, isDone = () => false } of listWaits(run, detector)) {
+    for (const { until, isDone = () => false } of listWaits(run, schedule, detector)) {
       do {
         const due = Math.min(until, cluster.next, cluster.now + MAX_SLEEP);
         if (!state.error) yield { text, pause: sleep(ready.size > 0 ? 0 : due - readClock()) };
@@ -52,8 +56,12 @@ export function* runInRealTime(run: Run, text: () => string): Work<void> {
   }
 }
 
-function* listWaits(run: Run, detector: LoopDetector): Generator<Wait, void> {
-  yield* run.schedule();
+function* listWaits(
+  run: Run,
+  schedule: Generator<Wait, void>,
+  detector: LoopDetector,
+): Generator<Wait, void> {
+  yield* schedule;
   yield {
     until: run.cluster.now + (SILENT_SECONDS + 1) * SECOND,
     isDone: () => detector.isClear(),

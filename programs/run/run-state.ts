@@ -5,6 +5,7 @@ import type { Micros } from '../../sim-core/base/time.ts';
 import type { Warning } from '../../sim-core/checkers/workloads/workload.ts';
 import type { Effect } from '../../sim-core/kernel/effects.ts';
 import { toAddress } from './cluster.ts';
+import type { Lives } from './lives.ts';
 import { SECOND } from './plan.ts';
 import { addId, type WrittenMessage } from './wire.ts';
 
@@ -14,6 +15,7 @@ export type NodeErrorType =
   | 'invalid-message'
   | 'invalid-reply'
   | 'no-set-up-reply'
+  | 'slow-set-up'
   | 'endless-loop'
   | 'flood'
   | 'unsupported'
@@ -58,16 +60,23 @@ export class RunState {
   steps = 0;
   /** By service. */
   readonly staleReplies = new Map<string, number>();
+  /** Stale replies to a node that owed its client a reply. */
+  staleAnswers = 0;
+  /** What the nodes have done so far, in messages. */
+  cost = 0;
+  /** Raises the limit on that cost. */
+  allowance = 0;
   readonly warnings = new Map<string, Warning>();
   readonly activities = new Map<string, Activity>();
   private readonly hash = createHash('sha256');
   /** Hashing many messages at once is faster. */
   private unhashed = '';
-  private cost = 0;
 
   constructor(
     private readonly nodeCount: number,
     readonly readClock: () => Micros,
+    /** Null in a run without kills. */
+    readonly lives: Lives | null,
   ) {}
 
   get fingerprint(): string {
@@ -82,7 +91,8 @@ export class RunState {
       this.unhashed = '';
     }
     if (!isClient(sender) && !isClient(dest)) this.serverMessages++;
-    const payload = { line: addId(text, this.messages++) };
+    const line = addId(text, this.messages++);
+    const payload = this.lives ? { line, ...this.lives.stamp(sender, this.readClock()) } : { line };
     return { type: 'send', params: [{ to: toAddress(dest), type: 'message', payload }] };
   }
 
@@ -106,8 +116,8 @@ export class RunState {
     this.cost += COSTS[kind] * amount;
     const pairs = this.nodeCount * this.nodeCount;
     const seconds = this.readClock() / SECOND;
-    if (this.cost > 250_000 + (500 + 4 * pairs) * this.requests + 200 * pairs * seconds)
-      this.reportFlood(seconds);
+    const limit = 250_000 + (500 + 4 * pairs) * this.requests + 200 * pairs * seconds;
+    if (this.cost > limit + this.allowance) this.reportFlood(seconds);
   }
 
   private reportFlood(seconds: number): void {

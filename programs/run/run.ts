@@ -5,24 +5,25 @@
  *
  * `schedule` says how long to wait for what. `virtual-time.ts` and `real-time.ts` pass the time.
  */
+import { assert } from '../../sim-core/base/assert.ts';
+import { formatNumber } from '../../sim-core/base/format.ts';
 import { uniformBelow } from '../../sim-core/base/integers.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
-import type { Effect } from '../../sim-core/kernel/effects.ts';
 import type { Fault } from '../../sim-core/network/faults.ts';
 import { createDraw, createTimedChoices, type Draw } from '../draw.ts';
 import type { Plan, PlannedFault, PlannedRequest } from '../options.ts';
 import type { Runtime } from '../runtime.ts';
 import { SERVICES } from '../services/all.ts';
-import type { Service } from '../services/service.ts';
 import type { Settings } from '../settings.ts';
 import { Client, REQUEST, type History } from './client.ts';
 import { Cluster, type Actor } from './cluster.ts';
 import type { Journal } from './journal.ts';
+import { Lives } from './lives.ts';
 import { listRules, toFaults } from './network.ts';
 import { listIndices, SECOND, toMicros, type NamedWorkload } from './plan.ts';
-import { RunState, STALE_NOTE, type NodeError } from './run-state.ts';
-import { Server, SET_UP_CLIENT, type ServerContext } from './server.ts';
-import { rereadMessage, writeMessage } from './wire.ts';
+import { RunState, type NodeError } from './run-state.ts';
+import { Server, type ServerContext } from './server.ts';
+import { serve } from './service-actor.ts';
 
 /** Everything about a test that its runs share. */
 export interface Subject {
@@ -49,6 +50,22 @@ export interface Wait {
   readonly isDone?: () => boolean;
 }
 
+/** The latest final requests, one for each node. */
+export interface FinalRound {
+  /** The index of its first operation in the history. */
+  readonly start: number;
+  /** The time from the last reply of the plan until the round began. */
+  readonly waited: Micros;
+  readonly beganAtRest: boolean;
+  readonly hasServerMessages: boolean;
+  /** True if a service gave a node a stale reply while that node was answering its client. */
+  readonly usedStaleReply: boolean;
+}
+
+/** How long a run in virtual time waits beyond a default deadline. */
+export const MAX_EXTRA_WAIT = 3600 * SECOND;
+/** Busy nodes end that wait earlier. The unit is a message, as in the limit on floods. */
+const MAX_WAIT_COST = 1_000_000;
 const SET_UP_SECONDS = 10;
 const FINAL_ATTEMPTS = 3;
 
@@ -66,6 +83,18 @@ export class Run {
   /** The server that took the latest step in virtual time. */
   current: Server | null = null;
   onOutput: (server: Server) => void = () => undefined;
+  finalRound: FinalRound = {
+    start: 0,
+    waited: 0,
+    beganAtRest: false,
+    hasServerMessages: false,
+    usedStaleReply: false,
+  };
+  /** The wait so far beyond the recovery. */
+  extraWait: Micros = 0;
+  /** The cost at which waiting ends. */
+  private waitBudget = Infinity;
+  private recoveryStart: Micros = 0;
   /** The time at which the plan started, after the set-up. */
   private origin = Infinity;
   private readonly clients: readonly Client[];
@@ -78,7 +107,8 @@ export class Run {
   ) {
     const { settings, workload, runtime } = subject;
     const { seed, nodeCount, clientCount } = plan;
-    const state = (this.state = new RunState(nodeCount, () => this.cluster.now));
+    const lives = plan.faults.some(({ type }) => type === 'kill') ? new Lives() : null;
+    const state = (this.state = new RunState(nodeCount, () => this.cluster.now, lives));
     const names = settings.nodes.length >= nodeCount ? settings.nodes : [];
     const getName = (index: number) => names[index] ?? `n${index}`;
     const nodes = (this.nodes = listIndices(nodeCount).map(getName));
@@ -105,7 +135,10 @@ export class Run {
     for (const one of [...this.servers, ...this.clients]) actors.set(one.name, () => one.act);
     const choices = createTimedChoices(seed, state.readClock);
     const draw: Draw = (count) => uniformBelow(count, choices.u32('service', '', 0));
-    for (const [name, create] of SERVICES) actors.set(name, () => serve(name, create(draw), state));
+    for (const [name, create] of SERVICES) {
+      lives?.begin(name, 0);
+      actors.set(name, () => serve(name, create(draw), state, this.servers));
+    }
     const rules = listRules(settings, clients, runtime.time);
     this.cluster = new Cluster({ choices, actors, rules, recorder: options.journal ?? null });
   }
@@ -115,8 +148,21 @@ export class Run {
     return Math.max(0, this.cluster.now - this.origin);
   }
 
+  /** True if no timer is set and no message is in flight. Real time never shows that. */
+  get isAtRest(): boolean {
+    if (this.subject.runtime.time === 'real') return false;
+    return (
+      !this.servers.some(({ hasTimer }) => hasTimer) && this.cluster.listInFlight().length === 0
+    );
+  }
+
+  /** True if the nodes have done all the work that a longer wait allows. */
+  get isExhausted(): boolean {
+    return this.state.cost > this.waitBudget;
+  }
+
   /** The caller stops at the run's first error. */
-  *schedule(): Generator<Wait, void> {
+  *schedule(extraWait: Micros): Generator<Wait, void> {
     yield* this.setUp();
     const origin = (this.origin = this.cluster.now);
     for (const { at, act } of this.listActions()) {
@@ -129,8 +175,97 @@ export class Run {
     // The messages in flight arrive, so that the figure shows where they went.
     if (!workload.createFinal)
       return yield { until: this.cluster.now + Math.round(5000 * settings.latency) };
+    this.recoveryStart = this.cluster.now;
     yield { until: this.cluster.now + toMicros(settings.recovery) };
-    const request = workload.createFinal(this.made.map((one) => one.request));
+    yield* this.readAgain(extraWait);
+  }
+
+  /** Makes the final requests, once the wait beyond the recovery has grown to this length. */
+  *readAgain(extraWait: Micros): Generator<Wait, void> {
+    const { state, cluster } = this;
+    if (extraWait > this.extraWait) yield this.extendWait(extraWait - this.extraWait);
+    this.extraWait = extraWait;
+    const { serverMessages, staleAnswers } = state;
+    const start = this.history.operations.length;
+    const waited = cluster.now - this.recoveryStart;
+    const beganAtRest = this.isAtRest;
+    yield* this.makeFinalRequests();
+    this.finalRound = {
+      start,
+      waited,
+      beganAtRest,
+      hasServerMessages: state.serverMessages > serverMessages,
+      usedStaleReply: state.staleAnswers > staleAnswers,
+    };
+  }
+
+  /** Repeats some requests after the longest wait. */
+  *retryLater(requests: readonly PlannedRequest[]): Generator<Wait, void> {
+    yield this.extendWait(MAX_EXTRA_WAIT);
+    for (const request of requests) {
+      this.dispatch(request);
+      yield* this.awaitReplies();
+    }
+  }
+
+  /** Returns a function that removes all later events from the record. The run ends there. */
+  mark(): () => void {
+    const { state, history, made } = this;
+    const { error } = state;
+    const operations = history.operations.length;
+    const requests = made.length;
+    const rewindJournal = this.options.journal?.mark();
+    return () => {
+      state.error = error;
+      history.operations.length = operations;
+      made.length = requests;
+      rewindJournal?.();
+    };
+  }
+
+  reportEndlessLoop(server: Server): void {
+    const sentence = `${server.name} seems to be in an endless loop${server.describeInput()}.`;
+    this.state.fail('endless-loop', server.name, sentence);
+  }
+
+  private *setUp(): Generator<Wait, void> {
+    const { settings, runtime } = this.subject;
+    yield { until: 0 };
+    const findLate = () => this.servers.find(({ awaited }) => awaited !== null);
+    const isDone = () => !findLate();
+    const seconds = Math.max(SET_UP_SECONDS, settings.replyTimeout ?? 0);
+    yield { until: toMicros(seconds), isDone };
+    const hasDeadline = settings.replyTimeout !== null;
+    if (!isDone() && !hasDeadline && runtime.time === 'virtual' && !this.isAtRest)
+      yield this.extendWait(MAX_EXTRA_WAIT, isDone);
+    // The recovery has a budget of its own.
+    this.waitBudget = Infinity;
+    const late = findLate();
+    if (!late) return;
+    const { name, awaited } = late;
+    const waited = formatNumber(Math.round(this.cluster.now / SECOND));
+    const sentence =
+      `${name} did not reply to ${awaited} within ${waited} s. It should print ` +
+      `${awaited}_ok, with the request’s "msg_id" as "in_reply_to", end the line, and flush it.`;
+    const advice = ' If it is only slow, set a longer deadline with --reply-timeout.';
+    if (hasDeadline || this.isAtRest)
+      this.state.fail('no-set-up-reply', name, sentence, awaited ?? '');
+    else this.state.fail('slow-set-up', name, sentence + advice);
+    yield { until: this.cluster.now };
+  }
+
+  /** Lightcone chose to wait longer, so what the nodes do meanwhile is not a flood. */
+  private extendWait(length: Micros, isDone = (): boolean => false): Wait {
+    if (this.waitBudget === Infinity) {
+      this.waitBudget = this.state.cost + MAX_WAIT_COST;
+      this.state.allowance += 2 * MAX_WAIT_COST;
+    }
+    return { until: this.cluster.now + length, isDone: () => this.isExhausted || isDone() };
+  }
+
+  private *makeFinalRequests(): Generator<Wait, void> {
+    const request = this.subject.workload.createFinal?.(this.made.map((one) => one.request));
+    assert(request !== undefined, 'only a workload with a final request has a recovery');
     let readers = this.clients.slice(0, this.plan.nodeCount);
     for (let attempt = 0; attempt < FINAL_ATTEMPTS && readers.length > 0; attempt++) {
       if (attempt > 0) yield { until: this.cluster.now + SECOND };
@@ -141,25 +276,6 @@ export class Run {
       yield* this.awaitReplies();
       readers = readers.filter(({ hasSucceeded }) => !hasSucceeded);
     }
-  }
-
-  reportEndlessLoop(server: Server): void {
-    const sentence = `${server.name} seems to be in an endless loop${server.describeInput()}.`;
-    this.state.fail('endless-loop', server.name, sentence);
-  }
-
-  private *setUp(): Generator<Wait, void> {
-    yield { until: 0 };
-    const findLate = () => this.servers.find(({ awaited }) => awaited !== null);
-    yield { until: SET_UP_SECONDS * SECOND, isDone: () => !findLate() };
-    const late = findLate();
-    if (!late) return;
-    const { name, awaited } = late;
-    const sentence =
-      `${name} did not reply to ${awaited} within ${SET_UP_SECONDS} s. It should print ` +
-      `${awaited}_ok, with the request’s "msg_id" as "in_reply_to", end the line, and flush it.`;
-    this.state.fail('no-set-up-reply', name, sentence, awaited ?? '');
-    yield { until: this.cluster.now };
   }
 
   /** Every call ends by its timeout, and every script is finite. */
@@ -223,20 +339,4 @@ export class Run {
     this.state.fail(cutOff.type, cutOff.node, cutOff.sentence);
     return false;
   }
-}
-
-function serve(name: string, service: Service, state: RunState): Actor {
-  return ({ from, line }) => {
-    if (from === undefined) return [];
-    const { src, body } = rereadMessage(String(line), true);
-    // Nobody waits for a reply to the set-up's client, or to a service.
-    if (src === SET_UP_CLIENT || SERVICES.has(src)) return [];
-    const effects: Effect[] = [];
-    const answer = service(src, body, () => {
-      state.staleReplies.set(name, (state.staleReplies.get(name) ?? 0) + 1);
-      effects.push({ type: 'note', params: STALE_NOTE });
-    });
-    const reply = { ...answer, in_reply_to: body['msg_id'] ?? null };
-    return [...effects, state.send(name, writeMessage(name, src, reply))];
-  };
 }

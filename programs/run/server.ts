@@ -42,6 +42,8 @@ export class Server {
   lastInput: string | null = null;
   /** When the process got a client's request, if it has sent nothing since. */
   silentSince: Micros | null = null;
+  /** True from a client's request until the next message to a client. */
+  owesReply = false;
   private virtual: VirtualProcess | null = null;
   /** The set-up requests without a reply. The first has been sent. */
   private setUp: Body[] = [];
@@ -66,6 +68,10 @@ export class Server {
     return request ? String(request['type']) : null;
   }
 
+  get hasTimer(): boolean {
+    return (this.virtual?.wakeAt ?? null) !== null;
+  }
+
   readonly act: Actor = (input) => {
     const { state } = this.context;
     this.effects = [];
@@ -78,9 +84,12 @@ export class Server {
     return this.effects;
   };
 
-  private accept({ type, from, line }: Input): void {
+  private accept(input: Input): void {
+    const { type, from, line } = input;
     if (from !== undefined) {
       const isRequest = isClient(from);
+      this.context.state.lives?.hear(this.name, input);
+      this.owesReply ||= isRequest;
       if (isRequest && this.silentSince === null) {
         this.silentSince = this.context.state.readClock();
         this.lastInput = String(line);
@@ -97,7 +106,8 @@ export class Server {
   }
 
   private spawn(): void {
-    const { runtime, nodes, setUp } = this.context;
+    const { runtime, nodes, setUp, state } = this.context;
+    state.lives?.begin(this.name, state.readClock());
     const init = { type: 'init', node_id: this.name, node_ids: nodes, msg_id: 1 };
     this.setUp = setUp ? [init, { ...setUp, msg_id: 2 }] : [init];
     [this.held, this.armed, this.silentSince] = [[], null, null];
@@ -176,6 +186,7 @@ export class Server {
     }
     const message = read.value;
     this.silentSince = null;
+    if (isClient(message.dest)) this.owesReply = false;
     for (const field of ['src', 'dest'] as const) {
       if (names.has(message[field]) || message[field] === SET_UP_CLIENT) continue;
       const sentence = `${name} sent a message with an unknown "${field}": ${quoteLine(line)}`;

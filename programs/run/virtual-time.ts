@@ -15,12 +15,12 @@ const WATCHDOG = createContext({});
 
 export function* runInVirtualTime(
   run: Run,
+  schedule: Generator<Wait, void>,
   runtime: VirtualRuntime,
   text: () => string,
 ): Work<void> {
   const { cluster, state } = run;
   const timeout = run.subject.watchdogMillis ?? WATCHDOG_MILLIS;
-  const schedule = run.schedule();
   let wait: Wait | null = { until: 0 };
   const slice = (): void => {
     const deadline = performance.now() + SLICE_MILLIS;

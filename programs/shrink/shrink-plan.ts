@@ -6,6 +6,7 @@
  */
 import { count } from '../../sim-core/base/format.ts';
 import { MAX_SEED } from '../../sim-core/base/rng.ts';
+import type { Micros } from '../../sim-core/base/time.ts';
 import type { Plan } from '../options.ts';
 import { executePlan, type FinishedRun } from '../run/execute.ts';
 import { HARD_SEED } from '../run/hard-plan.ts';
@@ -27,9 +28,16 @@ const GAPS = [2000, 20_000, 200_000, 2 * SECOND];
 
 /** Returns the smallest failing run that it finds. */
 export function* shrinkPlan(subject: Subject, failed: FinishedRun): Work<FinishedRun> {
-  const shrinker = new Shrinker(subject, failed);
-  yield* shrinker.shrink();
-  return shrinker.best;
+  // Trials wait little longer than the failure needed, so the full wait confirms the result.
+  const hasty = new Shrinker(subject, failed, 4 * failed.summary.extraWait);
+  yield* hasty.shrink();
+  const { best } = hasty;
+  if (best === failed || !best.isWorthWaiting) return best;
+  const confirmed = yield* executePlan(subject, best.run.plan, { title: 'Confirming' });
+  if (confirmed.verdict.signature === failed.verdict.signature) return confirmed;
+  const patient = new Shrinker(subject, failed);
+  yield* patient.shrink();
+  return patient.best;
 }
 
 class Shrinker {
@@ -40,6 +48,7 @@ class Shrinker {
   constructor(
     private readonly subject: Subject,
     public best: FinishedRun,
+    private readonly maxExtraWait?: Micros,
   ) {
     this.budget = BUDGET + 3 * best.summary.steps;
   }
@@ -174,9 +183,12 @@ class Shrinker {
       this.tried.add(key);
       const { nodeCount, requests } = this.plan;
       const title = `Shrinking ${count(requests.length, 'request')} on ${count(nodeCount, 'node')}`;
-      const run = yield* executePlan(this.subject, trial, { title });
-      const { verdict, summary } = run;
-      this.budget -= summary.steps + START_COST * plan.nodeCount;
+      const run = yield* executePlan(this.subject, trial, {
+        title,
+        maxExtraWait: this.maxExtraWait,
+      });
+      const { verdict } = run;
+      this.budget -= run.run.state.steps + START_COST * plan.nodeCount;
       if (verdict.type === 'endless-loop') this.budget -= BUDGET / 2;
       if (verdict.signature !== this.best.verdict.signature || !isProgress(run)) continue;
       this.best = run;

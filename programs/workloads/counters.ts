@@ -1,12 +1,12 @@
 /** The `g-counter` and `pn-counter` workloads: at the end, every node has the sum of all adds. */
 import type { Fields } from '../../sim-core/base/fields.ts';
 import { pnCounter } from '../../sim-core/checkers/workloads/counters.ts';
-import { isMarkedFinal } from '../../sim-core/checkers/workloads/results.ts';
+import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
 import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';
 import type { Draw } from '../draw.ts';
 import { ACKNOWLEDGEMENT, callOnce, DEFAULT_TIMEOUT, expectField } from './calls.ts';
 import { FINAL_READ, isInteger, toRead } from './calls.ts';
-import { findServer, omitFindings, report, requireFinals } from './report.ts';
+import { findServer, omitFindings, reportFinals } from './report.ts';
 import type { Call, Operation, TestWorkload, WorkloadCheck } from './workload.ts';
 
 const CLAIM = 'counter-converges';
@@ -18,6 +18,8 @@ export function createCounter(leastDelta: number): TestWorkload {
     timeout: DEFAULT_TIMEOUT,
     createGenerator: (draw) => () => drawRequest(draw, leastDelta),
     createFinal: () => FINAL_READ,
+    isFinalReadOnly: true,
+    isUpdate,
     createClient: () => callOnce(toCall),
     check,
   };
@@ -34,6 +36,10 @@ function toCall(request: Fields): Call {
   return { body: request, name: 'add', input: request['delta'] ?? null, ...ACKNOWLEDGEMENT };
 }
 
+function isUpdate({ name, input }: Operation): boolean {
+  return name === 'add' && input !== 0;
+}
+
 function check(history: readonly Operation[]): WorkloadCheck {
   const checked = pnCounter.check(history, {});
   // Without final reads, the checker would take other reads for them.
@@ -47,6 +53,12 @@ function check(history: readonly Operation[]): WorkloadCheck {
     const isFinal = finding.type === 'wrong-final-read';
     return { ...finding, sentence: named, ...(isFinal && { title: `${server}’s total is wrong` }) };
   };
-  const named = { ...result, findings: result.findings.map(nameServer) };
-  return report(CLAIM, pnCounter, requireFinals(named, history, 'read'));
+  const findings = result.findings.map(nameServer);
+  // A node that always reads 0 is right until an add is acknowledged.
+  const isIdle = findings.length === 0 && !history.some((one) => isUpdate(one) && isOk(one));
+  return reportFinals(
+    { claim: CLAIM, checker: pnCounter, request: 'read', missing: 'wrong-final-read' },
+    { ...result, findings, premises: isIdle ? 0 : result.premises },
+    history,
+  );
 }

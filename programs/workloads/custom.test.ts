@@ -21,7 +21,7 @@ it('gives the history to the check, and takes operations and numbers as a witnes
   const { verdicts } = run({
     final: { type: 'read' },
     check(history: readonly CustomOperation[]) {
-      seen = history;
+      if (seen.length === 0) seen = history;
       return { outcome: 'violated', sentence: '2 is not doubled.', witness: [history[1], 0] };
     },
   });

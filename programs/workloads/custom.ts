@@ -1,15 +1,20 @@
 /** Custom workloads: the validation of a user's object, and of whatever its functions return. */
+import { isDeepStrictEqual } from 'node:util';
 import { describeUnknownField, getFields, isObject } from '../../sim-core/base/fields.ts';
 import type { Fields } from '../../sim-core/base/fields.ts';
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
+import { formatList } from '../../sim-core/base/format.ts';
 import { isMarkedFinal } from '../../sim-core/checkers/workloads/results.ts';
 import { callOnce, DEFAULT_TIMEOUT, FINAL } from './calls.ts';
 import type { CustomOperation, CustomWorkload, MessageBody } from './custom-workload.ts';
+import { listUnfinished, withholdPass } from './report.ts';
 import type { Body, Call, Operation, TestWorkload, WorkloadCheck } from './workload.ts';
 
 const MEMBERS = ['claim', 'generate', 'result', 'check', 'final', 'timeout'];
 const OUTCOMES = ['holds', 'violated', 'unknown'] as const;
+/** These errors describe the data, such as a missing key, so they answer a final request. */
+const ANSWERS: readonly (number | null)[] = [20, 21, 22];
 const REQUEST = 'a JSON object with a "type", such as { type: "read" }';
 
 export function adaptWorkload(given: unknown): Result<TestWorkload> {
@@ -20,6 +25,8 @@ export function adaptWorkload(given: unknown): Result<TestWorkload> {
   return ok({
     claim,
     timeout: timeout === undefined ? DEFAULT_TIMEOUT : Math.ceil(timeout * 1000),
+    isTimeoutGiven: timeout !== undefined,
+    hasOwnErrors: true,
     createGenerator(draw) {
       let drawn = 0;
       const drawChecked = (count: number): number => {
@@ -34,7 +41,7 @@ export function adaptWorkload(given: unknown): Result<TestWorkload> {
     },
     ...(final && { createFinal: () => ({ body: toRequest(final) ?? null, isFinal: true }) }),
     createClient: () => callOnce((request) => toCall(custom, request)),
-    check: (history) => toCheck(claim, custom.check(history.map(toCustomOperation)), history),
+    check: (history) => checkWithFinals(custom, history),
   });
 }
 
@@ -125,7 +132,48 @@ function toCustomOperation(operation: Operation): CustomOperation {
   };
 }
 
-function toCheck(claim: string, returned: unknown, history: readonly Operation[]): WorkloadCheck {
+/** The user's check does not say whether a violation could pass, so any violation may. */
+function checkWithFinals(custom: CustomWorkload, history: readonly Operation[]): WorkloadCheck {
+  const check = callCheck(custom, history);
+  if (!history.some(isMarkedFinal)) return check;
+  if (check.verdicts[0]?.outcome === 'violated')
+    return {
+      ...check,
+      mayRecover: true,
+      isViolatedEarlier: isViolatedEarlier(custom, history, check),
+    };
+  const answered = history.filter((one) => isMarkedFinal(one) && ANSWERS.includes(one.code));
+  const nodes = listUnfinished(history).filter(
+    (node) => !answered.some((one) => one.server === node),
+  );
+  if (nodes.length === 0) return check;
+  const sentence = `The final request to ${formatList(nodes)} did not succeed.`;
+  return { ...withholdPass(check, sentence), mayRecover: true };
+}
+
+function isViolatedEarlier(
+  custom: CustomWorkload,
+  history: readonly Operation[],
+  check: WorkloadCheck,
+): boolean {
+  try {
+    const earlier = callCheck(
+      custom,
+      history.filter((one) => !isMarkedFinal(one)),
+    );
+    const [before, after] = [earlier, check].map(({ verdicts }) => verdicts[0]);
+    if (before?.outcome !== 'violated' || !isDeepStrictEqual(before.witness, after?.witness))
+      return false;
+    return before.witness.length > 0 || earlier.sentence === check.sentence;
+  } catch {
+    // The check relies on the final requests.
+    return false;
+  }
+}
+
+function callCheck(custom: CustomWorkload, history: readonly Operation[]): WorkloadCheck {
+  const { claim } = custom;
+  const returned: unknown = custom.check(history.map(toCustomOperation));
   const { outcome: named, sentence, witness = [] }: Record<string, unknown> = Object(returned);
   const outcome = OUTCOMES.find((one) => one === named);
   if (outcome === undefined || typeof sentence !== 'string' || sentence === '')

@@ -9,7 +9,7 @@ import { DEFAULT_TIMEOUT } from './calls.ts';
 import { createKafkaClient } from './kafka-client.ts';
 import { createKeyPool } from './key-pool.ts';
 import { addServers, listUnfinished, nameServers, omitFindings } from './report.ts';
-import { report, requireFinals } from './report.ts';
+import { reportFinals } from './report.ts';
 import type { Operation, TestWorkload, WorkloadCheck, WorkloadSettings } from './workload.ts';
 
 const CLAIM = 'log-is-consistent';
@@ -32,6 +32,8 @@ export function createKafka(settings: WorkloadSettings): TestWorkload {
         if (type === 'send') sends[String(key)] = (sends[String(key)] ?? 0) + 1;
       return { type: 'drain', sends };
     },
+    isFinalReadOnly: true,
+    isUpdate: ({ name }) => name === 'send',
     createClient: createKafkaClient,
     check,
   };
@@ -67,7 +69,11 @@ function check(history: readonly Operation[]): WorkloadCheck {
   );
   const warnings = [...checked.warnings, ...warnOfCommits(history)];
   const result = nameServers({ ...checked, warnings }, history);
-  return report(CLAIM, kafka, requireFinals(result, history, 'poll'));
+  return reportFinals(
+    { claim: CLAIM, checker: kafka, request: 'poll', missing: 'unseen-message' },
+    result,
+    history,
+  );
 }
 
 function isAboutCommits(operation: Operation): boolean {

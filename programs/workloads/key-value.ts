@@ -69,13 +69,19 @@ function check(history: readonly Operation[]): WorkloadCheck {
   }
   const [worst = NOTHING_CHECKED] = toVerdicts(casRegister, judged);
   const sentence = addServers(worst.sentence, history, listConflicting(judged.at(-1), history));
+  const isIdle = worst.outcome === 'holds' && !history.some(seesWrite);
   return {
-    verdicts: [{ ...worst, claim: CLAIM, sentence }],
+    verdicts: [{ ...worst, claim: CLAIM, sentence, ...(isIdle && { premises: 0 }) }],
     findings: [],
     sentence,
     warnings: [],
     figures: { keys: judged.length },
   };
+}
+
+/** A store that keeps nothing can answer every other operation correctly. */
+function seesWrite({ name, outcome, value }: Operation): boolean {
+  return outcome === 'ok' && (name === 'cas' || (name === 'read' && value !== null));
 }
 
 /** Returns the operation that no order explains, and the earlier one that it contradicts. */

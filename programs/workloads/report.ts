@@ -45,21 +45,42 @@ export function listUnfinished(history: readonly Operation[]): string[] {
   return [...last.values()].filter((one) => !isOk(one)).map(({ server }) => server);
 }
 
-/** Without a violation, the outcome is unknown unless every node answered its final request. */
-export function requireFinals(
+/** A workload with final requests. */
+interface Finals {
+  readonly claim: string;
+  readonly checker: Workload;
+  readonly request: 'read' | 'poll';
+  /** The type of the finding that only says that an update has not arrived yet. */
+  readonly missing: string;
+}
+
+/**
+ * Reports a workload with final requests. Any other finding replaces a missing update, because no
+ * wait repairs it. A pass needs every node's answer to its final request.
+ */
+export function reportFinals(
+  { claim, checker, request, missing }: Finals,
   result: WorkloadResult,
   history: readonly Operation[],
-  request: 'read' | 'poll',
-): WorkloadResult {
+): WorkloadCheck {
+  if (result.findings.some(({ type }) => type !== missing))
+    return report(claim, checker, omitFindings(result, [missing], ''));
+  if (result.outcome === 'violated') return { ...report(claim, checker, result), mayRecover: true };
   const nodes = listUnfinished(history);
-  if (result.outcome === 'violated' || (nodes.length === 0 && history.some(isMarkedFinal)))
-    return result;
+  if (nodes.length === 0 && history.some(isMarkedFinal)) return report(claim, checker, result);
   const cause =
     nodes.length === 0
       ? `The run has no final ${request}`
       : `The final ${request} of ${formatList(nodes)} did not succeed`;
   const sentence = `${cause}, so it is unknown whether an update is lost.`;
-  return { ...result, outcome: 'unknown', sentence, extent: '', witness: [], warnings: [] };
+  const unknown = { outcome: 'unknown', sentence, extent: '', witness: [], warnings: [] } as const;
+  return { ...report(claim, checker, { ...result, ...unknown }), mayRecover: true };
+}
+
+/** Turns a pass into the outcome unknown. */
+export function withholdPass(check: WorkloadCheck, sentence: string): WorkloadCheck {
+  const verdicts = check.verdicts.map((one) => ({ ...one, outcome: 'unknown' as const, sentence }));
+  return { ...check, verdicts, sentence };
 }
 
 /** Adds the nodes that the clients called to each finding's sentence. */

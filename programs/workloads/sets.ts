@@ -6,7 +6,7 @@ import type { Finding, Workload } from '../../sim-core/checkers/workloads/worklo
 import type { WorkloadResult } from '../../sim-core/checkers/workloads/workload.ts';
 import { ACKNOWLEDGEMENT, callOnce, DEFAULT_TIMEOUT, expectField } from './calls.ts';
 import { FINAL_READ, parseList, toRead } from './calls.ts';
-import { findServer, nameServers, omitFindings, report, requireFinals } from './report.ts';
+import { findServer, nameServers, omitFindings, reportFinals } from './report.ts';
 import { createReadStore } from './set-reads.ts';
 import { buildTopology } from './topology.ts';
 import type { Operation, TestWorkload, WorkloadSettings } from './workload.ts';
@@ -39,6 +39,8 @@ function createSet(checker: Workload, { add, item, items }: Names): TestWorkload
       return () => (draw(2) === 0 ? { type: add, [item]: next++ } : { type: 'read' });
     },
     createFinal: () => FINAL_READ,
+    isFinalReadOnly: true,
+    isUpdate: ({ name }) => name === add,
     createClient() {
       const store = createReadStore();
       const reader = expectField(items, 'a list', (value) => {
@@ -56,8 +58,16 @@ function createSet(checker: Workload, { add, item, items }: Names): TestWorkload
       const isIdle =
         checked.outcome !== 'violated' && !history.some((one) => one.name === add && isOk(one));
       const idle = { outcome: 'holds', sentence: `No ${add} succeeded.`, premises: 0 } as const;
-      const result = requireFinals(isIdle ? { ...checked, ...idle } : checked, history, 'read');
-      return report(CLAIM, { ...checker, property: PROPERTY }, result);
+      return reportFinals(
+        {
+          claim: CLAIM,
+          checker: { ...checker, property: PROPERTY },
+          request: 'read',
+          missing: 'lost-value',
+        },
+        isIdle ? { ...checked, ...idle } : checked,
+        history,
+      );
     },
   };
 }

@@ -5,14 +5,18 @@ import { testNode } from '../testing/test-node.ts';
 const WEAK = { workload: 'txn-rw-register', consistencyModels: 'read-uncommitted', timeLimit: 5 };
 
 it.each([
-  ['registers.mjs forget', { nodeCount: 2, testCount: 2 }, ['another transaction’s write']],
-  ['registers.mjs', { nodeCount: 2, testCount: 2 }, ['another node’s write']],
+  [
+    'registers.mjs forget',
+    { nodeCount: 2, testCount: 2 },
+    'unknown',
+    'another transaction’s write',
+  ],
+  ['registers.mjs', { nodeCount: 2, testCount: 2 }, 'unknown', 'another node’s write'],
   // Some of these runs are too short to test anything.
-  ['registers.mjs', { nodeCount: 1, testCount: 20, timeLimit: 0.5 }, []],
-])('%s holds with %j, and warns of %j', async (program, options, parts) => {
-  const warnings = parts.map((part) => expect.stringContaining(part));
+  ['registers.mjs', { nodeCount: 1, testCount: 20, timeLimit: 0.5 }, 'holds', 'satisfies'],
+])('%s with %j: %s', async (program, options, outcome, part) => {
   const report = await testNode(program, { ...WEAK, ...options });
-  expect(report).toMatchObject({ outcome: 'holds', warnings });
+  expect(report).toMatchObject({ outcome, sentence: expect.stringContaining(part), warnings: [] });
 });
 
 it('rejects dirty writes at the weakest level', async () => {

@@ -36,6 +36,10 @@ export interface TestWorkload {
   readonly claim: string;
   /** How long a client waits for a reply. */
   readonly timeout: Micros;
+  /** True if the user chose that time, which makes it a deadline. */
+  readonly isTimeoutGiven?: boolean;
+  /** True if `check` itself gives a meaning to error codes beyond Maelstrom's. */
+  readonly hasOwnErrors?: boolean;
   /** True if every request must succeed, as long as no node is killed or paused. */
   readonly needsEveryReply?: boolean;
   /**
@@ -49,6 +53,10 @@ export interface TestWorkload {
   createSetUp?(nodes: readonly string[]): Body;
   /** The request that one client per node makes after the recovery, given all earlier requests. */
   createFinal?(requests: readonly Fields[]): Fields;
+  /** True if that request changes nothing, so that a run can repeat it. */
+  readonly isFinalReadOnly?: boolean;
+  /** True for an operation whose effect the final requests must show, if it succeeded. */
+  isUpdate?(operation: Operation): boolean;
   /** Returns one client of one run, which may remember what it has seen. */
   createClient(): (request: Fields) => Script;
   /** @param history in order of invocation. Every operation has ended. */
@@ -108,4 +116,8 @@ export interface WorkloadCheck {
   readonly warnings: readonly Warning[];
   /** The checker's counts. A broadcast has `stableLatenciesMs`. */
   readonly figures: Fields;
+  /** True if the check fails, but might pass if the final requests came later. */
+  readonly mayRecover?: boolean;
+  /** True if the history has the same violation without its final requests. */
+  readonly isViolatedEarlier?: boolean;
 }

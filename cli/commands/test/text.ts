@@ -3,6 +3,7 @@ import type { Latencies, NodeOutput, RunSize, TestReport } from '../../../progra
 import { mergeParts, toReport, type TestPart } from '../../../programs/report.ts';
 import { HARD_SEED, nameSeed } from '../../../programs/run/hard-plan.ts';
 import type { Settings } from '../../../programs/settings.ts';
+import { getItem } from '../../../sim-core/base/checked.ts';
 import { capitalise, countLarge, formatNumber } from '../../../sim-core/base/format.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import { commandResult, inputError, toJson, type CommandResult } from '../../command-result.ts';
@@ -10,17 +11,21 @@ import type { ShardSet, ShardWork } from '../../shard-file.ts';
 import { formatFacts, formatTable, indent, type Fact, type Terminal } from '../../terminal.ts';
 import { formatVariant, type TypedCommand } from './arguments.ts';
 
-/** Plain data. It is the same in every shard of a test. */
+/** Plain data. */
 export interface TestQuestion {
   readonly workload: string;
   readonly settings: Settings;
   readonly runtime: TestReport['runtime'];
-  /** Identifies a program in virtual time. */
-  readonly digest: string | null;
   readonly command: TypedCommand;
 }
 
-export type TestShards = ShardSet<ShardWork<TestQuestion, TestPart>>;
+/** Shards must agree on the program's digest. Their commands may differ in its path. */
+type TestShard = ShardWork<
+  Omit<TestQuestion, 'command'> & { readonly program: string },
+  TestPart & Pick<TestQuestion, 'command'>
+>;
+
+export type TestShards = ShardSet<TestShard>;
 
 const EXITS = { holds: 0, violated: 1, unknown: 2 } as const;
 
@@ -78,8 +83,14 @@ export function formatFinding(part: TestPart, question: TestQuestion): string | 
   ].join('\n');
 }
 
+export function toShardWork(question: TestQuestion, digest: string, part: TestPart): TestShard {
+  const { command, ...asked } = question;
+  return { command: 'test', asked: { ...asked, program: digest }, found: { ...part, command } };
+}
+
 export function mergeTest({ asked, found }: TestShards, isJson: boolean, terminal: Terminal) {
-  return formatTest(mergeParts(found), asked, isJson, terminal);
+  const { command } = getItem(found, 0);
+  return formatTest(mergeParts(found), { ...asked, command }, isJson, terminal);
 }
 
 function formatRepeat(report: TestReport, { settings, command }: TestQuestion): string {
@@ -88,8 +99,12 @@ function formatRepeat(report: TestReport, { settings, command }: TestQuestion): 
     report.type === 'never-succeeds' ? [settings.seed, report.runs] : [report.seed, 1];
   if (seed === HARD_SEED) return formatVariant(command, { 'test-count': runs });
   // The seeds that follow the hard plan have its recovery.
-  const wait = settings.seed === HARD_SEED && { recovery: settings.recovery };
+  const wait = settings.seed === HARD_SEED && { recovery: formatRecovery(settings) };
   return formatVariant(command, { ...wait, seed, 'test-count': runs });
+}
+
+function formatRecovery({ recovery, isRecoveryOpen }: Settings): string {
+  return `${recovery}${isRecoveryOpen ? '+' : ''}`;
 }
 
 function formatVerdict(report: TestReport, { ink, width }: Terminal): string {
