@@ -82,3 +82,20 @@ ownPageTest('a scenario is shown in a project’s own page', async ({ scenario, 
   await scenario.open('live/store');
   await expect(page.locator('body')).toHaveAttribute('data-fingerprint', scenario.fingerprint);
 });
+
+lessonTest.describe('without a browser', () => {
+  lessonTest.use({ show: false });
+
+  lessonTest('a number is refused although it equals the present', async ({ scenario }) => {
+    await scenario.open('store/counter', { until: '500us' });
+    expect(scenario.nodeState('server', scenario.now).is).toBe('up');
+    expect(() => scenario.nodeState('server', 500)).toThrow('no unit');
+  });
+
+  lessonTest('a saved test keeps passing with a doubt', async ({ scenario }, info) => {
+    await scenario.open('store/counter', { seed: 7, until: '1ms' });
+    expect(scenario).toHold('update-lost', { allowUnexercised: true });
+    expect(info.annotations).toMatchObject([{ type: 'warning' }]);
+    expect(scenario.fingerprint).toBe('cc711143dc1d54ca');
+  });
+});

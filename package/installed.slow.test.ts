@@ -243,7 +243,11 @@ for (const strict of [false, true]) {
       expect(scenario).not.toHappen('silent-conflict', { allowUnexercised: true, soFar: true });
     });
   });
-}`;
+}
+test('a last call lacks its await', async ({ scenario }) => {
+  await scenario.open('live/store', { show: false });
+  void scenario.restart('server');
+});`;
 
 test('the manual’s tests need no browser, and “strict: false” allows an accident', async () => {
   const reference = readFileSync(join(root, 'docs/reference/playwright.md'), 'utf8');
@@ -261,9 +265,10 @@ test('the manual’s tests need no browser, and “strict: false” allows an ac
   const { suites, errors } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
   expect(errors).toEqual([]);
   const list = (suite) => [...suite.specs, ...(suite.suites ?? []).flatMap(list)];
-  const [lax, strict, bug, ...documented] = suites
+  const [hasty, lax, strict, bug, ...documented] = suites
     .flatMap(list)
     .map(({ tests }) => tests[0].results[0]);
+  expect(hasty.error.message).toContain('has not crashed');
   expect(documented.map((one) => one.errors)).toEqual(Array.from({ length: 10 }, () => []));
   expect(guide).toContain(bug.error.message);
   expect(guide).toContain(atob(bug.attachments.find(({ name }) => name === 'link').body));

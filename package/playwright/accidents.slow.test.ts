@@ -254,6 +254,7 @@ test.each([
   ['advanceTo with a text', (one) => one.advanceTo('5000000'), 'no unit'],
   ['within', (one) => one.drop({}, { within: 500 }), 'no unit'],
   ['every', (one) => one.advanceUntil(() => true, { every: 5 }), 'no unit'],
+  ['an end', (one) => one.open('store/counter', { ends: 500 }), 'no unit'],
   ['finish', (one) => one.finish(500), 'no unit'],
   ['a latency', (one) => one.network({ latency: [5, 20] }), 'no unit'],
   ['a single latency', (one) => one.network({ latency: '5ms' }), 'two times'],

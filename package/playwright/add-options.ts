@@ -9,6 +9,7 @@ import { parseInterventions } from '../../sim-core/spec/schema.ts';
 import type { PartialSpec, RunSpec } from '../../sim-core/spec/spec.ts';
 import { toLink } from '../convert.ts';
 import { InputError, unwrap } from '../input-error.ts';
+import { parseTime } from './arguments.ts';
 import { listChoices } from './names.ts';
 import type { OpenOptions } from './scenario-types.ts';
 
@@ -33,7 +34,8 @@ export function addOptions(link: ParsedLink, options: OpenOptions, scenario: Sce
 }
 
 function parseOptions(options: OpenOptions, scenario: Scenario): PartialSpec {
-  const { seed, parameters, interventions, ends, open } = options;
+  const { seed, parameters, interventions, open } = options;
+  const ends = options.ends === undefined ? undefined : parseTime(options.ends);
   const variant = options.variant && findVariantId(scenario, options.variant);
   const { id, variants } = scenario.lesson;
   // The schema would refuse a misspelt title for its spaces, and name no choices.

@@ -11,8 +11,11 @@ import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
 import { withoutEdits } from '../../sim-core/spec/spec.ts';
 import { unwrap } from '../input-error.ts';
 
-/** Inputs that a part gets from the kernel or from its own node. */
-const LOCAL_INPUT = /^(?:command|invoke|result|link\..*)$/;
+/** Inputs that a part gets from the kernel or from its own node, such as a socket's calls. */
+const LOCAL_INPUTS = new Set([
+  ...['command', 'invoke', 'result', 'link.up', 'link.down', 'start', 'cancel', 'respond'],
+  ...['open', 'close', 'connect', 'disconnect', 'send', 'sent', 'recv', 'received', 'response'],
+]);
 
 /** A family's guide has Raft's names if just one of its lessons uses Raft. */
 const RAFT_TYPE = /^(?:[A-Z][a-z]+){2,}$/;
@@ -40,7 +43,7 @@ function listBuiltInTypes({ scenario, spec, cluster }: PreparedRun): string[] {
     const prepared = prepareRun([scenario], { ...withoutEdits(spec), variant });
     return prepared.ok ? prepared.value.cluster : [];
   });
-  const inputs = [cluster, ...variants].flatMap(listInputs).filter((one) => !LOCAL_INPUT.test(one));
+  const inputs = [cluster, ...variants].flatMap(listInputs).filter((one) => !LOCAL_INPUTS.has(one));
   // The guide adds the messages of other options, and of machines that take any input.
   const { words, labels } = buildGuide(scenario);
   const named = [words?.messages, words?.says, labels?.messages]

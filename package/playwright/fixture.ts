@@ -23,6 +23,7 @@ import {
   type TestInfo,
   type TestType,
 } from '@playwright/test';
+import { setImmediate } from 'node:timers/promises';
 import { servePage } from '../../cli/page-server.ts';
 import { checkFields, checkFlag } from './arguments.ts';
 import { toAvoid, toHappen, toHold, toViolate } from './matchers.ts';
@@ -131,10 +132,12 @@ export const test: TestType<
         {
           shows: show,
           warn: createWarner(info, strict),
-          warnOfClaim: createWarner(info, strict && !isPinned(info.fn)),
+          warnUnlessPinned: createWarner(info, strict && !isPinned(info.fn)),
         },
       );
       await provide(control.scenario);
+      // Node reports the rejection of a call without `await` late, and would blame the next test.
+      await setImmediate();
       let hasFailed = true;
       try {
         if (info.status === 'passed') control.checkEnd();

@@ -33,7 +33,7 @@ export function toHold(
   scenario: Scenario,
   ...args: [claimOrOptions?: string | HoldOptions, options?: HoldOptions]
 ): MatcherResult {
-  const { run, warn, warnOfClaim } = inspectScenario(scenario);
+  const { run, warn, warnUnlessPinned } = inspectScenario(scenario);
   const [first, second = {}] = args;
   const hasOnlyOptions = typeof first === 'object';
   const options = checkOptions('toHold', hasOnlyOptions ? first : second);
@@ -48,9 +48,9 @@ export function toHold(
   checkExercised(chosen, options);
   if (!this?.isNot) {
     const wait = named || options.soFar ? null : findEndlessWait(run);
-    if (wait) warn(`${wait} No claim covers that. If it is intended, check each claim by name.`);
+    if (wait) warn(`${wait} Fix the protocol. If the wait is intended, check each claim by name.`);
     const accident = findEarlyHold(run, chosen, options) ?? findAccident(run, chosen, options);
-    if (accident) (named ? warnOfClaim : warn)(accident);
+    if (accident) (named ? warnUnlessPinned : warn)(accident);
   }
   return { pass: true, message: () => describe(chosen) };
 }
@@ -62,7 +62,7 @@ export function toViolate(
   claim: string,
   options: HoldOptions = {},
 ): MatcherResult {
-  const { run, warnOfClaim } = inspectScenario(scenario);
+  const { run, warnUnlessPinned } = inspectScenario(scenario);
   const verdict = scenario.verdict(claim);
   warnOfObservation(scenario, verdict);
   checkDecided(verdict, scenario.verdicts, checkOptions('toViolate', options));
@@ -71,7 +71,7 @@ export function toViolate(
   if (!pass && this?.isNot) {
     const accident =
       findEarlyHold(run, [verdict], options) ?? findAccident(run, [verdict], options);
-    if (accident) warnOfClaim(accident);
+    if (accident) warnUnlessPinned(accident);
   }
   return { pass, message: () => describe([verdict]) };
 }
@@ -109,7 +109,7 @@ function judgeEvent(
   options: HoldOptions,
   isExpected: boolean,
 ): MatcherResult {
-  const { run, warnOfClaim } = inspectScenario(scenario);
+  const { run, warnUnlessPinned } = inspectScenario(scenario);
   const verdict = scenario.verdict(written);
   const { claim, outcome, sentence } = verdict;
   const isNever = run.getKind(claim) === 'never';
@@ -129,7 +129,7 @@ function judgeEvent(
     const blindSpot = findBlindSpot(run, [verdict], options);
     if (blindSpot) throw new Error(blindSpot);
     const accident = findAccident(run, [verdict], options);
-    if (accident) warnOfClaim(accident);
+    if (accident) warnUnlessPinned(accident);
   }
   const absence = run.getSpec().open ? `has not happened yet. ${FINISH}` : 'does not happen';
   const message = `“${claim}” ${happens ? 'happens' : absence}. ${sentence}`;
@@ -137,9 +137,9 @@ function judgeEvent(
 }
 
 function warnOfObservation(scenario: Scenario, { claim, observation }: Verdict): void {
-  const { run, warnOfClaim } = inspectScenario(scenario);
+  const { run, warnUnlessPinned } = inspectScenario(scenario);
   if (!observation || run.getKind(claim) !== 'never') return;
-  warnOfClaim(
+  warnUnlessPinned(
     `“${claim}” is an observation: toHold passes if it never happens, and toViolate if it does. ` +
       `Write toHappen('${claim}') or not.toHappen('${claim}').`,
   );

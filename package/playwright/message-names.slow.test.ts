@@ -29,7 +29,7 @@ test.each([
   ],
   ['live/store', ['reply', 'compare_and_swap'], ['result', 'command']],
   ['live/kvs', ['kvs.fence', 'kvs.load response'], ['kvs.comit', 'kvs.comit response']],
-  ['live/rpc', ['request', 'tcp.fin'], ['deposit', 'ClientReply', '']],
+  ['live/rpc', ['request', 'tcp.fin'], ['deposit', 'ClientReply', 'recv', '']],
   ['raft/election', ['TimeoutNow'], ['RequestVotes']],
   ['classics/two-phase-commit', ['decision'], ['decisions', 'promise']],
 ])('%s has %j, but not %j', async (id, right, wrong) => {

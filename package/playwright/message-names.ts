@@ -4,7 +4,7 @@
  */
 import type { MessageSite } from '../../sim-core/authoring/source/message-sites.ts';
 import { formatList } from '../../sim-core/base/format.ts';
-import { suggest } from '../../sim-core/base/nearest.ts';
+import { nearest, suggest } from '../../sim-core/base/nearest.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { isPlainObject, readBody } from './read-data.ts';
@@ -41,7 +41,8 @@ function findWrongType(run: TestRun, written: string): string | null {
   const sent = [...new Set(sends.map(({ type }) => type))];
   if (sent.some((type) => type.toLowerCase() === written.toLowerCase())) return null;
   const declared = sites.flatMap(({ parts }) => (parts.length === 1 ? parts : []));
-  const hint = suggest(written, [...sent, ...declared]);
+  const close = nearest(written, [...sent, ...declared]);
+  const hint = suggest(written, close === null ? [...sent, ...declared] : [close]);
   const usual = sent.length > 0 ? ` Its usual types are ${formatList(sent.sort())}.` : '';
   return `This system has no message type ${quoted(written)}. ${hint}`.trimEnd() + usual;
 }

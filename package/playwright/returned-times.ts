@@ -58,6 +58,6 @@ export class ReturnedTimes {
 /** A frame of a stack trace in a file. Evaluated code has none. */
 const FRAME = /^\s*at (?!eval )(?:[^(]* \()?((?:file:|\/|[A-Z]:\\).*):(\d+):(\d+)\)?$/;
 /** A call up to its time, which counts only if it is a single number or name. */
-const CALL = /(?:advanceTo\(|nodeState(?:<.*?>)?\([^,()]*,|open\([^;]*?\buntil:)/;
+const CALL = /(?:advanceTo\(|nodeState(?:<.*?>)?\([^,()]*,|open\([^;]*?\b(?:until|ends):)/;
 const TIME_ARGUMENT = new RegExp(`^[\\w$.\\s]*?${CALL.source}\\s*([\\w$]+)\\s*[,)}]`);
 const CONSTANT = /\bconst ([\w$]+)(?:: \w+)? = (\d[\d_e]*) *(?:;|$)/gm;

@@ -14,8 +14,8 @@ import { isPinned } from './pinned.ts';
 import { createStrict, openStrict } from './testing/strict.ts';
 
 /** Runs a saved test, and returns the spec that it ends with. */
-async function replay(text, warnOfClaim = (warning) => expect.fail(warning)) {
-  const { scenario, checkEnd } = createStrict(isPinned(text) ? { warnOfClaim } : {});
+async function replay(text, warnUnlessPinned = (warning) => expect.fail(warning)) {
+  const { scenario, checkEnd } = createStrict(isPinned(text) ? { warnUnlessPinned } : {});
   let done;
   const declare = (_, body) => (done = body({ scenario }));
   new Function('test', 'expect', text.replace(/^import .*/, ''))(declare, expect);

@@ -13,7 +13,9 @@ export type Time = Duration | number;
 export type ScenarioInput = string | RunSpec | ProtocolSource | { readonly href: string };
 
 /** The fields of a spec add to those of a link, and must not contradict them. */
-export interface OpenOptions extends RunOptions {
+export interface OpenOptions extends Omit<RunOptions, 'ends'> {
+  /** Ends the run at this time instead of its own end. */
+  readonly ends?: Time | undefined;
   /** Pauses the run at this time, so that the test can act before its end. */
   readonly until?: Time | undefined;
   /** Accepts interventions that match nothing. */

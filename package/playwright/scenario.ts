@@ -20,8 +20,8 @@ export interface ScenarioSettings {
   readonly shows?: boolean;
   /** Reports a check that may pass by accident. It throws in a strict test. */
   readonly warn?: (sentence: string) => void;
-  /** Replaces `warn` for a doubt about a named claim. */
-  readonly warnOfClaim?: (sentence: string) => void;
+  /** Replaces `warn` for the doubts that a saved test can raise (`pinned.ts`). */
+  readonly warnUnlessPinned?: (sentence: string) => void;
 }
 
 export interface ScenarioControl {
@@ -47,7 +47,7 @@ class Calls {
   constructor(
     private readonly show: ShowRun,
     readonly warn: (sentence: string) => void,
-    readonly warnOfClaim: (sentence: string) => void,
+    readonly warnUnlessPinned: (sentence: string) => void,
   ) {}
 
   /** @param method the one that the test has called */
@@ -91,8 +91,8 @@ class Calls {
 }
 
 export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): ScenarioControl {
-  const { shows = true, warn = console.warn, warnOfClaim = warn } = settings;
-  const calls = new Calls(show, warn, warnOfClaim);
+  const { shows = true, warn = console.warn, warnUnlessPinned = warn } = settings;
+  const calls = new Calls(show, warn, warnUnlessPinned);
   const change = (work: (run: TestRun) => void) => calls.change(() => work(calls.getRun()));
   const scenario: Inspectable = {
     [CALLS]: calls,
@@ -103,6 +103,8 @@ export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): 
       calls.change(async () => {
         calls.run = null;
         if (options?.until !== undefined) calls.readTime(options.until, scenario.open);
+        const doubt = calls.times.findDoubt(options?.ends ?? 0, scenario.open);
+        if (doubt) calls.warnUnlessPinned(doubt);
         calls.run = await (await import('./open-run.ts')).openRun(what, options);
         calls.shows = options.show ?? shows;
       }),
@@ -142,12 +144,13 @@ export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): 
   };
 }
 
-type Inspected = Pick<Calls, 'warn' | 'warnOfClaim'> & { readonly run: TestRun };
+type Inspected = Pick<Calls, 'warn' | 'warnUnlessPinned'> & { readonly run: TestRun };
 
 /** Returns what the matchers need beyond a scenario's public members. */
 export function inspectScenario(scenario: Inspectable): Inspected {
   const calls = scenario?.[CALLS];
-  if (calls) return { run: calls.getRun(), warn: calls.warn, warnOfClaim: calls.warnOfClaim };
+  if (calls)
+    return { run: calls.getRun(), warn: calls.warn, warnUnlessPinned: calls.warnUnlessPinned };
   throw new Error('This matcher needs the fixture itself. Write “expect(scenario)”.');
 }
 

@@ -125,6 +125,7 @@ function writeOpen(
     seed,
     ...(Object.keys(parameters).length > 0 && { parameters }),
     ...pickEnd(end),
+    ...(end.ends !== undefined && { ends: formatDuration(end.ends) }),
     ...(given.length < interventions.length && { faults: false }),
     ...options,
   });
