@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig, transformWithOxc, type Plugin } from 'vite';
 import { loadPlatformScript } from '../programs/javascript/platform-script.ts';
-import { emitLicences } from './build/licences.ts';
+import { addShippedFile, emitLicences } from './build/licences.ts';
 import { ROOT } from './command.ts';
 import { inlineQuickJS } from './quickjs-assets.ts';
 import { parseImports } from './tidy/imports.ts';
@@ -91,6 +91,7 @@ function inlinePlatform(): Plugin {
     load: {
       filter: { id: /\/programs\/javascript\/platform-script\.ts$/ },
       async handler() {
+        addShippedFile(join(ROOT, 'node_modules/readable-stream/lib/stream.js'));
         const script = JSON.stringify(await loadPlatformScript());
         return `export async function loadPlatformScript() { return ${script}; }`;
       },

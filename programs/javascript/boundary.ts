@@ -22,6 +22,8 @@ export interface Host {
   isBuiltin(name: string): boolean;
   /** Returns one of the host's built-in modules. The program must never see it. */
   load<Name extends keyof HostModules>(name: Name): HostModules[Name];
+  /** Returns one of the host's global classes. The program must never see it. */
+  getGlobal(name: 'DOMException'): object;
   /** Formats the program's frames, one per line, each after a line break. */
   formatFrames(frames: readonly NodeJS.CallSite[]): string;
 }
@@ -40,8 +42,9 @@ export interface HostModules {
   process: NodeJS.Process;
   querystring: object;
   readline: object;
-  stream: object;
+  stream: typeof import('node:stream');
   string_decoder: typeof import('node:string_decoder');
+  timers: object;
   url: typeof import('node:url');
   util: typeof import('node:util');
   zlib: object;
@@ -50,12 +53,16 @@ export interface HostModules {
 export interface PromiseTracker {
   /** The tracker ignores promises while this is false. */
   isOn: boolean;
+  /** The running realm's `Promise.prototype`. */
+  prototype: object | undefined;
   /** The stores of `AsyncLocalStorage` for the running callback. */
   context: AsyncContext;
   /** Removes and returns the promises that were resolved or rejected without running a handler. */
   takeUnobserved(): readonly Promise<unknown>[];
   /** Keeps the host from reporting the promise's rejection. */
-  silence(promise: Promise<unknown>): void;
+  silence(promise: Promise<unknown>, onRejected: (reason: unknown) => void): void;
+  /** True if the program has read `then` of this instance of a subclass of `Promise`. */
+  isAwaited(promise: Promise<unknown>): boolean;
 }
 
 export type AsyncContext = ReadonlyMap<object, unknown> | undefined;

@@ -18,7 +18,12 @@ export function loadPlatformScript(): Promise<string> {
     globalName: 'guest',
     target: 'es2023',
     tsconfigRaw: {},
-    banner: { js: '(function (HOST) { "use strict";' },
+    // `readable-stream` gets the simulated modules, as a program does.
+    external: ['abort-controller', 'buffer', 'events', 'process', 'string_decoder'],
+    banner: {
+      js: `(function (HOST) { "use strict";
+        const require = (name) => guest.require(name.replace("/", ""));`,
+    },
     footer: { js: 'return guest; })' },
   }).then(({ outputFiles }) => outputFiles.map(({ text }) => text).join(''));
   return script;

@@ -72,6 +72,7 @@ class JavaScriptProcess implements VirtualProcess {
       drain: () => void EMPTY_SCRIPT.runInContext(realm),
       isBuiltin,
       load,
+      getGlobal: (name) => globalThis[name],
       formatFrames: (frames) => stacks.formatFrames(frames),
     };
     this.takeStep = platform.runInContext(realm)(host).step;

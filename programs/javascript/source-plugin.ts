@@ -51,7 +51,8 @@ export function toVirtualPath(fromMainFolder: string): string {
 /** This entry reads its WebAssembly from a file. The package has another that contains it. */
 const AUTOMERGE_ENTRY = /automerge.*fullfat_node\.c?js$/;
 
-const USES_OWN_PLACE = /import\.meta|__dirname|__filename|require\.main|module\.parent/;
+const USES_OWN_PLACE =
+  /import\.meta|__dirname|__filename|require\.main|module\.parent|\.mainModule/;
 
 function refuse(reason: string): Pick<OnLoadResult, 'errors'> {
   return { errors: [{ text: `The program ${reason}. Run it with --real-time.`, detail: REFUSAL }] };
@@ -93,6 +94,8 @@ function definePlace(filename: string, isMain: boolean): Record<string, string> 
     __filename: JSON.stringify(filename),
     __dirname: JSON.stringify(folder),
     'import.meta': JSON.stringify({ url: url.href, filename, dirname: folder, main: isMain }),
-    ...(isMain ? { 'require.main': 'module' } : { 'module.parent': 'require.main' }),
+    ...(isMain
+      ? { 'require.main': 'module', 'process.mainModule': 'module' }
+      : { 'module.parent': 'require.main' }),
   };
 }

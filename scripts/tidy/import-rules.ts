@@ -216,7 +216,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
   ],
   'grading/downloads': [...FRONT_END, 'entities', 'fflate'],
   // The test of real node programs. It runs only in Node, and loads on demand.
-  programs: [...FRONT_END, 'node:', 'esbuild', 'xstate', 'zod'],
+  programs: [...FRONT_END, 'node:', 'esbuild', 'readable-stream', 'xstate', 'zod'],
   cli: [
     'programs',
     ...FRONT_END,

@@ -16,7 +16,12 @@ export function createDate(): object {
   const methods: Record<string, unknown> = {
     constructor: Date,
     getDay: Reflect.get(prototype, 'getUTCDay'),
-    getTimezoneOffset: () => 0,
+    getTimezoneOffset(this: Date) {
+      return Number.isNaN(this.getTime()) ? NaN : 0;
+    },
+    getYear(this: Date) {
+      return this.getUTCFullYear() - 1900;
+    },
     toDateString: formatWith((day) => day),
     toTimeString: formatWith((_, time) => time),
     toString: formatWith((day, time) => `${day} ${time}`),
@@ -25,7 +30,9 @@ export function createDate(): object {
     for (const verb of ['get', 'set'])
       methods[verb + field] = Reflect.get(prototype, `${verb}UTC${field}`);
   Object.assign(prototype, methods);
-  return Object.assign(Date, { prototype, now: readWallMillis, parse, UTC: NativeDate.UTC });
+  for (const [key, value] of Object.entries({ now: readWallMillis, parse, UTC: NativeDate.UTC }))
+    Object.defineProperty(Date, key, { value, writable: true, configurable: true });
+  return Object.defineProperties(Date, { prototype: { value: prototype }, length: { value: 7 } });
 }
 
 function toTime(args: readonly unknown[]): unknown {

@@ -3,20 +3,15 @@ import { getBuffer } from './bridge/buffer.ts';
 import { structuredClone } from './bridge/clone.ts';
 import { createDate } from './dates.ts';
 import { formatStack } from './ending.ts';
+import { AbortController, AbortSignal } from './events/abort.ts';
+import { completeDomException } from './events/dom-exception.ts';
+import { CustomEvent, Event, EventTarget } from './events/event-target.ts';
 import { installLocale } from './locale.ts';
 import { queueMicrotask } from './loop/tasks.ts';
 import { getWebCrypto } from './modules/crypto.ts';
 import { readMember, require } from './modules/registry.ts';
 import { TIMER_FUNCTIONS } from './modules/timers.ts';
 import { random } from './random.ts';
-import {
-  AbortController,
-  AbortSignal,
-  CustomEvent,
-  DOMException,
-  Event,
-  EventTarget,
-} from './streams/event-target.ts';
 import { createStub, defineLazily } from './stubs.ts';
 
 /** The list is fixed, because the host's globals depend on its version and its test runner. */
@@ -25,7 +20,10 @@ const UNSUPPORTED = `Blob BroadcastChannel ByteLengthQueuingStrategy CloseEvent 
   MessageEvent MessagePort Performance PerformanceEntry PerformanceMark PerformanceMeasure
   PerformanceObserver ReadableStream ReadableStreamBYOBReader ReadableStreamDefaultReader Request
   Response SubtleCrypto TextDecoderStream TextEncoderStream TransformStream URLPattern WebSocket
-  WritableStream WritableStreamDefaultWriter fetch`;
+  WritableStream WritableStreamDefaultWriter fetch ErrorEvent Navigator PerformanceObserverEntryList
+  PerformanceResourceTiming QuotaExceededError ReadableByteStreamController Storage sessionStorage
+  ReadableStreamBYOBRequest ReadableStreamDefaultController TransformStreamDefaultController
+  WritableStreamDefaultController`;
 
 /** Each of these globals is a member of a module. */
 const MODULE_MEMBERS = {
@@ -37,10 +35,21 @@ const MODULE_MEMBERS = {
 
 export function installGlobals(): void {
   Object.assign(globalThis, TIMER_FUNCTIONS, {
-    ...{ AbortController, AbortSignal, CustomEvent, DOMException, Event, EventTarget },
-    ...{ global: globalThis, queueMicrotask, structuredClone, Date: createDate() },
-    ...{ WeakRef, FinalizationRegistry, console: require('console') },
+    AbortController,
+    AbortSignal,
+    CustomEvent,
+    Event,
+    EventTarget,
+    global: globalThis,
+    queueMicrotask,
+    structuredClone,
+    Date: createDate(),
+    WeakRef,
+    FinalizationRegistry,
+    console: require('console'),
   });
+  defineLazily(globalThis, 'DOMException', completeDomException);
+  defineLazily(globalThis, 'navigator', createNavigator);
   defineLazily(globalThis, 'process', () => require('process'));
   defineLazily(globalThis, 'Buffer', getBuffer);
   defineLazily(globalThis, 'crypto', getWebCrypto);
@@ -48,8 +57,6 @@ export function installGlobals(): void {
     for (const name of names) defineLazily(globalThis, name, () => readMember(module, name));
   for (const name of UNSUPPORTED.split(/\s+/))
     defineLazily(globalThis, name, () => createStub(name), false);
-  for (const name of ['dispose', 'asyncDispose'])
-    if (!(name in Symbol)) Reflect.set(Symbol, name, Symbol.for(`nodejs.${name}`));
   Math.random = random;
   Error.prepareStackTrace = formatStack;
   Object.assign(Atomics, {
@@ -61,12 +68,29 @@ export function installGlobals(): void {
   installWebAssembly();
 }
 
+function createNavigator(): object {
+  return {
+    hardwareConcurrency: 1,
+    language: 'en-US',
+    languages: ['en-US'],
+    platform: 'linux',
+    userAgent: 'Node.js/20',
+    locks: createStub('navigator.locks'),
+  };
+}
+
 /** A program must not observe the garbage collector, so this reference is strong. */
 class WeakRef {
   readonly #target: object;
 
   constructor(target: object) {
+    // It throws on a value that cannot be held weakly.
+    new WeakSet([target]);
     this.#target = target;
+  }
+
+  get [Symbol.toStringTag](): string {
+    return 'WeakRef';
   }
 
   deref(): object {

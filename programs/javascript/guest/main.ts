@@ -6,16 +6,20 @@ import type { Guest, Main } from '../boundary.ts';
 import { hasEnded } from './ending.ts';
 import { installGlobals } from './globals.ts';
 import { host } from './host.ts';
-import { markStart, setClocks } from './loop/clock.ts';
+import { clock, markStart, setClocks } from './loop/clock.ts';
 import { exit, processEvents, reportException } from './loop/failures.ts';
-import { runImmediates } from './loop/immediates.ts';
+import { hasReferencedImmediate, runImmediates } from './loop/immediates.ts';
 import { queueMicrotask, run, runUntilIdle } from './loop/tasks.ts';
 import { fireEarliestTimer, getEarliestDeadline, hasReferencedTimer } from './loop/timers.ts';
 import { mainModule, require } from './modules/registry.ts';
 import { isReadingInput, receiveLine } from './streams/standard.ts';
 
+/** @internal for the wrapper in `platform-script.ts` */
+export { require };
+
 /** Node's exit code for a top-level `await` that never settles. */
 const UNSETTLED_AWAIT = 13;
+const PROMISE_PROTOTYPE = Promise.prototype;
 
 let isStarted = false;
 let isAwaiting = false;
@@ -25,11 +29,12 @@ installGlobals();
 export const step: Guest['step'] = (main, line, steady, wall) => {
   setClocks(steady, wall);
   host.promises.isOn = true;
+  host.promises.prototype = PROMISE_PROTOTYPE;
   if (!isStarted) start(main);
   if (line === null) fireEarliestTimer();
   else receive(line);
   runUntilIdle();
-  let nextRound = runImmediates();
+  let nextRound = runImmediates(line !== null);
   if (nextRound === null && !isWaiting()) nextRound = finish();
   host.promises.isOn = false;
   host.promises.context = undefined;
@@ -48,7 +53,7 @@ function start(main: Main): void {
   };
   // Node evaluates a module in a microtask, so its promises run before its ticks.
   runTask(host.isModule ? () => queueMicrotask(evaluate) : evaluate);
-  runImmediates();
+  if (isWaiting() || hasReferencedImmediate()) runImmediates();
 }
 
 function receive(line: string): void {
@@ -67,10 +72,10 @@ function isWaiting(): boolean {
 /** Exits, unless a listener for `beforeExit` finds more to do. */
 function finish(): number | null {
   runTask(() => processEvents.emit('beforeExit', processEvents.exitCode ?? 0));
-  const nextRound = runImmediates();
-  if (nextRound === null && !isWaiting())
+  if (hasReferencedImmediate()) return clock.now + 1;
+  if (!isWaiting())
     runTask(() => exit(processEvents.exitCode ?? (isAwaiting ? UNSETTLED_AWAIT : 0)));
-  return nextRound;
+  return null;
 }
 
 function runTask(callback: () => unknown): void {

@@ -39,14 +39,40 @@ export function inheritStubs(name: string, ours: object, exists = (_key: string)
 
 /** Adds a stub for each public member of Node's own object that ours lacks, or its constant. */
 export function addStubs<Ours extends object>(name: string, ours: Ours, real: object): Ours {
-  for (const key of Object.keys(real)) {
+  for (const key of Object.getOwnPropertyNames(real)) {
     if (key in ours || key.startsWith('_')) continue;
-    const { value, get } = Object.getOwnPropertyDescriptor(real, key) ?? {};
+    const { value, get, enumerable } = Object.getOwnPropertyDescriptor(real, key) ?? {};
     const path = `${name}.${key}`;
-    if (get || Object(value) === value) defineLazily(ours, key, () => createStub(path));
+    if (get || Object(value) === value) defineLazily(ours, key, () => createStub(path), enumerable);
     else Reflect.set(ours, key, value);
   }
   return ours;
+}
+
+/**
+ * Refuses the members that an object lacks. A method is refused when it is called. A value is
+ * refused when it is read or written, because a stub would pass for `true`.
+ *
+ * @param members names between spaces, such as `address() bytesRead`
+ */
+export function refuseMembers(name: string, target: object, members: string): void {
+  for (const member of members.split(/\s+/)) {
+    const key = member.replace('()', '');
+    const use = () => refuse(`${name}.${key}`);
+    const descriptor = key === member ? { get: use, set: use } : { value: use, writable: true };
+    Object.defineProperty(target, key, { ...descriptor, configurable: true });
+  }
+}
+
+/** Refuses a read of any member that Node's own object has, and that ours lacks. */
+export function inheritRefusals(name: string, ours: object, getReal: () => object): object {
+  const refusals = new Proxy(Object.create(Object.getPrototypeOf(ours)), {
+    get: (target: object, key, receiver) =>
+      key in target || !(key in getReal())
+        ? Reflect.get(target, key, receiver)
+        : refuse(`${name}.${String(key)}`),
+  });
+  return Object.setPrototypeOf(ours, refusals);
 }
 
 /** Defines a property whose value is created on first use, which keeps a process's start cheap. */

@@ -1,7 +1,8 @@
 /** `Buffer`, as a subclass of this realm's `Uint8Array` that borrows the host's methods. */
 import { isFunction } from '../errors.ts';
 import { host } from '../host.ts';
-import { adopt, Bytes, callHost } from './values.ts';
+import { refuseMembers } from '../stubs.ts';
+import { adopt, allocatePooled, Bytes, callHost, POOL_BYTES } from './values.ts';
 
 let created: BufferConstructor | undefined;
 
@@ -9,8 +10,10 @@ export function getBuffer(): BufferConstructor {
   return (created ??= createBuffer());
 }
 
-export function encodeText(text: string, encoding?: BufferEncoding): Buffer {
-  return getBuffer().from(text, encoding);
+/** The result has its own memory, as a chunk from a pipe has. */
+export function encodeText(text: string, encoding?: BufferEncoding): Uint8Array {
+  getBuffer();
+  return callHost(() => new Bytes(host.load('buffer').Buffer.from(text, encoding)));
 }
 
 export type Decoder = import('node:string_decoder').StringDecoder;
@@ -33,13 +36,14 @@ function createBuffer(): BufferConstructor {
   Object.setPrototypeOf(Buffer, Uint8Array);
   borrowMethods(real.prototype, Bytes.prototype);
   borrowMethods(real, Buffer);
+  refuseMembers('Buffer', Bytes.prototype, 'parent offset');
   Object.defineProperty(Buffer, Symbol.species, { value: Bytes });
   const ours = Object.assign(Buffer, {
     // The host's versions would expose old memory.
-    allocUnsafe: alloc,
+    allocUnsafe: (size: number) => allocatePooled(alloc(size).length),
     allocUnsafeSlow: alloc,
     isBuffer: (value: unknown) => value instanceof Bytes,
-    poolSize: 8192,
+    poolSize: POOL_BYTES,
   });
   // The compiler cannot see the borrowed methods.
   return ours as unknown as BufferConstructor;

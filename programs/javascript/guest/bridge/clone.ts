@@ -1,12 +1,25 @@
 /** `structuredClone`. The host's version would return objects of the host's realm. */
-import { isObject } from '../errors.ts';
-import { DOMException } from '../streams/event-target.ts';
+import { refuse } from '../ending.ts';
+import { createMissingError, isObject } from '../errors.ts';
+import { DOMException } from '../events/dom-exception.ts';
+import { host } from '../host.ts';
 
 const ERROR_CLASSES = { EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError };
-const UNCLONEABLE = [Promise, WeakMap, WeakSet];
+const UNCLONEABLE = /^(?:Promise|Weak\w+|Symbol|\w*Generator|.*Iterator.*)$/;
 
-export function structuredClone(value: unknown): unknown {
-  return clone(value, new Map());
+/** Proxies that stand in for plain objects of Node. Any other proxy cannot be cloned. */
+const cloneableProxies = new WeakSet<object>();
+let isProxy: ((value: unknown) => boolean) | undefined;
+
+export function structuredClone(...args: [value?: unknown, options?: { transfer?: [] }]): unknown {
+  if (args.length === 0) throw createMissingError('value');
+  if (args[1]?.transfer?.length) refuse('structuredClone with transfer');
+  return clone(args[0], new Map());
+}
+
+export function allowCloning(proxy: object): object {
+  cloneableProxies.add(proxy);
+  return proxy;
 }
 
 function clone(value: unknown, copies: Map<object, object>): unknown {
@@ -14,6 +27,8 @@ function clone(value: unknown, copies: Map<object, object>): unknown {
   if (!isObject(value)) return value;
   const known = copies.get(value);
   if (known) return known;
+  isProxy ??= host.load('util').types.isProxy;
+  if (isProxy(value) && !cloneableProxies.has(value)) throw cannotClone('#<Object>');
   const isPlain = Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
   const special = isPlain ? null : cloneBuiltIn(value, copies);
   const copy = special ?? (Array.isArray(value) ? new Array(value.length) : {});
@@ -22,7 +37,7 @@ function clone(value: unknown, copies: Map<object, object>): unknown {
     for (const key of Object.keys(value)) {
       const member = clone(Reflect.get(value, key), copies);
       if (key !== '__proto__') Reflect.set(copy, key, member);
-      else Reflect.defineProperty(copy, key, { value: member, enumerable: true, writable: true });
+      else Reflect.defineProperty(copy, key, Object.getOwnPropertyDescriptors({ member }).member);
     }
   } else if (value instanceof Map && copy instanceof Map) {
     for (const [key, member] of value) copy.set(clone(key, copies), clone(member, copies));
@@ -50,10 +65,11 @@ function cloneBuiltIn(value: object, copies: Map<object, object>): object | null
     const Kind: ErrorConstructor = Reflect.get(ERROR_CLASSES, value.name) ?? Error;
     return Object.assign(new Kind(value.message), { stack: value.stack });
   }
-  if (value instanceof Number || value instanceof String || value instanceof Boolean)
+  if ([Number, String, Boolean, BigInt].some((Kind) => value instanceof Kind))
     return Object(value.valueOf());
-  const refused = UNCLONEABLE.find((Kind) => value instanceof Kind);
-  if (refused) throw cannotClone(`#<${refused.name}>`);
+  const tag = String(Reflect.get(value, Symbol.toStringTag));
+  if (UNCLONEABLE.test(tag)) throw cannotClone(`#<${tag}>`);
+  if (tag === 'SharedArrayBuffer') return value;
   return null;
 }
 

@@ -24,6 +24,10 @@ export class AssertionError extends Error {
 const ERROR_CLASSES = { TypeError, RangeError, SyntaxError, URIError };
 const FUNCTION_KEYS: readonly PropertyKey[] = ['prototype', 'arguments', 'caller'];
 
+export const POOL_BYTES = 8192;
+let pool: ArrayBuffer | undefined;
+let poolOffset = 0;
+
 const wrappers = new WeakMap<object, object>();
 const originals = new WeakMap<object, object>();
 
@@ -61,7 +65,7 @@ function mirrorProperties(source: object, target: object, skip: readonly Propert
 
 function isForeign(value: unknown): value is object {
   const isReference = isObject(value) || isFunction(value);
-  return isReference && !(value instanceof Object) && Object.getPrototypeOf(value) !== null;
+  return isReference && !(value instanceof Object);
 }
 
 function rebuild(value: object): object {
@@ -72,10 +76,11 @@ function rebuild(value: object): object {
   if (types.isPromise(value)) refuse('an asynchronous function of a built-in module');
   if (types.isNativeError(value) || ('stack' in value && 'message' in value))
     return adoptError(value);
-  const prototype: object = Object.getPrototypeOf(value);
-  if (Object.getPrototypeOf(prototype) !== null)
+  const prototype: object | null = Object.getPrototypeOf(value);
+  if (prototype && Object.getPrototypeOf(prototype) !== null)
     return link(value, Object.create(mirrorPrototype(prototype)));
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, adopt(one)]));
+  const copy = Object.fromEntries(Object.entries(value).map(([key, one]) => [key, adopt(one)]));
+  return prototype ? copy : Object.setPrototypeOf(copy, null);
 }
 
 function adoptBytes(view: ArrayBufferView): Uint8Array {
@@ -83,7 +88,23 @@ function adoptBytes(view: ArrayBufferView): Uint8Array {
   const { buffer, byteOffset, byteLength } = view;
   // A view of this realm's memory, such as a slice, must still share it.
   if (buffer instanceof ArrayBuffer) return new Kind(buffer, byteOffset, byteLength);
-  return new Kind(new Uint8Array(buffer, byteOffset, byteLength));
+  const bytes = new Uint8Array(buffer, byteOffset, byteLength);
+  if (Kind !== Bytes || byteLength === buffer.byteLength) return new Kind(bytes);
+  const pooled = allocatePooled(byteLength);
+  pooled.set(bytes);
+  return pooled;
+}
+
+/** Node's small buffers share their memory, so a program must not ignore `byteOffset`. */
+export function allocatePooled(length: number): Bytes {
+  if (length === 0 || length >= POOL_BYTES / 2) return new Bytes(length);
+  if (!pool || poolOffset + length > POOL_BYTES) {
+    pool = new ArrayBuffer(POOL_BYTES);
+    poolOffset = 0;
+  }
+  const bytes = new Bytes(pool, poolOffset, length);
+  poolOffset += Math.ceil(length / 8) * 8;
+  return bytes;
 }
 
 function adoptError(error: object): Error {

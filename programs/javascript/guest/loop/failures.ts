@@ -2,13 +2,13 @@
 import { end, hasEnded, stop } from '../ending.ts';
 import { createError, isObject } from '../errors.ts';
 import { host } from '../host.ts';
-import { EventEmitter } from '../streams/emitter.ts';
+import { EventEmitter } from '../events/emitter.ts';
 
 /** The object that `modules/process.ts` completes. */
 export const processEvents: EventEmitter & { exitCode?: unknown } = new EventEmitter();
 
 /** These globals must be absent, because packages that find them use them. */
-const FOREIGN_GLOBAL = /^ReferenceError: (Deno|Bun|navigator|(?:local|session)Storage) is not def/;
+const FOREIGN_GLOBAL = /^ReferenceError: (Deno|Bun|localStorage) is not def/;
 
 const MAX_TEXT_LENGTH = 300;
 
@@ -28,6 +28,8 @@ export function reportException(error: unknown, origin = 'uncaughtException'): v
 
 export function reportRejection(reason: unknown, promise: Promise<unknown>): void {
   if (hasEnded()) return;
+  if (processEvents.listenerCount('rejectionHandled') > 0)
+    return end('unsupported', 'the event rejectionHandled', readStack(reason));
   try {
     if (processEvents.emit('unhandledRejection', reason, promise)) return;
   } catch (thrown) {

@@ -3,7 +3,7 @@
  * then unhandled rejections, until nothing is left.
  */
 import type { AsyncContext } from '../../boundary.ts';
-import { hasEnded } from '../ending.ts';
+import { end, hasEnded } from '../ending.ts';
 import { checkFunction, type Callback } from '../errors.ts';
 import { host } from '../host.ts';
 import { reportException, reportRejection } from './failures.ts';
@@ -69,11 +69,18 @@ function findRejections(): void {
   if (unobserved.length === 0) return;
   promises.isOn = false;
   for (const promise of unobserved) {
-    // The tracker cannot see the handlers of a subclass's instance.
-    if (promise.constructor !== NativePromise) promises.silence(promise);
+    if (promise.constructor !== NativePromise) checkSubclassInstance(promise);
     // A promise that follows another is still pending, and is reported again when it settles.
     else void then.call(promise, undefined, (why) => promises.isOn || rejections.set(promise, why));
   }
   host.drain();
   promises.isOn = true;
+}
+
+/** A subclass can add a handler that the tracker cannot see, so a rejection gives no verdict. */
+function checkSubclassInstance(promise: Promise<unknown>): void {
+  promises.silence(promise, () => {
+    if (promises.isOn || promises.isAwaited(promise)) return;
+    end('unsupported', 'a subclass of Promise whose rejection may be unhandled', '');
+  });
 }

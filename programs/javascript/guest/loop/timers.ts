@@ -1,90 +1,113 @@
-/** `setTimeout` and `setInterval` in virtual time. */
+/**
+ * `setTimeout` and `setInterval` in virtual time. A timer has Node's fields, because programs read
+ * them, and because they decide what `JSON.stringify` and `structuredClone` do with it.
+ */
 import { checkFunction, type Callback } from '../errors.ts';
 import { host } from '../host.ts';
+import { DISPOSE } from '../symbols.ts';
 import { clock } from './clock.ts';
-import { run } from './tasks.ts';
+import { run, runUntilIdle } from './tasks.ts';
 import { TimerHeap } from './timer-heap.ts';
 
 const MAX_MILLIS = 2 ** 31 - 1;
+/** Timers that were set together are this close, even if the program read a clock between them. */
+const SAME_TURN_MICROS = 100;
+const ENTRY = Symbol('entry');
 
-const heap = new TimerHeap<Timeout>();
+const heap = new TimerHeap<TimersList>();
 /** The timers that the program has converted to numbers. */
 const byId = new Map<string, Timeout>();
 let lastId = 0;
 let referencedCount = 0;
+let running: TimersList | undefined;
+let lastDeadline = -Infinity;
 
-export class Timeout {
+/** A timer's entry in the heap. Like Node's own list, it makes a pending timer circular. */
+class TimersList {
+  readonly _idleNext: Timeout;
+  readonly context = host.promises.context;
   deadline = 0;
   order = 0;
   position = -1;
-  readonly context = host.promises.context;
-  readonly callback: Callback;
-  readonly args: readonly unknown[];
-  readonly repeats: boolean;
-  private readonly micros: number;
-  private id = 0;
-  private isReferenced = true;
-  private isCleared = false;
+  id = 0;
+  isReferenced = true;
 
-  constructor(callback: unknown, delay: unknown, args: readonly unknown[], repeats: boolean) {
+  constructor(timer: Timeout) {
+    this._idleNext = timer;
+  }
+}
+
+export class Timeout {
+  _idleTimeout: number;
+  _idlePrev: TimersList | null = null;
+  _idleNext: TimersList | null = null;
+  _idleStart = 0;
+  _onTimeout: Callback | null;
+  _timerArgs: readonly unknown[] | undefined;
+  _repeat: number | null;
+  _destroyed = false;
+  readonly [ENTRY]: TimersList = new TimersList(this);
+
+  constructor(callback: unknown, delay: number, args: readonly unknown[], repeats: boolean) {
     checkFunction(callback, 'callback');
-    const millis = Number(delay);
-    this.callback = callback;
-    this.args = args;
-    this.repeats = repeats;
-    this.micros = millis >= 1 && millis <= MAX_MILLIS ? Math.trunc(millis) * 1000 : 1000;
+    this._idleTimeout = toMillis(delay);
+    this._onTimeout = callback;
+    this._timerArgs = args.length > 0 ? args : undefined;
+    this._repeat = repeats ? this._idleTimeout : null;
     this.refresh();
   }
 
   refresh(): this {
-    if (this.isCleared) return this;
-    this.disarm();
-    this.deadline = clock.now + this.micros;
-    heap.add(this);
-    if (this.isReferenced) referencedCount++;
+    if (!this._onTimeout) return this;
+    const { deadline } = arm(this, clock.now + toMicros(this._idleTimeout));
+    // Node appends a running interval to the timers of the same delay, after its callback.
+    if (running?._idleNext._repeat === this._idleTimeout) running.deadline = deadline;
     return this;
   }
 
-  disarm(): void {
-    if (this.position < 0) return;
-    heap.remove(this);
-    if (this.isReferenced) referencedCount--;
-  }
-
   close(): this {
-    this.disarm();
-    this.isCleared = true;
-    if (this.id !== 0) byId.delete(String(this.id));
+    this._onTimeout = null;
+    if (this._destroyed) return this;
+    this._idleTimeout = -1;
+    destroy(this);
     return this;
   }
 
   ref(): this {
-    if (!this.isReferenced && this.position >= 0) referencedCount++;
-    this.isReferenced = true;
+    const entry = this[ENTRY];
+    if (!entry.isReferenced && entry.position >= 0) referencedCount++;
+    entry.isReferenced = true;
     return this;
   }
 
   unref(): this {
-    if (this.isReferenced && this.position >= 0) referencedCount--;
-    this.isReferenced = false;
+    const entry = this[ENTRY];
+    if (entry.isReferenced && entry.position >= 0) referencedCount--;
+    entry.isReferenced = false;
     return this;
   }
 
   hasRef(): boolean {
-    return this.isReferenced;
+    return this[ENTRY].isReferenced;
+  }
+
+  [DISPOSE](): void {
+    this.close();
   }
 
   [Symbol.toPrimitive](): number {
-    if (this.id === 0) byId.set(String((this.id = ++lastId)), this);
-    return this.id;
+    const entry = this[ENTRY];
+    if (entry.id === 0) entry.id = ++lastId;
+    if (!this._destroyed) byId.set(String(entry.id), this);
+    return entry.id;
   }
 }
 
-export function setTimeout(callback: unknown, delay?: unknown, ...args: unknown[]): Timeout {
+export function setTimeout(callback: unknown, delay = 1, ...args: unknown[]): Timeout {
   return new Timeout(callback, delay, args, false);
 }
 
-export function setInterval(callback: unknown, delay?: unknown, ...args: unknown[]): Timeout {
+export function setInterval(callback: unknown, delay = 1, ...args: unknown[]): Timeout {
   return new Timeout(callback, delay, args, true);
 }
 
@@ -94,11 +117,18 @@ export function clearTimeout(timer: unknown): void {
 }
 
 export function fireEarliestTimer(): void {
-  const timer = heap.peek();
-  if (timer === undefined || timer.deadline > clock.now) return;
-  if (timer.repeats) timer.refresh();
-  else timer.disarm();
-  run(timer, timer);
+  const entry = heap.peek();
+  if (entry !== undefined && entry.deadline <= clock.now) fire(entry);
+}
+
+/** Completes Node's phase of timers, which fires all that are due before any immediate. */
+export function fireDueTimers(): void {
+  const limit = Math.max(clock.now, lastDeadline + SAME_TURN_MICROS);
+  for (let entry = heap.peek(); entry && entry.deadline <= limit; entry = heap.peek()) {
+    clock.now = Math.max(clock.now, entry.deadline);
+    fire(entry);
+    runUntilIdle();
+  }
 }
 
 export function getEarliestDeadline(): number | null {
@@ -107,4 +137,60 @@ export function getEarliestDeadline(): number | null {
 
 export function hasReferencedTimer(): boolean {
   return referencedCount > 0;
+}
+
+/** The delay can be any value. Multiplication converts it as Node does, and throws on a BigInt. */
+function toMillis(delay: number): number {
+  const millis = 1 * delay;
+  if (millis > MAX_MILLIS) {
+    const text = `${millis} does not fit into a 32-bit signed integer.`;
+    process.emitWarning(`${text}\nTimeout duration was set to 1.`, 'TimeoutOverflowWarning');
+  }
+  return millis >= 1 && millis <= MAX_MILLIS ? millis : 1;
+}
+
+function toMicros(millis: number): number {
+  return Math.max(1, Math.trunc(millis) || 1) * 1000;
+}
+
+function fire(entry: TimersList): void {
+  const { _idleNext: timer, context } = entry;
+  const { _onTimeout: callback, _timerArgs: args = [] } = timer;
+  const start = clock.now;
+  lastDeadline = entry.deadline;
+  disarm(timer);
+  running = entry;
+  if (callback) run({ callback, args, context }, timer);
+  running = undefined;
+  if (timer._repeat && timer._onTimeout) {
+    timer._idleTimeout = timer._repeat;
+    arm(timer, Math.max(entry.deadline, start + toMicros(timer._repeat)));
+  } else if (entry.position < 0) destroy(timer);
+}
+
+function arm(timer: Timeout, deadline: number): TimersList {
+  const entry = timer[ENTRY];
+  disarm(timer);
+  entry.deadline = deadline;
+  heap.add(entry);
+  if (entry.isReferenced) referencedCount++;
+  timer._idlePrev = timer._idleNext = entry;
+  timer._idleStart = Math.floor((clock.now - clock.startedAt) / 1000);
+  timer._destroyed = false;
+  return entry;
+}
+
+function disarm(timer: Timeout): void {
+  const entry = timer[ENTRY];
+  if (entry.position < 0) return;
+  heap.remove(entry);
+  if (entry.isReferenced) referencedCount--;
+  timer._idlePrev = timer._idleNext = null;
+}
+
+function destroy(timer: Timeout): void {
+  disarm(timer);
+  timer._destroyed = true;
+  const { id } = timer[ENTRY];
+  if (id !== 0) byId.delete(String(id));
 }

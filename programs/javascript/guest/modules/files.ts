@@ -1,17 +1,20 @@
 /**
  * `node:fs`, with the standard streams and no disk. Whatever a program writes to a file goes to
- * standard error, because it is usually a log. Reading a file is refused.
+ * standard error, because it is usually a log. A call is refused if its result could depend on what
+ * a node has written, so a program that stores data in files gets no verdict.
  */
 import { getBuffer } from '../bridge/buffer.ts';
 import { adopt } from '../bridge/values.ts';
 import { refuse } from '../ending.ts';
-import { checkFunction, createError, isFunction, isObject } from '../errors.ts';
+import { checkFunction, createError, isFunction, isObject, type Callback } from '../errors.ts';
+import { EventEmitter } from '../events/emitter.ts';
 import { host } from '../host.ts';
+import { clock } from '../loop/clock.ts';
 import { setImmediate } from '../loop/immediates.ts';
+import { loadStreams } from '../streams/library.ts';
 import { stdin, writeChunk } from '../streams/standard.ts';
-import type { Done } from '../streams/stream.ts';
-import { Writable } from '../streams/writable.ts';
-import { addStubs, defineLazily } from '../stubs.ts';
+import { addStubs, defineLazily, refuseMembers } from '../stubs.ts';
+import { ASYNC_DISPOSE, PROMISIFIED } from '../symbols.ts';
 
 const LOG_DESCRIPTOR = 17;
 const STANDARD_INPUT = /^(?:0|\/dev\/stdin|\/dev\/fd\/0|\/proc\/self\/fd\/0)$/;
@@ -19,16 +22,39 @@ const STANDARD_OUTPUT = /^(?:1|\/dev\/stdout|\/dev\/fd\/1|\/proc\/self\/fd\/1)$/
 /** A program often creates its log or the log's folder if it does not exist. */
 const LOG_PATH = /(?:\.log|(?:^|\/)logs?\/?)$/;
 
+const HANDLE_MEMBERS = `chmod() chown() getAsyncId() pull() pullSync() readableWebStream() readv()
+  truncate() utimes() writer() writev()`;
+
+/** The paths that this process has created. */
+const created = new Set<string>();
+
 /** Each has a synchronous form, a form with a callback, and a form with a promise. */
 const OPERATIONS: Record<string, (...args: never[]) => unknown> = {
   write: writeSync,
-  writeFile: (file: unknown, data: unknown) => void writeSync(file, data),
-  appendFile: (file: unknown, data: unknown) => void writeSync(file, data),
+  writeFile,
+  appendFile: writeFile,
   open,
-  ...{ close: ignore, fsync: ignore, fdatasync: ignore, mkdir: ignore, truncate: ignore },
-  ...{ unlink: ignore, rm: ignore },
-  ...{ read: refuseRead, readFile: refuseRead, readdir: refuseRead },
-  ...{ stat: findNoLog, access: findNoLog },
+  close: ignore,
+  fsync: ignore,
+  fdatasync: ignore,
+  truncate: ignore,
+  mkdir(path: unknown, options?: { recursive?: boolean }) {
+    if (!options?.recursive && exists(path)) throw createFileError('EEXIST', path);
+    created.add(String(path));
+  },
+  unlink: remove,
+  rm: (path: unknown, options?: { force?: boolean }) =>
+    options?.force ? void created.delete(String(path)) : remove(path),
+  read: refuseRead,
+  readFile: refuseRead,
+  readdir: refuseRead,
+  stat(path: unknown, options?: { throwIfNoEntry?: boolean }) {
+    if (exists(path)) refuseRead(path);
+    if (options?.throwIfNoEntry !== false) throw createFileError('ENOENT', path);
+  },
+  access(path: unknown) {
+    if (!exists(path)) throw createFileError('ENOENT', path);
+  },
 };
 
 export function createFiles(require: (name: string) => unknown): object {
@@ -37,7 +63,7 @@ export function createFiles(require: (name: string) => unknown): object {
     createWriteStream,
     createReadStream: (path: unknown, options?: { fd?: number }) =>
       STANDARD_INPUT.test(String(options?.fd ?? path)) ? withOptions(options) : refuseRead(path),
-    existsSync: (path: unknown) => (LOG_PATH.test(String(path)) ? false : refuseRead(path)),
+    existsSync: exists,
   };
   for (const [name, operation] of Object.entries(OPERATIONS)) {
     Reflect.set(fs, `${name}Sync`, operation);
@@ -51,6 +77,7 @@ export function createFiles(require: (name: string) => unknown): object {
       }
     });
   }
+  Reflect.set(Reflect.get(fs, 'write'), PROMISIFIED, toPromised(writeAndCount));
   defineLazily(fs, 'constants', () => adopt({ ...real.constants }));
   defineLazily(fs, 'promises', () => require('fs/promises'));
   return addStubs('fs', fs, real);
@@ -59,14 +86,18 @@ export function createFiles(require: (name: string) => unknown): object {
 export function createFilePromises(): object {
   const real = host.load('fs/promises');
   const entries = Object.entries(OPERATIONS).filter(([name]) => name in real);
-  const promises = Object.fromEntries(
-    entries.map(([name, operation]) => [
-      name,
-      async (...args: unknown[]) => Reflect.apply(operation, undefined, args),
-    ]),
-  );
-  promises['open'] = async (path, flags) => createHandle(open(path, flags));
+  const promises = Object.fromEntries(entries.map(([name, work]) => [name, toPromised(work)]));
+  promises['open'] = toPromised((path: unknown, flags: unknown) => createHandle(open(path, flags)));
+  defineLazily(promises, 'constants', () => adopt({ ...host.load('fs').constants }));
   return addStubs('fs.promises', promises, real);
+}
+
+/** Node works on another thread, so the promise settles in a later turn of the loop. */
+function toPromised(work: (...args: never[]) => unknown): Callback {
+  return async (...args) => {
+    await new Promise((resolve) => setImmediate(resolve));
+    return Reflect.apply(work, undefined, args);
+  };
 }
 
 function ignore(): void {}
@@ -76,15 +107,39 @@ function refuseRead(file: unknown): never {
   return refuse(STANDARD_INPUT.test(name) ? 'fs to read standard input' : `the file ${name}`);
 }
 
-function findNoLog(path: unknown): never {
-  if (!LOG_PATH.test(String(path))) refuseRead(path);
-  throw createError('ENOENT', `ENOENT: no such file or directory, stat '${String(path)}'`);
+/** A restarted node finds its log, so a program that recovers from it goes on to a refused read. */
+function exists(path: unknown): boolean {
+  if (created.has(String(path))) return true;
+  return LOG_PATH.test(String(path)) ? clock.startedAt > 0 : refuseRead(path);
+}
+
+function createFileError(code: 'ENOENT' | 'EEXIST', path: unknown): Error {
+  const reason = code === 'ENOENT' ? 'no such file or directory' : 'file already exists';
+  return Object.assign(createError(code, `${code}: ${reason}, '${String(path)}'`), { path });
+}
+
+function remove(path: unknown): void {
+  if (!exists(path)) throw createFileError('ENOENT', path);
+  created.delete(String(path));
 }
 
 function open(path: unknown, flags: unknown = 'r'): number {
   if (STANDARD_INPUT.test(String(path))) return 0;
-  if (typeof flags === 'string' ? flags.startsWith('r') : Number(flags) % 4 === 0) refuseRead(path);
+  // Nodes can use exclusive creation as a lock.
+  const { O_EXCL } = host.load('fs').constants;
+  const reads = typeof flags === 'string' ? /[rx]/.test(flags) : Number(flags) % 4 === 0;
+  if (reads || (Number(flags) & O_EXCL) !== 0) refuseRead(path);
+  created.add(String(path));
   return STANDARD_OUTPUT.test(String(path)) ? 1 : LOG_DESCRIPTOR;
+}
+
+function writeFile(file: unknown, data: unknown, options?: { flag?: string }): void {
+  open(file, options?.flag ?? 'w');
+  writeSync(file, data);
+}
+
+function writeAndCount(file: unknown, buffer: unknown, offset?: unknown, length?: unknown): object {
+  return { bytesWritten: writeSync(file, buffer, offset, length), buffer };
 }
 
 function writeSync(file: unknown, data: unknown, offset?: unknown, length?: unknown): number {
@@ -100,27 +155,48 @@ function withOptions(options: unknown): object {
   return encoding ? stdin.setEncoding(encoding) : stdin;
 }
 
-function createWriteStream(path: unknown, options?: { fd?: number }): object {
-  const stream = new Writable({
+function createWriteStream(path: unknown, options?: { fd?: number; flags?: string }): object {
+  if (options?.fd === undefined) open(path, options?.flags ?? 'w');
+  const stream = new (loadStreams().Writable)({
     decodeStrings: false,
-    write(chunk: unknown, _encoding: string, done: Done) {
-      writeSync(options?.fd ?? path, chunk);
+    write(chunk: unknown, _encoding, done) {
+      file.bytesWritten += writeSync(options?.fd ?? path, chunk);
       done();
     },
   });
-  setImmediate(() => (stream.emit('open', LOG_DESCRIPTOR), stream.emit('ready')));
   const close = (done?: unknown) => void (isFunction(done) ? stream.end(done) : stream.end());
-  return Object.assign(stream, { path, close });
+  const members = { path, fd: options?.fd ?? null, bytesWritten: 0, pending: true };
+  const file = Object.assign(stream, members, { close, destroySoon: close });
+  refuseMembers('fs.WriteStream', file, 'open() autoClose flags flush mode');
+  setImmediate(() => {
+    file.pending = false;
+    file.fd ??= LOG_DESCRIPTOR;
+    file.emit('open', LOG_DESCRIPTOR);
+    file.emit('ready');
+  });
+  return file;
 }
 
 function createHandle(fd: number): object {
-  const write = async (data: unknown) => ({ bytesWritten: writeSync(fd, data), buffer: data });
   const refuseHandle = () => refuseRead(fd === 0 ? 0 : 'that it opened');
-  const done = async () => {};
-  return {
-    ...{ fd, write, writeFile: write, appendFile: write, close: done, sync: done, datasync: done },
-    ...{ read: refuseHandle, readFile: refuseHandle, readLines: refuseHandle, stat: refuseHandle },
+  const append = toPromised((data: unknown) => void writeSync(fd, data));
+  const done = toPromised(ignore);
+  const handle = {
+    fd,
+    write: toPromised(writeAndCount.bind(undefined, fd)),
+    writeFile: append,
+    appendFile: append,
+    close: done,
+    [ASYNC_DISPOSE]: done,
+    sync: done,
+    datasync: done,
+    read: refuseHandle,
+    readFile: refuseHandle,
+    readLines: refuseHandle,
+    stat: refuseHandle,
     createReadStream: (options: unknown) => (fd === 0 ? withOptions(options) : refuseHandle()),
-    createWriteStream: () => createWriteStream(fd),
+    createWriteStream: () => createWriteStream(undefined, { fd }),
   };
+  refuseMembers('FileHandle', handle, HANDLE_MEMBERS);
+  return Object.setPrototypeOf(handle, new EventEmitter());
 }

@@ -1,33 +1,48 @@
-/** The modules that describe a machine: `node:os`, `node:path`, `node:url` and `performance`. */
-import { adopt, adoptMembers } from '../bridge/values.ts';
+/** The modules that describe a machine: `node:os`, `node:path` and `node:url`. */
+import { structuredClone } from '../bridge/clone.ts';
+import { adopt, adoptMembers, callHost } from '../bridge/values.ts';
+import { isObject } from '../errors.ts';
 import { host } from '../host.ts';
-import { clock, readMicrosSinceBoot, readUptimeMillis } from '../loop/clock.ts';
-import { addStubs, createStub, defineLazily } from '../stubs.ts';
+import { readMicrosSinceBoot } from '../loop/clock.ts';
+import { addStubs, defineLazily } from '../stubs.ts';
 
 const PATH_MEMBERS = `basename delimiter dirname extname format isAbsolute join normalize parse sep
   toNamespacedPath`;
 
 const URL_MEMBERS = 'URL URLSearchParams domainToASCII domainToUnicode format parse resolve';
 
-const PERFORMANCE_STUBS = `getEntries getEntriesByName getEntriesByType eventLoopUtilization
-  timerify`;
-
 export function createOs(): object {
   const real = host.load('os');
   const facts = {
-    ...{ platform: 'linux', type: 'Linux', arch: 'x64', machine: 'x86_64', release: '6.0.0' },
-    ...{ hostname: 'localhost', homedir: '/program', tmpdir: '/tmp', endianness: 'LE' },
-    ...{ availableParallelism: 1, totalmem: 2 ** 33, freemem: 2 ** 32, loadavg: [0, 0, 0] },
-    ...{ networkInterfaces: {}, cpus: [{ model: 'virtual', speed: 0, times: {} }] },
+    platform: 'linux',
+    type: 'Linux',
+    arch: 'x64',
+    machine: 'x86_64',
+    release: '6.0.0',
+    hostname: 'localhost',
+    homedir: '/program',
+    tmpdir: '/tmp',
+    endianness: 'LE',
+    availableParallelism: 1,
+    totalmem: 2 ** 33,
+    freemem: 2 ** 32,
+    loadavg: [0, 0, 0],
+    networkInterfaces: {},
+    cpus: [{ model: 'virtual', speed: 0, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }],
   };
   const os = {
-    ...Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, () => fact])),
+    ...Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, toGetter(fact)])),
     uptime: () => readMicrosSinceBoot() / 1e6,
     EOL: '\n',
     devNull: '/dev/null',
   };
   defineLazily(os, 'constants', () => JSON.parse(JSON.stringify(real.constants)));
   return addStubs('os', os, real);
+}
+
+/** Node's functions convert to their results, as in `${os.hostname}`. */
+function toGetter(fact: unknown): object {
+  return Object.assign(() => structuredClone(fact), { [Symbol.toPrimitive]: () => fact });
 }
 
 export function createPath(): object {
@@ -39,7 +54,9 @@ export function createPath(): object {
     relative: (from: string, to: string) => posix.relative(resolve(from), resolve(to)),
   });
   path['posix'] = path;
-  defineLazily(path, 'win32', () => adoptMembers(win32, PATH_MEMBERS.split(/\s+/)));
+  defineLazily(path, 'win32', () =>
+    addStubs('path.win32', adoptMembers(win32, PATH_MEMBERS.split(/\s+/)), win32),
+  );
   return addStubs('path', path, posix);
 }
 
@@ -47,35 +64,12 @@ export function createPath(): object {
 export function createUrl(): object {
   const real = host.load('url');
   const url = Object.assign(adoptMembers(real, URL_MEMBERS.split(' ')), {
-    fileURLToPath: (file: string) => decodeURIComponent(new (adopt(real.URL))(file).pathname),
+    fileURLToPath: (file: string | URL) =>
+      callHost(() => real.fileURLToPath(isObject(file) ? String(file) : file, { windows: false })),
     pathToFileURL(path: string) {
       const pathname = host.load('path').posix.resolve('/program', path).replaceAll('%', '%25');
       return Object.assign(new (adopt(real.URL))('file:///'), { pathname });
     },
   });
   return addStubs('url', url, real);
-}
-
-export function createPerformance(): object {
-  const marks = new Map<unknown, number>();
-  const stubs = PERFORMANCE_STUBS.split(/\s+/).map((key) => [
-    key,
-    createStub(`performance.${key}`),
-  ]);
-  return {
-    ...Object.fromEntries(stubs),
-    now: readUptimeMillis,
-    timeOrigin: clock.startedAtMillis,
-    mark(name: string) {
-      marks.set(name, readUptimeMillis());
-      return { name, entryType: 'mark', startTime: marks.get(name), duration: 0 };
-    },
-    measure(name: string, start?: string, end?: string) {
-      const startTime = marks.get(start) ?? 0;
-      const duration = (marks.get(end) ?? readUptimeMillis()) - startTime;
-      return { name, entryType: 'measure', startTime, duration };
-    },
-    clearMarks: (name?: string) => void (name === undefined ? marks.clear() : marks.delete(name)),
-    clearMeasures() {},
-  };
 }

@@ -1,41 +1,56 @@
 /** `node:readline` and `node:readline/promises`, for an input that is not a terminal. */
+import type { Readable, Writable } from 'node:stream';
 import { createDecoder, type Decoder } from '../bridge/buffer.ts';
 import { refuse } from '../ending.ts';
 import { createAbortError, createError, isFunction, type Callback } from '../errors.ts';
+import { checkSignal, onAbort, type AbortSignal } from '../events/abort.ts';
+import { iterateEvents } from '../events/awaited-events.ts';
+import { EventEmitter } from '../events/emitter.ts';
 import { host } from '../host.ts';
+import { clock } from '../loop/clock.ts';
 import { nextTick } from '../loop/tasks.ts';
-import { iterateEvents } from '../streams/awaited-events.ts';
-import { EventEmitter } from '../streams/emitter.ts';
-import { onAbort, type AbortSignal } from '../streams/event-target.ts';
-import type { Readable } from '../streams/readable.ts';
-import { lineReceivers } from '../streams/standard.ts';
-import type { Writable } from '../streams/writable.ts';
-import { addStubs, createStub, defineLazily } from '../stubs.ts';
+import { lineReceivers, stdin } from '../streams/standard.ts';
+import { addStubs, createStub, defineLazily, refuseMembers } from '../stubs.ts';
+import { DISPOSE, PROMISIFIED } from '../symbols.ts';
+
+const MIN_CRLF_MILLIS = 100;
+const TERMINAL_MEMBERS = `clearLine() getCursorPos() setupHistoryManager() escapeCodeTimeout history
+  historyIndex historyManager historySize isCompletionEnabled isFlushing removeHistoryDuplicates
+  tabSize columns`;
 
 export function createReadline(require: (name: string) => unknown): object {
   const createInterface = (...args: Arguments) => new Interface(...args);
+  refuseMembers('readline', Interface.prototype, TERMINAL_MEMBERS);
+  Object.defineProperty(Reflect.get(Interface.prototype, 'question'), PROMISIFIED, { value: ask });
   const readline = { Interface, createInterface };
   defineLazily(readline, 'promises', () => require('readline/promises'));
   return addStubs('readline', readline, host.load('readline'));
 }
 
-export function createReadlinePromises(): object {
+export function createReadlinePromises(require: (name: string) => unknown): object {
+  require('readline');
   class PromisesInterface extends Interface {
     override question(query: string, options?: Options): Promise<unknown> {
-      return new Promise((resolve, reject) => {
-        onAbort(options?.signal, () => reject(createAbortError(options?.signal?.reason)));
-        super.question(query, options ?? {}, resolve);
-      });
+      return ask.call(this, query, options);
     }
   }
   const createInterface = (...args: Arguments) => new PromisesInterface(...args);
   return { Interface: PromisesInterface, createInterface, Readline: createStub('Readline') };
 }
 
+function ask(this: Interface, query: string, options: Options = {}): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    checkSignal(options.signal);
+    onAbort(options.signal, () => reject(createAbortError(options.signal?.reason)));
+    Interface.prototype.question.call(this, query, options, resolve);
+  });
+}
+
 interface Options {
   readonly output?: Writable | undefined;
   readonly terminal?: boolean;
   readonly prompt?: string;
+  readonly crlfDelay?: number;
   readonly signal?: AbortSignal;
 }
 
@@ -45,10 +60,15 @@ class Interface extends EventEmitter {
   readonly input: Readable;
   readonly output: Writable | undefined;
   readonly terminal = false;
-  closed = false;
-  paused = false;
+  readonly crlfDelay: number;
+  readonly line = '';
+  declare closed: boolean | undefined;
+  declare paused: boolean | undefined;
   #prompt: string;
+  #query = '';
   #unfinished = '';
+  /** When a chunk last ended with a carriage return, whose line feed may follow. */
+  #returnedAt: number | undefined;
   #decoder: Decoder | undefined;
   #answer: Callback | undefined;
   #lines: AsyncIterator<unknown> | undefined;
@@ -56,9 +76,11 @@ class Interface extends EventEmitter {
   constructor(...[source, output]: Arguments) {
     super();
     const options: Options & { input: Readable } =
-      'input' in source ? source : { input: source, output };
+      source !== stdin && 'input' in source ? source : { input: Object(source), output };
     const { input } = options;
     if (options.terminal && options.output) refuse('readline with a terminal');
+    checkSignal(options.signal);
+    this.crlfDelay = Math.max(MIN_CRLF_MILLIS, options.crlfDelay ?? 0);
     this.input = input;
     this.output = options.output;
     this.#prompt = options.prompt ?? '> ';
@@ -69,7 +91,9 @@ class Interface extends EventEmitter {
       this.close();
     };
     lineReceivers.set(onData, (line) =>
-      this.#unfinished === '' ? this.#deliver(line) : this.#split(`${line}\n`),
+      this.#unfinished === '' && !line.includes('\r')
+        ? this.#deliver(line)
+        : this.#split(`${line}\n`),
     );
     input.on('data', onData).on('end', onEnd).on('error', onError);
     this.once('close', () => input.off('data', onData).off('end', onEnd).off('error', onError));
@@ -83,15 +107,16 @@ class Interface extends EventEmitter {
     const signal = isFunction(options) ? undefined : options?.signal;
     if (signal?.aborted) return undefined;
     onAbort(signal, () => this.#answer === answer && (this.#answer = undefined));
+    if (!this.#answer) this.#query = query;
     this.#answer ??= answer;
-    this.resume();
-    if (query !== '') this.output?.write(query);
+    this.prompt();
     return undefined;
   }
 
   prompt(): void {
     this.resume();
-    this.output?.write(this.#prompt);
+    const text = this.getPrompt();
+    if (text !== '') this.output?.write(text);
   }
 
   setPrompt(prompt: string): void {
@@ -99,7 +124,7 @@ class Interface extends EventEmitter {
   }
 
   getPrompt(): string {
-    return this.#prompt;
+    return this.#answer ? this.#query : this.#prompt;
   }
 
   write(chunk: string | Uint8Array): void {
@@ -129,14 +154,20 @@ class Interface extends EventEmitter {
     this.emit('close');
   }
 
+  [DISPOSE](): void {
+    this.close();
+  }
+
   [Symbol.asyncIterator](): AsyncIterator<unknown> {
     return (this.#lines ??= iterateEvents(this, 'line', { close: ['close'] }, ([line]) => line));
   }
 
   #split(chunk: string | Uint8Array): void {
-    const text =
-      typeof chunk === 'string' ? chunk : (this.#decoder ??= createDecoder()).write(chunk);
-    const lines = (this.#unfinished + text).split(/\r?\n|\r(?!$)/);
+    let text = typeof chunk === 'string' ? chunk : (this.#decoder ??= createDecoder()).write(chunk);
+    const waited = clock.now - (this.#returnedAt ?? NaN);
+    if (waited <= this.crlfDelay * 1000) text = text.replace(/^\n/, '');
+    this.#returnedAt = text.endsWith('\r') ? clock.now : undefined;
+    const lines = (this.#unfinished + text).split(/\r\n?|\n/);
     this.#unfinished = lines.pop() ?? '';
     for (const line of lines) this.#deliver(line);
   }

@@ -4,17 +4,20 @@ import { adoptMembers } from '../bridge/values.ts';
 import { refuse } from '../ending.ts';
 import { createError, type Callback } from '../errors.ts';
 import { host } from '../host.ts';
+import { loadStreams } from '../streams/library.ts';
 import { addStubs, createStub, defineLazily, inheritStubs } from '../stubs.ts';
+import { createAssert } from './assert.ts';
 import { createAsyncHooks } from './async-context.ts';
 import { createGlobalConsole } from './console.ts';
 import { createCrypto } from './crypto.ts';
+import { createEvents } from './events.ts';
 import { createFilePromises, createFiles } from './files.ts';
-import { createOs, createPath, createPerformance, createUrl } from './machine.ts';
+import { createOs, createPath, createUrl } from './machine.ts';
+import { createPerformance } from './performance.ts';
 import { createProcess } from './process.ts';
 import { createReadline, createReadlinePromises } from './readline.ts';
-import { createEvents, createStreams } from './streams.ts';
 import { createTimerPromises, TIMER_FUNCTIONS } from './timers.ts';
-import { createAssert, createUtil } from './utilities.ts';
+import { createUtil } from './utilities.ts';
 
 const FACTORIES: Readonly<Record<string, () => object>> = {
   assert: createAssert,
@@ -23,8 +26,18 @@ const FACTORIES: Readonly<Record<string, () => object>> = {
   buffer: () =>
     borrow('buffer', /^(?:atob|btoa|isUtf8|isAscii|constants|kMaxLength|kStringMaxLength)$/, {
       Buffer: getBuffer(),
+      INSPECT_MAX_BYTES: 50,
     }),
-  cluster: () => inheritStubs('cluster', { isPrimary: true, isMaster: true, isWorker: false }),
+  cluster: () =>
+    inheritStubs('cluster', {
+      isPrimary: true,
+      isMaster: true,
+      isWorker: false,
+      worker: undefined,
+      SCHED_NONE: 1,
+      SCHED_RR: 2,
+      schedulingPolicy: 2,
+    }),
   console: createGlobalConsole,
   crypto: createCrypto,
   diagnostics_channel: createDiagnostics,
@@ -39,14 +52,14 @@ const FACTORIES: Readonly<Record<string, () => object>> = {
   process: () => createProcess(require),
   querystring: () => borrow('querystring', /./),
   readline: () => createReadline(require),
-  'readline/promises': createReadlinePromises,
-  stream: createStreams,
+  'readline/promises': () => createReadlinePromises(require),
+  stream: loadStreams,
   'stream/promises': () => readMember('stream', 'promises'),
   string_decoder: () => borrow('string_decoder', /./),
   timers() {
     const timers = { ...TIMER_FUNCTIONS };
     defineLazily(timers, 'promises', () => require('timers/promises'));
-    return timers;
+    return addStubs('timers', timers, host.load('timers'));
   },
   'timers/promises': createTimerPromises,
   tty: () => inheritStubs('tty', { isatty: () => false }),
@@ -54,7 +67,15 @@ const FACTORIES: Readonly<Record<string, () => object>> = {
   util: createUtil,
   'util/types': () => readMember('util', 'types'),
   worker_threads: () =>
-    inheritStubs('worker_threads', { isMainThread: true, parentPort: null, threadId: 0 }),
+    inheritStubs('worker_threads', {
+      isMainThread: true,
+      isInternalThread: false,
+      parentPort: null,
+      workerData: null,
+      threadId: 0,
+      threadName: '',
+      SHARE_ENV: Symbol.for('nodejs.worker_threads.SHARE_ENV'),
+    }),
   zlib: () => borrow('zlib', /Sync$|^crc32$|^constants$/),
 };
 
@@ -76,7 +97,12 @@ export function require(specifier: string): object {
   return module;
 }
 
-Object.assign(require, { main: mainModule, cache: {}, resolve: createStub('require.resolve') });
+Object.assign(require, {
+  main: mainModule,
+  cache: {},
+  extensions: {},
+  resolve: createStub('require.resolve'),
+});
 
 export function readMember(name: string, key: string): object {
   return Reflect.get(require(name), key);

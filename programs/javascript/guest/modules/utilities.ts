@@ -1,26 +1,32 @@
-/** `node:util` and `node:assert`. The host does all that needs no promise and no tick. */
-import { adopt, adoptMembers, AssertionError, callHost } from '../bridge/values.ts';
-import { checkFunction, isFunction, type Callback } from '../errors.ts';
+/** `node:util`. The host does all that needs no promise and no tick. */
+import { adoptMembers, callHost } from '../bridge/values.ts';
+import { checkFunction, checkOptions, createError, createTypeError } from '../errors.ts';
+import type { Callback } from '../errors.ts';
 import { host } from '../host.ts';
 import { nextTick } from '../loop/tasks.ts';
 import { addStubs, defineLazily } from '../stubs.ts';
-import { format } from './console.ts';
-import { PROMISIFIED } from './timers.ts';
+import { PROMISIFIED } from '../symbols.ts';
+import { format, inspectDefaults } from './console.ts';
 
 const HOST_UTILITIES = `formatWithOptions isDeepStrictEqual types TextEncoder TextDecoder isArray
   stripVTControlCharacters toUSVString getSystemErrorName`;
-
-const COMPARISONS = `equal notEqual strictEqual notStrictEqual deepEqual notDeepEqual match
-  deepStrictEqual notDeepStrictEqual partialDeepStrictEqual doesNotMatch`;
 
 export function createUtil(): object {
   const real = host.load('util');
   const debuglog = () => Object.assign(() => {}, { enabled: false });
   const util = Object.assign(adoptMembers(real, HOST_UTILITIES.split(/\s+/)), {
-    ...{ format, callbackify, inherits, debuglog, debug: debuglog },
+    format,
+    callbackify,
+    inherits,
+    debuglog,
+    debug: debuglog,
     promisify: Object.assign(promisify, { custom: PROMISIFIED }),
-    deprecate: (callback: unknown) => callback,
-    styleText: (_style: unknown, text: string) => text,
+    deprecate,
+    getCallSites,
+    styleText: (style: 'red', text: string, options?: { validateStream?: boolean }) => {
+      const styled = callHost(() => real.styleText(style, text, { validateStream: false }));
+      return options?.validateStream === false ? styled : text;
+    },
     parseArgs: (config?: object) =>
       callHost(() => real.parseArgs({ args: [...host.args], ...config })),
   });
@@ -28,90 +34,95 @@ export function createUtil(): object {
   return addStubs('util', util, real);
 }
 
-export function createAssert(): object {
-  const real = host.load('assert');
-  const strict = createAssertions(real.strict);
-  const loose = createAssertions(real);
-  return addStubs(
-    'assert',
-    Object.assign(loose, { strict: Object.assign(strict, { strict }) }),
-    real,
-  );
-}
-
 /** The program gets its own default options, because the host's are shared. */
 function createInspect(): object {
   const real = host.load('util').inspect;
-  const inspect = (value: unknown, options?: unknown, depth?: number | null): string => {
+  const inspect = (value: unknown, options?: unknown, depth?: number | null, colors?: boolean) => {
     const given = typeof options === 'object' ? options : { showHidden: Boolean(options) };
-    const all = { ...inspect.defaultOptions, ...given, ...(depth === undefined ? {} : { depth }) };
-    return callHost(() => real(value, all));
+    const all = { ...inspectDefaults, ...given, ...(depth === undefined ? {} : { depth }) };
+    return callHost(() => real(value, colors === undefined ? all : { ...all, colors }));
   };
-  inspect.defaultOptions = {};
+  Object.assign(inspectDefaults, real.defaultOptions);
+  Object.defineProperty(inspect, 'defaultOptions', {
+    get: () => inspectDefaults,
+    set(options) {
+      checkOptions(options);
+      Object.assign(inspectDefaults, options);
+    },
+  });
   return Object.assign(inspect, adoptMembers(real, ['custom', 'colors', 'styles']));
 }
 
 function promisify(original: unknown): unknown {
   checkFunction(original, 'original');
-  return (
-    Reflect.get(original, PROMISIFIED) ??
-    function (this: unknown, ...args: unknown[]) {
-      return new Promise((resolve, reject) => {
-        const done: Callback = (error, value) => (error ? reject(error) : resolve(value));
-        original.call(this, ...args, done);
-      });
-    }
-  );
+  const custom: unknown = Reflect.get(original, PROMISIFIED);
+  if (custom) {
+    checkFunction(custom, 'util.promisify.custom');
+    return Object.defineProperty(custom, PROMISIFIED, { value: custom, configurable: true });
+  }
+  const promisified = function (this: unknown, ...args: unknown[]) {
+    return new Promise((resolve, reject) => {
+      const done: Callback = (error, value) => (error ? reject(error) : resolve(value));
+      original.call(this, ...args, done);
+    });
+  };
+  Object.setPrototypeOf(promisified, Object.getPrototypeOf(original));
+  Object.defineProperty(promisified, PROMISIFIED, { value: promisified, configurable: true });
+  return Object.defineProperties(promisified, Object.getOwnPropertyDescriptors(original));
 }
 
 function callbackify(original: (...args: unknown[]) => Promise<unknown>): Callback {
-  return function (this: unknown, ...args) {
-    const done = args.pop();
-    checkFunction(done, 'callback');
+  checkFunction(original, 'original');
+  function callbackified(this: unknown, ...args: unknown[]): void {
+    const last = args.pop();
+    checkFunction(last, 'last argument');
+    const done = last.bind(this);
     original.apply(this, args).then(
       (value) => nextTick(done, null, value),
-      (error: unknown) =>
-        nextTick(done, error || new Error('Promise was rejected with falsy value')),
+      (reason: unknown) => nextTick(done, reason || createFalsyError(reason)),
     );
-  };
+  }
+  return Object.defineProperties(callbackified, {
+    ...Object.getOwnPropertyDescriptors(original),
+    name: { value: `${original.name}Callbackified` },
+    length: { value: original.length + 1 },
+  });
 }
 
-function inherits(child: Callback, parent: Callback): void {
+function createFalsyError(reason: unknown): Error {
+  const error = createError('ERR_FALSY_VALUE_REJECTION', 'Promise was rejected with falsy value');
+  return Object.assign(error, { reason });
+}
+
+function deprecate(original: Callback, message: string, code?: string): Callback {
+  let hasWarned = false;
+  const warn = () => {
+    if (!hasWarned) process.emitWarning(message, 'DeprecationWarning', code);
+    hasWarned = true;
+  };
+  return new Proxy(original, {
+    apply: (...args) => (warn(), Reflect.apply(...args)),
+    construct: (...args) => (warn(), Reflect.construct(...args)),
+  });
+}
+
+/** Loggers such as Pino call it wherever it exists. */
+function getCallSites(frameCount = 10): object[] {
+  const stack = new Error().stack ?? '';
+  const frames = [...stack.matchAll(/^ {4}at (?:(.*?) \()?(.+):(\d+):(\d+)\)?$/gm)];
+  return frames.slice(0, frameCount).map(([, functionName = '', file, line, column]) => ({
+    functionName,
+    scriptId: '0',
+    scriptName: `/program/${file}`,
+    lineNumber: Number(line),
+    column: Number(column),
+    columnNumber: Number(column),
+  }));
+}
+
+function inherits(child: Callback, parent: Callback | undefined): void {
+  if (parent?.prototype === undefined)
+    throw createTypeError('superCtor', 'of type function', parent);
   Object.defineProperty(child, 'super_', { value: parent, writable: true, configurable: true });
   Object.setPrototypeOf(child.prototype, parent.prototype);
-}
-
-function createAssertions(real: object): object {
-  const call = (name: string, ...args: unknown[]) => adopt(Reflect.get(real, name))(...args);
-  // The host's `ok` would read the calling file to quote the expression.
-  const ok = (value: unknown, message?: string | Error) => {
-    if (value) return;
-    if (message instanceof Error) throw message;
-    const details = { actual: value, expected: true, operator: '==' };
-    const text = message ?? 'The expression evaluated to a falsy value';
-    throw new AssertionError({ message: text, ...details });
-  };
-  const settle =
-    (name: string) =>
-    async (work: unknown, ...args: unknown[]) => {
-      const [outcome] = await Promise.allSettled([isFunction(work) ? work() : work]);
-      const replay = () => {
-        if (outcome.status === 'rejected') throw outcome.reason;
-      };
-      call(name, replay, ...args);
-    };
-  const forward =
-    (name: string) =>
-    (...args: unknown[]) => {
-      try {
-        call(name, ...args);
-      } catch (error) {
-        throw args[2] instanceof Error ? args[2] : error;
-      }
-    };
-  const names = [...COMPARISONS.split(/\s+/), 'throws', 'doesNotThrow', 'ifError'];
-  return Object.assign(ok, Object.fromEntries(names.map((name) => [name, forward(name)])), {
-    ...{ ok, AssertionError, rejects: settle('throws'), doesNotReject: settle('doesNotThrow') },
-    fail: (message?: string | Error) => ok(false, message ?? 'Failed'),
-  });
 }

@@ -1,7 +1,9 @@
 /** `events.once` and `events.on`, which turn events into promises of this realm. */
-import { createAbortError } from '../errors.ts';
+import { refuse } from '../ending.ts';
+import { checkOptions, createAbortError, createTypeError, isFunction } from '../errors.ts';
+import { checkSignal, onAbort, type AbortSignal } from './abort.ts';
 import type { EventEmitter } from './emitter.ts';
-import { EventTarget, onAbort, type AbortSignal } from './event-target.ts';
+import { EventTarget } from './event-target.ts';
 
 type Source = EventEmitter | EventTarget;
 
@@ -21,6 +23,8 @@ export async function once(source: Source, name: string, options?: Options): Pro
 }
 
 export function on(source: Source, name: string, options?: Options): AsyncIterable<unknown> {
+  if (Object.keys(options ?? {}).some((key) => /^(?:high|low)Water/.test(key)))
+    refuse('events.on with a watermark');
   return iterateEvents(source, name, options, (args) => args);
 }
 
@@ -41,6 +45,12 @@ export function iterateEvents(
     for (const reader of readers.splice(0)) reader.resolve({ value: undefined, done: true });
     return Promise.resolve({ value: undefined, done: true } as const);
   };
+  const onError = (error: unknown) => {
+    const reader = readers.shift();
+    if (reader) reader.reject(error);
+    else errors.push(error);
+    void close();
+  };
   const stops = [
     subscribe(source, name, options, {
       onEvent(args) {
@@ -48,26 +58,24 @@ export function iterateEvents(
         if (reader) reader.resolve({ value: select(args), done: false });
         else unread.push(select(args));
       },
-      onError(error) {
-        const reader = readers.shift();
-        if (reader) reader.reject(error);
-        else errors.push(error);
-        void close();
-      },
+      onError,
     }),
     ...(options?.close ?? []).map((closing) => listen(source, closing, close)),
   ];
-  return {
+  const iterator: AsyncIterator<unknown> = {
     next() {
       if (unread.length > 0) return Promise.resolve({ value: unread.shift(), done: false });
       if (errors.length > 0) return Promise.reject(errors.pop());
       return isDone ? close() : new Promise((resolve, reject) => readers.push({ resolve, reject }));
     },
     return: close,
-    [Symbol.asyncIterator]() {
-      return this;
-    },
+    throw: async (error) => (onError(error), close()),
   };
+  return Object.setPrototypeOf(iterator, getAsyncIteratorPrototype());
+}
+
+function getAsyncIteratorPrototype(): object {
+  return Object.getPrototypeOf(Object.getPrototypeOf(async function* () {}).prototype);
 }
 
 interface Subscriber {
@@ -76,7 +84,9 @@ interface Subscriber {
 }
 
 function subscribe(source: Source, name: string, options: Options | undefined, to: Subscriber) {
+  if (options !== undefined) checkOptions(options);
   const signal = options?.signal;
+  checkSignal(signal);
   if (signal?.aborted) throw createAbortError(signal.reason);
   const stops = [
     listen(source, name, (...args) => to.onEvent(args)),
@@ -92,6 +102,8 @@ function listen(source: Source, name: string, listener: (...args: unknown[]) => 
     source.addEventListener(name, listener);
     return () => source.removeEventListener(name, listener);
   }
+  if (!isFunction(Object(source).on))
+    throw createTypeError('emitter', 'an instance of EventEmitter', source);
   source.on(name, listener);
   return () => void source.removeListener(name, listener);
 }
