@@ -119,13 +119,61 @@ describe('a JavaScript process', () => {
     ['((m) => (m.__esModule ? m : { ...m }))(require("net")).connect()', 'net.connect'],
     ['fs.readFileSync("data.json")', 'the file data.json'],
     ['fs.readSync(0)', 'fs to read standard input'],
+    ['fs.openSync("leader.lock", "wx")', 'the file leader.lock'],
+    ['fs.mkdirSync("lock")', 'the file lock'],
+    ['fs.writeFileSync("a.log", ""); fs.statSync("a.log")', 'the file a.log'],
     ['process.chdir("a")', 'process.chdir'],
+    ['process.stdin.bytesRead', 'process.stdin.bytesRead'],
+    ['structuredClone(0, { transfer: [new ArrayBuffer(1)] })', 'structuredClone with transfer'],
     ['require(String("./b"))', expect.stringContaining('computed at run time (./b)')],
   ])('has no verdict on %s, even if it catches the error', async (use, text) => {
     const { end } = await runSources({
       'main.mjs': `import * as net from 'net'; import fs from 'fs';\ntry { ${use}; } catch {}`,
     });
     expect(end).toEqual({ kind: 'unsupported', text, location: expect.stringMatching(/mjs:2$/) });
+  });
+
+  it('has no verdict on a rejected subclass of Promise that nothing awaits', async () => {
+    const source = 'class Call extends Promise {}; const call = Call.reject(1);';
+    expect((await runSources(source)).end?.kind).toBe('unsupported');
+    const handled = await runSources(`${source} call.catch(() => {});`);
+    expect(handled.end?.text).toBe('exited with code 0');
+  });
+
+  it('has no verdict on a rejection that a listener may see handled later', async () => {
+    const { end } = await runSources('process.on("rejectionHandled", () => {}); Promise.reject();');
+    expect(end).toMatchObject({ kind: 'unsupported', text: 'the event rejectionHandled' });
+  });
+
+  it('has no verdict on a restarted node that recovers from its log', async () => {
+    const source = `const fs = require('fs');
+      if (fs.existsSync('wal.log')) fs.readFileSync('wal.log');
+      process.stdin.resume();`;
+    const runtime = createJavaScriptRuntime(await compile(writeProgram(source)), []);
+    const startAt = (micros: number) =>
+      runtime.enter(() => {
+        const node = runtime.spawn({ node: 'n0', seed: 1, output: new ProcessOutput() });
+        node.step('', micros, micros);
+        return node.end?.text;
+      });
+    expect([startAt(0), startAt(5000)]).toEqual([undefined, 'the file wal.log']);
+  });
+
+  it('has the APIs of newer versions, and the same defaults, on every host', async () => {
+    const { stdout } = await runSources(`
+      const { AsyncLocalStorage } = require('async_hooks');
+      const storage = new AsyncLocalStorage({ defaultValue: 1, name: 'a' });
+      console.log(storage.getStore(), storage.run(2, () => storage.getStore()), storage.name);
+      console.log(process.version, navigator.userAgent);
+      console.log(require('stream').getDefaultHighWaterMark());
+      console.log(require('util').getCallSites(1).map((one) => one.lineNumber));`);
+    expect(stdout).toEqual(['1 2 a', 'v20.19.0 Node.js/20', '65536', '[ 7 ]']);
+  });
+
+  it('gets a long line in several chunks, as from a pipe', async () => {
+    const source = `process.stdin.on('data', (chunk) => console.log(chunk.length));`;
+    const { stdout } = await runSources(source, { lines: ['a', 'b'.repeat(70_000)] });
+    expect(stdout).toEqual(['2', '65536', '4465']);
   });
 
   it('stops at a flood', async () => {

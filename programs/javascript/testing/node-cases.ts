@@ -28,6 +28,38 @@ export const NODE_CASES: Readonly<Record<string, Sources>> = {
     process.on('exit', (code) => log('exit', code));
     process.exitCode = 4;`,
 
+  'timers that are due together, and an interval that sets a timer': `
+    const log = console.log;
+    setImmediate(log, 'immediate');
+    setTimeout(() => (log('first'), setImmediate(log, 'immediate of first')), 1);
+    setTimeout(log, 1, 'second');
+    for (const start = Date.now(); Date.now() < start + 5; );
+    process.once('beforeExit', () => {
+      let count = 0;
+      const interval = setInterval(() => {
+        log('interval', Date.now() > 0);
+        setTimeout(log, 3, 'timeout');
+        if (++count === 3) clearInterval(interval);
+      }, 3);
+      process.once('beforeExit', () => setImmediate(log, 'unreferenced').unref());
+    });`,
+
+  'a timer in a message': `
+    const message = { retry: setTimeout(() => {}, 1) };
+    console.log(JSON.stringify({ ...message, retry: undefined }));
+    console.log(JSON.stringify(message));`,
+
+  'standard input that becomes a full stream after its first line': `
+    let text = '';
+    process.stdout.on('error', console.log);
+    process.stdin.once('close', () => console.error('closed'));
+    process.stdin.setEncoding('utf8').on('data', function read(chunk) {
+      if (text === '') console.log(this.listenerCount('data'), this.readableEncoding);
+      if (!(text += chunk).endsWith('last\\n')) return;
+      console.log(text, process.stdout.listeners('error').includes(console.log));
+      this.off('data', read).pause();
+    });`,
+
   'a module with a top-level await': {
     'main.mjs': `#!/usr/bin/env node
       import { fileURLToPath, pathToFileURL } from 'node:url';

@@ -1,4 +1,5 @@
-/** Writes a small program to a temporary folder, and runs it as one process in virtual time. */
+/** Writes a small program to a temporary folder, and runs it in virtual time or in real Node. */
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -47,6 +48,14 @@ export async function compile(path: string): Promise<JavaScriptProgram> {
 
 export async function runSources(sources: Sources, options?: Options): Promise<Outcome> {
   return runProgram(await compile(writeProgram(sources)), options);
+}
+
+export function runInRealNode(path: string, lines: readonly string[]): SpawnSyncReturns<string> {
+  return spawnSync(process.execPath, [path], {
+    input: lines.map((line) => `${line}\n`).join(''),
+    encoding: 'utf8',
+    env: { TZ: 'UTC', LC_ALL: 'en_US.UTF-8' },
+  });
 }
 
 /** Passes the lines, and then fires the timers. */
