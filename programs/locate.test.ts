@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { locateProgram } from './locate.ts';
+import { loadProgram } from './program.ts';
 import { createFolder } from './real-time/testing/folder.ts';
 
 const IS_WINDOWS = process.platform === 'win32';
@@ -51,6 +52,11 @@ describe('locating a program', () => {
     [{ 'package.json': '{"main":"dist/a.js"}' }, '', /names dist\/a\.js, which is missing/],
   ])('says what to do about %j and “%s”', (files, bin, error) => {
     expect(locateProgram(join(createFolder(files), bin)).error).toMatch(error);
+  });
+
+  it.each([true, false])('refuses a blank file, with real time %s', async (isRealTime) => {
+    const bin = join(createFolder({ 'a.js': '\ufeff\n' }), 'a.js');
+    expect((await loadProgram(bin, isRealTime)).error).toContain('This file is empty.');
   });
 
   it('refuses a URL', () => {

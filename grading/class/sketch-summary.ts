@@ -85,7 +85,7 @@ function countMisses(answered: readonly SketchMark[]): Omit<MissedCell, 'questio
       misses.set(cell.id, { ...cell, students: (misses.get(cell.id)?.students ?? 0) + 1 });
     }
     return [...misses.values()].map(({ id: cell, name, right, students }) => {
-      const link = writeSketchLink({ cell, text });
+      const link = writeSketchLink({ cell, text, reading: alike[0]?.reading });
       return { cell, name, right, students, of: alike.length, link };
     });
   });

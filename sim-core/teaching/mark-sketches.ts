@@ -8,12 +8,14 @@
  */
 import { formatAnswer, formatSet } from '../sketches/answer-key.ts';
 import { findFormerKey } from '../sketches/former-reading.ts';
+import type { ReadingStamp } from '../sketches/link.ts';
 import { markByEither, markReplies, type MarkedCell, type MarkedSketch } from '../sketches/mark.ts';
 import type { SketchAnswer } from './answer.ts';
 import type { SketchStep } from './pack.ts';
 import { generateSet, poseSketch } from './sketch-texts.ts';
 
-export interface SketchMark {
+/** It has the step's stamp if its text is the step's. */
+export interface SketchMark extends ReadingStamp {
   readonly text: string;
   /** The numbers of right cells and of all cells. Both are 0 if the text is refused. */
   readonly right: number;
@@ -45,6 +47,7 @@ export type SketchMarker = (answers: readonly (SketchAnswer | null)[]) => Sketch
 export function createSketchMarker(step: SketchStep): SketchMarker {
   const expected =
     'rows' in step ? [step.rows] : (step.generate.texts ?? generateSet(step.generate).texts);
+  const stamp = 'rows' in step && step.reading ? { reading: step.reading } : {};
   const keys = new Map<string, ReturnType<typeof poseSketch>>();
   const pose = (text: string) => {
     const posed = keys.get(text) ?? poseSketch(text);
@@ -71,7 +74,7 @@ export function createSketchMarker(step: SketchStep): SketchMarker {
       if (isChanged && isRepeated(given, expected, index)) return refuse('repeated');
       const formerKey = answer.reading ? null : posed.value.formerKey;
       const mark = toMark(text, markByEither(key, formerKey, replies), difference);
-      return formerKey ? { ...mark, isCorrected: true } : mark;
+      return { ...mark, ...(!isChanged && stamp), ...(formerKey && { isCorrected: true }) };
     });
   };
 }

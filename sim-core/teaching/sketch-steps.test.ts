@@ -24,6 +24,14 @@ describe('a pack', () => {
     expect(steps.map(({ rows }) => rows)).toEqual([ROWS, ROWS]);
   });
 
+  it('refuses a new sketch whose answer depends on tabs, and keeps one from 0.4.0', () => {
+    const step = { sketch: 'a', rows: 'A: |----Wx1----|\nB:\t\t|-Rx0-|' };
+    expect(read(step).value.pack.steps).toEqual([step]);
+    expect(read({ ...step, reading: 2 }).error).toContain('Replace the tabs with spaces.');
+    const spaced = { ...step, rows: '甲: |--Wx1--|', reading: 2 };
+    expect(read(spaced).value).toMatchObject({ pack: { steps: [spaced] }, notices: [] });
+  });
+
   it('gets the texts of a set from consecutive seeds, and keeps those that it has', () => {
     const kept = { sketch: 'kept', generate: { ...SET, texts: [ROWS, OTHER] } };
     const texts = [24, 25].map((seed) => generateSketch({ ...SET, seed }));

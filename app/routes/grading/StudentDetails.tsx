@@ -65,7 +65,9 @@ function Sketches({ sketches }: { readonly sketches: SketchMarks }) {
         {`Sketch ${index + 1}: ${describeCells(sketch)}. `}
         {sketch?.difference && 'The text is not the course’s. '}
         {sketch && (
-          <NewTabLink link={writeSketchLink({ text: sketch.text })}>See the sketch</NewTabLink>
+          <NewTabLink link={writeSketchLink({ text: sketch.text, reading: sketch.reading })}>
+            See the sketch
+          </NewTabLink>
         )}
       </p>
       {sketch && sketch.wrong.length > 0 && (

@@ -13,6 +13,7 @@ const BLANK = 'C1: |--Wx1--|\nC2:           |--Rx?--|';
 
 it.each([
   'P: a b c\nQ: d e',
+  'गीता: कि खी\nमोहन: गु घे',
   'Client: start ask>request wait done<reply\nServer: boot got<request answer>reply',
   'Client: start send(request)\nServer: boot recv(request) stop',
   'P: a b\nQ: c d\na->d',

@@ -78,6 +78,7 @@ function testLogs(rows: readonly Row[]): boolean[] {
 
 /** A label such as `a`, `e12` or `b'`, a cut, or an event with a message. `List<T>` is none. */
 const EVENT = /^(?:\p{L}[\p{M}\p{N}_.]*'*|[|*•●]\w{0,2}|(?=.*[<>→←])[\w<>→←-]+(?<!<\w*>))$/u;
+const LABEL = /^\p{L}\p{M}*\d*(?![\p{L}\p{M}\p{N}_])/u;
 const SEND = /[\w\s][>→]\s?(\p{L}\w*)/gu;
 const RECEIPT = /[<←]\s?(\p{L}\w*)(?![\w/]|>(?!\w))/gu;
 
@@ -102,7 +103,7 @@ function testDiagram(all: readonly Row[]): boolean[] {
     const events = own.filter((word) => EVENT.test(word.text));
     const isShort = own.length > 0 && 3 * events.length >= 2 * own.length;
     // A log may say `INFO: client->server`.
-    const hasLabel = SHORT_NAME.test(name) || own.some((word) => /^\p{L}\d*\b/u.test(word.text));
+    const hasLabel = SHORT_NAME.test(name) || own.some((word) => LABEL.test(word.text));
     return /^\p{L}/u.test(name) && isShort && hasLabel;
   });
 }
