@@ -113,7 +113,7 @@ const REJECTIONS: readonly (readonly [string, RegExp])[] = [
   ['judge - -', /^- is given twice, but standard input can be read only once\.$/],
   [
     'judge -',
-    /^In standard input: Line 1, column 1: a value was expected, but the input ends here/,
+    /^In standard input: This file is empty/,
   ],
   ['judge --jsn -', /^Unknown option --jsn\. Did you mean --json, .*\? Run “lightcone help judge”/],
   ['serve page', /^“serve” takes only options/],

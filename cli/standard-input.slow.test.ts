@@ -27,7 +27,7 @@ test('diff reads a run file in UTF-16, with numbers as text', () => {
 });
 
 test.each([
-  ['', /^In standard input: The input is empty/],
+  ['', /^In standard input: This file is empty/],
   [`${LINK}\n${LINK}\n`, /^In standard input: The input has several lines/],
 ])('replay rejects %j', (input, error) => {
   const { status, stderr } = lightcone(input, 'replay', '-');
