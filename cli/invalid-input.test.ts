@@ -111,10 +111,7 @@ const REJECTIONS: readonly (readonly [string, RegExp])[] = [
   ['judge --initial {"x":} -', /^In --initial: Line 1, column 6: a value was expected\.$/],
   ['judge --initial seven -', /^In --initial: Line 1, column 1: “seven” should be in double/],
   ['judge - -', /^- is given twice, but standard input can be read only once\.$/],
-  [
-    'judge -',
-    /^In standard input: This file is empty/,
-  ],
+  ['judge -', /^In standard input: This file is empty/],
   ['judge --jsn -', /^Unknown option --jsn\. Did you mean --json, .*\? Run “lightcone help judge”/],
   ['serve page', /^“serve” takes only options/],
   ['serve --port 65536', /^--port should be a whole number from 1 to 65535, not 65536\.$/],

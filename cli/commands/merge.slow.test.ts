@@ -64,7 +64,7 @@ describe('merge rejects', () => {
   });
 
   test.each([
-    ['The file is truncated.', ''],
+    ['This file is empty.', ''],
     ['The file is truncated.', TWO.slice(0, 5)],
     ['The file is truncated.', TWO.slice(0, -1)],
     ['The file is not a shard.', 'null'],

@@ -109,7 +109,6 @@ function readPiped(): Result<LinkArgument> {
 
 /** A run file begins with a bracket or a comment. */
 function parsePiped(text: string): Result<LinkArgument> {
-  if (text === '') return err('The input is empty. Pipe in a link or a run file.');
   const where = /^(?:[{[]|\/[/*])/.test(text) ? 'file' : 'link';
   const link = where === 'link' ? parseLink(text) : readRunFile(text);
   const isWrappedLink = link.ok && repairLink(text).split('#').length === 2;
