@@ -11,7 +11,7 @@ import { indexArcs, SERIAL, SNAPSHOTS, toArcs, type Arc, type Layout } from './a
 import type { Edge } from './graph.ts';
 import { CYCLE_LEVELS, type CycleType } from './levels.ts';
 import { findShortestCycle } from './shortest-cycle.ts';
-import type { Cycle, CycleAnomaly, Dependency, Transaction } from './transaction.ts';
+import type { Cycle, CycleAnomaly, Transaction } from './transaction.ts';
 
 /** @param isNamed true for a cycle that has been reported under another name */
 export function findCycles(
@@ -22,7 +22,7 @@ export function findCycles(
   const edges = keepCyclic(all, SERIAL)
     .map(({ edge }) => edge!)
     .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
-  const writes = edges.filter(({ kind }) => kind === 'ww');
+  const writes = edges.filter(({ kind }) => kind === 'ww' || kind === 'process');
   const isCertain = ({ from, to }: Edge) => from?.by.outcome === 'ok' && to?.by.outcome === 'ok';
   const flows = edges.filter(({ kind }) => kind !== 'rw');
   const split = keepCyclic(edges, SNAPSHOTS);
@@ -45,9 +45,10 @@ export function findCycles(
     const type = classify(cycle);
     // If a transaction with an unknown outcome aborted, the anomaly is an aborted read.
     const isDoubtful = type === 'G0' && cycle.some(({ from }) => from.by.outcome !== 'ok');
-    const isKnown = found.some((one) => one.type === type || hasSameMembers(one.cycle, cycle));
+    const name = hasProcessOrder(cycle) ? (`${type}-process` as const) : type;
+    const isKnown = found.some((one) => one.type === name || hasSameMembers(one.cycle, cycle));
     if (!isKnown && !isNamed?.(cycle))
-      found.push({ type, level: CYCLE_LEVELS[isDoubtful ? 'G1c' : type], cycle });
+      found.push({ type: name, level: CYCLE_LEVELS[isDoubtful ? 'G1c' : type], cycle });
   }
   return found;
 }
@@ -90,7 +91,11 @@ function findEarliestEnds(transactions: readonly Transaction[], arcs: readonly A
   return ends;
 }
 
-const KINDS: readonly Edge['kind'][] = ['ww', 'wr', 'rw'];
+const KINDS: readonly Edge['kind'][] = ['ww', 'wr', 'process', 'rw'];
+
+export function hasProcessOrder(cycle: Cycle): boolean {
+  return cycle.some(({ kind }) => kind === 'process');
+}
 
 /** Returns the arcs that lie on a cycle. */
 function keepCyclic(edges: readonly Edge[], layout: Layout): Arc[] {
@@ -119,7 +124,7 @@ function findAmong(arcs: readonly Arc[], kind: Edge['kind']): Arc[] | null {
 }
 
 /** Joins the two edges at each hub. */
-function toCycle(path: readonly Arc[]): Dependency[] {
+function toCycle(path: readonly Arc[]): Cycle {
   const edges = path.flatMap(({ edge }) => edge ?? []);
   return edges.flatMap(({ kind, from, to, basis }, index) => {
     return from ? [{ kind, from, to: to ?? edges[index + 1]!.to!, basis }] : [];

@@ -4,6 +4,7 @@ import { capitalise } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { formatTyped, formatValue } from '../models/format-value.ts';
 import { isEqualJson, isList } from '../models/model.ts';
+import { hasProcessOrder } from './cycles.ts';
 import type { Access, Anomaly, Cycle, CycleAnomaly, Dependency } from './transaction.ts';
 import type { ReadAnomaly, Step, Transaction } from './transaction.ts';
 
@@ -26,6 +27,7 @@ const CYCLES = new Map<string, readonly [string, string]>(
 );
 
 const REAL_TIME = 'Every order that explains their reads contradicts real time.';
+const PROCESS_ORDER = 'Every order that explains their reads contradicts the order of a process.';
 
 interface AnomalyName {
   /** Omitted if the name is the anomaly's type, such as G1a. */
@@ -92,10 +94,10 @@ function findName(anomaly: Anomaly): AnomalyName {
 export function describeCycle({ type, cycle }: CycleAnomaly): string {
   const names = cycle.map(({ from }) => nameTransaction(from.by));
   const shown = names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), '…'] : names;
-  const isInferred = cycle.some((edge) => edge.kind !== 'real-time' && edge.basis === 'inferred');
+  const isInferred = cycle.some((edge) => isDependency(edge) && edge.basis === 'inferred');
   return [
     `${[...shown, names[0]].join(' → ')} is a cycle.`,
-    CYCLES.get(type)?.[1] ?? REAL_TIME,
+    CYCLES.get(type)?.[1] ?? (hasProcessOrder(cycle) ? PROCESS_ORDER : REAL_TIME),
     ...(isInferred && type !== 'no-serial-order' ? [INFERRED] : []),
   ].join(' ');
 }
@@ -105,14 +107,22 @@ const INFERRED = 'No read shows the order of some writes, but every other order 
 
 /** "rw x". */
 export function labelEdge(edge: Cycle[number]): string {
-  return edge.kind === 'real-time' ? 'real time' : `${edge.kind} ${formatKey(edge.from.step.key)}`;
+  if (isDependency(edge)) return `${edge.kind} ${formatKey(edge.from.step.key)}`;
+  return edge.kind === 'process' ? 'process' : 'real time';
+}
+
+function isDependency(edge: Cycle[number]): edge is Dependency {
+  return edge.kind !== 'real-time' && edge.kind !== 'process';
 }
 
 /** "T1 must precede T2, because T2 read x = 1, which T1 wrote." */
 export function describeEdge(edge: Cycle[number]): string {
   const [first, second] = [edge.from.by, edge.to.by].map(nameTransaction);
-  const reason =
-    edge.kind === 'real-time' ? `${first} completed before ${second} began` : explainEdge(edge);
+  const order =
+    edge.kind === 'process'
+      ? `one process ran ${first} and then ${second}`
+      : `${first} completed before ${second} began`;
+  const reason = isDependency(edge) ? explainEdge(edge) : order;
   return `${first} must precede ${second}, because ${reason}.`;
 }
 

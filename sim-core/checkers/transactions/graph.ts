@@ -1,7 +1,9 @@
 /** The dependency graph of a history, with what else its reads show. */
+import { getItem } from '../../base/checked.ts';
 import type { SourceChoices } from './sources.ts';
 import { READ_LEVELS } from './transaction.ts';
 import type { Access, Anomaly, Basis, Dependency, ReadAnomaly } from './transaction.ts';
+import type { Transaction } from './transaction.ts';
 
 /**
  * An edge between transactions, by their ids. Higher vertices are hubs: n readers that miss m
@@ -10,7 +12,8 @@ import type { Access, Anomaly, Basis, Dependency, ReadAnomaly } from './transact
 export interface Edge {
   readonly source: number;
   readonly target: number;
-  readonly kind: Dependency['kind'];
+  /** The steps of a `process` edge only stand for their transactions. */
+  readonly kind: Dependency['kind'] | 'process';
   readonly from: Access | null;
   readonly to: Access | null;
   readonly basis: Basis;
@@ -40,9 +43,22 @@ export class DependencyGraph {
     readonly sources: SourceChoices | null,
   ) {}
 
-  add(kind: Dependency['kind'], from: Access, to: Access, basis: Basis): void {
+  add(kind: Edge['kind'], from: Access, to: Access, basis: Basis): void {
     if (from.by === to.by) return;
     this.edges.push({ source: from.by.id, target: to.by.id, kind, from, to, basis });
+  }
+
+  /** Adds that a transaction follows the last one that its process committed. */
+  addProcessOrder(transactions: readonly Transaction[], processes: readonly string[]): void {
+    const latest = new Map<string, Access>();
+    for (const by of transactions) {
+      const [step] = by.steps;
+      if (!step || by.outcome === 'fail') continue;
+      const process = getItem(processes, by.id);
+      const previous = latest.get(process);
+      if (previous) this.add('process', previous, { by, step }, 'read');
+      if (by.outcome === 'ok') latest.set(process, { by, step });
+    }
   }
 
   /** Adds that each read missed each write. */

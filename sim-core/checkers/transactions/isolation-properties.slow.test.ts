@@ -76,6 +76,35 @@ it('agrees with brute force where the order of the writes has to be guessed', ()
   expect(found.size).toBe(4);
 });
 
+it.each([{ writes: 'append' }, { writes: 'write' }, { writes: 'write', repeats: true }])(
+  'agrees with brute force on sessions like %j',
+  (style) => {
+    const types = new Set();
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+      const history = addProcesses(createTransactions(seed, { ...style, size: 3 + (seed % 3) }));
+      const processes = history.map(({ process }) => process);
+      for (const level of ['snapshot-isolation', 'serializable']) {
+        const { outcome, anomalies } = checkIsolation(history, level, { processes });
+        const expected = hasOrder(history, level) ? 'holds' : 'violated';
+        expect(outcome, `${level}, seed ${seed}`).toBe(expected);
+        anomalies.forEach(expectExplained);
+        for (const { type } of anomalies) types.add(type);
+      }
+    }
+    expect(types).toContain('G-single-process');
+  },
+);
+
+/** Gives each transaction the first idle process, and notes the one that ran there before. */
+function addProcesses(history) {
+  const latest = [];
+  return history.map((one) => {
+    const idle = latest.findIndex(({ ended }) => ended < one.begun);
+    const process = idle < 0 ? latest.length : idle;
+    return (latest[process] = { ...one, process: `${process}`, previous: latest[process] });
+  });
+}
+
 function expectExplained(anomaly) {
   const { cycle } = anomaly;
   const text = cycle ? cycle.map(describeEdge).join(' ') : describeWrongRead(anomaly);
@@ -97,7 +126,7 @@ function hasOrder(history, level, order = [], states = [new Map()]) {
   });
 }
 
-function canCommit({ steps }, level, order, states) {
+function canCommit({ steps, previous }, level, order, states) {
   const isRight = (index, rows) => {
     const { is, key, value } = steps[index];
     const expected = steps.slice(0, index).reduce(applyStep, rows).get(key) ?? null;
@@ -111,6 +140,7 @@ function canCommit({ steps }, level, order, states) {
     });
   }
   return states.some((rows, time) => {
+    if (previous && !order.slice(0, time).includes(previous)) return false;
     const conflicts = (other) =>
       steps.some(({ key }) => writes(steps, key) && writes(other.steps, key));
     const concurrent = order.slice(time);

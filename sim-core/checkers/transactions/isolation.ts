@@ -15,7 +15,7 @@ import type { Fields } from '../../base/fields.ts';
 import type { Judgement } from '../claim.ts';
 import { isEqualJson, isList } from '../models/model.ts';
 import { computeDefaultBudget } from '../search/problem.ts';
-import { findCycles, findRealTimeCycle } from './cycles.ts';
+import { findCycles, findRealTimeCycle, hasProcessOrder } from './cycles.ts';
 import { DependencyGraph } from './graph.ts';
 import { findCommitted, groupByKey, type KeyHistory } from './keys.ts';
 import { isAtLeast, LEVELS, type Level } from './levels.ts';
@@ -42,6 +42,8 @@ export interface IsolationOptions {
   readonly initial?: Fields;
   /** The steps of each search. */
   readonly budget?: number | undefined;
+  /** The process of each transaction, if the order of each process must be kept. */
+  readonly processes?: readonly string[] | undefined;
 }
 
 /** @param transactions in order of invocation */
@@ -50,10 +52,10 @@ export function checkIsolation(
   level: Level,
   options: IsolationOptions = {},
 ): IsolationResult {
-  const { initial = {} } = options;
+  const { initial = {}, processes } = options;
   const budget = options.budget ?? computeDefaultBudget(transactions.length);
-  const { graph, hasRegisters } = buildGraph(transactions, initial, null);
-  const history = { transactions, graph, hasRegisters, initial, budget };
+  const { graph, hasRegisters } = buildGraph({ transactions, initial, processes }, null);
+  const history = { transactions, graph, hasRegisters, initial, budget, processes };
   const known = listAnomalies(history, level);
   // A search explains its failure by what it assumed, so only the weakest failing level counts.
   let searched: Anomaly[] = [];
@@ -73,8 +75,11 @@ export function checkIsolation(
 }
 
 function buildGraph(
-  transactions: readonly Transaction[],
-  initial: Fields,
+  {
+    transactions,
+    initial,
+    processes,
+  }: Pick<InferredHistory, 'transactions' | 'initial' | 'processes'>,
   sources: SourceChoices | null,
 ) {
   const graph = new DependencyGraph(transactions.length, sources);
@@ -93,6 +98,7 @@ function buildGraph(
   const observed = keys.flatMap((key) => [...key.checkReads()]);
   const committed = findCommitted(transactions, observed);
   for (const key of keys) key.addDependencies(committed);
+  if (processes) graph.addProcessOrder(transactions, processes);
   return { graph, hasRegisters: keys.some((key) => key instanceof RegisterKey) };
 }
 
@@ -123,6 +129,7 @@ interface InferredHistory {
   readonly hasRegisters: boolean;
   readonly initial: Fields;
   readonly budget: number;
+  readonly processes: IsolationOptions['processes'];
 }
 
 /**
@@ -131,7 +138,8 @@ interface InferredHistory {
  */
 function searchLevel(history: InferredHistory, level: Level): Anomaly | null | undefined {
   const { transactions, graph } = history;
-  const isStrict = level === 'strict-serializable';
+  // Of the serial orders, only one that respects real time is known to keep each process's order.
+  const isStrict = level === 'strict-serializable' || history.processes !== undefined;
   const found = searchOrders(history, level);
   if (found || !graph.ambiguous) return found;
   if (graph.sources) return undefined;
@@ -145,14 +153,14 @@ const STEPS_PER_TRANSACTION = 500;
 
 /** Tries every choice of sources. If all fail, the result is the mildest of their anomalies. */
 function searchSources(history: InferredHistory, level: Level): Anomaly | null | undefined {
-  const { transactions, initial, budget } = history;
+  const { transactions, budget } = history;
   const sources = new SourceChoices();
   const getRank = (anomaly: Anomaly): number => LEVELS.indexOf(anomaly.level);
   let mildest: Anomaly | undefined;
   do {
     sources.steps += STEPS_PER_TRANSACTION * transactions.length;
     if (sources.steps > budget) return undefined;
-    const chosen = { ...history, ...buildGraph(transactions, initial, sources) };
+    const chosen = { ...history, ...buildGraph(history, sources) };
     const [worst] = listAnomalies(chosen, level).sort((a, b) => getRank(a) - getRank(b));
     const found = worst && isAtLeast(level, worst.level) ? worst : searchLevel(chosen, level);
     if (!found) return found;
@@ -181,7 +189,9 @@ function searchOrders(history: InferredHistory, level: Level): Anomaly | null | 
 }
 
 /** Another order of the writes may give a milder cycle, so the name says only what is certain. */
-function nameInferred({ type, level: forbiddenAt }: CycleAnomaly, level: Level) {
+function nameInferred({ type, cycle, level: forbiddenAt }: CycleAnomaly, level: Level) {
+  if (hasProcessOrder(cycle))
+    return level === 'serializable' ? 'G2-item-process' : 'G-nonadjacent-process';
   if (level === 'serializable') return 'G2-item';
   if (level === 'snapshot-isolation') return type === 'G-single' ? type : 'G-nonadjacent';
   return forbiddenAt === level ? type : (`${type}-realtime` as CycleAnomaly['type']);

@@ -53,17 +53,27 @@ export interface LevelChoice {
 
 /** Returns the strongest level that one of the models implies. An unknown model implies none. */
 export function chooseLevel(models: readonly string[]): LevelChoice {
-  const isAsked = (model: string): boolean => models.includes(model);
-  const level = LEVELS.findLast((one) => listModels(one).some(isAsked)) ?? DEFAULT_LEVEL;
-  const exact = Object.values(EQUAL).flatMap(splitModels);
-  const approximated = [...new Set(models)].filter((model) => !exact.includes(model));
+  const level = findLevel(models);
   return {
     level,
-    warnings: (level === 'strict-serializable' ? [] : approximated).map((model) => ({
+    warnings: listApproximated(models).map((model) => ({
       kind: `unchecked ${model}`,
       sentence: `Only ${level} was checked, so a violation of ${model} may be missed.`,
+      undermines: 'holds',
     })),
   };
+}
+
+function findLevel(models: readonly string[]): Level {
+  const isAsked = (model: string): boolean => models.includes(model);
+  return LEVELS.findLast((one) => listModels(one).some(isAsked)) ?? DEFAULT_LEVEL;
+}
+
+/** Returns the models that may not follow from their level. */
+export function listApproximated(models: readonly string[]): string[] {
+  if (findLevel(models) === 'strict-serializable') return [];
+  const exact = Object.values(EQUAL).flatMap(splitModels);
+  return [...new Set(models)].filter((model) => !exact.includes(model));
 }
 
 /** Returns an error message if one of the models is unknown. */

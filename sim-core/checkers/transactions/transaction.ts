@@ -43,14 +43,14 @@ export interface Dependency {
  */
 export type Basis = 'read' | 'unseen' | 'read-first' | 'inferred';
 
-/** The first transaction completed before the second one began. */
-interface RealTimeOrder {
-  readonly kind: 'real-time';
+/** The first transaction completed before the second one began, in any process or in the same. */
+export interface TimeOrder {
+  readonly kind: 'real-time' | 'process';
   readonly from: { readonly by: Transaction };
   readonly to: { readonly by: Transaction };
 }
 
-export type Cycle = readonly (Dependency | RealTimeOrder)[];
+export type Cycle = readonly (Dependency | TimeOrder)[];
 
 export type Anomaly = (CycleAnomaly | ReadAnomaly) & {
   /** True if values repeat, and other choices of the reads' sources give other anomalies. */
@@ -58,7 +58,11 @@ export type Anomaly = (CycleAnomaly | ReadAnomaly) & {
 };
 
 export interface CycleAnomaly {
-  readonly type: CycleType | `${CycleType}-realtime` | 'lost-update' | 'no-serial-order';
+  readonly type:
+    | CycleType
+    | `${CycleType}-${'realtime' | 'process'}`
+    | 'lost-update'
+    | 'no-serial-order';
   /** The weakest level that forbids it. */
   readonly level: Level;
   readonly cycle: Cycle;

@@ -12,6 +12,8 @@ const NO_OTHER_TRANSACTION: Warning = {
   sentence:
     'Nothing was tested: no read saw another transaction’s write. Check that writes are stored, ' +
     'and that later transactions read the same keys.',
+  undermines: 'holds',
+  settledBy: ['stored-writes'],
 };
 
 const NO_OTHER_NODE: Warning = {
@@ -19,6 +21,8 @@ const NO_OTHER_NODE: Warning = {
   sentence:
     'Nothing was tested across nodes: no read saw another node’s write. Check that writes are ' +
     'replicated while their keys are still in use.',
+  undermines: 'holds',
+  settledBy: ['stored-writes'],
 };
 
 /** @param servers the node of each transaction, where it is known */

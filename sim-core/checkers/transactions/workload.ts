@@ -25,7 +25,12 @@ const PROPERTIES: Record<Level, string> = {
   'strict-serializable': 'One serial order explains every read, and respects real time.',
 };
 
-export function createTransactionWorkload(level: Level, budget?: number): Workload {
+/** @param hasSessions true if the order of each process must be kept too */
+export function createTransactionWorkload(
+  level: Level,
+  budget?: number,
+  hasSessions = false,
+): Workload {
   return {
     name: 'transactions',
     noun: `transactions (${level})`,
@@ -38,24 +43,27 @@ export function createTransactionWorkload(level: Level, budget?: number): Worklo
       const transactions = toTransactions(operations);
       const isGuessed = initial === undefined && startsAsZero(transactions);
       const rows = toRows(transactions, isGuessed ? 0 : initial);
-      const result = checkIsolation(transactions, level, { initial: rows, budget });
+      const processes = hasSessions ? operations.map(({ process }) => process) : undefined;
+      const result = checkIsolation(transactions, level, { initial: rows, budget, processes });
       const servers = operations.map(({ server }) => server);
       const warnings = [
         ...(result.outcome === 'holds' ? warnOfUntested(transactions, servers) : []),
-        ...(isGuessed ? [{ kind: 'guessed-initial', sentence: ZERO }] : []),
-        ...(ignoresInitial(transactions, rows)
-          ? [{ kind: 'ignored-initial', sentence: NOT_A_LIST }]
-          : []),
+        ...(isGuessed ? [GUESSED_ZERO] : []),
+        ...(ignoresInitial(transactions, rows) ? [NOT_A_LIST] : []),
         ...warnOfGaps(operations, level, result.outcome),
       ];
-      return { ...report({ operations, transactions, level }, result), warnings };
+      return { ...report({ operations, transactions, level, hasSessions }, result), warnings };
     },
   };
 }
 
-const ZERO =
-  'The initial value 0 is a guess: a read returns 0 from a key to which no transaction wrote 0. ' +
-  'Pass --initial 0 to confirm it, or --initial nil.';
+const GUESSED_ZERO: Warning = {
+  kind: 'guessed-initial',
+  sentence:
+    'The initial value 0 is a guess: a read returns 0 from a key to which no transaction wrote ' +
+    '0. Pass --initial 0 to confirm it, or --initial nil.',
+  undermines: 'holds',
+};
 
 /** True if no read returns nil, and a read returns a 0 that no write explains. */
 function startsAsZero(transactions: readonly Transaction[]): boolean {
@@ -76,13 +84,25 @@ function toRows(transactions: readonly Transaction[], initial: Json | undefined)
   );
 }
 
-const NOT_A_LIST = 'The initial value of a list is ignored, because it is not a list.';
+const NOT_A_LIST: Warning = {
+  kind: 'ignored-initial',
+  sentence: 'The initial value of a list is ignored, because it is not a list. Correct --initial.',
+  undermines: 'both',
+};
 
 function ignoresInitial(transactions: readonly Transaction[], rows: Fields): boolean {
   return transactions.some(({ steps }) =>
     steps.some(({ is, key }) => is === 'append' && !isList(getRow(rows, key) ?? [])),
   );
 }
+
+export const UNTIMED: Warning = {
+  kind: 'untimed',
+  sentence:
+    'Real time was not checked, because the history has no invocations. Log them, or pass ' +
+    '--consistency serializable.',
+  undermines: 'holds',
+};
 
 function warnOfGaps(
   operations: readonly WorkloadOperation[],
@@ -91,25 +111,28 @@ function warnOfGaps(
 ): Warning[] {
   const altered = operations.findIndex(isAltered);
   const isUntimed = level === 'strict-serializable' && operations.some((one) => one.isBeginGuessed);
-  return [
-    altered >= 0 && {
+  const warnings = isUntimed && outcome !== 'violated' ? [UNTIMED] : [];
+  if (altered >= 0)
+    warnings.unshift({
       kind: 'altered-steps',
       sentence:
         `The completion of T${altered + 1} does not repeat the steps of its invocation, with the ` +
         'values that it read. The check follows the completion.',
-    },
-    isUntimed &&
-      outcome !== 'violated' && {
-        kind: 'untimed',
-        sentence: 'Real time was not checked, because the history has no invocations.',
-      },
-  ].filter((warning) => warning !== false);
+      undermines: 'both',
+      settledBy: ['completed-values'],
+    });
+  return warnings;
 }
 
 interface CheckedHistory {
   readonly operations: readonly WorkloadOperation[];
   readonly transactions: readonly Transaction[];
   readonly level: Level;
+  readonly hasSessions: boolean;
+}
+
+function nameLevel(level: Level, { hasSessions }: CheckedHistory): string {
+  return hasSessions && level !== 'strict-serializable' ? `strong-session-${level}` : level;
 }
 
 function report(
@@ -123,11 +146,12 @@ function report(
   const committed = transactions.filter((one) => one.outcome === 'ok');
   const readers = committed.filter(({ steps }) => steps.some(({ is }) => is === 'read'));
   const allowed = anomalies.filter((one) => !forbidden.includes(one));
+  const model = nameLevel(level, history);
   const size = `${formatNumber(committed.length)} committed`;
   const sentence = [
     outcome === 'holds' && `The history satisfies ${level} (${size}).`,
-    outcome === 'violated' && `The history has ${listNames(forbidden)}, so it violates ${level}.`,
-    outcome === 'unknown' && explainUnknown(result, level),
+    outcome === 'violated' && `The history has ${listNames(forbidden)}, so it violates ${model}.`,
+    outcome === 'unknown' && explainUnknown(result, model),
     outcome !== 'holds' && satisfies !== null && `It satisfies ${satisfies}.`,
     outcome === 'holds' &&
       allowed.length > 0 &&
@@ -157,7 +181,7 @@ function listNames(anomalies: readonly Anomaly[]): string {
   return formatList([...new Set(anomalies.map(mentionAnomaly))]);
 }
 
-function explainUnknown({ ambiguous }: IsolationResult, level: Level): string {
+function explainUnknown({ ambiguous }: IsolationResult, level: string): string {
   const start = `The checker could not decide ${level}.`;
   if (!ambiguous) return `${start} The search for an order of the writes used up its budget.`;
   const read = `${nameTransaction(ambiguous.by)}’s read of ${nameKey(ambiguous.step.key)}`;
@@ -167,15 +191,17 @@ function explainUnknown({ ambiguous }: IsolationResult, level: Level): string {
   );
 }
 
-function toFinding(anomaly: Anomaly, { operations, level }: CheckedHistory): Finding {
+function toFinding(anomaly: Anomaly, history: CheckedHistory): Finding {
+  const { operations, level } = history;
   const getOperation = ({ id }: Transaction): WorkloadOperation => operations[id]!;
   const members =
     'cycle' in anomaly
       ? anomaly.cycle.map(({ from }) => from.by)
       : [...new Set([anomaly.read.by, anomaly.other?.by ?? anomaly.read.by])];
   const witness = members.map(getOperation);
-  const rulesOut = listFrom(anomaly.level);
-  const levels = rulesOut.length === LEVELS.length ? 'every level' : formatList(rulesOut);
+  const rulesOut = listFrom(anomaly.level).map((one) => nameLevel(one, history));
+  const isTotal = rulesOut.length === LEVELS.length && !history.hasSessions;
+  const levels = isTotal ? 'every level' : formatList(rulesOut);
   const choices = anomaly.isOneOfMany
     ? ' Values repeat, and every other choice of sources fails too.'
     : '';

@@ -15,7 +15,8 @@ import { countLarge, formatNumber } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { formatValue } from '../models/format-value.ts';
 import { conclude, formatJson, isOk, Violations, warnOfInitial, type Example } from './results.ts';
-import type { Warning, Workload, WorkloadOperation, WorkloadResult } from './workload.ts';
+import type { Warning, Workload, WorkloadOperation } from './workload.ts';
+import type { WorkloadOptions, WorkloadResult } from './workload.ts';
 
 export const bank: Workload = {
   name: 'bank',
@@ -27,10 +28,16 @@ export const bank: Workload = {
       ? typeof operation.value === 'object'
       : operation.name === 'transfer' && readTransfer(operation) !== null,
   isRecognised: (operations) => operations.some(({ name }) => name === 'transfer'),
-  check: (operations, { initial }) => checkBank(operations, initial ?? null),
+  check: checkBank,
 };
 
-const TYPES = ['wrong-total', 'missing-balance', 'unknown-account', 'unexplained-balance'] as const;
+const TYPES = [
+  'wrong-total',
+  'missing-balance',
+  'unknown-account',
+  'unexplained-balance',
+  'negative-balance',
+] as const;
 
 /** The total of Jepsen's test, unless it is configured. Reads that all have it confirm it. */
 const USUAL_TOTAL = 100;
@@ -96,7 +103,10 @@ function round(amount: number): number {
   return Number.isInteger(amount) ? amount : Math.round(amount * 1e6) / 1e6;
 }
 
-function checkBank(operations: readonly WorkloadOperation[], initial: Json): WorkloadResult {
+function checkBank(
+  operations: readonly WorkloadOperation[],
+  { initial = null, assume = [] }: WorkloadOptions,
+): WorkloadResult {
   const violations: BankViolations = new Violations(TYPES);
   const transfers = operations.flatMap((one) =>
     one.name === 'read' ? [] : (readTransfer(one) ?? []),
@@ -117,6 +127,9 @@ function checkBank(operations: readonly WorkloadOperation[], initial: Json): Wor
   const accounts = listAccounts(transfers, reads, opening);
   const plausible = checkReads(reads, { total, accounts }, violations);
   checkBalances(plausible, effective, opening, violations);
+  const overdrawn = reads.filter(({ balances }) => balances.some(([, one]) => Number(one) < 0));
+  const [first] = assume.includes('no-overdrafts') ? overdrawn : [];
+  if (first) violations.add('negative-balance', () => describeOverdraft(first));
 
   const findings = violations.list();
   const warnings: Warning[] = [];
@@ -124,22 +137,11 @@ function checkBank(operations: readonly WorkloadOperation[], initial: Json): Wor
     warnings.push(warnOfInitial(initial, 'a total or a map of balances'));
   const isGuessed =
     stated === null && total !== null && total !== USUAL_TOTAL && findings.length === 0;
-  if (isGuessed && untouched.length === 0)
-    warnings.push({
-      kind: 'guessed-total',
-      sentence:
-        `The total of ${formatJson(total)} is taken from the reads, and a transfer may have ` +
-        'changed it before the first read. Use --initial to state the total.',
-    });
-  const overdrawn = reads.filter(({ balances }) => balances.some(([, one]) => Number(one) < 0));
-  if (overdrawn.length > 0 && findings.length === 0)
-    warnings.push({
-      kind: 'negative-balance',
-      sentence:
-        `A balance is negative in ${countLarge(overdrawn.length, 'read')}. Jepsen rejects that ` +
-        'unless the test allows it, which the history does not say.',
-    });
-  if (findings.length === 0 && ignoresTransfers(reads, effective)) warnings.push(NO_TRANSFER_SEEN);
+  if (isGuessed && untouched.length === 0) warnings.push(warnOfGuessedTotal(total));
+  if (findings.length === 0) {
+    if (overdrawn.length > 0) warnings.push(warnOfOverdrafts(overdrawn.length));
+    if (ignoresTransfers(reads, effective, opening)) warnings.push(NO_TRANSFER_SEEN);
+  }
   const [all, wrong] = [countLarge(reads.length, 'read'), violations.count('wrong-total')];
   // An inferred total cannot contradict the first read.
   const compared = total === null ? 0 : reads.length - (stated === null ? 1 : 0);
@@ -162,25 +164,65 @@ function checkBank(operations: readonly WorkloadOperation[], initial: Json): Wor
   });
 }
 
+function describeOverdraft({ operation, balances }: Read): Example {
+  const [account = '', balance = null] = balances.find(([, one]) => Number(one) < 0) ?? [];
+  return {
+    title: `Account ${formatValue(account)} is overdrawn`,
+    sentence: `${operation.lane} read ${formatJson(balance)} in account ${formatValue(account)}.`,
+    culprit: operation,
+  };
+}
+
+function warnOfGuessedTotal(total: number): Warning {
+  return {
+    kind: 'guessed-total',
+    sentence:
+      `The total of ${formatJson(total)} is taken from the reads, and a transfer may have ` +
+      'changed it before the first read. Use --initial to state the total.',
+    undermines: 'holds',
+  };
+}
+
+function warnOfOverdrafts(reads: number): Warning {
+  return {
+    kind: 'negative-balance',
+    sentence:
+      `A balance is negative in ${countLarge(reads, 'read')}. Jepsen rejects that ` +
+      'unless the test allows it, which the history does not say.',
+    undermines: 'holds',
+    settledBy: ['overdrafts', 'no-overdrafts'],
+  };
+}
+
 const NO_TRANSFER_SEEN: Warning = {
   kind: 'unseen-transfers',
   sentence:
-    'Nothing was tested: every read has the same balances, so none saw a transfer. Check that ' +
-    'transfers are stored.',
+    'Nothing was tested: the balances never change, so no read saw a transfer. Check that ' +
+    'transfers are stored, and read before and after them.',
+  undermines: 'holds',
 };
 
-/** True if all reads are equal, although a transfer succeeded between two of them. */
-function ignoresTransfers(reads: readonly Read[], transfers: readonly Transfer[]): boolean {
-  const [first, last] = [reads[0]?.operation, reads.at(-1)?.operation];
+/** True if no read follows a transfer, or if the balances stay equal although one succeeded. */
+function ignoresTransfers(
+  reads: readonly Read[],
+  transfers: readonly Transfer[],
+  opening: Read['balances'],
+): boolean {
+  const [first] = reads;
+  const last = reads.at(-1)?.operation;
   if (!first || !last) return false;
+  if (!transfers.some(({ operation }) => operation.begun < last.ended)) return true;
+  const expected = Object.fromEntries(first.balances);
+  const isSame = (balances: Read['balances']): boolean =>
+    isEqualJson(Object.fromEntries(balances), expected);
+  const start = isSame(opening) ? -1 : first.operation.ended;
   const isBetween = ({ operation, from, to, amount }: Transfer): boolean =>
     isOk(operation) &&
     from !== to &&
     amount > 0 &&
-    first.ended < operation.begun &&
+    start < operation.begun &&
     operation.ended < last.begun;
-  const isSame = ({ operation }: Read): boolean => isEqualJson(operation.value, first.value);
-  return reads.every(isSame) && transfers.some(isBetween);
+  return reads.every(({ balances }) => isSame(balances)) && transfers.some(isBetween);
 }
 
 /** Returns the most common total of the first reads that have balances. Ties go to the earliest. */

@@ -42,14 +42,14 @@ it.each<[Call[], string, RegExp]>([
   [[add(1), read(0), read(1)], 'holds', /reject 1 stale read\. Use --model bounded-counter/],
   [[add(1), read(1), add(1)], 'holds', /No final read/],
   [[add(1), read(0), read(0, { ...FINAL, ...UNKNOWN })], 'holds', /No final read/],
-  [[add(1), read(1), read(0)], 'violated', /No read is marked as final/],
+  [[add(1), read(0, { lane: 'p2' }), read(1)], 'violated', /no read is marked as final/],
 ])('warns about %j', (calls, outcome, warning) => {
   const warnings = [{ sentence: expect.stringMatching(warning) }];
   expect(check(pnCounter, calls)).toMatchObject({ outcome, warnings });
 });
 
 it('has nothing to reject without reads', () => {
-  expect(check(pnCounter, [add(1)])).toMatchObject({ outcome: 'holds', premises: 0, warnings: [] });
+  expect(check(pnCounter, [add(1)])).toMatchObject({ outcome: 'holds', premises: 0 });
 });
 
 it('falls back to bounds if there are too many sums', () => {

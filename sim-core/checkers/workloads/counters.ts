@@ -17,9 +17,11 @@ import {
   inferFinalReads,
   isMarkedFinal,
   isOk,
+  UNCOVERED,
   Violations,
   warnOfFinalReads,
   warnOfInitial,
+  warnOfUnmarkedRead,
 } from './results.ts';
 import { SubsetSums } from './sums.ts';
 import type { Warning, Workload, WorkloadOperation, WorkloadResult } from './workload.ts';
@@ -89,37 +91,15 @@ function checkConvergence(history: CounterHistory): WorkloadResult {
   const finalReads = isMarked
     ? listMarkedReads(history)
     : inferFinalReads(history.reads, history.adds);
-  const { lowest, highest, isExact } = checkFinalReads(history, finalReads, violations);
+  const { lowest, highest, isExact, wrongReads } = checkFinalReads(history, finalReads, violations);
   const areAllExact = checkSums(history, violations) && isExact;
   const [findings, wrong] = [violations.list(), violations.count('wrong-final-read')];
 
   const warnings = [...history.warnings];
-  if (!isMarked && wrong > 0)
-    warnings.push({
-      kind: 'no-final-mark',
-      sentence: "No read is marked as final, so each client's last read must not be stale.",
-    });
-  if (findings.length === 0 && reads.length > 0) {
-    if (finalReads.length === 0)
-      warnings.push({
-        kind: 'no-final-read',
-        sentence: 'No final read succeeded after the last add, so a lost add would be missed.',
-      });
-    warnings.push(...warnOfFinalReads(history.reads, finalReads));
-    if (!areAllExact)
-      warnings.push({
-        kind: 'only-bounds',
-        sentence: 'The adds have too many sums, so some reads were only compared with bounds.',
-      });
-    const stale = isMarked ? 0 : findOutliers(history).length;
-    if (stale > 0)
-      warnings.push({
-        kind: 'stale-reads',
-        sentence:
-          `Jepsen's counter checker would reject ${countLarge(stale, 'stale read')}. ` +
-          'Use --model bounded-counter if reads must be up to date.',
-      });
-  }
+  const isGuessed = !isMarked && findings.length === 1 && wrongReads.at(-1) !== reads.at(-1);
+  if (isGuessed && wrongReads[0]) warnings.push(warnOfUnmarkedRead(wrongReads[0]));
+  if (findings.length === 0 && (reads.length > 0 || history.acknowledged.length > 0))
+    warnings.push(...warnOfPass(history, finalReads, areAllExact));
   const finals = countLarge(finalReads.length, 'final read');
   const total =
     finalReads.length === 0
@@ -144,6 +124,39 @@ function checkConvergence(history: CounterHistory): WorkloadResult {
   });
 }
 
+function warnOfPass(
+  history: CounterHistory,
+  finalReads: readonly WorkloadOperation[],
+  isExact: boolean,
+): Warning[] {
+  const warnings = warnOfFinalReads(history.reads, finalReads);
+  if (finalReads.length === 0)
+    warnings.push({
+      kind: 'no-final-read',
+      sentence:
+        'No final read succeeded after the last add, so a lost add would be missed. ' +
+        'End the test with a read.',
+      ...UNCOVERED,
+    });
+  if (!isExact)
+    warnings.push({
+      kind: 'only-bounds',
+      sentence: 'The adds have too many sums, so some reads were only compared with bounds.',
+      ...UNCOVERED,
+    });
+  const stale = history.reads.some(isMarkedFinal) ? 0 : findOutliers(history).length;
+  if (stale > 0)
+    warnings.push({
+      kind: 'stale-reads',
+      sentence:
+        `Jepsen's counter checker would reject ${countLarge(stale, 'stale read')}. ` +
+        'Use --model bounded-counter if reads must be up to date.',
+      undermines: 'holds',
+      settledBy: ['stale-reads'],
+    });
+  return warnings;
+}
+
 function listMarkedReads({ reads, adds, acknowledged }: CounterHistory): WorkloadOperation[] {
   const settled = Math.max(adds.at(-1)?.begun ?? -1, acknowledged.at(-1)?.ended ?? -1);
   return reads.filter((read) => isMarkedFinal(read) && isOk(read) && read.begun > settled);
@@ -153,16 +166,16 @@ function checkFinalReads(
   { initial, adds, acknowledged }: CounterHistory,
   finalReads: readonly WorkloadOperation[],
   violations: CounterViolations,
-): { lowest: number; highest: number; isExact: boolean } {
+) {
   const certain = initial + sum(acknowledged.map(getDelta));
   // Small numbers come first, because they leave fewer gaps.
   const unknown = adds.filter((add) => !isOk(add)).map(getDelta);
   const sums = new SubsetSums(unknown.sort((a, b) => Math.abs(a) - Math.abs(b)));
   for (const delta of unknown) sums.include(delta);
   const [lowest, highest] = [certain + sums.lowest, certain + sums.highest];
-  for (const read of finalReads) {
+  const wrongReads = finalReads.filter((read) => !sums.has(getResult(read) - certain));
+  for (const read of wrongReads) {
     const result = getResult(read);
-    if (sums.has(result - certain)) continue;
     const reason =
       result < lowest || result > highest
         ? `the total of the adds is ${describeRange(lowest, highest)}`
@@ -175,7 +188,7 @@ function checkFinalReads(
       others: [acknowledged.at(-1), finalReads.find((other) => getResult(other) !== result)],
     }));
   }
-  return { lowest, highest, isExact: sums.isExact };
+  return { lowest, highest, isExact: sums.isExact, wrongReads };
 }
 
 /** Reports reads that are no sum of adds begun so far. Returns false if some were only bounded. */

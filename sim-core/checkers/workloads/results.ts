@@ -58,6 +58,32 @@ export function conclude(findings: readonly Finding[], summary: Summary): Worklo
   return { ...result, outcome: 'violated', findings, sentence, extent, witness: [] };
 }
 
+/** True if the outcome lacks evidence because of the warning. */
+export function isUndermined(
+  outcome: WorkloadResult['outcome'],
+  { undermines }: Pick<Warning, 'undermines'>,
+): boolean {
+  return undermines === outcome || (undermines === 'both' && outcome !== 'unknown');
+}
+
+/** The fields of a warning about a part of the test that the check could not cover. */
+export const UNCOVERED = { undermines: 'holds', settledBy: ['harmless-gaps'] } as const;
+
+/**
+ * Without marks, only the last read of the whole history is certainly final, provided that no
+ * update follows it. Any other read may be stale, so the verdict rests on a guess.
+ */
+export function warnOfUnmarkedRead({ lane }: WorkloadOperation): Warning {
+  return {
+    kind: 'no-final-mark',
+    sentence:
+      `${lane}'s last read misses an update, but no read is marked as final, so that read may ` +
+      'only be stale. Mark the final reads with :final? true.',
+    undermines: 'both',
+    settledBy: ['final-reads'],
+  };
+}
+
 /** Formats a value as short JSON, so that 5 and "5" differ. */
 export function formatJson(value: Json): string {
   return shorten(escapeInvisible(canonical(value)));
@@ -102,7 +128,8 @@ export function warnOfFinalReads(
   const reason = isOk(missed) ? 'overlaps an update' : 'did not succeed';
   const cause = `${missed.lane}'s final read ${reason}`;
   const sentence = `${cause}, so it does not show whether that node converged.`;
-  return [{ kind: isOk(missed) ? 'early-final-read' : 'failed-final-read', sentence }];
+  const kind = isOk(missed) ? 'early-final-read' : 'failed-final-read';
+  return [{ kind, sentence, ...UNCOVERED }];
 }
 
 /** Returns the last invocation or completion of the operations, or -1. */
@@ -114,6 +141,7 @@ export function warnOfInitial(initial: Json, expected: string): Warning {
   const state = `The initial state ${formatJson(initial)}`;
   return {
     kind: 'ignored-initial',
-    sentence: `${state} is ignored, because it is not ${expected}.`,
+    sentence: `${state} is ignored, because it is not ${expected}. Correct --initial.`,
+    undermines: 'both',
   };
 }

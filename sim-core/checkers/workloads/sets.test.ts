@@ -41,7 +41,7 @@ it('shows a lost value that was acknowledged, with the read that lacks it', () =
   const calls = [add(1, UNKNOWN), add(2), add(3), read([1, 2], FINAL), read([3], FINAL)];
   const { sentence, findings, warnings } = check(growOnlySet, calls);
   expect(sentence).toBe(
-    '2 of 3 values are lost, and 3 are missing from at least one final read. ' +
+    '3 of 3 values are lost. ' +
       "p0's add of 2 was acknowledged, but p1's final read began later and lacks it.",
   );
   expect(findings).toMatchObject([{ lost: 2, witness: [{ input: 2 }, { value: [3] }] }]);
@@ -49,11 +49,11 @@ it('shows a lost value that was acknowledged, with the read that lacks it', () =
 });
 
 it.each<[Call[], string, RegExp]>([
-  [[add(1), read([], FINAL), read([1], FINAL)], 'holds', /A final read lacks 1 value \(1\)/],
+  [[add(1), read([], { lane: 'p2' }), read([1])], 'holds', /^p2's last read misses/],
   [[add(1), read([1]), add(2)], 'holds', /^1 value \(2\) could not be checked/],
   [[add(1, { overlaps: 1 }), read([])], 'unknown', /could not be checked/],
   [[add(1), read([]), read(null, { ...FINAL, ...UNKNOWN })], 'unknown', /No final read succeeded/],
-  [[add(1), read([])], 'violated', /No read is marked as final/],
+  [[add(1), read([]), add(2, UNKNOWN)], 'violated', /no read is marked as final/],
 ])('warns about %j', (calls, outcome, warning) => {
   const warnings = [{ sentence: expect.stringMatching(warning) }];
   expect(check(growOnlySet, calls)).toMatchObject({ outcome, warnings });
@@ -109,7 +109,7 @@ it('agrees with trying every outcome of the unknown adds', () => {
         [0, 1].every((item) => !has(one, item) || isAdded(item, one.ended)),
       );
     });
-    return isExplained && reads.slice(-1).every((last) => listLacking(history, last).length === 0);
+    return isExplained && reads.every((last) => listLacking(history, last).length === 0);
   });
 });
 

@@ -1,7 +1,8 @@
 /**
  * Eventually consistent sets and broadcast, by the definitions of Jepsen's `set-full` checker. A
  * value is known once its add is acknowledged or a read returns it. It is lost if the read that
- * began last began after that, and lacks it. Earlier reads may be stale.
+ * began last began after that, and lacks it. Unlike in Jepsen, so it is if any final read does.
+ * Other reads may be stale.
  *
  *     p0 |- add 1 -|                |- read [1] -|
  *     p1             |- read [] -|                 |- read [] -|     stale, then lost
@@ -15,35 +16,39 @@ import { getItem } from '../../base/checked.ts';
 import type { Json } from '../../base/json.ts';
 import {
   conclude,
+  findLastEvent,
   formatJson,
   inferFinalReads,
   isMarkedFinal,
   isOk,
+  UNCOVERED,
   Violations,
   warnOfFinalReads,
   warnOfInitial,
+  warnOfUnmarkedRead,
   type Example,
 } from './results.ts';
-import type { Workload, WorkloadOperation, WorkloadResult } from './workload.ts';
+import type { Warning, Workload, WorkloadOperation } from './workload.ts';
+import type { WorkloadOptions, WorkloadResult } from './workload.ts';
 
 export const growOnlySet: Workload = {
   name: 'g-set',
   noun: 'an eventually consistent set',
-  property: 'The last read has every acknowledged value, and reads have only added values.',
+  property: 'Final reads have every acknowledged value, and reads have only added values.',
   source: 'Jepsen, jepsen.checker/set-full',
   fits: (operation) => operation.name === 'add' || isSetRead(operation),
   isRecognised: isSetHistory,
-  check: (operations, { initial }) => checkSet(operations, 'add', initial ?? []),
+  check: (operations, options) => checkSet(operations, 'add', options),
 };
 
 export const broadcast: Workload = {
   name: 'broadcast',
   noun: 'a broadcast',
-  property: 'The last read has every acknowledged value, and reads have only broadcast values.',
+  property: 'Final reads have every acknowledged value, and reads have only broadcast values.',
   source: 'Maelstrom, doc/workloads.md, Broadcast',
   fits: (operation) => operation.name === 'broadcast' || isSetRead(operation),
   isRecognised: (operations) => operations.some(({ name }) => name === 'broadcast'),
-  check: (operations, { initial }) => checkSet(operations, 'broadcast', initial ?? []),
+  check: (operations, options) => checkSet(operations, 'broadcast', options),
 };
 
 const TYPES = ['lost-value', 'unexpected-value', 'failed-value'] as const;
@@ -88,48 +93,35 @@ function isSetHistory(operations: readonly WorkloadOperation[]): boolean {
 function checkSet(
   operations: readonly WorkloadOperation[],
   verb: string,
-  initial: Json,
+  options: WorkloadOptions,
 ): WorkloadResult {
+  const initial = options.initial ?? [];
   const violations = new Violations(TYPES);
   const members = collectMembers(operations, verb, isList(initial) ? initial : []);
   const reads = operations.filter((one) => one.name === 'read' && isOk(one)).reverse();
   const premises = observeReads(reads, members, violations, verb);
-  const { lost, stable, unread } = classify(members, reads[0]);
+  const fates = classify(members, reads[0]);
   const finalReads = reads.filter(isMarkedFinal);
   const lastReads = finalReads.length > 0 ? finalReads : inferLastReads(operations, verb);
   const missing = findMissing(members, lastReads);
   // If every final read failed, the last read may be from before the system could recover.
   const isCut = finalReads.length === 0 && operations.some(isMarkedFinal);
+  const areFinal = finalReads.length > 0 || (options.assume?.includes('final-reads') ?? false);
+  const lost = areFinal ? [...new Set([...fates.lost, ...missing])] : fates.lost;
+  const isLost = new Set(lost);
+  const stable = fates.stable.filter((member) => !isLost.has(member));
   const example = lost.find(({ knownBy }) => knownBy?.name === verb) ?? lost[0];
-  if (example !== undefined && !isCut)
-    violations.add('lost-value', () => describeLoss(example, getItem(reads, 0)));
+  const warnings = isList(initial) ? [] : [warnOfInitial(initial, 'a list')];
+  if (!areFinal && !isCut && violations.list().length === 0)
+    warnings.push(...warnOfStaleness(operations, verb, { lost, missing, reads, lastReads }));
+  if (example !== undefined && !isCut) {
+    const culprit = example.streak === 0 ? getItem(reads, 0) : findLacking(example, lastReads);
+    violations.add('lost-value', () => describeLoss(example, culprit));
+  }
+  if (lost.length === 0) warnings.push(...warnOfFinalReads(operations, finalReads));
+  warnings.push(...warnOfUnread(fates.unread, isCut));
 
   const latencies = measureLatencies(stable, reads);
-  const warnings = isList(initial) ? [] : [warnOfInitial(initial, 'a list')];
-  if (isCut)
-    warnings.push({
-      kind: 'no-final-read',
-      sentence: 'No final read succeeded, so lost values cannot be told from late ones.',
-    });
-  else if (lost.length > 0 && finalReads.length === 0)
-    warnings.push({
-      kind: 'no-final-mark',
-      sentence: 'No read is marked as final, so the last read must not be stale.',
-    });
-  if (lost.length === 0) warnings.push(...warnOfFinalReads(operations, finalReads));
-  if (unread.length > 0)
-    warnings.push({
-      kind: 'unread-values',
-      sentence: `${describeSome(unread)} could not be checked, because no read began later.`,
-    });
-  if (lost.length === 0 && missing.length > 0)
-    warnings.push({
-      kind: 'not-converged',
-      sentence:
-        `A final read lacks ${describeSome(missing)}, so the nodes have not converged. ` +
-        'Like Maelstrom, this check accepts that, because the read that began last is complete.',
-    });
-
   const timing = verb === 'broadcast' && latencies !== null ? describeLatencies(latencies) : '';
   const result = conclude(violations.list(), {
     sentence:
@@ -144,7 +136,7 @@ function checkSet(
       stable: stable.length,
       lost: isCut ? 0 : lost.length,
       missingFromFinalReads: missing.length,
-      unread: unread.length,
+      unread: fates.unread.length,
       unexpected: violations.count('unexpected-value') + violations.count('failed-value'),
       ...(latencies !== null && { stableLatenciesMs: { ...latencies } }),
     },
@@ -154,6 +146,45 @@ function checkSet(
     ? 'No final read succeeded, so it is unknown whether a value is lost.'
     : `No read follows a successful ${verb}, so it is unknown whether a value is lost.`;
   return { ...result, outcome: 'unknown', sentence, witness: [] };
+}
+
+interface Absences {
+  readonly lost: readonly Member[];
+  readonly missing: readonly Member[];
+  /** Both lists are sorted from the last read. */
+  readonly reads: readonly WorkloadOperation[];
+  readonly lastReads: readonly WorkloadOperation[];
+}
+
+/** For a history without marks: warns of a read that lacks a value, and may not be final. */
+function warnOfStaleness(
+  operations: readonly WorkloadOperation[],
+  verb: string,
+  { lost, missing, reads, lastReads }: Absences,
+): Warning[] {
+  if (lost.length === 0)
+    return missing.slice(0, 1).map((one) => warnOfUnmarkedRead(findLacking(one, lastReads)));
+  const last = getItem(reads, 0);
+  const settled = findLastEvent(operations.filter(({ name }) => name === verb));
+  return last.begun > settled ? [] : [warnOfUnmarkedRead(last)];
+}
+
+function warnOfUnread(unread: readonly Member[], isCut: boolean): Warning[] {
+  if (isCut) {
+    const sentence = 'No final read succeeded, so lost values cannot be told from late ones.';
+    return [{ kind: 'no-final-read', sentence, undermines: 'holds' }];
+  }
+  if (unread.length === 0) return [];
+  const cause = `${describeSome(unread)} could not be checked, because no read began later.`;
+  return [{ kind: 'unread-values', sentence: `${cause} End the test with a read.`, ...UNCOVERED }];
+}
+
+/** @param finalReads from the last to the first. One of them lacks the value after it is known. */
+function findLacking({ value }: Member, finalReads: readonly WorkloadOperation[]) {
+  const identity = toIdentity(value);
+  const lacks = (read: WorkloadOperation): boolean =>
+    !getValues(read).some((one) => toIdentity(one) === identity);
+  return getItem(finalReads, finalReads.findIndex(lacks));
 }
 
 /** Returns the reads that would be marked as final, from the last to the first. */

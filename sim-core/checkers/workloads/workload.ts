@@ -5,6 +5,7 @@
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { OperationOutcome } from '../../trace/event.ts';
+import type { Assumption } from '../assumptions.ts';
 import type { Judgement } from '../claim.ts';
 import type { CycleEdge } from '../evidence.ts';
 
@@ -56,6 +57,8 @@ export interface Workload {
 export interface WorkloadOptions {
   /** The state before the first operation, if the user states it. */
   readonly initial?: Json | undefined;
+  /** What the user states about the test. */
+  readonly assume?: readonly Assumption[] | undefined;
 }
 
 export interface WorkloadResult {
@@ -71,7 +74,9 @@ export interface WorkloadResult {
   readonly premises: number;
   /** If nothing is violated: a few operations that show it, such as the final reads. */
   readonly witness: readonly WorkloadOperation[];
-  /** Whatever was skipped or guessed, and could change the outcome. */
+  /** For transactions: the violated model, if it is stronger than the level. */
+  readonly violates?: `strong-session-${string}`;
+  /** Whatever was skipped or guessed. If one undermines the outcome, the verdict is unknown. */
   readonly warnings: readonly Warning[];
   /** Counts and latencies for programs, such as `{ lost: 2 }`. */
   readonly figures: Fields;
@@ -81,6 +86,10 @@ export interface Warning {
   /** A test of many runs reports each kind once. */
   readonly kind: string;
   readonly sentence: string;
+  /** The outcome that lacks evidence because of this. Absent if it cannot change the outcome. */
+  readonly undermines?: 'holds' | 'violated' | 'both' | undefined;
+  /** Each of these assumptions removes the doubt. */
+  readonly settledBy?: readonly Assumption[];
 }
 
 export interface Finding {

@@ -12,7 +12,7 @@ import { isList, toIdentity } from '../../models/model.ts';
 import { countLarge } from '../../../base/format.ts';
 import { canonical } from '../../../base/json.ts';
 import { formatValue } from '../../models/format-value.ts';
-import { conclude, formatJson, isOk, Violations } from '../results.ts';
+import { conclude, formatJson, isOk, UNCOVERED, Violations } from '../results.ts';
 import type { Warning, Workload, WorkloadOperation, WorkloadResult } from '../workload.ts';
 import { checkCommits } from './commits.ts';
 import { checkConsumers, type Consumption } from './consumers.ts';
@@ -73,7 +73,10 @@ function checkLogs(operations: readonly WorkloadOperation[]): WorkloadResult {
       `message is known to be lost (${counts}).`,
     premises: Math.max(findings.length, Math.max(0, acknowledged.length - 1) + polled + listed),
     witness: batches.slice(-1).map(({ operation }) => operation),
-    warnings: findings.length > 0 ? [] : listWarnings(history, consumption, unpolled),
+    warnings: [
+      ...(findings.length > 0 ? [] : listWarnings(history, consumption, unpolled)),
+      ...(operations.some(hasAlteredSend) ? [CHANGED_SEND] : []),
+    ],
     figures: {
       keys: history.logs.size,
       sent: acknowledged.length,
@@ -183,6 +186,13 @@ function findHiddenConsumption({ operations, logs, blindPolls }: LogHistory): Ma
   return consumed;
 }
 
+const CHANGED_SEND: Warning = {
+  kind: 'changed-send',
+  sentence: 'A send completes with another key or value. The check follows its invocation.',
+  undermines: 'both',
+  settledBy: ['invoked-values'],
+};
+
 function listWarnings(history: LogHistory, { excused }: Consumption, unpolled: number): Warning[] {
   const unrecorded = history.blindPolls.filter(hasUnrecordedPoll).length;
   const warnings: Warning[] = [];
@@ -190,6 +200,7 @@ function listWarnings(history: LogHistory, { excused }: Consumption, unpolled: n
     warnings.push({
       kind: 'unrecorded-polls',
       sentence: `The history lacks the result of ${countLarge(unrecorded, 'successful poll')}.`,
+      ...UNCOVERED,
     });
   if (unpolled > 0)
     warnings.push({
@@ -197,6 +208,7 @@ function listWarnings(history: LogHistory, { excused }: Consumption, unpolled: n
       sentence:
         `No recorded poll returned ${countLarge(unpolled, 'acknowledged message')}, and no ` +
         'final poll shows whether that is a loss or a delay.',
+      ...UNCOVERED,
     });
   if (excused.blindPoll > 0)
     warnings.push({
@@ -218,11 +230,7 @@ function listWarnings(history: LogHistory, { excused }: Consumption, unpolled: n
       sentence:
         `The check accepts ${countLarge(excused.rewind, 'repeated poll')} after an assign, ` +
         'because log lines do not show whether it rewinds. Use history.edn.',
-    });
-  if (history.operations.some(hasAlteredSend))
-    warnings.push({
-      kind: 'changed-send',
-      sentence: 'A send completes with another key or value. The check follows its invocation.',
+      ...UNCOVERED,
     });
   if (excused.latestOffset > 0)
     warnings.push({
@@ -230,6 +238,8 @@ function listWarnings(history: LogHistory, { excused }: Consumption, unpolled: n
       sentence:
         `In ${countLarge(excused.latestOffset, 'poll')}, a new consumer passed over a message ` +
         'that nobody had polled. Kafka allows that if consumers start at the latest offset.',
+      undermines: 'holds',
+      settledBy: ['latest-offset'],
     });
   return warnings;
 }
