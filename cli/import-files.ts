@@ -61,11 +61,13 @@ export function importFiles(listed: ListedFiles, terminal: Terminal): Result<Imp
 /** Returns the summary, the notices and the verdicts, one per line. */
 export function describeImport({ recording }: Imported): string[] {
   const { summary, notices, verdicts, trace } = recording;
-  const results = verdicts.map(({ title, claim, outcome, culprit = -1 }) => {
+  const results = verdicts.map(({ title, claim, outcome, sentence, culprit = -1 }) => {
     const { line } = culprit < 0 ? { line: 0 } : readAnnotation(trace, culprit);
-    return `${title ?? `${claim}: ${outcome}`}${line ? ` (invoked on line ${line})` : ''}.`;
+    const result = `${title ?? `${claim}: ${outcome}`}${line ? ` (invoked on line ${line})` : ''}.`;
+    return outcome === 'unknown' ? `${result} ${sentence}` : result;
   });
-  return [...(summary ? [summary] : []), ...notices, ...results].map(printable);
+  const unsaid = notices.filter((notice) => !results.some((result) => result.includes(notice)));
+  return [...(summary ? [summary] : []), ...unsaid, ...results].map(printable);
 }
 
 /** Returns null unless the names are one link or one run file. Only those load the engine. */

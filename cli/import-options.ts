@@ -2,6 +2,7 @@
 import { readJson } from '../sim-core/base/json-text.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../sim-core/base/result.ts';
+import { parseAssumptions } from '../sim-core/checkers/assumptions.ts';
 import { findConsistency } from '../sim-core/checkers/consistency.ts';
 import { findModel } from '../sim-core/formats/exchange/history-file.ts';
 import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
@@ -15,13 +16,18 @@ import { throttleProgress, type Terminal } from './terminal.ts';
 export const MAX_STEPS = 1_000_000_000;
 
 export function readImportOptions(read: Arguments): Result<ImportOptions> {
-  const { values, switches } = read;
+  const { values, switches, lists } = read;
   const named = values.get('model');
   const isOther = named === undefined || named === NO_MODEL || WORKLOAD_NAMES.includes(named);
   const model = isOther ? null : findModel(named, WORKLOAD_NAMES);
   if (model && !model.ok) return model;
   const consistency = findConsistency(values.get('consistency'));
   if (!consistency.ok) return consistency;
+  const assumed = (lists.get('assume') ?? []).flatMap((names) => names.split(','));
+  const assume = parseAssumptions(assumed.map((name) => name.trim()));
+  if (!assume.ok) return assume;
+  if (switches.has('nil-means-empty') && switches.has('nil-means-unknown'))
+    return err('Pass either --nil-means-empty or --nil-means-unknown.');
   const written = values.get('initial');
   const initial = written === undefined ? null : readJson(written === 'nil' ? 'null' : written);
   if (initial && !initial.ok) return err(`In --initial: ${initial.error}`, { code: initial.code });
@@ -34,7 +40,8 @@ export function readImportOptions(read: Arguments): Result<ImportOptions> {
     model: model?.value.name ?? named,
     consistency: consistency.value,
     budget: budget.value,
-    nilMeansEmpty: switches.has('nil-means-empty') || undefined,
+    nilMeansEmpty: switches.has('nil-means-unknown') ? false : undefined,
+    assume: assumed.length > 0 ? assume.value : undefined,
     correctSkew: switches.has('logged-times') ? false : undefined,
     part: values.get('trace'),
     input: values.get('input'),

@@ -1,4 +1,5 @@
 /** The library's `convert`. */
+import { parseAssumptions } from '../sim-core/checkers/assumptions.ts';
 import { DEFAULT_BUDGET } from '../sim-core/checkers/search/problem.ts';
 import { exportRecording, findExportFormat } from '../sim-core/formats/exports/export.ts';
 import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
@@ -10,7 +11,7 @@ import { findSketch, MAX_STEPS, toInputFiles } from './input-files.ts';
 
 export function convertFiles(
   files: FileContent | readonly NamedFile[],
-  { initial, ...given }: ConvertOptions,
+  { initial, assume: names = [], ...given }: ConvertOptions,
 ): Converted {
   const format = unwrap(findExportFormat(given.to));
   validateCount('budget', given.budget ?? DEFAULT_BUDGET, MAX_STEPS);
@@ -18,7 +19,8 @@ export function convertFiles(
     throw new InputError('from and until should be microseconds after the first event.');
   }
   const defined = Object.entries(given).filter(([, value]) => value !== undefined);
-  const options = { ...Object.fromEntries(defined), ...toInitialOptions(initial) };
+  const assume = unwrap(parseAssumptions([names].flat()));
+  const options = { ...Object.fromEntries(defined), assume, ...toInitialOptions(initial) };
   const inputs = toInputFiles(files);
   const opened = findSketch(inputs, options) ?? unwrap(openFiles(inputs, undefined, options));
   const imported = unwrap(opened.convert(options));

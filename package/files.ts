@@ -20,7 +20,9 @@ export interface ConvertOptions {
   readonly consistency?: string | undefined;
   /** The initial value of every key, or an object with the values by key. */
   readonly initial?: Json | undefined;
+  /** False is `--nil-means-unknown`. */
   readonly nilMeansEmpty?: boolean | undefined;
+  readonly assume?: readonly string[] | undefined;
   readonly budget?: number | undefined;
   /** An id from `choices.parts`, or `all`. */
   readonly part?: string | undefined;

@@ -5,20 +5,23 @@ import { judgeHistory } from './judging.ts';
 
 test('the result says when nothing was checked', () => {
   expect(judgeHistory({ model: 'register', events: [] }, {})).toMatchObject({
-    verdict: 'linearizable',
+    verdict: 'unknown',
     exercised: false,
-    warnings: ['Nothing was checked: the history has no operations.'],
+    sentence: expect.stringContaining('Nothing was checked: the history has no operations.'),
   });
 });
 
-test('the result has the warning about a misspelt error', () => {
+test('a misspelt error makes the verdict unknown, until an assumption settles it', () => {
   const events = [
     { process: 0, type: 'invoke', operation: 'enqueue', key: 1, args: { value: 1 } },
     { process: 0, type: 'ok', error: null, time: 1_714_644_000_123_456_789n },
     { process: 0, type: 'invoke', operation: 'dequeue', key: 1 },
     { process: 0, type: 'fail', error: 'emty' },
   ] as const;
-  expect(judgeHistory({ model: 'queue', events }, {}).warnings[0]).toContain('mean “empty”?');
+  const judge = (...assume) => judgeHistory({ model: 'queue', events }, { assume });
+  expect(judge().sentence).toContain('mean “empty”?');
+  expect(judge('state-errors').verdict).toBe('not linearizable');
+  expect(() => judge('errors')).toThrow('no assumption');
 });
 
 test('the option consistency selects the checker, which may reject an operation', () => {

@@ -1,6 +1,7 @@
 /** Library API for checking histories against a model. */
 import type { Json } from '../sim-core/base/json.ts';
 import type { Result } from '../sim-core/base/result.ts';
+import { parseAssumptions } from '../sim-core/checkers/assumptions.ts';
 import { findConsistency } from '../sim-core/checkers/consistency.ts';
 import { FORMAT, VERSION } from '../sim-core/formats/exchange/history-file.ts';
 import { toInitialOptions } from '../sim-core/formats/imports/given.ts';
@@ -51,6 +52,7 @@ interface Properties {
   readonly linearizable: 'linearizable';
   readonly sequential: 'sequentially consistent';
   readonly causal: 'causally consistent';
+  readonly 'weak-causal': 'weakly causally consistent';
   readonly 'read-uncommitted': 'read-uncommitted';
   readonly 'read-committed': 'read-committed';
   readonly 'snapshot-isolation': 'snapshot-isolation';
@@ -69,8 +71,10 @@ export interface JudgeOptions<Checked extends Consistency = 'linearizable'> {
   readonly model?: string | undefined;
   /** Overrides the initial states: an object with the states by key, or one state for all keys. */
   readonly initial?: Json | undefined;
-  /** For Jepsen's formats: true if a read of nil means empty. By default it says nothing. */
+  /** For Jepsen's formats: false if a read of nil says nothing. By default it means empty. */
   readonly nilMeansEmpty?: boolean | undefined;
+  /** Facts that the history leaves open, such as `time-order`. An unknown verdict names them. */
+  readonly assume?: readonly string[] | undefined;
   /**
    * Maximum number of search steps, divided among the keys. The default is 20 million, or more for
    * a long history, and the limit is one billion. The search uses at most half a gigabyte.
@@ -83,9 +87,18 @@ export interface AnyJudgeOptions extends Omit<JudgeOptions, 'consistency'> {
   readonly consistency?: string | undefined;
 }
 
+/** A session model is violated under its own name. */
+type SessionViolation<Checked> = keyof Properties extends Checked
+  ? `not strong-session-${string}`
+  : never;
+
 export interface Judgement<Checked extends keyof Properties = keyof Properties> {
-  /** `unknown` if the search used up its budget without a result. */
-  readonly verdict: Properties[Checked] | `not ${Properties[Checked]}` | 'unknown';
+  /** `unknown` if the verdict lacks evidence, or the search gave up. `sentence` says why. */
+  readonly verdict:
+    | Properties[Checked]
+    | `not ${Properties[Checked]}`
+    | 'unknown'
+    | SessionViolation<Checked>;
   /** Number of operations checked. */
   readonly operations: number;
   /** Describes a valid order, or the operation that no order explains. */
@@ -94,7 +107,7 @@ export interface Judgement<Checked extends keyof Properties = keyof Properties> 
   readonly witness: readonly number[];
   /** False if no operation has a result that the model could reject: nothing was checked. */
   readonly exercised: boolean;
-  /** Reasons to doubt the verdict, such as a misspelt error name. */
+  /** Defects of the history that cannot change the verdict. */
   readonly warnings: readonly string[];
   /** For a valid history of at most 30 operations on objects: the orders that explain it. */
   readonly orders?: readonly ValidOrder[];
@@ -202,7 +215,7 @@ function quoteBigInt(field: string, value: unknown): unknown {
 }
 
 function toOverrides(given: AnyJudgeOptions): ImportOptions {
-  const { model, initial, budget, nilMeansEmpty } = given;
+  const { model, initial, budget, nilMeansEmpty, assume } = given;
   const consistency = unwrap(findConsistency(given.consistency));
   return {
     ...(model !== undefined && { model }),
@@ -210,5 +223,6 @@ function toOverrides(given: AnyJudgeOptions): ImportOptions {
     ...(budget !== undefined && { budget: validateCount('budget', budget, MAX_STEPS) }),
     ...toInitialOptions(initial),
     ...(nilMeansEmpty !== undefined && { nilMeansEmpty }),
+    ...(assume !== undefined && { assume: unwrap(parseAssumptions([assume].flat())) }),
   };
 }

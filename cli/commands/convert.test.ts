@@ -38,7 +38,10 @@ const SPANS = JSON.stringify(
 
 describe('judge', () => {
   test('names every failing key and its line, and says once what it assumed', async () => {
-    const { out, errors, exit } = await runJudge([file('stale.gz', gzipSync(STALE))]);
+    const { out, errors, exit } = await runJudge([
+      file('stale.gz', gzipSync(STALE)),
+      '--nil-means-unknown',
+    ]);
     expect(exit).toBe(1);
     expect(out.split('\n')).toEqual([
       expect.stringMatching(/✕ not linearizable {2}6 operations/),
@@ -48,9 +51,21 @@ describe('judge', () => {
     expect(errors).toEqual([expect.stringMatching(/Jepsen history: .* ignores 1 read of nil/)]);
   });
 
-  test('checks reads of nil on request', async () => {
-    const { out } = await runJudge(['-', '--json', '--nil-means-empty'], STALE);
+  test.each([[[]], [['--nil-means-empty']]])('checks reads of nil with %j', async (flags) => {
+    const { out } = await runJudge(['-', '--json', ...flags], STALE);
     expect(JSON.parse(out)[0].failures.map(({ key }) => key)).toEqual(['3', '2', '1']);
+  });
+
+  test.each([
+    [[], 2, '--assume harmless-gaps'],
+    [['--assume', 'file-order,harmless-gaps'], 0, 'Warning'],
+    [['--assume', 'harmless-gaps', '--assume', 'file-order', '--strict'], 2, 'Warning'],
+    [['--assume', 'harmles-gaps'], 2, 'Did you mean'],
+    [['--assume', 'file-order,time-order'], 2, 'either file-order or time-order'],
+    [['--nil-means-empty', '--nil-means-unknown'], 2, 'Pass either'],
+  ])('judges a cut-off file with %j', async (flags, expected, message) => {
+    const { out, errors, exit } = await runJudge(['-', ...flags], `${writes}${read(1, 5)}{:pro`);
+    expect([exit, out + errors.join()]).toEqual([expected, expect.stringContaining(message)]);
   });
 
   test.each([
@@ -62,7 +77,7 @@ describe('judge', () => {
        {"process": 0, "type": "ok", "value": 7}`,
     ],
   ])('takes one initial value for all keys in %s format', async (_, text) => {
-    expect((await runJudge(['-'], text)).exit).toBe(1);
+    expect((await runJudge(['-', '--initial', 'nil'], text)).exit).toBe(1);
     expect((await runJudge(['-', '--initial', '7'], text)).exit).toBe(0);
   });
 
@@ -89,7 +104,8 @@ describe('judge', () => {
     expect(out).toContain(
       'T1 must precede T2, because T1 read x = nil, which T2 overwrote with 2.',
     );
-    expect((await runJudge(['-', '--consistency', 'snapshot-isolation'], skew)).exit).toBe(0);
+    const seen = skew + call('txn', '[[:r :x 2]]');
+    expect((await runJudge(['-', '--consistency', 'snapshot-isolation'], seen)).exit).toBe(0);
   });
 
   test('shows both verdicts of a Jepsen run, and fails if either does', async () => {
@@ -125,12 +141,16 @@ describe('convert', () => {
     expect(errors).toContain('Key 3 is not linearizable (invoked on line 7).');
     expect(exit).toBe(0);
     const edn = await runConvert(['-', '--to', 'edn'], out);
-    expect((await runJudge(['-'], edn.out)).out.match(/Key \d/g)).toEqual(['Key 3', 'Key 1']);
+    expect((await runJudge(['-'], edn.out)).out.match(/Key \d/g)).toEqual([
+      'Key 3',
+      'Key 2',
+      'Key 1',
+    ]);
   });
 
   test.each([
     [[], ['3']],
-    [['--claim', 'linearizable-2'], ['1']],
+    [['--claim', 'linearizable-3'], ['1']],
     [['--view'], ['1', '2', '3']],
     [
       ['--until', '3steps'],

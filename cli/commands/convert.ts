@@ -20,7 +20,7 @@ export async function convert(
 ): Promise<CommandResult> {
   const read = readArguments(args, getOptions('convert'));
   if (!read.ok) return inputError(read);
-  const { names, switches, values } = read.value;
+  const { names, switches, values, lists } = read.value;
   const format = findExportFormat(values.get('to'));
   if (!format.ok) return inputError(format);
   const misplaced = ['claim', 'lanes', 'view'].find((one) => values.has(one) || switches.has(one));
@@ -28,7 +28,7 @@ export async function convert(
     return inputError(`--${misplaced} needs --to mermaid.`);
   if (names.length === 0) return inputError('Name the files to convert, or - for standard input.');
   if (replay && (await findOnlyRun(names))) {
-    const flag = [...switches, ...values.keys()].find((one) => one !== 'to');
+    const flag = [...switches, ...values.keys(), ...lists.keys()].find((one) => one !== 'to');
     if (flag !== undefined)
       return inputError(`--${flag} does not apply to a run. Convert it to a recording first.`);
     return replay([...names, `--${format.value}`]);

@@ -83,11 +83,9 @@ function describeFailure({ line, title, sentence, witness = [], cycle = [] }: Fa
 }
 
 /** Only a consistent history without warnings gets the green tick. */
-function formatVerdict({ verdict, exercised, warnings }: HistoryReport, ink: Ink): string {
+function formatVerdict({ verdict, warnings }: HistoryReport, ink: Ink): string {
   if (verdict === 'unknown') return ink.unsure(`? ${verdict}`);
   if (isViolation(verdict)) return ink.bad(`✕ ${verdict}`);
-  if (warnings.length > 0) {
-    return ink.unsure(`! ${verdict} (${exercised ? 'see warning' : 'not exercised'})`);
-  }
+  if (warnings.length > 0) return ink.unsure(`! ${verdict} (see warning)`);
   return ink.good(`✓ ${verdict}`);
 }

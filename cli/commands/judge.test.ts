@@ -84,7 +84,7 @@ describe('--consistency', () => {
   });
 
   test.each([
-    [['strong'], 'are: linearizable, sequential, causal, read-uncommitted,'],
+    [['strong'], 'are: linearizable, sequential, causal, weak-causal, read-uncommitted,'],
     [['causal', '--model', 'queue'], 'the model cannot be queue'],
   ])('rejects %j', async (args, message) => {
     const { exit, errors } = await runJudgeWithInput(history([]), '--consistency', ...args, '-');
@@ -151,10 +151,10 @@ describe('the report', () => {
     expect(out).toMatch(/^- {2}✓ linearizable .* ms\n {2}result {2}One order .*\.$/);
   });
 
-  test('accepts standard input and an empty history', async () => {
+  test('reads standard input, and cannot decide an empty history', async () => {
     const { out, exit } = await runJudgeWithInput(history([]), '-', '--json');
-    expect(exit).toBe(0);
-    expect(JSON.parse(out)).toMatchObject([{ file: '-', verdict: 'linearizable', operations: 0 }]);
+    expect(exit).toBe(2);
+    expect(JSON.parse(out)).toMatchObject([{ file: '-', verdict: 'unknown', operations: 0 }]);
   });
 
   test('accepts UTF-16, which PowerShell 5 writes with >', async () => {
@@ -195,7 +195,7 @@ describe('the report', () => {
   });
 });
 
-describe('a warning', () => {
+describe('a doubt', () => {
   const typo = history([
     ...readOf(null),
     { ...A, type: 'invoke', operation: 'cas', args: { from: null, to: 2 } },
@@ -203,25 +203,15 @@ describe('a warning', () => {
   ]).replace('register', 'cas-register');
 
   test.each([
-    ['empty', history([]), '(not exercised)', /Nothing was checked/],
-    ['typo', typo, '(see warning)', /Did you mean “mismatch”\?/],
-  ])(
-    'replaces the green tick, and fails only with --strict: %s',
-    async (name, text, mark, warning) => {
-      const { out, errors, exit } = await runJudge(file(name, text));
-      expect(out).toContain(`! linearizable ${mark}`);
-      expect({ errors, exit }).toEqual({ errors: [expect.stringMatching(warning)], exit: 0 });
-      const strict = await runJudge('--strict', '--json', file(name, text));
-      expect(strict.exit).toBe(2);
-      expect(JSON.parse(strict.out)).toMatchObject([
-        {
-          verdict: 'linearizable',
-          exercised: name !== 'empty',
-          warnings: [expect.stringMatching(warning)],
-        },
-      ]);
-    },
-  );
+    ['empty', history([]), /Nothing was checked/],
+    ['typo', typo, /Did you mean “mismatch”\?/],
+  ])('gives exit code 2 without a flag: %s', async (name, text, reason) => {
+    const { out, exit } = await runJudge(file(name, text));
+    expect([out, exit]).toEqual([expect.stringContaining('? unknown'), 2]);
+    expect(JSON.parse((await runJudge('--json', file(name, text))).out)).toMatchObject([
+      { verdict: 'unknown', exercised: name !== 'empty', sentence: expect.stringMatching(reason) },
+    ]);
+  });
 
   test('leaves the other exit codes of --strict as they are', async () => {
     expect((await runJudge('--strict', file('good', GOOD))).exit).toBe(0);

@@ -7,12 +7,14 @@ const HISTORY_OPTIONS = [
   value(
     'consistency',
     'c',
-    '`sequential`, `causal`, or isolation levels such as `repeatable-read`',
+    '`sequential`, `causal`, `weak-causal`, or isolation levels such as `repeatable-read`',
     'linearizable; strict-serializable for transactions',
   ),
   value('model', 'm', "Overrides the history's model or workload"),
   value('initial', 'json', 'The initial state: one for all keys, or `{"key": state}`'),
-  flag('nil-means-empty', "Checks a Jepsen history's reads of nil"),
+  flag('nil-means-unknown', "Ignores a Jepsen history's reads of nil, as Knossos does"),
+  flag('nil-means-empty', 'Checks those reads, which is the default'),
+  list('assume', 'a,b', 'States what the history leaves open; an unknown verdict names these'),
   value('budget', 'n', 'Limits the search steps; a long history gets more', 20_000_000),
 ];
 
@@ -37,7 +39,7 @@ export const JUDGE = {
   options: [...HISTORY_OPTIONS, flag('strict', 'Exits with 2 on a warning'), JSON_OUTPUT],
   exits: {
     1: 'a history is not valid, or its `results.edn` rejects it',
-    2: 'a verdict is unknown',
+    2: 'a verdict is unknown: it lacks evidence, or the search gave up',
   },
   guide: 'docs/guide/importing.md',
 };
@@ -58,7 +60,7 @@ export const CONVERT = {
     flag('list', 'Lists the traces and inputs'),
     ...IMPORT_OPTIONS,
   ],
-  exits: { 2: 'EDN would change the verdict' },
+  exits: { 2: 'EDN would change the verdict or hide a doubt' },
   guide: 'docs/guide/importing.md',
 };
 

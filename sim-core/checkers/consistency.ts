@@ -2,7 +2,7 @@
 import { assert } from '../base/assert.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { validateCausal } from './causal/check.ts';
-import { judgeCausal } from './causal/judge.ts';
+import { judgeCausal, judgeCausalMemory } from './causal/judge.ts';
 import { proveCausal } from './causal/prove.ts';
 import type { Judgement } from './claim.ts';
 import type { HistoryOperation } from './history.ts';
@@ -15,7 +15,11 @@ import { judgeSequential } from './sequentially-consistent.ts';
 import { findUnknownModel, LEVELS, splitModels } from './transactions/levels.ts';
 import type { Proof } from './valid-order.ts';
 
-type Property = 'linearizable' | 'sequentially consistent' | 'causally consistent';
+type Property =
+  | 'linearizable'
+  | 'sequentially consistent'
+  | 'causally consistent'
+  | 'weakly causally consistent';
 
 export type ConsistencyVerdict = Property | `not ${Property}` | 'unknown';
 
@@ -55,6 +59,15 @@ const CHECKERS = new Map<string, ConsistencyChecker>([
     'causal',
     {
       property: 'causally consistent',
+      judge: judgeCausalMemory,
+      prove: proveCausal,
+      validate: validateCausal,
+    },
+  ],
+  [
+    'weak-causal',
+    {
+      property: 'weakly causally consistent',
       judge: judgeCausal,
       prove: proveCausal,
       validate: validateCausal,
@@ -74,7 +87,7 @@ export function listConsistencies(
 
 /** Validates a consistency model of objects, or a list of models of transactions. */
 export function findConsistency(name: string | undefined): Result<string | undefined> {
-  if (name === undefined) return ok(name);
+  if (name === undefined || CHECKERS.has(name)) return ok(name);
   const models = splitModels(String(name));
   const unknown = findUnknownModel(models.length > 0 ? models : [name]);
   const usual = [...CHECKERS.keys(), ...LEVELS].join(', ');
@@ -84,6 +97,10 @@ export function findConsistency(name: string | undefined): Result<string | undef
 /** False for the models that only transactions have. */
 export function appliesToObjects(name: string): boolean {
   return CHECKERS.has(name);
+}
+
+export function isCausal(name: string | undefined): boolean {
+  return name === 'causal' || name === 'weak-causal';
 }
 
 export function getChecker(name = 'linearizable'): ConsistencyChecker {

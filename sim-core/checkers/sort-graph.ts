@@ -8,27 +8,32 @@ export type SortedGraph =
 /** For each vertex, the vertices that must precede it. */
 export type Predecessors = readonly (readonly number[])[];
 
+const UNSEEN = 0;
+const ON_PATH = 1;
+const SORTED = 2;
+
 /** @param early vertices that come as early as they can, in this order */
 export function sortGraph(before: Predecessors, early: readonly number[] = []): SortedGraph {
-  const order = new Set<number>();
-  const visited = new Set<number>();
+  const order: number[] = [];
+  const marks = new Uint8Array(before.length);
   for (const root of [...early, ...before.keys()]) {
-    if (visited.has(root)) continue;
-    visited.add(root);
+    if (marks[root] !== UNSEEN) continue;
+    marks[root] = ON_PATH;
     const path = [{ vertex: root, next: 0 }];
     for (let top = path.at(-1); top; top = path.at(-1)) {
       const earlier = before[top.vertex]?.[top.next++];
       if (earlier === undefined) {
-        order.add(top.vertex);
+        order.push(top.vertex);
+        marks[top.vertex] = SORTED;
         path.pop();
-      } else if (!visited.has(earlier)) {
-        visited.add(earlier);
+      } else if (marks[earlier] === UNSEEN) {
+        marks[earlier] = ON_PATH;
         path.push({ vertex: earlier, next: 0 });
-      } else if (!order.has(earlier)) {
+      } else if (marks[earlier] === ON_PATH) {
         const vertices = path.map(({ vertex }) => vertex);
         return { cycle: [earlier, ...vertices.slice(vertices.indexOf(earlier) + 1).toReversed()] };
       }
     }
   }
-  return { order: [...order] };
+  return { order };
 }

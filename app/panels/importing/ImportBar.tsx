@@ -12,6 +12,7 @@ import type { OpenRecording } from '../../model/run/open-run.ts';
 import { imports } from '../../session/recording/import-state.ts';
 import { changeImport } from '../../session/show-recording.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { AssumptionSettings } from './AssumptionSettings.tsx';
 import { CycleSentences } from './CycleSentences.tsx';
 import { ModelSettings } from './ModelSettings.tsx';
 import { PartList } from './PartList.tsx';
@@ -32,7 +33,7 @@ export function ImportBar({ run }: { readonly run: OpenRecording }) {
 function SummaryBar({ run }: { readonly run: OpenRecording }) {
   const origin = useStore(imports, (state) => state.origin);
   const [isWhole, setWhole] = useState(false);
-  const { inputs, model, parts, skew, stretch }: Choices =
+  const { inputs, model, doubts, parts, skew, stretch }: Choices =
     origin?.run === run ? origin.choices : {};
   const summary = run.recorded?.summary ?? '';
   if (summary === '' && !inputs) return null;
@@ -61,6 +62,7 @@ function SummaryBar({ run }: { readonly run: OpenRecording }) {
         )}
         {parts && <PartList choice={parts} />}
         {stretch && <StretchSettings run={run} choice={stretch} />}
+        {doubts && <AssumptionSettings choice={doubts} />}
         {model?.consistency && <ConsistencySelect {...model.consistency} />}
         {model && (model.offered.length > 0 || model.chosen !== NO_MODEL) && (
           <ModelSettings choice={model} />

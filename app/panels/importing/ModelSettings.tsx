@@ -24,7 +24,13 @@ export function ModelSettings({ choice }: { readonly choice: ModelChoice }) {
           className={controls['field']}
           value={chosen}
           onChange={({ target }) => {
-            changeImport({ model: target.value }, ['input', 'from', 'until', 'nilMeansEmpty']);
+            changeImport({ model: target.value }, [
+              'input',
+              'from',
+              'until',
+              'nilMeansEmpty',
+              'assume',
+            ]);
           }}
         >
           {[...new Set([...offered, chosen, NO_MODEL])].map((name) => (

@@ -15,6 +15,7 @@
 import type { HistoryOperation } from '../history.ts';
 import type { LinearizabilityOptions } from '../linearizability.ts';
 import type { AnyModel } from '../models/all.ts';
+import { computeDefaultBudget } from '../search/problem.ts';
 import { sortGraph } from '../sort-graph.ts';
 import { checkCausal } from './check.ts';
 import type { CausalAnomaly, CausalOrder, Sources } from './order.ts';
@@ -67,26 +68,56 @@ export function decideCausalDefinitions(
     const all = found.answer === 'unknown' ? UNKNOWN : { ...found, answer: 'no' as const };
     return { weak: all, memory: all, convergence: all };
   }
-  const choices = listChoices(model, history, options);
-  const { order, reads } = choices;
-  const start = { ...choices, sources: toSources(order, found.readsFrom) };
+  const start = toStart(listChoices(model, history, options), found.readsFrom);
+  const { order } = start;
   const sorted = sortGraph(order.listEdges(start.sources));
   const extension = 'order' in sorted ? sorted.order.map((index) => order.get(index)) : [];
-  const readers = reads.map(({ index }) => order.get(index));
-  const clients = [...new Set(history.map(({ node }) => node))];
   const attempts = budget / Math.max(1, order.cells);
   return {
     weak: { answer: 'yes', readsFrom: found.readsFrom, order: extension },
-    memory: hasOverlap(readers)
-      ? UNKNOWN
-      : decide(start, orderEachClient(order, clients), attempts / Math.max(1, clients.length)),
+    memory: decideMemory(start, history, budget),
     convergence: decide(start, (sources) => orderForAll(order, sources), attempts),
   };
 }
 
+/** @param readsFrom a choice of writes that satisfies CC */
+export function decideCausalMemory(
+  model: AnyModel,
+  history: readonly HistoryOperation[],
+  readsFrom: ReadsFrom,
+  options: LinearizabilityOptions,
+): CausalDefinitions['memory'] {
+  const { budget = computeDefaultBudget(history.length) } = options;
+  const start = toStart(listChoices(model, history, options), readsFrom);
+  const clients = new Set(history.map(({ node }) => node)).size;
+  const isAffordable = clients * start.order.cells <= CELLS_PER_STEP * budget;
+  return isAffordable ? decideMemory(start, history, budget) : UNKNOWN;
+}
+
+/** Each client's order takes a few passes over all vector clocks, whose cells are cheap. */
+const CELLS_PER_STEP = 10;
+
+type Start = Choices & { readonly sources: Sources };
+
+function toStart(choices: Choices, readsFrom: ReadsFrom): Start {
+  return { ...choices, sources: toSources(choices.order, readsFrom) };
+}
+
+function decideMemory(
+  start: Start,
+  history: readonly HistoryOperation[],
+  budget: number,
+): CausalDefinitions['memory'] {
+  const { order, reads } = start;
+  if (hasOverlap(reads.map(({ index }) => order.get(index)))) return UNKNOWN;
+  const clients = [...new Set(history.map(({ node }) => node))];
+  const attempts = budget / Math.max(1, order.cells) / Math.max(1, clients.length);
+  return decide(start, orderEachClient(order, clients), attempts);
+}
+
 /** Tries the choice that satisfies CC, and searches the others only if that one fails. */
 function decide<Proof extends object>(
-  { order, reads, sources }: Choices & { readonly sources: Sources },
+  { order, reads, sources }: Start,
   prove: (sources: Sources) => Proof | WriteConflict,
   attempts: number,
 ): CausalDecision<Proof> {

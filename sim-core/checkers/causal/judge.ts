@@ -1,13 +1,18 @@
-/** Turns the result of the causal consistency checker into a sentence and a witness. */
+/** Turns the results of the causal consistency checkers into a sentence and a witness. */
 import { count } from '../../base/format.ts';
 import { holds, unknown, violated, type Judgement } from '../claim.ts';
 import { buildEvidence, buildWitness, describeState, MAX_HIGHLIGHTED } from '../explain.ts';
 import type { InitialStateLookup } from '../explain.ts';
 import type { HistoryOperation } from '../history.ts';
-import { getInitialState, type LinearizabilityOptions } from '../linearizability.ts';
+import {
+  checkLinearizability,
+  getInitialState,
+  type LinearizabilityOptions,
+} from '../linearizability.ts';
 import type { AnyModel } from '../models/all.ts';
 import { withQuotedStrings } from '../models/format-value.ts';
-import { checkCausal } from './check.ts';
+import { checkCausal, type CausalResult } from './check.ts';
+import { decideCausalMemory } from './definitions.ts';
 import { describeRefutation, listInvolved } from './explain.ts';
 import type { CausalAnomaly } from './order.ts';
 
@@ -16,12 +21,56 @@ const LIMITS = {
   memory: 'the history has too many operations and clients for its memory',
 };
 
+/** Judges weak causal consistency (CC). */
 export function judgeCausal(
   model: AnyModel,
   operations: readonly HistoryOperation[],
   options: LinearizabilityOptions = {},
 ): Judgement {
-  const found = checkCausal(model, operations, options);
+  return describeResult(checkCausal(model, operations, options), model, operations, options);
+}
+
+/** Judges causal memory, which is also the definition of a sketch's answers. It implies CC. */
+export function judgeCausalMemory(
+  model: AnyModel,
+  operations: readonly HistoryOperation[],
+  options: LinearizabilityOptions = {},
+): Judgement {
+  const weak = checkCausal(model, operations, options);
+  if (weak.answer !== 'causally consistent' || hasCommonOrder(model, operations, options))
+    return describeResult(weak, model, operations, options);
+  const memory = decideCausalMemory(model, operations, weak.readsFrom, options);
+  if (memory.answer === 'unknown')
+    return unknown(`The checker could not decide causal memory: ${LIMITS.steps}. ${WEAKER}`);
+  if (memory.answer === 'yes')
+    return describeResult({ ...weak, readsFrom: memory.readsFrom }, model, operations, options);
+  const reason = describeRefutation(withQuotedStrings(model, operations, options.initial), memory);
+  return violated(`${reason} ${WEAKER}`, buildWitness(listInvolved(memory.anomaly)));
+}
+
+/** Above this length, the order of each client costs more than a search for one common order. */
+const LONG = 1000;
+const STEPS_PER_OPERATION = 50;
+
+/** True if a long history is soon found to be linearizable, which implies causal memory. */
+function hasCommonOrder(
+  model: AnyModel,
+  operations: readonly HistoryOperation[],
+  { initial = {} }: LinearizabilityOptions,
+): boolean {
+  if (operations.length < LONG) return false;
+  const options = { initial, budget: STEPS_PER_OPERATION * operations.length, omitsEvidence: true };
+  return checkLinearizability(model, operations, options).answer === 'linearizable';
+}
+
+const WEAKER = 'The history satisfies the weaker definition weak-causal.';
+
+function describeResult(
+  found: CausalResult,
+  model: AnyModel,
+  operations: readonly HistoryOperation[],
+  options: LinearizabilityOptions,
+): Judgement {
   if (found.answer === 'unknown') {
     return unknown(`The checker could not decide causal consistency: ${LIMITS[found.limit]}.`);
   }

@@ -51,8 +51,6 @@ export interface HistoryOrigin {
   readonly summary: string;
   /** The number of invocations, including those that the check ignores. */
   readonly operations: number;
-  /** True if the user did not set the initial values. */
-  readonly isInitialAssumed: boolean;
   lineOf(event: number): number;
 }
 

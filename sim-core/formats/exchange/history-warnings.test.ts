@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Fields } from '../../base/fields.ts';
-import { judgeHistory } from '../../checkers/linearizable.ts';
+import { register } from '../../checkers/models/register.ts';
 import { parseHistory } from './history-file.ts';
-import { reviewHistory, type HistoryReview } from './history-warnings.ts';
+import { describeUnknownError, explainUnexercised, hasUnknownError } from './history-warnings.ts';
+import { isExercised, isLoggedTimeout } from './history-warnings.ts';
 
 type Call = readonly [invocation: Fields, completion?: Fields];
 
@@ -45,8 +46,7 @@ describe('an error name', () => {
   it('that is misspelt is reported before any number of unknown ones', () => {
     const others = Array.from({ length: 20 }, (_, code): Call => [CAS, fail(`code ${code}`)]);
     const { warnings } = review('cas-register', [...others, [CAS, fail('mismach')]]);
-    expect(warnings[0]).toContain('Did you mean');
-    expect(warnings[8]).toBe('The history has 13 more unknown errors.');
+    expect(warnings[0]).toMatch(/20 similar events.*Did you mean/);
   });
 
   it.each(['ConditionalCheckFailed on the primary', 'please retry', 'txn aborted', 'denied'])(
@@ -56,7 +56,7 @@ describe('an error name', () => {
         [CAS, fail(error)],
         [READ, returns(null)],
       ]);
-      expect(warnings).toEqual([expect.stringContaining('the call was not checked')]);
+      expect(warnings).toEqual([expect.stringContaining('has no such error')]);
     },
   );
 
@@ -105,29 +105,24 @@ describe('a history', () => {
   });
 });
 
-describe('a violation', () => {
+describe('a timeout', () => {
   it.each(['timeout', 'ETIMEDOUT', 'context deadline exceeded', 'Connection reset by peer'])(
-    'after a write that failed with %s gets the hint',
+    'is recognised in a write that failed with %s',
     (error) => {
-      expect(
-        review('register', [
-          [WRITE, fail(error)],
-          [READ, returns(1)],
-        ]).warnings,
-      ).toEqual([expect.stringContaining('A timeout is “info”')]);
+      expect(isLoggedTimeout(register, { name: 'write', outcome: 'fail', error })).toBe(true);
     },
   );
 
-  it.each<Call>([
-    [READ, fail('timeout')],
-    [WRITE, fail('connection refused')],
-  ])('gets no hint after %j, %j', (...call) => {
-    expect(review('register', [call, [READ, returns(1)]]).warnings).toEqual([]);
+  it.each([
+    ['read', 'timeout'],
+    ['write', 'connection refused'],
+  ])('is no doubt in a %s that failed with %s', (name, error) => {
+    expect(isLoggedTimeout(register, { name, outcome: 'fail', error })).toBe(false);
   });
 });
 
 /** Reviews sequential calls, each from its own process. */
-function review(model: string, calls: readonly Call[]): HistoryReview {
+function review(model: string, calls: readonly Call[]) {
   const events = calls.flatMap(([invocation, completion], process) => [
     { process, type: 'invoke', ...invocation },
     ...(completion ? [{ process, ...completion }] : []),
@@ -135,5 +130,8 @@ function review(model: string, calls: readonly Call[]): HistoryReview {
   const parsed = parseHistory(JSON.stringify([{ model }, ...events]));
   if (!parsed.ok) throw new Error(parsed.error);
   const history = parsed.value;
-  return reviewHistory(history, judgeHistory(history.model, history.operations).outcome);
+  const unknown = history.operations.filter((one) => hasUnknownError(history.model, one));
+  const errors = unknown.length > 0 ? [describeUnknownError(history.model, unknown)] : [];
+  const warnings = [...errors, explainUnexercised(history) ?? []].flat();
+  return { exercised: isExercised(history), warnings };
 }

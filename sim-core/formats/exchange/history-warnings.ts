@@ -1,41 +1,34 @@
 /**
- * Warnings about a valid history whose verdict may mislead. The checker drops a failed operation
- * unless the model knows its error, so a misspelt error name can hide a violation, and a timeout
- * logged as `fail` can invent one. A history without results is linearizable but proves nothing.
+ * Reasons to doubt a verdict on objects. The checker drops a failed operation unless the model knows
+ * its error, so a misspelt error name can hide a violation, and a timeout logged as `fail` can
+ * invent one. A history without results is linearizable but proves nothing.
  */
 import { nearest } from '../../base/nearest.ts';
+import { getItem } from '../../base/checked.ts';
 import { count } from '../../base/format.ts';
 import { quoted } from '../../base/quoted.ts';
-import type { Judgement } from '../../checkers/claim.ts';
 import type { HistoryOperation } from '../../checkers/history.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import type { HistoryFile } from './history-file.ts';
 
-export interface HistoryReview {
-  /** False if no operation has a result that the model could reject. */
-  readonly exercised: boolean;
-  readonly warnings: readonly string[];
+/** False if no operation has a result that the model could reject. */
+export function isExercised({ model, operations }: HistoryFile): boolean {
+  return operations.some((operation) => hasCheckedResult(model, operation));
 }
 
-export function reviewHistory(
-  { model, operations }: HistoryFile,
-  outcome: Judgement['outcome'],
-): HistoryReview {
-  const exercised = operations.some((operation) => hasCheckedResult(model, operation));
-  const dropped = operations.filter((one) => one.outcome === 'fail' && !isRefusal(model, one));
-  const warnings = [
-    ...warnOfUnknownErrors(model, dropped),
-    ...(outcome === 'violated' ? warnOfTimeouts(model, dropped) : []),
-    ...(exercised ? [] : [`Nothing was checked: ${explainUnexercised(operations)}.`]),
-  ];
-  return { exercised, warnings };
+/** Returns null if the history is exercised. */
+export function explainUnexercised(file: HistoryFile): string | null {
+  if (isExercised(file)) return null;
+  return `Nothing was checked: ${describeUnexercised(file.operations)}. Log reads and their results.`;
 }
 
-function listRefusals(model: AnyModel, { name }: HistoryOperation): readonly string[] {
+type Failure = Pick<HistoryOperation, 'name' | 'outcome' | 'error'>;
+
+function listRefusals(model: AnyModel, { name }: Failure): readonly string[] {
   return model.operations[name]?.refusals ?? [];
 }
 
-function isRefusal(model: AnyModel, operation: HistoryOperation): boolean {
+function isRefusal(model: AnyModel, operation: Failure): boolean {
   return listRefusals(model, operation).includes(operation.error);
 }
 
@@ -51,51 +44,45 @@ function hasCheckedResult(model: AnyModel, operation: HistoryOperation): boolean
   return hasValue || listRefusals(model, operation).length > 0;
 }
 
-function explainUnexercised(operations: readonly HistoryOperation[]): string {
+function describeUnexercised(operations: readonly HistoryOperation[]): string {
   if (operations.length === 0) return 'the history has no operations';
   return operations.some(({ outcome }) => outcome === 'ok')
     ? 'only writes succeeded, and no operation observed their effect'
     : 'every operation is unfinished, has an unknown outcome, or failed without effect';
 }
 
-const MAX_ERROR_WARNINGS = 8;
+/** True if a call failed with an error that may stand for one of the model's. */
+export function hasUnknownError(model: AnyModel, operation: Failure): boolean {
+  const { outcome, error } = operation;
+  if (outcome !== 'fail' || error === '' || isRefusal(model, operation)) return false;
+  if (listRefusals(model, operation).length === 0 || model.failures?.includes(error)) return false;
+  return findSimilarError(model, operation) !== null || !isInfrastructureError(error);
+}
 
-/** Returns one warning for each pair of operation name and error, at its first occurrence. */
-function warnOfUnknownErrors(model: AnyModel, dropped: readonly HistoryOperation[]): string[] {
-  const groups = new Map<string, { readonly first: HistoryOperation; times: number }>();
-  for (const operation of dropped) {
-    if (operation.error === '' || listRefusals(model, operation).length === 0) continue;
-    if (model.failures?.includes(operation.error)) continue;
-    const id = `${operation.name} ${operation.error}`;
-    const group = groups.get(id) ?? { first: operation, times: 0 };
-    group.times++;
-    groups.set(id, group);
-  }
-  const suspects = [...groups.values()].flatMap((group) => {
-    const { error } = group.first;
-    const intended = findIntendedError(error, listRefusals(model, group.first));
-    return intended === null && isInfrastructureError(error) ? [] : [{ ...group, meant: intended }];
-  });
-  // Likely misspellings come first, so that the limit does not hide them.
-  suspects.sort((a, b) => Number(a.meant === null) - Number(b.meant === null));
-  const warnings = suspects.slice(0, MAX_ERROR_WARNINGS).map(({ first, times, meant }) => {
-    const known = listRefusals(model, first).map(quoted).join(' or ');
-    const advice =
-      meant === null
-        ? `If the object’s state caused the failure, write ${known}; otherwise omit “error”.`
-        : `Did you mean “${meant}”?`;
-    const cause = `The model ${model.name} has no such error for ${first.name}`;
-    return `${describeFailure(first, times)} ${cause}, so the call was not checked. ${advice}`;
-  });
-  const more = suspects.length - warnings.length;
-  return more > 0
-    ? [...warnings, `The history has ${count(more, 'more unknown error')}.`]
-    : warnings;
+/** Returns the model's error that is similar, or else its only one for the operation. */
+export function findMeantError(model: AnyModel, operation: Failure): string | null {
+  const [only = null, second] = listRefusals(model, operation);
+  return findSimilarError(model, operation) ?? (second === undefined ? only : null);
+}
+
+/** Describes one of the unknown errors. A likely misspelling comes first. */
+export function describeUnknownError(model: AnyModel, all: readonly HistoryOperation[]): string {
+  const first = all.find((one) => findSimilarError(model, one) !== null) ?? getItem(all, 0);
+  const similar = findSimilarError(model, first);
+  const known = listRefusals(model, first).map(quoted).join(' or ');
+  const advice =
+    similar === null
+      ? `If the object’s state caused the failure, write ${known}; otherwise omit “error”.`
+      : `Did you mean “${similar}”?`;
+  const failure = describeFailure([first, ...all.filter((one) => one !== first)]);
+  return `${failure} The model ${model.name} has no such error for ${first.name}. ${advice}`;
 }
 
 /** Ignores case and punctuation, and finds a name inside a longer one such as `ERR_MISMATCH`. */
-function findIntendedError(error: string, refusals: readonly string[]): string | null {
-  const written = simplify(error);
+export function findSimilarError(model: AnyModel, operation: Failure): string | null {
+  const refusals = listRefusals(model, operation);
+  if (operation.error === '' || refusals.length === 0) return null;
+  const written = simplify(operation.error);
   const names = refusals.map(simplify);
   const near = nearest(written, names) ?? names.find((name) => isPartOf(name, written));
   return refusals.find((name) => simplify(name) === near) ?? null;
@@ -139,24 +126,13 @@ function isInfrastructureError(error: string): boolean {
   return !CONFLICT.test(name) && (TIMEOUT.test(name) || UNAVAILABLE.test(name));
 }
 
-/**
- * Warns of mutations that timed out but are logged as `fail`. Reads are skipped, because they
- * change nothing and so cannot cause a violation.
- */
-function warnOfTimeouts(model: AnyModel, dropped: readonly HistoryOperation[]): string[] {
-  const timeouts = dropped.filter(
-    ({ name, error }) => !model.operations[name]?.reads && isTimeout(error),
-  );
-  const [first] = timeouts;
-  if (!first) return [];
-  return [
-    `${describeFailure(first, timeouts.length)} The type “fail” means ` +
-      'that the call had no effect. ' +
-      'A timeout is “info”, because the call may still have taken effect.',
-  ];
+/** True for a mutation that timed out but is logged as `fail`. A read changes nothing anyway. */
+export function isLoggedTimeout(model: AnyModel, { outcome, name, error }: Failure): boolean {
+  return outcome === 'fail' && !model.operations[name]?.reads && isTimeout(error);
 }
 
-function describeFailure({ ended, name, error }: HistoryOperation, times: number): string {
-  const others = times > 1 ? ` (and ${count(times - 1, 'similar event')})` : '';
+export function describeFailure(failed: readonly HistoryOperation[]): string {
+  const { ended, name, error } = getItem(failed, 0);
+  const others = failed.length > 1 ? ` (and ${count(failed.length - 1, 'similar event')})` : '';
   return `Event ${ended}${others}: ${name} failed with ${quoted(error)}.`;
 }

@@ -88,123 +88,11 @@ describe('a verdict without a warning', () => {
   });
 });
 
-describe('a warning', () => {
-  const joined = GOOD + write(2);
+it('a log’s other lines cause no warning', () => {
   const lines = '0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 1\n';
   const log = lines.replace(/^(?=.)/gm, 'INFO jepsen.util - ');
-  const timedOut =
-    entry(0, 'invoke', 'write', 2) + entry(0, 'fail', 'write', 2, ', :error :timeout');
-  it.each([
-    [write(1, 2) + read(1), 'not linearizable', 'value of its invocation'],
-    [write(1, 71) + write(2, 72) + read(2), 'linearizable', 'value of its completion'],
-    [write('[:x 1]') + write('[:y 2]') + read('[:x 1]'), 'linearizable', 'values of one object'],
-    [
-      call('acquire', '"a"') + call('acquire', '"b"', '"b"', 1),
-      'linearizable',
-      'owners of one lock',
-    ],
-    [stamp(joined, ':time', [1, 2, 5, 6, 3, 4]), 'linearizable', 'ordered by :time'],
-    [stamp(joined, ':index', [1, 2, 5, 6, 3, 4]), 'linearizable', 'ordered by :index'],
-    [GOOD + write('2, :key 7'), 'linearizable', 'line 1 has no :key'],
-    [
-      stamp(
-        joined,
-        ':time',
-        [1, 2, 5, 6, 3, 4].map((n) => n / 1e6),
-      ),
-      'linearizable',
-      'by :time',
-    ],
-    [call('acquire', 0) + call('acquire', 1, 1, 1), 'not linearizable', 'separate locks'],
-    [
-      call('acquire', ':a') + call('acquire', ':b', ':b', 1) + call('release', 'nil'),
-      'linearizable',
-      'owners of one lock',
-    ],
-    [
-      call('txn', '[[:w :x 1] [:w :y 1]]', '[[:w :x 1]]') + call('txn', '[[:r :x 1]]'),
-      'strict-serializable',
-      'T1 does not repeat',
-    ],
-    [call('init', 'nil') + SKEW, 'not strict-serializable', '“init” on line 1'],
-    [call('add', 1, 5) + read(1), 'valid', 'value of its completion'],
-    [
-      call('add', '[:a 1]') + call('add', '[:b 1]') + read('[:a 1]', '[:a nil]'),
-      'valid',
-      'Key b: Nothing',
-    ],
-    [call('add', 1) + read('[]') + call('read', 'nil', '[1]'), 'valid', 'not converged'],
-    [
-      call('add', 1) + call('final-read', 'nil', 1) + entry(1, 'invoke', 'final-read', 'nil'),
-      'valid',
-      "p1's final read did not",
-    ],
-    [
-      call('send', '[[:send "k" 5]]', '[[:send "k" [0 6]]]') +
-        call('poll', '[[:poll]]', '[[:poll {"k" [[0 5]]}]]'),
-      'valid',
-      'another key or value',
-    ],
-    [consume('assign'), 'valid', 'whether it rewinds'],
-    [consume('subscribe'), 'valid', 'rebalance'],
-    [`${log}1 :invoke :read nil\n`, 'linearizable', 'Line 5 seems'],
-    [`${lines}{:process 1, :type :ok}\n`, 'linearizable', 'Line 5 seems'],
-    [lines.replace(':read 1', ':read 1 3 :ok :read 7'), 'linearizable', 'Line 4 seems'],
-    [GOOD + read('nil'), 'linearizable', 'nil means empty'],
-    [read(0) + GOOD, 'linearizable', 'initial 0 is a guess'],
-    [GOOD + timedOut + read(2), 'not linearizable', 'timed out, as on line 6'],
-    [GOOD + read(1).slice(0, -9), 'linearizable', 'cut off'],
-    [GOOD + entry(2, 'info', 'write', 3), 'linearizable', 'line 5 has no invocation'],
-    [GOOD + read(1).replace(':ok, :f :read', ':ok, :f :cas'), 'linearizable', 'does not match'],
-    [`${lines}c1 :invoke :read nil\n`, 'linearizable', 'Line 5 seems to have an entry'],
-    [`${lines}1 invoke read nil\n`, 'linearizable', 'Line 5 seems to have an entry'],
-    [`${log}INFO jepsen.util - 1 :okay :read 7\n`, 'linearizable', 'Line 5 seems to have an entry'],
-    [`${log}INFO jepsen.core - Running test\n${log}`, 'linearizable', 'second test'],
-    [
-      entry(0, 'ok', 'txn', '[[:w :x 1]]') + entry(0, 'ok', 'txn', '[[:r :x 1]]'),
-      'strict-serializable',
-      'Real time was not checked',
-    ],
-    [
-      SEEN + call('txn', '[[:r :x nil]]', '[[:r :x 0]]'),
-      'strict-serializable',
-      'value 0 is a guess',
-    ],
-    [
-      call('txn', '[[:w :x 1]]') + call('txn', '[[:r :y nil]]'),
-      'strict-serializable',
-      'another transaction',
-    ],
-    [
-      call('txn', '[[:w :x 1]], :node "a"') +
-        call('txn', '[[:r :x 1]], :node "a"') +
-        call('txn', '[[:r :y nil]], :node "b"'),
-      'strict-serializable',
-      'another node',
-    ],
-    [
-      read('{0 100, 1 0}') + call('transfer', '{:from 0, :to 1, :amount 1}') + read('{0 100, 1 0}'),
-      'valid',
-      'none saw a transfer',
-    ],
-    [
-      '0 :invoke :write x 1\n0 :ok :write x 1\n1 :invoke :read x\n1 :ok :read x 2\n',
-      'linearizable',
-      'Line 1 (and 2 similar lines) has text after its value',
-    ],
-    [lines.replace(':read 1', ':read\t1\t2'), 'linearizable', 'Line 4 has text after'],
-    [log.replace(':read 1', ':read 1,5'), 'linearizable', 'Line 4 has text after'],
-  ])('comes with the verdict, and is shown in the page: case %#', (text, verdict, part) => {
-    const warning = expect.stringContaining(part);
-    expect(judge({ history: text })).toMatchObject({ verdict, warnings: [warning] });
-    const opened = openFiles(toFiles({ history: text })).value;
-    expect(opened.convert({}).value.recording.notices).toContainEqual(warning);
-  });
-
-  it('is not given for a log’s other lines', () => {
-    const others = '{:type :ok, :f :read}\nINFO [main] jepsen.core - Analyzing\n0 :ok :read 1\n';
-    expect(judge({ history: log + others }).warnings).toEqual([]);
-  });
+  const others = '{:type :ok, :f :read}\nINFO [main] jepsen.core - Analyzing\n0 :ok :read 1\n';
+  expect(judge({ history: log + others })).toMatchObject({ outcome: 'holds', warnings: [] });
 });
 
 it('the transactions of a wrong read have their names in the diagram', () => {
@@ -220,7 +108,7 @@ it('text that looks like another type has quotes, in sentences and in labels', (
   expect(verdicts[0].sentence).toMatch(/^T1 read key 4 = "null", but/);
   expect(readAnnotation(trace, verdicts[0].culprit).label).toBe('T1: r 4 "null"');
   expect(judge({ history: write('"a"') + read('"null"') }).sentence).toContain('read "null"');
-  expect(judge({ history: read('"4"') + write(1) }).sentence).toContain('starts as "4"');
+  expect(judge({ history: read('"4"') + write(1) }).sentence).toContain('observes "4"');
   const counter = toFiles({ history: call('add', '"5"') });
   expect(readForJudging(counter, { model: 'pn-counter' }).error).toContain('of "5"');
 });
@@ -300,15 +188,14 @@ describe('a run’s folder', () => {
     ['ok', ''],
     ['fail', ', :error [:key-does-not-exist "not found"]'],
     ['fail', ', :error [20 "not found"]'],
-  ])('has its reads of nil checked, as in test, if it is Maelstrom’s: %s%s', (type, error) => {
+  ])('has its reads of nil checked, as in test: %s%s', (type, error) => {
     const readNil =
       entry(1, 'invoke', 'read', '[1 nil]') + entry(1, type, 'read', '[1 nil]', error);
     const run = (history) => ({ 'history.edn': history, 'results.edn': maelstrom(true) });
     const lost = run(write('[1 2]') + readNil);
     expect(judge(lost)).toMatchObject({ verdict: 'not linearizable' });
     expect(judge(run(readNil + write('[1 2]'))).verdict).toBe('linearizable');
-    expect(judge(lost, { nilMeansEmpty: false }).verdict).toBe('linearizable');
-    expect(judge({ ...lost, 'results.edn': '{:valid? true}' }).verdict).toBe('linearizable');
+    expect(judge(lost, { nilMeansEmpty: false }).exercised).toBe(false);
   });
 
   it('has its other failed reads ignored', () => {
@@ -326,9 +213,9 @@ describe('a run’s folder', () => {
     expect(judge(files, { model: 'register' })).toMatchObject({ outcome: 'violated' });
   });
 
-  it.each(['{:valid? fal', 'garbage', ''])('warns of results that are %j', (results) => {
-    const { warnings } = judge({ 'history.edn': GOOD, 'results.edn': results });
-    expect(warnings).toEqual([expect.stringContaining('results.edn cannot be read')]);
+  it.each(['{:valid? fal', 'garbage', ''])('is unknown with results that are %j', (results) => {
+    const { verdict, sentence } = judge({ 'history.edn': GOOD, 'results.edn': results });
+    expect([verdict, sentence]).toEqual(['unknown', expect.stringContaining('cannot be read')]);
   });
 
   it.each(['linearizable', 'sequential'])('keeps its own verdict under %s', (consistency) => {
@@ -336,10 +223,9 @@ describe('a run’s folder', () => {
     expect(judge(files, { consistency })).toMatchObject({ verdict: 'not valid' });
   });
 
-  it('warns of a model in its log that is not checked in full', () => {
-    const files = { 'history.edn': SEEN, 'jepsen.log': '--consistency-models read-atomic' };
-    const warnings = [expect.stringContaining('a violation of read-atomic may be missed')];
-    expect(judge(files)).toMatchObject({ verdict: 'read-committed', warnings });
+  it('cannot answer for a consistency model with its own pass', () => {
+    const files = { 'history.edn': counter(2), 'results.edn': maelstrom(true) };
+    expect(judge(files, { consistency: 'sequential' }).verdict).toBe('unknown');
   });
 
   it('may have only history.txt', () => {
@@ -353,7 +239,7 @@ describe('a run’s folder', () => {
     'Command line:\nlein run test -w txn-rw-register --consistency-models read-committed',
     'Running test:\n{:concurrency 4\n :consistency-models (:read-committed)}',
   ])('is checked at the level in its log, unless another is given', (log) => {
-    const files = { 'history.edn': SKEW, 'jepsen.log': log };
+    const files = { 'history.edn': SKEW + SEEN, 'jepsen.log': log };
     expect(judge(files).verdict).toBe('read-committed');
     expect(judge(files, { consistency: 'serializable' }).verdict).toBe('not serializable');
   });
@@ -368,14 +254,6 @@ it.each([
   expect(readForJudging(files, { consistency }).error).toContain(message);
   expect(openFiles(files).value.convert({ consistency }).error).toContain(message);
 });
-
-/** Log lines in which a consumer polls one message twice, with an assignment before each poll. */
-function consume(assign) {
-  const toLines = (f, input, output) => `0 :invoke :${f} ${input}\n0 :ok :${f} ${output}\n`;
-  const poll =
-    toLines(assign, '["k"]', '["k"]') + toLines('poll', '[[:poll]]', '[[:poll {"k" [[0 5]]}]]');
-  return toLines('send', '[[:send "k" 5]]', '[[:send "k" [0 5]]]') + poll + poll;
-}
 
 function stamp(text, field, ranks) {
   let index = 0;

@@ -7,8 +7,10 @@ import { MAX_HISTORY_BYTES, type HistoryFile } from '../exchange/history-file.ts
 import { TOOLS, type Checkable, type PublishedVerdicts, type Tool } from './checkable.ts';
 import { hasJsonSteps } from './detect.ts';
 import { detectFile, findInput, IGNORE_PROGRESS, listNames } from './find-input.ts';
+import type { JudgeSettings } from './history/decide.ts';
+import { addOwnDoubts } from './history/own-doubts.ts';
 import { findUnsupported, judgeCheckable, VALIDITY } from './history/verdict.ts';
-import type { HistoryVerdict, JudgeSettings } from './history/verdict.ts';
+import type { HistoryVerdict } from './history/verdict.ts';
 import { WORKLOAD_NAMES } from './history/workloads.ts';
 import { isResults } from './inputs.ts';
 import { loadInput, readHistoryInput } from './load-input.ts';
@@ -60,7 +62,8 @@ export function readOwnHistory(
   options: ImportOptions,
   { hasLines = true } = {},
 ): Result<JudgeInput> {
-  const history = validate(parseOwnHistory(text, options, hasLines), options);
+  const parsed = parseOwnHistory(text, options, hasLines);
+  const history = parsed.ok ? validate(ok(addOwnDoubts(parsed.value, options)), options) : parsed;
   return history.ok ? ok({ history: history.value, published: null }) : history;
 }
 
@@ -125,10 +128,9 @@ export function judgeInput(
   report?: ReportProgress,
 ): InputVerdict {
   if ('judge' in input) return input.judge();
-  if ('refusal' in input) return quoteRun(input.published, input.refusal);
+  if ('refusal' in input) return quoteRun(input.published, input.refusal, settings);
   const { history, published } = input;
-  const notices = [...new Set([...(history.doubts?.warnings ?? []), ...history.notices])];
-  const ours = { ...judgeCheckable(history, settings, report), notices };
+  const ours = { ...judgeCheckable(history, settings, report), notices: history.notices };
   return published ? combineVerdicts(ours, published) : ours;
 }
 
@@ -140,12 +142,17 @@ function summarise({ tool, verdicts }: PublishedVerdicts) {
   return { outcome, theirs, others: others.map((one) => one.sentence) };
 }
 
-function quoteRun(published: PublishedVerdicts, refusal: string): InputVerdict {
+function quoteRun(
+  published: PublishedVerdicts,
+  refusal: string,
+  { consistency = 'linearizable' }: JudgeSettings,
+): InputVerdict {
   const { tool, operations, warnings } = published;
   const { outcome, theirs, others } = summarise(published);
   return {
     ...theirs,
     outcome,
+    ...(outcome === 'holds' && consistency !== 'linearizable' && toUnchecked(consistency)),
     operations,
     witness: [],
     exercised: true,
@@ -156,17 +163,23 @@ function quoteRun(published: PublishedVerdicts, refusal: string): InputVerdict {
   };
 }
 
+/** A run's own pass says nothing about a consistency model that the user has asked for. */
+function toUnchecked(consistency: string) {
+  const sentence = `Nobody checked ${consistency} consistency. Omit it to get the run’s own verdict.`;
+  return { outcome: 'unknown', verdict: 'unknown', sentence } as const;
+}
+
 /** A run fails if either checker rejects it. */
 function combineVerdicts(ours: InputVerdict, published: PublishedVerdicts): InputVerdict {
   const { outcome: other, theirs, others } = summarise(published);
-  const { verdict, sentence, exercised } = ours;
+  const { verdict, sentence } = ours;
   const isUndecided = other === 'unknown' && ours.outcome === 'holds';
   const both: InputVerdict = {
     ...ours,
     warnings: [...ours.warnings, ...others, ...(isUndecided ? [theirs.sentence] : [])],
     verdicts: [{ checker: 'lightcone', verdict, sentence }, theirs],
   };
-  const outcome = other === 'violated' || (isUndecided && !exercised) ? other : ours.outcome;
+  const outcome = other === 'violated' ? other : ours.outcome;
   // A verdict on objects keeps its words, such as "not linearizable".
   if (ours.workload === undefined && outcome === ours.outcome) return both;
   const reason = ours.failures?.[0]?.sentence ?? sentence;

@@ -262,11 +262,12 @@ describe('a history', () => {
   });
 
   it('without a result to check does not pass', () => {
-    expect(draw(...WRITE, '0 :ok :read nil').verdicts).toMatchObject([{ premises: 0 }]);
+    expect(draw(...WRITE, '0 :fail :read nil').verdicts).toMatchObject([{ outcome: 'unknown' }]);
   });
 
   it('that may be cut off within its last number says so', () => {
-    expect(draw(...WRITE, '0 :ok :read 1').notices).toEqual([expect.stringContaining('Line 4')]);
+    const { notices } = draw('1 :invoke :write 12', ...WRITE, '0 :ok :read 1');
+    expect(notices).toEqual([expect.stringContaining('Line 5')]);
   });
 
   it('shows no crash for a kill that failed', () => {

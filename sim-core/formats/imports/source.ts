@@ -4,6 +4,7 @@
  */
 import type { Json } from '../../base/json.ts';
 import type { Result } from '../../base/result.ts';
+import type { Assumption } from '../../checkers/assumptions.ts';
 import type { InitialStates } from '../exchange/history-file.ts';
 import type { Draft } from './draft.ts';
 import type { Checkable, PublishedVerdicts } from './checkable.ts';
@@ -69,8 +70,10 @@ export interface ImportOptions {
   /** The initial value of every key that `initialByKey` does not name. */
   readonly initial?: Json;
   readonly initialByKey?: InitialStates;
-  /** True if a successful read of nil means an empty register, as it does in a Maelstrom run. */
+  /** False if a successful read of nil says nothing, as in Knossos. By default it means empty. */
   readonly nilMeansEmpty?: boolean;
+  /** What the user states about the history. */
+  readonly assume?: readonly Assumption[];
   /** The checker's budget, in steps. */
   readonly budget?: number;
   /** The id of a trace or an execution, or `ALL_PARTS`. */
@@ -116,11 +119,23 @@ export interface Choices {
   /** Present if the files hold several inputs, such as the runs of a `store` folder. */
   readonly inputs?: { readonly chosen: string; readonly names: readonly string[] };
   readonly model?: ModelChoice;
+  /** Present for a history. */
+  readonly doubts?: DoubtChoice;
   readonly parts?: PartChoice;
   /** Present if some spans need a correction, whether or not it is switched on. */
   readonly skew?: { readonly spans: number; readonly isCorrected: boolean };
   /** Present for a large or long file. Microseconds after the first event. */
   readonly stretch?: { readonly from: number; readonly until: number; readonly total: number };
+}
+
+export interface DoubtChoice {
+  /** Why the verdict lacks evidence, or ''. */
+  readonly reason: string;
+  readonly assumed: readonly Assumption[];
+  /** The assumptions that would settle the verdict. */
+  readonly offered: readonly Assumption[];
+  /** The parts of the file that were not read, unless they are assumed to be harmless. */
+  readonly gaps: readonly string[];
 }
 
 export interface ModelChoice {
@@ -130,6 +145,8 @@ export interface ModelChoice {
   readonly offered: readonly string[];
   /** Absent without a model, or if the file gives the keys different values. */
   readonly initial?: Json;
+  /** True if `initial` is a guess from the values that were read. */
+  readonly isInitialGuessed?: boolean;
   /** The initial value of each key. Absent without a model. */
   readonly initialByKey?: InitialStates;
   /** Absent if the history has no successful read of nil that the option would affect. */

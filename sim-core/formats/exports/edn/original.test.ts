@@ -34,7 +34,7 @@ test('each entry gets one line, without comments, metadata or its tag', () => {
   const text = `[#jepsen.history.Op{:process 0 ; a comment
     :type :invoke #_ :skipped :f :write :value ^:meta "a
 b"} {:process :nemesis :type :info :f :start} {:process 0 :type :o`;
-  const exported = toEdn(text);
+  const exported = toEdn(text, { assume: ['harmless-gaps'] });
   expect(dropNotes(exported)).toEqual([
     '{:process 0, :type :invoke, :f :write, :value "a\\nb"}',
     '{:process :nemesis, :type :info, :f :start}',
@@ -71,24 +71,19 @@ test.each([
 );
 
 test('a recording of transactions has their steps, and says what it has lost', () => {
-  const text = writeCalls(['txn', '[[:r :x nil] [:w :x 1]]']);
+  const text = writeCalls(['txn', '[[:r :x nil] [:w :x 1]]'], ['txn', '[[:r :x 1]]']);
   const exported = toEdn(exportRecording(convert(text), 'recording').value.text);
   expect(exported.text).toContain(':value [[:r "x" nil] [:w "x" 1]]');
   expect(exported.notes).toEqual([expect.stringContaining('has lost the form')]);
 });
 
 test.each([
-  ['a pair', (value) => `[:x ${value}]`, ':value [:x "empty"]'],
-  ['a field', (value) => `${value}, :key :x`, ':key :x, :value "empty"'],
-])('an initial value and a read of nil keep a key in %s', (_, keyed, expected) => {
-  const text = writeCalls(
-    ['read', keyed('nil')],
-    ['cas', keyed('[nil 1]')],
-    ['read', keyed('nil')],
-  );
-  const exported = toEdn(text, { nilMeansEmpty: true });
+  ['a pair', (value) => `[:x ${value}]`, ':value [:x 7]'],
+  ['a field', (value) => `${value}, :key :x`, ':key :x, :value 7'],
+])('an initial value keeps a key in %s', (_, keyed, expected) => {
+  const text = writeCalls(['cas', keyed('[7 1]')], ['read', keyed('nil')]);
+  const exported = toEdn(text, { initial: 7 });
   expect(dropNotes(exported)[0]).toBe(`{:type :invoke, :process 1, :f :write, ${expected}}`);
-  expect(dropNotes(exported)[4]).toContain('["empty" 1]');
   expect(listVerdicts(convert(exported.text))).toEqual([['linearizable', 'violated']]);
 });
 

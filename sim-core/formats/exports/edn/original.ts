@@ -41,13 +41,13 @@ export interface WrittenHistory {
 export function readOriginal(file: OriginalHistory): Result<WrittenHistory> {
   const read = readJepsenEntries(file, file.syntax);
   if (!read.ok) return read;
-  const { entries, warnings } = read.value;
+  const { entries, gaps } = read.value;
   const { fields, notes } = READERS[file.syntax](file.text, entries);
   const calls = pairEntries(entries);
   return ok({
     keySource: calls.ok ? findKeySource(calls.value) : 'field',
     entries: entries.map((entry, index) => ({ entry, fields: getItem(fields, index) })),
-    notes: [...notes, ...warnings.map((warning) => `In the original: ${warning}`)],
+    notes: [...notes, ...gaps.map(({ sentence }) => `In the original: ${sentence}`)],
   });
 }
 
@@ -133,27 +133,6 @@ function convertFields({ type, name, process, fields: map }: Entry): Map<string,
   const fields = listFields(toForm(map)).set(':type', `:${type}`).set(':f', toKeyword(name));
   if (process !== '') fields.set(':process', isInteger(process) ? process : toKeyword(process));
   return fields;
-}
-
-/** Replaces nil in a register's arguments and results. */
-export function replaceWrittenNil(
-  { entry, fields }: WrittenEntry,
-  keySource: KeySource,
-  substitute: string,
-): WrittenEntry {
-  const { name, type, isNemesis } = entry;
-  const isRead = name === 'read' || name === 'get';
-  if (isNemesis || (isRead && type !== 'ok')) return { entry, fields };
-  const replace = (form: Form): Form => (form === 'nil' ? toForm(substitute) : form);
-  const replaceOperand = (form: Form): Form =>
-    name === 'cas' && typeof form !== 'string' ? toVector(form.items.map(replace)) : replace(form);
-  const value = fields.get(':value') ?? 'nil';
-  // A completion without a value leaves the invocation's value in force.
-  if (!isRead && type !== 'invoke' && value === 'nil') return { entry, fields };
-  const [key, operand] = keySource === 'field' || typeof value === 'string' ? [] : value.items;
-  const replaced =
-    key && operand ? toVector([key, replaceOperand(operand)]) : replaceOperand(value);
-  return { entry, fields: new Map(fields).set(':value', replaced) };
 }
 
 /** Returns the lines of a history in which an extra process makes these calls first. */

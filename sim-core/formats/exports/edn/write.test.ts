@@ -60,7 +60,7 @@ test.each([
   ['an initial value', 'register', [read(5), write(1)], { '': 5 }, false],
   ['a stale read of nil', 'register', [write('empty'), read(null)], {}, true],
   ['a read of 0 that nobody wrote', 'register', [read(0), write(1)], {}, true],
-  ['values that are pairs', 'register', [write([1, 2]), write([3, 4])], {}, false],
+  ['values that are pairs', 'register', [write([1, 2]), write([3, 4]), read([3, 4])], {}, false],
   ['an initial queue', 'queue', [['dequeue', {}, { value: 2 }]], { '': [1, 2] }, true],
   ['a lock that is held', 'mutex', [['acquire', {}]], { '': { owner: null } }, true],
 ])('%s keeps its verdict without a setting', (_, model, calls, initial, expected) => {
@@ -71,7 +71,7 @@ test.each([
 test('a verdict that depends on the reason for a failure is refused', () => {
   const failed = (from) => ['cas', { from, to: 2 }, { type: 'fail', error: 'mismatch' }];
   expect(exportCalls('cas-register', [write(1), failed(1)]).error).toContain('another verdict');
-  expect(exportCalls('cas-register', [write(1), failed(3)]).value.notes).toEqual([
+  expect(exportCalls('cas-register', [write(1), failed(3), read(1)]).value.notes).toEqual([
     expect.stringContaining('ignores a failed call'),
   ]);
 });

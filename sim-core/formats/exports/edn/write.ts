@@ -1,21 +1,22 @@
 /**
- * Jepsen EDN export. Jepsen's histories have no initial values, and neither a failed call nor a
- * read of nil says anything about the state. The export makes up for that where it can. It then
- * reads its own text back, and refuses if the verdict has changed. The entries of an imported
- * Jepsen history come from its text (`original.ts`), and all others from the trace (`entries.ts`).
+ * Jepsen EDN export. Jepsen's histories have no initial values, and in Knossos neither a failed call
+ * nor a read of nil says anything about the state. The export makes up for that where it can. It
+ * refuses if the text would get another verdict, or lose a doubt (`verify.ts`). The entries of an
+ * imported Jepsen history come from its text (`original.ts`), and all others from the trace.
  */
 import type { Json } from '../../../base/json.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
+import { adviseAssuming } from '../../../checkers/assumptions.ts';
 import type { HistoryModel, Judgement } from '../../../checkers/claim.ts';
-import { getChecker } from '../../../checkers/consistency.ts';
+import { appliesToObjects } from '../../../checkers/consistency.ts';
 import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
-import { DEFAULT_LEVEL } from '../../../checkers/transactions/levels.ts';
-import type { HistoryFile } from '../../exchange/history-file.ts';
-import type { Recording } from '../../exchange/recording/recording.ts';
+import { DEFAULT_LEVEL, LEVELS } from '../../../checkers/transactions/levels.ts';
+import type { RecordedVerdict, Recording } from '../../exchange/recording/recording.ts';
+import { TOOLS } from '../../imports/checkable.ts';
 import { judgeKeys } from '../../imports/history/judge.ts';
-import { readHistory } from '../../imports/history/read.ts';
+import { WORKLOAD_NAMES } from '../../imports/history/workloads.ts';
 import { NO_MODEL } from '../../imports/source.ts';
-import type { Choices, ModelChoice, OriginalHistory } from '../../imports/source.ts';
+import type { Choices, ImportOptions, ModelChoice, OriginalHistory } from '../../imports/source.ts';
 import { getContent } from '../../../trace/annotations.ts';
 import { computeSpans, type Operation } from '../../../trace/spans.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';
@@ -23,13 +24,11 @@ import type { Exported } from '../exported.ts';
 import { listInitialCalls, replaceNil, toRegisterCall, type Call } from './calls.ts';
 import { formatEntries, type PlacedCall } from './entries.ts';
 import { escapeControls } from './forms.ts';
-import { prependCalls, readOriginal, replaceWrittenNil, type WrittenHistory } from './original.ts';
+import { prependCalls, readOriginal, type WrittenHistory } from './original.ts';
+import { BUDGET, verify, type Expectation } from './verify.ts';
 
 /** How the operations were judged. A read of nil means empty unless the settings deny it. */
 type Settings = Omit<ModelChoice, 'offered'>;
-
-/** The search steps for reading back. The page waits for the result, so the budget is small. */
-const BUDGET = 2_000_000;
 
 /** Returns the choices that stand for the model of a simulated run. */
 export function toChoices(declared: HistoryModel | null | undefined): Choices {
@@ -60,32 +59,90 @@ export function writeEdn(
   if (operations.length === 0 || getContent(trace.data) === 'spans') {
     return err('There are no client operations, so there is no history to export.');
   }
+  const loss = findLoss(recording, choices, original);
+  if (loss !== null) return err(loss);
   const written = original ? readOriginal(original) : ok(null);
   if (!written.ok) return written;
   const isRecorded = !settings && getContent(trace.data) === 'history';
   const source = { trace, operations, written: written.value, isRecorded };
-  const consistency = settings?.consistency?.chosen ?? 'linearizable';
-  const recorded = findOutcome(recording, consistency);
-  for (const attempt of settings ? [settings] : guessSettings(operations, recorded !== null)) {
-    const model = MODELS.find(({ name }) => name === attempt.chosen);
-    if (!model || !(original || isModelOf(model, operations))) {
-      const { notes, lines } = writeLines(source, operations, [], null);
-      const isJudged = isRecorded && recording.verdicts.length > 0;
-      return ok(toExported([...notes, ...(isJudged ? [] : describeCheck(attempt, lines))], lines));
-    }
-    const expected = recorded ?? judgeOriginal(operations, model, attempt);
-    // A reader may guess that a register starts as 0, unless the history first writes nil.
-    for (const writesNil of [false, true]) {
-      const translated = translate(source, model, { ...attempt, writesNil });
-      const checked = translated.ok
-        ? verify(translated.value, model, expected, consistency)
-        : translated;
-      if (!checked.ok) return checked;
-      if (checked.value) return ok(checked.value);
-    }
+  const attempts = settings ? [settings] : guessSettings(recording, operations, isRecorded);
+  for (const attempt of attempts) {
+    const expected = findExpectation(recording, attempt, choices);
+    const exported = tryExport(source, attempt, expected, choices);
+    if (!exported.ok) return exported;
+    if (exported.value) return ok(exported.value);
   }
-  const cause = explainChange(settings, consistency);
+  const { reason = '' } = choices.doubts ?? {};
+  if (reason) return err(`In Jepsen’s format, this history would hide a doubt. ${reason}`);
+  const cause = explainChange(settings, settings?.consistency?.chosen ?? 'linearizable');
   return err(`Jepsen’s format would give this history another verdict. ${cause}`);
+}
+
+/** Says what the file shows beyond its operations, and an export would lose. */
+function findLoss(
+  { verdicts, trace }: Recording,
+  { model, doubts }: Choices,
+  original: OriginalHistory | undefined,
+): string | null {
+  const [gap] = doubts?.gaps ?? [];
+  if (gap !== undefined) {
+    const advice = adviseAssuming(doubts?.offered.slice(-1) ?? []);
+    return `The export would look complete, although the file is not. ${gap} ${advice}`;
+  }
+  const open = !model && trace.annotations && verdicts.find((one) => one.outcome === 'unknown');
+  if (open)
+    return `A verdict of this recording is unknown. Export the original history. ${open.sentence}`;
+  const rejection = verdicts.find((one) => isPublished(one) && one.outcome === 'violated');
+  const isShown = verdicts.some((one) => !isPublished(one) && one.outcome === 'violated');
+  return (original || trace.annotations) && rejection && !isShown
+    ? `${rejection.sentence} The history alone does not show that. Name only its file to export it.`
+    : null;
+}
+
+function isPublished({ claim }: RecordedVerdict): boolean {
+  return Object.keys(TOOLS).some((tool) => claim.startsWith(`${tool}-`));
+}
+
+/** Returns null if the text reads back to another verdict. */
+function tryExport(
+  source: ExportSource,
+  settings: Settings,
+  recorded: Expectation | null,
+  { doubts }: Choices,
+): Result<Exported | null> {
+  const { operations, written } = source;
+  const options = { ...toOptions(settings), assume: doubts?.assumed ?? [] };
+  const model = MODELS.find(({ name }) => name === settings.chosen);
+  if (!model || !(written || isModelOf(model, operations))) {
+    const { notes, lines } = writeLines(source, operations, [], null);
+    if (!WORKLOAD_NAMES.includes(settings.chosen))
+      return ok(toExported([...notes, UNJUDGED], lines));
+    // The entries of an original are copied, so they need no second check.
+    const isCopy = written !== null && recorded?.outcome !== 'unknown';
+    const initial = settings.initial === undefined ? {} : { initial: settings.initial };
+    const more = verify(lines, { ...options, ...initial }, isCopy ? null : recorded);
+    return more.ok ? ok(more.value && toExported([...notes, ...more.value], lines)) : more;
+  }
+  const expected = recorded ?? judgeOriginal(operations, model, settings);
+  // A reader may guess that a register starts as 0, unless the history first writes nil.
+  for (const writesNil of [false, true]) {
+    const translated = translate(source, model, { ...settings, writesNil });
+    if (!translated.ok) return translated;
+    const { notes, lines } = translated.value;
+    const more = verify(lines, options, expected);
+    if (!more.ok) return more;
+    if (more.value) return ok(toExported([...notes, ...more.value], lines));
+  }
+  return ok(null);
+}
+
+function toOptions({ chosen, consistency, nilMeansEmpty }: Settings): ImportOptions {
+  const name = consistency?.chosen ?? 'linearizable';
+  return {
+    model: chosen === 'entry-store' ? 'cas-register' : chosen,
+    ...(name !== 'linearizable' && name !== DEFAULT_LEVEL && { consistency: name }),
+    ...(nilMeansEmpty === false && { nilMeansEmpty }),
+  };
 }
 
 function explainChange(settings: Settings | undefined, consistency: string): string {
@@ -106,60 +163,40 @@ const RECORDED =
   'A recording has lost the form of values, such as keywords and sets. Marks such as :final? and ' +
   'the settings of the check are left out. Export the original history to keep them.';
 
-/** Returns the notes on a history that is not checked against a sequential model. */
-function describeCheck(
-  { chosen, consistency, initial }: Settings,
-  lines: readonly string[],
-): string[] {
-  if (chosen === NO_MODEL || MODELS.some(({ name }) => name === chosen)) return [UNJUDGED];
-  const source = readBack(lines);
-  const unasked = source.ok ? source.value.toHistory?.({}) : source;
-  const isRecognised =
-    unasked?.ok && 'workload' in unasked.value && unasked.value.workload.name === chosen;
-  const level = consistency?.chosen ?? DEFAULT_LEVEL;
-  const flags = [
-    ...(isRecognised ? [] : [`--model ${chosen}`]),
-    ...(level === DEFAULT_LEVEL ? [] : [`--consistency ${level}`]),
-    ...(initial === undefined ? [] : [`--initial '${JSON.stringify(initial)}'`]),
-  ];
-  return flags.length === 0 ? [] : [`To get the same verdict, judge with ${flags.join(' ')}.`];
+/** Returns the recording's verdict under these settings, or null if it has none. */
+function findExpectation(
+  { verdicts }: Recording,
+  { chosen, consistency }: Settings,
+  { doubts }: Choices,
+): Expectation | null {
+  const isWorkload = WORKLOAD_NAMES.includes(chosen);
+  const name = consistency?.chosen ?? 'linearizable';
+  const relevant = verdicts.filter((one) => {
+    return isWorkload ? !isPublished(one) : one.claim.includes(name.replace(/able$/, 'ab'));
+  });
+  if (relevant.length === 0) return null;
+  return { ...combineOutcomes(relevant), isDoubted: Boolean(doubts?.reason) };
 }
 
-/** The worst outcome, and the number of violations. A simulated run has one for all keys. */
-interface Outcome {
-  readonly worst: Judgement['outcome'];
-  readonly violations: number;
-}
-
-/** Returns the recording's verdict on the consistency model, or null if it has none. */
-function findOutcome({ verdicts }: Recording, consistency: string): Outcome | null {
-  const name = consistency === 'linearizable' ? 'linearizab' : consistency;
-  const relevant = verdicts.filter(({ claim }) => claim.includes(name));
-  return relevant.length === 0 ? null : combineOutcomes(relevant);
-}
-
-function combineOutcomes(verdicts: readonly Judgement[]): Outcome {
+function combineOutcomes(verdicts: readonly Judgement[]): Expectation {
   const violations = verdicts.filter(({ outcome }) => outcome === 'violated').length;
   const isUnknown = verdicts.some(({ outcome }) => outcome === 'unknown');
-  return { worst: violations > 0 ? 'violated' : isUnknown ? 'unknown' : 'holds', violations };
+  const outcome = violations > 0 ? 'violated' : isUnknown ? 'unknown' : 'holds';
+  return { outcome, violations, isDoubted: false };
 }
 
 /** For a run whose claims name a model, but check something other than linearizability. */
-function judgeOriginal(calls: readonly Operation[], model: AnyModel, settings: Settings): Outcome {
+function judgeOriginal(
+  calls: readonly Operation[],
+  model: AnyModel,
+  settings: Settings,
+): Expectation {
   const operations = calls.map((one) => {
     return { ...one, request: '', point: -1, ended: one.outcome === 'info' ? Infinity : one.ended };
   });
   const initial = Object.fromEntries(listInitialStates(calls, model, settings));
-  return judge({ model, operations, initial, notices: [] });
-}
-
-function judge(history: HistoryFile, consistency = 'linearizable'): Outcome {
-  const { model, operations, initial } = history;
-  return combineOutcomes(
-    consistency === 'linearizable'
-      ? judgeKeys(history, { budget: BUDGET, omitsEvidence: true })
-      : [getChecker(consistency).judge(model, operations, { initial, budget: BUDGET })],
-  );
+  const history = { model, operations, initial, notices: [] };
+  return combineOutcomes(judgeKeys(history, { budget: BUDGET, omitsEvidence: true }));
 }
 
 function isModelOf(model: AnyModel, operations: readonly Operation[]): boolean {
@@ -176,11 +213,24 @@ function listInitialStates(
   });
 }
 
-function guessSettings(operations: readonly Operation[], isJudged: boolean): Settings[] {
+/** The claims of a recorded history name its check. */
+function guessSettings(
+  { verdicts }: Recording,
+  operations: readonly Operation[],
+  isRecorded: boolean,
+): Settings[] {
+  const claims = verdicts.map(({ claim }) => claim);
+  const [first = ''] = isRecorded ? claims : [];
+  const consistency = { chosen: first, offered: [] };
+  if (LEVELS.some((level) => level === first)) return [{ chosen: 'transactions', consistency }];
+  if (WORKLOAD_NAMES.includes(first)) return [{ chosen: first }];
+  const isJudged = appliesToObjects(first) || claims.some((one) => one.includes('linearizab'));
   const fitting = isJudged ? MODELS.filter((model) => isModelOf(model, operations)) : [];
   const names = fitting.map(({ name }) => name);
   return (names.length > 0 ? names : [NO_MODEL]).flatMap((chosen) =>
-    [false, true].map((nilMeansEmpty) => ({ chosen, nilMeansEmpty })),
+    [true, false].map((nilMeansEmpty) => {
+      return { chosen, nilMeansEmpty, ...(appliesToObjects(first) && { consistency }) };
+    }),
   );
 }
 
@@ -210,10 +260,7 @@ function writeLines(
 ): Translation {
   if (written) {
     const { entries, keySource, notes } = written;
-    const rest = entries.map((one) =>
-      empty === null ? one : replaceWrittenNil(one, keySource, empty),
-    );
-    return { notes, lines: prependCalls(rest, first, keySource) };
+    return { notes, lines: prependCalls(entries, first, keySource) };
   }
   const rest = empty === null ? calls : calls.map((one) => ({ ...one, ...replaceNil(one, empty) }));
   const placed = first.map((call) => ({ ...call, begun: -1, ended: -1 }));
@@ -234,12 +281,14 @@ function translate(
     if (!call) return err(`Jepsen’s models have nothing like the operation ${operation.name}.`);
     calls.push({ ...operation, ...call });
   }
-  const states = listInitialStates(operations, model, settings);
+  // A write of a guessed initial value would turn the guess into a fact.
+  const states = settings.isInitialGuessed ? [] : listInitialStates(operations, model, settings);
   const reads = model.noun === 'register' ? ['read', 'get'] : ['read'];
   const readsNil = calls.some(
     ({ name, outcome, value }) => reads.includes(name) && outcome === 'ok' && value === null,
   );
-  const empty = nilMeansEmpty && readsNil ? findUnusedValue(calls, states) : null;
+  const empty =
+    nilMeansEmpty && readsNil && !source.written ? findUnusedValue(calls, states) : null;
   const first = states
     .filter(([, state]) => writesNil || (state ?? empty) !== null)
     .flatMap(([key, state]) => listInitialCalls(model.name, key, state ?? empty));
@@ -248,7 +297,7 @@ function translate(
   const notes = [
     isStore && 'The store’s calls are written as the read, write and cas of a register.',
     first.length > 0 && 'An extra process sets the initial values before all other calls.',
-    empty !== null && `A read of nil says nothing in Jepsen, so "${empty}" stands for nil.`,
+    empty !== null && `A read of nil says nothing in Knossos, so "${empty}" stands for nil.`,
     calls.some(isRefused) && 'Jepsen ignores a failed call, whatever its error says.',
   ].filter((note) => note !== false);
   const { notes: changes, lines } = writeLines(source, calls, first, empty);
@@ -261,37 +310,6 @@ function findUnusedValue(calls: readonly PlacedCall[], states: readonly [string,
   let name = 'empty';
   for (let number = 2; used.has(name); number++) name = `empty-${number}`;
   return name;
-}
-
-/** Returns null if the text reads back to another verdict. */
-function verify(
-  { notes, lines }: Translation,
-  { name }: AnyModel,
-  expected: Outcome,
-  consistency: string,
-): Result<Exported | null> {
-  const source = readBack(lines);
-  if (!source.ok) return err(`This history cannot be written as EDN. ${source.error}`);
-  const unasked = source.value.toHistory?.({});
-  const model = name === 'entry-store' ? 'cas-register' : name;
-  const isRecognised = unasked?.ok && 'model' in unasked.value;
-  const history = isRecognised ? unasked : source.value.toHistory?.({ model });
-  if (!history?.ok || !('model' in history.value)) return ok(null);
-  const { worst, violations } = judge(history.value, consistency);
-  const isUndecided = worst === 'unknown' || expected.worst === 'unknown';
-  if (!isUndecided && (worst !== expected.worst || violations < expected.violations))
-    return ok(null);
-  const more = [
-    !isRecognised && `To judge this history, choose the model ${model} (--model ${model}).`,
-    consistency !== 'linearizable' &&
-      `To get the same verdict, judge with --consistency ${consistency}.`,
-    isUndecided && 'The search was too long to confirm that this file gives the same verdict.',
-  ].filter((note) => note !== false);
-  return ok(toExported([...notes, ...more], lines));
-}
-
-function readBack(lines: readonly string[]): ReturnType<typeof readHistory> {
-  return readHistory({ name: 'history.edn', text: lines.join('\n') }, 'edn', () => {});
 }
 
 function toExported(given: readonly string[], lines: readonly string[]): Exported {

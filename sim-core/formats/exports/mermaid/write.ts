@@ -51,11 +51,20 @@ export function writeMermaid(recording: Recording, scope: DiagramScope): Exporte
       const line = formatStatement({ ...statement, text }, aliases, everyone);
       return marked.includes(statement.event) ? [`rect ${CULPRIT}`, `  ${line}`, 'end'] : [line];
     }),
-    ...[...(verdict ? [describeVerdict(verdict), ...describeCycle(verdict)] : []), ...notes].map(
+    ...[...describeVerdicts(recording, verdict), ...notes].map(
       (text) => `Note over ${everyone}: ${escapeParagraph(text, Math.min(90, 25 * aliases.size))}`,
     ),
   ];
   return { text: ['sequenceDiagram', ...lines].join('\n  '), notes };
+}
+
+/** The diagram of an imported file also states each verdict that is unknown. */
+function describeVerdicts({ verdicts, trace }: Recording, shown: RecordedVerdict | null): string[] {
+  const open = verdicts.filter((one) => one.outcome === 'unknown' && one !== shown);
+  return [
+    ...(shown ? [describeVerdict(shown), ...describeCycle(shown)] : []),
+    ...(trace.annotations ? open.map(describeVerdict) : []),
+  ];
 }
 
 /** Translucent, so that it suits light and dark themes. */

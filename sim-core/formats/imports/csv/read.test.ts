@@ -166,19 +166,19 @@ it.each([
 });
 
 it.each([
-  [eachLine('x,$&').replace('x', 'Register'), 'warnings', 'ignores the column “register”'],
+  [eachLine('x,$&').replace('x', 'Register'), 'sentence', 'ignores the column “register”'],
   [eachLine('x,$&').replace('x', 'Notes'), 'notices', 'ignores the column “notes”'],
-  [eachLine(',x,$&').replace('x', ''), 'warnings', 'column 2, which has no heading'],
+  [eachLine(',x,$&').replace('x', ''), 'sentence', 'column 2, which has no heading'],
   [eachLine('2/1/24,$&').replace('2/1/24', 'Time'), 'notices', '“2/1/24” on line 2'],
   [`${STALE}0,invoke,read,\n0,ok,read`, 'warnings', 'Line 9 lacks cells'],
 ])('says what it did not read: case %#', (text, field, part) => {
-  expect(judge(text)[field]).toEqual([expect.stringContaining(part)]);
+  expect([judge(text)[field]].flat()).toEqual([expect.stringContaining(part)]);
 });
 
-it('warns if the rows were sorted, and their times give another verdict', () => {
+it('is unknown if the rows were sorted, and their times give another verdict', () => {
   const times = ['time', '900', '1.000', '3.000', '4.000', '1.500', '2.000'];
   const text = STALE.replaceAll(',', ';').replace(/^(?=.)/gm, () => `${times.shift()};`);
-  expect(judge(text).warnings).toEqual([expect.stringContaining('ordered by :time')]);
+  expect(judge(text).sentence).toContain('--assume time-order');
 });
 
 it('reads the errors of a history.txt that has a header', () => {

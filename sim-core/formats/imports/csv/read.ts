@@ -55,14 +55,14 @@ export function readCsvEntries(file: TextFile): Result<Entries> {
   }
   const operands = unknown.filter((name) => OPERANDS.test(name));
   const others = unknown.filter((name) => !operands.includes(name));
+  const unread = [
+    ...describeIgnored(operands, ' It reads only “key” and “value”, such as [1 2] for a cas.'),
+    ...describeUnnamed(table),
+  ];
   return ok({
     entries,
     notices: [...table.notices, ...describeIgnored(others, ''), ...describeTimes(entries)],
-    warnings: [
-      ...table.warnings,
-      ...describeIgnored(operands, ' It reads only “key” and “value”, such as [1 2] for a cas.'),
-      ...describeUnnamed(table),
-    ],
+    gaps: [...table.gaps, ...unread.map((sentence) => ({ sentence, undermines: 'both' as const }))],
   });
 }
 

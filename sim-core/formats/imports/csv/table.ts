@@ -2,6 +2,7 @@
 import { hasFullWidth, toHalfWidth, toVisible } from '../../../base/characters.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
+import type { Gap } from '../checkable.ts';
 import { describeCut } from '../history/entries.ts';
 import { REFUSALS } from '../refusals.ts';
 import type { TextFile } from '../source.ts';
@@ -16,7 +17,7 @@ export interface Table {
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
   readonly notices: readonly string[];
-  readonly warnings: readonly string[];
+  readonly gaps: readonly Gap[];
 }
 
 export interface Row {
@@ -60,15 +61,20 @@ export function readTable({ text: written, isCut = false }: TextFile): Result<Ta
     columns,
     rows,
     notices: note ? [`Rows with only a text were skipped, such as line ${note.line}.`] : [],
-    warnings: [
+    gaps: [
       ...(isCut ? [describeCut(last?.line ?? 0)] : []),
-      ...(isShort ? [`Line ${last.line} lacks cells and a line break. It may be cut off.`] : []),
+      ...(isShort ? [describeShortRow(last)] : []),
     ],
   });
 }
 
 function narrowRow({ line, cells }: Row, columns: readonly string[]): Row {
   return { line, cells: cells.map((cell, at) => narrowCell(cell, columns[at])) };
+}
+
+function describeShortRow({ line }: Row): Gap {
+  const sentence = `Line ${line} lacks cells and a line break, so it may be cut off. Complete it.`;
+  return { sentence, undermines: 'both', line };
 }
 
 /** A row such as "Status,OK" may be part of a title. */

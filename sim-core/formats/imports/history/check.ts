@@ -1,13 +1,23 @@
 /** The choice of a check for a Jepsen history: a model of objects, or a workload. */
 import { countLarge } from '../../../base/format.ts';
+import { quoted } from '../../../base/quoted.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import type { AnyModel } from '../../../checkers/models/all.ts';
 import { findModel, readInitial } from '../../exchange/history-file.ts';
+import { findSimilarError } from '../../exchange/history-warnings.ts';
 import type { Checkable, Guess } from '../checkable.ts';
 import { NO_MODEL, type ImportOptions, type ModelChoice } from '../source.ts';
-import { guessEmptyReads, guessInitialZero, listGuesses } from './guesses.ts';
-import type { History } from './history.ts';
-import { chooseModel, findInitialZero, listModels, toCheckerInput } from './models.ts';
+import { ERRORS, guessBetween, guessInitialEmpty, guessInitialZero } from './guesses.ts';
+import { guessMeanings, guessOrder, type Reread } from './guesses.ts';
+import { buildHistory, type History } from './history.ts';
+import {
+  chooseModel,
+  findInitialZero,
+  findUnwritten,
+  listModels,
+  toCheckerInput,
+} from './models.ts';
+import { applyAssumptions, openTimeouts } from './reading.ts';
 import { describeCheck, describeHistory, explainNoModel } from './summary.ts';
 import { explainNearMiss, listWorkloads, prepareWorkload, WORKLOAD_NAMES } from './workloads.ts';
 import { chooseWrittenValues } from './written-values.ts';
@@ -20,7 +30,10 @@ export interface Check {
 }
 
 /** The operations belong to their processes, because a lane is only a guess at the worker. */
-export function toCheckable(history: History, options: ImportOptions): Result<Checkable> {
+export function toCheckable(read: History, options: ImportOptions): Result<Checkable> {
+  const assumed = applyAssumptions(read, options.assume);
+  if (!assumed.ok) return assumed;
+  const history = assumed.value;
   const check = prepareCheck(history, options);
   if (!check.ok) return check;
   if (check.value) return ok(check.value.file);
@@ -40,22 +53,50 @@ export function listOffered(history: History): string[] {
   return [...listWorkloads(completed), ...listModels(completed)].map(({ name }) => name);
 }
 
-/** Returns null if the history is not to be checked. */
+/**
+ * Returns null if the history is not to be checked.
+ * @param history with the options' assumptions applied
+ */
 export function prepareCheck(history: History, options: ImportOptions): Result<Check | null> {
-  const written = chooseWrittenValues(history);
-  const check = chooseCheck(written.history, options);
-  if (!check.ok || !check.value) return check;
-  const { file, choice } = check.value;
-  const reread = (other: History): Checkable | null => {
-    const again = chooseCheck(other, { ...options, model: choice.chosen });
-    return (again.ok && again.value?.file) || null;
+  const { assume = [] } = options;
+  const opened = assume.includes('open-timeouts') ? openTimeouts(history) : history;
+  const written = chooseWrittenValues(opened, assume);
+  const readAgain = (other: History, changes: ImportOptions): Checkable | null => {
+    const model = check.ok && check.value ? { model: check.value.choice.chosen } : {};
+    const again = toCheckable(other, { ...options, ...model, ...changes });
+    return again.ok ? again.value : null;
   };
-  const guesses = [...listGuesses(written, reread), ...(file.doubts?.guesses ?? [])];
-  const warnings = [...written.history.warnings, ...(file.doubts?.warnings ?? [])];
-  return ok({ ...check.value, file: { ...file, doubts: { warnings, guesses } } });
+  const reread: Reread = (changes) => readAgain(history, changes);
+  const check: Result<Check | null> = chooseCheck(written.history, options, reread);
+  if (!check.ok || !check.value) return check;
+  const { file } = check.value;
+  const readBefore = (line: number): Checkable | null => {
+    const { source, keySource } = history;
+    const end = source.entries.findIndex((entry) => entry.line >= line);
+    const entries = end < 0 ? source.entries : source.entries.slice(0, end);
+    const start = buildHistory({ ...source, entries }, 'jepsen', keySource);
+    return start.ok ? readAgain(start.value, {}) : null;
+  };
+  const orders = guessOrder(history, options, reread);
+  const isTimed = 'workload' in file && file.level === 'strict-serializable';
+  const gaps = [...written.history.gaps, ...(file.doubts?.gaps ?? [])].map((gap) =>
+    gap.isAboutTime && !isTimed ? { sentence: gap.sentence } : gap,
+  );
+  const guesses = [
+    ...orders,
+    ...guessMeanings(written, options, reread),
+    ...(file.doubts?.guesses ?? []),
+  ];
+  const isSorted = assume.includes('time-order') || assume.includes('index-order');
+  const doubts = { gaps, guesses, isDisordered: isSorted || orders.length > 0, readBefore };
+  return ok({ ...check.value, file: { ...file, doubts } });
 }
 
-function chooseCheck(history: History, options: ImportOptions): Result<Check | null> {
+function chooseCheck(
+  history: History,
+  options: ImportOptions,
+  reread: Reread,
+): Result<Check | null> {
   const { model: name } = options;
   if (name === NO_MODEL) return ok(null);
   if (name === undefined || WORKLOAD_NAMES.includes(name)) {
@@ -64,18 +105,23 @@ function chooseCheck(history: History, options: ImportOptions): Result<Check | n
   }
   const model = name === undefined ? ok(chooseModel(history)) : findModel(name, WORKLOAD_NAMES);
   if (!model.ok) return model;
-  return model.value ? prepareModel(history, model.value, options) : ok(null);
+  return model.value ? prepareModel(history, model.value, options, reread) : ok(null);
 }
 
-function prepareModel(history: History, model: AnyModel, options: ImportOptions): Result<Check> {
-  const { nilMeansEmpty = options.run?.startsEmpty ?? false, initialByKey = {} } = options;
-  const input = toCheckerInput(history, model, nilMeansEmpty);
+function prepareModel(
+  history: History,
+  model: AnyModel,
+  options: ImportOptions,
+  reread: Reread,
+): Result<Check> {
+  const { nilMeansEmpty = true, initialByKey = {} } = options;
+  const input = toCheckerInput(history, model, options);
   if (!input.ok) return input;
   const { operations, nilReads } = input.value;
   const isInitialGiven = options.initial !== undefined || Object.keys(initialByKey).length > 0;
   const isInitialAssumed = !isInitialGiven && !options.run?.startsEmpty;
   const zero = isInitialAssumed ? findInitialZero(history, model) : null;
-  const { initial: common = zero ? 0 : model.initial } = options;
+  const common = options.initial ?? (zero ? 0 : model.initial);
   const keys = [...history.keys];
   const initial = readInitial(
     Object.fromEntries(keys.map((key) => [key, common])),
@@ -97,18 +143,38 @@ function prepareModel(history: History, model: AnyModel, options: ImportOptions)
     initial: initial.value,
     operations,
     notices,
-    origin: { summary, operations: history.operations.length, isInitialAssumed, lineOf },
+    origin: { summary, operations: history.operations.length, lineOf },
   };
+  const unwritten = isInitialAssumed && !zero ? findUnwritten(history, model) : new Map();
   const guesses: Guess[] = [
-    ...(zero ? [guessInitialZero(file)] : []),
-    ...(nilMeansEmpty ? [] : guessEmptyReads(history, file, nilReads)),
+    ...(zero ? [guessInitialZero(reread)] : []),
+    ...guessInitialEmpty(unwritten, history, reread),
+    ...guessErrors(history, model, options, reread),
   ];
-  const choice = { chosen: model.name, initial: common, initialByKey: initial.value };
+  const choice = {
+    chosen: model.name,
+    initial: common,
+    initialByKey: initial.value,
+    ...(zero && { isInitialGuessed: true }),
+  };
   return ok({
-    file: { ...file, doubts: { warnings: [], guesses } },
+    file: { ...file, doubts: { gaps: [], guesses } },
     summary,
     choice: nilReads.length === 0 ? choice : { ...choice, nilMeansEmpty },
   });
+}
+
+/** Jepsen ignores why a call failed, but an error such as `:empty` looks like a result. */
+function guessErrors(
+  { operations, lineOf }: History,
+  model: AnyModel,
+  options: ImportOptions,
+  reread: Reread,
+): Guess[] {
+  const failed = operations.find((one) => one.outcome === 'fail' && findSimilarError(model, one));
+  if (!failed) return [];
+  const detail = `On line ${lineOf(failed.ended)}, ${failed.name} failed with ${quoted(failed.error)}.`;
+  return guessBetween({ ...ERRORS, detail }, options, reread);
 }
 
 function describeNilReads(reads: number, meansEmpty: boolean, { run }: ImportOptions): string {

@@ -18,11 +18,12 @@ it.each([
   [MISSED, 'sequential', 'Not sequentially consistent'],
   [MISSED, 'causal', 'Causally consistent'],
   [OVERTAKEN, 'causal', 'Not causally consistent'],
-  [WAVERING, 'causal', 'Causally consistent (definitions differ)'],
+  [WAVERING, 'causal', 'Not causally consistent'],
+  [WAVERING, 'weak-causal', 'Weakly causally consistent (definitions differ)'],
 ])('shows %s under %s as “%s”, as judge does', (calls, consistency, title) => {
   const { recording, choices } = convert(calls, consistency).value;
   expect(recording.verdicts).toMatchObject([{ title, outcome: judge(calls, consistency).outcome }]);
-  const offered = ['linearizable', 'sequential', 'causal'];
+  const offered = ['linearizable', 'sequential', 'causal', 'weak-causal'];
   expect(choices.model.consistency).toEqual({ chosen: consistency, offered });
 });
 
@@ -30,7 +31,7 @@ it.each([
   ['0:x:write:1 1:y:write:2 0:y:read:2', 'linearizable', ['0 2 4']],
   [STALE, 'sequential', ['4 0 2']],
   [MISSED, 'causal', ['0 4 2', '2 6 0']],
-  [WAVERING, 'causal', ['0 4', '0 2 6', '2 0 8']],
+  [WAVERING, 'weak-causal', ['0 4', '0 2 6', '2 0 8']],
 ])('draws and reports the same valid orders of %s under %s', (calls, consistency, orders) => {
   const drawn = convert(calls, consistency).value.recording.verdicts[0].evidence.orders;
   expect(drawn.map(({ steps }) => steps.map(({ begun }) => begun).join(' '))).toEqual(orders);

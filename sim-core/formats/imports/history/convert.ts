@@ -1,18 +1,21 @@
 /** Conversion of a parsed history to a draft with verdicts. */
 import { capitalise } from '../../../base/format.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
-import { findConsistency, listConsistencies } from '../../../checkers/consistency.ts';
+import { findConsistency, isCausal, listConsistencies } from '../../../checkers/consistency.ts';
 import type { Finding, WorkloadOperation } from '../../../checkers/workloads/workload.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
-import type { WorkloadFile } from '../checkable.ts';
+import type { Checkable, Gap, WorkloadFile } from '../checkable.ts';
 import type { DraftEvent } from '../draft.ts';
-import { NO_MODEL, type Conversion, type ImportOptions, type ReportProgress } from '../source.ts';
+import { NO_MODEL, type Conversion, type DoubtChoice } from '../source.ts';
+import type { ImportOptions, ReportProgress } from '../source.ts';
 import { explainUnchecked, listOffered, prepareCheck, type Check } from './check.ts';
+import { decide, isOpen, type Decision } from './decide.ts';
 import { drawVerdicts } from './draw-verdicts.ts';
 import type { History } from './history.ts';
 import { judgeWorkload, type WorkloadJudgement } from './judge-workload.ts';
+import { applyAssumptions } from './reading.ts';
 import { describeHistory } from './summary.ts';
-import { findUnsupported, listDoubts } from './verdict.ts';
+import { findUnsupported } from './verdict.ts';
 
 export interface HistoryConversion extends Conversion {
   /** For a workload, the finding behind each violated verdict. */
@@ -20,10 +23,13 @@ export interface HistoryConversion extends Conversion {
 }
 
 export function convertHistory(
-  history: History,
+  read: History,
   options: ImportOptions,
   report: ReportProgress,
 ): Result<HistoryConversion> {
+  const assumed = applyAssumptions(read, options.assume);
+  if (!assumed.ok) return assumed;
+  const history = assumed.value;
   const check = prepareCheck(history, options);
   if (!check.ok) return check;
   return buildConversion(
@@ -41,8 +47,10 @@ function refuseConsistency(
 ): Result<never> | null {
   const known = findConsistency(consistency);
   if (!known.ok) return known;
-  if (!check && (consistency === 'sequential' || consistency === 'causal')) {
-    return err(`${capitalise(consistency)} consistency needs a model, such as register. Name one.`);
+  if (!check && (consistency === 'sequential' || isCausal(consistency))) {
+    return err(
+      `${capitalise(consistency ?? '')} consistency needs a model, such as register. Name one.`,
+    );
   }
   const unsupported = check && findUnsupported(check.file, consistency);
   return unsupported ? err(unsupported) : null;
@@ -58,31 +66,85 @@ export function buildConversion(
   const refusal = refuseConsistency(check, options);
   if (refusal) return refusal;
   const drawn = { content: 'history', ...history.draw(), isLogical: history.isLogical } as const;
-  const known = [...history.warnings, ...history.notices];
   if (!check) {
     const reason = options.model === NO_MODEL ? '' : ` ${explainUnchecked(history, offered)}`;
     const summary = `${describeHistory(history)}.${reason}`;
+    const doubts = toDoubtChoice(history.gaps, { reason: '', offered: [] }, options);
+    const notices = [...history.gaps.map(({ sentence }) => sentence), ...history.notices];
     return ok({
-      draft: { ...drawn, summary, notices: known, verdicts: [] },
-      choices: { model: { chosen: NO_MODEL, offered } },
+      draft: { ...drawn, summary, notices, verdicts: recordGaps(doubts.gaps) },
+      choices: { model: { chosen: NO_MODEL, offered }, doubts },
       findings: [],
     });
   }
   const { file, summary, choice } = check;
-  const { verdicts, findings, warnings } = judgeForDiagram(check, history, options, report);
-  // The worst verdict comes first.
-  const doubts = listDoubts(file, verdicts[0]?.outcome ?? 'holds', options);
-  const notices = [...new Set([...known, ...file.notices, ...warnings, ...doubts])];
+  const checked = judgeForDiagram(check, history, options, report);
+  const decision = decide(file, checked, options);
+  const { verdicts, findings } = decision.reason
+    ? { verdicts: [toUndecided(checked.verdicts, file, decision)], findings: [] }
+    : checked;
+  const { gaps = [] } = file.doubts ?? {};
+  const all = [
+    gaps.map(({ sentence }) => sentence),
+    history.notices,
+    file.notices,
+    checked.warnings,
+  ];
+  const notices = [...new Set(all.flat())];
+  const doubts = toDoubtChoice(gaps, decision, options);
   const { consistency: chosen = 'linearizable' } = options;
   const consistency = 'model' in file && {
     consistency: { chosen, offered: listConsistencies(file.model, file.operations) },
   };
   return ok({
     draft: { ...drawn, events: nameWitnesses(drawn.events, findings), summary, verdicts, notices },
-    choices: { model: { ...choice, ...consistency, offered } },
+    choices: { model: { ...choice, ...consistency, offered }, doubts },
     findings,
   });
 }
+
+function toDoubtChoice(
+  gaps: readonly Gap[],
+  { reason, offered }: Pick<Decision, 'reason' | 'offered'>,
+  { assume = [] }: ImportOptions,
+): DoubtChoice {
+  const open = gaps.filter((gap) => isOpen(gap, { assume }));
+  const settling = open.flatMap(({ settledBy = ['harmless-gaps'] as const }) => settledBy);
+  return {
+    reason,
+    assumed: assume,
+    offered: [...new Set([...offered, ...settling])],
+    gaps: open.map(({ sentence }) => sentence),
+  };
+}
+
+/** A recording stores verdicts but no notices, and must not pass for a whole history. */
+function recordGaps(gaps: readonly string[]): RecordedVerdict[] {
+  if (gaps.length === 0) return [];
+  const claim = { claim: 'whole-history', kind: 'always', outcome: 'unknown' } as const;
+  const title = 'A part of the file was not read';
+  return [{ ...claim, title, sentence: gaps.join(' '), witness: [], premises: 0 }];
+}
+
+/** Replaces the checker's verdicts. The witness remains, so that the page shows what is in doubt. */
+function toUndecided(
+  verdicts: readonly RecordedVerdict[],
+  file: Checkable,
+  { reason }: Decision,
+): RecordedVerdict {
+  const { evidence: _, culprit: _culprit, cycle: _cycle, ...first } = verdicts[0] ?? NO_CALLS;
+  const claim = 'model' in file ? first.claim.replace(/-\d+$/, '') : first.claim;
+  return { ...first, claim, outcome: 'unknown', title: 'The verdict is unknown', sentence: reason };
+}
+
+const NO_CALLS: RecordedVerdict = {
+  claim: 'linearizable',
+  kind: 'always',
+  outcome: 'holds',
+  sentence: '',
+  witness: [],
+  premises: 0,
+};
 
 /** Adds the names that sentences use, such as T3, to the labels. A cycle draws its own names. */
 export function nameWitnesses(
@@ -113,7 +175,8 @@ function judgeForDiagram(
     return { ...judged, verdicts: toWorkloadVerdicts(file, judged) };
   }
   const verdicts = drawVerdicts(file, history.draw().events, options, report);
-  return { verdicts, findings: [], warnings: [] };
+  // The worst verdict comes first.
+  return { outcome: verdicts[0]?.outcome ?? 'holds', verdicts, findings: [], warnings: [] };
 }
 
 /** Returns one verdict for each finding, or else one for the whole history. */

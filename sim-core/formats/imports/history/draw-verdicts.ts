@@ -1,13 +1,12 @@
 /** The verdicts that the diagram shows for a history of objects, under any consistency model. */
 import { capitalise } from '../../../base/format.ts';
-import { getChecker, nameVerdict } from '../../../checkers/consistency.ts';
+import { getChecker, isCausal, nameVerdict } from '../../../checkers/consistency.ts';
 import { buildEvidence, buildWitness } from '../../../checkers/explain.ts';
 import { getInitialState } from '../../../checkers/linearizability.ts';
 import { withQuotedStrings } from '../../../checkers/models/format-value.ts';
 import { toWitness } from '../../../checkers/stated.ts';
 import { toCandidate } from '../../../checkers/valid-order.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
-import { reviewHistory } from '../../exchange/history-warnings.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
 import type { DraftEvent } from '../draft.ts';
 import type { ImportOptions, ReportProgress } from '../source.ts';
@@ -45,9 +44,20 @@ const SEQUENTIAL = {
 };
 
 const CAUSAL = {
+  promise: 'Each client has one causal order of all writes that explains its reads.',
+  source: 'Ahamad, Neiger, Burns, Kohli and Hutto, Causal Memory (1995)',
+};
+
+const WEAK_CAUSAL = {
   promise: 'Each read returns a write that no other write in its causal past has replaced.',
   source: 'Bouajjani, Enea, Guerraoui and Hamza, On Verifying Causal Consistency (2017)',
 };
+
+const PROMISES = new Map([
+  ['sequential', SEQUENTIAL],
+  ['causal', CAUSAL],
+  ['weak-causal', WEAK_CAUSAL],
+]);
 
 /** These models do not compose across keys, so the history has one verdict. */
 function judgeWhole(file: HistoryFile, claim: string, budget?: number): RecordedVerdict {
@@ -55,7 +65,6 @@ function judgeWhole(file: HistoryFile, claim: string, budget?: number): Recorded
   const { model, operations, initial } = file;
   const { mayNeed: _, ...judgement } = checker.judge(model, operations, { initial, budget });
   const { outcome, witness, evidence } = judgement;
-  const isUnchecked = outcome === 'holds' && !reviewHistory(file, outcome).exercised;
   const title =
     outcome === 'unknown'
       ? `${capitalise(claim)} consistency is undecided`
@@ -64,16 +73,15 @@ function judgeWhole(file: HistoryFile, claim: string, budget?: number): Recorded
   const last = witness.at(-1);
   const culprit = stuck ?? operations.find(({ begun, ended }) => begun === last || ended === last);
   // An export draws the witness, which therefore needs the reads that pass a write on.
-  const path = new Set(claim === 'causal' ? steps.map(({ begun }) => begun) : []);
+  const path = new Set(isCausal(claim) ? steps.map(({ begun }) => begun) : []);
   const passing = buildWitness(operations.filter(({ begun }) => path.has(begun)));
   return {
     claim,
     kind: 'always',
-    ...(claim === 'causal' ? CAUSAL : SEQUENTIAL),
+    ...PROMISES.get(claim),
     ...judgement,
     witness: toWitness([...witness, ...passing]),
     title,
-    ...(isUnchecked && { title: `${title}, but no result was checked`, premises: 0 }),
     ...(outcome === 'violated' && culprit && { culprit: culprit.begun }),
   };
 }

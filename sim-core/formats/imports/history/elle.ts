@@ -46,9 +46,10 @@ function addProcesses(read: Entries): Entries {
     return { ...entry, process };
   });
   const notice = 'The entries have no process, so the lanes are guessed.';
-  const warning = `The completion on line ${ambiguous} fits several invocations. It got the first.`;
-  const warnings = ambiguous ? [...read.warnings, warning] : read.warnings;
-  return { ...read, entries, notices: [...read.notices, notice], warnings };
+  const sentence = `The completion on line ${ambiguous} fits several invocations. Give each entry its :process.`;
+  const gap = { sentence, undermines: 'both', isAboutTime: true } as const;
+  const gaps = ambiguous ? [...read.gaps, gap] : read.gaps;
+  return { ...read, entries, notices: [...read.notices, notice], gaps, lacksProcesses: true };
 }
 
 /** Leaves out what the reads returned. */

@@ -4,6 +4,7 @@ import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { parseTimestamp, TICKS_PER_UNIT } from '../../exchange/timestamp.ts';
+import type { Gap } from '../checkable.ts';
 import { toText } from '../edn/atoms.ts';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
@@ -29,8 +30,9 @@ export interface Entry {
 export interface Entries {
   readonly entries: readonly Entry[];
   readonly notices: readonly string[];
-  /** Parts of the file that were skipped or guessed, and could change a verdict. */
-  readonly warnings: readonly string[];
+  readonly gaps: readonly Gap[];
+  /** True if the file names no processes, so that they are made up. */
+  readonly lacksProcesses?: boolean;
   /** True if the file has only completions, so that the invocations are made up. */
   readonly lacksInvocations?: boolean;
 }
@@ -90,8 +92,12 @@ function isType(value: Json): value is Entry['type'] {
   return value === 'invoke' || value === 'ok' || value === 'fail' || value === 'info';
 }
 
-export function describeCut(lastLine: number): string {
-  return `The file is cut off. It was read up to the last whole entry, on line ${lastLine}.`;
+export function describeCut(lastLine: number): Gap {
+  return toCut(`The file is cut off. It was read up to the last whole entry, on line ${lastLine}.`);
+}
+
+export function toCut(sentence: string): Gap {
+  return { sentence, undermines: 'both', line: Infinity };
 }
 
 export function refuseUnnamed({ line }: Entry): Result<never> {

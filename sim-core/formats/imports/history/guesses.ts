@@ -1,150 +1,114 @@
-/**
- * The guesses that reading a Jepsen history takes. Each has a second reading, which is checked
- * too. An ordinary history has few or none, so it is usually checked once.
- */
-import { isEqualJson } from '../../../checkers/models/model.ts';
-import type { HistoryFile } from '../../exchange/history-file.ts';
-import { isTimeout } from '../../exchange/history-warnings.ts';
+/** The guesses that reading a history takes. Each has a second reading, which `decide.ts` checks. */
+import type { Json } from '../../../base/json.ts';
+import { ASSUMPTIONS, type Assumption } from '../../../checkers/assumptions.ts';
+import { formatTyped } from '../../../checkers/models/format-value.ts';
 import type { Checkable, Guess } from '../checkable.ts';
-import type { Entry } from './entries.ts';
-import { buildHistory, type History, type Operation } from './history.ts';
-import type { KeySource } from './keys.ts';
-import { toCheckerInput } from './models.ts';
-import { READS } from './operations.ts';
-import { chooseWrittenValues, type WrittenValues } from './written-values.ts';
+import type { ImportOptions } from '../source.ts';
+import type { History, Operation } from './history.ts';
+import { findEarlyEntry, isFailedTimeout, KEY_READINGS, ORDERINGS } from './reading.ts';
+import type { WrittenValues } from './written-values.ts';
 
-type Reread = (history: History) => Checkable | null;
+/** Returns the same history with these further options, or null if it then cannot be checked. */
+export type Reread = (options: ImportOptions) => Checkable | null;
 
-export function listGuesses(written: WrittenValues, reread: Reread): Guess[] {
-  const { history } = written;
-  const rebuild = (entries: readonly Entry[], keys = history.keySource): Checkable | null => {
-    const built = buildHistory({ ...history.source, entries }, 'jepsen', keys);
-    return built.ok ? reread(chooseWrittenValues(built.value).history) : null;
-  };
-  const { entries } = history.source;
-  const getIndex = ({ fields: { index } }: Entry) => (typeof index === 'number' ? index : null);
-  return [
-    ...guessOrder(entries, ':time', getTime, rebuild),
-    ...guessOrder(entries, ':index', getIndex, rebuild),
-    ...guessKeys(history, (keys) => rebuild(entries, keys)),
-    ...guessWrittenValues(written, reread),
-    ...guessTimeouts(history, reread),
-  ];
+interface Choice extends Pick<Guess, 'detail' | 'undermines'> {
+  readonly taken: Assumption;
+  readonly other: Assumption;
 }
 
-/** `at` is in whole microseconds, which may be too coarse if the file's unit is not nanoseconds. */
-function getTime({ at, fields: { time } }: Entry): number | null {
-  const written = typeof time === 'number' || typeof time === 'string' ? Number(time) : NaN;
-  return at === null || Number.isNaN(written) ? at : written;
-}
-
-function guessKeys(history: History, rebuild: (keys: KeySource) => Checkable | null): Guess[] {
-  const { keySource } = history;
-  if (keySource === 'field' || keySource === 'pairs') return [];
-  const other = keySource === 'owners' ? 'locks' : 'field';
-  return [{ ...KEY_GUESSES[keySource], reread: () => rebuild(other) }];
-}
-
-const KEY_GUESSES = {
-  results: {
-    condition: 'the pairs are the values of one object, and not [key value]',
-    advice: 'They were checked by key. To confirm that, invoke each read with [key nil].',
-  },
-  locks: {
-    condition: 'the values name the owners of one lock, and not separate locks',
-    advice: 'They were checked by lock. Give each entry its lock as :key.',
-  },
-  owners: {
-    condition: 'the values name separate locks',
-    advice: 'They were checked as one lock. Give each entry its lock as :key.',
-  },
-};
-
-function guessOrder(
-  entries: readonly Entry[],
-  field: string,
-  getRank: (entry: Entry) => number | null,
-  rebuild: (entries: readonly Entry[]) => Checkable | null,
+/** Returns nothing if the user has stated either assumption. */
+export function guessBetween(
+  { taken, other, ...guess }: Choice,
+  { assume = [] }: ImportOptions,
+  reread: Reread,
 ): Guess[] {
-  let latest = -Infinity;
-  const early = entries.find((entry) => {
-    const rank = entry.isNemesis ? null : getRank(entry);
-    if (rank === null) return false;
-    latest = Math.max(latest, rank);
-    return rank < latest;
+  if (assume.includes(taken) || assume.includes(other)) return [];
+  return [
+    {
+      ...guess,
+      condition: ASSUMPTIONS[other],
+      detail: `${guess.detail} Pass --assume ${other} if so, or --assume ${taken} if not.`,
+      settledBy: [taken, other],
+      reread: () => reread({ assume: [...assume, other] }),
+    },
+  ];
+}
+
+export function guessOrder(history: History, options: ImportOptions, reread: Reread): Guess[] {
+  if (ORDERINGS.some(({ assumption }) => options.assume?.includes(assumption))) return [];
+  return ORDERINGS.flatMap((ordering) => {
+    const early = findEarlyEntry(history.source.entries, ordering);
+    if (!early) return [];
+    const detail = `In the file, ${ordering.field} runs backwards on line ${early.line}.`;
+    const choice = { taken: 'file-order', other: ordering.assumption } as const;
+    return guessBetween({ ...choice, detail, undermines: 'both' }, options, reread);
   });
-  if (!early) return [];
-  const reread = (): Checkable | null => {
-    let last = -Infinity;
-    // An entry without the field stays behind the one before it.
-    const ranked = entries.map((entry) => ({ entry, rank: (last = getRank(entry) ?? last) }));
-    return rebuild(ranked.sort((a, b) => a.rank - b.rank || 0).map(({ entry }) => entry));
-  };
-  const advice = `The check follows the file, where ${field} runs backwards on line ${early.line}.`;
-  return [{ condition: `the entries are ordered by ${field}`, advice, reread }];
 }
 
-function guessWrittenValues({ history, other }: WrittenValues, reread: Reread): Guess[] {
-  if (!other) return [];
-  return [
-    {
-      condition: `a write has the value of its ${other.takes}`,
-      advice: `Invocation and completion differ on line ${history.lineOf(other.example.ended)}.`,
-      reread: () => reread(other.history),
+/** Lists the guesses about a Jepsen history's keys, written values and timeouts. */
+export function guessMeanings(
+  { history, conflict }: WrittenValues,
+  options: ImportOptions,
+  reread: Reread,
+): Guess[] {
+  const { keySource, operations, lineOf } = history;
+  const keys = KEY_READINGS[keySource];
+  const timeout = operations.find(isFailedTimeout);
+  const choices: (Choice | undefined)[] = [
+    keys && { ...keys, detail: 'No entry has a :key.', undermines: 'both' },
+    conflict && {
+      ...conflict,
+      detail: `Invocation and completion differ on line ${lineOf(conflict.example.ended)}.`,
+      undermines: 'both',
+    },
+    timeout && {
+      ...TIMEOUTS,
+      detail: `Line ${lineOf(timeout.ended)} has one. Log a timeout as :info.`,
     },
   ];
+  return choices.flatMap((choice) => (choice ? guessBetween(choice, options, reread) : []));
 }
 
-function guessTimeouts(history: History, reread: Reread): Guess[] {
-  const isSuspect = ({ outcome, name, error }: Operation): boolean =>
-    outcome === 'fail' && !READS.has(name) && isTimeout(error);
-  const first = history.operations.find(isSuspect);
-  if (!first) return [];
-  const relax = (one: Operation): Operation => (isSuspect(one) ? { ...one, outcome: 'info' } : one);
-  return [
-    {
-      condition: `calls that timed out, as on line ${history.lineOf(first.ended)}, took effect`,
-      advice: ':fail means that a call had no effect. Log a timeout as :info.',
-      changes: 'violated',
-      reread: () => reread({ ...history, operations: history.operations.map(relax) }),
-    },
-  ];
-}
+export const TIMEOUTS = {
+  taken: 'failed-timeouts',
+  other: 'open-timeouts',
+  undermines: 'violated',
+} as const;
 
-export function guessInitialZero(file: HistoryFile): Guess {
+/** Checking a failed call as a result can only add a violation. */
+export const ERRORS = {
+  taken: 'other-errors',
+  other: 'state-errors',
+  undermines: 'holds',
+} as const;
+
+export function guessInitialZero(reread: Reread): Guess {
   return {
     condition: 'the registers start empty',
-    advice: 'The initial 0 is a guess. Pass --initial 0 to confirm it, or --initial nil.',
-    changes: 'holds',
-    reread: () => ({ ...file, initial: {} }),
+    detail: 'The initial 0 is a guess. Pass --initial 0 to confirm it, or --initial nil.',
+    undermines: 'holds',
+    reread: () => reread({ initial: null }),
   };
 }
 
-/**
- * A read of nil cannot be wrong if its object starts empty, and the read began before any other
- * operation on it succeeded. Only the keys with a later read of nil are checked again.
- */
-export function guessEmptyReads(
-  history: History,
-  file: HistoryFile,
-  nilReads: readonly Operation[],
+/** @param observed for some keys, a value that an operation saw and that no operation wrote */
+export function guessInitialEmpty(
+  observed: ReadonlyMap<Operation, Json>,
+  { lineOf }: History,
+  reread: Reread,
 ): Guess[] {
-  if (nilReads.length === 0) return [];
-  const firstEnds = new Map<string, number>();
-  for (const { key, outcome, ended } of file.operations) {
-    if (outcome === 'ok' && ended < (firstEnds.get(key) ?? Infinity)) firstEnds.set(key, ended);
-  }
-  const doubtful = nilReads.filter(({ key, begun }) => {
-    const isEmpty = isEqualJson(file.initial[key] ?? null, file.model.initial);
-    return !isEmpty || begun > (firstEnds.get(key) ?? Infinity);
-  });
-  if (doubtful.length === 0) return [];
-  const reread = (): Checkable | null => {
-    const keys = new Set(doubtful.map(({ key }) => key));
-    const operations = history.operations.filter(({ key }) => keys.has(key));
-    const input = toCheckerInput({ ...history, operations }, file.model, true);
-    return input.ok ? { ...file, operations: input.value.operations } : null;
-  };
-  const advice = 'The check ignores reads of nil, as Knossos does. Pass --nil-means-empty.';
-  return [{ condition: 'a read of nil means empty', advice, changes: 'holds', reread }];
+  const [first] = observed;
+  if (!first) return [];
+  const [operation, value] = first;
+  const initialByKey = Object.fromEntries([...observed].map(([{ key }, one]) => [key, one]));
+  return [
+    {
+      condition: 'the objects do not start empty',
+      detail:
+        `Line ${lineOf(operation.ended)} observes ${formatTyped(value)}, which nobody wrote. ` +
+        'Pass --initial with the initial values, or --initial nil.',
+      undermines: 'violated',
+      reread: () => reread({ initialByKey }),
+    },
+  ];
 }

@@ -2,11 +2,12 @@
 import { ok, type Result } from '../../../base/result.ts';
 import { isTransaction } from '../../../checkers/transactions/steps.ts';
 import type { WorkloadOperation } from '../../../checkers/workloads/workload.ts';
+import type { Gap } from '../checkable.ts';
 import { layOutEvents, type Drawing } from './drawing.ts';
 import type { Entries } from './entries.ts';
 import { createKeySplitter, findKeySource, type KeySource } from './keys.ts';
 import { nameError } from './labels.ts';
-import { assignLanes, pairEntries, READS, warnOfMismatches, type Call } from './operations.ts';
+import { assignLanes, pairEntries, READS, listMismatches, type Call } from './operations.ts';
 
 export interface History {
   /** The start of the summary, such as "Jepsen history". */
@@ -21,7 +22,7 @@ export interface History {
   /** Defects of the file that do not affect a verdict. */
   readonly notices: readonly string[];
   /** Defects that could change a verdict. */
-  readonly warnings: readonly string[];
+  readonly gaps: readonly Gap[];
   /** What the history was built from, so that it can be read in another way. */
   readonly source: Entries;
   readonly keySource: KeySource;
@@ -74,7 +75,7 @@ export function buildHistory(
     clients: new Set(lanes.values()).size,
     keys,
     notices: [...source.notices, ...notices],
-    warnings: [...source.warnings, ...(isJepsen ? warnOfMismatches(calls, unpaired) : [])],
+    gaps: [...source.gaps, ...(isJepsen ? listMismatches(calls, unpaired) : [])],
     source,
     keySource,
   });

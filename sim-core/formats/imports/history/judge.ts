@@ -1,16 +1,18 @@
 /** Linearizability of every key of a history. Keys are independent, so each has its own verdict. */
 import { capitalise, formatList, formatNumber } from '../../../base/format.ts';
+import { getChecker } from '../../../checkers/consistency.ts';
+import type { Judgement } from '../../../checkers/claim.ts';
 import { nameObject } from '../../../checkers/explain.ts';
 import type { HistoryOperation } from '../../../checkers/history.ts';
 import { getInitialState, type LinearizabilityOptions } from '../../../checkers/linearizability.ts';
 import { groupBy } from '../../../checkers/linearizability-parts.ts';
 import { judgeWithCulprit, type HistoryJudgement } from '../../../checkers/linearizable.ts';
 import type { AnyModel } from '../../../checkers/models/all.ts';
-import { formatTyped, formatValue } from '../../../checkers/models/format-value.ts';
+import { formatValue } from '../../../checkers/models/format-value.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
-import { reviewHistory } from '../../exchange/history-warnings.ts';
+import { isExercised } from '../../exchange/history-warnings.ts';
 import type { RecordedVerdict } from '../../exchange/recording/recording.ts';
-import type { ReportProgress } from '../source.ts';
+import type { ImportOptions, ReportProgress } from '../source.ts';
 import { compareNumbered } from './labels.ts';
 
 export interface KeyVerdict extends HistoryJudgement {
@@ -19,6 +21,36 @@ export interface KeyVerdict extends HistoryJudgement {
   readonly title: string;
   /** The first operation whose completion no order can explain. */
   readonly culprit?: HistoryOperation;
+}
+
+interface KeyFailure {
+  readonly key: string;
+  readonly line: number;
+  readonly sentence: string;
+}
+
+/** For linearizability, each key of an imported history is checked separately. */
+export function judgeObjects(
+  file: HistoryFile,
+  { consistency, budget }: Pick<ImportOptions, 'consistency' | 'budget'>,
+  report?: ReportProgress,
+): HistoryJudgement & { readonly failures: readonly KeyFailure[] } {
+  const { model, operations, initial, origin } = file;
+  const checker = getChecker(consistency);
+  const quick = { budget, omitsEvidence: true };
+  const keys = origin && checker.property === 'linearizable' ? judgeKeys(file, quick, report) : [];
+  const failures = keys.flatMap(({ key, culprit, sentence }) =>
+    culprit && origin ? [{ key, line: origin.lineOf(culprit.ended), sentence }] : [],
+  );
+  const find = (wanted: Judgement['outcome']) => keys.find(({ outcome }) => outcome === wanted);
+  const worst =
+    find('violated') ??
+    find('unknown') ??
+    keys[0] ??
+    checker.judge(model, operations, { initial, budget });
+  if (worst.outcome !== 'holds' || keys.length < 2) return { ...worst, failures };
+  const sentence = `For each of the ${keys.length} keys, one order explains every response.`;
+  return { ...worst, sentence, failures };
 }
 
 /** Returns the violations first, the earliest at the front. Each key gets the whole budget. */
@@ -33,27 +65,18 @@ export function judgeKeys(
   const verdicts = keys.map(([key, operations], index): KeyVerdict => {
     const object = nameObject(model, key);
     report?.(`Checking ${object}`, index / keys.length);
-    const judge = (initial: HistoryOperation['value']) =>
-      judgeWithCulprit(model, operations, { budget, omitsEvidence, initial: { [key]: initial } });
-    const initial = getInitialState(model, key, file);
-    const { judgement, culprit } = judge(initial);
+    const initial = { [key]: getInitialState(model, key, file) };
+    const { judgement, culprit } = judgeWithCulprit(model, operations, {
+      budget,
+      omitsEvidence,
+      initial,
+    });
     const title = `${capitalise(object)} ${PREDICATES[judgement.outcome]}`;
-    if (
-      judgement.outcome === 'holds' &&
-      !reviewHistory({ ...file, operations }, 'holds').exercised
-    ) {
+    if (judgement.outcome === 'holds' && !isExercised({ ...file, operations })) {
       return { ...judgement, key, title, premises: 0 };
     }
     if (!culprit) return { ...judgement, key, title };
-    let sentence = `${title}: ${judgement.sentence}`;
-    const needed = culprit.name === 'cas' ? (culprit.args['from'] ?? null) : culprit.value;
-    const isCandidate = file.origin?.isInitialAssumed && model.holds(needed);
-    if (isCandidate && judge(needed).judgement.outcome === 'holds') {
-      sentence +=
-        ` This depends on the assumed initial value: ${object} is linearizable if it starts ` +
-        `as ${formatTyped(needed)}.`;
-    }
-    return { ...judgement, key, title, sentence, culprit };
+    return { ...judgement, key, title, sentence: `${title}: ${judgement.sentence}`, culprit };
   });
   const rank = ({ culprit }: KeyVerdict): number => culprit?.ended ?? Number.MAX_SAFE_INTEGER;
   return verdicts.sort((a, b) => rank(a) - rank(b));

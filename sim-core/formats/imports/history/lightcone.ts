@@ -14,19 +14,20 @@ import {
   parseHistory,
 } from '../../exchange/history-file.ts';
 import type { HistoryDocument, HistoryFile } from '../../exchange/history-file.ts';
-import { reviewHistory } from '../../exchange/history-warnings.ts';
 import { toText } from '../edn/atoms.ts';
 import { readJsonDocuments } from '../json-documents.ts';
 import { NO_MODEL, type ImportOptions, type Source, type TextFile } from '../source.ts';
-import type { Checkable } from '../checkable.ts';
+import type { Checkable, Gap } from '../checkable.ts';
 import type { Check } from './check.ts';
 import { buildConversion } from './convert.ts';
-import { NANOSECONDS, readEntries, refuseUnnamed } from './entries.ts';
+import { NANOSECONDS, readEntries, refuseUnnamed, toCut } from './entries.ts';
 import { buildHistory, type History } from './history.ts';
+import { addOwnDoubts } from './own-doubts.ts';
 import { describeCheck, describeHistory } from './summary.ts';
 
-export function readLightconeHistory(file: TextFile): Result<Source> {
-  const whole = readText(file.text, []);
+/** @param gaps what is in doubt about the text from which the file was made */
+export function readLightconeHistory(file: TextFile, gaps: readonly Gap[] = []): Result<Source> {
+  const whole = readText(file.text, gaps);
   if (whole.ok) return whole;
   const documents = readJsonDocuments(file, 'events');
   const cut = documents.ok ? documents.value.cut : undefined;
@@ -36,7 +37,7 @@ export function readLightconeHistory(file: TextFile): Result<Source> {
   for (let braces = 0; braces < MAX_BRACES && end > 0; braces++) {
     end = file.text.lastIndexOf('}', end - 1);
     for (const closing of ['', ']', ']}']) {
-      const kept = readText(file.text.slice(0, end + 1) + closing, [cut]);
+      const kept = readText(file.text.slice(0, end + 1) + closing, [toCut(cut)]);
       if (kept.ok) return kept;
     }
   }
@@ -45,7 +46,7 @@ export function readLightconeHistory(file: TextFile): Result<Source> {
 
 const MAX_BRACES = 4;
 
-function readText(text: string, notices: readonly string[]): Result<Source> {
+function readText(text: string, gaps: readonly Gap[]): Result<Source> {
   const read = readHistoryDocument(text);
   if (!read.ok) return read;
   const document = read.value;
@@ -54,8 +55,7 @@ function readText(text: string, notices: readonly string[]): Result<Source> {
   const toHistory = (options: ImportOptions): Result<Checkable> => {
     const file = validate(text, events.value, options);
     if (!file.ok) return file;
-    const doubts = { warnings: notices, guesses: [] };
-    return ok({ ...file.value, notices: [...notices, ...file.value.notices], doubts });
+    return ok(addOwnDoubts(file.value, options, { gaps }));
   };
   return ok({
     format: 'lightcone-history',
@@ -64,13 +64,13 @@ function readText(text: string, notices: readonly string[]): Result<Source> {
       const isJudged = (options.model ?? document.header['model'] ?? NO_MODEL) !== NO_MODEL;
       const file = isJudged ? validate(text, events.value, options, true) : ok(null);
       if (!file.ok) return file;
-      const history = draw(document, events.value, notices);
+      const history = draw(document, events.value, gaps);
       if (!history.ok) return history;
       const names = [...new Set(history.value.operations.map(({ name }) => name))];
       const offered = MODELS.filter((model) =>
         names.every((name) => Object.hasOwn(model.operations, name)),
       ).map(({ name }) => name);
-      const check = file.value && toCheck(history.value, file.value);
+      const check = file.value && toCheck(history.value, file.value, options);
       return buildConversion(history.value, { offered, check }, options, report);
     },
   });
@@ -99,7 +99,7 @@ const OPERATION_NAMES = MODELS.flatMap(({ operations }) => Object.keys(operation
 function draw(
   { lineOf }: HistoryDocument,
   events: readonly Json[],
-  cuts: readonly string[],
+  gaps: readonly Gap[],
 ): Result<History> {
   const values = events.map((event, index) => ({ value: toJepsen(event), line: lineOf(index) }));
   const first = events.filter(isObject).find(({ time }) => time !== undefined && time !== null);
@@ -117,7 +117,7 @@ function draw(
       ? { ...entry, isNemesis: false }
       : entry,
   );
-  const history = buildHistory({ entries, notices: [], warnings: cuts }, 'lightcone');
+  const history = buildHistory({ entries, notices: [], gaps }, 'lightcone');
   if (!history.ok) return history;
   const { operations, isLogical, notices } = history.value;
   const { nodes, events: plain } = history.value.draw();
@@ -156,7 +156,7 @@ function toJepsen(event: Json): Json {
 }
 
 /** Renumbers the operations' events from the file's to the draft's. */
-function toCheck(history: History, file: HistoryFile): Check {
+function toCheck(history: History, file: HistoryFile, options: ImportOptions): Check {
   const { model, initial } = file;
   const byPosition = new Map(history.operations.map((one) => [one.position, one]));
   const operations = file.operations.map((one) => {
@@ -168,9 +168,8 @@ function toCheck(history: History, file: HistoryFile): Check {
     Object.hasOwn(initial, key) ? (initial[key] ?? null) : model.initial,
   );
   const [common = model.initial] = states;
-  const { warnings } = reviewHistory(file, 'holds');
   return {
-    file: { ...file, operations, notices: [...file.notices, ...warnings] },
+    file: addOwnDoubts({ ...file, operations }, options, { gaps: history.gaps, original: file }),
     summary: `${describeHistory(history)}, ${describeCheck(model, states)}.`,
     choice: {
       chosen: model.name,

@@ -1,11 +1,13 @@
 /**
  * Jepsen's log lines, as in `history.txt` and `jepsen.log`: a process, a type, a function, a value
- * in EDN and perhaps an error. Other lines are skipped, with a warning if they look like an entry.
+ * in EDN and perhaps an error. Other lines are skipped, and count as a gap if they look like an entry.
  */
+import { getFields } from '../../../base/fields.ts';
 import { countLarge } from '../../../base/format.ts';
 import type { Json } from '../../../base/json.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
+import type { Gap } from '../checkable.ts';
 import { convertAtom } from '../edn/atoms.ts';
 import { isTooDeep, readEdnPrefix, TOO_DEEP } from '../edn/read.ts';
 import type { TextFile } from '../source.ts';
@@ -44,19 +46,19 @@ export function cutValueText(line: string): string {
 }
 
 /** Returns each entry as the map that `history.edn` would have. */
-export function readLines(file: TextFile): Result<{ values: Located[]; warnings: string[] }> {
+export function readLines(file: TextFile): Result<{ values: Located[]; gaps: Gap[] }> {
   // A log's analysis may repeat part of the history, without the logger's prefix.
   const pattern = LOGGED.test(file.text) ? LOGGED : BARE;
   const lines = file.text.split('\n');
   const values: Located[] = [];
   const skipped: number[] = [];
   const overlong: number[] = [];
-  const finish = (...others: string[]) => {
+  const finish = (...others: Gap[]) => {
     const unread = [
       ...describeLines(skipped, lines, SKIPPED),
       ...describeLines(overlong, lines, OVERLONG),
     ];
-    return ok({ values, warnings: [...unread, ...others] });
+    return ok({ values, gaps: [...unread, ...others] });
   };
   let isCut = file.isCut ?? false;
   let isAnalysis = false;
@@ -64,7 +66,8 @@ export function readLines(file: TextFile): Result<{ values: Located[]; warnings:
     const line = index + 1;
     const match = pattern.exec(text);
     if (!match && values.length > 0 && TEST_START.test(text)) {
-      return finish(`A second test starts on line ${line}. It was not read.`);
+      const sentence = `A second test starts on line ${line}. It was not read. Split the file.`;
+      return finish({ sentence, undermines: 'holds' });
     }
     isAnalysis = !match && pattern === LOGGED && (isAnalysis || ANALYSIS.test(text));
     const read = match && readLine(match, pattern === BARE ? values.length : null);
@@ -83,9 +86,18 @@ export function readLines(file: TextFile): Result<{ values: Located[]; warnings:
     else if (read?.hasExtraText) overlong.push(line);
   }
   const last = values.at(-1)?.line ?? 0;
-  const mayBeCut = last === lines.length && /\d$/.test(lines.at(-1) ?? '');
-  const doubt = `Line ${last} has no line break. If the file was cut off, its number may be too.`;
-  return finish(...(isCut ? [describeCut(last)] : mayBeCut ? [doubt] : []));
+  if (isCut) return finish(describeCut(last));
+  if (last < lines.length || !mayHaveLostDigits(values, lines.at(-1) ?? '')) return finish();
+  const sentence = `Line ${last} has no line break, so its number may be cut off. End the line.`;
+  return finish({ sentence, undermines: 'both', line: last });
+}
+
+/** True if the last line ends with the first digits of another entry's value. */
+function mayHaveLostDigits(values: readonly Located[], text: string): boolean {
+  const [digits] = /\d+$/.exec(text) ?? [];
+  if (digits === undefined) return false;
+  const longer = new RegExp(String.raw`(?<!\d)${digits}\d`);
+  return values.some(({ value }) => longer.test(JSON.stringify(getFields(value)['value'])));
 }
 
 function hasUnreadEntry(text: string, match: RegExpExecArray | null, isBare: boolean): boolean {
@@ -108,13 +120,26 @@ function describeLines(
   numbers: readonly number[],
   lines: readonly string[],
   { problem, advice }: typeof SKIPPED,
-): string[] {
+): Gap[] {
   const [first] = numbers;
   if (first === undefined) return [];
   const others =
     numbers.length > 1 ? ` (and ${countLarge(numbers.length - 1, 'similar line')})` : '';
   const text = quoted(lines[first - 1]!.trim().replace(/\s+/g, ' '));
-  return [`Line ${first}${others} ${problem}: ${text}. ${advice}`];
+  const sentence = `Line ${first}${others} ${problem}: ${text}. ${advice}`;
+  const line = numbers.find((number) => !isLoneRead(lines[number - 1]!)) ?? Infinity;
+  return [{ sentence, undermines: 'both', line }];
+}
+
+/** True if a line was skipped whole, and its only entry is a read, which changes nothing. */
+function isLoneRead(text: string): boolean {
+  const message = text.split(LOGGER).at(-1)!;
+  const isRead = /^\s*\S+\s+\S+\s+:?(?:read|get)\s+[^:]*$/.test(message);
+  return (
+    isRead &&
+    !BARE.test(message) &&
+    !/\b(?:invoke|ok|fail|info)\b.*\b(?:invoke|ok|fail|info)\b/.test(message)
+  );
 }
 
 /** Jepsen prints an error after a tab. Even a call that succeeded may have one, such as a miss. */

@@ -7,7 +7,9 @@ import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import type { HistoryOperation } from '../../../checkers/history.ts';
 import { groupBy } from '../../../checkers/linearizability-parts.ts';
 import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
-import { toIdentity, hasKind, isList } from '../../../checkers/models/model.ts';
+import { toIdentity, hasKind, isEqualJson, isList } from '../../../checkers/models/model.ts';
+import { findSimilarError } from '../../exchange/history-warnings.ts';
+import type { ImportOptions } from '../source.ts';
 import type { History, Operation } from './history.ts';
 import { format } from './labels.ts';
 import { hasResult, isPair } from './operations.ts';
@@ -69,15 +71,16 @@ export interface CheckerInput {
 }
 
 /**
- * A `:fail` did not happen, so it has no error that the model could interpret. As in Knossos, a
- * successful read of nil says nothing, unless `nilMeansEmpty` is set. Maelstrom's error for a
- * missing key is such a read.
+ * A `:fail` did not happen, and its error means nothing unless the user assumes `state-errors`. A
+ * successful read of nil means empty, and so does Maelstrom's error for a missing key. In Knossos,
+ * and without `nilMeansEmpty`, it says nothing.
  */
 export function toCheckerInput(
   { operations, lineOf }: History,
   model: AnyModel,
-  nilMeansEmpty: boolean,
+  { nilMeansEmpty = true, assume = [] }: ImportOptions,
 ): Result<CheckerInput> {
+  const hasErrors = assume.includes('state-errors');
   const checked: HistoryOperation[] = [];
   const unknowns = new Map<string, number>();
   const nilReads: Operation[] = [];
@@ -103,13 +106,16 @@ export function toCheckerInput(
       ended,
       outcome,
       value,
-      error: '',
+      error: (hasErrors && findSimilarError(model, operation)) || '',
       point: -1,
     };
     if (outcome === 'ok' && value === null && hasQuery) {
       nilReads.push(operation);
       if (!nilMeansEmpty) continue;
-      Object.assign(one, name === 'dequeue' ? EMPTY_QUEUE : { value: model.initial });
+      Object.assign(
+        one,
+        name === 'dequeue' ? EMPTY_QUEUE : { value: name === 'contains' ? false : model.initial },
+      );
     }
     checked.push(one);
   }
@@ -129,10 +135,6 @@ const EMPTY_QUEUE = { outcome: 'fail', error: 'empty' };
  */
 export function findInitialZero({ operations }: History, model: AnyModel): Operation | null {
   if (model.noun !== 'register') return null;
-  const getObserved = (one: Operation): Json | undefined => {
-    if (one.outcome !== 'ok' || toName(model, one) === 'write') return undefined;
-    return one.name === 'cas' && isPair(one.input) ? one.input[0] : one.value;
-  };
   if (operations.some((one) => getObserved(one) === null)) return null;
   for (const onKey of groupBy(operations, ({ key }) => key).values()) {
     const first = onKey.find((one) => getObserved(one) === 0);
@@ -144,6 +146,36 @@ export function findInitialZero({ operations }: History, model: AnyModel): Opera
     if (first && !onKey.some(isExplainedBy)) return first;
   }
   return null;
+}
+
+/** Returns the state that a successful operation shows, if it shows one. */
+function getObserved(one: Operation): Json | undefined {
+  if (one.outcome !== 'ok') return undefined;
+  if (one.name === 'cas' && isPair(one.input)) return one.input[0];
+  return one.name === 'read' || one.name === 'get' ? one.value : undefined;
+}
+
+/**
+ * Returns, for each key, the first operation that observes a value which no call writes, before any
+ * update has succeeded. Returns none if some operation observes an empty object.
+ */
+export function findUnwritten({ operations }: History, model: AnyModel): Map<Operation, Json> {
+  const found = new Map<Operation, Json>();
+  const isEmpty = (value: Json | undefined): boolean =>
+    value === null || (value !== undefined && isEqualJson(value, model.initial));
+  if (operations.some((one) => isEmpty(getObserved(one)))) return found;
+  for (const onKey of groupBy(operations, ({ key }) => key).values()) {
+    const first = onKey.find((one) => getObserved(one) !== undefined);
+    const value = first && getObserved(first);
+    if (!first || value === undefined || !model.holds(value)) continue;
+    const isExplainedBy = (other: Operation): boolean => {
+      if (other === first || other.input === null) return false;
+      const isEarlier = other.outcome === 'ok' && other.ended < first.begun;
+      return isEarlier || isEqualJson(getWritten(other), value);
+    };
+    if (!onKey.some(isExplainedBy)) found.set(first, value);
+  }
+  return found;
 }
 
 function toName(model: AnyModel, { name }: Operation): string {

@@ -4,6 +4,7 @@ import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { isEqualJson, isList } from '../../../checkers/models/model.ts';
 import type { WorkloadOperation } from '../../../checkers/workloads/workload.ts';
+import type { Gap } from '../checkable.ts';
 import type { Entry } from './entries.ts';
 
 /** An invocation and its completion, with their positions among the entries. */
@@ -51,33 +52,44 @@ function refuse({ line, process }: Entry, problem: string): Result<never> {
 }
 
 /** @param unpaired the entries that belong to no call */
-export function warnOfMismatches(calls: readonly Call[], unpaired: readonly Entry[]): string[] {
-  const warnings: string[] = [];
+export function listMismatches(calls: readonly Call[], unpaired: readonly Entry[]): Gap[] {
+  const gaps: Gap[] = [];
   const { invocation, completion } = calls.find(isMismatched) ?? {};
   if (invocation && completion) {
     const describe = ({ name, key, line }: Entry): string =>
       `${quoted(name)}${key === null ? '' : ` of ${quoted(key)}`} on line ${line}`;
-    warnings.push(
+    const sentence =
       `The completion, ${describe(completion)}, does not match its invocation, ` +
-        `${describe(invocation)}. The check follows the invocation.`,
-    );
+      `${describe(invocation)}. The check follows the invocation. Make the two agree.`;
+    gaps.push({ sentence, undermines: 'both', line: invocation.line });
   }
-  const keyless = calls.find((call) => !hasKey(call) && call.completion?.type === 'ok');
+  const keyless = calls.find((call) => !hasKey(call) && mayMatter(call));
   if (keyless && calls.some(hasKey)) {
-    warnings.push(
-      `The operation on line ${keyless.invocation.line} has no :key, but others do. ` +
-        'It was checked as an operation on a separate object.',
-    );
+    const { line } = keyless.invocation;
+    const sentence =
+      `The operation on line ${line} has no :key, but others do. ` +
+      'It was checked as an operation on a separate object. Give it a key.';
+    gaps.push({ sentence, undermines: 'both', line });
   }
   const strays = unpaired.filter(({ isNemesis }) => !isNemesis);
   const names = new Set(strays.length > 0 ? calls.map((call) => call.invocation.name) : []);
-  const stray = strays.find(({ name }) => names.has(name));
+  const known = strays.filter(({ name }) => names.has(name));
+  const update = known.find(({ name }) => !QUERIES.has(name));
+  const stray = update ?? known[0];
   if (stray) {
-    warnings.push(
-      `The ${quoted(stray.name)} on line ${stray.line} has no invocation, so it was not checked.`,
-    );
+    const sentence = `The ${quoted(stray.name)} on line ${stray.line} has no invocation, so it was not checked.`;
+    // Its outcome is unknown, so it could explain a result, but never contradict one.
+    gaps.push({ sentence, undermines: update && 'violated' });
   }
-  return warnings;
+  return gaps;
+}
+
+/** The operations that change nothing. */
+const QUERIES: ReadonlySet<string> = new Set(['read', 'get']);
+
+function mayMatter({ invocation, completion }: Call): boolean {
+  if (completion?.type === 'ok') return true;
+  return completion?.type !== 'fail' && !QUERIES.has(invocation.name);
 }
 
 function hasKey({ invocation, completion }: Call): boolean {

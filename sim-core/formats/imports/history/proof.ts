@@ -1,5 +1,5 @@
 /** The valid orders of a small history, as `judge` reports them and as the diagram draws them. */
-import { getChecker } from '../../../checkers/consistency.ts';
+import { getChecker, isCausal } from '../../../checkers/consistency.ts';
 import { describeCall, describeWithClient } from '../../../checkers/explain.ts';
 import type { HistoryOperation } from '../../../checkers/history.ts';
 import { withQuotedStrings } from '../../../checkers/models/format-value.ts';
@@ -41,7 +41,7 @@ export function prove(file: HistoryFile, { consistency, budget }: ImportOptions)
 export function reportProof(file: HistoryFile, options: ImportOptions): ReportedProof {
   const isSmall = file.operations.length <= MAX_REPORTED;
   // Only causal consistency has several definitions.
-  if (!isSmall && options.consistency !== 'causal') return {};
+  if (!isSmall && !isCausal(options.consistency)) return {};
   const { orders, ...others } = prove(file, options);
   return { ...(isSmall && orders.length > 0 && { orders: reportOrders(file, orders) }), ...others };
 }

@@ -49,7 +49,7 @@ describe('syntaxes', () => {
     const again = `INFO jepsen.core: Running test\n${log('300', '0 :invoke :read nil')}`;
     const { events, isLogical, notices } = draw(text + again);
     expect([isLogical, events.length, events[1]!.at - events[0]!.at]).toEqual([false, 2, 25_000]);
-    expect(notices).toEqual(['A second test starts on line 10. It was not read.']);
+    expect(notices).toEqual(['A second test starts on line 10. It was not read. Split the file.']);
   });
 
   it('recognises log lines', () => {
@@ -162,7 +162,7 @@ describe('models', () => {
     expect(convert(stale).choices.model).toEqual({ chosen: 'g-set', offered: ['g-set', 'set'] });
     expect([outcomes(stale), outcomes(stale, { model: 'set' })]).toEqual([['holds'], ['violated']]);
     const counter = stale.replace('#{}', '0').replace('#{2}', '2');
-    expect(outcomes(counter)).toEqual(['holds']);
+    expect(outcomes(counter, { model: 'pn-counter' })).toEqual(['holds']);
     expect(outcomes(counter, { model: 'counter' })).toEqual(['violated']);
   });
 
@@ -183,33 +183,37 @@ describe('models', () => {
 
   it('treats a failure as not having happened, and an info as possible', () => {
     const read = call(1, 'read', 'nil', '2');
-    expect(outcomes(call(0, 'write', '1') + call(0, 'cas', '[1 2]', ':mismatch', 'fail'))).toEqual([
-      'holds',
-    ]);
+    expect(
+      outcomes(
+        call(0, 'write', '1') +
+          call(0, 'cas', '[1 2]', '[1 2]', 'fail') +
+          call(1, 'read', 'nil', '1'),
+      ),
+    ).toEqual(['holds']);
     expect(outcomes(call(0, 'write', '2', '2', 'fail') + read)).toEqual(['violated']);
     expect(outcomes(call(0, 'write', '2', ':timed-out', 'info') + read)).toEqual(['holds']);
   });
 
-  it('ignores a read of nil, unless nil means empty', () => {
+  it('says how it takes a read of nil', () => {
     const text = call(0, 'write', '1') + call(1, 'read', 'nil');
-    expect(draw(text).summary).toContain('ignores 1 read of nil');
-    expect([outcomes(text), outcomes(text, { nilMeansEmpty: true })]).toEqual([
-      ['holds'],
-      ['violated'],
-    ]);
+    expect(draw(text).summary).toContain('nil means empty');
+    expect(draw(text, { nilMeansEmpty: false }).summary).toContain('ignores 1 read of nil');
   });
 
   it('guesses an initial 0, and says so', () => {
     const text = call(0, 'read', 'nil', '0') + call(0, 'write', '0');
     expect(draw(text).summary).toContain('The initial 0 is a guess: line 2');
-    expect([outcomes(text), outcomes(text, { initial: null })]).toEqual([['holds'], ['violated']]);
+    expect([outcomes(text), outcomes(text, { initial: null })]).toEqual([
+      ['unknown'],
+      ['violated'],
+    ]);
     expect(outcomes(call(1, 'read', 'nil') + text)).toEqual(['violated']);
     expect(draw(call(0, 'write', '1') + text).summary).toContain('starts empty');
   });
 
   it('says if a key fails only because of the assumed initial value', () => {
     const text = call(0, 'read', 'nil', '5') + call(0, 'write', '1');
-    expect(draw(text).verdicts[0]?.sentence).toContain('linearizable if it starts as 5');
+    expect(draw(text).verdicts[0]?.sentence).toContain('Line 2 observes 5');
     expect(draw(STALE).verdicts[0]?.sentence).not.toContain('initial');
     expect(outcomes(text, { initial: 5 })).toEqual(['holds']);
   });

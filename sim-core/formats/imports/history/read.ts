@@ -1,6 +1,7 @@
 /** Reader of histories: Jepsen's in EDN, JSON, CSV or lines, Porcupine's, and Lightcone's own. */
 import type { Json } from '../../../base/json.ts';
 import { err, ok, withLine, type Problem, type Result } from '../../../base/result.ts';
+import type { Gap } from '../checkable.ts';
 import { readCsvEntries } from '../csv/read.ts';
 import { visitEdn } from '../edn/read.ts';
 import { readJsonDocuments } from '../json-documents.ts';
@@ -10,7 +11,7 @@ import { convertHistory } from './convert.ts';
 import { refuseLongText, refuseTooMany } from './count-entries.ts';
 import { EntryBuilder } from './edn-entry.ts';
 import { completeEntries } from './elle.ts';
-import { describeCut, NANOSECONDS, readEntries, readEntry } from './entries.ts';
+import { describeCut, NANOSECONDS, readEntries, readEntry, toCut } from './entries.ts';
 import type { Entries, Entry, Located } from './entries.ts';
 import { buildHistory, type History } from './history.ts';
 import { readLightconeHistory } from './lightcone.ts';
@@ -53,18 +54,16 @@ export function readJepsenEntries(file: TextFile, syntax: JepsenSyntax): Result<
   if (syntax === 'csv') return readCsvEntries(file);
   const read = syntax === 'lines' ? readLines(file) : readJsonValues(file);
   if (!read.ok) return read;
-  const { values, warnings } = read.value;
+  const { values, gaps } = read.value;
   const entries = readEntries(values, NANOSECONDS);
-  return entries.ok ? ok({ entries: entries.value, notices: [], warnings }) : entries;
+  return entries.ok ? ok({ entries: entries.value, notices: [], gaps }) : entries;
 }
 
-function readJsonValues(
-  file: TextFile,
-): Result<{ values: readonly Located[]; warnings: string[] }> {
+function readJsonValues(file: TextFile): Result<{ values: readonly Located[]; gaps: Gap[] }> {
   const read = readJsonDocuments(file);
   if (!read.ok) return read;
   const { entries, cut } = read.value;
-  return ok({ values: entries, warnings: cut === undefined ? [] : [cut] });
+  return ok({ values: entries, gaps: cut === undefined ? [] : [toCut(cut)] });
 }
 
 /** A syntax error takes precedence over an invalid entry. */
@@ -80,6 +79,6 @@ function readEdnEntries(file: TextFile): Result<Entries> {
   const read = visitEdn(file.text, visit, builder);
   if (!read.ok) return read;
   if (problems[0]) return err(problems[0]);
-  const warnings = read.value.isCut || file.isCut ? [describeCut(entries.at(-1)?.line ?? 0)] : [];
-  return ok({ entries, notices: [], warnings });
+  const gaps = read.value.isCut || file.isCut ? [describeCut(entries.at(-1)?.line ?? 0)] : [];
+  return ok({ entries, notices: [], gaps });
 }

@@ -1,19 +1,17 @@
 /** Lightcone's verdict on one history, with its warnings, as `judge` reports it. */
 import type { Fields } from '../../../base/fields.ts';
-import type { Judgement } from '../../../checkers/claim.ts';
 import { appliesToObjects, getChecker, nameVerdict } from '../../../checkers/consistency.ts';
 import type { ConsistencyVerdict } from '../../../checkers/consistency.ts';
 import type { HistoryJudgement } from '../../../checkers/linearizable.ts';
 import type { Level } from '../../../checkers/transactions/levels.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
-import { reviewHistory } from '../../exchange/history-warnings.ts';
+import { isExercised } from '../../exchange/history-warnings.ts';
 import { hasTransactions, type Checkable, type WorkloadFile } from '../checkable.ts';
-import type { ImportOptions, ReportProgress } from '../source.ts';
-import { judgeKeys } from './judge.ts';
+import type { ReportProgress } from '../source.ts';
+import { decide, type JudgeSettings } from './decide.ts';
+import { judgeObjects } from './judge.ts';
 import { judgeWorkload, type KeyFinding } from './judge-workload.ts';
 import { reportProof, type ReportedProof } from './proof.ts';
-
-export type JudgeSettings = Pick<ImportOptions, 'consistency' | 'budget'>;
 
 export const VALIDITY = { holds: 'valid', violated: 'not valid', unknown: 'unknown' } as const;
 
@@ -21,7 +19,11 @@ type Validity = (typeof VALIDITY)[keyof typeof VALIDITY];
 
 export interface HistoryVerdict
   extends Pick<HistoryJudgement, 'outcome' | 'witness' | 'mayNeed'>, ReportedProof {
-  readonly verdict: ConsistencyVerdict | Level | `not ${Level}` | Validity;
+  readonly verdict:
+    | ConsistencyVerdict
+    | Level
+    | `not ${Level | `strong-session-${string}`}`
+    | Validity;
   readonly operations: number;
   readonly sentence: string;
   /** False if no operation has a result that the checker could reject. */
@@ -64,6 +66,8 @@ interface WitnessedOperation {
 
 /** Returns an error message if the consistency model does not apply to the history. */
 export function findUnsupported(file: Checkable, consistency: string | undefined): string | null {
+  if (consistency === 'weak-causal' && hasTransactions(file))
+    return 'weak-causal applies to reads and writes, and this history has transactions.';
   if (consistency === undefined || hasTransactions(file)) return null;
   if (!appliesToObjects(consistency))
     return `${consistency} applies to transactions, and this history has none.`;
@@ -84,27 +88,7 @@ export function judgeCheckable(
   settings: JudgeSettings,
   report?: ReportProgress,
 ): HistoryVerdict {
-  const judged = 'model' in file ? reportObjects(file, settings, report) : reportWorkload(file);
-  const doubts = listDoubts(file, judged.outcome, settings);
-  return { ...judged, warnings: [...judged.warnings, ...doubts] };
-}
-
-/** Returns a warning for each skipped part, and for each guess that the verdict depends on. */
-export function listDoubts(
-  { doubts }: Checkable,
-  outcome: Judgement['outcome'],
-  settings: JudgeSettings,
-): string[] {
-  const { warnings = [], guesses = [] } = doubts ?? {};
-  const relevant = guesses.filter(({ changes = outcome }) => changes === outcome);
-  const changed = (outcome === 'unknown' ? [] : relevant).flatMap((guess) => {
-    const file = guess.reread();
-    const other = file && ('model' in file ? judgeObjects(file, settings) : judgeWorkload(file));
-    if (other?.outcome === outcome) return [];
-    const verb = !other || other.outcome === 'unknown' ? 'may change' : 'changes';
-    return [`The verdict ${verb} if ${guess.condition}. ${guess.advice}`];
-  });
-  return [...warnings, ...changed];
+  return 'model' in file ? reportObjects(file, settings, report) : reportWorkload(file, settings);
 }
 
 function reportObjects(
@@ -113,58 +97,40 @@ function reportObjects(
   report?: ReportProgress,
 ): HistoryVerdict {
   const { origin } = file;
-  const { outcome, sentence, witness, mayNeed, failures } = judgeObjects(file, settings, report);
+  const checked = judgeObjects(file, settings, report);
+  const { outcome, reason, warnings } = decide(file, checked, settings);
+  const { sentence, witness, mayNeed, failures } = checked;
   return {
     outcome,
     verdict: nameVerdict(getChecker(settings.consistency), outcome),
     operations: origin?.operations ?? file.operations.length,
-    sentence,
-    witness: origin ? [] : witness,
+    sentence: reason || sentence,
+    witness: origin || reason ? [] : witness,
     ...(mayNeed === undefined ? {} : { mayNeed }),
-    ...reviewHistory(file, outcome),
+    exercised: isExercised(file),
+    warnings,
     ...(outcome === 'holds' && reportProof(file, settings)),
-    ...(origin && { summary: origin.summary, failures }),
+    ...(origin && { summary: origin.summary, failures: reason ? [] : failures }),
   };
 }
 
-/** For linearizability, each key of an imported history is checked separately. */
-function judgeObjects(
-  file: HistoryFile,
-  { consistency, budget }: JudgeSettings,
-  report?: ReportProgress,
-): HistoryJudgement & { readonly failures: readonly Failure[] } {
-  const { model, operations, initial, origin } = file;
-  const checker = getChecker(consistency);
-  const quick = { budget, omitsEvidence: true };
-  const keys = origin && checker.property === 'linearizable' ? judgeKeys(file, quick, report) : [];
-  const failures = keys.flatMap(({ key, culprit, sentence }) =>
-    culprit && origin ? [{ key, line: origin.lineOf(culprit.ended), sentence }] : [],
-  );
-  const find = (wanted: Judgement['outcome']) => keys.find(({ outcome }) => outcome === wanted);
-  const worst =
-    find('violated') ??
-    find('unknown') ??
-    keys[0] ??
-    checker.judge(model, operations, { initial, budget });
-  if (worst.outcome !== 'holds' || keys.length < 2) return { ...worst, failures };
-  const sentence = `For each of the ${keys.length} keys, one order explains every response.`;
-  return { ...worst, sentence, failures };
-}
-
-function reportWorkload(file: WorkloadFile): HistoryVerdict {
+function reportWorkload(file: WorkloadFile, settings: JudgeSettings): HistoryVerdict {
   const { workload, level, origin } = file;
-  const { outcome, sentence, premises, warnings, findings, figures } = judgeWorkload(file);
-  const named = level && ({ holds: level, violated: `not ${level}`, unknown: 'unknown' } as const);
+  const checked = judgeWorkload(file);
+  const { outcome, reason, warnings } = decide(file, checked, settings);
+  const { sentence, premises, findings, figures, violates } = checked;
+  const named =
+    level && ({ holds: level, violated: `not ${violates ?? level}`, unknown: 'unknown' } as const);
   return {
     outcome,
     verdict: (named ?? VALIDITY)[outcome],
     operations: origin.operations,
-    sentence,
+    sentence: reason || sentence,
     witness: [],
-    exercised: premises > 0 || outcome === 'violated',
-    warnings,
+    exercised: premises > 0 || checked.outcome === 'violated',
+    warnings: [...checked.warnings, ...warnings],
     summary: origin.summary,
-    failures: findings.map((finding) => toFailure(finding, origin.lineOf)),
+    failures: reason ? [] : findings.map((finding) => toFailure(finding, origin.lineOf)),
     workload: workload.name,
     property: workload.property,
     figures,

@@ -2,11 +2,14 @@
 import { shorten } from '../../../base/packed.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
+import type { Assumption } from '../../../checkers/assumptions.ts';
+import { createModelWorkload } from '../../../checkers/transactions/elle-models.ts';
 import { chooseLevel, DEFAULT_LEVEL, LEVELS } from '../../../checkers/transactions/levels.ts';
-import { splitModels } from '../../../checkers/transactions/levels.ts';
+import { listApproximated, splitModels } from '../../../checkers/transactions/levels.ts';
 import { createTransactionWorkload } from '../../../checkers/transactions/workload.ts';
 import { WORKLOADS } from '../../../checkers/workloads/all.ts';
 import type { Workload } from '../../../checkers/workloads/workload.ts';
+import type { Gap } from '../checkable.ts';
 import { toText } from '../edn/atoms.ts';
 import type { ImportOptions, RunSettings } from '../source.ts';
 import type { Check } from './check.ts';
@@ -73,11 +76,11 @@ export function prepareWorkload(history: History, options: ImportOptions): Resul
     const problem = `${describeMisfit(found, misfit)}. Choose another model.`;
     return err(withLine(history.lineOf(misfit.begun), problem));
   }
-  const { consistency, run } = options;
+  const { consistency, run, budget } = options;
   const models = consistency === undefined ? (run?.models ?? []) : splitModels(consistency);
-  const chosen = found === TRANSACTIONS ? chooseLevel(models) : null;
-  const level = chosen?.level ?? null;
-  const workload = level ? createTransactionWorkload(level, options.budget) : found;
+  const level = found === TRANSACTIONS ? chooseLevel(models).level : null;
+  const { lacksProcesses } = history.source;
+  const workload = level ? createModelWorkload(models, { budget, lacksProcesses }) : found;
   const isLogged = level && consistency === undefined && models.length > 0;
   const summary =
     `${describeHistory(history)}, checked as ${workload.noun}.` +
@@ -87,37 +90,42 @@ export function prepareWorkload(history: History, options: ImportOptions): Resul
   const isOneDatabase = level && keySource === 'field' && keys.size > 1;
   const selected = level ? addServers(select(found), run) : select(found);
   const operations = isOneDatabase ? selected.map((one) => ({ ...one, key: '' })) : selected;
-  const warnings = [
-    ...warnOfSkipped(found, all, lineOf),
-    ...(chosen?.warnings ?? []).map(({ sentence }) => sentence),
-  ];
-  const origin = { summary, operations: all.length, isInitialAssumed: false, lineOf };
+  const origin = { summary, operations: all.length, lineOf };
+  const chosen = listApproximated(models).length > 0 ? models.join() : level;
   const initial = options.initialByKey ?? options.initial;
   return ok({
     file: {
       workload,
       level,
       initial,
+      assume: listAssumed(options),
       operations,
       notices,
       origin,
-      doubts: { warnings, guesses: [] },
+      doubts: { gaps: findSkipped(found, all, lineOf), guesses: [] },
     },
     summary,
     choice: {
       chosen: workload.name,
-      ...(level && { consistency: { chosen: level, offered: LEVELS } }),
+      ...(level &&
+        chosen && { consistency: { chosen, offered: [...new Set([...LEVELS, chosen])] } }),
       ...(options.initial !== undefined && { initial: options.initial }),
     },
   });
 }
 
+/** A Maelstrom test ends with final reads, and its counters converge only then. */
+function listAssumed({ assume = [], model, run }: ImportOptions): readonly Assumption[] {
+  if (run?.startsEmpty) return [...assume, 'final-reads', 'stale-reads'];
+  return model === 'pn-counter' ? [...assume, 'stale-reads'] : assume;
+}
+
 /** A read without a result says nothing, but any other operation may have had an effect. */
-function warnOfSkipped(
+function findSkipped(
   workload: Workload,
   operations: readonly Operation[],
   lineOf: History['lineOf'],
-): string[] {
+): Gap[] {
   const skipped = operations.find((one) => {
     return (
       (one.outcome === 'ok' || (one.outcome === 'info' && one.name !== 'read')) &&
@@ -125,8 +133,10 @@ function warnOfSkipped(
     );
   });
   if (!skipped) return [];
-  const example = `${quoted(skipped.name)} on line ${lineOf(skipped.begun)}`;
-  return [`Operations without a value were not checked, such as ${example}.`];
+  const line = lineOf(skipped.begun);
+  const example = `${quoted(skipped.name)} on line ${line}`;
+  const sentence = `Operations without a value were not checked, such as ${example}.`;
+  return [{ sentence, undermines: 'both', line }];
 }
 
 /** Adds the node that each operation called, if its `:node` or the run's settings show it. */

@@ -2,7 +2,9 @@
  * The value of a write whose completion differs from its invocation. Knossos takes it from the
  * completion. Some harnesses put a reply there instead, such as "OK" or a version number.
  */
+import type { Assumption } from '../../../checkers/assumptions.ts';
 import { toIdentity, isList } from '../../../checkers/models/model.ts';
+import type { Gap } from '../checkable.ts';
 import type { History, Operation } from './history.ts';
 import { hasResult, isPair } from './operations.ts';
 
@@ -10,9 +12,9 @@ export interface WrittenValues {
   /** The history in which each write's `input` is the value that it wrote. */
   readonly history: History;
   /** Present if the other reading is plausible too. */
-  readonly other?: {
-    readonly history: History;
-    readonly takes: 'invocation' | 'completion';
+  readonly conflict?: {
+    readonly taken: Assumption;
+    readonly other: Assumption;
     readonly example: Operation;
   };
 }
@@ -21,17 +23,20 @@ export interface WrittenValues {
 const UPDATES = ['add', 'broadcast', 'transfer'];
 const WRITES = new Set(['write', 'put', 'append', 'cas', 'enqueue', ...UPDATES]);
 
-export function chooseWrittenValues(history: History): WrittenValues {
+export function chooseWrittenValues(
+  history: History,
+  assume: readonly Assumption[] = [],
+): WrittenValues {
   const changed = history.operations.filter((one) => {
     if (one.input === one.value || !WRITES.has(one.name) || !hasResult(one)) return false;
     return one.name !== 'cas' || isPair(one.value);
   });
   if (changed.length === 0) return { history };
-  const warnings = [...history.warnings, ...warnOfUnknownValues(history, changed)];
+  const gaps = [...history.gaps, ...findUnknownValue(history, changed)];
   const complete = (some: readonly Operation[]): History => {
     const chosen = new Set(some);
     const toCompleted = (one: Operation) => (chosen.has(one) ? { ...one, input: one.value } : one);
-    return { ...history, operations: history.operations.map(toCompleted), warnings };
+    return { ...history, operations: history.operations.map(toCompleted), gaps };
   };
   const invoked = complete(changed.filter(({ input }) => input === null));
   const conflicts = changed.filter((one) => one.input !== null && !isAcknowledgement(one));
@@ -40,23 +45,31 @@ export function chooseWrittenValues(history: History): WrittenValues {
   const completed = complete(
     changed.filter((one) => one.input === null || !isAcknowledgement(one)),
   );
-  return areReplies(conflicts, history)
-    ? { history: invoked, other: { history: completed, takes: 'completion', example } }
-    : { history: completed, other: { history: invoked, takes: 'invocation', example } };
+  const isInvoked =
+    assume.includes('invoked-values') ||
+    (!assume.includes('completed-values') && areReplies(conflicts, history));
+  return isInvoked
+    ? {
+        history: invoked,
+        conflict: { taken: 'invoked-values', other: 'completed-values', example },
+      }
+    : {
+        history: completed,
+        conflict: { taken: 'completed-values', other: 'invoked-values', example },
+      };
 }
 
 /** If values are only in completions, then a write without one may have written anything. */
-function warnOfUnknownValues(
-  { operations, lineOf }: History,
-  changed: readonly Operation[],
-): string[] {
+function findUnknownValue({ operations, lineOf }: History, changed: readonly Operation[]): Gap[] {
   const names = new Set(changed.filter(({ input }) => input === null).map(({ name }) => name));
   const blind = operations.find(
     (one) => one.outcome === 'info' && one.input === null && names.has(one.name),
   );
-  return blind
-    ? [`The ${blind.name} on line ${lineOf(blind.begun)} has no value, so it counts as nil.`]
-    : [];
+  if (!blind) return [];
+  const line = lineOf(blind.begun);
+  const sentence = `The ${blind.name} on line ${line} has no value, so it counts as nil. Log its value.`;
+  const readsNil = operations.some((one) => hasResult(one) && one.value === null);
+  return [{ sentence, undermines: readsNil ? 'both' : 'violated', line }];
 }
 
 function isAcknowledgement({ input, value }: Operation): boolean {

@@ -44,7 +44,7 @@ describe('a Maelstrom run', () => {
     expect(draft.summary).toContain('9 sent, 8 received, 1 lost. The counts include the set-up');
     expect(draft).toMatchObject({
       content: 'messages',
-      notices: [expect.stringContaining('final')],
+      notices: [],
     });
   });
 

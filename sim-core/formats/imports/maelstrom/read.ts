@@ -11,7 +11,9 @@ import { toCheckable } from '../history/check.ts';
 import { convertHistory, type HistoryConversion } from '../history/convert.ts';
 import type { History } from '../history/history.ts';
 import { readJepsenHistory, type JepsenSyntax } from '../history/read.ts';
+import { applyAssumptions } from '../history/reading.ts';
 import { describeHistory } from '../history/summary.ts';
+import { NO_MODEL } from '../source.ts';
 import type { BinaryFile, ImportOptions, ReportProgress, Source, TextFile } from '../source.ts';
 import { joinJournal } from './join.ts';
 import { isClient, readJournal, type Journal } from './journal.ts';
@@ -29,6 +31,7 @@ export interface RunFiles {
 }
 
 const TITLE = 'Maelstrom run';
+const ALONE = ' Repair it, or name only the history.';
 const NO_HISTORY =
   'This Maelstrom run has no history. Open the whole folder of the run, with its history.edn.';
 const WITHOUT_HISTORY: HistoryConversion = {
@@ -60,27 +63,32 @@ export function readRun(files: RunFiles, report: ReportProgress): Result<Source>
   }
   const results = files.results ? readResults(files.results, tool) : ok([]);
   const [verdicts, unread] = results.ok ? [results.value, []] : [[], [results.error]];
+  const gaps = unread.map((error) => ({ sentence: error + ALONE, undermines: 'holds' as const }));
   const history = read.value && {
     ...read.value,
     ...(tool === 'maelstrom' && { title: TITLE }),
-    warnings: [...read.value.warnings, ...unread],
+    gaps: [...read.value.gaps, ...gaps],
+    source: { ...read.value.source, gaps: [...read.value.source.gaps, ...gaps] },
   };
   const run = readRunSettings(files.log, tool);
   const complete = (options: ImportOptions) => ({ ...options, run });
-  const [operations, warnings] = [history?.operations.length ?? 0, history?.warnings ?? []];
+  const operations = history?.operations.length ?? 0;
+  const warnings = history?.gaps.map(({ sentence }) => sentence) ?? [];
   return ok({
     format: tool,
     ...(verdicts.length > 0 && { published: { tool, verdicts, operations, warnings } }),
     toHistory: (options) => (history ? toCheckable(history, complete(options)) : err(NO_HISTORY)),
     convert(options, reportStage) {
-      const base = history
-        ? convertHistory(history, complete(options), reportStage)
+      const assumed = history ? applyAssumptions(history, options.assume) : ok(null);
+      if (!assumed.ok) return assumed;
+      const base = assumed.value
+        ? convertHistory(assumed.value, complete(options), reportStage)
         : ok({ ...WITHOUT_HISTORY, draft: { ...WITHOUT_HISTORY.draft, notices: unread } });
       if (!base.ok) return base;
       const { choices, findings } = base.value;
       let { draft } = base.value;
       // Where the run has a verdict, the summary need not explain why Lightcone has none.
-      if (history && verdicts.length > 0 && draft.verdicts.length === 0) {
+      if (history && verdicts.length > 0 && choices.model?.chosen === NO_MODEL) {
         draft = {
           ...draft,
           summary: `${describeHistory(history)}. The verdict is ${TOOLS[tool]}’s.`,
@@ -88,7 +96,7 @@ export function readRun(files: RunFiles, report: ReportProgress): Result<Source>
       }
       if (tool === 'maelstrom') {
         reportStage('Joining the journal with the history');
-        draft = addLostMessages(addMessages(draft, journal.value, history), findings);
+        draft = addLostMessages(addMessages(draft, journal.value, assumed.value), findings);
       }
       draft = { ...draft, verdicts: [...draft.verdicts, ...verdicts] };
       return ok({ draft, choices, ...(history && file && { original: file }) });

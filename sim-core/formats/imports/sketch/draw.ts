@@ -4,9 +4,8 @@ import { ok, type Result } from '../../../base/result.ts';
 import { writeHistoryJson } from '../../../sketches/history/convert.ts';
 import type { Draft } from '../draft.ts';
 import { readLightconeHistory } from '../history/lightcone.ts';
-import { prove } from '../history/proof.ts';
 import { NO_MODEL, type Source } from '../source.ts';
-import { importHistory, warnOfCausalMemory, type SketchedHistory } from './history.ts';
+import { importHistory, listTimeGaps, type SketchedHistory } from './history.ts';
 
 const NO_VERDICT =
   'The sketch has a “?”, so it has no verdict. “lightcone judge” lists the values.';
@@ -16,25 +15,20 @@ export function toSource(sketch: SketchedHistory): Result<Source> {
   // A column is not a time with a unit, so only the order of the events remains.
   const events = document.events.map((event) => ({ ...event, time: null }));
   const text = JSON.stringify({ ...document, events });
-  const source = readLightconeHistory({ name: 'sketch', text });
-  if (!source.ok) return source;
   const hasBlanks = sketch.blanks.length > 0;
   return ok({
     format: 'sketch',
     convert(options, report) {
       const file = importHistory(sketch, options);
       if (!file.ok) return file;
+      const gaps = hasBlanks ? [] : listTimeGaps(sketch, options);
+      const source = readLightconeHistory({ name: 'sketch', text }, gaps);
+      if (!source.ok) return source;
       const converted = source.value.convert(hasBlanks ? { model: NO_MODEL } : options, report);
       if (!converted.ok) return converted;
       const { summary, lineOf } = file.value.origin;
       const draft = placeInRows(converted.value.draft, lineOf);
-      const isValid = draft.verdicts[0]?.outcome === 'holds';
-      const notices = [
-        ...draft.notices,
-        ...sketch.warnings,
-        ...(hasBlanks ? [NO_VERDICT] : []),
-        ...(isValid ? warnOfCausalMemory(prove(file.value, options)) : []),
-      ];
+      const notices = [...draft.notices, ...(hasBlanks ? [...sketch.warnings, NO_VERDICT] : [])];
       return ok({ ...converted.value, draft: { ...draft, summary, notices } });
     },
   });

@@ -2,7 +2,7 @@
 import { getItem } from '../../../base/checked.ts';
 import { count } from '../../../base/format.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
-import type { Proof } from '../../../checkers/valid-order.ts';
+import { getChecker } from '../../../checkers/consistency.ts';
 import { toHistoryFile } from '../../../sketches/history/convert.ts';
 import { listGivens } from '../../../sketches/history/givens.ts';
 import type { History } from '../../../sketches/history/history.ts';
@@ -10,6 +10,7 @@ import { isProcessRow } from '../../../sketches/history/read.ts';
 import { splitRows } from '../../../sketches/rows.ts';
 import type { Sketch } from '../../../sketches/sketch.ts';
 import type { HistoryFile, HistoryOrigin } from '../../exchange/history-file.ts';
+import type { Gap } from '../checkable.ts';
 import { findUnsupported } from '../history/verdict.ts';
 import { NO_MODEL, type ImportOptions } from '../source.ts';
 
@@ -39,7 +40,6 @@ export function importHistory(
     // Without questions, the givens do not say which causal consistency the sketch's screen uses.
     summary: [`Sketched history: ${size}.`, ...listGivens({ ...sketch, asked: [] })].join(' '),
     operations: sketch.calls.length,
-    isInitialAssumed: false,
     lineOf: (event: number) => lines.get(event) ?? 0,
   };
   const file = { ...plain, origin };
@@ -47,11 +47,17 @@ export function importHistory(
   return unsupported === null ? ok(file) : err(unsupported);
 }
 
-/** The commands check CC, as they do for any history, and the sketch's screen causal memory. */
-export function warnOfCausalMemory({ definitions }: Pick<Proof, 'definitions'>): string[] {
-  if (definitions?.memory !== 'no') return [];
-  return [
-    'This verdict is on weak causal consistency (CC). The sketch’s answers use causal memory, ' +
-      'so “lightcone open” shows the history as not causally consistent.',
-  ];
+/**
+ * A sketch's warnings say that its columns may not be meant as real times. Only linearizability
+ * depends on those, and no times can rescue a history that is not sequentially consistent.
+ */
+export function listTimeGaps(sketch: SketchedHistory, options: ImportOptions): Gap[] {
+  const { consistency = 'linearizable', budget } = options;
+  if (sketch.warnings.length === 0) return [];
+  const { model, operations, initial } = toHistoryFile(sketch);
+  const isHopeless = (): boolean =>
+    sketch.blanks.length === 0 &&
+    getChecker('sequential').judge(model, operations, { initial, budget }).outcome === 'violated';
+  const undermines = consistency === 'linearizable' && !isHopeless() ? 'both' : undefined;
+  return sketch.warnings.map((sentence) => ({ sentence, undermines, settledBy: ['drawn-times'] }));
 }

@@ -1,29 +1,37 @@
 /** The verdict on a sketched history or, if it has blanks, the values that they can have. */
 import { getItem } from '../../../base/checked.ts';
 import { formatAlternatives, formatList } from '../../../base/format.ts';
-import { ok, type Result } from '../../../base/result.ts';
+import { err, ok, type Result } from '../../../base/result.ts';
 import { getChecker, nameVerdict } from '../../../checkers/consistency.ts';
 import { listCells } from '../../../sketches/answer-key.ts';
 import { nameCalls } from '../../../sketches/history/call-names.ts';
 import { CONSISTENCIES } from '../../../sketches/history/history.ts';
 import { solveHistory } from '../../../sketches/history/solve.ts';
+import { decide } from '../history/decide.ts';
 import { judgeCheckable, type HistoryVerdict } from '../history/verdict.ts';
 import type { JudgeInput } from '../judge-files.ts';
 import type { ImportOptions } from '../source.ts';
-import { importHistory, warnOfCausalMemory, type SketchedHistory } from './history.ts';
+import { importHistory, listTimeGaps, type SketchedHistory } from './history.ts';
 
 export function toJudgeInput(sketch: SketchedHistory, options: ImportOptions): Result<JudgeInput> {
   const file = importHistory(sketch, options);
   if (!file.ok) return file;
+  if (sketch.blanks.length > 0 && options.consistency === 'weak-causal')
+    return err('The values of a “?” are listed for causal, but not for weak-causal.');
   const { summary } = file.value.origin;
   return ok({
     judge() {
-      const verdict =
-        sketch.blanks.length > 0
-          ? { ...solveBlanks(sketch, options), summary }
-          : judgeCheckable(file.value, options);
-      const warnings = [...verdict.warnings, ...sketch.warnings, ...warnOfCausalMemory(verdict)];
-      return { ...verdict, warnings, notices: [] };
+      const doubted = {
+        ...file.value,
+        doubts: { gaps: listTimeGaps(sketch, options), guesses: [] },
+      };
+      if (sketch.blanks.length === 0) return { ...judgeCheckable(doubted, options), notices: [] };
+      const { values, ...solved } = solveBlanks(sketch, options);
+      const { outcome, reason, warnings } = decide(doubted, solved, options);
+      const result = reason
+        ? ({ verdict: 'unknown', sentence: reason } as const)
+        : values && { values };
+      return { ...solved, ...result, outcome, summary, warnings, notices: [] };
     },
   });
 }

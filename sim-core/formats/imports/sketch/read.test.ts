@@ -1,6 +1,9 @@
 import { gzipSync, strToU8 } from 'fflate';
 import { expect, it } from 'vitest';
+import { listCells } from '../../../sketches/answer-key.ts';
 import { generateSketch } from '../../../sketches/generate.ts';
+import { solveHistory } from '../../../sketches/history/solve.ts';
+import { readSketch } from '../../../sketches/read.ts';
 import { SKETCH_KINDS } from '../../../sketches/sketch.ts';
 import { readAnnotation } from '../../../trace/annotation-columns.ts';
 import { toInputFile } from '../given.ts';
@@ -77,12 +80,35 @@ it('converts a history with its rows as lanes and as lines', () => {
   expect(readAnnotation(trace, verdicts[0].culprit).line).toBe(2);
 });
 
-it('warns where causal memory, which the sketch’s screen uses, gives another answer', () => {
-  const warning = expect.stringContaining('use causal memory');
-  expect(judge(WAVERING, 'causal')).toMatchObject({ outcome: 'holds', warnings: [warning] });
-  const { recording } = read(WAVERING).value.convert({ consistency: 'causal' }).value;
-  expect(recording.notices).toEqual([warning]);
-  expect(judge(STALE, 'causal').warnings).toEqual([]);
+it('gives the sketch’s own answer on causal consistency', () => {
+  const outcomes = new Set();
+  const generated = Array.from({ length: 20 }, (_, seed) => {
+    const values = [0, 1, 2].map((place) => 1 + ((seed >> place) & 1));
+    return `A: W(x)1\nB: W(x)2 R(x)${seed % 3}\nC: ${values.map((one) => `R(x)${one}`).join(' ')}`;
+  });
+  for (const text of [WAVERING, STALE, ...generated]) {
+    const [{ answer }] = listCells(solveHistory(readSketch(`${text}\nask: causal`).value));
+    const outcome = answer.value ? 'holds' : 'violated';
+    expect(judge(text, 'causal').outcome, text).toBe(outcome);
+    const { recording } = read(text).value.convert({ consistency: 'causal' }).value;
+    expect(recording.verdicts, text).toMatchObject([{ outcome }]);
+    outcomes.add(outcome);
+  }
+  expect(outcomes.size).toBe(2);
+  expect(judge(WAVERING, 'weak-causal').verdict).toBe('weakly causally consistent');
+});
+
+it.each([
+  ['A: W(x)1\nB: R(x)0', 'linearizable', 'unknown'],
+  ['A: W(x)1\nB: R(x)?', 'linearizable', 'unknown'],
+  ['A: W(x)1\nB: R(x)0', 'sequential', 'holds'],
+  ['A: W(x)1\nB: R(x)2', 'linearizable', 'violated'],
+])('judges %j, whose rows may be only lists, as %s: %s', (text, consistency, outcome) => {
+  expect(judge(text, consistency).outcome).toBe(outcome);
+  const { verdicts } = read(text).value.convert({ consistency }).value.recording;
+  expect(verdicts).toMatchObject(text.includes('?') ? [] : [{ outcome }]);
+  const settled = read(text).value.prepareJudging({ consistency, assume: ['drawn-times'] });
+  expect(settled.value.judge().outcome).not.toBe('unknown');
 });
 
 it('lists the values of a blank, and converts it without a verdict', () => {

@@ -1,0 +1,58 @@
+/** The doubts about a history in Lightcone's own format, which states all but why calls failed. */
+import { adviseAssuming } from '../../../checkers/assumptions.ts';
+import type { HistoryOperation } from '../../../checkers/history.ts';
+import type { HistoryFile } from '../../exchange/history-file.ts';
+import { describeFailure, describeUnknownError } from '../../exchange/history-warnings.ts';
+import {
+  findMeantError,
+  hasUnknownError,
+  isLoggedTimeout,
+} from '../../exchange/history-warnings.ts';
+import type { Checkable, Gap, Guess } from '../checkable.ts';
+import type { ImportOptions } from '../source.ts';
+import { ERRORS, guessBetween, TIMEOUTS } from './guesses.ts';
+
+/** @param original the same operations with the events' numbers in the file, if those differ */
+export function addOwnDoubts(
+  given: HistoryFile,
+  options: ImportOptions,
+  { gaps = [], original = given }: { gaps?: readonly Gap[]; original?: HistoryFile } = {},
+): HistoryFile & Pick<Checkable, 'doubts'> {
+  const { model, operations } = original;
+  const { assume = [] } = options;
+  const reread = (other: ImportOptions): Checkable => addOwnDoubts(given, other);
+  const unknown = operations.filter((one) => hasUnknownError(model, one));
+  const timeouts = operations.filter((one) => isLoggedTimeout(model, one));
+  // An error whose meaning is open even under the assumption can only be renamed.
+  const unclear = unknown.filter((one) => findMeantError(model, one) === null);
+  const errors = assume.includes('other-errors') ? [] : unclear.length > 0 ? unclear : unknown;
+  const guesses: Guess[] = [];
+  if (errors.length > 0) {
+    const detail = describeUnknownError(model, errors);
+    const guess = { ...ERRORS, detail };
+    if (unclear.length === 0) guesses.push(...guessBetween(guess, options, reread));
+    else
+      guesses.push({
+        ...guess,
+        ...UNCLEAR,
+        detail: `${detail} ${adviseAssuming(UNCLEAR.settledBy)}`,
+      });
+  }
+  if (timeouts.length > 0) {
+    const detail = `${describeFailure(timeouts)} Log a timeout as “info”.`;
+    guesses.push(...guessBetween({ ...TIMEOUTS, detail }, options, reread));
+  }
+  const interpret = (one: HistoryOperation): HistoryOperation => {
+    if (assume.includes('open-timeouts') && isLoggedTimeout(model, one))
+      return { ...one, outcome: 'info', ended: Infinity };
+    if (!assume.includes('state-errors') || !hasUnknownError(model, one)) return one;
+    return { ...one, error: findMeantError(model, one) ?? one.error };
+  };
+  return { ...given, operations: given.operations.map(interpret), doubts: { gaps, guesses } };
+}
+
+const UNCLEAR = {
+  condition: 'the state of the object caused an error',
+  settledBy: ['other-errors'],
+  reread: () => null,
+} as const;
