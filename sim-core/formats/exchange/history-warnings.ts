@@ -1,7 +1,7 @@
 /**
- * Reasons to doubt a verdict on objects. The checker drops a failed operation unless the model knows
- * its error, so a misspelt error name can hide a violation, and a timeout logged as `fail` can
- * invent one. A history without results is linearizable but proves nothing.
+ * Reasons to doubt a verdict on objects. The checker drops a failed operation unless the model
+ * knows its error, so a misspelt error name can hide a violation, and a timeout logged as `fail`
+ * can invent one. A history without results is linearizable but proves nothing.
  */
 import { nearest } from '../../base/nearest.ts';
 import { getItem } from '../../base/checked.ts';
@@ -19,7 +19,8 @@ export function isExercised({ model, operations }: HistoryFile): boolean {
 /** Returns null if the history is exercised. */
 export function explainUnexercised(file: HistoryFile): string | null {
   if (isExercised(file)) return null;
-  return `Nothing was checked: ${describeUnexercised(file.operations)}. Log reads and their results.`;
+  const cause = describeUnexercised(file.operations);
+  return `Nothing was checked: ${cause}. Log reads and their results.`;
 }
 
 type Failure = Pick<HistoryOperation, 'name' | 'outcome' | 'error'>;

@@ -165,7 +165,7 @@ function quoteRun(
 
 /** A run's own pass says nothing about a consistency model that the user has asked for. */
 function toUnchecked(consistency: string) {
-  const sentence = `Nobody checked ${consistency} consistency. Omit it to get the run’s own verdict.`;
+  const sentence = `Nobody checked ${consistency} consistency. Omit it for the run’s own verdict.`;
   return { outcome: 'unknown', verdict: 'unknown', sentence } as const;
 }
 

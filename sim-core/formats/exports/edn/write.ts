@@ -1,6 +1,6 @@
 /**
- * Jepsen EDN export. Jepsen's histories have no initial values, and in Knossos neither a failed call
- * nor a read of nil says anything about the state. The export makes up for that where it can. It
+ * Jepsen EDN export. Jepsen's histories have no initial values, and Knossos ignores a failed call
+ * and a read of nil, whatever they found. The export makes up for that where it can. It
  * refuses if the text would get another verdict, or lose a doubt (`verify.ts`). The entries of an
  * imported Jepsen history come from its text (`original.ts`), and all others from the trace.
  */
@@ -92,12 +92,18 @@ function findLoss(
   const open = !model && trace.annotations && verdicts.find((one) => one.outcome === 'unknown');
   if (open)
     return `A verdict of this recording is unknown. Export the original history. ${open.sentence}`;
+  const mayBeJudged = model ? model.offered.length > 0 : getContent(trace) === 'history';
+  if (!original && mayBeJudged && verdicts.length === 0 && trace.annotations) return NO_VERDICT;
   const rejection = verdicts.find((one) => isPublished(one) && one.outcome === 'violated');
   const isShown = verdicts.some((one) => !isPublished(one) && one.outcome === 'violated');
   return (original || trace.annotations) && rejection && !isShown
     ? `${rejection.sentence} The history alone does not show that. Name only its file to export it.`
     : null;
 }
+
+const NO_VERDICT =
+  'This history has no verdict, so the export could change what it shows without notice. ' +
+  'Export the original file, with a model and with every value filled in.';
 
 function isPublished({ claim }: RecordedVerdict): boolean {
   return Object.keys(TOOLS).some((tool) => claim.startsWith(`${tool}-`));

@@ -173,7 +173,8 @@ function guessErrors(
 ): Guess[] {
   const failed = operations.find((one) => one.outcome === 'fail' && findSimilarError(model, one));
   if (!failed) return [];
-  const detail = `On line ${lineOf(failed.ended)}, ${failed.name} failed with ${quoted(failed.error)}.`;
+  const { ended, name, error } = failed;
+  const detail = `On line ${lineOf(ended)}, ${name} failed with ${quoted(error)}.`;
   return guessBetween({ ...ERRORS, detail }, options, reread);
 }
 

@@ -126,7 +126,7 @@ function recordGaps(gaps: readonly string[]): RecordedVerdict[] {
   return [{ ...claim, title, sentence: gaps.join(' '), witness: [], premises: 0 }];
 }
 
-/** Replaces the checker's verdicts. The witness remains, so that the page shows what is in doubt. */
+/** Replaces the checker's verdicts. The witness remains, and shows what is in doubt. */
 function toUndecided(
   verdicts: readonly RecordedVerdict[],
   file: Checkable,

@@ -46,7 +46,9 @@ function addProcesses(read: Entries): Entries {
     return { ...entry, process };
   });
   const notice = 'The entries have no process, so the lanes are guessed.';
-  const sentence = `The completion on line ${ambiguous} fits several invocations. Give each entry its :process.`;
+  const sentence =
+    `The completion on line ${ambiguous} fits several invocations. ` +
+    'Give each entry its :process.';
   const gap = { sentence, undermines: 'both', isAboutTime: true } as const;
   const gaps = ambiguous ? [...read.gaps, gap] : read.gaps;
   return { ...read, entries, notices: [...read.notices, notice], gaps, lacksProcesses: true };

@@ -1,4 +1,4 @@
-/** The guesses that reading a history takes. Each has a second reading, which `decide.ts` checks. */
+/** The guesses that reading a history takes. Each has a second reading, for `decide.ts`. */
 import type { Json } from '../../../base/json.ts';
 import { ASSUMPTIONS, type Assumption } from '../../../checkers/assumptions.ts';
 import { formatTyped } from '../../../checkers/models/format-value.ts';

@@ -1,6 +1,6 @@
 /**
  * Jepsen's log lines, as in `history.txt` and `jepsen.log`: a process, a type, a function, a value
- * in EDN and perhaps an error. Other lines are skipped, and count as a gap if they look like an entry.
+ * in EDN and perhaps an error. Other lines are skipped. One that looks like an entry is a gap.
  */
 import { getFields } from '../../../base/fields.ts';
 import { countLarge } from '../../../base/format.ts';

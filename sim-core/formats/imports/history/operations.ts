@@ -77,7 +77,8 @@ export function listMismatches(calls: readonly Call[], unpaired: readonly Entry[
   const update = known.find(({ name }) => !QUERIES.has(name));
   const stray = update ?? known[0];
   if (stray) {
-    const sentence = `The ${quoted(stray.name)} on line ${stray.line} has no invocation, so it was not checked.`;
+    const { name, line } = stray;
+    const sentence = `The ${quoted(name)} on line ${line} has no invocation, so it was not checked.`;
     // Its outcome is unknown, so it could explain a result, but never contradict one.
     gaps.push({ sentence, undermines: update && 'violated' });
   }

@@ -67,7 +67,7 @@ function findUnknownValue({ operations, lineOf }: History, changed: readonly Ope
   );
   if (!blind) return [];
   const line = lineOf(blind.begun);
-  const sentence = `The ${blind.name} on line ${line} has no value, so it counts as nil. Log its value.`;
+  const sentence = `The ${blind.name} on line ${line} has no value, so it counts as nil.`;
   const readsNil = operations.some((one) => hasResult(one) && one.value === null);
   return [{ sentence, undermines: readsNil ? 'both' : 'violated', line }];
 }
