@@ -69,6 +69,17 @@ test('a counter can be checked as an object, and the initial value can change', 
   await expect(verdict(page, 'The counter is linearizable')).toBeVisible();
 });
 
+test('a doubt makes the verdict unknown, until an assumption settles it', async ({ page }) => {
+  const lines = ['0 :invoke :write 1', '0 :ok :write 1', '1 :invoke :read nil', '1 :ok :read 1'];
+  await open(page, '#/');
+  await page.getByLabel('Run file').setInputFiles(toUpload('cut.txt', `${lines.join('\n')}\n1 :inv`));
+  await expect(verdict(page, 'The verdict is unknown')).toBeVisible();
+  await bar(page).getByRole('button', { name: 'Assume' }).click();
+  await page.screenshot({ path: '/tmp/jshot.png' });
+  await page.getByRole('checkbox', { name: 'harmless-gaps' }).click();
+  await expect(verdict(page, 'The register is linearizable')).toBeVisible();
+});
+
 test('a weaker model shows its valid order', async ({ page }) => {
   await open(page, '#/');
   await page.getByLabel('Run file').setInputFiles(toUpload('history.edn'));
