@@ -72,7 +72,8 @@ test('a counter can be checked as an object, and the initial value can change', 
 test('a doubt makes the verdict unknown, until an assumption settles it', async ({ page }) => {
   const lines = ['0 :invoke :write 1', '0 :ok :write 1', '1 :invoke :read nil', '1 :ok :read 1'];
   await open(page, '#/');
-  await page.getByLabel('Run file').setInputFiles(toUpload('cut.txt', `${lines.join('\n')}\n1 :inv`));
+  const file = toUpload('cut.txt', `${lines.join('\n')}\n1 :inv`);
+  await page.getByLabel('Run file').setInputFiles(file);
   await expect(verdict(page, 'The verdict is unknown')).toBeVisible();
   await bar(page).getByRole('button', { name: 'Assume' }).click();
   await page.screenshot({ path: '/tmp/jshot.png' });

@@ -35,26 +35,20 @@ it.each(listAllModels())('both commands agree on %s, also in a Maelstrom run', (
   expect(findConsistency(model).ok).toBe(true);
   const logs = [`--consistency-models ${model} `, `:consistency-models [:${model}]`];
   HISTORIES.forEach((history, index) => {
-    const tested = test('txn-rw-register', [model], history);
+    const tested = test('txn-rw-register', [model], history).outcome;
     expect(judge(history, { consistency: model })).toEqual(tested);
     expect(judge(history, {}, `--node-count 2 ${logs[index % 2]}`)).toEqual(tested);
   });
 });
 
 it.each([
-  ['repeatable-read', ['violated', 'violated', 'violated', 'violated', 'holds', 'holds'], 0],
-  [
-    'strong-session-serializable',
-    ['violated', 'violated', 'violated', 'violated', 'holds', 'holds'],
-    1,
-  ],
-  ['PL-2+', ['violated', 'violated', 'holds', 'holds', 'holds', 'holds'], 1],
-  ['causal', ['violated', 'holds', 'holds', 'holds', 'holds', 'holds'], 1],
-  ['causal,PL-SS', ['violated', 'violated', 'violated', 'violated', 'violated', 'holds'], 0],
-])('%s has its level, and a warning if that is weaker', (consistency, outcomes, warnings) => {
-  const judged = HISTORIES.map((history) => judge(history, { consistency }));
-  expect(judged.map(({ outcome }) => outcome)).toEqual(outcomes);
-  expect(judged.at(-1).warnings).toHaveLength(warnings);
+  ['repeatable-read', 'violated violated violated violated holds holds'],
+  ['strong-session-serializable', 'violated violated violated violated holds holds'],
+  ['PL-2+', 'violated violated unknown holds holds holds'],
+  ['causal', 'violated unknown unknown unknown holds holds'],
+  ['causal,PL-SS', 'violated violated violated violated violated holds'],
+])('%s is unknown if only a weaker level is known to hold', (consistency, outcomes) => {
+  expect(HISTORIES.map((history) => judge(history, { consistency })).join(' ')).toBe(outcomes);
   expect(openFiles(toFiles(HISTORIES[0])).value.convert({ consistency }).ok).toBe(true);
 });
 
@@ -79,16 +73,16 @@ describe.each(['txn-rw-register', 'txn-list-append'])('%s', (name) => {
     ['stores nothing', () => (body) => createDatabase()(body), ['another transaction’s']],
     ['does not replicate', () => separate(createDatabase), ['another node’s']],
     ['is correct', createDatabase, []],
-  ])('has the same warnings in both commands if it %s', (_, create, parts) => {
+  ])('has the same doubt in both commands if it %s', (_, create, parts) => {
     const workload = createWorkload(name);
     const history = drive(workload, create(), drawRequests(workload, 40));
     const tested = test(name, ['read-uncommitted'], history);
     const warnings = parts.map((part) => expect.stringContaining(part));
     expect(tested).toEqual({ outcome: 'holds', warnings });
     const log = ':nodes ["n0" "n1"]\n :concurrency 4\n :consistency-models [:read-uncommitted]';
-    expect(judge(history, {}, log)).toEqual(tested);
-    const { notices } = openFiles(toFiles(history, log)).value.convert({}).value.recording;
-    expect(notices).toEqual(warnings);
+    const { verdicts } = openFiles(toFiles(history, log)).value.convert({}).value.recording;
+    const doubts = verdicts.filter(({ outcome }) => outcome === 'unknown');
+    expect(doubts.map(({ sentence }) => sentence)).toEqual(warnings);
   });
 });
 
@@ -97,12 +91,10 @@ function test(name, consistencyModels, history) {
   return { outcome: verdicts[0].outcome, warnings: warnings.map((one) => one.sentence).sort() };
 }
 
-function judge(history, options, log?: string) {
-  const { outcome, warnings } = judgeInput(
-    readForJudging(toFiles(history, log), options).value,
-    options,
-  );
-  return { outcome, warnings: warnings.toSorted() };
+/** `test` decides over all runs whether anything was tested, so that is assumed here. */
+function judge(history, given, log?: string) {
+  const options = { ...given, assume: ['stored-writes'] };
+  return judgeInput(readForJudging(toFiles(history, log), options).value, options).outcome;
 }
 
 /** With a log, the files are a Maelstrom run, whose entries do not name their nodes. */

@@ -4,14 +4,15 @@ import { formatList } from '../../sim-core/base/format.ts';
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { isList } from '../../sim-core/checkers/models/model.ts';
-import { chooseLevel, findUnknownModel } from '../../sim-core/checkers/transactions/levels.ts';
-import type { LevelChoice } from '../../sim-core/checkers/transactions/levels.ts';
+import { createModelWorkload } from '../../sim-core/checkers/transactions/elle-models.ts';
+import { findUnknownModel } from '../../sim-core/checkers/transactions/levels.ts';
 import { listSteps } from '../../sim-core/checkers/transactions/steps.ts';
-import { createTransactionWorkload } from '../../sim-core/checkers/transactions/workload.ts';
-import type { Finding } from '../../sim-core/checkers/workloads/workload.ts';
+import { isUntested } from '../../sim-core/checkers/transactions/untested.ts';
+import { isUndermined } from '../../sim-core/checkers/workloads/results.ts';
+import type { Finding, Workload } from '../../sim-core/checkers/workloads/workload.ts';
 import { callOnce, DEFAULT_TIMEOUT } from './calls.ts';
 import { createKeyPool } from './key-pool.ts';
-import { findServer, report } from './report.ts';
+import { findServer, report, withholdPass } from './report.ts';
 import type { Call, Operation, TestWorkload, WorkloadCheck } from './workload.ts';
 import type { WorkloadSettings } from './workload.ts';
 
@@ -26,7 +27,7 @@ type Write = 'append' | 'w';
 export function createTransactions(write: Write, settings: WorkloadSettings): Result<TestWorkload> {
   const unknown = findUnknownModel(settings.consistencyModels);
   if (unknown) return err(unknown);
-  const choice = chooseLevel(settings.consistencyModels);
+  const checker = createModelWorkload(settings.consistencyModels, {});
   return ok({
     claim: CLAIM,
     timeout: DEFAULT_TIMEOUT,
@@ -48,7 +49,7 @@ export function createTransactions(write: Write, settings: WorkloadSettings): Re
       return steps.map((_, index) => ({ ...request, txn: steps.toSpliced(index, 1) }));
     },
     createClient: () => callOnce((request) => toCall(request, write)),
-    check: (history) => check(history, choice),
+    check: (history) => check(history, checker),
   });
 }
 
@@ -87,21 +88,20 @@ function findExpected(asked: readonly Json[], step: Json, write: Write): string 
 
 const ZERO = 'A key without a value is read as 0. The protocol asks for null.';
 
-function check(history: readonly Operation[], choice: LevelChoice): WorkloadCheck {
-  const checker = createTransactionWorkload(choice.level);
+function check(history: readonly Operation[], checker: Workload): WorkloadCheck {
   const result = checker.check(history, {});
-  const warnings = [
-    ...choice.warnings,
-    // A test has no `--initial`, which the checker's own sentence suggests.
-    ...result.warnings.map((one) =>
-      one.kind === 'guessed-initial' ? { ...one, sentence: ZERO } : one,
-    ),
-  ];
+  // A test has no `--initial`, which the checker's own sentence suggests.
+  const warnings = result.warnings.map((one) =>
+    one.kind === 'guessed-initial' ? { ...one, sentence: ZERO } : one,
+  );
   const findings = result.findings.map((finding) => ({
     ...finding,
     sentence: explain(finding, omitLevels(finding), history),
   }));
   const reported = report(CLAIM, checker, { ...result, findings, warnings });
+  // Whether anything was tested is decided over all runs.
+  const doubt = warnings.find((one) => isUndermined('holds', one) && !isUntested(one));
+  if (doubt && result.outcome === 'holds') return withholdPass(reported, doubt.sentence);
   // The page shows a cycle's edges beside the verdict, and a terminal needs them in the sentence.
   const [first] = result.findings;
   if (!first?.cycle || first.cycle.length > MAX_NAMED) return reported;

@@ -31,7 +31,7 @@ const BELOW_SNAPSHOTS = splitModels(
 );
 
 export function createModelWorkload(models: readonly string[], options: ModelOptions): Workload {
-  const { level } = chooseLevel(models);
+  const level = chooseLevel(models);
   const workload = createTransactionWorkload(level, options.budget);
   const check: Workload['check'] = (...input) => {
     const result = workload.check(...input);

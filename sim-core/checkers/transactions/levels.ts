@@ -5,7 +5,6 @@
  */
 import { suggest } from '../../base/nearest.ts';
 import { quoted } from '../../base/quoted.ts';
-import type { Warning } from '../workloads/workload.ts';
 
 /** From the weakest. Each level forbids every anomaly that an earlier level forbids. */
 export const LEVELS = [
@@ -45,33 +44,15 @@ const STRONGER: Record<Level, string> = {
   'strict-serializable': '',
 };
 
-export interface LevelChoice {
-  readonly level: Level;
-  /** One for each model that the level only approximates. */
-  readonly warnings: readonly Warning[];
-}
-
 /** Returns the strongest level that one of the models implies. An unknown model implies none. */
-export function chooseLevel(models: readonly string[]): LevelChoice {
-  const level = findLevel(models);
-  return {
-    level,
-    warnings: listApproximated(models).map((model) => ({
-      kind: `unchecked ${model}`,
-      sentence: `Only ${level} was checked, so a violation of ${model} may be missed.`,
-      undermines: 'holds',
-    })),
-  };
-}
-
-function findLevel(models: readonly string[]): Level {
+export function chooseLevel(models: readonly string[]): Level {
   const isAsked = (model: string): boolean => models.includes(model);
   return LEVELS.findLast((one) => listModels(one).some(isAsked)) ?? DEFAULT_LEVEL;
 }
 
 /** Returns the models that may not follow from their level. */
 export function listApproximated(models: readonly string[]): string[] {
-  if (findLevel(models) === 'strict-serializable') return [];
+  if (chooseLevel(models) === 'strict-serializable') return [];
   const exact = Object.values(EQUAL).flatMap(splitModels);
   return [...new Set(models)].filter((model) => !exact.includes(model));
 }

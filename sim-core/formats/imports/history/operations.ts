@@ -78,7 +78,7 @@ export function listMismatches(calls: readonly Call[], unpaired: readonly Entry[
   const stray = update ?? known[0];
   if (stray) {
     const { name, line } = stray;
-    const sentence = `The ${quoted(name)} on line ${line} has no invocation, so it was not checked.`;
+    const sentence = `The ${quoted(name)} on line ${line} has no invocation, and was not checked.`;
     // Its outcome is unknown, so it could explain a result, but never contradict one.
     gaps.push({ sentence, undermines: update && 'violated' });
   }

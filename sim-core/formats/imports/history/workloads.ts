@@ -78,7 +78,7 @@ export function prepareWorkload(history: History, options: ImportOptions): Resul
   }
   const { consistency, run, budget } = options;
   const models = consistency === undefined ? (run?.models ?? []) : splitModels(consistency);
-  const level = found === TRANSACTIONS ? chooseLevel(models).level : null;
+  const level = found === TRANSACTIONS ? chooseLevel(models) : null;
   const { lacksProcesses } = history.source;
   const workload = level ? createModelWorkload(models, { budget, lacksProcesses }) : found;
   const isLogged = level && consistency === undefined && models.length > 0;
