@@ -76,7 +76,6 @@ test('a doubt makes the verdict unknown, until an assumption settles it', async 
   await page.getByLabel('Run file').setInputFiles(file);
   await expect(verdict(page, 'The verdict is unknown')).toBeVisible();
   await bar(page).getByRole('button', { name: 'Assume' }).click();
-  await page.screenshot({ path: '/tmp/jshot.png' });
   await page.getByRole('checkbox', { name: 'harmless-gaps' }).click();
   await expect(verdict(page, 'The register is linearizable')).toBeVisible();
 });
