@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { defineConfig, transformWithOxc, type Plugin } from 'vite';
 import { loadPlatformScript } from '../programs/javascript/platform-script.ts';
 import { addShippedFile, emitLicences } from './build/licences.ts';
+import { writeCommonJs } from './build/common-js.ts';
 import { ROOT } from './command.ts';
 import { inlineQuickJS } from './quickjs-assets.ts';
 import { parseImports } from './tidy/imports.ts';
@@ -21,7 +22,13 @@ const BUNDLED_PACKAGES = ['zod', 'fflate', 'jsonc-parser', '@exodus/bytes', 'get
 export default defineConfig({
   root: ROOT,
   publicDir: false,
-  plugins: [emitDeclarations(), inlineQuickJS(), inlinePlatform(), emitLicences()],
+  plugins: [
+    emitDeclarations(),
+    inlineQuickJS(),
+    inlinePlatform(),
+    emitLicences(),
+    writeCommonJs(Object.keys(ENTRY_POINTS)),
+  ],
   // Without the condition `node`, the bundled packages also run in a browser.
   ssr: {
     noExternal: BUNDLED_PACKAGES,
@@ -64,6 +71,12 @@ function emitDeclarations(): Plugin {
   return {
     name: 'lightcone:types',
     async generateBundle() {
+      // TypeScript lets both kinds of module import declarations of this kind.
+      this.emitFile({
+        type: 'asset',
+        fileName: 'types/package.json',
+        source: '{"type":"commonjs"}\n',
+      });
       const reached = new Set<string>(Object.values(ENTRY_POINTS));
       for (const path of reached) {
         const source = readFileSync(join(ROOT, path), 'utf8');
