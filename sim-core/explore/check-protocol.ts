@@ -6,6 +6,7 @@
 import { CALLS_RETURN } from '../base/calls-return.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 import type { Step } from '../kernel/interventions.ts';
+import { forbidsErrors } from '../lesson/bug.ts';
 import type { CheckRow, ClaimSearch } from '../lesson/check-row.ts';
 import { isObservation } from '../lesson/observation.ts';
 import { MAX_USAGE_SEEDS } from '../lesson/coverage.ts';
@@ -13,7 +14,7 @@ import type { Scenario } from '../lesson/scenario.ts';
 import { runExample, toSeedSpec } from '../run/example.ts';
 import { checkRows } from './check.ts';
 import { warnOfDeadlock } from './deadlock-warning.ts';
-import { applyDoubts, forbidsErrors } from './doubts.ts';
+import { applyDoubts } from './doubts.ts';
 import { describeAbsence } from './expectations.ts';
 import { explainSearchOnly } from './explain-search-only.ts';
 import type { ComparedSearchResult } from './faithful/guided.ts';
@@ -60,11 +61,12 @@ export function checkProtocolRows(
   });
   const undone = scenario.findUndoneChanges?.(variant, tally.runs) ?? [];
   const stall = scenario.findStall?.(variant, listStallSeeds(tally)) ?? null;
-  const hasError = forbidsErrors(scenario, variant) && isViolated(NO_ERRORS, results, violations);
+  const hasError =
+    forbidsErrors(scenario.lesson, variant) && isViolated(NO_ERRORS, results, violations);
   const doubts = { ...(undone.length > 0 && { undone: UNDONE }), hasError, stall };
   const report = compared.search && applyDoubts(compared.search, doubts);
   const searches = readSearches(scenario, variant, { ...results, search: report });
-  const unused = scenario.findWarnings?.(variant, tally.runs) ?? [];
+  const unused = scenario.findWarnings?.(variant, tally.runs).map(({ sentence }) => sentence) ?? [];
   const unusedHandlers = listUnusedHandlers(scenario, variant, results);
   const { answers = [], warnings: ofLesson = [] } = scenario.reviewLesson?.(variant) ?? {};
   const warnings = [...compared.warnings.values(), ...unused, ...undone, ...ofLesson];

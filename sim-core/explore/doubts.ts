@@ -1,7 +1,7 @@
 /** Withdraws the proofs of a search whose runs are not those that the author means. */
 import { CALLS_RETURN } from '../base/calls-return.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
-import type { Scenario, Stall } from '../lesson/scenario.ts';
+import type { Stall } from '../lesson/scenario.ts';
 import type { Finding, SearchReport } from '../reports/search.ts';
 
 export interface Doubts {
@@ -34,8 +34,4 @@ export function applyDoubts(search: SearchReport, doubts: Doubts): SearchReport 
     if (hasError && claim !== NO_ERRORS) return STOPPED;
     return claim === CALLS_RETURN && stall?.claim === claim ? STALLED : null;
   });
-}
-
-export function forbidsErrors({ lesson }: Scenario, variant: string): boolean {
-  return lesson.variants.find(({ id }) => id === variant)?.expect[NO_ERRORS]?.is === 'holds';
 }

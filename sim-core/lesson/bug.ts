@@ -1,4 +1,5 @@
 /** A variant's bug: the claims that it is expected to violate, and whether a run shows that. */
+import { NO_ERRORS } from '../base/no-errors.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import type { Lesson, Variant } from './lesson.ts';
 import { isObservationIn } from './observation.ts';
@@ -46,4 +47,9 @@ export function listExpectedFailures(lesson: Claims, variant: Variant): readonly
 function listGuarantees(lesson: Claims, variant: Variant): readonly string[] {
   const names = lesson.claims.map(({ name }) => name);
   return names.filter((claim) => !isObservationIn(lesson, variant, claim));
+}
+
+/** True if the variant does not declare that its code may throw. */
+export function forbidsErrors({ variants }: Pick<Lesson, 'variants'>, variant: string): boolean {
+  return variants.find(({ id }) => id === variant)?.expect[NO_ERRORS]?.is === 'holds';
 }

@@ -61,7 +61,7 @@ export interface Scenario {
     texts?: Texts,
   ) => Problem | string | null;
   /** For a user's protocol: warns of crashes, timers and operations that no seed exercises. */
-  readonly findWarnings?: (variant: string, seeds: number) => string[];
+  readonly findWarnings?: (variant: string, seeds: number) => ProtocolWarning[];
   /** For a user's protocol: names the handlers, among these or all, that no seed runs. */
   readonly findUnusedHandlers?: (
     variant: string,
@@ -243,6 +243,12 @@ export interface Cluster {
   readonly guide?: Guide;
   /** How the cluster behaves on the live screen. */
   readonly live?: LiveOptions;
+}
+
+/** Something that a protocol declares and no seed exercises, or code that a machine skips. */
+export interface ProtocolWarning {
+  readonly kind: 'crash' | 'timer' | 'operation' | 'machine';
+  readonly sentence: string;
 }
 
 /** An operation that stays open, or scripts that all wait, in a run that never comes to rest. */

@@ -96,7 +96,10 @@ describe('a plain function as an action', () => {
       x.enqueueActions(({ enqueue }) => enqueue(function paint() { throw 3; }))] } } })`;
   const observe = (ignore) => {
     const protocol = loadMachine(machine, `ignore: ${JSON.stringify(ignore)}`);
-    return [protocol.listNotes(), protocol.scenario.findWarnings('main', 1)];
+    return [
+      protocol.listNotes(),
+      protocol.scenario.findWarnings('main', 1).map(({ sentence }) => sentence),
+    ];
   };
 
   test('becomes a note and a warning', () => {
@@ -138,7 +141,7 @@ test.each([
   ['input.id ?? 1', '', []],
 ])('a context with %s and { %s } has its warnings', (field, options, warnings) => {
   const { scenario } = loadMachine(`{ context: ({ input }) => ({ id: ${field} }) }`, options);
-  expect(scenario.findWarnings('main', 1)).toEqual(warnings);
+  expect(scenario.findWarnings('main', 1).map(({ sentence }) => sentence)).toEqual(warnings);
 });
 
 test('a context that draws is computed at each start, so no search proves a claim', () => {
@@ -156,9 +159,11 @@ test.each([
   [`enqueue(({ event }) => event)`, 'entry.enqueued'],
 ])('%s gets a warning although no seed reaches it', (code, name) => {
   const config = `{ entry: x.enqueueActions(({ enqueue, context }) => context.no && ${code}) }`;
-  expect(loadMachine(config).scenario.findWarnings('main', 1)).toEqual([
-    expect.stringContaining(`ignore: ['${name}']`),
-  ]);
+  expect(
+    loadMachine(config)
+      .scenario.findWarnings('main', 1)
+      .map(({ sentence }) => sentence),
+  ).toEqual([expect.stringContaining(`ignore: ['${name}']`)]);
 });
 
 test.each([
@@ -170,7 +175,7 @@ test.each([
   const config = `{ on: { go: ${keep(ofMessage)} },
     invoke: { src: 'ask', onDone: ${keep(ofResult)} } }`;
   const { scenario } = loadMachine(config, `actors: { ask: { results: [{}] } }`, send('go'));
-  expect(scenario.findWarnings('main', 1)).toEqual(
+  expect(scenario.findWarnings('main', 1).map(({ sentence }) => sentence)).toEqual(
     warnings.map((one) => expect.stringMatching(one)),
   );
 });

@@ -12,7 +12,10 @@ const BODY = `
     me.sleep(100);
   });`;
 
-const findWarnings = (body) => loadBody(body).scenario.findWarnings('main', 20);
+const findWarnings = (body) =>
+  loadBody(body)
+    .scenario.findWarnings('main', 20)
+    .map(({ sentence }) => sentence);
 
 it('gives no warning if the runs exercise everything', () => {
   expect(findWarnings(BODY)).toEqual([]);

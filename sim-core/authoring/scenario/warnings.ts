@@ -8,6 +8,7 @@ import { getFields } from '../../base/fields.ts';
 import { count } from '../../base/format.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { MAX_USAGE_SEEDS } from '../../lesson/coverage.ts';
+import type { ProtocolWarning } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Declaration } from '../program/declaration.ts';
@@ -19,18 +20,18 @@ import { describeLine } from '../../base/source-line.ts';
 /** The first seeds always run. The others run only while a warning remains. */
 const MIN_SEEDS = 10;
 
-export function findWarnings(build: Build, seeds: number): string[] {
+export function findWarnings(build: Build, seeds: number): ProtocolWarning[] {
   const ofMachines = new MachineWarnings(build.declaration);
   const unused = findUnused(ofMachines.watch(build), seeds);
-  return [...ofMachines.describe(), ...unused];
+  return [...toWarnings('machine', ofMachines.describe()), ...unused];
 }
 
-function findUnused(build: Build, seeds: number): string[] {
+function findUnused(build: Build, seeds: number): ProtocolWarning[] {
   const cluster = { ...createCluster(build, null), claims: [] };
   const usage = new Usage(build.declaration);
   const recorder = { event: (event: TraceEvent) => usage.see(event) };
   const options = { recorder, stepper: standardStepper(), skipFingerprint: true };
-  let warnings: string[] = [];
+  let warnings: ProtocolWarning[] = [];
   for (
     let seed = 1;
     seed <= Math.min(seeds, warnings.length > 0 ? MAX_USAGE_SEEDS : MIN_SEEDS);
@@ -40,7 +41,9 @@ function findUnused(build: Build, seeds: number): string[] {
     const { ended } = runCluster(cluster, spec, options);
     // A run that hits a bound is slow, and has a verdict of its own.
     if (ended !== 'quiet' && ended !== 'planned') return [];
-    warnings = usage.listUnused().map((text) => `In ${count(seed, 'run')}, ${text}`);
+    warnings = usage.listUnused().map(({ kind, sentence }) => {
+      return { kind, sentence: `In ${count(seed, 'run')}, ${sentence}` };
+    });
   }
   return warnings;
 }
@@ -72,7 +75,7 @@ class Usage {
       raiseFlag(this.timers, `“${type}” timer of ${part}`, kind !== 'timerSet');
   }
 
-  listUnused(): string[] {
+  listUnused(): ProtocolWarning[] {
     const { faults, duration } = this.declaration;
     const crashes = faults
       .filter(({ at, chance }) => at === null && chance.num > 0)
@@ -86,14 +89,25 @@ class Usage {
     const useReply = 'If it uses me.call, check that the receiver uses me.reply and not me.send.';
     const advise = (name: string) =>
       this.refused.has(name) ? 'Check the condition under which it calls me.fail.' : useReply;
+    const timers = listFalse(this.timers).map(
+      (timer) => `the ${timer} was set but never fired. ${tooShort}`,
+    );
+    const operations = listFalse(this.operations).map(
+      (name) => `“${name}” never ended with me.ok. ${advise(name)}`,
+    );
     return [
-      ...crashes,
-      ...listFalse(this.timers).map((timer) => `the ${timer} was set but never fired. ${tooShort}`),
-      ...listFalse(this.operations).map(
-        (name) => `“${name}” never ended with me.ok. ${advise(name)}`,
-      ),
+      ...toWarnings('crash', crashes),
+      ...toWarnings('timer', timers),
+      ...toWarnings('operation', operations),
     ];
   }
+}
+
+function toWarnings(
+  kind: ProtocolWarning['kind'],
+  sentences: readonly string[],
+): ProtocolWarning[] {
+  return sentences.map((sentence) => ({ kind, sentence }));
 }
 
 /** A flag that is true stays true. */
