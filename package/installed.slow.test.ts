@@ -216,19 +216,22 @@ test('a saved test passes in an outside project, and fails if its claim is inver
   const home = createPlaywrightProject('browser', process.env['LIGHTCONE_BROWSER'], {
     'inverted.spec.ts': saved.replace(`toHold${claim}`, `toViolate${claim}`),
     'saved.spec.ts': saved,
+    'search.spec.ts': extract('docs/guide/playwright.md', /^```ts search\.spec\.ts\n(.*?)^```$/ms),
   });
   const playwright = tool('playwright', 'test', '--reporter=json');
   const { out, exit } = await runProgram(USER_NODE, playwright.args, home);
   const { suites, errors } = JSON.parse(out);
   const results = suites.map(({ specs }) => specs[0].tests[0].results[0]);
   const failure = expect.stringContaining('The claim “leader-completeness” holds.');
+  const found = expect.stringContaining('can happen');
   expect([exit, errors]).toEqual([1, []]);
-  expect(results.map(({ error }) => error?.message)).toEqual([failure, undefined]);
+  expect(results.map(({ error }) => error?.message)).toEqual([failure, undefined, found]);
   const [link, figure] = ['link', 'figure'].map((name) =>
     results[0].attachments.find((one) => one.name === name),
   );
   expect(atob(link.body)).toContain(`fp=${player.view.fingerprint}`);
   expect(readFileSync(figure.path, 'latin1').slice(1, 4)).toBe('PNG');
+  expect(results[2].attachments.map(({ name }) => name)).toContain('figure');
   const { program, args } = tool('tsc', '-p', home);
   expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
 });
@@ -269,7 +272,7 @@ test('the manual’s tests need no browser, and “strict: false” allows an ac
     .flatMap(list)
     .map(({ tests }) => tests[0].results[0]);
   expect(hasty.error.message).toContain('has not crashed');
-  expect(documented.map((one) => one.errors)).toEqual(Array.from({ length: 10 }, () => []));
+  expect(documented.map((one) => one.errors)).toEqual(Array.from({ length: 11 }, () => []));
   expect(guide).toContain(bug.error.message);
   expect(guide).toContain(atob(bug.attachments.find(({ name }) => name === 'link').body));
   const text = expect.stringContaining('The time 20000 has no unit');
@@ -281,18 +284,23 @@ test('the manual’s tests need no browser, and “strict: false” allows an ac
   expect(await runProgram(program, args)).toEqual({ exit: 0, out: '', error: '' });
 });
 
-test('the README’s test needs no browser, and fails if the server has no keys', async () => {
-  const [, code] = /^```ts \S+\n(.*?)^```$/ms.exec(readFileSync(join(root, 'README.md'), 'utf8'));
+test('the README’s search needs no browser, and fails as the guide says', async () => {
+  const guide = 'docs/guide/playwright.md';
   const home = createPlaywrightProject('readme', join(folder, 'missing-browser'), {
-    'correct.spec.ts': code,
-    'no-keys.spec.ts': code.replace("'correct'", "'no-keys'"),
+    'correct.spec.ts': extract('README.md', /^```ts \S+\n(.*?)^```$/ms),
+    'search.spec.ts': extract(guide, /^```ts search\.spec\.ts\n(.*?)^```$/ms),
   });
   const playwright = tool('playwright', 'test', '--reporter=json');
   const { suites } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
   const [correct, wrong] = suites.map(({ specs }) => specs[0].tests[0].results[0]);
-  expect(correct.errors).toEqual([]);
-  expect(wrong.error.message).toContain('“executed-twice” happens.');
-  expect(wrong.attachments.map(({ name }) => name)).toContain('link');
+  const description = expect.stringContaining('is model-checked');
+  expect(correct).toMatchObject({ errors: [], annotations: [{ type: 'search', description }] });
+  const quoted = extract(guide, /^( +Error: “executed-twice” can happen.*?)^```$/ms);
+  expect(quoted).toContain('S crashes');
+  for (const line of quoted.replaceAll('…', '').split('\n'))
+    expect(wrong.error.message).toContain(line.trim());
+  const link = atob(wrong.attachments.find(({ name }) => name === 'link').body);
+  expect(wrong.error.message).toContain(`npx lightcone open "${link}"`);
 });
 
 test('the XState guide’s test passes with the fix, and fails with the bug', async () => {

@@ -26,10 +26,11 @@ import {
 import { setImmediate } from 'node:timers/promises';
 import { servePage } from '../../cli/page-server.ts';
 import { checkFields, checkFlag } from './arguments.ts';
-import { toAvoid, toHappen, toHold, toViolate } from './matchers.ts';
+import { toAvoid, toHappen, toHold, toViolate, type MatcherResult } from './matchers.ts';
 import { isPinned } from './pinned.ts';
 import type { Scenario } from './scenario-types.ts';
 import { createScenario } from './scenario.ts';
+import { toAlwaysAvoid, toAlwaysHold } from './search/matchers.ts';
 import { goToEnd, isLiveLink, listPageProblems, needsConsent, showLink } from './show-link.ts';
 import { LazyBrowser, Stage } from './stage.ts';
 
@@ -62,11 +63,15 @@ export const expect: Expect<{
   toViolate: typeof toViolate;
   toHappen: typeof toHappen;
   toAvoid: typeof toAvoid;
+  toAlwaysHold: typeof toAlwaysHold;
+  toAlwaysAvoid: typeof toAlwaysAvoid;
 }> = baseExpect.extend({
   toHold: offTheClock(toHold),
   toViolate: offTheClock(toViolate),
   toHappen: offTheClock(toHappen),
   toAvoid: offTheClock(toAvoid),
+  toAlwaysHold: offTheClock(withAnnotation(toAlwaysHold)),
+  toAlwaysAvoid: offTheClock(withAnnotation(toAlwaysAvoid)),
 });
 
 /** Lends Playwright's browser, context and page to the stage, if the test uses them. */
@@ -152,15 +157,29 @@ export const test: TestType<
 /** Matches a link that names a moment, a selection, a window or a presentation. */
 const NAMES_POSITION = /[?&](?:at|time|selected|claim|from|present)(?:[=&]|$)/;
 
-/** The search for accidents runs the simulation on, which must not make a test time out. */
+/** A matcher may simulate many runs, and has budgets of its own. The test must not time out. */
 function offTheClock<This, Args extends unknown[], Result>(
   matcher: (this: This, ...args: Args) => Result,
 ): typeof matcher {
   return function (...args) {
     const started = Date.now();
-    const result = matcher.apply(this, args);
-    const info = base.info();
-    if (info.timeout > 0) info.setTimeout(info.timeout + Date.now() - started);
+    try {
+      return matcher.apply(this, args);
+    } finally {
+      const info = base.info();
+      if (info.timeout > 0) info.setTimeout(info.timeout + Date.now() - started);
+    }
+  };
+}
+
+/** The report says what a search has covered, because a proof holds only within its budgets. */
+function withAnnotation<Args extends unknown[]>(
+  matcher: (...args: Args) => MatcherResult,
+): typeof matcher {
+  return (...args) => {
+    const result = matcher(...args);
+    if (result.pass)
+      base.info().annotations.push({ type: 'search', description: result.message() });
     return result;
   };
 }

@@ -169,6 +169,17 @@ export interface HoldOptions {
   readonly soFar?: boolean;
 }
 
+export interface SearchOptions extends Pick<HoldOptions, 'allowUnexercised'> {
+  /** Accepts a search that has found no violation, but has no proof either. */
+  readonly allowUnproved?: boolean;
+  /** The number of seeded runs. The default is 200. */
+  readonly seeds?: number;
+  /** The model checker's limit. The default is 100,000, or as many as a lesson needs. */
+  readonly states?: number;
+  /** For a protocol without a proof: scales the guided search. The default is 1. */
+  readonly effort?: number;
+}
+
 export interface ScenarioVerdict extends Verdict {
   /** The claim is about the end of the run. It holds now, but the run is not finished. */
   readonly soFar?: true;

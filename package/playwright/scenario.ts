@@ -9,7 +9,8 @@ import { findMisspelling } from './message-names.ts';
 import { listMessages, selectMessage, waitForMessage } from './messages.ts';
 import { ReturnedTimes } from './returned-times.ts';
 import type { MessageQuery, NetworkChange, NodeState, Scenario } from './scenario-types.ts';
-import type { Time, WaitOptions } from './scenario-types.ts';
+import type { SearchOptions, Time, WaitOptions } from './scenario-types.ts';
+import { searchClaims, type SearchOutcome } from './search/search.ts';
 import type { TestRun } from './test-run.ts';
 
 /** Shows a link, and rejects unless the page gets the same fingerprint. */
@@ -33,14 +34,19 @@ export interface ScenarioControl {
 
 const NOT_AWAITED = 'A call of the scenario has not finished. Put “await” in front of it.';
 
-/** The key under which the matchers find what is behind a scenario. */
-const CALLS = Symbol('calls');
+/**
+ * The key under which the matchers find what is behind a scenario. It is global, because a project
+ * may load both the CommonJS and the ES module build.
+ */
+const CALLS = Symbol.for('lightcone.calls');
 
 type Inspectable = Scenario & { readonly [CALLS]?: Calls };
 
 class Calls {
   run: TestRun | null = null;
   shows = true;
+  /** The link of the run that the latest search has found, if it found one. */
+  counterexample: string | null = null;
   readonly times = new ReturnedTimes();
   private isBusy = false;
 
@@ -64,6 +70,12 @@ class Calls {
     return query;
   }
 
+  search(claims: readonly string[], options: SearchOptions): SearchOutcome {
+    this.counterexample = null;
+    const report = (link: string): void => void (this.counterexample = link);
+    return searchClaims({ run: this.getRun(), warn: this.warn, report }, claims, options);
+  }
+
   checkIdle(): void {
     if (this.isBusy) throw new Error(NOT_AWAITED);
   }
@@ -77,6 +89,7 @@ class Calls {
   /** The work's synchronous part may read the scenario, as a condition does. */
   async change<Value>(work: () => Promise<Value> | Value): Promise<Value> {
     this.checkIdle();
+    this.counterexample = null;
     try {
       // Even a refused call is busy until it rejects, so that a missing `await` is noticed.
       const done = (async () => work())();
@@ -140,18 +153,18 @@ export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): 
       calls.checkIdle();
       if (calls.run?.hasReportedUnmatched === false) calls.run.checkApplied();
     },
-    findLink: () => calls.run?.getLink() ?? null,
+    findLink: () => calls.counterexample ?? calls.run?.getLink() ?? null,
   };
 }
 
-type Inspected = Pick<Calls, 'warn' | 'warnUnlessPinned'> & { readonly run: TestRun };
+type Inspected = Pick<Calls, 'warn' | 'warnUnlessPinned' | 'search'> & { readonly run: TestRun };
 
 /** Returns what the matchers need beyond a scenario's public members. */
 export function inspectScenario(scenario: Inspectable): Inspected {
   const calls = scenario?.[CALLS];
-  if (calls)
-    return { run: calls.getRun(), warn: calls.warn, warnUnlessPinned: calls.warnUnlessPinned };
-  throw new Error('This matcher needs the fixture itself. Write “expect(scenario)”.');
+  if (!calls) throw new Error('This matcher needs the fixture itself. Write “expect(scenario)”.');
+  const { warn, warnUnlessPinned } = calls;
+  return { run: calls.getRun(), warn, warnUnlessPinned, search: calls.search.bind(calls) };
 }
 
 type Reader = 'verdict' | 'nodeState' | 'operations' | 'messages' | 'describe';

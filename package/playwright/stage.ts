@@ -64,7 +64,9 @@ export class Stage {
   async attachRun(address: string, link: string): Promise<void> {
     const { info } = this;
     await info.attach('link', { body: link, contentType: 'text/plain' });
-    if (link.length > MAX_PRINTED_ATTACHMENT) console.warn(`The link of “${info.title}”:\n${link}`);
+    const isPrinted = info.errors.some(({ message }) => message?.includes(link));
+    if (link.length > MAX_PRINTED_ATTACHMENT && !isPrinted)
+      console.warn(`The link of “${info.title}”:\n${link}`);
     // Without a browser, the test's own failure must remain its only error.
     const tab = await this.openTab().catch(() => null);
     if (!tab) return;

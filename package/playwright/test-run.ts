@@ -55,7 +55,7 @@ export class TestRun {
 
   constructor(
     readonly prepared: PreparedRun,
-    private readonly view: LinkView,
+    readonly view: LinkView,
     private readonly allowsUnmatched: boolean,
     readonly getDeclaredMessages: () => SourceMessages,
   ) {

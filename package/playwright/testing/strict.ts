@@ -3,8 +3,9 @@ import { expect } from 'vitest';
 import { toAvoid, toHappen, toHold, toViolate } from '../matchers.ts';
 import type { OpenOptions, Scenario, ScenarioInput } from '../scenario-types.ts';
 import { createScenario, type ScenarioControl, type ScenarioSettings } from '../scenario.ts';
+import { toAlwaysAvoid, toAlwaysHold } from '../search/matchers.ts';
 
-expect.extend({ toHold, toViolate, toHappen, toAvoid });
+expect.extend({ toHold, toViolate, toHappen, toAvoid, toAlwaysHold, toAlwaysAvoid });
 
 /** A warning is an error that starts with “Warning”. */
 export function createStrict(settings: ScenarioSettings = {}): ScenarioControl {
