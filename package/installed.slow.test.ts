@@ -52,6 +52,7 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
     );
     expect(packages).toEqual([
       '@esbuild',
+      '@exodus',
       '@jitl',
       '@jridgewell',
       '@lezer',
@@ -63,6 +64,7 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
       'esbuild',
       'fdir',
       'fflate',
+      'get-east-asian-width',
       'jsonc-parser',
       'lightcone',
       'lines-and-columns',
