@@ -5,6 +5,7 @@ import {
 } from '../../sim-core/authoring/source/message-sites.ts';
 import { isInputType } from '../../sim-core/kernel/stepper.ts';
 import { buildGuide } from '../../sim-core/lesson/build-guide.ts';
+import { isLiveId } from '../../sim-core/lesson/live.ts';
 import type { Cluster } from '../../sim-core/lesson/scenario.ts';
 import { prepareRun, type PreparedRun } from '../../sim-core/run/prepare.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
@@ -39,7 +40,9 @@ function toMessages(types: readonly string[]): SourceMessages {
 }
 
 function listBuiltInTypes({ scenario, spec, cluster }: PreparedRun): string[] {
-  const variants = scenario.lesson.variants.flatMap(({ id: variant }) => {
+  // A live system has a variant for each combination of its bugs, all with the same messages.
+  const others = isLiveId(spec.scenario) ? [] : scenario.lesson.variants;
+  const variants = others.flatMap(({ id: variant }) => {
     const prepared = prepareRun([scenario], { ...withoutEdits(spec), variant });
     return prepared.ok ? prepared.value.cluster : [];
   });

@@ -12,15 +12,18 @@ import { listSampleSends } from './sample-sends.ts';
 import type { Data, MessageQuery } from './scenario-types.ts';
 import type { TestRun } from './test-run.ts';
 
-/** The fields that have been found right, so that a poll does not search the run again. */
-const rightFields = new WeakMap<TestRun, Set<string>>();
+/** The types and fields that were found right, so that a poll does not search the run again. */
+const rightNames = new WeakMap<TestRun, Set<string>>();
 
 /** Describes the first name in a query that the system does not have, or returns null. */
 export function findMisspelling(run: TestRun, { message, body = {} }: MessageQuery): string | null {
-  const wrongType = message === undefined ? null : findWrongType(run, message);
-  if (wrongType) return wrongType;
-  const known = rightFields.get(run) ?? new Set();
-  rightFields.set(run, known);
+  const known = rightNames.get(run) ?? new Set();
+  rightNames.set(run, known);
+  if (message !== undefined && !known.has(message)) {
+    const problem = findWrongType(run, message);
+    if (problem) return problem;
+    known.add(message);
+  }
   const { sends } = run.readLog();
   // Without a message of the type, the list is empty whatever the fields are.
   if (message === undefined ? sends.size === 0 : !sends.has(message.toLowerCase())) return null;
