@@ -122,6 +122,7 @@ describe('a JavaScript process', () => {
     ['fs.openSync("leader.lock", "wx")', 'the file leader.lock'],
     ['fs.mkdirSync("lock")', 'the file lock'],
     ['fs.writeFileSync("a.log", ""); fs.statSync("a.log")', 'the file a.log'],
+    ['import.meta.resolve("./a")', 'require.resolve'],
     ['process.chdir("a")', 'process.chdir'],
     ['process.stdin.bytesRead', 'process.stdin.bytesRead'],
     ['structuredClone(0, { transfer: [new ArrayBuffer(1)] })', 'structuredClone with transfer'],

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { byDepth } from '../../sim-core/testing/depth.ts';
 import { INPUT, NODE_CASES } from './testing/node-cases.ts';
-import { PROBE_PROGRAMS } from './testing/node-probes.ts';
+import { NODE_PROBES } from './testing/node-probes.ts';
+import { toProbeProgram } from './testing/probe-program.ts';
 import { generateProgram } from './testing/random-program.ts';
 import { compile, runProgram, runInRealNode, writeProgram } from './testing/run-program.ts';
 
@@ -11,8 +12,8 @@ it.each(Object.entries(NODE_CASES))('agrees with real Node on %s', (_, sources) 
   expectSameRun(writeProgram(sources)),
 );
 
-it.each(Object.entries(PROBE_PROGRAMS))('gives the results of real Node for %s', (_, source) =>
-  expectSameRun(writeProgram(source)),
+it.each(Object.entries(NODE_PROBES))('gives the results of real Node for %s', (_, probes) =>
+  expectSameRun(writeProgram(toProbeProgram(probes))),
 );
 
 it.each(SEEDS)('runs the callbacks of random program %i in the order of real Node', (seed) =>

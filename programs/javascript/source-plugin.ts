@@ -94,6 +94,7 @@ function definePlace(filename: string, isMain: boolean): Record<string, string> 
     __filename: JSON.stringify(filename),
     __dirname: JSON.stringify(folder),
     'import.meta': JSON.stringify({ url: url.href, filename, dirname: folder, main: isMain }),
+    'import.meta.resolve': 'require.resolve',
     ...(isMain
       ? { 'require.main': 'module', 'process.mainModule': 'module' }
       : { 'module.parent': 'require.main' }),

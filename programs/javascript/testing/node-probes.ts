@@ -3,36 +3,11 @@
  * supported version of real Node and in the simulated one. A probe may return a promise.
  */
 
-const PRELUDE = `
-  const [events, util, fs, os] = ['events', 'util', 'fs', 'os'].map((name) => require(name));
-  const [assert, nodeCrypto, stream] = [require('assert'), require('crypto'), require('stream')];
-  const [readline, timers] = [require('readline'), require('timers/promises')];
-  const { AsyncLocalStorage, AsyncResource } = require('async_hooks');
-  const { Readable, Writable, Duplex, PassThrough, Transform } = stream;
-  const noop = () => {};
-  const settle = async () => { for (let n = 0; n < 4; n++) await timers.setImmediate(); };
-  const sink = (log) => new Writable({ write(chunk, _, done) { log(String(chunk)); done(); } });
-  function readLines(log, options) {
-    const input = new PassThrough();
-    return [input, readline.createInterface({ input, ...options }).on('line', log)];
-  }
-  async function probe(text, evaluate) {
-    const logged = [];
-    let result;
-    try {
-      result = await evaluate((...all) => logged.push(...all), new events(), new AbortController());
-    } catch (error) {
-      result = ['threw', error.name, error.code, error instanceof Error];
-    }
-    await settle();
-    console.log(text, '→', util.inspect([result, ...logged], { depth: 5, breakLength: Infinity }));
-  }`;
-
 /**
  * Each probe is an expression or a block, and its further lines are indented. It can use `log`, an
  * emitter `e` and an `AbortController` named `c`.
  */
-const PROBES = {
+export const NODE_PROBES = {
   timers: String.raw`
     JSON.stringify({ retry: setTimeout(noop, 1) })
     JSON.stringify(setTimeout(noop, 1).unref())
@@ -304,6 +279,8 @@ const PROBES = {
     [structuredClone(process.env).PROBE, delete process.env.PROBE, 'PROBE' in process.env]
     process.env.PROBE = Symbol()
     process.hrtime(1)
+    process.hrtime([1])
+    process.exit('failed')
     process.nextTick(1)
     process.mainModule === module
     {
@@ -352,6 +329,7 @@ const PROBES = {
     util.inspect(1, false, 0, true)
     assert.rejects(noop)
     assert.rejects(1)
+    { try { assert.fail(); } catch (error) { return [error.operator, error.message]; } }
     assert.throws(() => null.a, RangeError)
     assert.deepStrictEqual(new Map([[1, Buffer.from('a')]]), new Map([[1, Buffer.from('a')]]))
     {
@@ -371,6 +349,8 @@ const PROBES = {
       Buffer.alloc(3)].map((one) => one.buffer.byteLength > 3)
     [structuredClone(Buffer.from('ab')), structuredClone(Object(1n)),
       structuredClone(Object.create(null))]
+    Buffer.from(new SharedArrayBuffer(1)).buffer instanceof SharedArrayBuffer
+    atob('*')
     Buffer.from(7)
     Buffer.alloc(1).readUInt32BE()
     structuredClone()
@@ -405,16 +385,3 @@ const PROBES = {
       return s.run(1, () => [s.exit(() => s.getStore()), s.getStore()]);
     }`,
 };
-
-/** A CommonJS program for each group, which prints each probe and its result. */
-export const PROBE_PROGRAMS: Readonly<Record<string, string>> = Object.fromEntries(
-  Object.entries(PROBES).map(([name, lines]) => [name, toProgram(lines)]),
-);
-
-function toProgram(lines: string): string {
-  const probes = lines
-    .trim()
-    .split(/\n {4}(?![ }])/)
-    .map((text) => `await probe(${JSON.stringify(text)}, async (log, e, c) => ${text});`);
-  return `${PRELUDE}\n(async () => {\n${probes.join('\n')}\n})();`;
-}

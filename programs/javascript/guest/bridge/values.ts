@@ -5,6 +5,7 @@
  */
 import { refuse } from '../ending.ts';
 import { isFunction, isObject, type Callback } from '../errors.ts';
+import { DOMException } from '../events/dom-exception.ts';
 import { host } from '../host.ts';
 import { defineLazily } from '../stubs.ts';
 
@@ -87,7 +88,7 @@ function adoptBytes(view: ArrayBufferView): Uint8Array {
   const Kind = host.load('buffer').Buffer.isBuffer(view) ? Bytes : Uint8Array;
   const { buffer, byteOffset, byteLength } = view;
   // A view of this realm's memory, such as a slice, must still share it.
-  if (buffer instanceof ArrayBuffer) return new Kind(buffer, byteOffset, byteLength);
+  if (!isForeign(buffer)) return Reflect.construct(Kind, [buffer, byteOffset, byteLength]);
   const bytes = new Uint8Array(buffer, byteOffset, byteLength);
   if (Kind !== Bytes || byteLength === buffer.byteLength) return new Kind(bytes);
   const pooled = allocatePooled(byteLength);
@@ -110,6 +111,8 @@ export function allocatePooled(length: number): Bytes {
 function adoptError(error: object): Error {
   const name = String(Reflect.get(error, 'name'));
   const message = String(Reflect.get(error, 'message'));
+  if (Reflect.get(error, Symbol.toStringTag) === 'DOMException')
+    return new DOMException(message, name);
   const Kind: ErrorConstructor = Reflect.get(ERROR_CLASSES, name) ?? Error;
   const copy = name === 'AssertionError' ? new AssertionError({ message }) : new Kind(message);
   if (copy.name !== name) copy.name = name;

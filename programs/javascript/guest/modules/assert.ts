@@ -48,7 +48,10 @@ function createAssertions(real: object): object {
     AssertionError,
     rejects: settle('throws'),
     doesNotReject: settle('doesNotThrow'),
-    fail: (message?: string | Error) => ok(false, message ?? 'Failed'),
+    fail(message: string | Error = 'Failed') {
+      if (message instanceof Error) throw message;
+      throw Object.assign(new AssertionError({ message }), { operator: 'fail' });
+    },
   });
   return addStubs('assert', ok, real);
 }

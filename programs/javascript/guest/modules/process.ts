@@ -1,7 +1,7 @@
 /** `process`. It describes the same machine and the same version of Node everywhere. */
 import { allowCloning } from '../bridge/clone.ts';
 import { refuse, stop } from '../ending.ts';
-import { createTypeError, isObject, toText } from '../errors.ts';
+import { checkNumber, createRangeError, createTypeError, isObject, toText } from '../errors.ts';
 import { host } from '../host.ts';
 import { readMicrosSinceBoot, readUptimeMillis } from '../loop/clock.ts';
 import { exit, processEvents } from '../loop/failures.ts';
@@ -34,7 +34,6 @@ export function createProcess(require: (name: string) => unknown): object {
     exit,
     pid,
     ppid: 1,
-    exitCode: undefined,
     title: 'node',
     platform: 'linux',
     arch: 'x64',
@@ -68,9 +67,23 @@ export function createProcess(require: (name: string) => unknown): object {
   defineLazily(process, 'features', () =>
     inheritRefusals('process.features', {}, () => host.load('process').features),
   );
+  defineExitCode(process);
   defineLazily(process, 'env', createEnvironment);
   if (!host.isModule) defineLazily(process, 'mainModule', () => Reflect.get(require, 'main'));
   return inheritStubs('process', process, (key) => UNSUPPORTED.split(/\s+/).includes(key));
+}
+
+function defineExitCode(process: object): void {
+  let exitCode: unknown;
+  Object.defineProperty(process, 'exitCode', {
+    enumerable: true,
+    get: () => exitCode,
+    set(code: unknown) {
+      const isNumeric = typeof code === 'string' && code !== '' && Number.isInteger(Number(code));
+      if (code !== undefined && code !== null && !isNumeric) checkNumber(code, 'code');
+      exitCode = code;
+    },
+  });
 }
 
 /** Node converts each value to text. */
@@ -87,6 +100,7 @@ function createEnvironment(): object {
 
 function hrtime(since: [number, number] = [0, 0]): [number, number] {
   if (!Array.isArray(since)) throw createTypeError('time', 'an instance of Array', since);
+  if (since.length !== 2) throw createRangeError('time', '2', since.length);
   const [seconds, nanos] = since;
   const elapsed = readMicrosSinceBoot() * 1000 - seconds * 1e9 - nanos;
   return [Math.floor(elapsed / 1e9), elapsed % 1e9];
