@@ -1,8 +1,7 @@
 /** Protocols that import files and packages, in Node and in QuickJS. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { loadProtocol } from '../../package/index.ts';
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { whyQuickJS } from '../../sim-core/authoring/source/load-trusted.ts';
@@ -12,30 +11,10 @@ import { writeLink } from '../../sim-core/spec/link.ts';
 import { packCode, unpackCode } from '../../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { readRunFile, writeRunFile } from '../../sim-core/spec/run-file.ts';
-import { loadProtocolScenario, readProtocolFile, readSource } from '../protocol/load.ts';
+import { loadProtocolScenario } from '../protocol/load.ts';
+import { readProtocolFile, readSource } from '../protocol/read-source.ts';
 import { ProtocolWatcher } from '../protocol/watcher.ts';
-
-const root = mkdtempSync(join(tmpdir(), 'lightcone-imports-'));
-afterAll(() => rmSync(root, { recursive: true }));
-
-/** The imports are in line 2, and the handler in line 5. */
-const write = (imports, value) => `import { protocol } from 'lightcone';
-  ${imports}
-  export default protocol('imports', (sim) => {
-    const node = sim.role('node', { state: { out: 0 } });
-    node.onStart((me) => { me.state.out = ${value}; });
-    sim.atEnd('three', () => node.state.out === 3);
-  });`;
-
-function createProject(main, files, inside = '') {
-  const folder = mkdtempSync(join(root, 'project-'));
-  const all = { [join(inside, 'main.ts')]: main, ...files };
-  for (const [name, text] of Object.entries(all)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
-  return join(folder, inside, 'main.ts');
-}
+import { createProject, writeProtocol as write } from './testing/project.ts';
 
 /** Returns the error or the first violation, or null. Both engines must agree on it. */
 async function findFailure(source) {
@@ -315,7 +294,7 @@ test('a run file holds a long link, and a longer one is refused', () => {
   const read = (length) => {
     const numbers = Array.from({ length }, () => (state = (state * 48_271) % 2_147_483_647));
     const files = { 'n.json': JSON.stringify(numbers) };
-    return readSource(createProject(write(`import './n.json';`, '3'), files));
+    return readSource(createProject(write(`import all from './n.json';`, 'all.at(0)'), files));
   };
   const code = packCode(read(30_000).value);
   const link = {
@@ -335,12 +314,12 @@ test('the library bundles a file', async () => {
 });
 
 test('“open” follows an imported file, also one that is missing', async ({ onTestFinished }) => {
-  const main = write(`import './a.ts';`, '3');
+  const main = write(`import { n } from './a.ts';`, 'n');
   const file = createProject(main, {});
   const watcher = new ProtocolWatcher(file, main, vi.fn(), vi.fn());
   onTestFinished(() => watcher.stop());
   expect(watcher.saved.problem.error).toBe('Line 2: The imported file “./a.ts” does not exist.');
-  for (const text of ['// first', '// the second']) {
+  for (const text of ['export const n = 1;', 'export const n = 22;']) {
     writeFileSync(join(dirname(file), 'a.ts'), text);
     await vi.waitFor(() => expect(watcher.saved.source).toContain(text), 20_000);
   }

@@ -1,6 +1,6 @@
 /**
  * Adds to a protocol's text the code that it imports (`spec/protocol-source.ts`). esbuild finds the
- * files. The user's own are carried unchanged, so that they are compiled like the protocol's file.
+ * files. The used parts of the user's own keep their lines, and are compiled like the main file.
  */
 import type { Message, Metafile } from 'esbuild';
 import { FAILED, importsXState, stripNpm } from '../../sim-core/base/machine-file.ts';
@@ -14,6 +14,7 @@ import { build, findUnresolved, getFiles, getPaths } from './host.ts';
 import { isInPackage, PROVIDED, STDIN, toFileName } from './host.ts';
 import { listUnusedImports } from './imported-names.ts';
 import { PackageImports } from './packages.ts';
+import { selectUsed } from './select-used.ts';
 
 export interface Bundle {
   readonly source: string;
@@ -64,7 +65,6 @@ function collect(main: string, file: string): Bundle {
   const options = { format: 'esm', loader: { ...ASSETS, '.js': 'jsx' } } as const;
   const built = build(main, folder, options, missing);
   if ('error' in built) return fail(built.error);
-  const packages = new PackageImports(folder, built.inputs);
   const names = new Set<string>();
   const listMissing = (path: string) =>
     missing.filter((one) => one.location?.file === path && !isForJsx(path, findUnresolved(one)));
@@ -91,7 +91,7 @@ function collect(main: string, file: string): Bundle {
       const obstacle = isOptional(specifier) && findObstacle(target);
       if (obstacle) return [specifier, FAILED + obstacle];
       if (isMain(target)) return [specifier, MAIN];
-      if (isInPackage(target)) return [specifier, packages.add(target, specifier, text)];
+      if (isInPackage(target)) return [specifier, target];
       names.add(target);
       return [specifier, target];
     });
@@ -105,8 +105,10 @@ function collect(main: string, file: string): Bundle {
     files.push({ name, text, imports: link(name, text) });
   }
   if (Object.keys(imports).length === 0) return { source: main, paths: [] };
+  const packages = new PackageImports(folder, built.inputs);
+  const used = selectUsed({ name: MAIN, text: main, imports }, files, packages);
   return {
-    source: joinSource(main, { imports, files, packages: packages.bundle(fail) }),
+    source: joinSource(main, { ...used, packages: packages.bundle(fail) }),
     paths: files.map(({ name }) => getPaths().resolve(folder, name)),
   };
 }

@@ -1,5 +1,6 @@
 /** Bundles the parts of npm packages that a protocol uses into one script. */
 import type { BuildOptions, Message, Metafile } from 'esbuild';
+import type { Package } from '../../sim-core/authoring/source/usage/source-file.ts';
 import type { CarriedPackages } from '../../sim-core/spec/protocol-source.ts';
 import { build, getFiles, getModules, getPaths, isInPackage, toFileName } from './host.ts';
 import { findNamespaceExport, listImportedNames, NAMESPACE } from './imported-names.ts';
@@ -24,9 +25,22 @@ export class PackageImports {
   readonly #inputs: Metafile['inputs'];
   readonly #statements: string[] = [];
   readonly #fields: string[] = [];
+  readonly #packages = new Map<string, Package>();
 
   constructor(folder: string, inputs: Metafile['inputs']) {
     [this.#folder, this.#inputs] = [folder, inputs];
+  }
+
+  /** The files of one package share an object, because they may share state. */
+  describe(path: string): Package {
+    const root = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? path;
+    const manifest = getPaths().resolve(this.#folder, root, 'package.json');
+    const text = getFiles().existsSync(manifest) ? getFiles().readFileSync(manifest, 'utf8') : '';
+    const isPure = !hasSideEffects(text, path);
+    const key = `${isPure} ${root}`;
+    const known = this.#packages.get(key) ?? { isPure };
+    this.#packages.set(key, known);
+    return known;
   }
 
   /** Returns the key of the exports that this text imports from the file at this path. */
@@ -95,6 +109,15 @@ export class PackageImports {
       );
     return { script: lines.map(hidePath).join('\n'), origins: listOrigins(lines, map) };
   }
+}
+
+/** Reads `sideEffects` of a package.json: false, or the patterns of the files that have some. */
+function hasSideEffects(manifest: string, path: string): boolean {
+  const declared = /"sideEffects"\s*:\s*(false|\[[^\]]*\])/.exec(manifest)?.[1];
+  if (declared === undefined) return true;
+  return [...declared.matchAll(/"(?:\.\/)?([^"]*)"/g)].some(([, pattern = '']) =>
+    pattern.split(/\*+\/?/).every((piece) => path.includes(piece)),
+  );
 }
 
 function writeGetters(names: readonly string[], writeValue: (name: string) => string): string {

@@ -12,7 +12,7 @@ import { commandResult, inputError, type CommandResult } from '../command-result
 import { writeOutput } from '../output-file.ts';
 import { PACKAGE_ROOT } from '../package-root.ts';
 import { formatCommand } from '../protocol/format-command.ts';
-import { readSource } from '../protocol/load.ts';
+import { readSource } from '../protocol/read-source.ts';
 
 const STARTER = new URL('examples/starter.ts', PACKAGE_ROOT);
 

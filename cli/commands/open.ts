@@ -17,7 +17,7 @@ import type { InputStream } from '../input.ts';
 import { catchReadError, describeSource } from '../input-files.ts';
 import { HIGHEST_PORT } from '../listen.ts';
 import { servePage, type PageServer } from '../page-server.ts';
-import { readMainFile } from '../protocol/load.ts';
+import { readMainFile } from '../protocol/read-source.ts';
 import { ProtocolWatcher } from '../protocol/watcher.ts';
 import { DEFAULT_PORT, serveUntilStopped } from './serve.ts';
 import type { Terminal } from '../terminal.ts';

@@ -14,7 +14,8 @@ import { isFile, isFolder, STANDARD_INPUT } from '../input.ts';
 import { readLinkArgument } from '../commands/replay.ts';
 import { matchFiles } from '../wildcard.ts';
 import { formatCommand } from './format-command.ts';
-import { loadProtocolScenario, locateError, readProtocolFile } from './load.ts';
+import { loadProtocolScenario, locateError } from './load.ts';
+import { readProtocolFile } from './read-source.ts';
 import type { ProtocolOrigin, ProtocolScenario } from './load.ts';
 
 export interface ProtocolArguments {

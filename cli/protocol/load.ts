@@ -6,11 +6,9 @@ import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { findPackingError, packCode, unpackCode } from '../../sim-core/spec/protocol-code.ts';
-import { MAX_BUNDLE_BYTES, splitSource } from '../../sim-core/spec/protocol-source.ts';
+import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
+import { splitSource } from '../../sim-core/spec/protocol-source.ts';
 import { readCarried } from '../../sim-core/spec/read-carried.ts';
-import { bundleImports } from '../bundler/bundle.ts';
-import { readSmallFile } from '../input.ts';
 
 /** Plain data, so that a worker thread can load the same protocol. */
 export interface ProtocolOrigin {
@@ -38,29 +36,6 @@ export async function loadProtocolScenario(
   });
   if (!loaded.ok) return err(locateError(loaded, origin), loaded);
   return ok({ ...loaded.value, origin, ...fallback });
-}
-
-export function readProtocolFile(file: string): Result<ProtocolOrigin> {
-  const source = readSource(file);
-  return source.ok ? ok({ code: packCode(source.value), isTrusted: true, file }) : source;
-}
-
-/** Returns the user's own file with the code that it imports. */
-export function readSource(file: string): Result<string> {
-  const main = readMainFile(file);
-  if (!main.ok) return main;
-  const bundle = bundleImports(main.value, file);
-  if (bundle.ok) return ok(bundle.value.source);
-  return err(locateError(bundle, { code: packCode(main.value), isTrusted: true, file }), bundle);
-}
-
-/** Line ends become LF, so that a file gives the same links on every system. */
-export function readMainFile(file: string): Result<string> {
-  const text = readSmallFile(file, MAX_BUNDLE_BYTES);
-  if (!text.ok) return err(`${printable(file)}: ${text.error}`);
-  const source = text.value.replace(/\r\n?/g, '\n');
-  const error = findPackingError(source);
-  return error === null ? ok(source) : err(`${printable(file)}: ${error}`);
 }
 
 /** Returns null for a lesson. */

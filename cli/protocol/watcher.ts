@@ -2,7 +2,7 @@
 import { unwatchFile, watchFile } from 'node:fs';
 import { toProblem, type Problem } from '../../sim-core/base/result.ts';
 import { bundleImports } from '../bundler/bundle.ts';
-import { readMainFile } from './load.ts';
+import { readMainFile } from './read-source.ts';
 
 /** Polling follows the path, so it survives a save by rename, and it works on network drives. */
 const POLL_MS = 150;

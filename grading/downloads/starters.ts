@@ -13,7 +13,8 @@ export function normaliseCode(source: string): string {
     .replaceAll(/,(?=[)\]}])/g, '')
     .replaceAll(/\((\w+)\)=>/g, '$1=>')
     .replace("'#lightcone'", "'lightcone'");
-  return code + rest;
+  // The hash of the main file would change with its formatting.
+  return code + rest.replace(/"pruned:":"\d+"/, '');
 }
 
 /** The six starters of version 0.2.0, and those of 0.3.0. */

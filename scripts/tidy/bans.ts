@@ -44,6 +44,9 @@ const GLOBALS_GUARD = 'sim-core/authoring/runtime/globals.ts';
 const ACTOR_FILES = ['sim-core/kernel/stepper.ts', 'sim-core/authoring/runtime/machine-imports.ts'];
 const SYNTAX_GUARD = 'sim-core/authoring/source/compile.ts';
 
+/** These files read the `async` field of a user's syntax tree. */
+const SYNTAX_READERS = /^sim-core\/authoring\/source\/(?:compile|usage\/values)\.ts$/;
+
 /** These files replace what differs between engines. */
 const REPLACEMENTS = /^sim-core\/authoring\/(?:engines\/|source\/differences\.ts$)/;
 
@@ -85,7 +88,10 @@ export const BANS: readonly Ban[] = [
     scope: 'code',
     // Only the loaders are asynchronous, and they finish before a run starts.
     appliesTo: (path) =>
-      isEngineFile(path) && !LOADERS.test(path) && path !== GLOBALS_GUARD && path !== SYNTAX_GUARD,
+      isEngineFile(path) &&
+      !LOADERS.test(path) &&
+      path !== GLOBALS_GUARD &&
+      !SYNTAX_READERS.test(path),
     example: ['sim-core/kernel/a.ts', 'export async function run() {}'],
   },
   {

@@ -129,6 +129,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'sucrase',
     'acorn',
     '@lezer/javascript',
+    'zod',
   ],
   // Validation of a sandbox's replies, and the script that runs inside it.
   'sim-core/authoring/isolated': [
@@ -230,7 +231,14 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'cli/bundler',
   ],
   // The library loads it too, so it imports none of Node's modules.
-  'cli/bundler': ['sim-core/base', 'sim-core/spec', 'acorn', 'esbuild'],
+  'cli/bundler': [
+    'sim-core/base',
+    'sim-core/spec',
+    'sim-core/authoring/source',
+    'sim-core/teaching/students-copy.ts',
+    'acorn',
+    'esbuild',
+  ],
   // The public API, which runs in Node and in browsers.
   package: [...FRONT_END, 'quickjs', 'scenarios', 'cli/bundler', 'programs'],
   'package/playwright': [

@@ -86,6 +86,17 @@ function removeImports(written: string, copy: string, imports: Imports): Omit<Ca
   };
 }
 
+/** Returns the markers in a comment, each as a comment without its hint. */
+export function listSolutionMarkers(comment: string): string[] {
+  const markers = comment.match(new RegExp(MARKER, 'gi')) ?? [];
+  return markers.map((marker) => `/* ${/end/i.test(marker) ? 'END' : 'BEGIN'} SOLUTION */`);
+}
+
+/** Returns the code that only the students' copy has. */
+export function listStarterLines(text: string): string[] {
+  return text.split('\n').flatMap((line) => (STARTER.test(line) ? line.replace(STARTER, '') : []));
+}
+
 export function listSolutionRegions(text: string): Result<SolutionRegion[]> {
   const regions: SolutionRegion[] = [];
   let begin: number | null = null;

@@ -71,7 +71,7 @@ async function readSubject({ values, lists }: Arguments): Promise<Result<Subject
 }
 
 async function readOwnAssignment(file: string, roles: readonly string[]): Promise<Result<Subject>> {
-  const source = (await import('../../protocol/load.ts')).readSource(file);
+  const source = (await import('../../protocol/read-source.ts')).readSource(file);
   if (!source.ok) return source;
   const assignment = { source: source.value, isTrusted: true, roles };
   const { loadAssignment } = await import('../../../grading/grade-source.ts');

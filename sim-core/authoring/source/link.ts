@@ -10,6 +10,7 @@ import { SOURCE_FILE } from '../runtime/compiled-module.ts';
 import { GLOBAL_NAMES, type Layout } from '../runtime/modules.ts';
 import { compileFile } from './compile.ts';
 import type { FileOptions } from './parse.ts';
+import { checkEdit } from './usage/edits.ts';
 
 export interface CompiledSource {
   /** An expression whose value is a `Compiled` (`runtime/compiled-module.ts`). */
@@ -43,6 +44,7 @@ function compileAll(source: string): Result<CompiledSource> {
   if (!carried.ok) return carried;
   try {
     const main = compile(splitSource(source).main, { toLine: (line) => line });
+    if (carried.value) checkEdit(splitSource(source).main, carried.value);
     const name = carried.value ? nameScript(source) : SOURCE_FILE;
     const linked = carried.value
       ? link(main, carried.value, name)

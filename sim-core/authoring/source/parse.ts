@@ -5,6 +5,7 @@ import { transform } from 'sucrase';
 import { UsageError } from '../program/errors.ts';
 import { GUARDS } from '../runtime/compiled-module.ts';
 import { rewriteNamespaces } from './namespaces.ts';
+import { describeSyntaxError } from './syntax-errors.ts';
 import { insert } from './tree.ts';
 
 export interface FileOptions {
@@ -54,29 +55,6 @@ function splitExports(source: string): string {
     return (declaration?.getChildren(',') ?? []).map(({ from, to }) => [from, start, to] as const);
   });
   return insert(source, edits);
-}
-
-/** Valid TypeScript that Node and browsers cannot all run. */
-const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
-  [/(?:^|[\s({;])@[\p{L}_$(]/u, 'A protocol cannot use decorators. Call the function instead.'],
-  [/\baccessor\s+[\p{L}_$#]/u, 'A protocol cannot use “accessor”. Use a plain field.'],
-  [/\busing\s+[\w$]+\s*[:=]/, 'A protocol cannot use “using”. Use try and finally.'],
-];
-
-/** Sucrase blames an error on the start of the enclosing arrow function, so Lezer locates it. */
-function describeSyntaxError(source: string, error: unknown): [message: string, line: number] {
-  // Both parsers throw a SyntaxError with a location.
-  const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
-  const text = source.split('\n')[(loc?.line ?? 0) - 1]?.replace(/\/\/.*|(['"`]).*?\1/g, '') ?? '';
-  const [, unsupported] = UNSUPPORTED.find(([pattern]) => pattern.test(text)) ?? [];
-  if (unsupported) return [unsupported, loc?.line ?? 0];
-  const cursor = parser.configure({ dialect: 'ts' }).parse(source).cursor();
-  while (!cursor.type.isError && cursor.next());
-  const before = cursor.type.isError ? source.slice(0, cursor.from).trimEnd() : '';
-  const line = before.split('\n').length;
-  if (loc && line <= loc.line)
-    return [`Syntax error. ${message.replace(/ \(\d+:\d+\)$/, '')}.`, loc.line];
-  return [`Syntax error after “${before.split('\n').at(-1)?.trim().slice(-40)}”.`, line];
 }
 
 const MAX_REWRITTEN_LENGTH = 120;

@@ -1,0 +1,68 @@
+/** What the syntax of an expression alone says about its value. */
+import type { AnyNode } from 'acorn';
+import type { Place, SourceFile } from './source-file.ts';
+import { getKey } from './variables.ts';
+
+const PRIMITIVE_CALLS =
+  /^(?:Number|String|Boolean|BigInt|Symbol|parse(?:Int|Float)|Math\.|JSON\.stringify|\w+codeURI)/;
+
+/** True for a value that no code can change. A regular expression can have a position. */
+export function isPrimitive(node: AnyNode, file: SourceFile): boolean {
+  if (node.type === 'Literal') return !/[gy]/.test(node.regex?.flags ?? '');
+  if (node.type === 'CallExpression') return PRIMITIVE_CALLS.test(file.getGlobalName(node.callee));
+  return /^(?:TemplateLiteral|(?:Binary|Unary|Update)Expression)$/.test(node.type);
+}
+
+const COPYING_METHODS = /^(?:map|filter|slice|split|concat|flat\w*|keys|values|entries|from)$/;
+
+/** True for a new object. Its members may be older. */
+export function isFresh(node: AnyNode): boolean {
+  if (node.type === 'CallExpression') return COPYING_METHODS.test(getKey(node.callee) ?? '');
+  return /^(?:Literal|(?:Object|Array|New)Expression)$/.test(node.type);
+}
+
+/** Returns the function, field or static block that gives `this` its value, or the file. */
+export function findThisOwner(node: AnyNode, getPlace: (node: AnyNode) => Place): AnyNode {
+  const { parent } = getPlace(node);
+  const isOwner = /^(?:Function|Program|StaticBlock|PropertyDefinition)/.test(parent.type);
+  return isOwner ? parent : findThisOwner(parent, getPlace);
+}
+
+/** The compiler puts an error in the place of an asynchronous function's body. */
+export function findRefusedBody(node: AnyNode): AnyNode | null {
+  return 'params' in node && node.async ? node.body : null;
+}
+
+export function isAccessor(member: AnyNode): boolean {
+  return 'kind' in member && (member.kind === 'get' || member.kind === 'set');
+}
+
+/** Returns the members of an object literal, an array literal or a class. */
+export function listMembers(node: AnyNode): readonly AnyNode[] {
+  if (node.type === 'ObjectExpression') return node.properties;
+  if (node.type === 'ArrayExpression') return node.elements.filter((one) => one !== null);
+  return node.type === 'ClassExpression' || node.type === 'ClassDeclaration' ? node.body.body : [];
+}
+
+/** Returns the members that reading this key may reach, or null if that may be any of them. */
+export function selectMembers(node: AnyNode, key: string, isCall: boolean): AnyNode[] | null {
+  const all = listMembers(node);
+  if (node.type === 'ArrayExpression') {
+    if (all.some(({ type }) => type === 'SpreadElement')) return null;
+    if (key === 'length') return [];
+    const element = /^\d+$/.test(key) ? node.elements[Number(key)] : null;
+    return element ? [element] : null;
+  }
+  const isObject = node.type === 'ObjectExpression';
+  if (all.some((one) => /^(?:#|__proto__$)/.test(getKey(one) ?? ''))) return null;
+  const selected: AnyNode[] = [];
+  // A later member hides an earlier one. A class runs its fields in order, so it may read both.
+  for (const member of all.toReversed()) {
+    if (!isObject && !('static' in member && member.static)) continue;
+    const own = getKey(member);
+    if (own === null || own === key) selected.push(member);
+    if (own === key && member.type === 'Property' && member.kind === 'init') return selected;
+  }
+  if (selected.some((one) => getKey(one) === key)) return selected;
+  return isObject && key !== '__proto__' && !(isCall && key in Object.prototype) ? selected : null;
+}
