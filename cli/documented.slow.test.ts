@@ -21,6 +21,9 @@ const SKIPPED: Readonly<Record<string, string>> = {
   'npm ci && npm test': 'it runs the test suite itself',
 };
 
+/** Commands whose documented verdict is unknown. */
+const EXIT_WITH_2 = ['node lightcone judge merged.edn'];
+
 /** Commands that are documented to exit with 1. All others exit with 0. */
 const EXIT_WITH_1 = [
   'node lightcone diff "#/store/counter?seed=7" "#/store/counter?seed=8"',
@@ -62,7 +65,8 @@ describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (pag
     if (page.name === 'docs/guide/testing-programs.md') writeFixedNode(page.tree, folder);
     for (const { typed, quoted } of page.commands) {
       const { exit, output } = await runCommand(typed, folder);
-      expect.soft(exit, `${typed}\n${output}`).toBe(EXIT_WITH_1.includes(typed) ? 1 : 0);
+      const documented = EXIT_WITH_2.includes(typed) ? 2 : Number(EXIT_WITH_1.includes(typed));
+      expect.soft(exit, `${typed}\n${output}`).toBe(documented);
       for (const text of quoted) expect.soft(squeeze(output), typed).toContain(text);
     }
   });

@@ -9,7 +9,7 @@ import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
 import { entryStore } from '../sim-core/checkers/models/entry-store.ts';
 import { toAnyModel } from '../sim-core/checkers/models/all.ts';
 import { parseHistory } from '../sim-core/formats/exchange/history-file.ts';
-import { reviewHistory } from '../sim-core/formats/exchange/history-warnings.ts';
+import { hasUnknownError } from '../sim-core/formats/exchange/history-warnings.ts';
 import type { Variant } from '../sim-core/lesson/lesson.ts';
 import type { Intervention, RunSpec } from '../sim-core/spec/spec.ts';
 import type { NodeSpec } from '../sim-core/kernel/part.ts';
@@ -52,10 +52,8 @@ test("an exported store history gets the verdict of the run's own claim", () => 
         const { model, initial, operations } = parsed.value;
         const { outcome } = judgeHistory(model, operations, { initial });
         expect(outcome).toBe(runVerdict?.outcome);
-        // The only possible warning is that dropped messages left nothing to check. Every error
-        // name is recognised.
-        const { exercised, warnings } = reviewHistory(parsed.value, outcome);
-        expect(warnings).toHaveLength(exercised ? 0 : 1);
+        // Every error name is recognised.
+        expect(operations.filter((one) => hasUnknownError(model, one))).toEqual([]);
       }),
       { numRuns: 2 },
     );

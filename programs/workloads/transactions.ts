@@ -90,10 +90,10 @@ const ZERO = 'A key without a value is read as 0. The protocol asks for null.';
 
 function check(history: readonly Operation[], checker: Workload): WorkloadCheck {
   const result = checker.check(history, {});
-  // A test has no `--initial`, which the checker's own sentence suggests.
-  const warnings = result.warnings.map((one) =>
-    one.kind === 'guessed-initial' ? { ...one, sentence: ZERO } : one,
-  );
+  // A test starts empty and has no `--initial`, which the checker's own sentences suggest.
+  const warnings = result.warnings
+    .filter(({ kind }) => kind !== 'unwritten-rows')
+    .map((one) => (one.kind === 'guessed-initial' ? { ...one, sentence: ZERO } : one));
   const findings = result.findings.map((finding) => ({
     ...finding,
     sentence: explain(finding, omitLevels(finding), history),

@@ -3,11 +3,13 @@ import { isObject, type Fields } from '../../base/fields.ts';
 import { formatList, formatNumber } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { isList } from '../models/model.ts';
+import { formatJson } from '../workloads/results.ts';
 import type { Finding, Warning, Workload, WorkloadOperation } from '../workloads/workload.ts';
 import type { WorkloadResult } from '../workloads/workload.ts';
 import { describeCycle, describeEdge, describeSteps } from './explain-anomaly.ts';
 import { describeWrongRead, getPublicType, labelEdge } from './explain-anomaly.ts';
 import { mentionAnomaly, nameAnomaly, nameKey, nameTransaction } from './explain-anomaly.ts';
+import { findUnwrittenRows } from './initial-rows.ts';
 import { checkIsolation, type IsolationResult } from './isolation.ts';
 import { isAtLeast, LEVELS, listFrom, type Level } from './levels.ts';
 import { getRow } from './model.ts';
@@ -44,12 +46,16 @@ export function createTransactionWorkload(
       const isGuessed = initial === undefined && startsAsZero(transactions);
       const rows = toRows(transactions, isGuessed ? 0 : initial);
       const processes = hasSessions ? operations.map(({ process }) => process) : undefined;
-      const result = checkIsolation(transactions, level, { initial: rows, budget, processes });
+      const checkFrom = (start: Fields): IsolationResult =>
+        checkIsolation(transactions, level, { initial: start, budget, processes });
+      const result = checkFrom(rows);
+      const isOpen = initial === undefined && result.outcome === 'violated';
       const servers = operations.map(({ server }) => server);
       const warnings = [
         ...(result.outcome === 'holds' ? warnOfUntested(transactions, servers) : []),
         ...(isGuessed ? [GUESSED_ZERO] : []),
         ...(ignoresInitial(transactions, rows) ? [NOT_A_LIST] : []),
+        ...(isOpen ? warnOfRows(findUnwrittenRows(transactions), checkFrom) : []),
         ...warnOfGaps(operations, level, result.outcome),
       ];
       return { ...report({ operations, transactions, level, hasSessions }, result), warnings };
@@ -64,6 +70,15 @@ const GUESSED_ZERO: Warning = {
     '0. Pass --initial 0 to confirm it, or --initial nil.',
   undermines: 'holds',
 };
+
+/** Warns if the violation is gone when the keys start with these values. */
+function warnOfRows(rows: Fields, checkFrom: (rows: Fields) => IsolationResult): Warning[] {
+  if (Object.keys(rows).length === 0 || checkFrom(rows).outcome === 'violated') return [];
+  const sentence =
+    `The verdict changes if the keys start as ${formatJson(rows)}, which nobody wrote. ` +
+    'Pass --initial with the initial values, or --initial nil.';
+  return [{ kind: 'unwritten-rows', sentence, undermines: 'violated' }];
+}
 
 /** True if no read returns nil, and a read returns a 0 that no write explains. */
 function startsAsZero(transactions: readonly Transaction[]): boolean {

@@ -60,6 +60,15 @@ export function hasUnknownError(model: AnyModel, operation: Failure): boolean {
   return findSimilarError(model, operation) !== null || !isInfrastructureError(error);
 }
 
+/** True for a failed read whose error seems to say that the object is empty. */
+export function isMiss(model: AnyModel, operation: Failure): boolean {
+  const { outcome, name, error } = operation;
+  if (outcome !== 'fail' || (name !== 'read' && name !== 'get')) return false;
+  return listRefusals(model, operation).length === 0 && MISSING.test(simplify(error));
+}
+
+const MISSING = /notfound|nosuchkey|nokey|notexist|missing|absent|empty|enoent|^404$/;
+
 /** Returns the model's error that is similar, or else its only one for the operation. */
 export function findMeantError(model: AnyModel, operation: Failure): string | null {
   const [only = null, second] = listRefusals(model, operation);

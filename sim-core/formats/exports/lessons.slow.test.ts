@@ -46,6 +46,11 @@ test.each(DEEP.map((one) => [one.lesson.id, one]))('%s', async (id, scenario) =>
     }
     const file = toInputFile('history.edn', Buffer.from(exported.value.text));
     const [first] = openFiles([file]).value.convert({}).value.recording.verdicts;
-    expect([variant.id, first?.outcome]).toEqual([variant.id, expected.outcome]);
+    // Jepsen ignores why a call failed, and this run has no other result.
+    const isLost = exported.value.notes.some((note) => note.includes('Nothing was checked'));
+    expect([variant.id, first?.outcome]).toEqual([
+      variant.id,
+      isLost ? 'unknown' : expected.outcome,
+    ]);
   }
 });

@@ -4,7 +4,7 @@ import { quoted } from '../../../base/quoted.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import type { AnyModel } from '../../../checkers/models/all.ts';
 import { findModel, readInitial } from '../../exchange/history-file.ts';
-import { findSimilarError } from '../../exchange/history-warnings.ts';
+import { findSimilarError, isMiss } from '../../exchange/history-warnings.ts';
 import type { Checkable, Guess } from '../checkable.ts';
 import { NO_MODEL, type ImportOptions, type ModelChoice } from '../source.ts';
 import { ERRORS, guessBetween, guessInitialEmpty, guessInitialZero } from './guesses.ts';
@@ -17,6 +17,7 @@ import {
   listModels,
   toCheckerInput,
 } from './models.ts';
+import { isReadOfMissingKey } from './models.ts';
 import { applyAssumptions, openTimeouts } from './reading.ts';
 import { describeCheck, describeHistory, explainNoModel } from './summary.ts';
 import { explainNearMiss, listWorkloads, prepareWorkload, WORKLOAD_NAMES } from './workloads.ts';
@@ -171,7 +172,10 @@ function guessErrors(
   options: ImportOptions,
   reread: Reread,
 ): Guess[] {
-  const failed = operations.find((one) => one.outcome === 'fail' && findSimilarError(model, one));
+  const failed = operations.find((one) => {
+    if (one.outcome !== 'fail' || isReadOfMissingKey(one)) return false;
+    return isMiss(model, one) || findSimilarError(model, one) !== null;
+  });
   if (!failed) return [];
   const { ended, name, error } = failed;
   const detail = `On line ${lineOf(ended)}, ${name} failed with ${quoted(error)}.`;

@@ -85,7 +85,8 @@ export function buildConversion(
     : checked;
   const { gaps = [] } = file.doubts ?? {};
   const all = [
-    gaps.map(({ sentence }) => sentence),
+    decision.reason ? [decision.reason] : [],
+    decision.warnings,
     history.notices,
     file.notices,
     checked.warnings,

@@ -35,6 +35,8 @@ it.each([
   ['a stated 0', read(0) + write(1), 'holds', { initial: 0 }],
   ['a stated nil', read(8) + GOOD, 'violated', { initial: null }],
   ['a read of a failed write', fail('write', 8, ':busy') + read(8), 'violated'],
+  ['a garbage read after a write', txn('[[:w :x 1]]') + txn('[[:r :x 7]]'), 'violated'],
+  ['a miss before the first write', fail('read', 'nil', ':not-found') + GOOD, 'holds'],
   ['a read of a later write', read(8) + write(8), 'violated'],
   ['times that change nothing', stamp(GOOD, ':time', '1 4 3 6'), 'holds'],
   [

@@ -112,6 +112,24 @@ const DOUBTS = [
     'line 4',
     ERRORS,
   ],
+  ['a failed read of a missing key', GOOD + fail('read', 'nil', ':not-found'), 'line 6', ERRORS],
+  [
+    'a missing key in our format',
+    own(
+      'register',
+      ['write', { value: 1 }],
+      ['read', {}, failed('NoSuchKey')],
+      ['read', {}, { value: 1 }],
+    ),
+    'Event 3',
+    ERRORS,
+  ],
+  [
+    'rows that nobody wrote',
+    txn('[[:r :x 10]]') + SEEN,
+    '{"x":10}',
+    { initialByKey: [{ x: 10 }, 'holds'], initial: [null, 'violated'] },
+  ],
   ['a cut', GOOD + CUT, 'cut off', HARMLESS],
   [
     'a cut in JSON',

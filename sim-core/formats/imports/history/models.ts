@@ -8,7 +8,7 @@ import type { HistoryOperation } from '../../../checkers/history.ts';
 import { groupBy } from '../../../checkers/linearizability-parts.ts';
 import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
 import { toIdentity, hasKind, isEqualJson, isList } from '../../../checkers/models/model.ts';
-import { findSimilarError } from '../../exchange/history-warnings.ts';
+import { findSimilarError, isMiss } from '../../exchange/history-warnings.ts';
 import type { ImportOptions } from '../source.ts';
 import type { History, Operation } from './history.ts';
 import { format } from './labels.ts';
@@ -86,7 +86,8 @@ export function toCheckerInput(
   const nilReads: Operation[] = [];
   for (const operation of operations) {
     const { process: node, key, begun } = operation;
-    const outcome = isReadOfMissingKey(operation) ? 'ok' : operation.outcome;
+    const isEmpty = isReadOfMissingKey(operation) || (hasErrors && isMiss(model, operation));
+    const outcome = isEmpty ? 'ok' : operation.outcome;
     const args = toArguments(model, operation);
     if (!args) return err(withLine(lineOf(begun), describeMisfit(model, operation)));
     const name = toName(model, operation);
@@ -123,7 +124,7 @@ export function toCheckerInput(
 }
 
 /** Older versions of Maelstrom log the error's code in place of its name. */
-function isReadOfMissingKey({ name, outcome, error }: Operation): boolean {
+export function isReadOfMissingKey({ name, outcome, error }: Operation): boolean {
   return name === 'read' && outcome === 'fail' && ['key-does-not-exist', '20'].includes(error);
 }
 

@@ -8,6 +8,7 @@ import {
   hasUnknownError,
   isLoggedTimeout,
 } from '../../exchange/history-warnings.ts';
+import { isMiss } from '../../exchange/history-warnings.ts';
 import type { Checkable, Gap, Guess } from '../checkable.ts';
 import type { ImportOptions } from '../source.ts';
 import { ERRORS, guessBetween, TIMEOUTS } from './guesses.ts';
@@ -38,6 +39,11 @@ export function addOwnDoubts(
         detail: `${detail} ${adviseAssuming(UNCLEAR.settledBy)}`,
       });
   }
+  const misses = errors.length > 0 ? [] : operations.filter((one) => isMiss(model, one));
+  if (misses.length > 0) {
+    const detail = `${describeFailure(misses)} Log a read of nothing as “ok”.`;
+    guesses.push(...guessBetween({ ...ERRORS, detail }, options, reread));
+  }
   if (timeouts.length > 0) {
     const detail = `${describeFailure(timeouts)} Log a timeout as “info”.`;
     guesses.push(...guessBetween({ ...TIMEOUTS, detail }, options, reread));
@@ -45,7 +51,9 @@ export function addOwnDoubts(
   const interpret = (one: HistoryOperation): HistoryOperation => {
     if (assume.includes('open-timeouts') && isLoggedTimeout(model, one))
       return { ...one, outcome: 'info', ended: Infinity };
-    if (!assume.includes('state-errors') || !hasUnknownError(model, one)) return one;
+    if (!assume.includes('state-errors')) return one;
+    if (isMiss(model, one)) return { ...one, outcome: 'ok', value: model.initial, error: '' };
+    if (!hasUnknownError(model, one)) return one;
     return { ...one, error: findMeantError(model, one) ?? one.error };
   };
   return { ...given, operations: given.operations.map(interpret), doubts: { gaps, guesses } };
