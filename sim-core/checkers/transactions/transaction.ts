@@ -44,7 +44,7 @@ export interface Dependency {
 export type Basis = 'read' | 'unseen' | 'read-first' | 'inferred';
 
 /** The first transaction completed before the second one began, in any process or in the same. */
-export interface TimeOrder {
+interface TimeOrder {
   readonly kind: 'real-time' | 'process';
   readonly from: { readonly by: Transaction };
   readonly to: { readonly by: Transaction };

@@ -103,7 +103,7 @@ it('the transactions of a wrong read have their names in the diagram', () => {
 });
 
 it('text that looks like another type has quotes, in sentences and in labels', () => {
-  const history = call('txn', '[[:r 4 nil]]', '[[:r 4 "null"]]');
+  const history = call('txn', '[[:r 4 nil]]', '[[:r 4 "null"]]') + call('txn', '[[:r 5 nil]]');
   const { trace, verdicts } = openFiles(toFiles({ history })).value.convert({}).value.recording;
   expect(verdicts[0].sentence).toMatch(/^T1 read key 4 = "null", but/);
   expect(readAnnotation(trace, verdicts[0].culprit).label).toBe('T1: r 4 "null"');

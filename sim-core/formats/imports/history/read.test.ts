@@ -132,7 +132,7 @@ describe('lanes, keys and labels', () => {
     [call(0, 'cas', '[7 [1 2]]'), '7', 'cas 1→2'],
     [call(0, 'read', '[7 3]', '[7 2]'), '7', 'r→2'],
     [call(0, 'write', '[7 3]') + call(0, 'read', 'nil'), '', 'w [7 3]'],
-    [call(0, 'txn', '[[:r 1 nil] [:w 2 3]]', '[[:r 1 5] [:w 2 3]]'), '', 'T1: r 1 5, w 2 3'],
+    [call(0, 'txn', '[[:r 1 nil] [:w 2 3]]', '[[:r 1 5] [:w 2 3]]'), '', 'r 1 5, w 2 3'],
     [call(0, 'read', 'nil', '2', 'fail'), '', 'r'],
     [call(0, 'get', 'nil', `"${'a'.repeat(40)}z"`), '', `get→…${'a'.repeat(18)}z`],
   ])('finds the key and label of case %#', (text, key, label) => {
