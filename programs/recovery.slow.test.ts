@@ -76,8 +76,13 @@ it('shrinks a loss to a plan that a slow program passes', async () => {
 });
 
 it('does not shrink a real loss to one that a read repairs', async () => {
-  const options = { ...SPLIT, nemesis: ['partition', 'kill'] };
-  const { type, shrunk } = await testNode('gossip.mjs pull=0', options);
+  const requests = [{ at: 0, client: 0, request: { type: 'broadcast', message: 7 } }];
+  const faults = [
+    { type: 'partition', nodes: [0], at: 0, until: 2000 },
+    { type: 'kill', nodes: [0], at: 4000, until: 6000 },
+  ];
+  const plan = { workload: 'broadcast', seed: 1, nodeCount: 2, clientCount: 2, requests, faults };
+  const { type, shrunk } = await testNode('gossip.mjs pull=0', { workload: 'broadcast', plan });
   expect(type).toBe('lost-value');
   expect(shrunk.plan.faults.map((fault) => fault.type)).toContain('kill');
 });
