@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { createWorkload, drive } from '../workloads/testing/drive.ts';
 import { checkHistory } from './check-history.ts';
 
-function check(name: string, requests, cluster, settings = {}) {
-  const workload = createWorkload(name, settings);
+function check(name: string, requests, cluster) {
+  const workload = createWorkload(name);
   // The driver takes every code but 0 for a definite one.
   const history = drive(workload, cluster, requests).map((one) =>
     one.code === 13 || one.code === 1001 ? { ...one, outcome: 'info' } : one,
@@ -19,6 +19,15 @@ it.each([
 ])('judges an add of 2 with error %i, and reads of %i: %s', (code, value, outcome) => {
   const cluster = ({ type }) => (type === 'add' ? code : { value });
   expect(check('g-counter', [{ type: 'add', delta: 2 }], cluster).outcome).toBe(outcome);
+});
+
+it.each([
+  [0, 'unknown'],
+  [null, 'holds'],
+])('judges a transaction that reads %j from an absent key: %s', (value, outcome) => {
+  const requests = [{ type: 'txn', txn: [['r', 1, null]] }];
+  const cluster = () => ({ txn: [['r', 1, value]] });
+  expect(check('txn-rw-register', requests, cluster).outcome).toBe(outcome);
 });
 
 it('counts no premise in a store whose reads see no write', () => {

@@ -112,7 +112,7 @@ function judgeCheck(run: Run, check: WorkloadCheck): Omit<Judged, 'summary'> {
   const { claim } = workload;
   const violation = outcome === 'violated' ? (findings[0]?.type ?? claim) : null;
   const type = isOpen ? NOT_RECOVERED : violation;
-  const isUnanswered = found === 'unknown' && check.mayRecover === true;
+  const isUnanswered = check.isUnanswered === true;
   const reason = isUnanswered ? ` ${UNANSWERED_ADVICE}` : violation && damage?.reason;
   const sentence = check.sentence + (reason ?? '') + hint;
   return {

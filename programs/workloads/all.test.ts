@@ -87,6 +87,15 @@ describe('final reads', () => {
     );
   });
 
+  it('waits if only the first of two concurrent final reads has an unacknowledged value', () => {
+    const workload = createWorkload('broadcast');
+    const cluster: Cluster = ({ type }, server) =>
+      type === 'read' ? { messages: server === 'n0' ? [43] : [] } : 0;
+    const [add, first, second] = drive(workload, cluster, requests);
+    const checked = workload.check([add, { ...first, ended: 6 }, second]);
+    expect(checked).toMatchObject({ mayRecover: true, verdicts: [{ outcome: 'unknown' }] });
+  });
+
   it('has no verdict if one node does not answer', () => {
     const cluster: Cluster = (_, server) => (server === 'n1' ? 0 : { messages: [43] });
     const { outcome, sentence } = check('broadcast', cluster, requests);

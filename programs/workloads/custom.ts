@@ -148,7 +148,7 @@ function checkWithFinals(custom: CustomWorkload, history: readonly Operation[]):
   );
   if (nodes.length === 0) return check;
   const sentence = `The final request to ${formatList(nodes)} did not succeed.`;
-  return { ...withholdPass(check, sentence), mayRecover: true };
+  return { ...withholdPass(check, sentence), mayRecover: true, isUnanswered: true };
 }
 
 function isViolatedEarlier(

@@ -1,7 +1,8 @@
 /** The conversion of a checker's result to the verdicts of a test. */
 import { formatList } from '../../sim-core/base/format.ts';
 import { groupBy } from '../../sim-core/checkers/linearizability-parts.ts';
-import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
+import { isUntested } from '../../sim-core/checkers/transactions/untested.ts';
+import { isMarkedFinal, isOk, isUndermined } from '../../sim-core/checkers/workloads/results.ts';
 import type { Finding, Workload } from '../../sim-core/checkers/workloads/workload.ts';
 import type { WorkloadOperation } from '../../sim-core/checkers/workloads/workload.ts';
 import type { WorkloadResult } from '../../sim-core/checkers/workloads/workload.ts';
@@ -21,7 +22,12 @@ export function report(claim: string, checker: Workload, result: WorkloadResult)
     },
   );
   const sentence = findings[0]?.sentence ?? result.sentence;
-  return { verdicts, findings, sentence, warnings, figures };
+  const check = { verdicts, findings, sentence, warnings, figures };
+  // Whether anything was tested is decided over all runs.
+  const doubt = warnings.find((one) => isUndermined('holds', one) && !isUntested(one));
+  if (!doubt || result.outcome !== 'holds') return check;
+  const others = warnings.filter((one) => one !== doubt);
+  return withholdPass({ ...check, warnings: others }, doubt.sentence);
 }
 
 /**
@@ -74,7 +80,11 @@ export function reportFinals(
       : `The final ${request} of ${formatList(nodes)} did not succeed`;
   const sentence = `${cause}, so it is unknown whether an update is lost.`;
   const unknown = { outcome: 'unknown', sentence, extent: '', witness: [], warnings: [] } as const;
-  return { ...report(claim, checker, { ...result, ...unknown }), mayRecover: true };
+  return {
+    ...report(claim, checker, { ...result, ...unknown }),
+    mayRecover: true,
+    isUnanswered: true,
+  };
 }
 
 /** Turns a pass into the outcome unknown. */

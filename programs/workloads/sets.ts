@@ -6,13 +6,14 @@ import type { Finding, Workload } from '../../sim-core/checkers/workloads/worklo
 import type { WorkloadResult } from '../../sim-core/checkers/workloads/workload.ts';
 import { ACKNOWLEDGEMENT, callOnce, DEFAULT_TIMEOUT, expectField } from './calls.ts';
 import { FINAL_READ, parseList, toRead } from './calls.ts';
-import { findServer, nameServers, omitFindings, reportFinals } from './report.ts';
+import { findServer, nameServers, omitFindings, reportFinals, withholdPass } from './report.ts';
 import { createReadStore } from './set-reads.ts';
 import { buildTopology } from './topology.ts';
 import type { Operation, TestWorkload, WorkloadSettings } from './workload.ts';
 
 const CLAIM = 'nothing-is-lost';
 const PROPERTY = 'At the end, every node has every acknowledged value, and no value is invented.';
+const SPLIT = 'One final read has an unacknowledged value that another one lacks.';
 
 /** The type of the request that adds a value, its field, and the field of a read's reply. */
 interface Names {
@@ -58,7 +59,7 @@ function createSet(checker: Workload, { add, item, items }: Names): TestWorkload
       const isIdle =
         checked.outcome !== 'violated' && !history.some((one) => one.name === add && isOk(one));
       const idle = { outcome: 'holds', sentence: `No ${add} succeeded.`, premises: 0 } as const;
-      return reportFinals(
+      const reported = reportFinals(
         {
           claim: CLAIM,
           checker: { ...checker, property: PROPERTY },
@@ -68,6 +69,10 @@ function createSet(checker: Workload, { add, item, items }: Names): TestWorkload
         isIdle ? { ...checked, ...idle } : checked,
         history,
       );
+      // Only a later read can show whether such a value is lost.
+      const isSplit = checked.outcome !== 'violated' && Number(checked.figures['unread']) > 0;
+      if (!isSplit || reported.mayRecover) return reported;
+      return { ...withholdPass(reported, SPLIT), mayRecover: true };
     },
   };
 }

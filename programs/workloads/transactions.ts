@@ -7,12 +7,10 @@ import { isList } from '../../sim-core/checkers/models/model.ts';
 import { createModelWorkload } from '../../sim-core/checkers/transactions/elle-models.ts';
 import { findUnknownModel } from '../../sim-core/checkers/transactions/levels.ts';
 import { listSteps } from '../../sim-core/checkers/transactions/steps.ts';
-import { isUntested } from '../../sim-core/checkers/transactions/untested.ts';
-import { isUndermined } from '../../sim-core/checkers/workloads/results.ts';
 import type { Finding, Workload } from '../../sim-core/checkers/workloads/workload.ts';
 import { callOnce, DEFAULT_TIMEOUT } from './calls.ts';
 import { createKeyPool } from './key-pool.ts';
-import { findServer, report, withholdPass } from './report.ts';
+import { findServer, report } from './report.ts';
 import type { Call, Operation, TestWorkload, WorkloadCheck } from './workload.ts';
 import type { WorkloadSettings } from './workload.ts';
 
@@ -99,9 +97,6 @@ function check(history: readonly Operation[], checker: Workload): WorkloadCheck 
     sentence: explain(finding, omitLevels(finding), history),
   }));
   const reported = report(CLAIM, checker, { ...result, findings, warnings });
-  // Whether anything was tested is decided over all runs.
-  const doubt = warnings.find((one) => isUndermined('holds', one) && !isUntested(one));
-  if (doubt && result.outcome === 'holds') return withholdPass(reported, doubt.sentence);
   // The page shows a cycle's edges beside the verdict, and a terminal needs them in the sentence.
   const [first] = result.findings;
   if (!first?.cycle || first.cycle.length > MAX_NAMED) return reported;

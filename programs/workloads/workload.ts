@@ -118,6 +118,8 @@ export interface WorkloadCheck {
   readonly figures: Fields;
   /** True if the check fails, but might pass if the final requests came later. */
   readonly mayRecover?: boolean;
+  /** True if it fails only because a final request got no answer. */
+  readonly isUnanswered?: boolean;
   /** True if the history has the same violation without its final requests. */
   readonly isViolatedEarlier?: boolean;
 }
