@@ -77,7 +77,7 @@ function createSet(checker: Workload, { add, item, items }: Names): TestWorkload
   };
 }
 
-/** The checker follows Maelstrom, which needs a value only in the read that began last. */
+/** Names the first node that lacks a value, which shrinks better than the checker's last one. */
 function checkEveryNode(checker: Workload, history: readonly Operation[]): WorkloadResult {
   const checked = checker.check(history, {});
   const result = nameServers(omitFindings(checked, ['lost-value'], ''), history);
