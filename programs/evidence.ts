@@ -34,7 +34,9 @@ export function findLackOfEvidence(runs: readonly RunSummary[]): string | null {
   const exercised = runs.filter(({ isExercised }) => isExercised);
   if (exercised.length === 0)
     return `Nothing was tested: no run had a result that could be wrong. ${MORE_REQUESTS}`;
-  const [untested] = mergeUntested(exercised.map(getWarnings));
+  // A run that happened to use one node says nothing about replication.
+  const spanning = exercised.filter(({ spansNodes }) => spansNodes);
+  const [untested] = mergeUntested((spanning.length > 0 ? spanning : exercised).map(getWarnings));
   if (untested) return untested.sentence;
   const rare = all.find(isRarelyServed);
   if (!rare) return null;

@@ -29,6 +29,7 @@ it('has no verdict only if no full run tested anything', () => {
     sentence: expect.stringContaining('another node'),
   });
   expect(conclude(untested, tested)).toMatchObject({ outcome: 'holds', warnings: [] });
+  expect(conclude({ ...untested, spansNodes: true }, tested).outcome).toBe('unknown');
   expect(conclude({ ...untested, isPlanGiven: true, requests: 2 }).outcome).toBe('holds');
   expect(conclude({ ...untested, isPlanGiven: true, requests: 50 }).outcome).toBe('unknown');
 });

@@ -40,6 +40,8 @@ export interface RunSummary {
   /** False if the workload's checker had nothing that it could reject. */
   readonly isExercised: boolean;
   readonly isPlanGiven: boolean;
+  /** True if calls to several nodes succeeded. */
+  readonly spansNodes: boolean;
   readonly fingerprint: string;
   readonly size: RunSize;
   readonly requests: number;
@@ -188,9 +190,8 @@ function measureFaults({ faults }: Plan, elapsed: number): RunSummary['faultMicr
 function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): RunSummary {
   const { state, plan, history, cluster } = run;
   const calls = history.operations.filter(({ request }) => request !== null);
-  const durations = calls.flatMap(({ outcome, begunAt, endedAt }) =>
-    outcome === 'ok' ? ((endedAt ?? 0) - (begunAt ?? 0)) / 1000 : [],
-  );
+  const served = calls.filter(({ outcome }) => outcome === 'ok');
+  const durations = served.map(({ begunAt, endedAt }) => ((endedAt ?? 0) - (begunAt ?? 0)) / 1000);
   const { median, p95, p99, max } = getFields(check?.figures['stableLatenciesMs'] ?? null);
   const stable = { median: Number(median), p95: Number(p95), p99: Number(p99), max: Number(max) };
   // A node that gives no reply may have said why.
@@ -203,6 +204,7 @@ function summarise(run: Run, verdict: RunVerdict, check: WorkloadCheck | null): 
     verdict,
     isExercised: (check?.verdicts[0]?.premises ?? 0) > 0,
     isPlanGiven: !run.options.isFullLength,
+    spansNodes: served.some(({ server: other }) => other !== served[0]?.server),
     fingerprint: state.fingerprint,
     size: {
       nodes: plan.nodeCount,
