@@ -147,7 +147,7 @@ freshTest('a spreadsheet’s CSV opens by a drop and by the picker', async ({ pa
   await page
     .getByLabel('Run file')
     .setInputFiles(toUpload('a.tsv', ['process\ttype\tvalue', ...forgetful].join('\r\n')));
-  await expect(page.getByText('no read saw another transaction’s write')).toBeVisible();
+  await expect(page.getByText('no read saw another transaction’s write').first()).toBeVisible();
 });
 
 test('an error names the line, and a refusal names the format', async ({ page }) => {

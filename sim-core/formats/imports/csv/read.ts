@@ -5,6 +5,7 @@ import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import { parseTimestamp } from '../../exchange/timestamp.ts';
 import { setField } from '../edn/atoms.ts';
+import type { Gap } from '../checkable.ts';
 import { NANOSECONDS, readEntry, type Entries, type Entry } from '../history/entries.ts';
 import type { TextFile } from '../source.ts';
 import { readCell, readTextCell, refuseDamaged } from './cells.ts';
@@ -62,7 +63,11 @@ export function readCsvEntries(file: TextFile): Result<Entries> {
   return ok({
     entries,
     notices: [...table.notices, ...describeIgnored(others, ''), ...describeTimes(entries)],
-    gaps: [...table.gaps, ...unread.map((sentence) => ({ sentence, undermines: 'both' as const }))],
+    gaps: [
+      ...table.gaps,
+      ...findUnorderedDates(entries),
+      ...unread.map((sentence) => ({ sentence, undermines: 'both' as const })),
+    ],
   });
 }
 
@@ -126,6 +131,16 @@ function describeUnnamed({ columns, rows }: Table): string[] {
     (name, at) => at > 0 && name === '' && rows.some(({ cells }) => cells[at]),
   );
   return index < 0 ? [] : [`The check ignores column ${index + 1}, which has no heading.`];
+}
+
+/** A time of day can be ordered, but a date such as 2/1/24 could start with its day or month. */
+function findUnorderedDates(entries: readonly Entry[]): Gap[] {
+  const dates = entries.flatMap(({ at, fields: { time } }) => {
+    return at === null && typeof time === 'string' ? time.replace(/\d+:\d\d.*/, '').trim() : [];
+  });
+  if (new Set(dates).size < 2) return [];
+  const sentence = 'The times cannot be compared with the order of the rows. Use ISO 8601 dates.';
+  return [{ sentence, undermines: 'both', settledBy: ['file-order'] }];
 }
 
 function describeTimes(entries: readonly Entry[]): string[] {

@@ -130,6 +130,27 @@ const DOUBTS = [
     '{"x":10}',
     { initialByKey: [{ x: 10 }, 'holds'], initial: [null, 'violated'] },
   ],
+  [
+    'local dates',
+    toCsv(GOOD, '1/2/24 1/2/24 2/1/24 2/1/24'),
+    'ISO 8601',
+    { 'file-order': 'holds' },
+  ],
+  [
+    'a completion that fits two calls',
+    (SEEN + entry(1, 'invoke', 'txn', '[[:r :z 1]]') + txn('[[:r :z 1]]')).replace(
+      /:process \d, /g,
+      '',
+    ),
+    'fits several',
+    HARMLESS,
+  ],
+  [
+    'a poll without its result',
+    send() + POLL + call('poll', '[[:poll]]'),
+    'lacks the result',
+    HARMLESS,
+  ],
   ['a cut', GOOD + CUT, 'cut off', HARMLESS],
   [
     'a cut in JSON',
