@@ -31,7 +31,8 @@ export interface ProcessEnd {
 export interface VirtualProcess {
   /**
    * Passes one line to standard input, or fires the earliest timer if `line` is null. The first
-   * step also starts the program. Returns when the process is idle, and never throws.
+   * step also starts the program. Returns when the process is idle, and never throws. A process
+   * that `readsChunks` may get several lines at once, with line breaks between them.
    *
    * @param steady the monotonic clock, since the start of the run
    * @param wall the wall clock, since `EPOCH_MILLIS`. It can jump in both directions.
@@ -39,6 +40,8 @@ export interface VirtualProcess {
   step(line: string | null, steady: Micros, wall: Micros): void;
   /** The earliest timer's deadline on the monotonic clock, in whole microseconds. */
   readonly wakeAt: Micros | null;
+  /** True if the program splits its input itself, and so can tell how lines form chunks. */
+  readonly readsChunks?: boolean;
   /** Null while the process runs. An ended process takes no more steps. */
   readonly end: ProcessEnd | null;
 }

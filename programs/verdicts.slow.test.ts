@@ -114,3 +114,11 @@ it('draws a failure in real time, with its lost message', async () => {
   const { events, verdicts } = JSON.parse(report.recording);
   expect(verdicts[0].witness.map((id) => events[id].kind)).toContain('lose');
 });
+
+it('joins messages in the pipe of a program that reads chunks', async () => {
+  const options = { workload: 'broadcast', timeLimit: 3, testCount: 2 };
+  const naive = await testNode('chunks.mjs naive', options);
+  expect(naive).toMatchObject({ outcome: 'violated', type: 'crash', repeats: true });
+  const careful = await testNode('chunks.mjs', { ...options, nemesis: ['pause'] });
+  expect(careful).toMatchObject({ outcome: 'holds', repeats: true });
+});

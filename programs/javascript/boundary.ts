@@ -74,4 +74,5 @@ export type Main = (require: (name: string) => unknown, module: object) => unkno
 export interface Guest {
   /** Returns the next deadline. */
   step(main: Main, line: string | null, steady: number, wall: number): number | null;
+  readsChunks(): boolean;
 }

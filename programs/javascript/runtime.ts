@@ -51,7 +51,7 @@ const EMPTY_SCRIPT = new Script('');
 class JavaScriptProcess implements VirtualProcess {
   wakeAt: VirtualProcess['wakeAt'] = null;
   end: ProcessEnd | null = null;
-  private readonly takeStep: Guest['step'];
+  private readonly guest: Guest;
   private readonly main: Main;
 
   constructor({ program, args, platform, main, promises, stacks }: Shared, start: ProcessStart) {
@@ -75,13 +75,17 @@ class JavaScriptProcess implements VirtualProcess {
       getGlobal: (name) => globalThis[name],
       formatFrames: (frames) => stacks.formatFrames(frames),
     };
-    this.takeStep = platform.runInContext(realm)(host).step;
+    this.guest = platform.runInContext(realm)(host);
     this.main = main.runInContext(realm);
+  }
+
+  get readsChunks(): boolean {
+    return this.guest.readsChunks();
   }
 
   step(line: string | null, steady: number, wall: number): void {
     if (this.end) return;
-    const wakeAt = this.takeStep(this.main, line, steady, wall);
+    const wakeAt = this.guest.step(this.main, line, steady, wall);
     this.wakeAt = this.end ? null : wakeAt;
   }
 }

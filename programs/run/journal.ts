@@ -5,7 +5,7 @@ import { shorten } from '../../sim-core/base/packed.ts';
 import type { TraceEvent } from '../../sim-core/kernel/event.ts';
 import type { Recorder } from '../../sim-core/kernel/recorder.ts';
 import { isClient } from './run-state.ts';
-import { TIMER } from './server.ts';
+import { READ, TIMER } from './server.ts';
 import { readStepLog } from './step-log.ts';
 import { rereadMessage, type Message } from './wire.ts';
 
@@ -35,6 +35,8 @@ export class Journal implements Recorder {
   readonly operationEvents: number[] = [];
   /** The entries of sends and deliveries, by the kernel's index. */
   private readonly positions = new Map<number, number>();
+  /** By node: the entry of the latest message that it has got. */
+  private readonly arrivals = new Map<string, number>();
   /** The cause of the current step's output. A timer gets an entry only if it has any. */
   private input: number | TraceEvent = -1;
 
@@ -62,7 +64,10 @@ export class Journal implements Recorder {
     const isFull = this.entries.length >= MAX_ENTRIES;
     switch (kind) {
       case 'step':
-        this.input = event.type === TIMER && !isFull ? event : cause;
+        if (cause >= 0) this.arrivals.set(node, cause);
+        // The last line of a chunk stands for all of them.
+        if (event.type === READ) this.input = this.arrivals.get(node) ?? -1;
+        else this.input = event.type === TIMER && !isFull ? event : cause;
         return;
       case 'begin':
       case 'end':

@@ -18,6 +18,11 @@ export const TIMER = 'timer';
 export const OUTPUT = 'output';
 export const SET_UP_CLIENT = 'c0';
 
+/** The timer at which a process reads the lines that have piled up in its pipe. */
+export const READ = 'chunk';
+/** After a read, the pipe collects lines for this long, as it does while a real process works. */
+const READ_INTERVAL: Micros = 1000;
+
 export interface ServerContext {
   readonly state: RunState;
   readonly runtime: Runtime;
@@ -50,6 +55,9 @@ export class Server {
   /** Lines for the process, and the clients' lines that wait for the set-up. */
   private readonly inbox: (string | null)[] = [];
   private held: string[] = [];
+  /** Lines that the process will read as one chunk, at `nextRead`. */
+  private piped: string[] = [];
+  private nextRead: Micros = 0;
   private armed: Micros | null = null;
   private effects: Effect[] = [];
   private readonly activity: Activity = { messages: 0, timers: 0, logLines: 0, characters: 0 };
@@ -69,7 +77,7 @@ export class Server {
   }
 
   get hasTimer(): boolean {
-    return (this.virtual?.wakeAt ?? null) !== null;
+    return (this.virtual?.wakeAt ?? null) !== null || this.piped.length > 0;
   }
 
   readonly act: Actor = (input) => {
@@ -94,8 +102,10 @@ export class Server {
         this.silentSince = this.context.state.readClock();
         this.lastInput = String(line);
       }
-      (isRequest && this.setUp.length > 0 ? this.held : this.inbox).push(String(line));
+      if (isRequest && this.setUp.length > 0) this.held.push(String(line));
+      else this.pipe(String(line));
     } else if (type === START) this.spawn();
+    else if (type === READ) this.read(this.piped.splice(0).join('\n'));
     else if (type === TIMER) {
       this.armed = null;
       const { state } = this.context;
@@ -105,12 +115,27 @@ export class Server {
     }
   }
 
+  private pipe(line: string): void {
+    const wait = this.nextRead - this.context.state.readClock();
+    if (this.piped.length === 0) {
+      if (wait <= 0 || !this.virtual?.readsChunks) return this.read(line);
+      this.effects.push(setTimer(READ, wait));
+    }
+    this.piped.push(line);
+  }
+
+  private read(lines: string): void {
+    this.nextRead = this.context.state.readClock() + READ_INTERVAL;
+    this.inbox.push(lines);
+  }
+
   private spawn(): void {
     const { runtime, nodes, setUp, state } = this.context;
     state.lives?.begin(this.name, state.readClock());
     const init = { type: 'init', node_id: this.name, node_ids: nodes, msg_id: 1 };
     this.setUp = setUp ? [init, { ...setUp, msg_id: 2 }] : [init];
     [this.held, this.armed, this.silentSince] = [[], null, null];
+    this.piped = [];
     this.output = new ProcessOutput();
     const seed = this.draw(0x10000) * 0x10000 + this.draw(0x10000);
     const start = { node: this.name, seed, output: this.output };
@@ -219,7 +244,9 @@ export class Server {
   /** Completes a sentence about the current step. */
   describeInput(): string {
     if (this.lastInput === null) return ' after a timer fired';
-    return ` after it received ${quoteLine(this.lastInput.replace(/"id":\d+,/, ''))}`;
+    const [first = '', ...others] = this.lastInput.split('\n');
+    const joined = others.length > 0 ? ` and ${others.length} more in one chunk of input` : '';
+    return ` after it received ${quoteLine(first.replace(/"id":\d+,/, ''))}${joined}`;
   }
 }
 

@@ -12,10 +12,10 @@ import { hasReferencedImmediate, runImmediates } from './loop/immediates.ts';
 import { queueMicrotask, run, runUntilIdle } from './loop/tasks.ts';
 import { fireEarliestTimer, getEarliestDeadline, hasReferencedTimer } from './loop/timers.ts';
 import { mainModule, require } from './modules/registry.ts';
-import { isReadingInput, receiveLine } from './streams/standard.ts';
+import { isReadingInput, readsChunks, receiveLine } from './streams/standard.ts';
 
 /** @internal for the wrapper in `platform-script.ts` */
-export { require };
+export { readsChunks, require };
 
 /** Node's exit code for a top-level `await` that never settles. */
 const UNSETTLED_AWAIT = 13;

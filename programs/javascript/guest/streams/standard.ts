@@ -63,7 +63,7 @@ export function receiveLine(line: string): void {
   const listener = listeners.length === 1 ? listeners[0] : undefined;
   // Most programs use only `readline`, which would decode and split the line again.
   const receive = listener && lineReceivers.get(listener);
-  if (receive) return receive(line);
+  if (receive && !line.includes('\n')) return receive(line);
   const text = `${line}\n`;
   // A character has at most three bytes.
   if (text.length * 3 <= CHUNK_BYTES) {
@@ -74,6 +74,13 @@ export function receiveLine(line: string): void {
   const bytes = encodeText(text);
   for (let start = 0; start < bytes.length; start += CHUNK_BYTES)
     stdin.push(bytes.subarray(start, start + CHUNK_BYTES));
+}
+
+/** True if the program reads standard input, and does so without `readline`. */
+export function readsChunks(): boolean {
+  const isPlain = deferredCalls.has(stdin);
+  const listeners = isPlain ? input.listeners : stdin.rawListeners('data');
+  return isReadingInput() && !listeners.some((listener) => lineReceivers.has(listener));
 }
 
 /** Returns the listeners that would get a new chunk at once. */
