@@ -122,6 +122,9 @@ let opened = 0; const db = { n: 3, key: 'secret' };
 class Client { constructor(db) { this.db = db; } open() { opened++; this.db.n = 0; } }
 export const client = new Client(db), n = db.n + opened;
 
+class Base { all = []; put(x) { return this.all.push(x); } } class Log extends Base {}
+const other = new Log(); other.put('secret'); export const n = new Log().put(1) + 2;
+
 import { Pool } from 'p'; import s from './s.json';
 export const n = s.db.n, pool = new Pool(s.db);
 
@@ -219,6 +222,9 @@ const a = { m: 0, f() { const self = this; return self.m; } }, b = { ...a, m: 3 
 export const n = b.f();
 
 const a = { m: 3 }, b = { __proto__: a }; export const n = b.m;
+
+class A { static m = 0; static up() { A.m = 3; } } class B extends A {} B.up();
+export const n = A.m;
 
 class A { static m = 3; } class B extends A { static k = 1; } export const n = B.m;
 

@@ -249,7 +249,8 @@ export class Usage {
     const { path, mode, receiver } = demand;
     const isDirect = path.length === 0 && (mode === 'call' || mode === 'new');
     this.evaluate(node, demand);
-    if (this.project.getPlace(node).isOuter) this.footprint.addFunction(node, demand);
+    const { isOuter, parent } = this.project.getPlace(node);
+    if (isOuter && parent.type !== 'MethodDefinition') this.footprint.addFunction(node, demand);
     const isMethodAdded = mode === 'write' && path.length === 2 && path[0] === 'prototype';
     if (path.length > 1 && !isMethodAdded) this.needUnknown(demand);
     if (mode === 'exists' || mode === 'write') return;
@@ -298,7 +299,8 @@ export class Usage {
   #needLiteral(node: AnyNode, demand: Demand): void {
     const { file, isOuter } = this.project.getPlace(node);
     const [key] = demand.path;
-    if ('superClass' in node && node.superClass) this.need(node.superClass, WHOLE);
+    if ('superClass' in node && node.superClass)
+      this.need(node.superClass, key === undefined ? demand : EXISTS);
     if (isOuter) this.footprint.addLiteral(node, demand);
     if (file.isMain || !isOuter) this.need(node, WHOLE);
     if (key === FROZEN || isIdle(demand)) return;
