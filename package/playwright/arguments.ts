@@ -38,8 +38,10 @@ export function checkFields<Given extends object>(
   given: Given,
   known: readonly string[],
 ): Given {
-  if (typeof given !== 'object' || given === null)
-    throw new InputError(`${method} needs an object with fields such as “${known[0]}”.`);
+  if (typeof given !== 'object' || given === null) {
+    const needed = `an object with fields such as “${known[0]}”`;
+    throw new InputError(`${method} needs ${needed}, and not ${quoted(given)}.`);
+  }
   const unknown = Object.keys(given).find((name) => !known.includes(name));
   if (unknown === undefined) return given;
   throw new InputError(`${method} has no field ${quoted(unknown)}. It takes ${formatList(known)}.`);

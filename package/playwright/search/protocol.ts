@@ -2,11 +2,12 @@
 import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
 import { runJob } from '../../../sim-core/jobs/execute.ts';
 import type { CheckRow } from '../../../sim-core/lesson/check-row.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { unwrap } from '../../input-error.ts';
 import { omitUndefined, toLink } from '../../convert.ts';
 import { resolveSpec } from '../../../sim-core/lesson/resolve.ts';
-import { MISSED_BUG, noProof, SKIPPED, toProof } from './evidence.ts';
-import type { Evidence, Proof, SearchRequest, SearchResult } from './evidence.ts';
+import { MISSED_BUG, noProof, sampleClaims, SKIPPED, toProof } from './evidence.ts';
+import type { Evidence, Proof, Sampled, SearchRequest, SearchResult } from './evidence.ts';
 
 export function searchProtocol(request: SearchRequest): SearchResult {
   const { scenario, spec, claims, seeds, states, effort } = request;
@@ -16,21 +17,33 @@ export function searchProtocol(request: SearchRequest): SearchResult {
   // Plain TypeScript gives another verdict, so neither a proof nor a counterexample counts.
   if (own.some(({ differs }) => differs))
     throw new Error(listWarnings(request, rows, true).join(' '));
+  // The job's seeds have the default parameters.
+  const resampled = Object.keys(spec.parameters).length > 0 ? sampleClaims(request) : [];
   const evidence = own.map((row): Evidence => {
-    const { claim, example, search } = row;
-    const isViolated = row.violated > 0 || search?.outcome === 'violated';
-    const isFailure = example && (isViolated || example.code === 'claim-error');
+    const checked = readRow(scenario, row);
+    const sampled = resampled.find(({ claim }) => claim === row.claim) ?? checked;
     const proof = readProof(row);
     return {
-      claim,
-      failing: isFailure ? unwrap(resolveSpec(toLink(example.link).spec, scenario.lesson)) : null,
-      undecided: row.unknown,
-      isExercised: row.tested > 0 || proof.isProved,
+      ...sampled,
+      failing: row.search?.outcome === 'violated' ? checked.failing : sampled.failing,
+      isExercised: sampled.isExercised || proof.isProved,
       proof,
     };
   });
   const isProved = evidence.every(({ proof }) => proof.isProved);
   return { evidence, warnings: listWarnings(request, rows, isProved) };
+}
+
+function readRow({ lesson }: Scenario, row: CheckRow): Sampled {
+  const { claim, example, search } = row;
+  const isViolated = row.violated > 0 || search?.outcome === 'violated';
+  const isFailure = example && (isViolated || example.code === 'claim-error');
+  return {
+    claim,
+    failing: isFailure ? unwrap(resolveSpec(toLink(example.link).spec, lesson)) : null,
+    undecided: row.unknown,
+    isExercised: row.tested > 0,
+  };
 }
 
 function readProof({ search, expect, observation }: CheckRow): Proof {

@@ -84,6 +84,16 @@ describe('a protocol', () => {
     expect(await openStrict(crowd(4), { parameters: { clients: 4 } })).toAlwaysHold('few', FEW);
   });
 
+  test('the model’s own parameters are proved, whatever the defaults do', async () => {
+    const alone = (limit) => openStrict(crowd(limit), { parameters: { clients: 1 } });
+    expect(await alone(2)).toAlwaysHold('few', FEW);
+    expect(await alone(0)).not.toAlwaysHold('few', FEW);
+    const lesson = await openStrict('classics/two-phase-commit', {
+      parameters: { participants: 2 },
+    });
+    expect(lesson).toAlwaysHold('no-errors', FEW);
+  });
+
   test('an endless search is no proof, with or without “not”', async () => {
     const endless = withServer(
       "if (++me.state.n < 400) me.send(server, 'add');",

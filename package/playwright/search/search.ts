@@ -7,10 +7,12 @@ import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
 import { JOB_SCHEMAS } from '../../../sim-core/jobs/schemas.ts';
 import { forbidsErrors } from '../../../sim-core/lesson/bug.ts';
 import { isLiveId } from '../../../sim-core/lesson/live.ts';
+import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
+import { describeParameters } from '../../../sim-core/reports/search.ts';
 import { getParameters, getTexts } from '../../../sim-core/run/run.ts';
 import { parseWith } from '../../../sim-core/spec/field-schemas.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
-import { withoutEdits } from '../../../sim-core/spec/spec.ts';
+import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { InputError, unwrap } from '../../input-error.ts';
 import { findIdleClaim } from '../exercise.ts';
 import type { SearchOptions } from '../scenario-types.ts';
@@ -79,23 +81,28 @@ function toRequest(run: TestRun, claims: readonly string[], options: SearchOptio
   // A handler that throws stops its node, and many claims then hold for that reason alone.
   const errors = forbidsErrors(scenario.lesson, opened.variant) ? [NO_ERRORS] : [];
   const all = [...new Set([...claims, ...errors])];
-  return { scenario, spec: withoutEdits(opened), claims: all, seeds, states, effort };
+  return { scenario, spec: toPlainSpec(scenario, opened), claims: all, seeds, states, effort };
 }
 
-/** A model has parameters of its own, so it says nothing about a test that changes them. */
+/** A model has parameters of its own, so it says nothing about a test that sets other values. */
 function gatherEvidence(request: SearchRequest): SearchResult {
-  const changed = listChangedParameters(request);
-  if (changed.length === 0)
-    return request.spec.scenario === PROTOCOL_ID ? searchProtocol(request) : searchLesson(request);
-  const proof = noProof(`The model checker cannot use the test’s value of ${formatList(changed)}.`);
+  const { scenario, spec } = request;
+  const modelled = scenario.smallest?.(spec.variant)?.derived?.parameters ?? {};
+  const others = Object.keys(spec.parameters).filter((id) => spec.parameters[id] !== modelled[id]);
+  if (others.length === 0)
+    return spec.scenario === PROTOCOL_ID ? searchProtocol(request) : searchLesson(request);
+  const own = describeParameters(modelled);
+  const problem = `The model checker cannot use the test’s value of ${formatList(others)}.`;
+  const proof = noProof(own === '' ? problem : `${problem} Its model has ${own}.`);
   return { evidence: sampleClaims(request).map((one) => ({ ...one, proof })), warnings: [] };
 }
 
-function listChangedParameters({ scenario, spec }: SearchRequest): string[] {
-  const plain = { ...spec, parameters: {} };
+/** Returns the run without its end, and with only the parameters that are not the defaults. */
+function toPlainSpec(scenario: Scenario, opened: RunSpec): RunSpec {
+  const plain = { ...withoutEdits(opened), parameters: {} };
   const defaults = { ...getParameters(scenario, plain), ...getTexts(scenario, plain) };
-  const names = Object.keys(spec.parameters);
-  return names.filter((name) => spec.parameters[name] !== defaults[name]);
+  const changed = Object.entries(opened.parameters).filter(([id, value]) => value !== defaults[id]);
+  return { ...plain, parameters: Object.fromEntries(changed) };
 }
 
 /** The opened run may have a seed that the search does not try. */
@@ -125,8 +132,8 @@ function checkEvidence(
   }
   if (proof.isProved || allowUnproved || (proof.isVacuous && allowUnexercised)) return;
   throw new Error(
-    `The claim “${claim}” is not proved, although the search found no violation. ` +
-      `${proof.sentence} If a search without proof is enough, add { allowUnproved: true }.`,
+    `The claim “${claim}” is not proved. ${proof.sentence} ` +
+      'If it is enough that the search found no violation, add { allowUnproved: true }.',
   );
 }
 
