@@ -12,6 +12,8 @@ import { Usage } from '../../../sim-core/authoring/source/usage/usage.ts';
 /** The language calls these methods without naming them. */
 const IMPLICIT_METHODS = /^(?:toString|valueOf|toJSON|next|return|then|\*)$/;
 
+const REFLECTIVE_KEYS = /^(?:constructor|getPrototypeOf|__proto__|prototype|call|apply)$/;
+
 export class PartRun extends Usage {
   readonly #parts = new Set<AnyNode>();
   readonly #keys = new Set<string>();
@@ -26,6 +28,8 @@ export class PartRun extends Usage {
   add(part: AnyNode, maxSteps: number): boolean {
     this.#parts.add(part);
     super.runPart(part);
+    // A spread calls every getter.
+    if (part.type === 'SpreadElement') this.need(part.argument, WHOLE);
     while (this.finish(maxSteps)) if (!this.#resume()) return true;
     return false;
   }
@@ -76,6 +80,7 @@ export class PartRun extends Usage {
 
   protected override readKey(key: string): void {
     this.#keys.add(key);
+    if (REFLECTIVE_KEYS.test(key)) this.footprint.isReflective = true;
     if (this.project.hasAccessor(key)) this.footprint.hasUnknownCalls = true;
   }
 }

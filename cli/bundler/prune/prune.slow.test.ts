@@ -228,6 +228,49 @@ export const n = A.m;
 
 class A { static m = 3; } class B extends A { static k = 1; } export const n = B.m;
 
+class A { static m = 2; constructor() { this.constructor.m++; } } const a = new A();
+export const n = A.m;
+
+class A { static m = 2; constructor() { new.target.m++; } } const a = new A(); export const n = A.m;
+
+class A { m = 2; up = () => { this.m++; }; } const a = new A(); a.up(); export const n = a.m;
+
+class A extends Map { put(k) { super.set(k, 3); } } const a = new A(); a.put('k');
+export const n = a.get('k');
+
+class A { up() { this.m++; } } const c = { m: 2 }; new A().up.call(c); export const n = c.m;
+
+class A { #all = []; values() { return this.#all; } } const a = new A(); a.values().push(3);
+export const n = a.values()[0];
+
+const t = []; class A { constructor() { return t; } } new A().push(3); export const n = t[0];
+
+export let n = 0; class A { up() { n = 3; } } for (const { up } of [new A()]) up();
+
+export let n = 0; class A { up() { n = 3; } } Reflect.get(new A(), 'up')();
+
+const s = new Set(); [1, 2, 3].forEach(s.add, s); export const n = s.size;
+
+function make() { const t = []; return { t, put: t.push.bind(t) }; } const c = make(); c.put(3);
+export const n = c.t[0];
+
+const t = [], { push } = Array.prototype; push.call(t, 3); export const n = t[0];
+
+const c = {}; [c].forEach(Object.freeze); export const n = Object.isFrozen(c) ? 3 : 0;
+
+const bytes = new Uint8Array(1); new DataView(bytes.buffer).setUint8(0, 3);
+export const n = bytes[0];
+
+const c = { n: 0 }, p = new Proxy(c, {}); p.n = 3; export const n = c.n;
+
+let i = 1; const p = new Proxy({}, { get: () => ++i }), a = p.x; export const n = p.y;
+
+export let n = 1; const c = { get id() { return ++n; } }, a = { ...c }, b = Object.values(c);
+
+export let n = 0; const groups = Object.groupBy([1, 2, 3], () => n++);
+
+const rest = [1, 3].values(), [first] = rest; export const n = [...rest][0];
+
 const m = 3; export const n = eval('m');
 
 import { set, get } from 'p'; const done = set(3); export const n = get();

@@ -24,7 +24,8 @@ export const ANY = '*';
 export const FROZEN = '[[Frozen]]';
 
 /** The functions of the language that change their first argument. */
-export const WRITERS = /^(?:Object|Reflect)\.(?:assign|define|set|delete|seal|prevent|apply)/;
+export const WRITERS =
+  /^(?:Object|Reflect)\.(?:assign|define|set|delete|freeze|seal|prevent|apply)/;
 
 export const WRITE_ANY: Demand = { path: [ANY], mode: 'write' };
 
@@ -52,7 +53,8 @@ export function withReceiver(demand: Demand, object: AnyNode): Demand {
 /** The methods by which the language's own objects and XState's actors change. */
 const MUTATORS = new RegExp(
   '^(?:push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin|add|append|delete|clear|next|' +
-    'return|throw|exec|test|resize|transfer|set\\w*|__define\\w+|start|stop|send|subscribe|\\*)$',
+    'return|throw|exec|test|resize|transfer|set\\w*|getOrInsert\\w*|__define\\w+|' +
+    'start|stop|send|subscribe|\\*)$',
 );
 
 /** True if the demand may change a value whose own code is not known. */

@@ -1,6 +1,6 @@
 /** The footprint of some code: the state outside all functions that it may read and change. */
 import type { AnyNode } from 'acorn';
-import { ANY, FROZEN, isIdle, isMutation, WRITERS, type Demand } from './demand.ts';
+import { ANY, FROZEN, isIdle, isMutation, isMutator, WRITERS, type Demand } from './demand.ts';
 import { Locations } from './locations.ts';
 import type { Package } from './source-file.ts';
 
@@ -13,6 +13,10 @@ const BUILT_IN_NAME = new RegExp(
   '^(?:Object|Function|String|Number|Boolean|BigInt|Symbol|RegExp|Date|Math|JSON|Reflect|' +
     'Promise|Iterator|(?:Weak)?(?:Map|Set)|\\w*(?:Array|Error))$',
 );
+
+/** The global functions that call none of their arguments. */
+const WITHOUT_CALLBACKS =
+  /^(?:Object(?!\.groupBy|\.fromEntries)|Math|String|Number|console|parse|\w+URI)/;
 
 export class Footprint {
   readonly reads = new Locations();
@@ -31,6 +35,10 @@ export class Footprint {
   hasUnknownCalls = false;
   /** True if the code calls or changes a member of a literal, which may have been replaced. */
   trustsMembers = false;
+  /** The classes and functions that the code instantiates. */
+  readonly constructors = new Locations();
+  /** True if the code may get from an instance to its class, or lend a method to any object. */
+  isReflective = false;
 
   constructor() {
     this.reads.add(GLOBAL, BUILT_INS);
@@ -55,6 +63,7 @@ export class Footprint {
     const key = isArray ? ANY : path[0];
     if (!isIdle(demand)) this.reads.add(node, key);
     if (path.length === 0 && mode === 'whole') this.escapes.add(node);
+    if (path.length === 0 && mode === 'new') this.constructors.add(node);
     if (path.length > (mode === 'call' ? 0 : 1) && (mode === 'call' || mode === 'write'))
       this.trustsMembers = true;
     if (path.length !== 1 || !(isArray ? isMutation(demand) : mode === 'write')) return;
@@ -68,6 +77,7 @@ export class Footprint {
       this.reads.add(node, key);
     if (key !== undefined && isMutation(demand)) this.writes.add(node, key);
     if (key === undefined && demand.mode === 'whole') this.escapes.add(node);
+    if (key === undefined && demand.mode === 'new') this.constructors.add(node);
     if (key === 'prototype' && demand.mode === 'whole') this.escapes.add(node, key);
   }
 
@@ -83,12 +93,10 @@ export class Footprint {
       this.writes.add(GLOBAL, key);
     if (WRITERS.test(path.join('.')) || (isCustom && path.length > 1 && isMutation(demand)))
       this.changes = 'all';
+    if (path[1] === 'prototype' && isMutator(path[2] ?? '')) this.changes = 'all';
     if (mode === 'whole' && (isCustom || path.at(-1) === 'prototype'))
       this.escapes.add(GLOBAL, key);
-    if (
-      (mode === 'call' || mode === 'new') &&
-      !/^(?:Object|Math|String|Number|console|parse|\w+URI)/.test(first)
-    )
+    if ((mode === 'call' || mode === 'new') && !WITHOUT_CALLBACKS.test(path.join('.')))
       this.hasUnknownCalls = true;
   }
 
@@ -110,6 +118,10 @@ export class Footprint {
     changed.addAll(this.writes);
     if (this.changes === 'all') changed.addAll(this.escapes);
     if (this.changes === 'instances') changed.addAll(this.escapes, isInstance);
+    if (this.changes !== 'none' && this.isReflective) {
+      changed.addAll(this.escapes);
+      changed.addAll(this.constructors);
+    }
     for (const one of this.calledPackages) if (!one.isPure) changed.add(one);
     return changed;
   }

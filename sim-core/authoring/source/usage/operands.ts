@@ -60,9 +60,12 @@ function listCallOperands(
   file: SourceFile,
 ): Operand[] {
   const operands = args.map(needWhole);
-  const [first] = args;
+  const [first, second] = args;
   if (first === undefined) return [call(callee)];
   if (WRITERS.test(file.getGlobalName(callee))) return [...operands, [first, WRITE_ANY]];
+  // As in `items.forEach(set.add, set)`.
+  if (second && isMutator(getKey(first) ?? ''))
+    return [call(callee), ...operands, [second, WRITE_ANY]];
   // As in `Array.prototype.push.apply(list, items)`.
   const method = callee.type === 'MemberExpression' ? getKey(callee.object) : null;
   const isBorrowed = /^(?:call|apply|bind)$/.test(getKey(callee) ?? '') && isMutator(method ?? '');

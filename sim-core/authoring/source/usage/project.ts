@@ -18,6 +18,7 @@ export class Project {
   readonly #places = new Map<AnyNode, Place>();
   readonly #assignedKeys: ReadonlySet<string | null>;
   readonly #accessorKeys: ReadonlySet<string | null>;
+  readonly #methodKeys: ReadonlySet<string | null>;
 
   constructor(inputs: readonly InputFile[]) {
     for (const { name, text } of inputs)
@@ -31,6 +32,7 @@ export class Project {
     const files = [...this.files.values()];
     this.#assignedKeys = new Set(files.flatMap(({ assignedKeys }) => [...assignedKeys]));
     this.#accessorKeys = new Set(files.flatMap(({ accessorKeys }) => [...accessorKeys]));
+    this.#methodKeys = new Set(files.flatMap(({ methodKeys }) => [...methodKeys]));
   }
 
   readonly getPlace = (node: AnyNode): Place => {
@@ -44,7 +46,12 @@ export class Project {
     return this.#assignedKeys.has(key);
   }
 
+  /** True if a call of this method may run the project's code instead of the language's. */
+  hasMethod(key: string): boolean {
+    return this.#methodKeys.has(key) || this.isAssigned(key);
+  }
+
   hasAccessor(key: string): boolean {
-    return this.#accessorKeys.has(key);
+    return this.#accessorKeys.has(key) || this.#accessorKeys.has(null);
   }
 }

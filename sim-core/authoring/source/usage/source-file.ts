@@ -54,7 +54,10 @@ export class SourceFile {
   /** The keys of the members that the file assigns to. */
   readonly assignedKeys = new Set<string | null>();
 
+  /** Null stands for getters and setters whose keys are not known. */
   readonly accessorKeys = new Set<string | null>();
+  /** The keys of the members whose value is written as a function. */
+  readonly methodKeys = new Set<string | null>();
 
   /** @param places gets the nodes of this file */
   constructor(parsed: Parsed, isMain: boolean, places: Map<AnyNode, Place>) {
@@ -102,6 +105,9 @@ export class SourceFile {
       if (specifier !== null) this.requires.set(node, specifier);
     }
     if (isAccessor(node)) this.accessorKeys.add(getKey(node));
+    const isTrap = 'callee' in node && ADDS_ACCESSORS.test(this.getGlobalName(node.callee));
+    if (isTrap && !this.commonJs.has(place.parent)) this.accessorKeys.add(null);
+    if ('params' in node && 'key' in place.parent) this.methodKeys.add(getKey(place.parent));
     const written = this.commonJs.has(place.parent) ? null : findWritten(node);
     for (const target of written ? listTargets(written) : []) this.assignedKeys.add(getKey(target));
     for (const child of listChildren(node)) {
@@ -170,6 +176,8 @@ export function toName(node: Identifier | Literal): string {
 export function isPlainStatement(node: AnyNode): boolean {
   return node.type.endsWith('Statement');
 }
+
+const ADDS_ACCESSORS = /^(?:Proxy|(?:Object|Reflect)\.definePropert)/;
 
 /** A member or a pattern can call a getter, and a spread can advance an iterator. */
 const RUNS_CODE =

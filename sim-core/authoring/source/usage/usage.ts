@@ -7,18 +7,20 @@ import type { AnyNode, Function as FunctionNode, Identifier } from 'acorn';
 import { assert } from '../../../base/assert.ts';
 import { MAIN } from '../../../spec/protocol-source.ts';
 import { ANY, descend, EXISTS, FROZEN, isIdle, isMutation, prefix, WHOLE } from './demand.ts';
-import { withReceiver, type Demand } from './demand.ts';
+import { isMutator, withReceiver, type Demand } from './demand.ts';
 import { needExports, needImport } from './exports.ts';
 import { Footprint } from './footprint.ts';
 import { listOperands, listPassedOn } from './operands.ts';
 import type { Project } from './project.ts';
 import { toName, type SourceFile } from './source-file.ts';
 import {
+  findFunction,
   findRefusedBody,
   findThisOwner,
   isAccessor,
   isFresh,
   isPrimitive,
+  isStoredIterator,
   listMembers,
   selectMembers,
 } from './values.ts';
@@ -122,13 +124,25 @@ export class Usage {
   protected evaluate(node: AnyNode, _demand: Demand): void {
     if (this.#evaluated.has(node)) return;
     this.#evaluated.add(node);
-    const { file } = this.project.getPlace(node);
+    const { file, parent } = this.project.getPlace(node);
     if (node.type === 'ThrowStatement') this.footprint.throws.push(node);
+    // A property of a pattern reads its key from a value that may not be known.
+    if (node.type === 'Property' && parent.type === 'ObjectPattern')
+      this.readKey(getKey(node) ?? ANY);
+    if (node.type === 'ReturnStatement' && node.argument && this.#isInConstructor(node))
+      this.footprint.changes = 'all';
     if (/^(?:ArrayPattern|SpreadElement|ForOfStatement|YieldExpression)$/.test(node.type))
       this.footprint.hasUnknownCalls = true;
     const operands = listOperands(node, file);
     const skipped = findRefusedBody(node);
     for (const [operand, demand] of operands) if (operand !== skipped) this.need(operand, demand);
+  }
+
+  /** A constructor that returns a value may give `new` an older object. */
+  #isInConstructor(node: AnyNode): boolean {
+    const { getPlace } = this.project;
+    const { parent } = getPlace(findFunction(node, getPlace));
+    return parent.type === 'MethodDefinition' && parent.kind === 'constructor';
   }
 
   protected needMethod(method: AnyNode, _key: string): void {
@@ -174,7 +188,8 @@ export class Usage {
     } else if (node.type === 'Program') needExports(this, file, demand);
     else if (node.type === 'Identifier') this.#needIdentifier(node, demand, file);
     else if (node.type === 'ThisExpression') this.#needThis(node, demand);
-    else if (node.type === 'Super') this.#needThis(node, WHOLE);
+    else if (node.type === 'Super') this.#needSuper(node, demand);
+    else if (node.type === 'MetaProperty') this.#needNewTarget(demand);
     else if ('params' in node) this.#needFunction(node, demand);
     else if (/^Class[DE]/.test(node.type)) this.#needLiteral(node, demand);
     else if (/Expression$|Literal$/.test(node.type)) this.#needExpression(node, demand);
@@ -182,12 +197,16 @@ export class Usage {
   }
 
   #needExpression(node: AnyNode, demand: Demand): void {
-    const { file, isOuter } = this.project.getPlace(node);
+    const place = this.project.getPlace(node);
+    const { file, isOuter } = place;
     if (isOuter && /^(?:Object|Array)/.test(node.type)) return this.#needLiteral(node, demand);
     const isConstant = isPrimitive(node, file);
     this.evaluate(node, isConstant ? EXISTS : demand);
     if (isOuter) this.footprint.addData(node, isConstant ? EXISTS : demand);
-    if (isConstant || (isFresh(node) && demand.path.length === 1)) this.#callUnknown(demand);
+    if (isOuter && !isIdle(demand) && isStoredIterator(node, place))
+      this.footprint.writes.add(node);
+    if (isConstant || (isFresh(node, this.project) && demand.path.length === 1))
+      this.#callUnknown(demand);
     else this.needUnknown(demand);
   }
 
@@ -195,7 +214,8 @@ export class Usage {
     const reference = file.variables.references.get(node);
     if (reference === undefined) return;
     if (reference.variable === null) return this.#needGlobal(node.name, demand, file);
-    if (reference.isCaptured && isMutation(demand)) this.footprint.changeInstances();
+    const isBound = demand.path.at(-1) === 'bind' && isMutator(demand.path.at(-2) ?? '');
+    if (isBound || (reference.isCaptured && isMutation(demand))) this.footprint.changeInstances();
     const isAssignment = demand.mode === 'write' && demand.path.length === 0;
     if (isAssignment && !reference.variable.owner) this.footprint.writes.add(reference.variable);
     this.needVariable(reference.variable, isAssignment ? EXISTS : demand);
@@ -216,6 +236,7 @@ export class Usage {
     } else if (name === 'arguments') this.needUnknown(demand);
     else {
       this.footprint.addGlobal(name, demand);
+      if (name === 'Reflect') this.readKey(ANY);
       if (demand.receiver) this.#callUnknown(demand);
     }
   }
@@ -274,9 +295,23 @@ export class Usage {
     return self;
   }
 
+  /** The inherited member is not known. The class itself asks for the inherited constructor. */
+  #needSuper(node: AnyNode, demand: Demand): void {
+    this.#needThis(node, WHOLE);
+    if (demand.path.length > 0) this.needUnknown(demand);
+  }
+
+  #needNewTarget(demand: Demand): void {
+    this.readKey('constructor');
+    this.needUnknown(demand);
+  }
+
   #needThis(node: AnyNode, demand: Demand): void {
     const { getPlace } = this.project;
     const owner = findThisOwner(node, getPlace);
+    // An arrow function can change its object long after the constructor has returned.
+    if (isMutation(demand) && findFunction(node, getPlace).type === 'ArrowFunctionExpression')
+      this.footprint.changeInstances();
     if (owner.type === 'Program') return this.need(owner, demand);
     if (owner.type === 'StaticBlock' || ('static' in owner && owner.static))
       return this.need(getPlace(getPlace(owner).parent).parent, demand);
@@ -331,6 +366,8 @@ export class Usage {
     if (!('key' in member)) return this.need(member, WHOLE);
     if (getKey(member) === null) this.need(member.key, WHOLE);
     if (member.type !== 'MethodDefinition') {
+      // A copy of the object calls its getters.
+      if (isAccessor(member)) this.footprint.hasUnknownCalls = true;
       if (member.value) this.need(member.value, WHOLE);
     } else if (member.kind === 'constructor') this.need(member.value, { path: [], mode: 'new' });
     else this.needMethod(member.value, getKey(member) ?? ANY);

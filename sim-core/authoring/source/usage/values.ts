@@ -1,5 +1,6 @@
 /** What the syntax of an expression alone says about its value. */
 import type { AnyNode } from 'acorn';
+import type { Project } from './project.ts';
 import type { Place, SourceFile } from './source-file.ts';
 import { getKey } from './variables.ts';
 
@@ -15,10 +16,29 @@ export function isPrimitive(node: AnyNode, file: SourceFile): boolean {
 
 const COPYING_METHODS = /^(?:map|filter|slice|split|concat|flat\w*|keys|values|entries|from)$/;
 
+/** A write to an instance of these classes can change another object. */
+const VIEWS = /^(?:Proxy|DataView|\w+Array)$/;
+
 /** True for a new object. Its members may be older. */
-export function isFresh(node: AnyNode): boolean {
-  if (node.type === 'CallExpression') return COPYING_METHODS.test(getKey(node.callee) ?? '');
-  return /^(?:Literal|(?:Object|Array|New)Expression)$/.test(node.type);
+export function isFresh(node: AnyNode, project: Project): boolean {
+  if (node.type === 'NewExpression')
+    return !VIEWS.test(project.getPlace(node).file.getGlobalName(node.callee));
+  if (node.type !== 'CallExpression')
+    return /^(?:Literal|(?:Object|Array)Expression)$/.test(node.type);
+  const method = getKey(node.callee) ?? '';
+  return COPYING_METHODS.test(method) && !project.hasMethod(method);
+}
+
+/** True for a built-in iterator in a variable. Code that reads it also advances it. */
+export function isStoredIterator(node: AnyNode, { parent }: Place): boolean {
+  if (node.type !== 'CallExpression' || parent.type !== 'VariableDeclarator') return false;
+  return node.arguments.length === 0 && /^(?:keys|values|entries)$/.test(getKey(node.callee) ?? '');
+}
+
+/** Returns the innermost function around the node, or the file. */
+export function findFunction(node: AnyNode, getPlace: (node: AnyNode) => Place): AnyNode {
+  const { parent } = getPlace(node);
+  return 'params' in parent || parent.type === 'Program' ? parent : findFunction(parent, getPlace);
 }
 
 /** Returns the function, field or static block that gives `this` its value, or the file. */
