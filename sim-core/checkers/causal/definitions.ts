@@ -95,7 +95,7 @@ export function decideCausalMemory(
 }
 
 /** Each client's order takes a few passes over all vector clocks, whose cells are cheap. */
-const CELLS_PER_STEP = 10;
+const CELLS_PER_STEP = 20;
 
 type Start = Choices & { readonly sources: Sources };
 

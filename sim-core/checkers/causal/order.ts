@@ -119,15 +119,21 @@ export class CausalOrder {
   /** An operation's clock holds the last operation of each chain in its past, or -1. */
   computeClocks(order: readonly number[], before: Predecessors): Int32Array {
     const { width } = this;
-    const clocks = new Int32Array(this.cells).fill(-1);
+    const clocks = new Int32Array(this.cells);
     for (const index of order) {
+      const row = index * width;
+      let isEmpty = true;
       for (const earlier of before[index] ?? []) {
-        for (let chain = 0; chain < width; chain++) {
-          const cell = index * width + chain;
-          clocks[cell] = Math.max(getInt(clocks, cell), getInt(clocks, earlier * width + chain));
+        const from = earlier * width;
+        if (isEmpty) clocks.copyWithin(row, from, from + width);
+        else if (!this.isInPast(clocks, earlier, index)) {
+          for (let chain = 0; chain < width; chain++)
+            clocks[row + chain] = Math.max(clocks[row + chain]!, clocks[from + chain]!);
         }
+        isEmpty = false;
       }
-      clocks[index * width + getInt(this.chainOf, index)] = index;
+      if (isEmpty) clocks.fill(-1, row, row + width);
+      clocks[row + getInt(this.chainOf, index)] = index;
     }
     return clocks;
   }
