@@ -16,6 +16,7 @@ import type { Converted, ConvertOptions, FileContent, NamedFile } from './files.
 import type { Followed, FollowOptions } from './follow.ts';
 import {
   judgeHistory,
+  type AnyJudgement,
   type AnyJudgeOptions,
   type Consistency,
   type History,
@@ -191,8 +192,8 @@ export function judge(
 export function judge(
   history: FileContent | readonly NamedFile[],
   options: AnyJudgeOptions,
-): Judgement | MaelstromJudgement;
-export function judge(history: HistoryInput, options: AnyJudgeOptions = {}): Judgement {
+): AnyJudgement;
+export function judge(history: HistoryInput, options: AnyJudgeOptions = {}): AnyJudgement {
   return judgeHistory(history, options);
 }
 

@@ -87,18 +87,9 @@ export interface AnyJudgeOptions extends Omit<JudgeOptions, 'consistency'> {
   readonly consistency?: string | undefined;
 }
 
-/** A session model is violated under its own name. */
-type SessionViolation<Checked> = keyof Properties extends Checked
-  ? `not strong-session-${string}`
-  : never;
-
 export interface Judgement<Checked extends keyof Properties = keyof Properties> {
   /** `unknown` if the verdict lacks evidence, or the search gave up. `sentence` says why. */
-  readonly verdict:
-    | Properties[Checked]
-    | `not ${Properties[Checked]}`
-    | 'unknown'
-    | SessionViolation<Checked>;
+  readonly verdict: Properties[Checked] | `not ${Properties[Checked]}` | 'unknown';
   /** Number of operations checked. */
   readonly operations: number;
   /** Describes a valid order, or the operation that no order explains. */
@@ -181,12 +172,15 @@ export interface MaelstromJudgement extends Judgement {
   readonly notices: readonly string[];
 }
 
+/** The verdict may name any of Elle's models, such as `read-atomic`. */
+export type AnyJudgement = Omit<Judgement, 'verdict'> & {
+  readonly verdict: string;
+  readonly checker?: Checker;
+};
+
 export type HistoryInput = History | FileContent | readonly NamedFile[];
 
-export function judgeHistory(
-  history: HistoryInput,
-  given: AnyJudgeOptions,
-): Judgement | MaelstromJudgement {
+export function judgeHistory(history: HistoryInput, given: AnyJudgeOptions): AnyJudgement {
   const options = toOverrides(given);
   const judged = judgeInput(unwrap(readHistory(history, options)), options);
   const { outcome: _, mayNeed: _mayNeed, notices, ...judgement } = judged;

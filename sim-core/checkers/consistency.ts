@@ -21,7 +21,7 @@ type Property =
   | 'causally consistent'
   | 'weakly causally consistent';
 
-export type ConsistencyVerdict = Property | `not ${Property}` | 'unknown';
+type ConsistencyVerdict = Property | `not ${Property}` | 'unknown';
 
 export interface ConsistencyChecker {
   readonly property: Property;

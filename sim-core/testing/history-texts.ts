@@ -10,7 +10,7 @@ import type { ImportOptions, InputFile } from '../formats/imports/source.ts';
 type Edn = string | number;
 
 /** One history, or the files of a run by name. */
-type Files = string | Readonly<Record<string, string>>;
+export type Files = string | Readonly<Record<string, string>>;
 
 export function entry(process: number, type: string, f: string, value: Edn): string {
   return `{:process ${process}, :type :${type}, :f :${f}, :value ${value}}\n`;
@@ -71,7 +71,7 @@ function toFiles(files: Files): InputFile[] {
   return Object.entries(texts).map(([name, text]) => toInputFile(`run/${name}`, strToU8(text)));
 }
 
-function unwrap<Value>(result: Result<Value>): Value {
+export function unwrap<Value>(result: Result<Value>): Value {
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }

@@ -41,8 +41,7 @@ export function createModelWorkload(models: readonly string[], options: ModelOpt
     for (const model of approximated) {
       const found = createUpperBound(model, options).check(...input);
       const exact = !options.lacksProcesses && SESSION_LEVELS.get(model);
-      if (exact && found.outcome !== 'holds')
-        return { ...found, violates: `strong-session-${exact}` };
+      if (exact && found.outcome !== 'holds') return { ...found, model: `strong-session-${exact}` };
       if (!isProof(found)) unproved.push(model);
     }
     const proved = approximated.filter((model) => !unproved.includes(model));
@@ -50,11 +49,13 @@ export function createModelWorkload(models: readonly string[], options: ModelOpt
     const warnings = unproved.map((model) => warnOfWeakerLevel(model, level));
     return {
       ...result,
+      ...(proved.length > 0 && unproved.length === 0 && { model: [...new Set(models)].join() }),
       sentence: result.sentence + more,
       warnings: [...warnings, ...result.warnings],
     };
   };
-  return { ...workload, check };
+  const asked = listApproximated(models).length > 0 ? formatList(models) : level;
+  return { ...workload, noun: `transactions (${asked})`, check };
 }
 
 /** Returns the weakest check that implies the model. */

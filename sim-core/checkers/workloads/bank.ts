@@ -202,7 +202,7 @@ const NO_TRANSFER_SEEN: Warning = {
   undermines: 'holds',
 };
 
-/** True if no read follows a transfer, or if the balances stay equal although one succeeded. */
+/** True if no read follows a transfer, or if equal balances show that none had an effect. */
 function ignoresTransfers(
   reads: readonly Read[],
   transfers: readonly Transfer[],
@@ -222,7 +222,9 @@ function ignoresTransfers(
     amount > 0 &&
     start < operation.begun &&
     operation.ended < last.begun;
-  return reads.every(({ balances }) => isSame(balances)) && transfers.some(isBetween);
+  const hasChanged = opening.length > 0 && !isSame(opening);
+  const isIdle = !hasChanged && !transfers.some(({ operation }) => isOk(operation));
+  return reads.every(({ balances }) => isSame(balances)) && (isIdle || transfers.some(isBetween));
 }
 
 /** Returns the most common total of the first reads that have balances. Ties go to the earliest. */

@@ -110,7 +110,7 @@ function checkConvergence(history: CounterHistory): WorkloadResult {
       `Every read is a possible sum (${countLarge(reads.length, 'read')}, ` +
       `${countLarge(history.adds.length, 'add')}).${total}`,
     extent: wrong > 0 ? `${wrong} of ${finals} ${wrong === 1 ? 'is' : 'are'} wrong.` : '',
-    premises: reads.length,
+    premises: countPremises(history),
     witness: finalReads.slice(-5),
     warnings,
     figures: {
@@ -122,6 +122,14 @@ function checkConvergence(history: CounterHistory): WorkloadResult {
       highestTotal: highest,
     },
   });
+}
+
+/** A node that always returns the initial value is right until a read follows a successful add. */
+function countPremises({ initial, acknowledged, reads }: CounterHistory): number {
+  const first = acknowledged.find((add) => getDelta(add) !== 0)?.ended ?? Infinity;
+  const results = reads.filter(isOk);
+  const isTested = results.some((read) => read.begun > first || getResult(read) !== initial);
+  return isTested ? results.length : 0;
 }
 
 function warnOfPass(
@@ -271,7 +279,7 @@ function checkBounds(history: CounterHistory): WorkloadResult {
   return conclude(violations.list(), {
     sentence: `Every read lies between the acknowledged and the attempted adds (${all}).`,
     extent: `${formatNumber(outliers.length)} of ${all} ${verb} out of bounds.`,
-    premises: reads.length,
+    premises: countPremises(history),
     witness: reads.slice(-1),
     warnings: history.warnings,
     figures: { reads: reads.length, outOfBounds: outliers.length },

@@ -74,8 +74,8 @@ export interface WorkloadResult {
   readonly premises: number;
   /** If nothing is violated: a few operations that show it, such as the final reads. */
   readonly witness: readonly WorkloadOperation[];
-  /** For transactions: the violated model, if it is stronger than the level. */
-  readonly violates?: `strong-session-${string}`;
+  /** For transactions: the models that the outcome is about, if they exceed the level. */
+  readonly model?: string;
   /** Whatever was skipped or guessed. If one undermines the outcome, the verdict is unknown. */
   readonly warnings: readonly Warning[];
   /** Counts and latencies for programs, such as `{ lost: 2 }`. */

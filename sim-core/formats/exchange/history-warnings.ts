@@ -8,6 +8,7 @@ import { getItem } from '../../base/checked.ts';
 import { count } from '../../base/format.ts';
 import { quoted } from '../../base/quoted.ts';
 import type { HistoryOperation } from '../../checkers/history.ts';
+import { getInitialState } from '../../checkers/linearizability.ts';
 import type { AnyModel } from '../../checkers/models/all.ts';
 import type { HistoryFile } from './history-file.ts';
 
@@ -23,7 +24,24 @@ export function explainUnexercised(file: HistoryFile): string | null {
   return `Nothing was checked: ${cause}. Log reads and their results.`;
 }
 
-type Failure = Pick<HistoryOperation, 'name' | 'outcome' | 'error'>;
+/**
+ * True if many updates left no trace, so that a store which keeps nothing would give every result.
+ * With fewer, the history may be an example of a stale read or of a failed write.
+ */
+export function isNeverUpdated({ model, operations, initial }: HistoryFile): boolean {
+  const showsUpdate = (one: HistoryOperation): boolean =>
+    hasCheckedResult(model, one) &&
+    model.apply(getInitialState(model, one.key, { initial }), one) === null;
+  if (operations.some(showsUpdate)) return false;
+  return operations.filter(({ name }) => !model.operations[name]?.reads).length >= MANY_UPDATES;
+}
+
+const MANY_UPDATES = 5;
+
+interface Failure extends Pick<HistoryOperation, 'name' | 'outcome' | 'error'> {
+  /** The error with its details, if `error` is only its name. */
+  readonly wholeError?: string;
+}
 
 function listRefusals(model: AnyModel, { name }: Failure): readonly string[] {
   return model.operations[name]?.refusals ?? [];
@@ -62,12 +80,34 @@ export function hasUnknownError(model: AnyModel, operation: Failure): boolean {
 
 /** True for a failed read whose error seems to say that the object is empty. */
 export function isMiss(model: AnyModel, operation: Failure): boolean {
-  const { outcome, name, error } = operation;
+  const { outcome, name } = operation;
   if (outcome !== 'fail' || (name !== 'read' && name !== 'get')) return false;
-  return listRefusals(model, operation).length === 0 && MISSING.test(simplify(error));
+  return listRefusals(model, operation).length === 0 && reportsAbsence(operation);
 }
 
-const MISSING = /notfound|nosuchkey|nokey|notexist|missing|absent|empty|enoent|^404$/;
+function reportsAbsence({ error, wholeError = error }: Failure): boolean {
+  return MISSING.test(simplify(wholeError).replace(OTHER_ABSENCE, ''));
+}
+
+const MISSING = matchAny([
+  'notfound|nosuch(key|element)|nokey|notexist|missing|absent|empty|exhausted$|enoent',
+  '^(http|status|code|error)*404',
+]);
+
+/** Phrases in which something other than the object is missing. */
+const OTHER_ABSENCE = matchAny([
+  '(leader|primary|node|server|host|region|shard|session)(notfound|missing)',
+  'missing(leader|quorum)|empty(reply|response)|(pool|retries|resources?)exhausted',
+]);
+
+/** Returns the model's error that a Jepsen test's own name for it stands for. */
+export function findStateError(model: AnyModel, operation: Failure): string | null {
+  if (operation.outcome !== 'fail') return null;
+  const fits = (refusal: string): boolean =>
+    (refusal === 'mismatch' && /precondition/i.test(operation.error)) ||
+    ((refusal === 'mismatch' || refusal === 'empty') && reportsAbsence(operation));
+  return findSimilarError(model, operation) ?? listRefusals(model, operation).find(fits) ?? null;
+}
 
 /** Returns the model's error that is similar, or else its only one for the operation. */
 export function findMeantError(model: AnyModel, operation: Failure): string | null {
@@ -89,7 +129,7 @@ export function describeUnknownError(model: AnyModel, all: readonly HistoryOpera
 }
 
 /** Ignores case and punctuation, and finds a name inside a longer one such as `ERR_MISMATCH`. */
-export function findSimilarError(model: AnyModel, operation: Failure): string | null {
+function findSimilarError(model: AnyModel, operation: Failure): string | null {
   const refusals = listRefusals(model, operation);
   if (operation.error === '' || refusals.length === 0) return null;
   const written = simplify(operation.error);

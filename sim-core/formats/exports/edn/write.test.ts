@@ -111,6 +111,7 @@ test('random concurrent histories read back to as many failing keys', () => {
       });
       const original = convert(
         JSON.stringify([{ model: 'cas-register', initial: { x } }, ...events]),
+        { assume: ['stored-writes'] },
       );
       const { text, notes } = writeEdn(original.recording, original.choices).value;
       const model = /--model ([\w-]+)/.exec(notes.join())?.[1];

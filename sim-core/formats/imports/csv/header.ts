@@ -20,6 +20,7 @@ const ALIASES = new Map(
     operation: 'f',
     op: 'f',
     timestamp: 'time',
+    ts: 'time',
     final: 'final?',
   }),
 );

@@ -1,4 +1,5 @@
 /** Conversion of EDN's scalars, maps and sets to JSON. */
+import { toHalfWidth } from '../../../base/characters.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
 
@@ -11,7 +12,7 @@ export function convertAtom(token: string): Json {
   if (token[0] === '\\') return convertCharacter(token.slice(1));
   if (token === 'nil') return null;
   if (token === 'true' || token === 'false') return token === 'true';
-  const [, digits, fraction, suffix] = NUMBER.exec(token) ?? [];
+  const [, digits, fraction, suffix] = NUMBER.exec(token) ?? NUMBER.exec(toHalfWidth(token)) ?? [];
   if (digits === undefined) return token;
   const written = digits + fraction;
   const number = Number(written);

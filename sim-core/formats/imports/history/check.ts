@@ -2,9 +2,10 @@
 import { countLarge } from '../../../base/format.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
+import { isCausal } from '../../../checkers/consistency.ts';
 import type { AnyModel } from '../../../checkers/models/all.ts';
 import { findModel, readInitial } from '../../exchange/history-file.ts';
-import { findSimilarError, isMiss } from '../../exchange/history-warnings.ts';
+import { findStateError, isMiss } from '../../exchange/history-warnings.ts';
 import type { Checkable, Guess } from '../checkable.ts';
 import { NO_MODEL, type ImportOptions, type ModelChoice } from '../source.ts';
 import { ERRORS, guessBetween, guessInitialEmpty, guessInitialZero } from './guesses.ts';
@@ -101,7 +102,7 @@ function chooseCheck(
   const { model: name } = options;
   if (name === NO_MODEL) return ok(null);
   if (name === undefined || WORKLOAD_NAMES.includes(name)) {
-    const workload = prepareWorkload(history, options);
+    const workload = prepareWorkload(history, options, reread);
     if (!workload.ok || workload.value) return workload;
   }
   const model = name === undefined ? ok(chooseModel(history)) : findModel(name, WORKLOAD_NAMES);
@@ -174,11 +175,14 @@ function guessErrors(
 ): Guess[] {
   const failed = operations.find((one) => {
     if (one.outcome !== 'fail' || isReadOfMissingKey(one)) return false;
-    return isMiss(model, one) || findSimilarError(model, one) !== null;
+    // Causal consistency is defined only for reads and writes.
+    return (
+      isMiss(model, one) || (!isCausal(options.consistency) && findStateError(model, one) !== null)
+    );
   });
   if (!failed) return [];
-  const { ended, name, error } = failed;
-  const detail = `On line ${lineOf(ended)}, ${name} failed with ${quoted(error)}.`;
+  const { ended, name, wholeError } = failed;
+  const detail = `On line ${lineOf(ended)}, ${name} failed with ${quoted(wholeError)}.`;
   return guessBetween({ ...ERRORS, detail }, options, reread);
 }
 

@@ -183,14 +183,15 @@ function judgeForDiagram(
 /** Returns one verdict for each finding, or else one for the whole history. */
 export function toWorkloadVerdicts(
   { workload, level }: Pick<WorkloadFile, 'workload' | 'level'>,
-  { outcome, findings, sentence, extent, premises, witness }: WorkloadJudgement,
+  { outcome, findings, sentence, extent, premises, witness, model }: WorkloadJudgement,
 ): RecordedVerdict[] {
   const { name, noun, property: promise, source } = workload;
   const claim = level ?? name;
   const common = { kind: 'always', outcome, promise, source, premises } as const;
   if (findings.length === 0) {
     const state = outcome === 'unknown' ? 'undecided' : premises > 0 ? 'valid' : 'nothing to check';
-    const title = `${capitalise(level?.replace('-', ' ') ?? noun.replace(/^an? /, ''))}: ${state}`;
+    const subject = (model ?? level)?.replaceAll('-', ' ') ?? noun.replace(/^an? /, '');
+    const title = `${capitalise(subject)}: ${state}`;
     return [{ ...common, claim, title, sentence, witness: listEvents(witness) }];
   }
   return findings.map(({ title, cycle, culprit, ...finding }, index) => ({

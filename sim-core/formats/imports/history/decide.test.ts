@@ -51,6 +51,32 @@ it.each([
     'holds',
   ],
   ['Jepsen’s error that fits', TAKEN + fail('dequeue', 'nil', ':empty'), 'holds'],
+  ['a refused cas that fits', GOOD + fail('cas', '[3 2]', ':precondition-failed'), 'holds'],
+  ['a cas that conflicts', GOOD + fail('cas', '[1 2]', ':conflict'), 'holds'],
+  ['a missing leader', GOOD + fail('read', 'nil', ':leader-not-found'), 'holds'],
+  ['an empty reply', GOOD + fail('read', 'nil', '"Empty reply from server"'), 'holds'],
+  ['a refused cas', GOOD + fail('cas', '[1 2]', ':mismatch'), 'holds', { consistency: 'causal' }],
+  [
+    'a refused cas in our format',
+    own(
+      'cas-register',
+      ['cas', { from: 1, to: 2 }, failed('E_MISMATCH')],
+      ['read', {}, { value: null }],
+    ),
+    'holds',
+    { consistency: 'causal' },
+  ],
+  ['a failed write that nobody sees', fail('write', 1, ':busy') + read('nil'), 'holds'],
+  ['one write among failed ones', fail('write', 2, ':busy').repeat(5) + GOOD, 'holds'],
+  ['a counter that starts as stated', read(10) + add(1) + read(11), 'violated', { initial: null }],
+  ['a value that appears after an add', add(1) + read('[1 7]'), 'violated'],
+  ['full-width digits', toLines(write(12) + read('１２')), 'holds'],
+  ['a comment', `# ok so far\n${LINES}`, 'holds'],
+  [
+    'a log with other messages',
+    `[main] info ready\n${LINES.replace(/^(?=.)/gm, 'INFO jepsen.util - ')}`,
+    'holds',
+  ],
   ['a last line without a break', LINES.trim(), 'holds'],
   ['a final read that lacks a value', add(1) + final('[]') + final('[1]', 2), 'violated'],
   ['complete final reads', add(1) + read('[]') + final('[1]') + final('[1]', 2), 'holds'],
@@ -96,6 +122,14 @@ it.each([
   expect(judge(text)).toMatchObject({ outcome, warnings: [warning] });
   const { verdicts, notices } = convert(text).recording;
   expect([verdicts[0].outcome, notices]).toEqual([outcome, [warning]]);
+});
+
+it.each(['read-atomic', 'strong-session-serializable'])('a pass of %s has that name', (model) => {
+  const options = { consistency: model };
+  const summary = expect.stringContaining(`transactions (${model})`);
+  expect(judge(LAGGING, options)).toMatchObject({ verdict: model, summary });
+  const [{ title }] = convert(LAGGING, options).recording.verdicts;
+  expect(title.toLowerCase()).toBe(`${model.replaceAll('-', ' ')}: valid`);
 });
 
 it('weighs guesses that change the verdict only together', () => {

@@ -10,7 +10,8 @@ import { adviseAssuming, type Assumption } from '../../../checkers/assumptions.t
 import type { Judgement } from '../../../checkers/claim.ts';
 import { isMarkedFinal, isUndermined } from '../../../checkers/workloads/results.ts';
 import type { Finding, Warning } from '../../../checkers/workloads/workload.ts';
-import { explainUnexercised } from '../../exchange/history-warnings.ts';
+import type { HistoryFile } from '../../exchange/history-file.ts';
+import { explainUnexercised, isNeverUpdated } from '../../exchange/history-warnings.ts';
 import type { Checkable, Gap, Guess } from '../checkable.ts';
 import type { ImportOptions } from '../source.ts';
 import { judgeObjects } from './judge.ts';
@@ -91,8 +92,8 @@ function describeDoubt(
 /** Lists all doubts except the gaps, which are the same in every reading. */
 function listDoubts(file: Checkable, checked: Checked, settings: JudgeSettings): Doubt[] {
   const { outcome } = checked;
-  const unexercised = 'model' in file && outcome === 'holds' ? explainUnexercised(file) : null;
-  const own = unexercised === null ? (checked.doubts ?? []) : [{ sentence: unexercised }];
+  const isPassed = 'model' in file && outcome === 'holds';
+  const own = isPassed ? listUntested(file, settings) : (checked.doubts ?? []);
   const weigh = (guess: Guess): Doubt[] => {
     const other = guess.reread();
     const found = other && check(other, settings);
@@ -106,6 +107,18 @@ function listDoubts(file: Checkable, checked: Checked, settings: JudgeSettings):
   const { guesses = [] } = file.doubts ?? {};
   return [...guesses.filter((guess) => isUndermined(outcome, guess)).flatMap(weigh), ...own];
 }
+
+function listUntested(file: HistoryFile, { assume }: JudgeSettings): Doubt[] {
+  const unexercised = explainUnexercised(file);
+  if (unexercised !== null) return [{ sentence: unexercised }];
+  if (assume?.includes('stored-writes')) return [];
+  return isNeverUpdated(file) ? [NEVER_UPDATED] : [];
+}
+
+const NEVER_UPDATED: Doubt = {
+  sentence: 'Nothing was tested: no result shows an update. Check that updates are stored.',
+  settledBy: ['stored-writes'],
+};
 
 /** A violation stands if the entries before the gap prove it, whatever follows them. */
 function mayChange(gap: Gap, file: Checkable, checked: Checked, settings: JudgeSettings): boolean {

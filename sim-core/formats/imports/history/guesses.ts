@@ -1,11 +1,12 @@
 /** The guesses that reading a history takes. Each has a second reading, for `decide.ts`. */
 import type { Json } from '../../../base/json.ts';
-import { ASSUMPTIONS, type Assumption } from '../../../checkers/assumptions.ts';
+import { adviseAssuming, ASSUMPTIONS, type Assumption } from '../../../checkers/assumptions.ts';
 import { formatTyped } from '../../../checkers/models/format-value.ts';
 import type { Checkable, Guess } from '../checkable.ts';
 import type { ImportOptions } from '../source.ts';
 import type { History, Operation } from './history.ts';
-import { findEarlyEntry, isFailedTimeout, KEY_READINGS, ORDERINGS } from './reading.ts';
+import { applyAssumptions, findEarlyEntry, isFailedTimeout } from './reading.ts';
+import { KEY_READINGS, ORDERINGS } from './reading.ts';
 import type { WrittenValues } from './written-values.ts';
 
 /** Returns the same history with these further options, or null if it then cannot be checked. */
@@ -41,7 +42,12 @@ export function guessOrder(history: History, options: ImportOptions, reread: Rer
     if (!early) return [];
     const detail = `In the file, ${ordering.field} runs backwards on line ${early.line}.`;
     const choice = { taken: 'file-order', other: ordering.assumption } as const;
-    return guessBetween({ ...choice, detail, undermines: 'both' }, options, reread);
+    const guesses = guessBetween({ ...choice, detail, undermines: 'both' }, options, reread);
+    if (guesses.length === 0 || applyAssumptions(history, [ordering.assumption]).ok) return guesses;
+    const settledBy = [choice.taken];
+    const problem = `In that order, the calls do not pair up. Correct ${ordering.field}.`;
+    const advice = `${detail} ${problem} ${adviseAssuming(settledBy)}`;
+    return guesses.map((guess) => ({ ...guess, detail: advice, settledBy }));
   });
 }
 
@@ -91,16 +97,21 @@ export function guessInitialZero(reread: Reread): Guess {
   };
 }
 
-/** @param observed for some keys, a value that an operation saw and that no operation wrote */
+/**
+ * @param observed for some keys, a value that an operation saw and that no operation wrote
+ * @param isWorkload true if all keys share one initial state
+ */
 export function guessInitialEmpty(
   observed: ReadonlyMap<Operation, Json>,
   { lineOf }: History,
   reread: Reread,
+  isWorkload = false,
 ): Guess[] {
   const [first] = observed;
   if (!first) return [];
   const [operation, value] = first;
   const initialByKey = Object.fromEntries([...observed].map(([{ key }, one]) => [key, one]));
+  const other = isWorkload ? { initial: value } : { initialByKey };
   return [
     {
       condition: 'the objects do not start empty',
@@ -108,7 +119,7 @@ export function guessInitialEmpty(
         `Line ${lineOf(operation.ended)} observes ${formatTyped(value)}, which nobody wrote. ` +
         'Pass --initial with the initial values, or --initial nil.',
       undermines: 'violated',
-      reread: () => reread({ initialByKey }),
+      reread: () => reread(other),
     },
   ];
 }

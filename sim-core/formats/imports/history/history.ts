@@ -3,6 +3,7 @@ import { ok, type Result } from '../../../base/result.ts';
 import { isTransaction } from '../../../checkers/transactions/steps.ts';
 import type { WorkloadOperation } from '../../../checkers/workloads/workload.ts';
 import type { Gap } from '../checkable.ts';
+import { toText } from '../edn/atoms.ts';
 import { layOutEvents, type Drawing } from './drawing.ts';
 import type { Entries } from './entries.ts';
 import { createKeySplitter, findKeySource, type KeySource } from './keys.ts';
@@ -35,6 +36,8 @@ export interface History {
 export interface Operation extends WorkloadOperation {
   readonly key: string;
   readonly error: string;
+  /** The error with its details, such as the message in `[:error "timed out"]`. */
+  readonly wholeError: string;
   /** The invocation's position among the file's entries, from 0. */
   readonly position: number;
   /** Indices in the drawing's events. */
@@ -105,6 +108,7 @@ function toOperation(
     outcome,
     value: outcome === 'ok' ? output : null,
     error: outcome === 'ok' ? '' : nameError(error),
+    wholeError: outcome === 'fail' && error !== null ? toText(error) : '',
     details: invocation.fields,
     position: call.start,
     begun: -1,

@@ -76,5 +76,5 @@ function checkEachKey({ workload, operations, initial, assume }: WorkloadFile) {
 }
 
 const NOTHING_CHECKED =
-  'Nothing was checked: no operation has a result that could be wrong. Log more results.';
+  'Nothing was checked: no result could have shown a lost or wrong update. Log more results.';
 const MAX_WARNINGS = 10;

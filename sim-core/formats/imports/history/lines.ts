@@ -2,6 +2,7 @@
  * Jepsen's log lines, as in `history.txt` and `jepsen.log`: a process, a type, a function, a value
  * in EDN and perhaps an error. Other lines are skipped. One that looks like an entry is a gap.
  */
+import { toHalfWidth, toVisible } from '../../../base/characters.ts';
 import { getFields } from '../../../base/fields.ts';
 import { countLarge } from '../../../base/format.ts';
 import type { Json } from '../../../base/json.ts';
@@ -19,11 +20,11 @@ const BARE = new RegExp(String.raw`^[ \t]*${FIELDS}`, 'm');
 /** A process and a type in any spelling, or a type and a function after any prefix. */
 const ALMOST = [
   /^\s*(?:\d+\s+(?::|(?:invoke|ok|fail|info)\b))/i,
-  /^\s*\S+(?<!:type)[\s,;|]+:?(?:invoke|ok|fail|info)[\s,;|]/,
-  /(?<!:type)\s:(?:invoke|ok|fail|info)\s+:\w/,
+  /^\s*(?![#;]|\/\/)\S+(?<!:type)[\s,;|]+(?::?(?:invoke|ok|fail)|:info)[\s,;|]/,
+  /(?:^|\d|(?<!:type)\s):(?:invoke|ok|fail|info)\s*:\w/,
 ];
-/** An entry as a map. A log has those in its other messages, but a history of lines does not. */
-const AS_MAP = /type"?[\s:]+"?:?(?:invoke|ok|fail|info)\b/;
+/** A log's other messages may look like these, but a history of lines has only entries. */
+const ALMOST_BARE = [/type"?[\s:]+"?:?(?:invoke|ok|fail|info)\b/, /^\s*\w*\d[\s,;|]+\S+[\s,;|]+\S/];
 const ANOTHER_ENTRY = new RegExp(String.raw`(?:^|\s)\d+[ \t]+:(?:invoke|ok|fail|info)[ \t]+:`);
 /** What follows in a log may repeat entries. */
 const ANALYSIS = /Run complete|Analyzing|Analysis (?:complete|invalid)/;
@@ -102,8 +103,9 @@ function mayHaveLostDigits(values: readonly Located[], text: string): boolean {
 
 function hasUnreadEntry(text: string, match: RegExpExecArray | null, isBare: boolean): boolean {
   if (match) return ANOTHER_ENTRY.test(text.slice(match.index + match[0].length));
-  const message = text.split(LOGGER).at(-1)!;
-  return ALMOST.some((pattern) => pattern.test(message)) || (isBare && AS_MAP.test(message));
+  const message = toHalfWidth(toVisible(text.split(LOGGER).at(-1)!));
+  const isFound = (pattern: RegExp): boolean => pattern.test(message);
+  return ALMOST.some(isFound) || (isBare && ALMOST_BARE.some(isFound));
 }
 
 const SKIPPED = {

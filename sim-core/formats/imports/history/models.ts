@@ -8,7 +8,7 @@ import type { HistoryOperation } from '../../../checkers/history.ts';
 import { groupBy } from '../../../checkers/linearizability-parts.ts';
 import { MODELS, type AnyModel } from '../../../checkers/models/all.ts';
 import { toIdentity, hasKind, isEqualJson, isList } from '../../../checkers/models/model.ts';
-import { findSimilarError, isMiss } from '../../exchange/history-warnings.ts';
+import { findStateError, isMiss } from '../../exchange/history-warnings.ts';
 import type { ImportOptions } from '../source.ts';
 import type { History, Operation } from './history.ts';
 import { format } from './labels.ts';
@@ -107,7 +107,7 @@ export function toCheckerInput(
       ended,
       outcome,
       value,
-      error: (hasErrors && findSimilarError(model, operation)) || '',
+      error: (hasErrors && findStateError(model, operation)) || '',
       point: -1,
     };
     if (outcome === 'ok' && value === null && hasQuery) {

@@ -1,5 +1,6 @@
 /** The doubts about a history in Lightcone's own format, which states all but why calls failed. */
 import { adviseAssuming } from '../../../checkers/assumptions.ts';
+import { isCausal } from '../../../checkers/consistency.ts';
 import type { HistoryOperation } from '../../../checkers/history.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
 import { describeFailure, describeUnknownError } from '../../exchange/history-warnings.ts';
@@ -21,8 +22,11 @@ export function addOwnDoubts(
 ): HistoryFile & Pick<Checkable, 'doubts'> {
   const { model, operations } = original;
   const { assume = [] } = options;
-  const reread = (other: ImportOptions): Checkable => addOwnDoubts(given, other);
-  const unknown = operations.filter((one) => hasUnknownError(model, one));
+  const reread = (other: ImportOptions): Checkable => addOwnDoubts(given, { ...options, ...other });
+  // Causal consistency is defined only for reads and writes, which have no errors of their own.
+  const unknown = isCausal(options.consistency)
+    ? []
+    : operations.filter((one) => hasUnknownError(model, one));
   const timeouts = operations.filter((one) => isLoggedTimeout(model, one));
   // An error whose meaning is open even under the assumption can only be renamed.
   const unclear = unknown.filter((one) => findMeantError(model, one) === null);

@@ -100,8 +100,8 @@ export function applyAssumptions(
 }
 
 /** True for a call that may have had an effect, although the history says `:fail`. */
-export function isFailedTimeout({ outcome, name, error }: Operation): boolean {
-  return outcome === 'fail' && !READS.has(name) && isTimeout(error);
+export function isFailedTimeout({ outcome, name, wholeError }: Operation): boolean {
+  return outcome === 'fail' && !READS.has(name) && isTimeout(wholeError);
 }
 
 export function openTimeouts(history: History): History {

@@ -1,9 +1,7 @@
 /** Lightcone's verdict on one history, with its warnings, as `judge` reports it. */
 import type { Fields } from '../../../base/fields.ts';
 import { appliesToObjects, getChecker, nameVerdict } from '../../../checkers/consistency.ts';
-import type { ConsistencyVerdict } from '../../../checkers/consistency.ts';
 import type { HistoryJudgement } from '../../../checkers/linearizable.ts';
-import type { Level } from '../../../checkers/transactions/levels.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
 import { isExercised } from '../../exchange/history-warnings.ts';
 import { hasTransactions, type Checkable, type WorkloadFile } from '../checkable.ts';
@@ -15,15 +13,10 @@ import { reportProof, type ReportedProof } from './proof.ts';
 
 export const VALIDITY = { holds: 'valid', violated: 'not valid', unknown: 'unknown' } as const;
 
-type Validity = (typeof VALIDITY)[keyof typeof VALIDITY];
-
 export interface HistoryVerdict
   extends Pick<HistoryJudgement, 'outcome' | 'witness' | 'mayNeed'>, ReportedProof {
-  readonly verdict:
-    | ConsistencyVerdict
-    | Level
-    | `not ${Level | `strong-session-${string}`}`
-    | Validity;
+  /** Such as `linearizable`, `not valid`, `unknown`, or the name of one of Elle's models. */
+  readonly verdict: string;
   readonly operations: number;
   readonly sentence: string;
   /** False if no operation has a result that the checker could reject. */
@@ -118,9 +111,10 @@ function reportWorkload(file: WorkloadFile, settings: JudgeSettings): HistoryVer
   const { workload, level, origin } = file;
   const checked = judgeWorkload(file);
   const { outcome, reason, warnings } = decide(file, checked, settings);
-  const { sentence, premises, findings, figures, violates } = checked;
+  const { sentence, premises, findings, figures } = checked;
+  const model = checked.model ?? level;
   const named =
-    level && ({ holds: level, violated: `not ${violates ?? level}`, unknown: 'unknown' } as const);
+    model === null ? null : { holds: model, violated: `not ${model}`, unknown: 'unknown' };
   return {
     outcome,
     verdict: (named ?? VALIDITY)[outcome],

@@ -1,8 +1,10 @@
 /** Workloads in a Jepsen history: their recognition, and the input of their checkers. */
+import type { Json } from '../../../base/json.ts';
 import { shorten } from '../../../base/packed.ts';
 import { quoted } from '../../../base/quoted.ts';
 import { err, ok, withLine, type Result } from '../../../base/result.ts';
 import type { Assumption } from '../../../checkers/assumptions.ts';
+import { isList } from '../../../checkers/models/model.ts';
 import { createModelWorkload } from '../../../checkers/transactions/elle-models.ts';
 import { chooseLevel, DEFAULT_LEVEL, LEVELS } from '../../../checkers/transactions/levels.ts';
 import { listApproximated, splitModels } from '../../../checkers/transactions/levels.ts';
@@ -13,6 +15,7 @@ import type { Gap } from '../checkable.ts';
 import { toText } from '../edn/atoms.ts';
 import type { ImportOptions, RunSettings } from '../source.ts';
 import type { Check } from './check.ts';
+import { guessInitialEmpty, type Reread } from './guesses.ts';
 import type { History, Operation } from './history.ts';
 import { format } from './labels.ts';
 import { describeHistory } from './summary.ts';
@@ -64,7 +67,11 @@ export function explainNearMiss({ operations, lineOf }: History): string | null 
 }
 
 /** Returns null if the options name no workload, and none recognises the history. */
-export function prepareWorkload(history: History, options: ImportOptions): Result<Check | null> {
+export function prepareWorkload(
+  history: History,
+  options: ImportOptions,
+  reread: Reread,
+): Result<Check | null> {
   const all = renameFinalReads(history.operations);
   const select = (workload: Workload) => all.filter((one) => workload.fits(one));
   const found =
@@ -93,6 +100,9 @@ export function prepareWorkload(history: History, options: ImportOptions): Resul
   const origin = { summary, operations: all.length, lineOf };
   const chosen = listApproximated(models).length > 0 ? models.join() : level;
   const initial = options.initialByKey ?? options.initial;
+  const isInitialAssumed = initial === undefined && !run?.startsEmpty;
+  const preloaded = isInitialAssumed ? findPreloaded(all) : new Map();
+  const guesses = guessInitialEmpty(preloaded, history, reread, true);
   return ok({
     file: {
       workload,
@@ -102,7 +112,7 @@ export function prepareWorkload(history: History, options: ImportOptions): Resul
       operations,
       notices,
       origin,
-      doubts: { gaps: findSkipped(found, all, lineOf), guesses: [] },
+      doubts: { gaps: findSkipped(found, all, lineOf), guesses },
     },
     summary,
     choice: {
@@ -112,6 +122,15 @@ export function prepareWorkload(history: History, options: ImportOptions): Resul
       ...(options.initial !== undefined && { initial: options.initial }),
     },
   });
+}
+
+/** Returns a read of a set or a counter that finds something before the first add has begun. */
+function findPreloaded(operations: readonly Operation[]): Map<Operation, Json> {
+  const add = operations.find(({ name }) => name === 'add' || name === 'broadcast');
+  const read = operations.find(({ name, outcome }) => name === 'read' && outcome === 'ok');
+  if (!add || !read || add.begun < read.ended) return new Map();
+  const isEmpty = isList(read.value) ? read.value.length === 0 : !read.value;
+  return new Map(isEmpty ? [] : [[read, read.value]]);
 }
 
 /** A Maelstrom test ends with final reads, and its counters converge only then. */

@@ -5,7 +5,12 @@ import { writeHistoryJson } from '../../../sketches/history/convert.ts';
 import type { Draft } from '../draft.ts';
 import { readLightconeHistory } from '../history/lightcone.ts';
 import { NO_MODEL, type Source } from '../source.ts';
-import { importHistory, listTimeGaps, type SketchedHistory } from './history.ts';
+import {
+  excuseUnseenWrites,
+  importHistory,
+  listTimeGaps,
+  type SketchedHistory,
+} from './history.ts';
 
 const NO_VERDICT =
   'The sketch has a “?”, so it has no verdict. “lightcone judge” lists the values.';
@@ -24,7 +29,8 @@ export function toSource(sketch: SketchedHistory): Result<Source> {
       const gaps = hasBlanks ? [] : listTimeGaps(sketch, options);
       const source = readLightconeHistory({ name: 'sketch', text }, gaps);
       if (!source.ok) return source;
-      const converted = source.value.convert(hasBlanks ? { model: NO_MODEL } : options, report);
+      const settings = hasBlanks ? { model: NO_MODEL } : excuseUnseenWrites(file.value, options);
+      const converted = source.value.convert(settings, report);
       if (!converted.ok) return converted;
       const { summary, lineOf } = file.value.origin;
       const draft = placeInRows(converted.value.draft, lineOf);

@@ -7,9 +7,11 @@ import { toHistoryFile } from '../../../sketches/history/convert.ts';
 import { listGivens } from '../../../sketches/history/givens.ts';
 import type { History } from '../../../sketches/history/history.ts';
 import { isProcessRow } from '../../../sketches/history/read.ts';
+import { warnOfSharedColumns } from '../../../sketches/history/shared-columns.ts';
 import { splitRows } from '../../../sketches/rows.ts';
 import type { Sketch } from '../../../sketches/sketch.ts';
 import type { HistoryFile, HistoryOrigin } from '../../exchange/history-file.ts';
+import { isNeverUpdated } from '../../exchange/history-warnings.ts';
 import type { Gap } from '../checkable.ts';
 import { findUnsupported } from '../history/verdict.ts';
 import { NO_MODEL, type ImportOptions } from '../source.ts';
@@ -53,11 +55,28 @@ export function importHistory(
  */
 export function listTimeGaps(sketch: SketchedHistory, options: ImportOptions): Gap[] {
   const { consistency = 'linearizable', budget } = options;
-  if (sketch.warnings.length === 0) return [];
+  const isUnasked = consistency === 'linearizable' && !sketch.asked.includes(consistency);
+  const warnings = isUnasked ? warnOfUnasked(sketch) : sketch.warnings;
+  if (warnings.length === 0) return [];
   const { model, operations, initial } = toHistoryFile(sketch);
   const isHopeless = (): boolean =>
     sketch.blanks.length === 0 &&
     getChecker('sequential').judge(model, operations, { initial, budget }).outcome === 'violated';
   const undermines = consistency === 'linearizable' && !isHopeless() ? 'both' : undefined;
-  return sketch.warnings.map((sentence) => ({ sentence, undermines, settledBy: ['drawn-times'] }));
+  return warnings.map((sentence) => ({ sentence, undermines, settledBy: ['drawn-times'] }));
+}
+
+/** A sketch that does not ask about linearizability has no warnings about its times. */
+function warnOfUnasked(sketch: SketchedHistory): string[] {
+  if (sketch.hasBars) return warnOfSharedColumns({ ...sketch, asked: ['linearizable'] });
+  return [
+    'The sketch has no bars and does not ask about linearizability, so its columns may not be ' +
+      'times. Draw bars, or pass --consistency sequential or causal.',
+  ];
+}
+
+/** A sketch is an exercise and tests no store, so its reads need not see a write. */
+export function excuseUnseenWrites(file: HistoryFile, options: ImportOptions): ImportOptions {
+  const { assume = [] } = options;
+  return isNeverUpdated(file) ? { ...options, assume: [...assume, 'stored-writes'] } : options;
 }

@@ -11,7 +11,12 @@ import { decide } from '../history/decide.ts';
 import { judgeCheckable, type HistoryVerdict } from '../history/verdict.ts';
 import type { JudgeInput } from '../judge-files.ts';
 import type { ImportOptions } from '../source.ts';
-import { importHistory, listTimeGaps, type SketchedHistory } from './history.ts';
+import {
+  excuseUnseenWrites,
+  importHistory,
+  listTimeGaps,
+  type SketchedHistory,
+} from './history.ts';
 
 export function toJudgeInput(sketch: SketchedHistory, options: ImportOptions): Result<JudgeInput> {
   const file = importHistory(sketch, options);
@@ -25,9 +30,10 @@ export function toJudgeInput(sketch: SketchedHistory, options: ImportOptions): R
         ...file.value,
         doubts: { gaps: listTimeGaps(sketch, options), guesses: [] },
       };
-      if (sketch.blanks.length === 0) return { ...judgeCheckable(doubted, options), notices: [] };
+      const settings = excuseUnseenWrites(doubted, options);
+      if (sketch.blanks.length === 0) return { ...judgeCheckable(doubted, settings), notices: [] };
       const { values, ...solved } = solveBlanks(sketch, options);
-      const { outcome, reason, warnings } = decide(doubted, solved, options);
+      const { outcome, reason, warnings } = decide(doubted, solved, settings);
       const result = reason
         ? ({ verdict: 'unknown', sentence: reason } as const)
         : values && { values };

@@ -103,6 +103,10 @@ it.each([
   ['A: W(x)1\nB: R(x)?', 'linearizable', 'unknown'],
   ['A: W(x)1\nB: R(x)0', 'sequential', 'holds'],
   ['A: W(x)1\nB: R(x)2', 'linearizable', 'violated'],
+  ['A: W(x)1\nB: R(x)0\nask: sequential', 'linearizable', 'unknown'],
+  ['A: |-Wx1-|\nB:       |-Rx0-|\nask: causal', 'linearizable', 'unknown'],
+  ['A: |-Wx1-|\nB:         |-Rx0-|\nask: causal', 'linearizable', 'violated'],
+  ['A: Wx1 Wx2 Wx3 Wx4 Wx5\nB: Rx0\nask: causal', 'causal', 'holds'],
 ])('judges %j, whose rows may be only lists, as %s: %s', (text, consistency, outcome) => {
   expect(judge(text, consistency).outcome).toBe(outcome);
   const { verdicts } = read(text).value.convert({ consistency }).value.recording;
