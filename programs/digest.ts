@@ -3,10 +3,11 @@
  * thing. It covers contents and no paths, so a copy on another machine has the same digest.
  */
 import { createHash } from 'node:crypto';
-import { accessSync, constants, readFileSync, statSync } from 'node:fs';
+import { constants, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
 import { err, ok, type Result } from '../sim-core/base/result.ts';
 import { JAVASCRIPT_EXTENSION, locateProgram } from './locate.ts';
+import { isAllowed, listNamedFiles, listScriptFiles } from './named-scripts.ts';
 import type { TestRequest } from './prepare.ts';
 
 /** Each machine has its own build of these, so their bytes say nothing about the program. */
@@ -34,7 +35,9 @@ async function digestCode({ bin, args, program }: TestRequest): Promise<Result<s
     const files = await (await import('./go/compile.ts')).listGoInputs(path);
     return files.ok ? ok(hashFiles(files.value)) : files;
   }
-  if (isInterpreter(bin, path, args)) return ok('');
+  // An interpreter may find the program by its name, as in `python3 -m node`.
+  if (isInterpreter(bin, path, args))
+    return ok(hashFiles(args.some(isFile) ? [] : listNamedFiles(args.join(' '), '.')));
   if (!isFile(path))
     return err(`${bin} cannot be read, so merge could not tell that it was edited.`);
   return ok(await digestFile(path, kind === 'javascript'));
@@ -57,14 +60,14 @@ async function digestArgument(arg: string): Promise<string> {
 }
 
 async function digestFile(path: string, hasImports: boolean): Promise<string> {
-  if (!hasImports) return hashFiles([path]);
+  if (!hasImports) return hashFiles(listScriptFiles(path));
   const { listImportedFiles } = await import('./real-time/typescript.ts');
   return hashFiles(await listImportedFiles(path));
 }
 
 function hashFiles(paths: readonly string[]): string {
-  const hashes = paths.map((path) => hash(readFileSync(path)));
-  return hash(hashes.sort().join());
+  const hashes = new Set(paths.map((path) => hash(readFileSync(path))));
+  return hash([...hashes].sort().join());
 }
 
 function hash(content: string | Buffer): string {
@@ -77,10 +80,5 @@ function isJavaScript(path: string): boolean {
 
 /** An argument may be any text, which the system can refuse as a path. */
 function isFile(path: string): boolean {
-  try {
-    accessSync(path, constants.R_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
+  return isAllowed(path, constants.R_OK) && statSync(path).isFile();
 }
