@@ -26,6 +26,15 @@ it('passes no counter without an add', async () => {
   expect(report.sentence).toMatch(/^Nothing was tested/);
 });
 
+it('passes a log only if it lists some commit', async () => {
+  const options = { ...SHORT, workload: 'kafka', nodeCount: 1, rate: 40, keyCount: 2 };
+  expect(await testNode('gossip.mjs every=0.1', options)).toMatchObject({ outcome: 'holds' });
+  expect(await testNode('gossip.mjs every=0.1 uncommitted', options)).toMatchObject({
+    outcome: 'unknown',
+    sentence: expect.stringMatching(/^Committed offsets were not tested/),
+  });
+});
+
 it('passes a short plan that a node refuses only during a fault', async () => {
   const requests = [{ at: 10, client: 0, request: { type: 'write', key: 0, value: 1 } }];
   const plan = { workload: 'lin-kv', seed: 1, nodeCount: 2, clientCount: 2, requests };

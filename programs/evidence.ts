@@ -11,6 +11,7 @@ import type { Warning } from '../sim-core/checkers/workloads/workload.ts';
 import type { Conclusion } from './report.ts';
 import { SLOW_ADVICE, type OperationCounts } from './run/availability.ts';
 import { REQUESTS_SUCCEED, type RunSummary } from './run/judge.ts';
+import { NO_LISTED_COMMIT } from './workloads/kafka.ts';
 
 /** Fewer calls may all fail by chance, such as before a leader is elected. */
 const ENOUGH_CALLS = 10;
@@ -38,6 +39,7 @@ export function findLackOfEvidence(runs: readonly RunSummary[]): string | null {
   const spanning = exercised.filter(({ spansNodes }) => spansNodes);
   const [untested] = mergeUntested((spanning.length > 0 ? spanning : exercised).map(getWarnings));
   if (untested) return untested.sentence;
+  if (forgetsCommits(runs)) return NO_LISTED_COMMIT.sentence;
   const rare = all.find(isRarelyServed);
   if (!rare) return null;
   const calls = countLarge(rare.calls, `${rare.name} request`);
@@ -87,6 +89,13 @@ export function countAll(runs: readonly RunSummary[]): OperationCounts[] {
 
 export function getWarnings({ warnings, warningKinds }: RunSummary): Warning[] {
   return warnings.map((sentence, index) => ({ kind: getItem(warningKinds, index), sentence }));
+}
+
+/** A list of committed offsets may be stale, but not every list of every run. */
+function forgetsCommits(runs: readonly RunSummary[]): boolean {
+  const has = (kind: string) => (run: RunSummary) =>
+    getWarnings(run).some((one) => one.kind === kind);
+  return runs.some(has('stale-offset')) && runs.every(has(NO_LISTED_COMMIT.kind));
 }
 
 /** True for a handful of answers among ten times as many failures. */

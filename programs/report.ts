@@ -8,6 +8,7 @@ import { countAll, findLackOfEvidence, findRefusal, getWarnings } from './eviden
 import type { Latencies, TestReport } from './options.ts';
 import { NOT_RECOVERED } from './run/damage.ts';
 import { measureLatencies, REQUESTS_SUCCEED, type RunSummary } from './run/judge.ts';
+import { NO_LISTED_COMMIT } from './workloads/kafka.ts';
 
 export interface TestPart {
   /** In the order of their seeds, up to the first failure. */
@@ -111,7 +112,9 @@ function listWarnings(runs: readonly RunSummary[], { outcome, run }: Conclusion)
     return { kind: `failed ${name}`, sentence: `${share} failed or timed out. ${example}` };
   });
   const shown = outcome === 'holds' ? runs : [run];
-  const others = shown.flatMap(getWarnings).filter((one) => !isUntested(one));
+  const others = shown
+    .flatMap(getWarnings)
+    .filter((one) => !isUntested(one) && one.kind !== NO_LISTED_COMMIT.kind);
   const all = [...others, ...failing];
   const kinds = groupBy(all, ({ kind }) => kind);
   return [...kinds.values()].flatMap(([first]) => first?.sentence ?? []).slice(0, MAX_WARNINGS);

@@ -3,6 +3,7 @@
 //   heartbeat  seconds between two messages that carry nothing
 //   pull       a read makes the node ask its peers afterwards, if that many seconds have passed
 //   invents    reads have a value that nobody wrote
+//   uncommitted  the log forgets each committed offset
 //   start      seconds before the reply to `init`
 //   warm-up    seconds, by the clock, in which every request is refused
 //   delay      seconds before each reply
@@ -42,6 +43,7 @@ function read() {
 
 // A log is visible only after it was flushed, which takes the place of gossip.
 const logs = {};
+const committed = {};
 let flushed = {};
 if ('every' in settings) setInterval(() => (flushed = structuredClone(logs)), getMillis('every'));
 
@@ -60,7 +62,11 @@ serve({
   generate: answer(() => ({ id: `${self.name}-${added++}` })),
   send: answer(({ key, msg }) => ({ offset: (logs[key] ??= []).push(msg) - 1 })),
   poll: answer(poll),
-  list_committed_offsets: () => ({ offsets: {} }),
+  commit_offsets({ offsets }) {
+    if (!('uncommitted' in settings)) Object.assign(committed, offsets);
+    return {};
+  },
+  list_committed_offsets: () => ({ offsets: committed }),
   ask: (_, peer) => send(peer, describe()),
   tell: ({ entries }) => entries.forEach((entry) => items.set(...entry)),
 });

@@ -23,7 +23,7 @@ it('polls again after a final poll without messages, and warns of a stale commit
     request['type'] === 'poll' && polls++ % 3 > 0 ? { msgs: null } : logs(request, server),
   );
   expect(verdicts[0]?.outcome).toBe('holds');
-  expect(warnings).toMatchObject([{ sentence: expect.stringContaining('listed as committed') }]);
+  expect(warnings[0]?.sentence).toContain('listed as committed');
 });
 
 it.each<[string, LogOptions]>([

@@ -1,5 +1,5 @@
 /** The `kafka` workload: clients append to logs, poll them in order, and commit their offsets. */
-import type { Fields } from '../../sim-core/base/fields.ts';
+import { getFields, type Fields } from '../../sim-core/base/fields.ts';
 import { kafka } from '../../sim-core/checkers/workloads/kafka/check.ts';
 import { getKind } from '../../sim-core/checkers/workloads/kafka/steps.ts';
 import { isMarkedFinal, isOk } from '../../sim-core/checkers/workloads/results.ts';
@@ -13,6 +13,14 @@ import { reportFinals } from './report.ts';
 import type { Operation, TestWorkload, WorkloadCheck, WorkloadSettings } from './workload.ts';
 
 const CLAIM = 'log-is-consistent';
+
+/** Marks a run in which no list has a commit. That counts only if it is true of all runs. */
+export const NO_LISTED_COMMIT: Warning = {
+  kind: 'no-listed-commit',
+  sentence:
+    'Committed offsets were not tested: no list_committed_offsets returned an acknowledged ' +
+    'commit. Store the offsets of commit_offsets, or raise --time-limit if you do.',
+};
 
 /** The number of keys with the latest sends that a client sometimes assigns at once. */
 const RECENT_KEYS = 4;
@@ -84,8 +92,15 @@ function isAboutCommits(operation: Operation): boolean {
 /** A wrong committed offset is a violation only if it makes a client skip a message. */
 function warnOfCommits(history: readonly Operation[]): Warning[] {
   const { findings } = kafka.check(history.filter(isAboutCommits), {});
-  return findings.map(({ type, sentence, witness }) => ({
+  const warnings = findings.map(({ type, sentence, witness }) => ({
     kind: type,
     sentence: `${addServers(sentence, history, witness)} Maelstrom accepts that.`,
   }));
+  return history.some(listsCommit) ? warnings : [...warnings, NO_LISTED_COMMIT];
+}
+
+/** The offset 0 may also stand for no commit. */
+function listsCommit(operation: Operation): boolean {
+  if (getKind(operation) !== 'list' || !isOk(operation)) return false;
+  return Object.values(getFields(operation.value)).some((offset) => Number(offset) > 0);
 }
