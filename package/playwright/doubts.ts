@@ -1,9 +1,9 @@
 /** Reasons why a claim may hold only by accident. Each is found by running a copy of the run on. */
 import { formatList } from '../../sim-core/base/format.ts';
-import { formatTime } from '../../sim-core/base/time.ts';
+import { formatTime, type Micros } from '../../sim-core/base/time.ts';
 import { DEADLOCK } from '../../sim-core/lesson/scenario.ts';
 import { isDecided } from '../../sim-core/run/live/decided.ts';
-import { buildCluster, runCluster } from '../../sim-core/run/run.ts';
+import { buildCluster, runCluster, type RunResult } from '../../sim-core/run/run.ts';
 import { findSteps } from '../../sim-core/run/steps.ts';
 import { mayMatch } from '../../sim-core/spec/protocol-code.ts';
 import { MAX_END, type RunSpec } from '../../sim-core/spec/spec.ts';
@@ -30,22 +30,18 @@ export function findEarlyCheck(run: TestRun, claims: readonly string[]): string 
 
 /** Says what goes wrong in a user's protocol beyond the part that has run, or returns null. */
 export function findLaterFailure(present: TestRun, claims: readonly string[]): string | null {
-  const { code } = present.getSpec();
-  if (code === undefined || findSteps(present.getSpec())) return null;
+  if (present.getSpec().code === undefined || findSteps(present.getSpec())) return null;
   const run = present.previewEnd();
   const { verdicts, ended, spec } = run.record();
   const failure = verdicts.find((one) => one.code === 'handler-error' || one.claim === BOUNDED);
   if (failure)
     return `The run does not reach its end. ${failure.sentence} Fix the protocol’s code.`;
   // An end that the test or the protocol has chosen stands, but the default one is arbitrary.
-  if (ended !== 'planned' || spec.ends !== undefined || mayMatch(code, [/\bduration\(/]))
-    return null;
-  const broken = extend(run)
-    .record()
-    .verdicts.find(({ claim, kind, outcome, code: cause }) => {
-      const isViolated = kind !== 'eventually' && outcome === 'violated' && cause === undefined;
-      return isViolated && claims.includes(claim);
-    });
+  if (ended !== 'planned' || !hasDefaultEnd(spec)) return null;
+  const broken = judgeLonger(run).find(({ claim, kind, outcome, code }) => {
+    const isViolated = kind !== 'eventually' && outcome === 'violated' && code === undefined;
+    return isViolated && claims.includes(claim);
+  });
   if (!broken) return null;
   return (
     `The run is cut off at ${formatTime(run.getNow())}, and the verdict on “${broken.claim}” ` +
@@ -74,22 +70,40 @@ export function findEndlessWait(present: TestRun): string | null {
 function listStuck(run: TestRun): Pick<Operation, 'node' | 'name'>[] {
   const open = run.listEvents('end').filter(isLeftOpen);
   if (open.length === 0) return [];
-  return extend(run)
+  return run
+    .copy(extend(run))
     .listEvents('end')
     .filter((end) => isLeftOpen(end) && open.some(({ cause }) => cause === end.cause))
     .map(({ node, type }) => ({ node, name: type }));
 }
 
-const extensions = new WeakMap<RunSpec, TestRun>();
+/** True for a run of a protocol whose end neither the test nor `sim.duration` has chosen. */
+export function hasDefaultEnd({ code, ends }: RunSpec): boolean {
+  return code !== undefined && ends === undefined && !mayMatch(code, [SETS_DURATION]);
+}
 
-/** Returns a copy of an ended run that lasts at least twice as long. */
-function extend(run: TestRun): TestRun {
-  const spec = run.getSpec();
-  const extra = Math.max(run.getNow(), run.prepared.cluster.ends ?? 0, LEAST_PATIENCE);
-  const ends = Math.min(run.getNow() + extra, MAX_END);
-  const longer = extensions.get(spec) ?? run.copy({ ...spec, ends });
-  extensions.set(spec, longer);
-  return longer;
+/** A line that is commented out does not count. The line with the imported code does. */
+const SETS_DURATION = /^(?![ \t]*\/\/(?!#)).*\bduration\(/m;
+
+/** Returns the end of a run that lasts at least twice as long as one that ends at this time. */
+export function getLaterEnd(run: TestRun, end: Micros): Micros {
+  const extra = Math.max(end, run.prepared.cluster.ends ?? 0, LEAST_PATIENCE);
+  return Math.min(end + extra, MAX_END);
+}
+
+function extend(run: TestRun): RunSpec {
+  return { ...run.getSpec(), ends: getLaterEnd(run, run.getNow()) };
+}
+
+const laterVerdicts = new WeakMap<RunSpec, RunResult['verdicts']>();
+
+/** Most checks of a busy protocol need this run, so it records nothing. */
+function judgeLonger(run: TestRun): RunResult['verdicts'] {
+  const verdicts =
+    laterVerdicts.get(run.getSpec()) ??
+    runCluster(run.prepared.cluster, extend(run), { skipFingerprint: true }).verdicts;
+  laterVerdicts.set(run.getSpec(), verdicts);
+  return verdicts;
 }
 
 /** A longer run gets at least this many more microseconds. */

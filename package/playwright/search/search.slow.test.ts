@@ -154,6 +154,23 @@ describe('a protocol', () => {
     expect(() => expect(scenario).toAlwaysHold('small', seedsOnly)).toThrow('never fired');
   });
 
+  const slow = (delay, more = '') =>
+    toProtocol(`
+      const server = sim.role('server', { state: { n: 0 } });
+      server.on('add', (me) => void me.state.n++);
+      sim.role('client').run((me) => { me.sleep(${delay}); me.send(server, 'add'); });
+      sim.atEnd('added', () => server.state.n === 1);
+      sim.always('small', () => server.state.n < 2);
+      ${more}`);
+
+  test('only a deadline that the protocol sets makes a slow run a violation', async () => {
+    expect(await openStrict(slow(3000, '// sim.duration(2000);\n'))).toAlwaysHold(FEW);
+    expect(await openStrict(slow(3000, 'sim.duration(2000);'))).not.toAlwaysHold('added', FEW);
+    const slower = await openStrict(slow(60_000));
+    expect(() => expect(slower).not.toAlwaysHold('added', FEW)).toThrow(/not decided.*duration/);
+    expect(await openStrict(slow(60_000, 'sim.duration(61_000);'))).toAlwaysHold(FEW);
+  });
+
   test('the code of a link is searched in the sandbox, and shown as an embed', async () => {
     const { link } = await openStrict(RACE, { variant: 'blind' });
     const { scenario, findLink } = createStrict();
