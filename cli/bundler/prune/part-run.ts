@@ -72,6 +72,9 @@ export class PartRun extends Usage {
     } else if (!isIdle(demand) || node.type === 'VariableDeclarator') this.#values.add(node);
   }
 
+  /** The values of other parts are followed without their demands, so any field may be read. */
+  protected override selectField(): undefined {}
+
   protected override needMethod(method: AnyNode, key: string): void {
     this.footprint.hasCallbacks = true;
     if (IMPLICIT_METHODS.test(key)) this.need(method, WHOLE);

@@ -70,6 +70,7 @@ describe.each([
 ])('of the object in %s (%#)', (name, text) => {
   test.each([
     ['', 's.n'],
+    ['', `'n' in s && !('m' in s) && s.n`],
     ['', `s?.db && s['db'].n`],
     ['', 's.hosts[0].n + s.hosts.length - 2'],
     ['const { db: { n } } = s;', 'n'],
@@ -92,6 +93,11 @@ export function secret() {} export class Secret {} export default 'secret'; expo
 type A = 'secret'; interface Secret {} enum Secrets { A } export const n: 3 | 'secret' = 3;
 
 namespace Secret { export const a = 1; } enum E { N = 3 } export const n = E.N;
+
+enum E { A = 2, /* secret */ N, KEY = 'secret', Secret = 9 } export const n = E.N;
+
+class Settings { n = 3; key = process.env.K ?? 'secret'; static K = 'secret'; secret() {} }
+export const settings = Object.freeze(new Settings()), n = settings.n;
 
 export const n = 3, url = new URL('postgres://u:secret@h'), key = process.env.K ?? 'secret';
 
@@ -271,6 +277,17 @@ export let n = 0; const groups = Object.groupBy([1, 2, 3], () => n++);
 
 const rest = [1, 3].values(), [first] = rest; export const n = [...rest][0];
 
+enum E { A, B = 'b', C = 5 } export const n = Object.keys(E).length - E[0].length - 1;
+
+enum E { A = 1 } enum E { B = 2 } enum F { A = 1, B = A * 2 } export const n = E.A + E.B * F.B - 2;
+
+class A { m = 3; n = this.m; } class B { m = 3; get n() { return this.m; } }
+export const n = (new A().n + new B().n) / 2;
+
+let i = 2; class A { id = ++i; other = i; } export const n = new A().other;
+
+class A { a = 1; b = 2; c = 3; } const a = new A(); export const n = a.a * Object.keys(a).length;
+
 const m = 3; export const n = eval('m');
 
 import { set, get } from 'p'; const done = set(3); export const n = get();
@@ -391,12 +408,16 @@ test.each([
   ['s.hosts[1]', '“1” of “s.json”'],
   ['a.KEY', '“KEY” of “a.ts”'],
   ['a.C.KEY', '“KEY” of “a.ts”'],
+  ['a.E.KEY', '“KEY” of “a.ts”'],
+  ['a.d.key', '“key” of “a.ts”'],
+  ['Object.keys(a.d)', 'all of an object of “a.ts”'],
 ])('an edit to %s gets an error only for what was left out', (edit, missing) => {
-  const value = '[s.db.n, s.absent, s.hosts[0].n, a.n, a.C.N]';
+  const value = '[s.db.n, s.absent, s.hosts[0].n, a.n, a.C.N, a.E.N, a.d.n]';
   const source = bundle(`import s from './s.json'; import * as a from './a.ts';`, value, {
     's.json': `\n ${SETTINGS}`,
     'a.ts': `type T = 1; export const KEY = 1, m: T = 1, n = m;
-      export class C { static N = 1; static KEY = 1; }`,
+      export class C { static N = 1; static KEY = 1; }
+      export enum E { N, KEY } class D { n = 1; key = 1; } export const d = new D();`,
   });
   expect(listFailures(source.replace(value, `(() => ${edit})()`))).toEqual(
     missing ? [expect.stringContaining(`does not carry ${missing}`)] : [],

@@ -4,7 +4,7 @@
  */
 import { parser } from '@lezer/javascript';
 
-type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
+export type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
 
 /** For each name that another block of a namespace exports, the variable of that namespace. */
 type Members = ReadonlyMap<string, string>;
@@ -159,12 +159,12 @@ function isNamespace(node: SyntaxNode): boolean {
 }
 
 /** Returns the declaration after `export`, or else the statement itself. */
-function unwrap(statement: SyntaxNode): SyntaxNode {
+export function unwrap(statement: SyntaxNode): SyntaxNode {
   if (statement.name !== 'ExportDeclaration') return statement;
   return listChildren(statement).find(({ name }) => name.endsWith('Declaration')) ?? statement;
 }
 
-function listChildren(node: SyntaxNode | null): SyntaxNode[] {
+export function listChildren(node: SyntaxNode | null): SyntaxNode[] {
   const children: SyntaxNode[] = [];
   for (let child = node?.firstChild; child; child = child.nextSibling) children.push(child);
   return children;

@@ -4,7 +4,7 @@ import { listChildren } from '../tree.ts';
 import { EXISTS, FROZEN, isMutator, prefix, WHOLE, WRITE_ANY, WRITERS } from './demand.ts';
 import type { Demand } from './demand.ts';
 import type { SourceFile } from './source-file.ts';
-import { findWritten, getKey, hasKnownKeys, listTargets } from './variables.ts';
+import { findWritten, getConstant, getKey, hasKnownKeys, listTargets } from './variables.ts';
 
 export type Operand = readonly [node: AnyNode, demand: Demand];
 
@@ -46,8 +46,12 @@ export function listOperands(node: AnyNode, file: SourceFile): Operand[] {
   if (node.type === 'VariableDeclarator') return listPatternOperands(node.id, node.init, []);
   if (node.type === 'CallExpression') return listCallOperands(node, file);
   if (node.type === 'TaggedTemplateExpression') return [call(node.tag), needWhole(node.quasi)];
-  if (node.type === 'NewExpression')
-    return [[node.callee, { path: [], mode: 'new' }], ...node.arguments.map(needWhole)];
+  // The demand on the class depends on the demand on its instance.
+  if (node.type === 'NewExpression') return node.arguments.map(needWhole);
+  if (node.type === 'BinaryExpression' && node.operator === 'in') {
+    const key = getConstant(node.left);
+    if (key !== null) return [[node.right, prefix([key], EXISTS)]];
+  }
   return children.map((one) => [one, isOnlyTested(one, node) ? EXISTS : WHOLE]);
 }
 

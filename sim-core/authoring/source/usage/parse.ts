@@ -6,6 +6,7 @@ import { describeSyntaxError } from '../syntax-errors.ts';
 import { ProblemError, withLine } from '../../../base/result.ts';
 import { getLineBase } from '../../../base/source-line.ts';
 import { MAIN } from '../../../spec/protocol-source.ts';
+import { rewriteEnums } from './enums.ts';
 
 export interface Parsed {
   readonly code: string;
@@ -52,7 +53,8 @@ const LenientParser = Parser.extend(
 
 /** Like the compiler, this drops each import whose names are unused. */
 function stripTypes(name: string, text: string): string {
-  const { code } = transform(rewriteNamespaces(text.replace(/^\uFEFF?(?:#!.*)?/, '')), {
+  const source = rewriteNamespaces(rewriteEnums(text.replace(/^\uFEFF?(?:#!.*)?/, '')));
+  const { code } = transform(source, {
     transforms: /\.(?:jsx?|tsx)$/.test(name) ? ['typescript', 'jsx'] : ['typescript'],
     disableESTransforms: true,
     jsxPragma: JSX,

@@ -10,6 +10,7 @@ import { ANY, descend, EXISTS, FROZEN, isIdle, isMutation, prefix, WHOLE } from 
 import { isMutator, withReceiver, type Demand } from './demand.ts';
 import { needExports, needImport } from './exports.ts';
 import { Footprint } from './footprint.ts';
+import { findField, selectForField } from './instances.ts';
 import { listOperands, listPassedOn } from './operands.ts';
 import type { Project } from './project.ts';
 import { toName, type SourceFile } from './source-file.ts';
@@ -59,12 +60,14 @@ export class Usage {
   }
 
   need(node: AnyNode, demand: Demand): void {
-    const { path, mode, receiver, except } = demand;
+    const { path, mode, receiver, except, field } = demand;
     if (path.length > MAX_PATH) return this.need(node, prefix(path.slice(0, MAX_PATH), WHOLE));
     if (receiver && !this.#ids.has(receiver)) this.#ids.set(receiver, this.#ids.size);
     const id = receiver ? this.#ids.get(receiver) : receiver;
     const isPlain = demand === WHOLE || demand === EXISTS;
-    const key = isPlain ? mode : `${mode} ${id} ${path.length} ${path.join('\0')} ${except}`;
+    const key = isPlain
+      ? mode
+      : `${mode} ${id} ${path.length} ${path.join('\0')} ${except} ${field}`;
     const seen = this.#seen.get(node) ?? new Set<string>();
     if (seen.has(key)) return;
     if (seen.size > MAX_DEMANDS_PER_NODE && !isPlain) {
@@ -121,7 +124,9 @@ export class Usage {
   }
 
   /** Uses the operands of a statement, or of an expression whose value cannot be followed. */
-  protected evaluate(node: AnyNode, _demand: Demand): void {
+  protected evaluate(node: AnyNode, demand: Demand): void {
+    if (node.type === 'NewExpression')
+      this.need(node.callee, { path: [], mode: 'new', field: this.selectField(demand) });
     if (this.#evaluated.has(node)) return;
     this.#evaluated.add(node);
     const { file, parent } = this.project.getPlace(node);
@@ -143,6 +148,10 @@ export class Usage {
     const { getPlace } = this.project;
     const { parent } = getPlace(findFunction(node, getPlace));
     return parent.type === 'MethodDefinition' && parent.kind === 'constructor';
+  }
+
+  protected selectField(demand: Demand): string | undefined {
+    return this.project.hasAccessor(demand.path[0] ?? ANY) ? undefined : findField(demand);
   }
 
   protected needMethod(method: AnyNode, _key: string): void {
@@ -174,7 +183,7 @@ export class Usage {
     if (/^(?:Program|(?:Object|Array)Expression|Class[DE].*)$/.test(node.type) && !isIdle(demand))
       this.askedKeys.set(
         node,
-        (this.askedKeys.get(node) ?? new Set<string>()).add(demand.path[0] ?? ANY),
+        (this.askedKeys.get(node) ?? new Set<string>()).add(demand.path[0] ?? demand.field ?? ANY),
       );
     if (passedOn !== null) {
       for (const operand of passedOn) this.need(...operand);
@@ -335,14 +344,15 @@ export class Usage {
     const { file, isOuter } = this.project.getPlace(node);
     const [key] = demand.path;
     if ('superClass' in node && node.superClass)
-      this.need(node.superClass, key === undefined ? demand : EXISTS);
+      this.need(node.superClass, key === undefined ? { ...demand, field: undefined } : EXISTS);
     if (isOuter) this.footprint.addLiteral(node, demand);
     if (file.isMain || !isOuter) this.need(node, WHOLE);
     if (key === FROZEN || isIdle(demand)) return;
     if (key === undefined) {
       // A getter may read the members that a copy goes without.
       const except = listMembers(node).some(isAccessor) ? [] : demand.except;
-      for (const one of listMembers(node))
+      const { field } = demand;
+      for (const one of field === undefined ? listMembers(node) : selectForField(node, field))
         if (!except?.includes(getKey(one) ?? ANY)) this.#needWholeMember(one, node, except);
       return;
     }
