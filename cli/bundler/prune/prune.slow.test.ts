@@ -139,6 +139,9 @@ export const n = env.n + 3, url = \`\${env.n}:secret\`;
 
 import { z } from 'zod'; export const n = z.number().parse(3), S = z.string().default('secret');
 
+class Table { constructor() { this.map = new Map(); } } const hosts = [3];
+export const urls = hosts.map((host) => host + 'secret').sort(), n = hosts[0];
+
 const KEY = 'secret'; if (!KEY) throw new Error('No key'); export const n = 3;
 
 const table = new Map(); table.set('a', 3); const find = (key) => table.get(key);
@@ -248,6 +251,8 @@ class A { up() { this.m++; } } const c = { m: 2 }; new A().up.call(c); export co
 
 class A { #all = []; values() { return this.#all; } } const a = new A(); a.values().push(3);
 export const n = a.values()[0];
+
+const t = [], c = {}; c.values = () => t; c.values().push(3); export const n = t[0];
 
 const t = []; class A { constructor() { return t; } } new A().push(3); export const n = t[0];
 

@@ -48,7 +48,7 @@ export class Project {
 
   /** True if a call of this method may run the project's code instead of the language's. */
   hasMethod(key: string): boolean {
-    return this.#methodKeys.has(key) || this.isAssigned(key);
+    return this.#methodKeys.has(key);
   }
 
   hasAccessor(key: string): boolean {

@@ -107,7 +107,7 @@ export class SourceFile {
     if (isAccessor(node)) this.accessorKeys.add(getKey(node));
     const isTrap = 'callee' in node && ADDS_ACCESSORS.test(this.getGlobalName(node.callee));
     if (isTrap && !this.commonJs.has(place.parent)) this.accessorKeys.add(null);
-    if ('params' in node && 'key' in place.parent) this.methodKeys.add(getKey(place.parent));
+    if ('params' in node) this.methodKeys.add(getKey(findWritten(place.parent) ?? place.parent));
     const written = this.commonJs.has(place.parent) ? null : findWritten(node);
     for (const target of written ? listTargets(written) : []) this.assignedKeys.add(getKey(target));
     for (const child of listChildren(node)) {
