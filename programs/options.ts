@@ -57,6 +57,8 @@ export interface Plan {
   readonly faults: readonly PlannedFault[];
   /** The first wait before the final reads, unless the options give one. The default is 10 s. */
   readonly recovery?: number | undefined;
+  /** True if messages may share a chunk of input even for a program that uses `readline`. */
+  readonly joinsLines?: boolean | undefined;
 }
 
 export interface PlannedRequest {

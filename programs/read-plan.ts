@@ -29,6 +29,7 @@ export function readPlan(given: unknown): Result<Plan> {
         }),
       ),
       recovery: z.optional(upTo(0, MAX_RECOVERY_SECONDS * SECOND)),
+      joinsLines: z.optional(z.boolean()),
     })
     .safeParse(given);
   const advice = 'Pass the shrunk.plan of a report.';

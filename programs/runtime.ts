@@ -32,7 +32,7 @@ export interface VirtualProcess {
   /**
    * Passes one line to standard input, or fires the earliest timer if `line` is null. The first
    * step also starts the program. Returns when the process is idle, and never throws. A process
-   * that `readsChunks` may get several lines at once, with line breaks between them.
+   * that `readsChunks` or `defersWork` may get several lines at once, joined by line breaks.
    *
    * @param steady the monotonic clock, since the start of the run
    * @param wall the wall clock, since `EPOCH_MILLIS`. It can jump in both directions.
@@ -42,6 +42,8 @@ export interface VirtualProcess {
   readonly wakeAt: Micros | null;
   /** True if the program splits its input itself, and so can tell how lines form chunks. */
   readonly readsChunks?: boolean;
+  /** True if the process has used a promise or a tick, which a line in the same chunk precedes. */
+  readonly defersWork?: boolean;
   /** Null while the process runs. An ended process takes no more steps. */
   readonly end: ProcessEnd | null;
 }

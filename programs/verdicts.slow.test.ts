@@ -93,6 +93,20 @@ it('waits for a log that a node loads in the background', async () => {
   ).toMatchObject({ outcome: 'holds' });
 });
 
+it.each([
+  ['races', 'ids-are-unique'],
+  ['asks', 'requests-succeed'],
+])('finds a node that %s when readline emits two lines at once', async (mode, claim) => {
+  const load = { nodeCount: 1, concurrency: 4, rate: 1000, timeLimit: 0.1, availability: 1 };
+  const options = { ...load, workload: 'unique-ids', testCount: 1 };
+  const report = await testNode(`awaits.mjs ${mode}`, options);
+  expect(report).toMatchObject({ outcome: 'violated', claim, repeats: true });
+  const stored = { ...options, plan: report.shrunk.plan };
+  expect((await testNode(`awaits.mjs ${mode}`, stored)).outcome).toBe('violated');
+  expect((await testNode('awaits.mjs', stored)).outcome).toBe('holds');
+  expect((await testNode('awaits.mjs', options)).outcome).toBe('holds');
+});
+
 it('stops a flood of output', async () => {
   const report = await testNode('echo.mjs floods', { workload: 'echo', nodeCount: 1 });
   expect(report).toMatchObject({ outcome: 'unknown', type: 'flood', lastOutput: { node: 'n0' } });

@@ -75,4 +75,5 @@ export interface Guest {
   /** Returns the next deadline. */
   step(main: Main, line: string | null, steady: number, wall: number): number | null;
   readsChunks(): boolean;
+  defersWork(): boolean;
 }

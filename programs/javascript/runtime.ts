@@ -83,6 +83,10 @@ class JavaScriptProcess implements VirtualProcess {
     return this.guest.readsChunks();
   }
 
+  get defersWork(): boolean {
+    return this.guest.defersWork();
+  }
+
   step(line: string | null, steady: number, wall: number): void {
     if (this.end) return;
     const wakeAt = this.guest.step(this.main, line, steady, wall);

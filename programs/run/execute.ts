@@ -29,11 +29,33 @@ export interface ExecuteOptions extends RunOptions {
   readonly maxExtraWait?: Micros | undefined;
 }
 
+const JOINED_SEED = 1;
+const JOINED_HINT =
+  ' In this run, messages can share a chunk of input. readline then emits their lines at once, ' +
+  'before any await continues.';
+
+/**
+ * `readline` emits the lines of one chunk without running promises in between, which can expose a
+ * race. Joining lines also blurs the causes in a figure, so only a second run of one seed does it,
+ * and that run is reported only if it does not hold.
+ */
 export function* executePlan(
   subject: Subject,
   plan: Plan,
   options: ExecuteOptions,
 ): Work<FinishedRun> {
+  const plain = yield* executeOnce(subject, plan, options);
+  const isDue = options.isFullLength && plan.seed === JOINED_SEED && plain.run.state.couldJoin;
+  if (!isDue || plain.verdict.outcome !== 'holds') return plain;
+  const again = { ...options, journal: options.journal && new Journal(), printsLog: false };
+  const joined = yield* executeOnce(subject, { ...plan, joinsLines: true }, again);
+  if (joined.verdict.outcome === 'holds') return plain;
+  // A repetition must wait long enough for both runs.
+  const extraWait = Math.max(plain.summary.extraWait, joined.summary.extraWait);
+  return { ...joined, summary: { ...joined.summary, extraWait } };
+}
+
+function* executeOnce(subject: Subject, plan: Plan, options: ExecuteOptions): Work<FinishedRun> {
   const run = new Run(subject, plan, options);
   const first = yield* execute(run, run.schedule(0), options);
   return yield* retryRefused(yield* awaitRecovery(first, options), options);
@@ -55,7 +77,8 @@ function* awaitRecovery(first: FinishedRun, options: ExecuteOptions): Work<Finis
   const advice =
     last.verdict.type === NOT_RECOVERED && !last.isUnanswered ? adviseRecovery(last.run) : '';
   rewind();
-  const verdict = { ...shown.verdict, sentence: shown.verdict.sentence + advice };
+  const hint = first.run.plan.joinsLines && shown.verdict.outcome !== 'holds' ? JOINED_HINT : '';
+  const verdict = { ...shown.verdict, sentence: shown.verdict.sentence + advice + hint };
   return { ...shown, verdict, summary: { ...shown.summary, verdict } };
 }
 

@@ -62,6 +62,8 @@ export class RunState {
   readonly staleReplies = new Map<string, number>();
   /** Stale replies to a node that owed its client a reply. */
   staleAnswers = 0;
+  /** True if lines that a process got one by one might have had another effect as one chunk. */
+  couldJoin = false;
   /** What the nodes have done so far, in messages. */
   cost = 0;
   /** Raises the limit on that cost. */

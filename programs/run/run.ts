@@ -124,6 +124,7 @@ export class Run {
       nodes,
       names: new Set([...nodes, ...clients, ...SERVICES.keys()]),
       setUp: workload.createSetUp?.(nodes) ?? null,
+      joinsLines: plan.joinsLines === true,
       keepsLog: options.journal !== undefined,
       readWallClock: (node) => this.cluster.readWallClock(node),
       onLog: (node, lines) => this.addToLog(node, lines),

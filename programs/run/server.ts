@@ -32,6 +32,7 @@ export interface ServerContext {
   readonly setUp: Body | null;
   /** True if standard error goes into the run's events. */
   readonly keepsLog: boolean;
+  readonly joinsLines: boolean;
   readWallClock(node: string): Micros;
   onLog(node: string, lines: readonly string[]): void;
   /** Is called before each step in virtual time. It returns false to skip the step. */
@@ -116,9 +117,14 @@ export class Server {
   }
 
   private pipe(line: string): void {
-    const wait = this.nextRead - this.context.state.readClock();
+    const { state, joinsLines } = this.context;
+    const wait = this.nextRead - state.readClock();
     if (this.piped.length === 0) {
-      if (wait <= 0 || !this.virtual?.readsChunks) return this.read(line);
+      if (wait <= 0 || !this.virtual) return this.read(line);
+      if (!this.virtual.readsChunks && !(joinsLines && this.virtual.defersWork)) {
+        state.couldJoin ||= this.virtual.defersWork === true;
+        return this.read(line);
+      }
       this.effects.push(setTimer(READ, wait));
     }
     this.piped.push(line);

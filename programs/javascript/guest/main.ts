@@ -23,8 +23,12 @@ const PROMISE_PROTOTYPE = Promise.prototype;
 
 let isStarted = false;
 let isAwaiting = false;
+let hasDeferredWork = false;
 
 installGlobals();
+
+/** @internal for the wrapper in `platform-script.ts` */
+export const defersWork: Guest['defersWork'] = () => hasDeferredWork;
 
 export const step: Guest['step'] = (main, line, steady, wall) => {
   setClocks(steady, wall);
@@ -33,7 +37,7 @@ export const step: Guest['step'] = (main, line, steady, wall) => {
   if (!isStarted) start(main);
   if (line === null) fireEarliestTimer();
   else receive(line);
-  runUntilIdle();
+  if (runUntilIdle() && line !== null) hasDeferredWork = true;
   let nextRound = runImmediates(line !== null);
   if (nextRound === null && !isWaiting()) nextRound = finish();
   host.promises.isOn = false;

@@ -45,7 +45,9 @@ export function run({ callback, args, context }: Task, receiver?: unknown): void
   }
 }
 
-export function runUntilIdle(): void {
+/** Returns true if a tick ran or a promise settled. */
+export function runUntilIdle(): boolean {
+  let hadWork = ticks.length > 0;
   for (;;) {
     while (ticks.length > 0) {
       const batch = ticks;
@@ -55,8 +57,10 @@ export function runUntilIdle(): void {
     // This also applies after the end, because a pending microtask keeps the realm in memory.
     host.drain();
     if (ticks.length > 0) continue;
-    findRejections();
-    if (rejections.size === 0 || hasEnded()) return;
+    const unobserved = promises.takeUnobserved();
+    hadWork ||= unobserved.length > 0;
+    findRejections(unobserved);
+    if (rejections.size === 0 || hasEnded()) return hadWork;
     const found = [...rejections];
     rejections.clear();
     for (const [promise, reason] of found) reportRejection(reason, promise);
@@ -64,8 +68,7 @@ export function runUntilIdle(): void {
 }
 
 /** Adds a handler to each unobserved promise, which also hides its rejection from the host. */
-function findRejections(): void {
-  const unobserved = promises.takeUnobserved();
+function findRejections(unobserved: readonly Promise<unknown>[]): void {
   if (unobserved.length === 0) return;
   promises.isOn = false;
   for (const promise of unobserved) {
