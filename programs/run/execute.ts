@@ -30,6 +30,7 @@ export interface ExecuteOptions extends RunOptions {
 }
 
 const JOINED_SEED = 1;
+const MAX_JOINED_REQUESTS = 500;
 const JOINED_HINT =
   ' In this run, messages can share a chunk of input. readline then emits their lines at once, ' +
   'before any await continues.';
@@ -48,7 +49,10 @@ export function* executePlan(
   const isDue = options.isFullLength && plan.seed === JOINED_SEED && plain.run.state.couldJoin;
   if (!isDue || plain.verdict.outcome !== 'holds') return plain;
   const again = { ...options, journal: options.journal && new Journal(), printsLog: false };
-  const joined = yield* executeOnce(subject, { ...plan, joinsLines: true }, again);
+  // A share of successes is meant for all requests.
+  const isWhole = subject.settings.availability !== null;
+  const requests = isWhole ? plan.requests : plan.requests.slice(0, MAX_JOINED_REQUESTS);
+  const joined = yield* executeOnce(subject, { ...plan, requests, joinsLines: true }, again);
   if (joined.verdict.outcome === 'holds') return plain;
   // A repetition must wait long enough for both runs.
   const extraWait = Math.max(plain.summary.extraWait, joined.summary.extraWait);
