@@ -94,11 +94,11 @@ it('waits for a log that a node loads in the background', async () => {
 });
 
 it.each([
-  ['races', 'ids-are-unique'],
-  ['asks', 'requests-succeed'],
-])('finds a node that %s when readline emits two lines at once', async (mode, claim) => {
-  const load = { nodeCount: 1, concurrency: 4, rate: 1000, timeLimit: 0.1, availability: 1 };
-  const options = { ...load, workload: 'unique-ids', testCount: 1 };
+  ['races', 'ids-are-unique', ['partition']],
+  ['asks', 'requests-succeed', []],
+])('finds a node that %s when readline emits two lines at once', async (mode, claim, nemesis) => {
+  const load = { nodeCount: 2, concurrency: 8, rate: 1000, timeLimit: 0.1, availability: 1 };
+  const options = { ...load, workload: 'unique-ids', nemesis, testCount: 1 };
   const report = await testNode(`awaits.mjs ${mode}`, options);
   expect(report).toMatchObject({ outcome: 'violated', claim, repeats: true });
   const stored = { ...options, plan: report.shrunk.plan };

@@ -29,7 +29,8 @@ export interface ExecuteOptions extends RunOptions {
   readonly maxExtraWait?: Micros | undefined;
 }
 
-const JOINED_SEED = 1;
+/** The hard plan and seed 1, because a heavy test has time for only one of them. */
+const MAX_JOINED_SEED = 1;
 const MAX_JOINED_REQUESTS = 500;
 const JOINED_HINT =
   ' In this run, messages can share a chunk of input. readline then emits their lines at once, ' +
@@ -37,8 +38,8 @@ const JOINED_HINT =
 
 /**
  * `readline` emits the lines of one chunk without running promises in between, which can expose a
- * race. Joining lines also blurs the causes in a figure, so only a second run of one seed does it,
- * and that run is reported only if it does not hold.
+ * race. Joining lines also blurs the causes in a figure, so only a second run of the first plans
+ * does it, and that run is reported only if it does not hold.
  */
 export function* executePlan(
   subject: Subject,
@@ -46,11 +47,11 @@ export function* executePlan(
   options: ExecuteOptions,
 ): Work<FinishedRun> {
   const plain = yield* executeOnce(subject, plan, options);
-  const isDue = options.isFullLength && plan.seed === JOINED_SEED && plain.run.state.couldJoin;
+  const isDue = options.isFullLength && plan.seed <= MAX_JOINED_SEED && plain.run.state.couldJoin;
   if (!isDue || plain.verdict.outcome !== 'holds') return plain;
   const again = { ...options, journal: options.journal && new Journal(), printsLog: false };
   // A share of successes is meant for all requests.
-  const isWhole = subject.settings.availability !== null;
+  const isWhole = (subject.settings.availability ?? 1) < 1;
   const requests = isWhole ? plan.requests : plan.requests.slice(0, MAX_JOINED_REQUESTS);
   const joined = yield* executeOnce(subject, { ...plan, requests, joinsLines: true }, again);
   if (joined.verdict.outcome === 'holds') return plain;

@@ -10,7 +10,7 @@ async function handle(line) {
   const { src, dest, body } = JSON.parse(line);
   const id = mode === 'races' ? await count : count;
   count = id + 1;
-  const reply = { type: `${body.type}_ok`, in_reply_to: body.msg_id, id };
+  const reply = { type: `${body.type}_ok`, in_reply_to: body.msg_id, id: [dest, id] };
   console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
 }
 
