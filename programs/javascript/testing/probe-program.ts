@@ -2,8 +2,11 @@
 
 const PRELUDE = `
   const [events, util, fs, os] = ['events', 'util', 'fs', 'os'].map((name) => require(name));
-  const [assert, nodeCrypto, stream] = [require('assert'), require('crypto'), require('stream')];
-  const [readline, timers] = [require('readline'), require('timers/promises')];
+  const assert = require('assert');
+  const nodeCrypto = require('crypto');
+  const stream = require('stream');
+  const readline = require('readline');
+  const timers = require('timers/promises');
   const { AsyncLocalStorage, AsyncResource } = require('async_hooks');
   const { Readable, Writable, Duplex, PassThrough, Transform } = stream;
   const noop = () => {};
