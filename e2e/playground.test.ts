@@ -218,7 +218,7 @@ test('a file can be opened, dropped and downloaded', async ({ page }) => {
     page
       .getByLabel('Protocol file')
       .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
-  await choose('big.ts', ' '.repeat(100_001));
+  await choose('big.ts', ';'.repeat(100_001));
   await expect(page.getByRole('alert')).toContainText('larger than the limit');
   const windowsText = SOURCE.replaceAll('\n', '\r\n');
   await choose('ping.ts', windowsText);
