@@ -86,10 +86,15 @@ it('separates the thousands in a figure’s summary', async () => {
   expect(recording).toMatch(/shrunk from 1,\d{3} operations on 1 node/);
 });
 
-it('waits for a log that a node loads in the background', async () => {
+it('waits for a log that a node loads in the background, even after a deadline', async () => {
   const options = { workload: 'kafka', nodeCount: 2, latency: 100, timeLimit: 3, rate: 2 };
   expect(
-    await testNode('stores.mjs lin-kv lazy', { ...options, concurrency: 1, testCount: 2 }),
+    await testNode('stores.mjs lin-kv lazy', {
+      ...options,
+      concurrency: 1,
+      testCount: 2,
+      recovery: 10,
+    }),
   ).toMatchObject({ outcome: 'holds' });
 });
 

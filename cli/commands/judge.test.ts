@@ -213,6 +213,14 @@ describe('a doubt', () => {
     ]);
   });
 
+  test('that cannot change a pass gives exit code 2 only with --strict', async () => {
+    const lines = ['0 :invoke :write 1', '0 :ok :write 1', '0 :invoke :read nil', '0 :ok :read 1'];
+    const path = file('stray.txt', [...lines, '1 :info :write 2', ''].join('\n'));
+    const { errors, exit } = await runJudge(path);
+    expect([errors.at(-1), exit]).toEqual([expect.stringMatching(/^Warning for/), 0]);
+    expect((await runJudge('--strict', path)).exit).toBe(2);
+  });
+
   test('leaves the other exit codes of --strict as they are', async () => {
     expect((await runJudge('--strict', file('good', GOOD))).exit).toBe(0);
     expect((await runJudge('--strict', file('typo', typo), file('stale', STALE))).exit).toBe(1);
