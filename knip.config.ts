@@ -6,11 +6,7 @@
  * Two JSDoc tags exempt an export: `@public` if families outside this repository may import it, and
  * `@internal` if it exists for a test.
  */
-import { readFileSync } from 'node:fs';
 import type { KnipConfig } from 'knip';
-
-const RELEASED_PATHS =
-  readFileSync('compatibility/testdata/released-names.txt', 'utf8').match(/^\S+\.ts\b/gm) ?? [];
 
 export default ({ production }: { readonly production?: boolean }): KnipConfig => ({
   entry: [
@@ -35,7 +31,6 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'examples/{,real-bugs/,hidden-bugs/,unseen-bugs/}*.ts!',
     // All of its exports are public API for outside families.
     'scenarios/vocabulary.ts!',
-    ...RELEASED_PATHS.filter(isDeprecatedPath).map((path) => `${path}!`),
     // No lesson uses the convergence checker. Outside families can.
     'sim-core/checkers/progress/converges.ts!',
   ],
@@ -63,9 +58,4 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
 function extractCssImports(css: string): string {
   const references = css.matchAll(/(?:@import |\bfrom |\burl\()('[.@][^']+')/g);
   return [...references].map(([, specifier]) => `import ${specifier};`).join('\n');
-}
-
-/** True for a file that only re-exports a moved module. Only outside families import it. */
-function isDeprecatedPath(path: string): boolean {
-  return /^\/\*\*[\s*]+Deprecated path/.test(readFileSync(path, 'utf8'));
 }

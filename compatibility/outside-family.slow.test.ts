@@ -1,4 +1,4 @@
-/** A family written outside the repository for an earlier release still works, unchanged. */
+/** A family outside the repository runs in the commands, with `--family`. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -39,7 +39,7 @@ test('a swarm finds the bug in no-log, in a worker thread', () => {
   expect(status).toBe(1);
 });
 
-test('explore is not green for a claim with a misspelt looksAt', () => {
+test('explore is not green for a claim with a misspelt event kind', () => {
   cpSync(join(folder, 'twopc'), join(folder, 'misspelt'), { recursive: true });
   const file = join(folder, 'misspelt/claims.ts');
   writeFileSync(file, readFileSync(file, 'utf8').replace("['decided']", "['decide']"));

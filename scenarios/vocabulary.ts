@@ -109,17 +109,3 @@ export function minimalModel(
     ...limits,
   };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  reliableNetwork as calmConnections,
-  selectClaims as claimsOf,
-  minimalModel as inStates,
-  getSafetyClaims as neversOf,
-};
-
-/** @deprecated Former names, kept for third-party code. @public */
-export type {
-  QuestionPrompt as Asked,
-  RateQuestion as HowOften,
-} from '../sim-core/lesson/question.ts';

@@ -41,6 +41,3 @@ export function losses(node: string, chance: Ratio): readonly Rule[] {
 export function writes(values: readonly string[]): readonly { op: 'write'; value: string }[] {
   return values.map((value) => ({ op: 'write', value }));
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { DEFAULT_TIMES as USUAL_TIMES, serverNames as serversNamed };

@@ -11,11 +11,7 @@ import type { NodeSpec } from '../../sim-core/kernel/part.ts';
 import { raftClient, raftServer, register } from '../../sim-core/protocols/raft/index.ts';
 import type { ClientOptions, RaftOptions } from '../../sim-core/protocols/raft/index.ts';
 import type { Budgets } from '../../sim-core/lesson/budgets.ts';
-import {
-  upgradeModelFields,
-  type Cluster,
-  type MinimalModel,
-} from '../../sim-core/lesson/scenario.ts';
+import { type Cluster, type MinimalModel } from '../../sim-core/lesson/scenario.ts';
 import { getSafetyClaims, within } from '../vocabulary.ts';
 import { datagrams, serverNames, DEFAULT_TIMES } from './cluster.ts';
 
@@ -36,13 +32,7 @@ export interface ModelLimits
  */
 export function smallCluster({ nodes, claims }: Cluster, limits: ModelLimits): MinimalModel {
   const { servers = nodes.filter(({ group }) => group === 'servers'), clients = [] } = limits;
-  const {
-    stands,
-    disabled = [],
-    symmetric = [],
-    script = [],
-    but = [],
-  } = upgradeModelFields(limits);
+  const { stands, disabled = [], symmetric = [], script = [], but = [] } = limits;
   const { crashes = 0, mortal = null } = limits;
   const elections = Object.entries(stands).map(
     ([server, max]) => [`${server}/raft/electionTimeout`, max] as const,

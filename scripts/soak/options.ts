@@ -69,9 +69,7 @@ export function parseSoakOptions(
   now: number,
 ): Result<SoakOptions> {
   const options = ['minutes', 'only', ...Object.keys(MAX), ...SHARD_OPTIONS];
-  // `--struck` is the deprecated name of `--faults`.
-  const current = args.map((arg) => arg.replace(/^--struck(?==|$)/, '--faults'));
-  const read = readArguments(current, { switches: ['json'], values: options });
+  const read = readArguments(args, { switches: ['json'], values: options });
   if (!read.ok) return read;
   const { names, values, switches } = read.value;
   const problem = validateOptions(read.value);

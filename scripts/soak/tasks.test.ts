@@ -43,7 +43,7 @@ describe('option parsing', () => {
     expect(read('--only runs,walks')).toMatchObject({ value: { stages: ['walks', 'runs'] } });
   });
 
-  test.each(['--faults 9', '--struck 9', '--struck=9'])('accepts %s', (line) => {
+  test.each(['--faults 9', '--faults=9'])('accepts %s', (line) => {
     expect(read(line)).toMatchObject({ value: { minutes: null } });
     expect(read(line)).toEqual(read('--faults=9'));
   });

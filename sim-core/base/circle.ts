@@ -48,6 +48,3 @@ export function sortClockwise(peers: readonly Peer[], from: number): Peer[] {
   const sorted = [...peers].sort((a, b) => a.id - b.id);
   return [...sorted.filter(({ id }) => id >= from), ...sorted.filter(({ id }) => id < from)];
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { sortClockwise as clockwise, hashToId as idOf, isOnArc as isOn, arcsOverlap as overlap };

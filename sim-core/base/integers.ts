@@ -65,6 +65,3 @@ export function majoritySize(count: number): number {
 export function exactly(value: number): Range {
   return { low: value, high: value };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { isDrawHit as happens, majoritySize as majorityOf };

@@ -104,9 +104,6 @@ function formatDecimal(integer: number, digits: number): string {
   return `${padded.slice(0, -digits)}${rest === '' ? '' : `.${rest}`}`;
 }
 
-/** @deprecated Former name, kept for third-party code. @public */
-export { formatTime as timeWords };
-
 /** Formats the time between two events, which is never rounded to zero: `25.8 ms`. */
 export function formatMargin(micros: number): string {
   if (micros > HOUR) return formatRoundedTime(micros);

@@ -277,6 +277,3 @@ export function violated(sentence: string, witness: readonly number[], premises 
 export function unknown(sentence: string, witness: readonly number[] = []): Judgement {
   return { outcome: 'unknown', sentence, witness, premises: 0 };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type ClaimInfo as ClaimWords, classifyConflict as conflictOf, createMonitors as judge };

@@ -1,7 +1,7 @@
 /** Event filtering, for a claim about part of a run, such as one store or one kind of request. */
 import type { TraceEvent } from '../trace/event.ts';
 import type { Claim, Monitor } from './claim.ts';
-import { findStateMethod } from './deprecated-fields.ts';
+import { findStateMethod } from './state-method.ts';
 import { NEEDS_TIME } from './memory.ts';
 
 /** Returns the claim with its monitors, including its memory's, restricted to matching events. */

@@ -242,6 +242,3 @@ function explainIgnored(
   const words = `${received} and crashed at ${formatRoundedTime(crash.at, at)}`;
   return { words, witness: [decided, crash.event] };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type ExecutionScope as Where, noReplyBeforeExecution as noneAnsweredUnexecuted };

@@ -50,6 +50,3 @@ export function firstBreach(
     },
   };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type EventCheck as Breach };

@@ -150,6 +150,3 @@ function finish(operation: HistoryOperation, { why, data, index }: TraceEvent): 
   operation.error = error ?? '';
   if (why !== 'info') operation.ended = index;
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { createHistoryRecorder as gatherHistory };

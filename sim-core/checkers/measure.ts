@@ -147,14 +147,3 @@ export function longestWait(
     },
   };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  type MeasureInfo as MeasureWords,
-  type Measurement as Measured,
-  createGauges as gaugeAll,
-  timeBetween as howLong,
-  eventCount as howMany,
-  notApplicable as leftOut,
-  formatMeasurement as measuredWords,
-};

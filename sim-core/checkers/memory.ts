@@ -9,7 +9,7 @@ import type { Json } from '../base/json.ts';
 import type { Instant } from '../base/time.ts';
 import type { EventKind, FactName, TraceEvent } from '../trace/event.ts';
 import type { Claim, Judgement, Monitor } from './claim.ts';
-import { findStateMethod, getEventKinds } from './deprecated-fields.ts';
+import { findStateMethod } from './state-method.ts';
 
 export interface ClaimMemory {
   /** Event kinds and fact names that the monitor receives. `fact` matches all facts. */
@@ -40,7 +40,7 @@ export function checkedAtEnd(claim: Claim): Claim {
 
 /** True if a claim with this memory receives the event. */
 export function isObserved(memory: ClaimMemory, { kind, type }: TraceEvent): boolean {
-  return getEventKinds(memory).some((one) => one === kind || (kind === 'fact' && one === type));
+  return memory.eventKinds.some((one) => one === kind || (kind === 'fact' && one === type));
 }
 
 /**
@@ -86,15 +86,3 @@ export function isViolationFinal({ memory }: Claim): boolean {
 export function isJudgedAtEnd(claim: Claim): boolean {
   return claim.kind === 'eventually' || !(isViolationFinal(claim) || claim.predicate);
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  type ClaimMemory as Memory,
-  type ReplayResult as Recalled,
-  checkedAtEnd as aboutTheEnd,
-  timeDependent as aboutTime,
-  isObserved as isLookedAt,
-  isViolationFinal as isSettledOnTheWay,
-  replayClaim as recall,
-  normalizeEvent as timeless,
-};

@@ -4,7 +4,7 @@
  */
 import { toMultiset, type Json } from '../base/json.ts';
 import type { Judgement } from './claim.ts';
-import { findStateMethod } from './deprecated-fields.ts';
+import { findStateMethod } from './state-method.ts';
 
 type Key = string | number;
 

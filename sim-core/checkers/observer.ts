@@ -1,7 +1,7 @@
 /** Observers. A claim factory such as `firstBreach` wraps an observer in a monitor. */
 import type { TraceEvent } from '../trace/event.ts';
 import type { Claim, Judgement, Monitor } from './claim.ts';
-import { findStateMethod, getEventKinds } from './deprecated-fields.ts';
+import { findStateMethod } from './state-method.ts';
 import { stateUntilDecided, type MonitorState } from './monitor-state.ts';
 import type { ClaimMemory } from './memory.ts';
 
@@ -30,7 +30,7 @@ export function statelessObserver<Result>(
 /** Returns the memory of a claim that uses this observer. */
 export function getObserverMemory(createObserver: ObserverFactory<unknown>): Pick<Claim, 'memory'> {
   const observer = createObserver();
-  return typeof observer === 'function' ? {} : { memory: { eventKinds: getEventKinds(observer) } };
+  return typeof observer === 'function' ? {} : { memory: { eventKinds: observer.eventKinds } };
 }
 
 /**
@@ -46,7 +46,7 @@ export function startObserver<Result>(
   // An outside family may omit `state()`. The model checker then keeps the list of events.
   const readState = findStateMethod(observer);
   const { see, ignoresOtherEvents } = observer;
-  const eventKinds = ignoresOtherEvents ? getEventKinds(observer) : undefined;
+  const eventKinds = ignoresOtherEvents ? observer.eventKinds : undefined;
   if (!readState) return { eventKinds, see };
   return { eventKinds, see, state: () => stateUntilDecided(getJudgement(), readState()) };
 }

@@ -212,6 +212,3 @@ function setClient(record: RequestRecord, client: NodeId, event: number): void {
   record.client = client;
   record.asked = event;
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { RequestLedger as Requests };

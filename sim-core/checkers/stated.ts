@@ -20,6 +20,3 @@ export function readFact<Name extends FactName>(
 export function toWitness(events: Iterable<number>): number[] {
   return [...new Set(events)].sort((a, b) => a - b);
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type FactFields as Stated, toWitness as inOrder, readFact as stated };

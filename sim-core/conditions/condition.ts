@@ -124,6 +124,3 @@ function formatPython(value: Json): string {
 function quote(value: Json): string {
   return typeof value === 'string' ? `"${value}"` : formatPython(value);
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type EventExpression as EventWritten, parseCondition as conditionOf };

@@ -308,6 +308,3 @@ function isFrom({ peers, rules }: Table<TableMessage>, sender: string, source: s
 function prefixLength(source: string): number {
   return source === '*' ? 0 : source.length;
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { DEFAULT_RULES as USUAL_RULES };

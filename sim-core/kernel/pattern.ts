@@ -95,6 +95,3 @@ function hasFields(data: Json, wanted: { readonly [field: string]: Json }): bool
   const args = getFields(fields['args'] ?? null);
   return Object.entries(wanted).every(([name, value]) => (fields[name] ?? args[name]) === value);
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { matchesFields as looksLike };

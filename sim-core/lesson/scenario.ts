@@ -156,16 +156,6 @@ export function getLivenessModel(model: MinimalModel): Result<MinimalModel> {
   return model.forLiveness?.() ?? ok(model);
 }
 
-/** Former names of a minimal model's fields, which outside families may still use. */
-const RENAMED_MODEL_FIELDS = {
-  endless: 'disabled',
-  prompt: 'eager',
-  keepsPrompt: 'keepsEager',
-  patient: 'whenIdle',
-  alike: 'symmetric',
-  takesBack: 'stateConstraint',
-} as const;
-
 /**
  * Attaches the family to its scenarios and sorts them in lesson order. `validateFamily` reports
  * missing and unlisted scenarios.
@@ -179,28 +169,8 @@ export function scenariosOf(
 ): readonly Scenario[] {
   const getIndex = ({ lesson }: Scenario) => family.lessons.indexOf(lesson);
   return scenarios
-    .map(acceptDeprecatedFields)
     .map((scenario) => ({ ...scenario, family, searched: searched[scenario.lesson.id] ?? {} }))
     .sort((a, b) => getIndex(a) - getIndex(b));
-}
-
-function acceptDeprecatedFields(scenario: Scenario): Scenario {
-  if (!scenario.smallest) return scenario;
-  return {
-    ...scenario,
-    smallest(variant) {
-      const model = scenario.smallest?.(variant);
-      return model ? upgradeModelFields(model) : null;
-    },
-  };
-}
-
-/** Copies each deprecated field of a minimal model, or of its options, to the current name. */
-export function upgradeModelFields<Model extends object>(model: Model): Model {
-  const renamed = Object.entries(RENAMED_MODEL_FIELDS)
-    .filter(([former]) => former in model)
-    .map(([former, current]) => [current, Reflect.get(model, former)]);
-  return { ...model, ...Object.fromEntries(renamed) };
 }
 
 /** Numeric parameters by name. Each is an integer within the lesson's bounds. */

@@ -130,6 +130,3 @@ export function resume(node: NodeId): Fault {
 export function clockDrift(node: NodeId, ppm: number): Fault {
   return { type: 'clockDrift', node, ppm };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { FROZEN_CLOCK_PPM as STANDING_STILL };

@@ -82,6 +82,3 @@ export function matchesLink(
 ): boolean {
   return (from ?? link.from) === link.from && (to ?? link.to) === link.to;
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type LinkFilter as Between, matchesLink as concerns };

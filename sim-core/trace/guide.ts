@@ -14,8 +14,6 @@ export interface Guide {
   readonly keeps?: readonly StateTableSpec[];
   /** Message types and timer names that only maintain connections. The diagram folds them. */
   readonly transport?: readonly string[];
-  /** @deprecated The diagram folds a repeated request with an unchanged reply without this list. */
-  readonly polls?: readonly string[];
   /** Node groups in which each thread gets its own lane. */
   readonly unfolds?: readonly string[];
   /**
@@ -231,11 +229,3 @@ export interface SlotsSpec {
   /** The field that names each item. */
   readonly name: string;
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  type StateTableSpec as Kept,
-  type DisplayNames as PlainWords,
-  type SlotsSpec as SlotsKept,
-  type StatesTableSpec as StatesKept,
-};

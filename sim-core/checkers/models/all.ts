@@ -43,6 +43,3 @@ export function toAnyModel<State extends Json>(model: Model<State>): AnyModel {
     holds: (value): value is Json => model.holds(value),
   };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { toAnyModel as anyModel };

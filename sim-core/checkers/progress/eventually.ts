@@ -10,7 +10,7 @@ import {
   type Judgement,
   type RunEnd,
 } from '../claim.ts';
-import { findStateMethod } from '../deprecated-fields.ts';
+import { findStateMethod } from '../state-method.ts';
 import { createHistoryRecorder, HISTORY_EVENTS, type HistoryOperation } from '../history.ts';
 import { serializeState, toKeySet, type MonitorState } from '../monitor-state.ts';
 import {
@@ -138,6 +138,3 @@ export function judgeMissingEvent(
   if (cut) return unknown(sentence, seen);
   return { ...violated(sentence, seen, Math.max(1, premises)), ...(subjects && { subjects }) };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { judgeMissingEvent as notYet };

@@ -156,6 +156,3 @@ function widen(spans: Map<string, VersionRange>, { key, version }: Versioned, ev
     high: high.version < version ? stamp : high,
   });
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { createSessionRecorder as gatherSessions };

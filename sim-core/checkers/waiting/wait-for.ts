@@ -387,6 +387,3 @@ class Table<Entry extends FactOrigin> {
     if (entries?.size === 0) this.rows.delete(row);
   }
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { RESOURCE_EVENTS as SHARING, WaitForGraph as WaitFor };

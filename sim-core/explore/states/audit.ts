@@ -11,7 +11,6 @@ import { keyedRng } from '../../base/rng.ts';
 import { nearest } from '../../base/nearest.ts';
 import { quoted } from '../../base/quoted.ts';
 import type { Claim } from '../../checkers/claim.ts';
-import { getEventKinds } from '../../checkers/deprecated-fields.ts';
 import {
   isObserved,
   isViolationFinal,
@@ -100,7 +99,7 @@ function findEventKindsMistake(
   };
   const describe = ({ state = null, premises }: ReplayResult): string =>
     canonical([state, premises]);
-  for (const name of getEventKinds(memory).filter((one) => !occurring.has(one))) {
+  for (const name of memory.eventKinds.filter((one) => !occurring.has(one))) {
     const intended = nearest(name, omitted);
     if (intended === null) continue;
     if (walks.some((walk) => describe(replay(walk, intended)) !== describe(replay(walk, null)))) {

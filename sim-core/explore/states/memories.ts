@@ -16,7 +16,7 @@ import {
   type ClaimMemory,
   type ReplayResult,
 } from '../../checkers/memory.ts';
-import { findStateMethod, getEventKinds } from '../../checkers/deprecated-fields.ts';
+import { findStateMethod } from '../../checkers/state-method.ts';
 import { EVENT_KINDS, type EventKind, type TraceEvent } from '../../trace/event.ts';
 import { PairTable } from './pair-table.ts';
 import { ValueMap, ENTRY_BYTES, type Values } from './values.ts';
@@ -110,7 +110,7 @@ export class Memories {
         hasMetPremise: false,
       };
     });
-    const kinds = this.claims.flatMap(({ memory }) => getEventKinds(memory));
+    const kinds = this.claims.flatMap(({ memory }) => memory.eventKinds);
     this.observed = { eventKinds: [...new Set(kinds)] };
     this.root = values.of('claims');
     this.violated = values.of('violated');

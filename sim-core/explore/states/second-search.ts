@@ -4,7 +4,6 @@
  * `eventKinds` or `state()` hides from the first search.
  */
 import type { Claim } from '../../checkers/claim.ts';
-import { getEventKinds } from '../../checkers/deprecated-fields.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import { runCluster } from '../../run/run.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
@@ -48,7 +47,5 @@ function widenMemory(claim: Claim): Claim[] {
     const inner = claim.monitor();
     return { see: (event) => inner.see(event), verdict: (run) => inner.verdict(run) };
   };
-  return [
-    { ...claim, memory: { ...memory, eventKinds: [...getEventKinds(memory), 'fact'], monitor } },
-  ];
+  return [{ ...claim, memory: { ...memory, eventKinds: [...memory.eventKinds, 'fact'], monitor } }];
 }

@@ -3,7 +3,6 @@
  * search.
  */
 import { assert } from '../../base/assert.ts';
-import { getEventKinds } from '../../checkers/deprecated-fields.ts';
 import { NO_FAULTS } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 
@@ -25,7 +24,7 @@ export function validateModel({ nodes, claims, budgets = {}, symmetric = [] }: M
     }
   }
   for (const { name, memory } of claims) {
-    const isValid = typeof memory !== 'object' || Array.isArray(getEventKinds(memory));
+    const isValid = typeof memory !== 'object' || Array.isArray(memory.eventKinds);
     assert(isValid, `the eventKinds of ${name} must be a list of names`);
   }
 }

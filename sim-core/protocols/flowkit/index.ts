@@ -232,6 +232,3 @@ export function flowRedis(name: NodeId, options: RedisOptions & MachineOptions =
   const { isNumbered = false, isInRedis = false, ...redis } = options;
   return redisServer(name, { ...redis, scripts: queryScripts({ isNumbered, isInRedis }) });
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type MachinePiece as Piece } from './programs/maker.ts';

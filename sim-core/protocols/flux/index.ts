@@ -145,18 +145,3 @@ export function fluxClient(
   const handle = timeout === undefined ? defaultHandle : createTimeoutHandle(timeout);
   return defineNode(name, 'clients', [program, ...beside, { ...handle, options: { rank } }]);
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  type CallingServiceOptions as AskingService,
-  callingService as askingService,
-} from './services/calling.ts';
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type FailureTracker as Failures, trackFailures as gatherFailures } from './failures.ts';
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type PublishedEvent as Published, getSender as senderOf } from './messages.ts';
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { respondToRequest as answer } from './api.ts';

@@ -30,6 +30,3 @@ export const READS_WHEN_NOTIFIED: ClaimInfo = {
   sentence: 'A client that is notified of a change looks up the key and gets a value.',
   source: 'guards against the other claims holding vacuously',
 };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { READS_WHEN_NOTIFIED as LOOKS_WHEN_TOLD };

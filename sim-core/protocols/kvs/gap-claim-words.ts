@@ -16,6 +16,3 @@ export const RANKS_CATCH_UP: ClaimInfo = {
   sentence: 'Every rank eventually has the latest version.',
   source: 'flux-core, KVS guide: each version is a complete snapshot',
 };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { WATCHER_NEVER_NOTIFIED as WATCHER_NEVER_TOLD };

@@ -76,6 +76,3 @@ export function ranksCatchUp(ranks: number): Claim {
     },
   };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { watcherNeverNotified as watcherNeverTold };

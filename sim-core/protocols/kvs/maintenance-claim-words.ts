@@ -50,9 +50,3 @@ export const PROPAGATION_TIME: MeasureInfo = {
   title: 'Time until the last rank knew',
   unit: 'µs',
 };
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  NOTIFIED_WITHOUT_VALUE as TOLD_THAT_AND_NOT_WHAT,
-  PROPAGATION_TIME as UNTIL_THE_LAST_KNEW,
-};

@@ -164,6 +164,3 @@ export function messages(): Measure {
 export function propagationTime(): Measure {
   return timeBetween(PROPAGATION_TIME, ({ kind }) => kind === 'begin', isBelief);
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { notifiedWithoutValue as toldThatAndNotWhat, propagationTime as untilTheLastKnew };

@@ -23,6 +23,3 @@ export const BAD_COMMIT_REJECTED: ClaimInfo = {
   sentence: 'A client that sends an invalid commit gets an error.',
   source: 'flux-core, kvstxn.c: EISDIR for an append to a directory',
 };
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { BAD_COMMIT_REJECTED as BAD_COMMIT_REFUSED, VALID_COMMIT_REJECTED as REFUSED_FOR_ANOTHER };

@@ -86,6 +86,3 @@ function onCommits(
     },
   };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { badCommitRejected as badCommitRefused, validCommitRejected as refusedForAnother };

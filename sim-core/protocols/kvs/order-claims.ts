@@ -130,6 +130,3 @@ function onObservations(
     },
   };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { readsAValue as isAnswered };

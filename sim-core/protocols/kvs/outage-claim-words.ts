@@ -21,6 +21,3 @@ export const ALL_IS_WRITTEN: ClaimInfo = {
   sentence: 'Every client eventually completes its writes, whatever happens to its broker.',
   source: 'guards against the other claims holding vacuously',
 };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { COMMITTED_WITHOUT_ACK as DONE_AND_NOT_TOLD };

@@ -126,6 +126,3 @@ export function allIsWritten(last: Readonly<Record<string, string>>): Claim {
   };
   return eventually(ALL_IS_WRITTEN, createObserver, 'At least one final value was never written.');
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { committedWithoutAck as doneAndNotTold };

@@ -19,6 +19,3 @@ export const VALUE_CHANGES: ClaimInfo = {
   sentence: 'The new value is in the KVS.',
   source: 'guards against the other claims holding vacuously',
 };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { MISSED_BY_FLAG as UNHEARD };

@@ -88,6 +88,3 @@ export function valueChanges({ key, value, writer }: KeyChange): Claim {
     },
   };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { changeMissed as unheard };

@@ -49,12 +49,3 @@ export function storageServer(name: NodeId, checks: TokenChecks): NodeSpec {
     }),
   ]);
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type TokenChecks as Checks } from './storage.machine.ts';
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  type HolderConfig as Holding,
-  type HolderTimings as HoldingPace,
-} from './programs/holder.ts';

@@ -74,6 +74,3 @@ export const DEADLOCK: ClaimInfo = {
   sentence: 'Threads wait for each other in a cycle.',
   source: 'Coffman, Elphick and Shoshani, System Deadlocks (1971)',
 };
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { TORN_READ as HALF_A_FILE, OTHERS_WAIT_FOREVER as OTHERS_WAIT_FOR_EVER };

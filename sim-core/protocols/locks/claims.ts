@@ -132,6 +132,3 @@ export function tornRead(): Claim {
     };
   });
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { tornRead as halfAFile, othersWaitForever as othersWaitForEver };

@@ -62,15 +62,3 @@ export function memory(name: string, initial: Readonly<Record<string, Json>>): P
 export function process(name: string, parts: readonly Part[]): NodeSpec {
   return defineNode(name, 'processes', parts);
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type TransferConfig as Both, transferThread as both } from './programs/transfer.ts';
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type LockResult as Result } from './messages.ts';
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type UpgradeConfig as Upgrading, upgradeThread as upgrade } from './programs/upgrade.ts';
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { nestedThread as nested } from './programs/nested.ts';

@@ -73,6 +73,3 @@ export const ALL_ASK: ClaimInfo = {
   sentence: 'Each process sends a request and waits for a reply.',
   source: 'guards against the other claims holding vacuously',
 };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { WAITS_FOREVER as WAITS_FOR_EVER };

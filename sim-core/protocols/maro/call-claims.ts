@@ -296,6 +296,3 @@ export function worksAfterStop(late: string): Claim {
     'No worker started a task that was sent after the stop message.',
   );
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { waitsForever as waitsForEver };

@@ -30,9 +30,3 @@ export const WORKERS_WAIT_FOREVER: ClaimInfo = {
   sentence: 'The queue has restarted, and its workers wait for jobs that never come.',
   source: `${GUIDE}, Robust Reliable Queuing (Paranoid Pirate Pattern)`,
 };
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  JOB_GIVEN_TO_A_DEAD_WORKER as JOB_GIVEN_TO_A_GHOST,
-  WORKERS_WAIT_FOREVER as WORKERS_WAIT_FOR_EVER,
-};

@@ -231,6 +231,3 @@ export function workersWaitForever(pool: Pool): Claim {
     },
   };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { jobGivenToADeadWorker as jobGivenToAGhost, workersWaitForever as workersWaitForEver };

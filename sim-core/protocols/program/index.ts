@@ -211,9 +211,3 @@ function mapByType<Memory, Input extends Typed, Out>(
 ) {
   return mapValues(on as Readonly<Record<string, Targets<Memory, Input>>>, make);
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type CallFactory as Asking };
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { notify as tell, notifier as word } from './notifier.ts';

@@ -291,6 +291,3 @@ export function resolveSettings(options: RaftOptions): Settings {
     mistake,
   };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { resolveSettings as settingsOf };

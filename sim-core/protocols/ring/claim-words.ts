@@ -128,11 +128,3 @@ export const STOPPED_TIME: MeasureInfo = {
   unit: 'µs',
   otherwise: 'forever',
 };
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  SUBMITTED_ONCE_RUN_TWICE as HANDED_IN_ONCE_RUN_TWICE,
-  MEMBER_STOPPED_FOREVER as MEMBER_STANDS_FOR_EVER,
-  RING_STOPPED_FOREVER as RING_STOPPED_FOR_EVER,
-  STOPPED_TIME as STOOD_STILL,
-};

@@ -172,6 +172,3 @@ function observeSuspicions(): Observer<{
     },
   };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { submittedOnceRunTwice as handedInOnceRunTwice };

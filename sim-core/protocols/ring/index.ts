@@ -91,6 +91,3 @@ function withTimings(work: Range, subscribe: Range = { low: 0, high: 0 }) {
       ? { ...part, service: { work }, timers: { ...part.timers, subscribe } }
       : part;
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { submitJobs as handIn } from './programs/submit-jobs.ts';

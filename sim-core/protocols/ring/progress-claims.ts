@@ -277,10 +277,3 @@ export function formatJobs(jobs: readonly number[]): string {
   }
   return jobs.length === 1 ? `Job ${ranges[0]} was` : `Jobs ${formatList(ranges)} were`;
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  memberStoppedForever as memberStandsForEver,
-  ringStoppedForever as ringStoppedForEver,
-  stoppedTime as stoodStill,
-};

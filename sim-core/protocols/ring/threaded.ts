@@ -51,6 +51,3 @@ export function threadedMember(
 function quarters({ low, high }: Range, count: number): Range {
   return { low: Math.floor((low * count) / 4), high: Math.floor((high * count) / 4) };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type ThreadOptions as Threaded };

@@ -26,6 +26,3 @@ export const LONGEST_WAIT: MeasureInfo = {
   title: 'Longest wait of a short request',
   unit: 'µs',
 };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { REPLY_FOR_ANOTHER as ANSWER_FOR_ANOTHER };

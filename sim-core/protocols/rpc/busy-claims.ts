@@ -111,6 +111,3 @@ export function replyForAnother(): Claim {
     },
   };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { replyForAnother as answerForAnother, longestClientWait as longestWaitOf };

@@ -149,6 +149,3 @@ export const DONE_TWICE: MeasureInfo = {
   title: 'Requests executed twice',
   unit: 'request',
 };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { WAITS_FOREVER as WAITS_FOR_EVER };

@@ -333,6 +333,3 @@ export function threeSendsAtMost(limit = 3): Claim {
     },
   };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { waitsForever as waitsForEver };

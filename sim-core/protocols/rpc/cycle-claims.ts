@@ -35,6 +35,3 @@ export function bothCall(services: readonly NodeId[]): Claim {
   };
   return eventually(BOTH_ASK, createObserver, 'At least one service never sent its call.');
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { bothCall as bothAsk };

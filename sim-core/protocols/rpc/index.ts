@@ -271,9 +271,3 @@ export function rpcThreads(name: NodeId, options: ThreadsOptions): NodeSpec {
     simplifiedSocket('router', 'ROUTER'),
   ]);
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { DOUBLING_BACKOFF as DOUBLED };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { getWorkDuration as timeFor } from './server-rules.ts';

@@ -122,6 +122,3 @@ export const WAIT_FOR_PUT: MeasureInfo = {
   title: 'Longest wait for the reply to a put',
   unit: 'µs',
 };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { SESSION_GUARANTEES_HOLD as SESSIONS_ARE_KEPT };

@@ -332,6 +332,3 @@ export function getVersion(event: TraceEvent): number {
 function isRemoval(event: TraceEvent): boolean {
   return isFact(event, 'committed') && getValue(event) === null;
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { sessionGuaranteesHold as sessionsAreKept };

@@ -46,6 +46,3 @@ export function ageAtUse(buyer: string): Measure {
 export function priceReads(): Measure {
   return eventCount(LOOKS, ({ kind, type }) => kind === 'begin' && type === 'get');
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { priceReads as looks };

@@ -91,6 +91,3 @@ export const EVERYONE_IS_ANSWERED: ClaimInfo = {
   sentence: 'Each call that the lesson depends on gets a reply, either ok or an error.',
   source: 'guards against the other claims holding vacuously',
 };
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { GET_GIVES_UP as THREE_STRIKES };

@@ -395,6 +395,3 @@ function findWrites(
 function getWitness({ ended }: EntryWrite): number[] {
   return ended < 0 ? [] : [ended];
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { getGivesUp as threeStrikes };

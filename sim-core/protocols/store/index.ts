@@ -136,6 +136,3 @@ export function library(server: string, timeout: Micros = TIMEOUT, resends = fal
     durable: [],
   });
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type StorageOptions as Care } from './durability.ts';

@@ -138,6 +138,3 @@ export function untilAllWritten(): Measure {
     (event) => event.kind === 'end' && isWrite(event),
   );
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { everybodyReads as everybodyLooks };

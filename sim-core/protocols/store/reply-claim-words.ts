@@ -37,6 +37,3 @@ export const EVERYBODY_IS_ANSWERED: ClaimInfo = {
   sentence: 'Every client eventually gets a reply, even if it has to retry.',
   source: 'guards against the other claims holding vacuously',
 };
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { EVERYBODY_IS_ANSWERED as EVERYBODY_HEARS, REJECTED_BY_OWN_PUT as TOLD_EXISTS_BY_OWN_PUT };

@@ -108,6 +108,3 @@ export function callSocket(
 ): PartCall {
   return { part, type, ...(overrides ? { payload: { ...overrides } } : {}) };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type SentInput as Sent } from './messages.ts';

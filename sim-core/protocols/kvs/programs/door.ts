@@ -135,6 +135,3 @@ const ONE_BY_ONE: States = {
 function reportValue(_memory: Watchman, { value }: HandleResult): Fact {
   return believes(String(value));
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { type ResponseOrder as AnswerOrder, INITIAL_DOOR as DOOR_AT_FIRST };

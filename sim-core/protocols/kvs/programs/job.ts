@@ -239,6 +239,3 @@ function isWatchError(_memory: NoMemory, { errnum }: FutureResponse): boolean {
 function reportWatchEnd(_memory: NoMemory, { errnum }: FutureResponse): Fact {
   return { fact: 'noticed', about: `watch of ${STATE}`, value: errorName(errnum) };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { INITIAL_JOBS as BEFORE_THE_JOB, type FollowStrategy as Following };

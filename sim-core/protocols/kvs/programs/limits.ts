@@ -84,6 +84,3 @@ export function governor(flags: readonly WatchFlag[]): Part {
 function believes(value: string): Fact {
   return { fact: 'believes', about: LIMIT, value };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { INITIAL_LIMIT as LIMIT_AT_FIRST };

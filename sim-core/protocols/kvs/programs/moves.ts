@@ -155,11 +155,3 @@ function isLast(names: readonly string[]) {
 function getLastLine(response: FutureResponse): string {
   return kvs.getText(response).split('\n').at(-1) ?? '';
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  FIRST_ADDRESS as FIRST_PLACE,
-  type KeyLayout as Points,
-  getInitialContents as contentsAtFirst,
-  listKeys as pointNames,
-};

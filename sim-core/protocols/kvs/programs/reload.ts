@@ -224,6 +224,3 @@ function reportValue(_memory: Memory, { value }: HandleResult): Fact {
 function believes(value: string): Fact {
   return { fact: 'believes', about: CONFIG, value };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { INITIAL_CONFIG as CONFIG_AT_FIRST, type NotificationKind as Saying };

@@ -110,6 +110,3 @@ function callClerk(): PartCall {
 function isOk(_memory: unknown, { outcome }: HandleResult): boolean {
   return outcome === 'ok';
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type RequestTrigger as Touching };

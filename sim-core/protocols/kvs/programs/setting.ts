@@ -119,6 +119,3 @@ export function selfWatcher(pause: Micros): Part {
 function reportWatchEnd(_memory: unknown, { errnum }: Response): Fact {
   return { fact: 'noticed', about: `watch of ${SETTING}`, value: errorName(errnum) };
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { INITIAL_SETTING as SETTING_AT_FIRST, settingWatcher as watcherOf };

@@ -104,6 +104,3 @@ function reportValues(_memory: NoMemory, response: Response): readonly Fact[] {
 function believes(value: string): Fact {
   return { fact: 'believes', about: SUBMITTED, value };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { counter as counting };

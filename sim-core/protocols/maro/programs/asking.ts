@@ -122,6 +122,3 @@ function isQuiet(_memory: Memory, { value }: Result): boolean {
 function isReply(_memory: Memory, { value }: Result): boolean {
   return (value as Message).tag === 'answer';
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type WaitStrategy as Manner };

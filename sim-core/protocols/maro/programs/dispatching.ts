@@ -178,6 +178,3 @@ function pushToTable({ message }: Loop): PartCall {
 function storeBatches(_loop: Loop, { value }: Result): Partial<Loop> {
   return { batches: value as unknown as readonly Batch<Message>[] };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type DispatchOptions as Dispatching };

@@ -96,6 +96,3 @@ function createState(name: string, step: Step, next: NextStep): ProgramState<Ste
   const ends = step.on === undefined ? {} : { ends: () => ({ outcome: 'ok' }) as const };
   return { waits: { [name]: { ...ends, ...next } } };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type StepResults as Known };

@@ -385,11 +385,3 @@ function reportLockout({ node, args, begun, ended }: HistoryOperation): Judgemen
   const sentence = `${node} was denied the lock because ${String(args['owner'])} holds it.`;
   return violated(sentence, [begun, ended]);
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export {
-  committedInMinority as committedWhileWalledOff,
-  minorityEntryDeleted as itIsForgotten,
-  minorityClientGetsNoReply as itsClientIsToldNothing,
-  minorityClientNotAcked as itsClientWasNotToldOk,
-};

@@ -285,6 +285,3 @@ class CommitsWithBrokenConnections implements Monitor {
     return judgeMissingEvent(sentence, run, { witness: [first], premises: this.sent.size });
   }
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { leadsForeverWithoutAMajority as leadsForEverWithoutAMajority };

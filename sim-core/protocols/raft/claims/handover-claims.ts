@@ -86,6 +86,3 @@ export function longestClientWait(client: string): Measure {
     },
   };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { longestClientWait as longestWaitOf };

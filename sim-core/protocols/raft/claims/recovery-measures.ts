@@ -69,6 +69,3 @@ class FirstCrash {
     this.committed = Math.max(this.committed, getNumber(event, 'index'));
   }
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { logRecoveryTime as untilTheLogIsBack };

@@ -100,6 +100,3 @@ function countRejection({ refused }: Memory): Partial<Memory> {
 function nextTurn({ turn }: Memory): Partial<Memory> {
   return { turn: turn + 1, refused: 0 };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type LockOptions as Locking };

@@ -113,6 +113,3 @@ function getRequests(
 function storeContent(_memory: Memory, { content }: StoreResult): Partial<Memory> {
   return { seen: content };
 }
-
-/** @deprecated Former name, kept for third-party code. @public */
-export { type EmptyStrategy as Emptying };

@@ -119,6 +119,3 @@ function inOrder(...aliases: readonly string[]) {
 function isOdd(version: string | undefined): boolean {
   return Number(version) % 2 === 1;
 }
-
-/** @deprecated Former names, kept for third-party code. @public */
-export { afterNotification as onceToldSo, type PairProtocol as PairWay };

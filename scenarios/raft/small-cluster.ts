@@ -1,2 +1,0 @@
-/** Deprecated path, kept for third-party code. Import from `./minimal-model.ts`. */
-export * from './minimal-model.ts';
