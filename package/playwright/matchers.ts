@@ -49,7 +49,9 @@ export function toHold(
   if (!this?.isNot) {
     const wait = named || options.soFar ? null : findEndlessWait(run);
     if (wait) warn(`${wait} Fix the protocol. If the wait is intended, check each claim by name.`);
-    const accident = findEarlyHold(run, chosen, options) ?? findAccident(run, chosen, options);
+    const early = findEarlyHold(run, chosen, options);
+    if (early) warn(early);
+    const accident = early ? null : findAccident(run, chosen, options);
     if (accident) (named ? warnUnlessPinned : warn)(accident);
   }
   return { pass: true, message: () => describe(chosen) };
@@ -62,15 +64,16 @@ export function toViolate(
   claim: string,
   options: HoldOptions = {},
 ): MatcherResult {
-  const { run, warnUnlessPinned } = inspectScenario(scenario);
+  const { run, warn, warnUnlessPinned } = inspectScenario(scenario);
   const verdict = scenario.verdict(claim);
   warnOfObservation(scenario, verdict);
   checkDecided(verdict, scenario.verdicts, checkOptions('toViolate', options));
   checkExercised([verdict], options);
   const pass = verdict.outcome === 'violated';
   if (!pass && this?.isNot) {
-    const accident =
-      findEarlyHold(run, [verdict], options) ?? findAccident(run, [verdict], options);
+    const early = findEarlyHold(run, [verdict], options);
+    if (early) warn(early);
+    const accident = early ? null : findAccident(run, [verdict], options);
     if (accident) warnUnlessPinned(accident);
   }
   return { pass, message: () => describe([verdict]) };
@@ -137,9 +140,9 @@ function judgeEvent(
 }
 
 function warnOfObservation(scenario: Scenario, { claim, observation }: Verdict): void {
-  const { run, warnUnlessPinned } = inspectScenario(scenario);
+  const { run, warn } = inspectScenario(scenario);
   if (!observation || run.getKind(claim) !== 'never') return;
-  warnUnlessPinned(
+  warn(
     `“${claim}” is an observation: toHold passes if it never happens, and toViolate if it does. ` +
       `Write toHappen('${claim}') or not.toHappen('${claim}').`,
   );
