@@ -60,10 +60,26 @@ test('a link has only the used constant and the used field, on their own lines',
   expect(source.startsWith(writeProtocol(imports, 'LIMIT + n'))).toBe(true);
 });
 
+test('an imported function that only returns its argument hides no unused field', () => {
+  const text = `import { define } from './b.ts'; export const { n } = define(${SETTINGS});`;
+  const files = { 'a.ts': text, 'b.ts': 'export function define(one) { return one; }' };
+  check(`import { n } from './a.ts';`, 'n', files);
+});
+
+test.each([
+  'const f = (c) => { c.n += c.m; return c; };',
+  'let f = (c) => c; f = (c) => ({ n: c.n + c.m });',
+  'const d = { n: 3 }, f = (c) => d;',
+  'const f = (c, d = (c.n += c.m)) => c;',
+])('a function that does more gets all of its argument: %s', (text) => {
+  checkFile(`${text} export const n = f({ n: 1, m: 2 }).n;`);
+});
+
 describe.each([
   ['s.json', SETTINGS],
   ['s.ts', `export default ${SETTINGS} as const;`],
   ['s.ts', `const all = Object.freeze(${SETTINGS}); export { all as default };`],
+  ['s.ts', `const define = <T>(one: T) => one; export default define(${SETTINGS});`],
   ['s.cjs', `module.exports = ${SETTINGS};`],
   ['s.ts', `export { default } from './s.json';`],
   ['s.ts', `import base from './s.json' with { type: 'json' }; export default { ...base };`],

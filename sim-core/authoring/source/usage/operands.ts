@@ -3,6 +3,7 @@ import type { AnyNode, CallExpression, Pattern } from 'acorn';
 import { listChildren } from '../tree.ts';
 import { EXISTS, FROZEN, isMutator, prefix, WHOLE, WRITE_ANY, WRITERS } from './demand.ts';
 import type { Demand } from './demand.ts';
+import { isIdentity } from './identity.ts';
 import type { SourceFile } from './source-file.ts';
 import { findWritten, getConstant, getKey, hasKnownKeys, listTargets } from './variables.ts';
 
@@ -25,7 +26,9 @@ export function listPassedOn(node: AnyNode, demand: Demand, file: SourceFile): O
       ]);
     case 'CallExpression': {
       const [object, more] = node.arguments;
-      if (file.getGlobalName(node.callee) !== 'Object.freeze' || !object || more) return null;
+      if (!object || more || object.type === 'SpreadElement') return null;
+      if (isIdentity(node.callee, file)) return [call(node.callee), pass(object)];
+      if (file.getGlobalName(node.callee) !== 'Object.freeze') return null;
       return [pass(object), [object, { path: [FROZEN], mode: 'write' }]];
     }
     default:
