@@ -29,6 +29,9 @@ const GC_FLAGS = [
 /** A quick test ends before deep inlining repays the optimising compiler's time. */
 const QUICK_FLAGS = ['--max-inlined-bytecode-size-cumulative=200'];
 
+/** These files mock `node:fs`, and a mock misses the modules that an earlier file has loaded. */
+const MOCKING = ['cli/output-file.test.ts', 'cli/commands/site.test.ts'];
+
 export default defineConfig({
   plugins: [DIRECT_IMPORTS, PLAIN_EXPORTS],
   test: {
@@ -59,8 +62,9 @@ export default defineConfig({
  */
 function defineTier(name: string, files: string, others: string[]): TestProjectConfiguration[] {
   const exclude = [...IGNORED, ...others];
-  const shared = { name, include: [files], exclude: [...exclude, 'app/session'], isolate: false };
-  const isolated = { name: `${name}-isolated`, include: [`app/session/${files}`], exclude };
+  const alone = [`app/session/${files}`, ...(name === 'quick' ? MOCKING : [])];
+  const shared = { name, include: [files], exclude: [...exclude, ...alone], isolate: false };
+  const isolated = { name: `${name}-isolated`, include: alone, exclude };
   const execArgv = name === 'quick' ? [...GC_FLAGS, ...QUICK_FLAGS] : GC_FLAGS;
   // Zero defers to the top level, where `--maxWorkers` applies.
   return [shared, isolated].map((test) => ({
