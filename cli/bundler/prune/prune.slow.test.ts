@@ -75,6 +75,11 @@ test.each([
   checkFile(`${text} export const n = f({ n: 1, m: 2 }).n;`);
 });
 
+test('a function that returns another object keeps that object’s field', () => {
+  checkFile('const d = { n: 3 }, f = (c) => d; export const n = f({ m: d.n, n: 0 }).n;');
+  checkFile('const d = {}, f = (c) => d; f({}).n = 3; export const n = d.n;');
+});
+
 describe.each([
   ['s.json', SETTINGS],
   ['s.ts', `export default ${SETTINGS} as const;`],
