@@ -45,6 +45,7 @@ test('a link from 0.4.0 says that its answer has changed, until it is edited', a
   await expect(button(page, /^Linearizable: ?no/)).toBeVisible();
   await page.getByRole('textbox').pressSequentially(' ');
   await expect(notice).toHaveCount(0);
+  await expect(page).toHaveURL(/reading=2/);
   await page.reload();
   await expect(button(page, /^Linearizable: /)).toBeVisible();
   await expect(notice).toHaveCount(0);
