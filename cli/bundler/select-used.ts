@@ -40,9 +40,9 @@ export function selectUsed(
   for (const name of reached) {
     const file = files.find((one) => one.name === name);
     if (file === undefined) continue;
-    const { text = '', specifiers, gaps = [] } = pruned.get(name) ?? {};
+    const { text = '', specifiers, gaps } = pruned.get(name) ?? {};
     const own = link(text, file.imports, specifiers);
-    const marked = gaps.length > 0 ? { ...own, [PRUNED]: JSON.stringify(gaps) } : own;
+    const marked = gaps ? { ...own, [PRUNED]: JSON.stringify(gaps) } : own;
     carried.push({ name, text, imports: marked });
   }
   const hasGaps = carried.some((file) => PRUNED in file.imports);
@@ -61,6 +61,6 @@ function addStarterUses(main: string): string {
   ]);
   const uses = chains
     .filter(([, name = '']) => names.has(name))
-    .map(([chain, , call]) => `;[${chain}${call ? ')' : ''}];`);
+    .map(([chain, , call]) => `;$use(${chain}${call ? '...$arguments)' : ''});`);
   return [main, ...uses].join('\n');
 }

@@ -4,8 +4,8 @@
  * `const url = new URL(secret)` goes.
  */
 import type { AnyNode } from 'acorn';
-import type { Footprint } from '../../../sim-core/authoring/source/usage/footprint.ts';
-import type { Locations } from '../../../sim-core/authoring/source/usage/locations.ts';
+import type { Footprint } from './demand/footprint.ts';
+import type { Locations } from './demand/locations.ts';
 import type { Project } from '../../../sim-core/authoring/source/usage/project.ts';
 import {
   isPlainStatement,
@@ -32,7 +32,7 @@ interface Effect {
 
 export class Effects {
   readonly #project: Project;
-  readonly #parts: readonly AnyNode[];
+  readonly parts: readonly AnyNode[];
   readonly #effects = new Map<AnyNode, Effect>();
   #stores: readonly Effect[] | undefined;
   #steps = 0;
@@ -40,7 +40,7 @@ export class Effects {
   /** @param parts all that may run code as the files load */
   constructor(project: Project, parts: readonly AnyNode[]) {
     this.#project = project;
-    this.#parts = parts;
+    this.parts = parts;
   }
 
   /** True if the protocol, which has this footprint, may behave differently without the part. */
@@ -78,7 +78,7 @@ export class Effects {
   #addStored(run: PartRun, own: AnyNode, maxSteps: number): boolean {
     const { reads, escapes, hasUnknownCalls, trustsMembers, changes } = run.footprint;
     if (!hasUnknownCalls && !trustsMembers && changes === 'none') return true;
-    this.#stores ??= this.#parts.map((part) => this.#analyse(part, false)).filter(isStore);
+    this.#stores ??= this.parts.map((part) => this.#analyse(part, false)).filter(isStore);
     const rest = new Set(this.#stores.filter(({ part }) => part !== own));
     for (let size = -1; size !== rest.size;) {
       size = rest.size;

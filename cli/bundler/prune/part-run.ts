@@ -1,13 +1,7 @@
 /** What one part may do as its file loads. The analysis skips the code that it cannot call. */
 import type { AnyNode } from 'acorn';
-import {
-  ANY,
-  EXISTS,
-  isIdle,
-  WHOLE,
-  type Demand,
-} from '../../../sim-core/authoring/source/usage/demand.ts';
-import { Usage } from '../../../sim-core/authoring/source/usage/usage.ts';
+import { ANY, EXISTS, isIdle, WHOLE, type Demand } from './demand/demand.ts';
+import { Usage } from './demand/usage.ts';
 
 /** The language calls these methods without naming them. */
 const IMPLICIT_METHODS = /^(?:toString|valueOf|toJSON|next|return|then|\*)$/;
@@ -71,9 +65,6 @@ export class PartRun extends Usage {
       super.evaluate(node, demand);
     } else if (!isIdle(demand) || node.type === 'VariableDeclarator') this.#values.add(node);
   }
-
-  /** The values of other parts are followed without their demands, so any field may be read. */
-  protected override selectField(): undefined {}
 
   protected override needMethod(method: AnyNode, key: string): void {
     this.footprint.hasCallbacks = true;

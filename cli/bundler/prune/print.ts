@@ -1,15 +1,17 @@
 /** Prints the parts of a file that are in use, without comments. Every line keeps its number. */
 import type { AnyNode, ExportNamedDeclaration, Token } from 'acorn';
 import { listChildren } from '../../../sim-core/authoring/source/tree.ts';
+import { PLACEHOLDERS } from '../../../sim-core/authoring/source/usage/edits.ts';
 import { JSX } from '../../../sim-core/authoring/source/usage/parse.ts';
-import type { Project } from '../../../sim-core/authoring/source/usage/project.ts';
 import {
   getSpecifier,
   SourceFile,
   toName,
 } from '../../../sim-core/authoring/source/usage/source-file.ts';
-import { findRefusedBody, listMembers } from '../../../sim-core/authoring/source/usage/values.ts';
+import { findRefusedBody, listMembers } from '../../../sim-core/authoring/source/usage/syntax.ts';
+import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';
 import { listSolutionMarkers } from '../../../sim-core/teaching/students-copy.ts';
+import type { Selection } from './selection.ts';
 
 /** The text takes the place of the tokens from `start` to `end`. */
 interface Edit {
@@ -22,10 +24,11 @@ interface Printed {
   readonly text: string;
   /** The literals and classes that have lost members, with their offsets in the text. */
   readonly gaps: ReadonlyMap<AnyNode, number>;
+  readonly hasPlaceholders: boolean;
 }
 
-export function printFile(file: SourceFile, project: Project, kept: ReadonlySet<AnyNode>): Printed {
-  const editor = new Editor(file, project, kept);
+export function printFile(file: SourceFile, selection: Selection): Printed {
+  const editor = new Editor(file, selection);
   editor.visit(file.program);
   const { code, tokens, comments } = file.parsed;
   // The students' copy needs these comments, or it would have the solution.
@@ -44,7 +47,7 @@ export function printFile(file: SourceFile, project: Project, kept: ReadonlySet<
     // A token can have several lines. The lines of a replaced range are in the next gap.
     done = piece.text === code.slice(piece.start, piece.end) ? piece.end : piece.start;
   }
-  return { text, gaps };
+  return { text, gaps, hasPlaceholders: editor.hasPlaceholders };
 }
 
 function applyEdits(code: string, tokens: readonly Token[], edits: readonly Edit[]): Edit[] {
@@ -73,17 +76,18 @@ class Editor {
   readonly edits: Edit[] = [];
   /** The literals and classes that lose members, by their start. */
   readonly literals = new Map<number, AnyNode>();
+  hasPlaceholders = false;
   readonly #file: SourceFile;
-  readonly #project: Project;
+  readonly #selection: Selection;
   readonly #kept: ReadonlySet<AnyNode>;
   /** The token that follows each token, by the end of the first. */
   readonly #next: ReadonlyMap<number, Token | undefined>;
 
-  constructor(file: SourceFile, project: Project, kept: ReadonlySet<AnyNode>) {
+  constructor(file: SourceFile, selection: Selection) {
     const { tokens } = file.parsed;
     this.#file = file;
-    this.#project = project;
-    this.#kept = kept;
+    this.#selection = selection;
+    this.#kept = selection.kept;
     this.#next = new Map(tokens.map(({ end }, index) => [end, tokens[index + 1]]));
   }
 
@@ -92,6 +96,8 @@ class Editor {
     if (node.type === 'ExportNamedDeclaration' && this.#exportsCommonJsDefault(node))
       return this.#replace(node, this.#printExport(node));
     if (node.type === 'Identifier' && node.name === JSX) return this.#replace(node, 'null');
+    if (this.#selection.isOmitted(node)) return this.#leaveOut(node, PLACEHOLDERS.value);
+    if (this.#selection.unreadTexts.has(node)) return this.#leaveOut(node, PLACEHOLDERS.text);
     const children = listChildren(node);
     const kept = children.filter((child) => this.#isKept(child, node));
     if (kept.length < children.length) this.#removeOthers(node, children, new Set(kept));
@@ -109,9 +115,30 @@ class Editor {
     }
   }
 
+  #leaveOut(node: AnyNode, placeholder: string): void {
+    const { getPlace } = this.#selection.project;
+    const { parent } = getPlace(node);
+    let text = node.type === 'TemplateElement' ? placeholder : `"${placeholder}"`;
+    if (this.#selection.uncalled.has(node)) text = `{ throw ${text}; }`;
+    else if (parent.type === 'Property' && parent.shorthand) text = `${getKey(parent)}: ${text}`;
+    this.hasPlaceholders = true;
+    this.#replace(node, text);
+    // Unlike an arrow function, a string would run on into a line that starts with a bracket.
+    for (let outer = parent; outer.end === node.end; outer = getPlace(outer).parent) {
+      if (node.type !== 'ArrowFunctionExpression' || outer.type === 'Program') return;
+      if (!/(?:Statement|Declaration|Definition)$/.test(outer.type)) continue;
+      const isInHead =
+        getPlace(outer).parent.type.startsWith('For') && outer.type.startsWith('Var');
+      if (!isInHead) this.#replace({ start: node.end, end: node.end }, ';');
+      return;
+    }
+  }
+
   #isKept(node: AnyNode, parent: AnyNode): boolean {
-    const { part } = this.#project.getPlace(node);
-    if (part === node || node.type === 'ExportSpecifier') return this.#kept.has(node);
+    const { part } = this.#selection.project.getPlace(node);
+    const isMember = 'key' in node && parent.type !== 'ObjectPattern';
+    if (part === node || isMember || node.type === 'ExportSpecifier')
+      return !this.#selection.isOmitted(node);
     if (node.type !== 'Property' || parent.type !== 'ObjectPattern') return true;
     const { value } = node;
     const isConstant = value.type === 'AssignmentPattern' && value.right.type === 'Literal';

@@ -3,7 +3,12 @@
  * would keep unused properties, calls and some comments, and would move lines.
  */
 import type { AnyNode } from 'acorn';
-import { EXPORTS, type Gap } from '../../../sim-core/authoring/source/usage/edits.ts';
+import { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
+import {
+  EXPORTS,
+  MAX_FLOW_STEPS,
+  type Gap,
+} from '../../../sim-core/authoring/source/usage/edits.ts';
 import { JSON_START } from '../../../sim-core/authoring/source/usage/parse.ts';
 import { Project, type InputFile } from '../../../sim-core/authoring/source/usage/project.ts';
 import {
@@ -12,41 +17,49 @@ import {
   type Export,
   type Imported,
 } from '../../../sim-core/authoring/source/usage/source-file.ts';
-import { Usage } from '../../../sim-core/authoring/source/usage/usage.ts';
-import { listMembers } from '../../../sim-core/authoring/source/usage/values.ts';
+import { Usage } from './demand/usage.ts';
+import { listMembers } from '../../../sim-core/authoring/source/usage/syntax.ts';
 import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';
 import { usesMachine } from '../../../sim-core/base/machine-file.ts';
 import { MAIN } from '../../../sim-core/spec/protocol-source.ts';
 import { Effects } from './effects.ts';
 import { printFile } from './print.ts';
+import { Selection } from './selection.ts';
+import { addUnread } from './unread.ts';
 
 export interface PrunedFile {
   readonly text: string;
-  readonly gaps: readonly Gap[];
+  /** Null if the text has lost nothing that an edit of the protocol could read. */
+  readonly gaps: readonly Gap[] | null;
   /** The specifiers that the text still imports. */
   readonly specifiers: ReadonlySet<string>;
 }
 
+const MAX_ROUNDS = 10;
+
 /** Returns each imported file by its name. Throws a `ProblemError` for a syntax error. */
 export function pruneFiles(inputs: readonly InputFile[]): ReadonlyMap<string, PrunedFile> {
   const project = new Project(inputs);
-  const usage = findUsage(project);
+  const selection = new Selection(project);
+  const askedKeys = select(selection).listAskedKeys();
+  const { kept, isOmitted } = selection;
   const pruned = new Map<string, PrunedFile>();
   for (const { name, text } of inputs) {
     const file = project.files.get(name);
     if (file === undefined || name === MAIN) continue;
-    const loads = listLoads(file).filter(([node]) => usage.kept.has(node));
-    const printed = printFile(file, project, usage.kept);
+    const loads = listLoads(file).filter(([node]) => kept.has(node));
+    const printed = printFile(file, selection);
     const start = name.endsWith('.json') ? JSON_START.length : 0;
     const gaps = [...printed.gaps].map(([node, offset]): Gap => {
-      const keys = listMembers(node).flatMap((one) => (usage.kept.has(one) && getKey(one)) || []);
-      const readable = new Set([...(usage.askedKeys.get(node) ?? []), ...keys]);
+      const keys = listMembers(node).flatMap((one) => (!isOmitted(one) && getKey(one)) || []);
+      const readable = new Set([...(askedKeys.get(node) ?? []), ...keys]);
       return [offset - start, [...readable].toSorted()];
     });
-    const exported = listReadableExports(file, usage);
+    const exported = listReadableExports(file, kept, askedKeys.get(file.program));
+    if (exported !== null) gaps.unshift([EXPORTS, exported]);
     pruned.set(name, {
       text: restoreKind(name, text, printed.text),
-      gaps: exported === null ? gaps : [[EXPORTS, exported], ...gaps],
+      gaps: gaps.length > 0 || printed.hasPlaceholders ? gaps : null,
       specifiers: new Set(loads.map(([, specifier]) => specifier)),
     });
   }
@@ -54,30 +67,50 @@ export function pruneFiles(inputs: readonly InputFile[]): ReadonlyMap<string, Pr
 }
 
 /** Returns null if the file has lost no export. */
-function listReadableExports(file: SourceFile, { kept, askedKeys }: Usage): string[] | null {
+function listReadableExports(
+  file: SourceFile,
+  kept: ReadonlySet<AnyNode>,
+  askedKeys: Iterable<string> = [],
+): string[] | null {
   const isKept = (one: Export): boolean =>
     kept.has(one.part) &&
     (!('variable' in one) || one.variable.sources.every(({ name }) => kept.has(name)));
   const names = [...file.exports].flatMap(([name, one]) => (isKept(one) ? name : []));
   const others = [...file.commonJs.keys(), ...file.listStarExports()];
   if (names.length === file.exports.size && others.every((one) => kept.has(one))) return null;
-  return [...new Set([...names, ...(askedKeys.get(file.program) ?? [])])].toSorted();
+  return [...new Set([...names, ...askedKeys])].toSorted();
 }
 
-function findUsage(project: Project): Usage {
-  const usage = new Usage(project);
+/**
+ * The demand analysis selects whole parts, and the flow analysis finds what is unused within them.
+ * That can leave further parts without a use, so they take turns. Returns the last flow analysis.
+ */
+function select(selection: Selection): Flow {
+  const { project, unread, isOmitted } = selection;
   const files = listLoaded(project);
-  usage.needMain();
-  usage.finish();
   const parts = files.flatMap(({ isMain, activeParts }) => (isMain ? [] : [...activeParts]));
   const effects = new Effects(project, parts);
+  for (let round = 1; ; round++) {
+    const { size } = unread;
+    selection.kept = findKept(new Usage(project, unread), files, effects);
+    const flow = new Flow(project, isOmitted);
+    if (!flow.run(MAX_FLOW_STEPS) || round === MAX_ROUNDS) return flow;
+    addUnread(selection, flow);
+    if (unread.size === size) return flow;
+  }
+}
+
+function findKept(usage: Usage, files: readonly SourceFile[], effects: Effects): Set<AnyNode> {
+  const { project } = usage;
+  usage.needMain();
+  usage.finish();
   // Code that stays for its effect reads further state, on which other code has an effect.
   for (let size = -1; size < usage.kept.size;) {
     size = usage.kept.size;
     const needed = new Set<Imported>([...usage.kept].map((one) => project.getPlace(one).file));
     const matters = (one: Imported): boolean =>
       one instanceof SourceFile ? needed.has(one) && !one.isMain : one?.isPure === false;
-    for (const part of parts) {
+    for (const part of effects.parts) {
       if (usage.kept.has(part) || !effects.isNoticed(part, usage.footprint, matters)) continue;
       usage.keep(part);
       usage.finish();
@@ -91,7 +124,7 @@ function findUsage(project: Project): Usage {
     }
     usage.finish();
   }
-  return usage;
+  return usage.kept;
 }
 
 /** Lists the files that may load. The compiler drops an import whose names are all unused. */

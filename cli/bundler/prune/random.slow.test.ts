@@ -71,7 +71,11 @@ function evaluate(text) {
 
 test('pruning never changes the value that a protocol reads', () => {
   const line = fc.array(fc.noBias(fc.nat(9999)), { minLength: 7, maxLength: 7 });
-  const main = { name: '', text: `import { n } from 'a'; [n];`, imports: new Map([['a', 'a.js']]) };
+  const main = {
+    name: '',
+    text: `import { n } from 'a'; use(n);`,
+    imports: new Map([['a', 'a.js']]),
+  };
   const check = (lines) => {
     const text = writeFile(lines);
     const expected = evaluate(text);

@@ -2,9 +2,12 @@
 import type { AnyNode, Identifier, Literal, Program } from 'acorn';
 import { listChildren } from '../tree.ts';
 import type { Parsed } from './parse.ts';
-import { isAccessor } from './values.ts';
+import { isAccessor } from './syntax.ts';
 import { findWritten, getConstant, getKey, listTargets, resolveVariables } from './variables.ts';
 import type { Variable, Variables } from './variables.ts';
+
+/** The export by which CommonJS that was compiled from an ES module says so. */
+export const MARK = '__esModule';
 
 /** An npm package. Its code is not analysed. */
 export interface Package {
@@ -143,7 +146,7 @@ export class SourceFile {
     const found = this.program.body.flatMap((statement): [AnyNode, CommonJsExport][] => {
       const node = statement.type === 'ExpressionStatement' ? statement.expression : null;
       if (node?.type === 'CallExpression' && this.#isModuleMark(node.callee, node.arguments))
-        return [[statement, { key: '__esModule', value: node.arguments[2] ?? node }]];
+        return [[statement, { key: MARK, value: node.arguments[2] ?? node }]];
       if (node?.type !== 'AssignmentExpression' || node.operator !== '=') return [];
       const name = this.getGlobalName(node.left);
       if (name === 'module.exports') return [[statement, { key: null, value: node.right }]];
@@ -156,7 +159,7 @@ export class SourceFile {
 
   /** Compilers start a CommonJS file with `Object.defineProperty(exports, '__esModule', …)`. */
   #isModuleMark(callee: AnyNode, [object, key]: readonly AnyNode[]): boolean {
-    if (!object || key?.type !== 'Literal' || key.value !== '__esModule') return false;
+    if (!object || key?.type !== 'Literal' || key.value !== MARK) return false;
     const names = [callee, object].map((one) => this.getGlobalName(one));
     return names.join() === 'Object.defineProperty,exports';
   }

@@ -32,6 +32,8 @@ interface Reference {
 export interface Variables {
   readonly top: ReadonlyMap<string, Variable>;
   readonly references: ReadonlyMap<AnyNode, Reference>;
+  /** The variable that each name in a declaration gets. */
+  readonly declared: ReadonlyMap<AnyNode, Variable>;
 }
 
 interface Scope {
@@ -51,7 +53,7 @@ export function resolveVariables(program: Program): Variables {
     const isCaptured = Boolean(variable?.owner) && variable?.owner !== scope.owner;
     references.set(node, { variable, isCaptured });
   }
-  return { top: top.names, references };
+  return { top: top.names, references, declared: resolver.declared };
 }
 
 /** Returns the key of a member or a property, or null if it is computed at run time. */
@@ -92,11 +94,11 @@ const BLOCKS = /^(?:(?:Block|For|ForIn|ForOf|Switch)Statement|CatchClause|ClassE
 class Resolver {
   readonly uses: [Identifier, Scope][] = [];
   readonly assigned = new Set<AnyNode>();
-  readonly #declared = new Set<AnyNode>();
+  readonly declared = new Map<AnyNode, Variable>();
 
   visit(node: AnyNode, parent: AnyNode, outer: Scope): void {
     if (node.type === 'Identifier') {
-      if (!this.#declared.has(node) && isReference(node, parent)) this.uses.push([node, outer]);
+      if (!this.declared.has(node) && isReference(node, parent)) this.uses.push([node, outer]);
       return;
     }
     const isOwner = 'params' in node || node.type === 'StaticBlock';
@@ -131,12 +133,12 @@ class Resolver {
 
   #declare(node: AnyNode, { owner, names }: Scope, source: Source | null): void {
     if (node.type !== 'Identifier') return;
-    this.#declared.add(node);
     const earlier = names.get(node.name);
     const variable = earlier ?? { owner, sources: [], isAssigned: false };
     if (earlier) variable.isAssigned = true;
     if (source) variable.sources.push(source);
     names.set(node.name, variable);
+    this.declared.set(node, variable);
   }
 }
 

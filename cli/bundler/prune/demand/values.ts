@@ -1,8 +1,9 @@
 /** What the syntax of an expression alone says about its value. */
 import type { AnyNode } from 'acorn';
-import type { Project } from './project.ts';
-import type { Place, SourceFile } from './source-file.ts';
-import { getKey } from './variables.ts';
+import type { Project } from '../../../../sim-core/authoring/source/usage/project.ts';
+import type { Place, SourceFile } from '../../../../sim-core/authoring/source/usage/source-file.ts';
+import { listMembers } from '../../../../sim-core/authoring/source/usage/syntax.ts';
+import { getKey } from '../../../../sim-core/authoring/source/usage/variables.ts';
 
 const PRIMITIVE_CALLS =
   /^(?:Number|String|Boolean|BigInt|Symbol|parse(?:Int|Float)|Math\.|JSON\.stringify|\w+codeURI)/;
@@ -46,22 +47,6 @@ export function findThisOwner(node: AnyNode, getPlace: (node: AnyNode) => Place)
   const { parent } = getPlace(node);
   const isOwner = /^(?:Function|Program|StaticBlock|PropertyDefinition)/.test(parent.type);
   return isOwner ? parent : findThisOwner(parent, getPlace);
-}
-
-/** The compiler puts an error in the place of an asynchronous function's body. */
-export function findRefusedBody(node: AnyNode): AnyNode | null {
-  return 'params' in node && node.async ? node.body : null;
-}
-
-export function isAccessor(member: AnyNode): boolean {
-  return 'kind' in member && (member.kind === 'get' || member.kind === 'set');
-}
-
-/** Returns the members of an object literal, an array literal or a class. */
-export function listMembers(node: AnyNode): readonly AnyNode[] {
-  if (node.type === 'ObjectExpression') return node.properties;
-  if (node.type === 'ArrayExpression') return node.elements.filter((one) => one !== null);
-  return node.type === 'ClassExpression' || node.type === 'ClassDeclaration' ? node.body.body : [];
 }
 
 /** Returns the members that reading this key may reach, or null if that may be any of them. */

@@ -4,28 +4,36 @@
  * value, such as into a function's argument, the whole value is in use.
  */
 import type { AnyNode, Function as FunctionNode, Identifier } from 'acorn';
-import { assert } from '../../../base/assert.ts';
-import { MAIN } from '../../../spec/protocol-source.ts';
+import { assert } from '../../../../sim-core/base/assert.ts';
+import { MAIN } from '../../../../sim-core/spec/protocol-source.ts';
 import { ANY, descend, EXISTS, FROZEN, isIdle, isMutation, prefix, WHOLE } from './demand.ts';
 import { isMutator, withReceiver, type Demand } from './demand.ts';
 import { needExports, needImport } from './exports.ts';
 import { Footprint } from './footprint.ts';
-import { findField, selectForField } from './instances.ts';
 import { listOperands, listPassedOn } from './operands.ts';
-import type { Project } from './project.ts';
-import { toName, type SourceFile } from './source-file.ts';
+import type { Project } from '../../../../sim-core/authoring/source/usage/project.ts';
+import {
+  toName,
+  type SourceFile,
+} from '../../../../sim-core/authoring/source/usage/source-file.ts';
+import {
+  findRefusedBody,
+  isAccessor,
+  listMembers,
+} from '../../../../sim-core/authoring/source/usage/syntax.ts';
 import {
   findFunction,
-  findRefusedBody,
   findThisOwner,
-  isAccessor,
   isFresh,
   isPrimitive,
   isStoredIterator,
-  listMembers,
   selectMembers,
 } from './values.ts';
-import { getKey, type Source, type Variable } from './variables.ts';
+import {
+  getKey,
+  type Source,
+  type Variable,
+} from '../../../../sim-core/authoring/source/usage/variables.ts';
 
 /** Aliases in a cycle would make paths grow and branch without end. */
 const MAX_PATH = 16;
@@ -43,8 +51,6 @@ interface Self {
 export class Usage {
   /** The parts in use, with the specifiers, declared names and calls of `require` in use. */
   readonly kept = new Set<AnyNode>();
-  /** The keys that the code reads of each literal, class and file. */
-  readonly askedKeys = new Map<AnyNode, Set<string>>();
   readonly footprint = new Footprint();
   readonly project: Project;
   /** The number of demands that it has followed. */
@@ -54,20 +60,22 @@ export class Usage {
   readonly #evaluated = new Set<AnyNode>();
   readonly #selves = new Map<AnyNode, Self>();
   readonly #ids = new Map<AnyNode, number>();
+  readonly #unread: ReadonlySet<AnyNode>;
 
-  constructor(project: Project) {
+  /** @param unread the members, values and bodies that no demand is to reach */
+  constructor(project: Project, unread: ReadonlySet<AnyNode> = new Set()) {
     this.project = project;
+    this.#unread = unread;
   }
 
   need(node: AnyNode, demand: Demand): void {
-    const { path, mode, receiver, except, field } = demand;
+    const { path, mode, receiver, except } = demand;
+    if (this.#unread.has(node)) return;
     if (path.length > MAX_PATH) return this.need(node, prefix(path.slice(0, MAX_PATH), WHOLE));
     if (receiver && !this.#ids.has(receiver)) this.#ids.set(receiver, this.#ids.size);
     const id = receiver ? this.#ids.get(receiver) : receiver;
     const isPlain = demand === WHOLE || demand === EXISTS;
-    const key = isPlain
-      ? mode
-      : `${mode} ${id} ${path.length} ${path.join('\0')} ${except} ${field}`;
+    const key = isPlain ? mode : `${mode} ${id} ${path.length} ${path.join('\0')} ${except}`;
     const seen = this.#seen.get(node) ?? new Set<string>();
     if (seen.has(key)) return;
     if (seen.size > MAX_DEMANDS_PER_NODE && !isPlain) {
@@ -124,9 +132,7 @@ export class Usage {
   }
 
   /** Uses the operands of a statement, or of an expression whose value cannot be followed. */
-  protected evaluate(node: AnyNode, demand: Demand): void {
-    if (node.type === 'NewExpression')
-      this.need(node.callee, { path: [], mode: 'new', field: this.selectField(demand) });
+  protected evaluate(node: AnyNode, _demand: Demand): void {
     if (this.#evaluated.has(node)) return;
     this.#evaluated.add(node);
     const { file, parent } = this.project.getPlace(node);
@@ -148,10 +154,6 @@ export class Usage {
     const { getPlace } = this.project;
     const { parent } = getPlace(findFunction(node, getPlace));
     return parent.type === 'MethodDefinition' && parent.kind === 'constructor';
-  }
-
-  protected selectField(demand: Demand): string | undefined {
-    return this.project.hasAccessor(demand.path[0] ?? ANY) ? undefined : findField(demand);
   }
 
   protected needMethod(method: AnyNode, _key: string): void {
@@ -180,11 +182,6 @@ export class Usage {
     const passedOn = listPassedOn(node, demand, file);
     const specifier = file.requires.get(node);
     for (const key of demand.path) this.readKey(key);
-    if (/^(?:Program|(?:Object|Array)Expression|Class[DE].*)$/.test(node.type) && !isIdle(demand))
-      this.askedKeys.set(
-        node,
-        (this.askedKeys.get(node) ?? new Set<string>()).add(demand.path[0] ?? demand.field ?? ANY),
-      );
     if (passedOn !== null) {
       for (const operand of passedOn) this.need(...operand);
     } else if (specifier !== undefined) {
@@ -344,15 +341,14 @@ export class Usage {
     const { file, isOuter } = this.project.getPlace(node);
     const [key] = demand.path;
     if ('superClass' in node && node.superClass)
-      this.need(node.superClass, key === undefined ? { ...demand, field: undefined } : EXISTS);
+      this.need(node.superClass, key === undefined ? demand : EXISTS);
     if (isOuter) this.footprint.addLiteral(node, demand);
     if (file.isMain || !isOuter) this.need(node, WHOLE);
     if (key === FROZEN || isIdle(demand)) return;
     if (key === undefined) {
       // A getter may read the members that a copy goes without.
       const except = listMembers(node).some(isAccessor) ? [] : demand.except;
-      const { field } = demand;
-      for (const one of field === undefined ? listMembers(node) : selectForField(node, field))
+      for (const one of listMembers(node))
         if (!except?.includes(getKey(one) ?? ANY)) this.#needWholeMember(one, node, except);
       return;
     }
@@ -368,6 +364,7 @@ export class Usage {
   }
 
   #needWholeMember(member: AnyNode, object: AnyNode, except: Demand['except']): void {
+    if (this.#unread.has(member)) return;
     this.keep(member);
     if (member.type === 'SpreadElement') {
       const isCopied = object.type === 'ObjectExpression';
@@ -384,6 +381,7 @@ export class Usage {
   }
 
   #needMember(member: AnyNode, object: AnyNode, demand: Demand): void {
+    if (this.#unread.has(member)) return;
     this.keep(member);
     if (member.type === 'SpreadElement') {
       const isOwnWrite = demand.mode === 'write' && demand.path.length === 1;

@@ -1,11 +1,16 @@
 /** The demands that a statement or an expression makes on its operands. */
 import type { AnyNode, CallExpression, Pattern } from 'acorn';
-import { listChildren } from '../tree.ts';
+import { listChildren } from '../../../../sim-core/authoring/source/tree.ts';
 import { EXISTS, FROZEN, isMutator, prefix, WHOLE, WRITE_ANY, WRITERS } from './demand.ts';
 import type { Demand } from './demand.ts';
-import { isIdentity } from './identity.ts';
-import type { SourceFile } from './source-file.ts';
-import { findWritten, getConstant, getKey, hasKnownKeys, listTargets } from './variables.ts';
+import type { SourceFile } from '../../../../sim-core/authoring/source/usage/source-file.ts';
+import {
+  findWritten,
+  getConstant,
+  getKey,
+  hasKnownKeys,
+  listTargets,
+} from '../../../../sim-core/authoring/source/usage/variables.ts';
 
 export type Operand = readonly [node: AnyNode, demand: Demand];
 
@@ -27,7 +32,6 @@ export function listPassedOn(node: AnyNode, demand: Demand, file: SourceFile): O
     case 'CallExpression': {
       const [object, more] = node.arguments;
       if (!object || more || object.type === 'SpreadElement') return null;
-      if (isIdentity(node.callee, file)) return [call(node.callee), pass(object)];
       if (file.getGlobalName(node.callee) !== 'Object.freeze') return null;
       return [pass(object), [object, { path: [FROZEN], mode: 'write' }]];
     }
@@ -49,8 +53,8 @@ export function listOperands(node: AnyNode, file: SourceFile): Operand[] {
   if (node.type === 'VariableDeclarator') return listPatternOperands(node.id, node.init, []);
   if (node.type === 'CallExpression') return listCallOperands(node, file);
   if (node.type === 'TaggedTemplateExpression') return [call(node.tag), needWhole(node.quasi)];
-  // The demand on the class depends on the demand on its instance.
-  if (node.type === 'NewExpression') return node.arguments.map(needWhole);
+  if (node.type === 'NewExpression')
+    return [[node.callee, { path: [], mode: 'new' }], ...node.arguments.map(needWhole)];
   if (node.type === 'BinaryExpression' && node.operator === 'in') {
     const key = getConstant(node.left);
     if (key !== null) return [[node.right, prefix([key], EXISTS)]];

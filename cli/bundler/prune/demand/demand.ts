@@ -12,8 +12,6 @@ export interface Demand {
   readonly receiver?: AnyNode | null;
   /** The keys that `whole` does without. */
   readonly except?: readonly string[];
-  /** For `new`, the only field of the instance that this demand reads. */
-  readonly field?: string | undefined;
 }
 
 export const EXISTS: Demand = { path: [], mode: 'exists' };

@@ -1,9 +1,12 @@
 /** Demands that cross from one module to another, in ES modules and in CommonJS. */
 import { ANY, descend, prefix, WHOLE, withReceiver, type Demand } from './demand.ts';
-import { SourceFile, type Export, type Imported } from './source-file.ts';
+import {
+  MARK,
+  SourceFile,
+  type Export,
+  type Imported,
+} from '../../../../sim-core/authoring/source/usage/source-file.ts';
 import type { Usage } from './usage.ts';
-
-const MARK = '__esModule';
 
 /** @param demand starts at the module's namespace */
 export function needImport(

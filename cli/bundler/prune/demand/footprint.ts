@@ -2,7 +2,7 @@
 import type { AnyNode } from 'acorn';
 import { ANY, FROZEN, isIdle, isMutation, isMutator, WRITERS, type Demand } from './demand.ts';
 import { Locations } from './locations.ts';
-import type { Package } from './source-file.ts';
+import type { Package } from '../../../../sim-core/authoring/source/usage/source-file.ts';
 
 /** The global object. The language's own objects share one of its keys, which all code reads. */
 const GLOBAL: object = {};
