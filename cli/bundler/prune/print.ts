@@ -119,13 +119,15 @@ class Editor {
     const { getPlace } = this.#selection.project;
     const { parent } = getPlace(node);
     let text = node.type === 'TemplateElement' ? placeholder : `"${placeholder}"`;
-    if (this.#selection.uncalled.has(node)) text = `{ throw ${text}; }`;
+    // Either body fails if it runs after all.
+    if (node.type === 'BlockStatement') text = `{ throw ${text}; }`;
+    else if (this.#selection.uncalled.has(node)) text = `${text}()`;
     else if (parent.type === 'Property' && parent.shorthand) text = `${getKey(parent)}: ${text}`;
     this.hasPlaceholders = true;
     this.#replace(node, text);
     // Unlike an arrow function, a string would run on into a line that starts with a bracket.
     for (let outer = parent; outer.end === node.end; outer = getPlace(outer).parent) {
-      if (node.type !== 'ArrowFunctionExpression' || outer.type === 'Program') return;
+      if (node.type === 'BlockStatement' || outer.type === 'Program') return;
       if (!/(?:Statement|Declaration|Definition)$/.test(outer.type)) continue;
       const isInHead =
         getPlace(outer).parent.type.startsWith('For') && outer.type.startsWith('Var');

@@ -131,8 +131,11 @@ function createEntry({ flow, node }: Site, object: Cell): Cell {
 function assign({ flow, node, args }: Site): Cell {
   const target = getArgument(args, 0).raise(Use.tested);
   const merged = flow.heap.create(node, 'object');
-  for (const source of [...args.list.slice(1), args.rest]) flow.heap.copy(source, merged);
-  merged.watchFields(ANY, (field, key) => flow.heap.write(target, key, field.raise(Use.named)));
+  for (const source of [...args.list.slice(1), args.rest]) {
+    flow.heap.findKey(source, ANY);
+    flow.heap.copy(source, merged);
+  }
+  merged.watchFields(ANY, (field, key) => flow.heap.write(target, key, field));
   return target;
 }
 
