@@ -45,7 +45,8 @@ export function printFile(file: SourceFile, selection: Selection): Printed {
     if (literal) gaps.set(literal, text.length);
     text += piece.text;
     // A token can have several lines. The lines of a replaced range are in the next gap.
-    done = piece.text === code.slice(piece.start, piece.end) ? piece.end : piece.start;
+    const original = code.slice(piece.start, piece.end);
+    done = piece.text !== original && original.includes('\n') ? piece.start : piece.end;
   }
   return { text, gaps, hasPlaceholders: editor.hasPlaceholders };
 }

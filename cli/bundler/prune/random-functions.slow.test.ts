@@ -2,6 +2,7 @@
  * Random functions give the same result and the same errors when pruned. After an edit that reads
  * something else, they still do, or the edit is refused.
  */
+import { createContext, runInContext } from 'node:vm';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkEdit, PRUNED } from '../../../sim-core/authoring/source/usage/edits.ts';
@@ -43,6 +44,8 @@ const STATEMENTS = `V = E | V = E | V = E | V = E | V = E | V = E | V = E | V = 
   | for (V.K of E); | V.forEach((a) => (V = a)) | switch (E) { case E: log += 'c'; }
   | try { throw E; } catch (a) { V = a; } | { const a = E, b = { a, K: S }; V = b; }
   | Base.prototype.K = E | Old.prototype = E | Base.x = E
+  | Object.defineProperty(V, 'K', { value: E, enumerable: E }) | Object.defineProperty(V, E, V)
+  | Object.defineProperty(V, 'K', { get: () => V, set(a) { V = a; } })
   | Object.defineProperty(Old.prototype, 'z', { get() { return this.x; } })`;
 
 const READS = `V | V.K | V.K | V.K.K | V.K.K | V[0] | V[1].K | V.m() | V(1) | V.get('K') | !V.K
@@ -91,11 +94,20 @@ function writeFile(write, length) {
   return `export function f() {\n${START}\n${body.join('\n')}\n${end} }`;
 }
 
+// A pruned function has another text, which these programs may compare or cut up.
+const realm = createContext();
+runInContext(
+  `Function.prototype.toString = () => 'function';
+  for (const type of [Object, Function, Array, Map, String, Number, Boolean, Error, TypeError])
+    for (const one of [type, type.prototype]) Object.freeze(one);`,
+  realm,
+);
+
 function evaluate(text, read) {
   const code = `'use strict'; ${text.replace('export', '')} ${writeUse(read)}`;
   const results = [];
   try {
-    new Function('use', code)((value) => results.push(JSON.stringify(value)));
+    runInContext(`(use) => { ${code} }`, realm)((value) => results.push(JSON.stringify(value)));
   } catch (error) {
     results.push(error.name);
   }
@@ -116,17 +128,6 @@ function isRefused(read, { text, gaps }) {
   }
 }
 
-/** A pruned function has another text, which these programs may compare or cut up. */
-function hideSourceText(check) {
-  const { toString } = Function.prototype;
-  Object.assign(Function.prototype, { toString: () => 'function' });
-  try {
-    check();
-  } finally {
-    Object.assign(Function.prototype, { toString });
-  }
-}
-
 test('pruning changes no result of a function, and an edit gets the true result or none', () => {
   const check = (numbers, length) => {
     const write = createWriter(numbers);
@@ -142,5 +143,5 @@ test('pruning changes no result of a function, and an edit gets the true result 
   };
   const numbers = fc.array(fc.noBias(fc.nat(99_999)), { minLength: 200, maxLength: 200 });
   const property = fc.property(numbers, fc.integer({ min: 1, max: 8 }), check);
-  hideSourceText(() => fc.assert(property, { numRuns: byDepth(200, 10_000) }));
+  fc.assert(property, { numRuns: byDepth(200, 10_000) });
 });

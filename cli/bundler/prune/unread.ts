@@ -8,6 +8,7 @@ import type { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
 import { listChildren, walk } from '../../../sim-core/authoring/source/tree.ts';
 import type { SourceFile } from '../../../sim-core/authoring/source/usage/source-file.ts';
 import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';
+import { isInert } from './inert.ts';
 import type { Selection } from './selection.ts';
 
 export function addUnread(selection: Selection, flow: Flow): void {
@@ -23,7 +24,7 @@ export function addUnread(selection: Selection, flow: Flow): void {
       if (parent.type === 'PropertyDefinition' && parent.value === node)
         return void unread.add(node);
     } else if (use <= Use.named && isReplaceable(node, parent, file)) {
-      if (!unread.has(node) && (isInert(node, file) || (isOuter && isElement(node, parent))))
+      if (!unread.has(node) && (isInert(node, flow) || (isOuter && isElement(node, parent))))
         return void unread.add(node);
     }
     if (use !== null && use < Use.read && isText(node)) unreadTexts.add(node);
@@ -51,8 +52,7 @@ function isUnreadMember(member: AnyNode, flow: Flow): boolean {
   const use = flow.getUse(member);
   if (use === null) return member.type === 'PropertyDefinition';
   if (use > Use.none || !member.value) return use === Use.none;
-  const { file, isOuter } = flow.project.getPlace(member.value);
-  return isOuter || isInert(member.value, file);
+  return flow.project.getPlace(member.value).isOuter || isInert(member.value, flow);
 }
 
 /** False where a placeholder is not allowed, or would hide nothing. */
@@ -62,30 +62,6 @@ function isReplaceable(node: AnyNode, parent: AnyNode, file: SourceFile): boolea
     return file.variables.references.get(node)?.variable?.owner === null;
   const isMethod = parent.type === 'Property' && (parent.method || parent.kind !== 'init');
   return !isMethod && parent.type !== 'MethodDefinition';
-}
-
-/** True if evaluating the expression does nothing but give its value. */
-function isInert(node: AnyNode, file: SourceFile): boolean {
-  const areInert = (): boolean => listChildren(node).every((one) => isInert(one, file));
-  switch (node.type) {
-    case 'Literal':
-    case 'ThisExpression':
-    case 'FunctionExpression':
-    case 'ArrowFunctionExpression':
-      return true;
-    case 'Identifier':
-      return node.name === 'undefined' || Boolean(file.variables.references.get(node)?.variable);
-    case 'TemplateLiteral':
-      return node.expressions.length === 0;
-    case 'UnaryExpression':
-      return node.argument.type === 'Literal' && node.operator !== '+';
-    case 'MemberExpression':
-      return /^process\.env\.\w+$/.test(file.getGlobalName(node));
-    case 'Property':
-      return getKey(node) !== null && isInert(node.value, file);
-    default:
-      return /^(?:Object|Array|Logical|Conditional)Expression$/.test(node.type) && areInert();
-  }
 }
 
 function isText(node: AnyNode): boolean {

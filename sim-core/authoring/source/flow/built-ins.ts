@@ -3,7 +3,7 @@ import type { AnyNode } from 'acorn';
 import type { Call } from './calls.ts';
 import { isPrimitive, NULLISH, PRIMITIVE, UNKNOWN, Use, type Cell, type Value } from './cell.ts';
 import type { Flow } from './flow.ts';
-import { ANY, HeapObject } from './heap-object.ts';
+import { Accessor, ANY, HeapObject } from './heap-object.ts';
 import { watchKey } from './heap.ts';
 import type { Member } from './patterns.ts';
 import { getArgument } from './scope.ts';
@@ -22,6 +22,7 @@ export const GLOBAL_FUNCTIONS = listModels({
   'Object.values': (site) => listProperties(site, (object) => site.flow.heap.read(object, ANY)),
   'Object.entries': (site) => listProperties(site, (object) => createEntry(site, object)),
   'Object.assign': assign,
+  'Object.defineProperty': defineProperty,
   'Object.hasOwn Object.prototype.hasOwnProperty.call': ({ flow, args }) => {
     flow.heap.findKey(getArgument(args, 0), flow.heap.escape(getArgument(args, 1)));
     return flow.createCell(PRIMITIVE);
@@ -136,6 +137,20 @@ function assign({ flow, node, args }: Site): Cell {
     flow.heap.copy(source, merged);
   }
   merged.watchFields(ANY, (field, key) => flow.heap.write(target, key, field));
+  return target;
+}
+
+function defineProperty({ flow, args }: Site): Cell {
+  const { heap } = flow;
+  const [target, key] = [getArgument(args, 0), heap.escape(getArgument(args, 1))];
+  const descriptor = getArgument(args, 2);
+  const read = (name: string): Cell => heap.read(descriptor, name).raise(Use.tested);
+  for (const flag of ['enumerable', 'configurable', 'writable']) read(flag);
+  const accessors = flow.createCell(
+    new Accessor('get', read('get')),
+    new Accessor('set', read('set')),
+  );
+  heap.write(target, key, accessors.take(heap.read(descriptor, 'value')));
   return target;
 }
 

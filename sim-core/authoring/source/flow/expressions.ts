@@ -2,6 +2,7 @@
 import type { AnyNode, ArrayExpression, CallExpression, NewExpression } from 'acorn';
 import type { AssignmentExpression, BinaryExpression, Identifier, TemplateLiteral } from 'acorn';
 import { listChildren } from '../tree.ts';
+import type { SourceFile } from '../usage/source-file.ts';
 import { getConstant } from '../usage/variables.ts';
 import { callMethod, GLOBAL_FUNCTIONS } from './built-ins.ts';
 import { NULLISH, PRIMITIVE, UNKNOWN, Use, type Cell } from './cell.ts';
@@ -34,6 +35,7 @@ export function evaluate(flow: Flow, node: AnyNode, scope: Scope): Cell {
       return flow.createCell().take(scope.self);
     case 'MemberExpression': {
       const { object, key, receiver } = evaluateMember(flow, node, scope);
+      if (isEnvironment(node, scope.file)) return flow.createCell(PRIMITIVE);
       if (mayChangePrototype(flow, node, scope)) flow.isReflective = true;
       return flow.heap.read(object, key, receiver);
     }
@@ -82,6 +84,10 @@ function evaluateUnknown(flow: Flow, node: AnyNode, scope: Scope): Cell {
   }
   for (const operand of operands) flow.heap.escape(flow.evaluate(operand, scope));
   return flow.createCell(UNKNOWN);
+}
+
+export function isEnvironment(node: AnyNode, file: SourceFile): boolean {
+  return /^process\.env\.[^.]+$/.test(file.getGlobalName(node));
 }
 
 function mayChangePrototype(flow: Flow, node: AnyNode, { file }: Scope): boolean {

@@ -65,6 +65,7 @@ export class Heap {
         if (name === '__proto__') this.escapeValue(value);
         const inherited = findInherited(value.kind, name);
         if (inherited) result.add(inherited);
+        if (inherited === PRIMITIVE) return;
         return value.watchChain((one) => this.readOwn(one, name, result, receiver));
       }
       if (value === UNKNOWN) result.add(UNKNOWN);

@@ -1,7 +1,7 @@
 /** The flow of values through statements. */
 import type { AnyNode, ForInStatement, ForOfStatement, VariableDeclaration } from 'acorn';
 import { listChildren } from '../tree.ts';
-import { MARK, toName } from '../usage/source-file.ts';
+import { toName } from '../usage/source-file.ts';
 import { NULLISH, PRIMITIVE, UNKNOWN, Use } from './cell.ts';
 import type { Flow } from './flow.ts';
 import { ANY } from './heap-object.ts';
@@ -43,7 +43,7 @@ export function execute(flow: Flow, node: AnyNode, scope: Scope): void {
       flow.isReflective = true;
       return;
     default:
-      if (!isModuleMark(node, scope)) executeChildren(flow, node, scope);
+      executeChildren(flow, node, scope);
   }
 }
 
@@ -54,12 +54,6 @@ function executeChildren(flow: Flow, node: AnyNode, scope: Scope): void {
     else if ('test' in node && child === node.test) flow.evaluate(child, scope).raise(Use.tested);
     else if (!('label' in node || 'directive' in node)) flow.evaluate(child, scope);
   }
-}
-
-/** The call of `Object.defineProperty` in compiled CommonJS does nothing else with the exports. */
-function isModuleMark(node: AnyNode, { file }: Scope): boolean {
-  const isCall = node.type === 'ExpressionStatement' && node.expression.type === 'CallExpression';
-  return isCall && file.commonJs.get(node)?.key === MARK;
 }
 
 function declare(flow: Flow, { kind, declarations }: VariableDeclaration, scope: Scope): void {
