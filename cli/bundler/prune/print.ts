@@ -1,5 +1,5 @@
 /** Prints the parts of a file that are in use, without comments. Every line keeps its number. */
-import type { AnyNode, ExportNamedDeclaration, Token } from 'acorn';
+import type { AnyNode, AssignmentExpression, ExportNamedDeclaration, Token } from 'acorn';
 import { listChildren } from '../../../sim-core/authoring/source/tree.ts';
 import { PLACEHOLDERS } from '../../../sim-core/authoring/source/usage/edits.ts';
 import { JSX } from '../../../sim-core/authoring/source/usage/parse.ts';
@@ -110,6 +110,7 @@ class Editor {
       this.#replace({ start: node.start, end: node.start + JSX.length + 1 }, '<>{[');
       this.#replace({ start: node.end - 1, end: node.end }, ']}</>');
     }
+    if (node.type === 'AssignmentExpression') this.#protectUpdate(node);
     for (const child of isJsx ? node.arguments : kept) {
       if (child === findRefusedBody(node)) this.#replace(child, '{}');
       else if (!('shorthand' in node && node.shorthand && child === node.key)) this.visit(child);
@@ -183,6 +184,17 @@ class Editor {
     const clause = [...print(false), ...(named.length > 0 ? [`{ ${named.join(', ')} }`] : [])];
     const source = node.source.raw ?? JSON.stringify(getSpecifier(node));
     return `import ${clause.length > 0 ? `${clause.join(', ')} from ` : ''}${source};`;
+  }
+
+  /** With `export { n }`, Sucrase makes `n += 1` add to the export, which may not exist yet. */
+  #protectUpdate({ operator, left }: AssignmentExpression): void {
+    const variable = this.#file.variables.references.get(left)?.variable;
+    if (operator === '=' || left.type !== 'Identifier' || variable?.owner !== null) return;
+    const isListed = [...this.#file.exports.values()].some(
+      (one) =>
+        one.part.type === 'ExportSpecifier' && 'variable' in one && one.variable === variable,
+    );
+    if (isListed) this.#replace(left, `${left.name} = (${left.name})`);
   }
 
   #exportsCommonJsDefault(node: ExportNamedDeclaration): boolean {

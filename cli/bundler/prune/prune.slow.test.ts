@@ -1,51 +1,9 @@
-/**
- * What a link carries of imported files. In each case the protocol computes 3, and the word
- * “secret” marks what must stay at home.
- */
+/** What a link carries of the declarations and members outside all functions. */
 import { describe, expect, test } from 'vitest';
-import { loadTrustedScenario } from '../../../sim-core/authoring/source/load-trusted.ts';
-import { toSeedSpec } from '../../../sim-core/run/example.ts';
-import { run } from '../../../sim-core/run/run.ts';
 import { readCarried } from '../../../sim-core/spec/read-carried.ts';
 import { toStarter } from '../../../sim-core/teaching/students-copy.ts';
-import { readSource } from '../../protocol/read-source.ts';
-import { createProject, writeProtocol } from '../testing/project.ts';
-
-const SETTINGS = `{ "n": 3, "secretKey": "secret", "db": { "password": "secret", "n": 3 },
-  "hosts": [{ "n": 3, "key": "secret" }, "secret"] }`;
-
-const OTHER_FILES = {
-  's.json': SETTINGS,
-  'node_modules/p/index.js': `let n = 0; export const set = (to) => (n = to), get = () => n;
-    export const assign = Object.assign; export class Pool {}`,
-};
-
-function bundle(imports, value, files) {
-  const source = readSource(createProject(writeProtocol(imports, value), files));
-  expect(source.error).toBeUndefined();
-  return source.value;
-}
-
-function listFailures(source) {
-  const loaded = loadTrustedScenario(source);
-  if (!loaded.ok) return [loaded.error];
-  const { verdicts } = run(loaded.value, toSeedSpec(loaded.value, 'main', 1));
-  return verdicts.filter(({ outcome }) => outcome !== 'holds').map(({ sentence }) => sentence);
-}
-
-function check(imports, value, files) {
-  const source = bundle(imports, value, { ...OTHER_FILES, ...files });
-  const carried = readCarried(source).value;
-  expect(JSON.stringify(carried)).not.toMatch(/secret/i);
-  // After an edit, the compiler also checks that nothing is missing.
-  expect(listFailures(`/**/${source}`), carried.files.map(({ text }) => text).join('\n')).toEqual(
-    [],
-  );
-}
-
-/** Each paragraph is one `a.ts`, of which the protocol reads `n`. */
-const toCases = (text) => text.trim().split(/\n\n/);
-const checkFile = (text) => check(`import { n } from './a.ts';`, 'n', { 'a.ts': text });
+import { bundle, check, checkFile, listFailures, SETTINGS, toCases } from '../testing/carried.ts';
+import { writeProtocol } from '../testing/project.ts';
 
 test('a link has only the used constant and the used field, on their own lines', () => {
   const imports = `import { LIMIT } from './a.ts'; import { n } from './s.json';`;
@@ -178,6 +136,9 @@ import { log } from 'not-installed'; export const n = [log()].length + 2;
 test.each(
   toCases(`
 export let n = 0; n = 3;
+
+let n = 1; n *= 1 + 1; n += 1
+export { n, n as m };
 
 export let n = 0; const next = () => ++n; const a = next(), b = { c: next(), d: 'secret' }; next();
 

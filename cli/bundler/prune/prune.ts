@@ -4,11 +4,7 @@
  */
 import type { AnyNode } from 'acorn';
 import { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
-import {
-  EXPORTS,
-  MAX_FLOW_STEPS,
-  type Gap,
-} from '../../../sim-core/authoring/source/usage/edits.ts';
+import { EXPORTS, type Gap } from '../../../sim-core/authoring/source/usage/edits.ts';
 import { JSON_START } from '../../../sim-core/authoring/source/usage/parse.ts';
 import { Project, type InputFile } from '../../../sim-core/authoring/source/usage/project.ts';
 import {
@@ -94,7 +90,7 @@ function select(selection: Selection): Flow {
     const { size } = unread;
     selection.kept = findKept(new Usage(project, unread), files, effects);
     const flow = new Flow(project, isOmitted);
-    if (!flow.run(MAX_FLOW_STEPS) || round === MAX_ROUNDS) return flow;
+    if (!flow.run() || round === MAX_ROUNDS) return flow;
     addUnread(selection, flow);
     if (unread.size === size) return flow;
   }

@@ -23,6 +23,11 @@ export const GLOBAL_FUNCTIONS = listModels({
   'Object.entries': (site) => listProperties(site, (object) => createEntry(site, object)),
   'Object.assign': assign,
   'Object.defineProperty': defineProperty,
+  'Object.defineProperties Reflect.defineProperty Reflect.set': (site) => {
+    site.flow.calls.escapeArguments(site);
+    site.flow.heap.write(getArgument(site.args, 0), ANY, site.flow.createCell(UNKNOWN));
+    return site.flow.createCell(UNKNOWN);
+  },
   'Object.hasOwn Object.prototype.hasOwnProperty.call': ({ flow, args }) => {
     flow.heap.findKey(getArgument(args, 0), flow.heap.escape(getArgument(args, 1)));
     return flow.createCell(PRIMITIVE);
@@ -146,11 +151,15 @@ function defineProperty({ flow, args }: Site): Cell {
   const descriptor = getArgument(args, 2);
   const read = (name: string): Cell => heap.read(descriptor, name).raise(Use.tested);
   for (const flag of ['enumerable', 'configurable', 'writable']) read(flag);
+  heap.write(target, key, heap.read(descriptor, 'value'));
   const accessors = flow.createCell(
     new Accessor('get', read('get')),
     new Accessor('set', read('set')),
   );
-  heap.write(target, key, accessors.take(heap.read(descriptor, 'value')));
+  target.watch((one) => {
+    if (one === UNKNOWN) heap.escape(accessors);
+    if (one instanceof HeapObject) watchKey(key, (name) => one.getField(name).take(accessors));
+  });
   return target;
 }
 

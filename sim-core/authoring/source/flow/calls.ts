@@ -2,7 +2,7 @@
 import { BUILT_IN, isPrimitive, NULLISH, UNKNOWN, Use, type Cell, type Value } from './cell.ts';
 import type { Flow } from './flow.ts';
 import { enter } from './functions.ts';
-import { ANY, HeapObject, type Accessor } from './heap-object.ts';
+import { HeapObject, type Accessor } from './heap-object.ts';
 import { getArgument, type Activation, type Arguments, type Closure } from './scope.ts';
 
 export interface Call {
@@ -39,8 +39,7 @@ export class Calls {
       called.add(value);
       const closure = value instanceof HeapObject && value.closure;
       if (!closure) {
-        // Only an object that has escaped can turn out to be a function.
-        if (value instanceof HeapObject) return value.getField(ANY).watch(invokeUnknown);
+        if (value instanceof HeapObject) return;
         this.escapeArguments(call);
         return void result.add(UNKNOWN);
       }
@@ -49,7 +48,6 @@ export class Calls {
       if (call.isNew) this.#replaceInstance(returned, call.self);
       else result.take(returned);
     };
-    const invokeUnknown = (value: Value): unknown => value === UNKNOWN && invoke(UNKNOWN);
     callee.raise(Use.tested).watch(invoke);
     return result;
   }
@@ -66,10 +64,11 @@ export class Calls {
     for (const cell of [self, ...args.list, args.rest]) this.#flow.heap.escape(cell);
   }
 
-  callFromUnknown(callee: HeapObject): void {
+  callFromUnknown(closure: Closure): void {
     const unknown = this.#flow.createCell(UNKNOWN);
     const call = { self: unknown, args: { list: [], rest: unknown }, caller: null };
-    this.#flow.heap.escape(this.call(this.#flow.createCell(callee), call));
+    this.#flow.heap.escape(this.#link(closure, call).result);
+    if (closure.next) this.#flow.heap.escape(this.call(closure.next, call));
   }
 
   callAccessor({ method }: Accessor, self: Cell, ...list: Cell[]): Cell {

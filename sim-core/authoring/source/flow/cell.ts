@@ -8,6 +8,8 @@ export const PRIMITIVE = Symbol('primitive');
 export const NULLISH = Symbol('null or undefined');
 /** A method that the language may supply for a key that is not known. */
 export const BUILT_IN = Symbol('built-in');
+/** A prototype of the language. It comes with `UNKNOWN`, and only shows who writes to it. */
+export const PROTOTYPE = Symbol('prototype');
 
 /** A string stands for the constants that convert to it. */
 export type Value = string | symbol | HeapObject | Accessor;
@@ -31,27 +33,29 @@ export function isPrimitive(value: Value): boolean {
   return typeof value === 'string' || value === PRIMITIVE;
 }
 
+function isObject(value: Value): value is HeapObject {
+  return typeof value === 'object' && 'holders' in value;
+}
+
 /** The work that remains, in the order in which it arose. */
 export class Worklist {
   steps = 0;
-  #tasks: (() => void)[] = [];
+  readonly #tasks: ((() => void) | null)[] = [];
+  #next = 0;
 
   add(task: () => void): void {
     this.steps++;
     this.#tasks.push(task);
   }
 
-  /** Returns false if the work takes more steps than this. */
+  /** Returns false if the steps reach the limit first. */
   finish(maxSteps: number): boolean {
-    while (this.#tasks.length > 0) {
-      const tasks = this.#tasks;
-      this.#tasks = [];
-      for (const task of tasks) {
-        if (this.steps > maxSteps) return false;
-        task();
-      }
+    while (this.#next < this.#tasks.length && this.steps < maxSteps) {
+      const task = this.#tasks[this.#next];
+      this.#tasks[this.#next++] = null;
+      task?.();
     }
-    return true;
+    return this.#next === this.#tasks.length;
   }
 }
 
@@ -73,15 +77,23 @@ export class Cell {
   add(value: Value): this {
     if (this.values.has(value)) return this;
     if (typeof value === 'string' && ++this.#constants > MAX_CONSTANTS) return this.add(PRIMITIVE);
+    if (isObject(value)) {
+      if (value.isUnknown) return this.add(UNKNOWN);
+      value.holders.push(this);
+    }
     this.values.add(value);
-    for (const listener of this.#listeners) this.#worklist.add(() => listener(value));
+    for (const listener of this.#listeners) this.#tell(listener, value);
     return this;
+  }
+
+  #tell(listener: (value: Value) => void, value: Value): void {
+    this.#worklist.add(() => (isObject(value) && value.isUnknown) || listener(value));
   }
 
   /** Calls the listener once with each value, present or future. */
   watch(listener: (value: Value) => void): void {
     this.#listeners.push(listener);
-    for (const value of this.values) this.#worklist.add(() => listener(value));
+    for (const value of this.values) this.#tell(listener, value);
   }
 
   /** Gets the values of the source, which gets the use of this cell. */

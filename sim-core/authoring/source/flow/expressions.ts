@@ -5,7 +5,7 @@ import { listChildren } from '../tree.ts';
 import type { SourceFile } from '../usage/source-file.ts';
 import { getConstant } from '../usage/variables.ts';
 import { callMethod, GLOBAL_FUNCTIONS } from './built-ins.ts';
-import { NULLISH, PRIMITIVE, UNKNOWN, Use, type Cell } from './cell.ts';
+import { NULLISH, PRIMITIVE, PROTOTYPE, UNKNOWN, Use, type Cell } from './cell.ts';
 import type { Flow } from './flow.ts';
 import { defineClass, defineFunction, defineObject } from './functions.ts';
 import { ANY, HeapObject } from './heap-object.ts';
@@ -36,7 +36,8 @@ export function evaluate(flow: Flow, node: AnyNode, scope: Scope): Cell {
     case 'MemberExpression': {
       const { object, key, receiver } = evaluateMember(flow, node, scope);
       if (isEnvironment(node, scope.file)) return flow.createCell(PRIMITIVE);
-      if (mayChangePrototype(flow, node, scope)) flow.isReflective = true;
+      if (/^(?:Object|Function|Array)\.prototype$/.test(scope.file.getGlobalName(node)))
+        return flow.createCell(UNKNOWN, PROTOTYPE);
       return flow.heap.read(object, key, receiver);
     }
     case 'ChainExpression':
@@ -88,11 +89,6 @@ function evaluateUnknown(flow: Flow, node: AnyNode, scope: Scope): Cell {
 
 export function isEnvironment(node: AnyNode, file: SourceFile): boolean {
   return /^process\.env\.[^.]+$/.test(file.getGlobalName(node));
-}
-
-function mayChangePrototype(flow: Flow, node: AnyNode, { file }: Scope): boolean {
-  if (!/^(?:Object|Function|Array)\.prototype$/.test(file.getGlobalName(node))) return false;
-  return !/^(?:Member|Binary)Expression$/.test(flow.project.getPlace(node).parent.type);
 }
 
 function readVariable(flow: Flow, node: Identifier, scope: Scope): Cell {

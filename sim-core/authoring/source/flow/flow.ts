@@ -22,6 +22,9 @@ import { execute } from './statements.ts';
 /** The analysis reads these where the code does not name them. */
 const IMPLICIT_KEYS = [ANY, 'null', MARK];
 
+/** A million steps take about half a second. The code in a link may be hostile. */
+const MAX_STEPS = 5_000_000;
+
 export class Flow {
   readonly project: Project;
   /** True for code that the analysis skips, because a link goes without it. */
@@ -43,12 +46,12 @@ export class Flow {
   }
 
   /** Returns false if the result may lack some uses. */
-  run(maxSteps: number): boolean {
+  run(): boolean {
     const main = this.project.files.get(MAIN);
     assert(main !== undefined, 'a project has a main file');
     for (const file of this.project.files.values()) this.modules.load(file);
     this.heap.escape(this.modules.import(main, ['default']));
-    return this.worklist.finish(maxSteps) && !this.isReflective;
+    return this.worklist.finish(MAX_STEPS) && !this.isReflective;
   }
 
   /** Returns null for a node that never gets a value. */

@@ -19,6 +19,10 @@ export class HeapObject {
   parents: Cell | null = null;
   closure: Closure | null = null;
   isEscaped = false;
+  /** True once it has escaped, and `UNKNOWN` stands for it in every cell. */
+  isUnknown = false;
+  /** The cells that have it. */
+  readonly holders: Cell[] = [];
   readonly #worklist: Worklist;
   readonly #listeners: ((field: Cell, key: string) => void)[] = [];
 

@@ -1,6 +1,15 @@
 /** What code does to objects: it reads, writes, copies and lists their members, or gives them away. */
 import type { AnyNode } from 'acorn';
-import { BUILT_IN, Cell, isPrimitive, NULLISH, PRIMITIVE, UNKNOWN, Use } from './cell.ts';
+import {
+  BUILT_IN,
+  Cell,
+  isPrimitive,
+  NULLISH,
+  PRIMITIVE,
+  PROTOTYPE,
+  UNKNOWN,
+  Use,
+} from './cell.ts';
 import type { Value } from './cell.ts';
 import type { Flow } from './flow.ts';
 import { Accessor, ANY, HeapObject, type Kind } from './heap-object.ts';
@@ -50,11 +59,14 @@ export class Heap {
     if (value instanceof Accessor) this.escape(value.method);
     if (!(value instanceof HeapObject) || value.isEscaped) return;
     value.isEscaped = true;
+    // A class escapes with any instance, so the known calls of its constructor are still followed.
+    value.isUnknown = !value.closure?.keys;
+    if (value.isUnknown) for (const cell of value.holders) cell.add(UNKNOWN);
     value.all.raise(Use.read);
     value.getField(ANY).add(UNKNOWN);
     value.watchFields(ANY, (field) => this.escape(field));
     if (value.parents) this.escape(value.parents);
-    if (value.closure) this.#flow.calls.callFromUnknown(value);
+    if (value.closure) this.#flow.calls.callFromUnknown(value.closure);
   }
 
   /** @param receiver the `this` of a getter */
@@ -93,6 +105,7 @@ export class Heap {
   write(object: Cell, key: Key, written: Cell): void {
     watchAccess(object, key, (value, name) => {
       if (value === UNKNOWN || name === '__proto__' || name === 'length') this.escape(written);
+      if (value === PROTOTYPE) this.#flow.isReflective = true;
       if (!(value instanceof HeapObject)) return;
       if (name === '__proto__') this.escapeValue(value);
       const own = value.getField(name).take(written);

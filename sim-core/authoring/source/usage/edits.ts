@@ -28,9 +28,6 @@ export const EXPORTS = -1;
 /** The strings that stand for an unused value, and for the unused characters of a string. */
 export const PLACEHOLDERS = { value: '<left out>', text: '<text left out>' } as const;
 
-/** The code may be hostile. */
-export const MAX_FLOW_STEPS = 3_000_000;
-
 /** Throws a `UsageError` if the protocol's file needs something that it does not carry. */
 export function checkEdit(main: string, { imports, files }: Carried): void {
   if (imports[PRUNED] === undefined || imports[PRUNED] === String(hashText(main))) return;
@@ -41,7 +38,7 @@ export function checkEdit(main: string, { imports, files }: Carried): void {
     })),
   );
   const flow = new Flow(project);
-  flow.run(MAX_FLOW_STEPS);
+  flow.run();
   const asked = flow.listAskedKeys();
   for (const { name, imports: own } of files) {
     const file = project.files.get(name);
