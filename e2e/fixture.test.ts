@@ -92,9 +92,11 @@ lessonTest.describe('without a browser', () => {
     expect(() => scenario.nodeState('server', 500)).toThrow('no unit');
   });
 
-  lessonTest('a saved test keeps passing with a doubt', async ({ scenario }, info) => {
-    await scenario.open('store/counter', { seed: 7, ends: 900_000 });
-    expect(info.annotations).toMatchObject([{ type: 'warning' }]);
+  lessonTest('a fingerprint excuses no time without a unit', async ({ scenario }, info) => {
+    const opening = scenario.open('store/counter', { seed: 7, ends: 900_000 });
+    await expect(opening).rejects.toThrow(`write “ends: '900000us'”`);
+    await scenario.open('store/counter', { seed: 7, ends: '900000us' });
     expect(scenario.fingerprint).toBe('cea6df37f22efd2a');
+    expect(info.annotations).toEqual([]);
   });
 });

@@ -68,3 +68,23 @@ test('a saved run asks again in another browser, and a recording has no code', a
   await expectNoError(page);
   await expect(page.locator('iframe')).toHaveCount(0);
 });
+
+test('a saved test has the options that its claims need', async ({ page }) => {
+  const source = `import { protocol } from 'lightcone';
+    export default protocol('p', (sim) => {
+      const busy = sim.role('busy', { state: { n: 0 } });
+      const idle = sim.role('idle', { state: { n: 0 } });
+      busy.repeat((me) => { me.sleep(900); me.state.n++; });
+      sim.always('few', () => busy.state.n < 3);
+      sim.always('positive', () => busy.state.n >= 0);
+      sim.always('zero', () => idle.state.n === 0);
+    });`;
+  await open(page, `#/playground/protocol?code=1.${deflateRawSync(source).toString('base64url')}`);
+  await page.getByRole('button', { name: 'Run this code' }).click();
+  await waitForIdle(page);
+  const dialog = await openExport(page, 'Save as a test');
+  const text = await dialog.getByRole('textbox', { name: 'Test' }).inputValue();
+  expect(text).toContain("toHold('few', { soFar: true })");
+  expect(text).toContain("toHold('positive')");
+  expect(text).toContain("toHold('zero', { allowUnexercised: true })");
+});

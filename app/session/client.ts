@@ -3,6 +3,7 @@ import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { JobName, JobRequest, JobResult } from '../../sim-core/jobs/schemas.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { Accidents } from '../../sim-core/run/live/accidents.ts';
 import type { LiveRequest, LiveView } from '../../sim-core/run/live/view.ts';
 import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
@@ -70,6 +71,11 @@ export function requestMachines(spec: RunSpec): PendingRequest<readonly NodeMach
 /** Requests the coverage of the safety claims of a run's variant. */
 export function requestCoverage(spec: RunSpec): PendingRequest<CoverageByClaim> {
   return sendRequest<CoverageByClaim>((id) => ({ type: 'coverage', id, spec }));
+}
+
+/** Requests the claims that hold in a run only by accident. */
+export function requestAccidents(spec: RunSpec): PendingRequest<Accidents> {
+  return sendRequest<Accidents>((id) => ({ type: 'accidents', id, spec }));
 }
 
 /** Requests the transitions that the given steps took. */

@@ -1,6 +1,7 @@
 /** Messages between the page and the worker. All of them are plain data. */
 import type { Problem } from '../../sim-core/base/result.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
+import type { Accidents } from '../../sim-core/run/live/accidents.ts';
 import type { LiveRequest, LiveView } from '../../sim-core/run/live/view.ts';
 import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-machines.ts';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
@@ -59,6 +60,8 @@ export type WorkerRequest =
   | { readonly type: 'machines'; readonly id: number; readonly spec: RunSpec }
   /** The coverage of the variant's safety claims. */
   | { readonly type: 'coverage'; readonly id: number; readonly spec: RunSpec }
+  /** The claims for which a saved test needs an option. */
+  | { readonly type: 'accidents'; readonly id: number; readonly spec: RunSpec }
   /** The transitions that these steps took. */
   | {
       readonly type: 'steps';
@@ -80,6 +83,7 @@ export type WorkerResponse =
   | JobResponse
   | { readonly type: 'machines'; readonly id: number; readonly machines: readonly NodeMachine[] }
   | { readonly type: 'coverage'; readonly id: number; readonly coverage: CoverageByClaim }
+  | { readonly type: 'accidents'; readonly id: number; readonly accidents: Accidents }
   | { readonly type: 'steps'; readonly id: number; readonly steps: readonly ExplainedStep[] }
   | {
       readonly type: 'correction';

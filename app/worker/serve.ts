@@ -135,6 +135,10 @@ export async function createWork(
       const { describeSteps } = await import('./machines.ts');
       return singleChunk(() => describeSteps(scenarios, request));
     }
+    case 'accidents': {
+      const { serveAccidents } = await import('./serve-accidents.ts');
+      return singleChunk(() => serveAccidents(scenarios, request));
+    }
     case 'correction':
       return (await import('./correcting.ts')).explainLink(scenarios, request);
     default:

@@ -1,21 +1,12 @@
 /** Checks that could pass by accident, and the good checks that resemble them. */
 import { describe, expect, test } from 'vitest';
-import { createStrict, openStrict, toProtocol } from './testing/strict.ts';
+import { openStrict, toProtocol } from './testing/strict.ts';
 
 const ORDER = toProtocol(`
   const shop = sim.role('shop', { state: { shipped: false } });
   shop.run((me) => { me.sleep(5); me.state.shipped = true; });
   sim.possible('ships', () => shop.state.shipped);
   sim.possible('returns', () => false);`);
-
-test('a pinned fingerprint excuses neither an early check nor an observation', async () => {
-  const { scenario } = createStrict({ warnUnlessPinned: () => undefined });
-  await scenario.open('store/put-versus-update', { variant: 'both-update', until: '0ms' });
-  const options = { allowUnexercised: true };
-  expect(() => expect(scenario).toHold('silent-conflict', options)).toThrow(/^Warning.*finish/);
-  await scenario.open(ORDER);
-  expect(() => expect(scenario).toHold('returns')).toThrow(/^Warning.*toHappen/);
-});
 
 describe('toHappen and toAvoid', () => {
   test('read a possibility forwards, where the other matchers warn', async () => {

@@ -3,9 +3,8 @@
  * a user's claim about states has none: it is true in a run that does nothing.
  */
 import { formatList } from '../../sim-core/base/format.ts';
-import { NO_ERRORS } from '../../sim-core/base/no-errors.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
-import { runCluster } from '../../sim-core/run/run.ts';
+import { findIdleSubjects } from '../../sim-core/run/live/accidents.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';
 import type { TestRun } from './test-run.ts';
 
@@ -22,11 +21,12 @@ export function findIdleClaim(run: TestRun, claim: string, isSoFar: boolean): st
   exercised.set(run, known);
   const isBusy = run.readLog().activeLanes.size === run.prepared.cluster.nodes.length;
   if (isBusy || (isSoFar && known.has(claim))) return null;
-  const idle = listIdleSubjects(run.previewEnd(), claim);
-  if (idle === null) known.add(claim);
-  return (
-    idle && `Nothing happens at ${formatList(idle)}: no input is handled, and no state changes.`
-  );
+  const ended = run.previewEnd().record();
+  const idle = findIdleSubjects(run.prepared.cluster, ended, [claim]).get(claim);
+  if (idle)
+    return `Nothing happens at ${formatList(idle)}: no input is handled, and no state changes.`;
+  known.add(claim);
+  return null;
 }
 
 /** Says which fault came after the end of the run and had no work to disturb, or returns null. */
@@ -40,26 +40,6 @@ export function findLateFault(present: TestRun): string | null {
   const times = [...sends.values()].map((indexes) => trace.at(indexes.at(-1) ?? 0));
   if ([...times, operations.at(-1)?.begun ?? 0].some((time) => time >= fault.at)) return null;
   return `A fault came after the run had ended at ${formatTime(end)}, and no work followed.`;
-}
-
-/** Returns the nodes that a claim is about if all of them are idle, or else null. */
-function listIdleSubjects(run: TestRun, name: string): readonly string[] | null {
-  const { cluster } = run.prepared;
-  const { activeLanes, trace, sends } = run.readLog();
-  const claim = cluster.claims.find((one) => one.name === name);
-  const monitor = claim?.monitor();
-  if (name === NO_ERRORS && activeLanes.size === 0) return cluster.nodes.map((one) => one.name);
-  if (!claim || !monitor?.listUnchangedSubjects) return null;
-  const claims = [{ ...claim, monitor: () => monitor }];
-  runCluster({ ...cluster, claims }, run.getSpec(), { skipFingerprint: true });
-  const subjects = monitor.listUnchangedSubjects();
-  // A test may lose a message just to show that an event needs it.
-  const offered = claim.kind === 'never' ? [...sends.values()].flat() : [];
-  const lanes = new Set([...activeLanes, ...offered.map((send) => trace.peerLane(send))]);
-  const isIdle = trace.nodes.every(
-    (node, lane) => !lanes.has(lane) || !subjects?.includes(node.name),
-  );
-  return isIdle ? subjects : null;
 }
 
 function isFault(one: Intervention): boolean {

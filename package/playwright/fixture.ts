@@ -27,7 +27,6 @@ import { setImmediate } from 'node:timers/promises';
 import { servePage } from '../../cli/page-server.ts';
 import { checkFields, checkFlag } from './arguments.ts';
 import { toAvoid, toHappen, toHold, toViolate, type MatcherResult } from './matchers.ts';
-import { isPinned } from './pinned.ts';
 import type { Scenario } from './scenario-types.ts';
 import { createScenario } from './scenario.ts';
 import { toAlwaysAvoid, toAlwaysHold } from './search/matchers.ts';
@@ -134,11 +133,7 @@ export const test: TestType<
     withServer(async (address) => {
       const control = createScenario(
         (link, fingerprint) => stage.show(address, link, fingerprint),
-        {
-          shows: show,
-          warn: createWarner(info, strict),
-          warnUnlessPinned: createWarner(info, strict && !isPinned(info.fn)),
-        },
+        { shows: show, warn: createWarner(info, strict) },
       );
       await provide(control.scenario);
       // Node reports the rejection of a call without `await` late, and would blame the next test.

@@ -33,7 +33,7 @@ export function toHold(
   scenario: Scenario,
   ...args: [claimOrOptions?: string | HoldOptions, options?: HoldOptions]
 ): MatcherResult {
-  const { run, warn, warnUnlessPinned } = inspectScenario(scenario);
+  const { run, warn } = inspectScenario(scenario);
   const [first, second = {}] = args;
   const hasOnlyOptions = typeof first === 'object';
   const options = checkOptions('toHold', hasOnlyOptions ? first : second);
@@ -49,10 +49,8 @@ export function toHold(
   if (!this?.isNot) {
     const wait = named || options.soFar ? null : findEndlessWait(run);
     if (wait) warn(`${wait} Fix the protocol. If the wait is intended, check each claim by name.`);
-    const early = findEarlyHold(run, chosen, options);
-    if (early) warn(early);
-    const accident = early ? null : findAccident(run, chosen, options);
-    if (accident) (named ? warnUnlessPinned : warn)(accident);
+    const doubt = findEarlyHold(run, chosen, options) ?? findAccident(run, chosen, options);
+    if (doubt) warn(doubt);
   }
   return { pass: true, message: () => describe(chosen) };
 }
@@ -64,17 +62,15 @@ export function toViolate(
   claim: string,
   options: HoldOptions = {},
 ): MatcherResult {
-  const { run, warn, warnUnlessPinned } = inspectScenario(scenario);
+  const { run, warn } = inspectScenario(scenario);
   const verdict = scenario.verdict(claim);
   warnOfObservation(scenario, verdict);
   checkDecided(verdict, scenario.verdicts, checkOptions('toViolate', options));
   checkExercised([verdict], options);
   const pass = verdict.outcome === 'violated';
   if (!pass && this?.isNot) {
-    const early = findEarlyHold(run, [verdict], options);
-    if (early) warn(early);
-    const accident = early ? null : findAccident(run, [verdict], options);
-    if (accident) warnUnlessPinned(accident);
+    const doubt = findEarlyHold(run, [verdict], options) ?? findAccident(run, [verdict], options);
+    if (doubt) warn(doubt);
   }
   return { pass, message: () => describe([verdict]) };
 }
@@ -112,7 +108,7 @@ function judgeEvent(
   options: HoldOptions,
   isExpected: boolean,
 ): MatcherResult {
-  const { run, warnUnlessPinned } = inspectScenario(scenario);
+  const { run, warn } = inspectScenario(scenario);
   const verdict = scenario.verdict(written);
   const { claim, outcome, sentence } = verdict;
   const isNever = run.getKind(claim) === 'never';
@@ -132,7 +128,7 @@ function judgeEvent(
     const blindSpot = findBlindSpot(run, [verdict], options);
     if (blindSpot) throw new Error(blindSpot);
     const accident = findAccident(run, [verdict], options);
-    if (accident) warnUnlessPinned(accident);
+    if (accident) warn(accident);
   }
   const absence = run.getSpec().open ? `has not happened yet. ${FINISH}` : 'does not happen';
   const message = `“${claim}” ${happens ? 'happens' : absence}. ${sentence}`;

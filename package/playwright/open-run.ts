@@ -1,7 +1,9 @@
 /** Loading of what a test opens. The library's rules of trust apply. */
 import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
 import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
-import { findScenario, prepareRun } from '../../sim-core/run/prepare.ts';
+import { extendRun } from '../../sim-core/run/extend-run.ts';
+import { findScenario, prepareRun, type PreparedRun } from '../../sim-core/run/prepare.ts';
+import { runCluster } from '../../sim-core/run/run.ts';
 import type { LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import { compareReplay } from '../../sim-core/spec/replay.ts';
 import { InputError, unwrap } from '../input-error.ts';
@@ -20,7 +22,12 @@ const SPEC_OPTIONS = ['variant', 'seed', 'parameters', 'interventions', 'ends', 
 const OPTIONS = ['until', 'faults', 'allowUnmatched', 'show', 'trust', ...SPEC_OPTIONS];
 const PROTOCOL_PATH = /^[^#?]*\.[cm]?[jt]s$/i;
 
-export async function openRun(what: ScenarioInput, options: OpenOptions): Promise<TestRun> {
+/** @param check may refuse the run before it starts */
+export async function openRun(
+  what: ScenarioInput,
+  options: OpenOptions,
+  check: (prepared: PreparedRun) => void,
+): Promise<TestRun> {
   const { until, allowUnmatched, show, faults, trust } = checkFields('open', options, OPTIONS);
   checkFlag('show', show);
   checkFlag('faults', faults);
@@ -34,6 +41,7 @@ export async function openRun(what: ScenarioInput, options: OpenOptions): Promis
     const prepared = unwrap(prepareRun([scenario], request.spec));
     const [skipped] = prepared.skipped;
     if (skipped) throw new InputError(skipped.sentence);
+    check(prepared);
     const declared = createMessageReader(prepared);
     const view = chooseView(request, isTrusted);
     const run = new TestRun(prepared, view, allowUnmatched === true, declared);
@@ -48,6 +56,17 @@ export async function openRun(what: ScenarioInput, options: OpenOptions): Promis
     if (claim === undefined || claims.includes(claim) || run.hasVerdict(claim)) return run;
     throw new InputError(describeUnknown('claim', claim, claims));
   });
+}
+
+/**
+ * True if the spec ends where Lightcone would end the run itself, with or without the time that the
+ * page adds after a late edit. Such a number is a recorded time, so it needs no unit.
+ */
+export function hasOwnEnd({ cluster, spec }: PreparedRun): boolean {
+  const { ends, open: _, ...endless } = spec;
+  if (isLiveId(spec.scenario)) return false;
+  if (ends === extendRun(cluster, endless).ends) return true;
+  return ends === runCluster(cluster, endless, { skipFingerprint: true }).ends;
 }
 
 /** Describes a link's interventions that match nothing. */

@@ -3,11 +3,10 @@
  * fixture reads the whole trace instead. It reads each event once, which keeps polling cheap.
  */
 import { getFields } from '../../sim-core/base/fields.ts';
-import type { EventKind, TraceEvent } from '../../sim-core/trace/event.ts';
+import { isActivity } from '../../sim-core/run/live/accidents.ts';
+import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Operation } from './scenario-types.ts';
-
-const STARTS: readonly EventKind[] = ['start', 'restart'];
 
 export class RunLog {
   /** In the order in which they began. */
@@ -41,9 +40,7 @@ export class RunLog {
   private see(index: number): void {
     const { trace } = this;
     const kind = trace.kind(index);
-    const isInput = kind === 'step' && !STARTS.includes(trace.kind(trace.cause(index)));
-    if (isInput || kind === 'send' || kind === 'begin' || kind === 'fact')
-      this.activeLanes.add(trace.lane(index));
+    if (isActivity(trace, index)) this.activeLanes.add(trace.lane(index));
     if (kind === 'begin') this.begin(trace.event(index));
     if (kind === 'end') this.end(trace.event(index));
     if (kind !== 'send') return;

@@ -3,34 +3,11 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../../scenarios/live/scenarios.ts';
 import { createDraw, playAtRandom, startLive } from '../../scenarios/live/testing/play.ts';
-import { toNotApplied } from '../../sim-core/lesson/describe-fault.ts';
 import { writeSavedTest } from '../../sim-core/run/live/saved-test.ts';
-import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { runCluster } from '../../sim-core/run/run.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { unwrap } from '../input-error.ts';
-import { withRequest } from '../with-protocol.ts';
-import { isPinned } from './pinned.ts';
-import { createStrict, openStrict } from './testing/strict.ts';
-
-/** Runs a saved test, and returns the spec that it ends with. */
-async function replay(text, warnUnlessPinned = (warning) => expect.fail(warning)) {
-  const { scenario, checkEnd } = createStrict(isPinned(text) ? { warnUnlessPinned } : {});
-  let done;
-  const declare = (_, body) => (done = body({ scenario }));
-  new Function('test', 'expect', text.replace(/^import .*/, ''))(declare, expect);
-  await done;
-  checkEnd();
-  return unwrap(parseLink(scenario.link)).spec;
-}
-
-function save(input, options = {}) {
-  return withRequest(input, options, (request, scenarios) => {
-    const { cluster, spec } = unwrap(prepareRun(scenarios, request.spec));
-    const result = runCluster(cluster, spec);
-    return writeSavedTest({ ...result, notApplied: result.notApplied.map(toNotApplied) });
-  });
-}
+import { replay, save } from './testing/saved.ts';
+import { openStrict } from './testing/strict.ts';
 
 const fault = (at, type, fields) => ({ do: 'fault', at, fault: { type, ...fields } });
 
@@ -153,10 +130,7 @@ test('a user’s text and code are escaped', async () => {
   const source = `${starter}// \` \${a} \\`;
   const interventions = [fault(9, 'pause', { node: 'bank' })];
   const saved = await save({ source }, { interventions });
-  // The paused bank handles nothing, and the test still repeats that run.
-  const warnings = [];
-  expect(await replay(saved, (one) => warnings.push(one))).toMatchObject({ interventions });
-  expect(warnings).toContainEqual(expect.stringContaining('never exercised'));
+  expect(await replay(saved)).toMatchObject({ interventions });
 });
 
 test('a test that 0.3.0 saved still passes', async () => {

@@ -21,8 +21,6 @@ export interface ScenarioSettings {
   readonly shows?: boolean;
   /** Reports a check that may pass by accident. It throws in a strict test. */
   readonly warn?: (sentence: string) => void;
-  /** Replaces `warn` for the doubts that a saved test can raise (`pinned.ts`). */
-  readonly warnUnlessPinned?: (sentence: string) => void;
 }
 
 export interface ScenarioControl {
@@ -53,7 +51,6 @@ class Calls {
   constructor(
     private readonly show: ShowRun,
     readonly warn: (sentence: string) => void,
-    readonly warnUnlessPinned: (sentence: string) => void,
   ) {}
 
   /** @param method the one that the test has called */
@@ -104,8 +101,8 @@ class Calls {
 }
 
 export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): ScenarioControl {
-  const { shows = true, warn = console.warn, warnUnlessPinned = warn } = settings;
-  const calls = new Calls(show, warn, warnUnlessPinned);
+  const { shows = true, warn = console.warn } = settings;
+  const calls = new Calls(show, warn);
   const change = (work: (run: TestRun) => void) => calls.change(() => work(calls.getRun()));
   const scenario: Inspectable = {
     [CALLS]: calls,
@@ -117,8 +114,11 @@ export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): 
         calls.run = null;
         if (options?.until !== undefined) calls.readTime(options.until, scenario.open);
         const doubt = calls.times.findDoubt(options?.ends ?? 0, scenario.open);
-        if (doubt) calls.warnUnlessPinned(doubt);
-        calls.run = await (await import('./open-run.ts')).openRun(what, options);
+        const { openRun, hasOwnEnd } = await import('./open-run.ts');
+        calls.run = await openRun(what, options, (prepared) => {
+          if (!doubt || hasOwnEnd(prepared)) return;
+          calls.warn(`${doubt} To keep the same run, write “ends: '${options.ends}us'”.`);
+        });
         calls.shows = options.show ?? shows;
       }),
     advance: (by) => change((run) => run.advanceTo(run.getNow() + parseDuration(by))),
@@ -157,14 +157,13 @@ export function createScenario(show: ShowRun, settings: ScenarioSettings = {}): 
   };
 }
 
-type Inspected = Pick<Calls, 'warn' | 'warnUnlessPinned' | 'search'> & { readonly run: TestRun };
+type Inspected = Pick<Calls, 'warn' | 'search'> & { readonly run: TestRun };
 
 /** Returns what the matchers need beyond a scenario's public members. */
 export function inspectScenario(scenario: Inspectable): Inspected {
   const calls = scenario?.[CALLS];
   if (!calls) throw new Error('This matcher needs the fixture itself. Write “expect(scenario)”.');
-  const { warn, warnUnlessPinned } = calls;
-  return { run: calls.getRun(), warn, warnUnlessPinned, search: calls.search.bind(calls) };
+  return { run: calls.getRun(), warn: calls.warn, search: calls.search.bind(calls) };
 }
 
 type Reader = 'verdict' | 'nodeState' | 'operations' | 'messages' | 'describe';

@@ -13,11 +13,11 @@ import { describeParameters } from '../../../sim-core/reports/search.ts';
 import { runExample } from '../../../sim-core/run/example.ts';
 import { getParameters, getTexts } from '../../../sim-core/run/run.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
+import { getLaterEnd, hasDefaultEnd } from '../../../sim-core/run/live/accidents.ts';
 import { parseWith } from '../../../sim-core/spec/field-schemas.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { InputError, unwrap } from '../../input-error.ts';
-import { getLaterEnd, hasDefaultEnd } from '../doubts.ts';
 import { findIdleClaim } from '../exercise.ts';
 import type { SearchOptions } from '../scenario-types.ts';
 import type { TestRun } from '../test-run.ts';
@@ -140,7 +140,8 @@ function waitLonger(run: TestRun, request: SearchRequest, evidence: Evidence): E
 }
 
 function extendSpec(run: TestRun, spec: RunSpec): RunSpec & { readonly ends: Micros } {
-  return { ...spec, ends: getLaterEnd(run, run.prepared.cluster.ends ?? 0) };
+  const { cluster } = run.prepared;
+  return { ...spec, ends: getLaterEnd(cluster, cluster.ends ?? 0) };
 }
 
 function checkEvidence(

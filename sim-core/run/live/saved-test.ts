@@ -11,6 +11,7 @@ import { isNotApplied, type NotApplied } from '../../spec/intervention-key.ts';
 import { writeRunLink } from '../../spec/link.ts';
 import { unpackCode } from '../../spec/protocol-code.ts';
 import { pickEnd, type Intervention, type RunSpec } from '../../spec/spec.ts';
+import type { Accidents } from './accidents.ts';
 import type { LiveAction } from './actions.ts';
 import { chooseMatcher, isDecided } from './decided.ts';
 import { splitActions } from './split-actions.ts';
@@ -25,9 +26,14 @@ export interface SavedRun {
 /** The page computes the run again after each call. That would make a longer test slow. */
 const MAX_SHOWN_CALLS = 12;
 const WIDTH = 96;
+const NO_ACCIDENTS: Accidents = { idle: [], failingLater: [] };
+const FAILS_LATER = '// This check would fail if the run went on.';
 
-/** Returns a file that is valid JavaScript and TypeScript. */
-export function writeSavedTest(run: SavedRun): string {
+/**
+ * Returns a file that is valid JavaScript and TypeScript.
+ * @param accidents the result of `listAccidents`, which only a user's protocol needs
+ */
+export function writeSavedTest(run: SavedRun, accidents: Accidents = NO_ACCIDENTS): string {
   const { spec, verdicts, fingerprint } = run;
   const violated = verdicts.find(
     (one) => one.outcome === 'violated' && !one.isObservation && isDecided(one, verdicts),
@@ -40,7 +46,7 @@ export function writeSavedTest(run: SavedRun): string {
   const body = [
     ...writeCalls(run),
     '',
-    ...verdicts.map((verdict) => writeAssertion(verdict, run)),
+    ...verdicts.flatMap((verdict) => writeAssertion(verdict, run, accidents)),
     '// Remove this line to accept other runs with the same verdicts.',
     `expect(scenario.fingerprint).toBe(${toSource(fingerprint)});`,
   ];
@@ -170,24 +176,26 @@ function writeCall(method: string, ...args: readonly string[]): string {
 function writeAssertion(
   verdict: SavedRun['verdicts'][number],
   { verdicts, spec }: SavedRun,
-): string {
+  { idle, failingLater }: Accidents,
+): string[] {
   const { kind, outcome, code, isObservation = false } = verdict;
   const claim = toSource(verdict.claim);
   if (!isDecided(verdict, verdicts)) {
     const expected = toSource(code ? { code } : { outcome });
-    return `expect(scenario.verdict(${claim})).toMatchObject(${expected});`;
+    return [`expect(scenario.verdict(${claim})).toMatchObject(${expected});`];
   }
   const matcher = chooseMatcher(kind, isObservation);
   const observed = (outcome === 'violated') === (kind === 'never') ? 'toHappen' : 'not.toHappen';
   if (outcome === 'violated')
-    return `expect(scenario).${matcher === 'toHold' ? 'toViolate' : observed}(${claim});`;
-  const isUntested = !isExercised(verdict) || verdict.blindSpot !== undefined;
-  const options = {
-    ...(isUntested && { allowUnexercised: true }),
-    ...(spec.open && { soFar: true }),
-  };
+    return [`expect(scenario).${matcher === 'toHold' ? 'toViolate' : observed}(${claim});`];
+  const failsLater = failingLater.includes(verdict.claim);
+  const soFar = spec.open === true || failsLater;
+  const isUnseen = verdict.blindSpot !== undefined && !soFar;
+  const isUntested = !isExercised(verdict) || isUnseen || idle.includes(verdict.claim);
+  const options = { ...(isUntested && { allowUnexercised: true }), ...(soFar && { soFar }) };
   const args = Object.keys(options).length > 0 ? `${claim}, ${toSource(options)}` : claim;
-  return `expect(scenario).${matcher === 'toHappen' ? observed : matcher}(${args});`;
+  const assertion = `expect(scenario).${matcher === 'toHappen' ? observed : matcher}(${args});`;
+  return failsLater ? [FAILS_LATER, assertion] : [assertion];
 }
 
 function formatDuration(micros: Micros): string {

@@ -75,6 +75,7 @@ test.each([...CHOSEN])('every response about %s passes, and loses no field', asy
     { type: 'live', id: 1, spec: { ...spec, ends: 500_000 }, at: 40_000 },
     { type: 'machines', id: 1, spec },
     { type: 'coverage', id: 1, spec },
+    { type: 'accidents', id: 1, spec },
     { type: 'steps', id: 1, spec, events },
   ];
   for (const request of requests) await ask(scenario, request);

@@ -11,6 +11,7 @@ import {
 import { MAX_RECORDING_BYTES } from '../../../../sim-core/formats/exchange/recording/recording.ts';
 import { coverageSchema } from '../../../../sim-core/reports/check.ts';
 import { listOf, objectOf, recordOf, text, whole } from '../../../../sim-core/reports/fields.ts';
+import type { Accidents } from '../../../../sim-core/run/live/accidents.ts';
 import type { WorkerRequest, WorkerResponse } from '../../messages.ts';
 import { partSchema, planSchema, readJobUpdate, signOfLifeSchema } from './job.ts';
 import { createLessonSchema } from './lesson.ts';
@@ -28,6 +29,8 @@ const problemSchema = objectOf<Problem>({
   line: z.optional(whole),
   file: z.optional(text),
 });
+
+const accidentsSchema = objectOf<Accidents>({ idle: listOf(text), failingLater: listOf(text) });
 
 /** An internal error becomes an input error, because the protocol's code may have caused it. */
 export function readResponse(data: unknown, request: WorkerRequest): Result<WorkerResponse> {
@@ -68,6 +71,8 @@ function readFields(data: unknown, type: string, request: WorkerRequest): object
       return parse(z.object({ machines: listOf(machine) }), data);
     case 'coverage':
       return parse(z.object({ coverage: recordOf(coverageSchema) }), data);
+    case 'accidents':
+      return parse(z.object({ accidents: accidentsSchema }), data);
     case 'steps':
       return parse(z.object({ steps: listOf(explainedStep) }), data);
     case 'job':

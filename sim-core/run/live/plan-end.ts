@@ -1,16 +1,16 @@
 /**
- * The end that `finish()` gives a run. A released test checks the fingerprint, so a run that 0.3.0
- * could make ends where it did then, even if the page's Finish now chooses another time.
+ * The end that a test's `finish()` gives a run. A released test checks the fingerprint, so a run
+ * that 0.3.0 could make ends where it did then, even if the page's Finish now chooses another time.
  */
-import type { Micros } from '../../sim-core/base/time.ts';
-import { DEFAULT_SETTINGS, isLiveId } from '../../sim-core/lesson/live.ts';
-import { LiveRun } from '../../sim-core/run/live/live-run.ts';
-import { findOrdinaryEnd } from '../../sim-core/run/live/ordinary-end.ts';
-import { findLiveSettings } from '../../sim-core/run/live/settings.ts';
-import type { PreparedRun } from '../../sim-core/run/prepare.ts';
-import { runCluster } from '../../sim-core/run/run.ts';
-import { findSteps } from '../../sim-core/run/steps.ts';
-import { MAX_END, type RunSpec } from '../../sim-core/spec/spec.ts';
+import type { Micros } from '../../base/time.ts';
+import { DEFAULT_SETTINGS, isLiveId } from '../../lesson/live.ts';
+import { LiveRun } from './live-run.ts';
+import { findOrdinaryEnd } from './ordinary-end.ts';
+import { findLiveSettings } from './settings.ts';
+import type { PreparedRun } from '../prepare.ts';
+import { runCluster } from '../run.ts';
+import { findSteps } from '../steps.ts';
+import { MAX_END, type RunSpec } from '../../spec/spec.ts';
 
 /** @param opened the run as the test opened it */
 export function planEnd(opened: PreparedRun, present: RunSpec, now: Micros): RunSpec {
