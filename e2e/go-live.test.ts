@@ -26,6 +26,8 @@ test('an edited lesson goes live at the selected moment, and finishes alike', as
   await expectFingerprint(page, fingerprint);
   await press(page, 'Share');
   await expect(page.getByRole('note')).toContainText(/only on this machine.*lightcone open/);
+  await page.getByRole('tab', { name: 'Save as a test' }).click();
+  await expect(page.getByRole('textbox', { name: 'Test' })).toHaveValue(new RegExp(fingerprint));
 });
 
 test('a question comes before the live screen, and its answer leads there', async ({ page }) => {
