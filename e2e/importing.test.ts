@@ -75,9 +75,25 @@ test('a doubt makes the verdict unknown, until an assumption settles it', async 
   const file = toUpload('cut.txt', `${lines.join('\n')}\n1 :inv`);
   await page.getByLabel('Run file').setInputFiles(file);
   await expect(verdict(page, 'The verdict is unknown')).toBeVisible();
+  await expect(page.getByText('Under “Assume”, tick harmless-gaps if').first()).toBeVisible();
+  await verdict(page, 'The verdict is unknown').click();
+  await expect(inspector(page)).toContainText('Under “Assume”');
+  await expect(page.locator('body')).not.toContainText('--assume');
   await bar(page).getByRole('button', { name: 'Assume' }).click();
   await page.getByRole('checkbox', { name: 'harmless-gaps' }).click();
   await expect(verdict(page, 'The register is linearizable')).toBeVisible();
+});
+
+test('the initial value of a workload settles a doubt, as the page advises', async ({ page }) => {
+  const calls = [':read nil', ':read 5', ':add 1', ':add 1', ':read nil', ':read 6'];
+  const lines = calls.map((call, index) => `0 ${index % 2 === 0 ? ':invoke' : ':ok'} ${call}`);
+  await open(page, '#/');
+  await page.getByLabel('Run file').setInputFiles(toUpload('counter.txt', lines.join('\n')));
+  await expect(page.getByText('Under “Model”, apply the right initial').first()).toBeVisible();
+  await bar(page).getByRole('button', { name: 'Model' }).click();
+  await page.getByRole('textbox', { name: 'Initial value' }).fill('5');
+  await page.getByRole('button', { name: 'Apply', exact: true }).click();
+  await expect(verdict(page, 'counter: valid')).toBeVisible();
 });
 
 test('a weaker model shows its valid order', async ({ page }) => {

@@ -2,6 +2,7 @@
  * Opens files as a recording. Each recording gets an address of its own, so that Back and Forward
  * work. The files are not in that address, so after a reload it leads to the home page.
  */
+import { toPageWording } from '../../sim-core/checkers/remedies.ts';
 import type { ImportOptions } from '../../sim-core/formats/imports/source.ts';
 import { openRecording } from '../model/run/open-recording.ts';
 import { arriveAtRecording } from '../model/run/recording-view.ts';
@@ -25,8 +26,13 @@ export async function showRecording(files: readonly File[], options: ImportOptio
       return current.setState(showProblem({ sentence: read.error, links: [], manual }));
     }
     const { recording, choices, original } = read.value;
-    const run = openRecording(recording, files[0]?.name.replace(/\.(?:jsonl?|ndjson)$/i, '') ?? '');
-    const origin = { run, files, options, choices, original, notices: recording.notices };
+    const name = files[0]?.name.replace(/\.(?:jsonl?|ndjson)$/i, '') ?? '';
+    // Only a history has controls. A recording's verdict can change only in the terminal.
+    const reword = (text: string): string => (choices.model ? toPageWording(text) : text);
+    const verdicts = recording.verdicts.map((one) => ({ ...one, sentence: reword(one.sentence) }));
+    const run = { ...openRecording({ ...recording, verdicts }, name), recorded: recording };
+    const notices = recording.notices.map(reword);
+    const origin = { run, files, options, choices, original, notices };
     const link = links.get(files) ?? createLink();
     links.set(files, link);
     recordingLinks.set(link, () => reopen(files, options));

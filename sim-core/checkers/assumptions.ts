@@ -3,6 +3,7 @@ import { formatAlternatives } from '../base/format.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { err, ok, type Result } from '../base/result.ts';
+import { advise } from './remedies.ts';
 
 /** Each text completes "if …". */
 export const ASSUMPTIONS = {
@@ -60,6 +61,6 @@ function isAssumption(name: string): name is Assumption {
 
 /** "Pass --assume a if …, or --assume b if …." */
 export function adviseAssuming(choices: readonly Assumption[]): string {
-  const flags = choices.map((name) => `--assume ${name} if ${ASSUMPTIONS[name]}`);
-  return `Pass ${flags.join(', or ')}.`;
+  const conditions = choices.map((name) => `${name} if ${ASSUMPTIONS[name]}`);
+  return `${advise('assume')} ${conditions.join(`, ${advise('orAssume')} `)}.`;
 }

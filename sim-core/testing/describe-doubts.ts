@@ -1,6 +1,7 @@
 /** Tests of a doubt: it makes a verdict unknown, its remedies settle it, and exports keep it. */
 import { describe, expect, it } from 'vitest';
 import { ASSUMPTIONS } from '../checkers/assumptions.ts';
+import { toPageWording } from '../checkers/remedies.ts';
 import { exportRecording } from '../formats/exports/export.ts';
 import type { ImportOptions } from '../formats/imports/source.ts';
 import { convert, judge, unwrap, type Files } from './history-texts.ts';
@@ -39,6 +40,18 @@ function addTests([, files, part, remedies, options = {}]: Doubt): void {
       const settled = { ...options, [name in ASSUMPTIONS ? 'assume' : name]: value };
       expect(judge(files, settled).outcome, name).toBe(outcome);
       expect(convert(files, settled).recording.verdicts[0]?.outcome, name).toBe(outcome);
+    }
+  });
+
+  it('names no flag on the page, which has a control for each remedy', () => {
+    const { recording, choices } = convert(files, options);
+    expect(toPageWording(recording.notices.join(' '))).not.toMatch(/--[a-z]/);
+    const { model, doubts } = choices;
+    for (const [name, [value]] of Object.entries(remedies)) {
+      if (name === 'initial') expect(model?.takesInitial ?? model?.initial).toBeDefined();
+      if (name === 'model') expect(model?.offered).toContain(value);
+      if (name === 'consistency') expect(model?.consistency?.offered).toContain(value);
+      if (name in ASSUMPTIONS) expect(doubts?.offered).toContain(name);
     }
   });
 

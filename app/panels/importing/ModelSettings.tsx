@@ -9,7 +9,7 @@ import styles from './importing.module.css';
 import controls from '../../ui/style/controls.module.css';
 
 export function ModelSettings({ choice }: { readonly choice: ModelChoice }) {
-  const { chosen, offered, initial, nilMeansEmpty } = choice;
+  const { chosen, offered, initial, takesInitial, nilMeansEmpty } = choice;
   const title = chosen === NO_MODEL ? 'Choose a model' : `Model: ${nameModel(chosen)}`;
   return (
     <PopupButton
@@ -40,7 +40,9 @@ export function ModelSettings({ choice }: { readonly choice: ModelChoice }) {
           ))}
         </select>
       </label>
-      {initial !== undefined && <InitialField key={JSON.stringify(initial)} initial={initial} />}
+      {(takesInitial || initial !== undefined) && (
+        <InitialField key={JSON.stringify(initial)} initial={initial} />
+      )}
       {nilMeansEmpty !== undefined && (
         <label>
           A read of nil means “empty”
@@ -60,8 +62,8 @@ function nameModel(name: string): string {
   return name === 'pn-counter' ? 'g-counter or pn-counter' : name;
 }
 
-function InitialField({ initial }: { readonly initial: Json }) {
-  const [text, setText] = useState(initial === null ? 'nil' : JSON.stringify(initial));
+function InitialField({ initial }: { readonly initial: Json | undefined }) {
+  const [text, setText] = useState(initial === null ? 'nil' : (JSON.stringify(initial) ?? ''));
   return (
     <form
       onSubmit={(event) => {

@@ -1,5 +1,7 @@
 /** Export tab of the Share dialog: files, other formats and a test. Loaded on first use. */
 import { useMemo, useState } from 'react';
+import { err } from '../../../sim-core/base/result.ts';
+import { toPageWording } from '../../../sim-core/checkers/remedies.ts';
 import { toChoices, writeEdn } from '../../../sim-core/formats/exports/edn/write.ts';
 import type { Exported } from '../../../sim-core/formats/exports/exported.ts';
 import type { DiagramView } from '../../../sim-core/formats/exports/mermaid/select.ts';
@@ -101,9 +103,9 @@ function Jepsen({ run }: { readonly run: OpenRecording }) {
   const exported = useMemo(() => {
     const { origin } = imports.getState();
     const declared = hasSpec(run) ? run.historyModel : null;
-    return origin?.run === run
-      ? writeEdn(getRecording(run), origin.choices, origin.original)
-      : writeEdn(getRecording(run), toChoices(declared));
+    if (origin?.run !== run) return writeEdn(getRecording(run), toChoices(declared));
+    const written = writeEdn(getRecording(run), origin.choices, origin.original);
+    return written.ok || !origin.choices.model ? written : err(toPageWording(written.error));
   }, [run]);
   if (!exported.ok) return <p role="alert">{exported.error}</p>;
   const hint = 'The operations and faults as Jepsen’s EDN, for Knossos or another checker.';

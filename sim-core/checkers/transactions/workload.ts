@@ -3,6 +3,7 @@ import { isObject, type Fields } from '../../base/fields.ts';
 import { formatList, formatNumber } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { isList } from '../models/model.ts';
+import { advise } from '../remedies.ts';
 import { formatJson } from '../workloads/results.ts';
 import type { Finding, Warning, Workload, WorkloadOperation } from '../workloads/workload.ts';
 import type { WorkloadResult } from '../workloads/workload.ts';
@@ -41,6 +42,7 @@ export function createTransactionWorkload(
     fits: ({ input, value, outcome }) => isTransaction(outcome === 'ok' ? (value ?? input) : input),
     isRecognised: (operations) =>
       operations.some((one) => listSteps(one.value ?? one.input).length > 0),
+    takesInitial: true,
     check(operations, { initial }) {
       const transactions = toTransactions(operations);
       const isGuessed = initial === undefined && startsAsZero(transactions);
@@ -67,7 +69,7 @@ const GUESSED_ZERO: Warning = {
   kind: 'guessed-initial',
   sentence:
     'The initial value 0 is a guess: a read returns 0 from a key to which no transaction wrote ' +
-    '0. Pass --initial 0 to confirm it, or --initial nil.',
+    `0. ${advise('confirmZero')}`,
   undermines: 'holds',
 };
 
@@ -76,7 +78,7 @@ function warnOfRows(rows: Fields, checkFrom: (rows: Fields) => IsolationResult):
   if (Object.keys(rows).length === 0 || checkFrom(rows).outcome === 'violated') return [];
   const sentence =
     `The verdict changes if the keys start as ${formatJson(rows)}, which nobody wrote. ` +
-    'Pass --initial with the initial values, or --initial nil.';
+    advise('stateInitial');
   return [{ kind: 'unwritten-rows', sentence, undermines: 'violated' }];
 }
 
@@ -101,7 +103,8 @@ function toRows(transactions: readonly Transaction[], initial: Json | undefined)
 
 const NOT_A_LIST: Warning = {
   kind: 'ignored-initial',
-  sentence: 'The initial value of a list is ignored, because it is not a list. Correct --initial.',
+  sentence:
+    'The initial value of a list is ignored, because it is not a list. ' + advise('correctInitial'),
   undermines: 'both',
 };
 
@@ -114,8 +117,8 @@ function ignoresInitial(transactions: readonly Transaction[], rows: Fields): boo
 export const UNTIMED: Warning = {
   kind: 'untimed',
   sentence:
-    'Real time was not checked, because the history has no invocations. Log them, or pass ' +
-    '--consistency serializable.',
+    'Real time was not checked, because the history has no invocations. Log them, or ' +
+    `${advise('ignoreTime')}.`,
   undermines: 'holds',
 };
 

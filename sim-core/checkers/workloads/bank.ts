@@ -14,6 +14,7 @@ import { getFields, isObject } from '../../base/fields.ts';
 import { countLarge, formatNumber } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { formatValue } from '../models/format-value.ts';
+import { advise } from '../remedies.ts';
 import { conclude, formatJson, isOk, Violations, warnOfInitial, type Example } from './results.ts';
 import type { Warning, Workload, WorkloadOperation } from './workload.ts';
 import type { WorkloadOptions, WorkloadResult } from './workload.ts';
@@ -28,6 +29,7 @@ export const bank: Workload = {
       ? typeof operation.value === 'object'
       : operation.name === 'transfer' && readTransfer(operation) !== null,
   isRecognised: (operations) => operations.some(({ name }) => name === 'transfer'),
+  takesInitial: true,
   check: checkBank,
 };
 
@@ -178,7 +180,7 @@ function warnOfGuessedTotal(total: number): Warning {
     kind: 'guessed-total',
     sentence:
       `The total of ${formatJson(total)} is taken from the reads, and a transfer may have ` +
-      'changed it before the first read. Use --initial to state the total.',
+      `changed it before the first read. ${advise('stateTotal')}`,
     undermines: 'holds',
   };
 }

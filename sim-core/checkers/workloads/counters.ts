@@ -12,6 +12,7 @@
 import { countLarge, formatNumber } from '../../base/format.ts';
 import type { Json } from '../../base/json.ts';
 import { bisect, sum } from '../../base/lists.ts';
+import { advise } from '../remedies.ts';
 import {
   conclude,
   inferFinalReads,
@@ -33,6 +34,7 @@ export const pnCounter: Workload = {
   source: 'Maelstrom, doc/workloads.md, Pn-counter',
   fits: isCounterOperation,
   isRecognised: (operations) => operations.some(({ name }) => name === 'add'),
+  takesInitial: true,
   check: (operations, { initial }) => checkConvergence(readCounter(operations, initial ?? 0)),
 };
 
@@ -43,6 +45,7 @@ export const boundedCounter: Workload = {
   source: 'Jepsen, jepsen.checker/counter',
   fits: isCounterOperation,
   isRecognised: () => false,
+  takesInitial: true,
   check: (operations, { initial }) => checkBounds(readCounter(operations, initial ?? 0)),
 };
 
@@ -158,7 +161,7 @@ function warnOfPass(
       kind: 'stale-reads',
       sentence:
         `Jepsen's counter checker would reject ${countLarge(stale, 'stale read')}. ` +
-        'Use --model bounded-counter if reads must be up to date.',
+        `${advise('boundCounter')} if reads must be up to date.`,
       undermines: 'holds',
       settledBy: ['stale-reads'],
     });

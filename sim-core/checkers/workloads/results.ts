@@ -2,6 +2,7 @@
 import { canonical, type Json } from '../../base/json.ts';
 import { shorten } from '../../base/packed.ts';
 import { escapeInvisible } from '../models/format-value.ts';
+import { advise } from '../remedies.ts';
 import type { Finding, Warning, WorkloadOperation, WorkloadResult } from './workload.ts';
 
 /** A finding whose witness is the culprit and `others`. */
@@ -141,7 +142,7 @@ export function warnOfInitial(initial: Json, expected: string): Warning {
   const state = `The initial state ${formatJson(initial)}`;
   return {
     kind: 'ignored-initial',
-    sentence: `${state} is ignored, because it is not ${expected}. Correct --initial.`,
+    sentence: `${state} is ignored, because it is not ${expected}. ${advise('correctInitial')}`,
     undermines: 'both',
   };
 }

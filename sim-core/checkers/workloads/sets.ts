@@ -38,6 +38,7 @@ export const growOnlySet: Workload = {
   source: 'Jepsen, jepsen.checker/set-full',
   fits: (operation) => operation.name === 'add' || isSetRead(operation),
   isRecognised: isSetHistory,
+  takesInitial: true,
   check: (operations, options) => checkSet(operations, 'add', options),
 };
 
@@ -48,6 +49,7 @@ export const broadcast: Workload = {
   source: 'Maelstrom, doc/workloads.md, Broadcast',
   fits: (operation) => operation.name === 'broadcast' || isSetRead(operation),
   isRecognised: (operations) => operations.some(({ name }) => name === 'broadcast'),
+  takesInitial: true,
   check: (operations, options) => checkSet(operations, 'broadcast', options),
 };
 

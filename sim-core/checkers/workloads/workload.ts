@@ -46,6 +46,8 @@ export interface Workload {
   readonly property: string;
   /** The document that defines the property. */
   readonly source: string;
+  /** True if the check reads the option `initial`. */
+  readonly takesInitial?: boolean;
   /** True if the operation belongs to the workload, and its values have the right form. */
   fits(operation: WorkloadOperation): boolean;
   /** True if a history whose operations all fit is checked without being asked. */

@@ -145,6 +145,8 @@ export interface ModelChoice {
   readonly offered: readonly string[];
   /** Absent without a model, or if the file gives the keys different values. */
   readonly initial?: Json;
+  /** True for a workload that has no `initial` until the user states one. */
+  readonly takesInitial?: boolean;
   /** True if `initial` is a guess from the values that were read. */
   readonly isInitialGuessed?: boolean;
   /** The initial value of each key. Absent without a model. */

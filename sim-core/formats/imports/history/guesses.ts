@@ -2,6 +2,7 @@
 import type { Json } from '../../../base/json.ts';
 import { adviseAssuming, ASSUMPTIONS, type Assumption } from '../../../checkers/assumptions.ts';
 import { formatTyped } from '../../../checkers/models/format-value.ts';
+import { advise } from '../../../checkers/remedies.ts';
 import type { Checkable, Guess } from '../checkable.ts';
 import type { ImportOptions } from '../source.ts';
 import type { History, Operation } from './history.ts';
@@ -28,7 +29,9 @@ export function guessBetween(
     {
       ...guess,
       condition: ASSUMPTIONS[other],
-      detail: `${guess.detail} Pass --assume ${other} if so, or --assume ${taken} if not.`,
+      detail:
+        `${guess.detail} ${advise('assume')} ${other} if so, ` +
+        `${advise('orAssume')} ${taken} if not.`,
       settledBy: [taken, other],
       reread: () => reread({ assume: [...assume, other] }),
     },
@@ -91,7 +94,7 @@ export const ERRORS = {
 export function guessInitialZero(reread: Reread): Guess {
   return {
     condition: 'the registers start empty',
-    detail: 'The initial 0 is a guess. Pass --initial 0 to confirm it, or --initial nil.',
+    detail: `The initial 0 is a guess. ${advise('confirmZero')}`,
     undermines: 'holds',
     reread: () => reread({ initial: null }),
   };
@@ -117,7 +120,7 @@ export function guessInitialEmpty(
       condition: 'the objects do not start empty',
       detail:
         `Line ${lineOf(operation.ended)} observes ${formatTyped(value)}, which nobody wrote. ` +
-        'Pass --initial with the initial values, or --initial nil.',
+        advise('stateInitial'),
       undermines: 'violated',
       reread: () => reread(other),
     },

@@ -159,7 +159,11 @@ describe('models', () => {
   it('checks a counter or a set for linearizability only if asked', () => {
     const stale =
       call(0, 'add', '2') + call(1, 'read', 'nil', '#{}') + call(1, 'read', 'nil', '#{2}');
-    expect(convert(stale).choices.model).toEqual({ chosen: 'g-set', offered: ['g-set', 'set'] });
+    expect(convert(stale).choices.model).toEqual({
+      chosen: 'g-set',
+      offered: ['g-set', 'set'],
+      takesInitial: true,
+    });
     expect([outcomes(stale), outcomes(stale, { model: 'set' })]).toEqual([['holds'], ['violated']]);
     const counter = stale.replace('#{}', '0').replace('#{2}', '2');
     expect(outcomes(counter, { model: 'pn-counter' })).toEqual(['holds']);

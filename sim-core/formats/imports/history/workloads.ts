@@ -119,6 +119,7 @@ export function prepareWorkload(
       chosen: workload.name,
       ...(level &&
         chosen && { consistency: { chosen, offered: [...new Set([...LEVELS, chosen])] } }),
+      ...(found.takesInitial && { takesInitial: true }),
       ...(options.initial !== undefined && { initial: options.initial }),
     },
   });

@@ -3,6 +3,7 @@ import { getItem } from '../../../base/checked.ts';
 import { count } from '../../../base/format.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { getChecker } from '../../../checkers/consistency.ts';
+import { advise } from '../../../checkers/remedies.ts';
 import { toHistoryFile } from '../../../sketches/history/convert.ts';
 import { listGivens } from '../../../sketches/history/givens.ts';
 import type { History } from '../../../sketches/history/history.ts';
@@ -71,7 +72,7 @@ function warnOfUnasked(sketch: SketchedHistory): string[] {
   if (sketch.hasBars) return warnOfSharedColumns({ ...sketch, asked: ['linearizable'] });
   return [
     'The sketch has no bars and does not ask about linearizability, so its columns may not be ' +
-      'times. Draw bars, or pass --consistency sequential or causal.',
+      `times. Draw bars, or ${advise('ignoreColumns')}.`,
   ];
 }
 
