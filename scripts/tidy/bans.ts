@@ -45,7 +45,7 @@ const ACTOR_FILES = ['sim-core/kernel/stepper.ts', 'sim-core/authoring/runtime/m
 const SYNTAX_GUARD = 'sim-core/authoring/source/compile.ts';
 
 /** These files read the `async` field of a user's syntax tree. */
-const SYNTAX_READERS = /^sim-core\/authoring\/source\/(?:compile|usage\/values)\.ts$/;
+const SYNTAX_READERS = /^sim-core\/authoring\/source\/(?:compile|usage\/syntax)\.ts$/;
 
 /** These files replace what differs between engines. */
 const REPLACEMENTS = /^sim-core\/authoring\/(?:engines\/|source\/differences\.ts$)/;

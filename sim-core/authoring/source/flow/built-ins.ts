@@ -1,4 +1,4 @@
-/** What the language's common functions do with values. Any other one makes its arguments escape. */
+/** What the language's common functions do with values. Any other makes its arguments escape. */
 import type { AnyNode } from 'acorn';
 import type { Call } from './calls.ts';
 import { isPrimitive, NULLISH, PRIMITIVE, UNKNOWN, Use, type Cell, type Value } from './cell.ts';

@@ -1,7 +1,7 @@
 /**
- * Flow analysis. It follows each value forwards, through variables, members and calls, and finds how
- * much the protocol depends on it. A value that reaches unknown code escapes, and is used in full.
- * The order of statements and the outcome of tests play no role.
+ * Flow analysis. It follows each value forwards, through variables, members and calls, and finds
+ * how much the protocol depends on it. A value that reaches unknown code escapes, and is used in
+ * full. The order of statements and the outcome of tests play no role.
  */
 import type { AnyNode } from 'acorn';
 import { assert } from '../../../base/assert.ts';

@@ -1,4 +1,4 @@
-/** What code does to objects: it reads, writes, copies and lists their members, or gives them away. */
+/** Reads, writes and copies of objects' members, and the escape of objects to unknown code. */
 import type { AnyNode } from 'acorn';
 import {
   BUILT_IN,

@@ -1,4 +1,4 @@
-/** Imports and exports. The exports of an ES module are an object too, as they are when compiled. */
+/** Imports and exports. The exports of an ES module are an object too, as when it is compiled. */
 import { MARK, SourceFile, type Imported } from '../usage/source-file.ts';
 import { NULLISH, UNKNOWN, Use, type Cell } from './cell.ts';
 import type { Flow } from './flow.ts';
