@@ -52,7 +52,9 @@ export class Effects {
     if (!isPlainStatement(part)) return false;
     const { calledPackages, throws } = footprint;
     // A statement calls a package for its effect, which may be on anything.
-    if ([...calledPackages].some((one) => !one.isPure || protocol.reads.has(one))) return true;
+    const isLocal = callsOwnObject(part, this.#project);
+    if ([...calledPackages].some((one) => (!one.isPure && !isLocal) || protocol.reads.has(one)))
+      return true;
     // A check stays with the data that it checks.
     if (data.length === 0) return throws.some((one) => this.#project.getPlace(one).isOuter);
     return throws.length > 0 && data.some((one) => protocol.data.has(one));
@@ -94,6 +96,16 @@ export class Effects {
     }
     return true;
   }
+}
+
+/** True for a statement such as `log.info('…')`, where the file has made `log` by a call. */
+function callsOwnObject(statement: AnyNode, project: Project): boolean {
+  const call = statement.type === 'ExpressionStatement' ? statement.expression : null;
+  if (call?.type !== 'CallExpression' || call.callee.type !== 'MemberExpression') return false;
+  const { file } = project.getPlace(statement);
+  const [source] = file.variables.references.get(call.callee.object)?.variable?.sources ?? [];
+  const init = source?.declaration.type === 'VariableDeclarator' ? source.declaration.init : null;
+  return !!init && 'callee' in init && !file.requires.has(init);
 }
 
 function isStore({ changed, footprint }: Effect): boolean {

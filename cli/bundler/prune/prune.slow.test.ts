@@ -116,6 +116,9 @@ export const n = s.db.n, pool = new Pool(s.db);
 import { get } from 'p'; const env = [get()].map((n) => ({ n }))[0];
 export const n = env.n + 3, url = \`\${env.n}:secret\`;
 
+import { Pool } from 'p'; const c = { n: 3, key: 'secret' }, pool = new Pool({ key: c.key });
+pool.open('secret'); export const n = c.n;
+
 import { z } from 'zod'; export const n = z.number().parse(3), S = z.string().default('secret');
 
 class Table { constructor() { this.map = new Map(); } } const hosts = [3];
@@ -136,6 +139,11 @@ import { log } from 'not-installed'; export const n = [log()].length + 2;
 test.each(
   toCases(`
 export let n = 0; n = 3;
+
+export let n = 3; const c = { id: 1 }, { id = ++n } = c;
+
+const c = { url: 'a', n: 3 }, fail = () => { throw new Error('No'); };
+function f() { const { url = fail(), n } = c; return n; } export const n = f();
 
 let n = 1; n *= 1 + 1; n += 1
 export { n, n as m };
@@ -343,7 +351,6 @@ test.each([
     'n',
     {
       'b.ts': `import q from 'q'; export const n = 3, other = q.make();`,
-      'node_modules/q/package.json': '{ "sideEffects": false }',
       'node_modules/q/index.js': `exports.make = () => 'secret';`,
     },
   ],

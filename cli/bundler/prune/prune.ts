@@ -115,7 +115,9 @@ function findKept(usage: Usage, files: readonly SourceFile[], effects: Effects):
       for (const [node, specifier] of listLoads(file)) {
         const imported = file.imports.get(specifier) ?? null;
         const isBare = isBareImport(node, project) && !(imported instanceof SourceFile);
-        if (project.getPlace(node).isOuter && (isBare || matters(imported))) usage.keep(node);
+        // As in TypeScript, an import of a package goes with the last use of its names.
+        const isNeeded = isBare || (imported instanceof SourceFile && matters(imported));
+        if (project.getPlace(node).isOuter && isNeeded) usage.keep(node);
       }
     }
     usage.finish();

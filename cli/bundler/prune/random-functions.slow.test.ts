@@ -35,6 +35,10 @@ const VALUES = `V | V | V | V.K | V.K | V?.K?.K | S | S | 0 | 7 | null | undefin
   | V.map((a, i, all) => all) | V.map(function () { return this.K; }, V) | V.filter((a) => a?.K)
   | V.find((a) => a !== E) | V.some(V) | V.reduce((a, b) => b ?? a) | V.reduce(either, E)
   | new Map([['x', E], [E, E]]) | new Map(V) | new Map(Object.entries(V)) | V.get('K') | V.get(E)
+  | V.sort() | V.sort(V) | V.toSorted((a, b) => (a?.K > b?.K ? -1 : 1)) | V.unshift(E)
+  | V.flatMap((a) => a?.K) | V.indexOf(E) | [...V.entries()][0] | [...V.values()] | V.apply(E, E)
+  | V.m.call(E, E) | Object.fromEntries([['x', E], E]) | JSON.parse(JSON.stringify(E))
+  | { x: E, toJSON() { return this.x; } } | { x: S, hasOwnProperty() { return this.x; } }
   | V.set(E, E) | V.has(E) | V.size | (V.K = E) | (V.K ??= E) | (V.K += E)`;
 
 const STATEMENTS = `V = E | V = E | V = E | V = E | V = E | V = E | V = E | V = E | V = E

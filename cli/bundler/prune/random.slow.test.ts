@@ -21,7 +21,16 @@ const STATEMENTS = `A.n = 7 | A.K.n++ | A.K = B | A.K.L = B | bump(A) | A.m?.() 
   | A[pick('K')].n++ | A[pick('K')] = B | Object.assign(A, { m: () => bump(B) })
   | globalThis.shared = A | globalThis.shared && bump(shared)`;
 
-const PATTERNS = ['V', 'V', 'V', 'V', '{ K: V }', '{ K: V = B }', '{ K: _V, ...V }'];
+const PATTERNS = [
+  'V',
+  'V',
+  'V',
+  'V',
+  '{ K: V }',
+  '{ K: V = B }',
+  '{ K: V = bump(B) }',
+  '{ K: _V, ...V }',
+];
 const RESULTS = ['A.n', 'A.K.n', 'A.K.L.n', 'A.m?.().n', 'Object.keys(A)', 'held.n', 'count'];
 
 const START = `const pick = (key) => key, same = (one) => one;

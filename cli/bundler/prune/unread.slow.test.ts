@@ -142,6 +142,18 @@ auth: JSON.stringify({ k: 'secret' }), b: ['secret'].includes('x') }); export co
 class Builder { o = {}; n(v) { this.o.n = v; return this; } key(v) { this.o.key = v; return this;
 } build() { return { ...this.o }; } } export const n = new Builder().n(3).key('secret').build().n;
 
+const all = [{ id: 'a', n: 3, key: 'secret' }, { id: 'b', n: 4, key: 'secret' }];
+const byId = Object.fromEntries(all.map((one) => [one.id, one])); export const n = byId.a.n;
+
+const all = [{ n: 4, key: 'secret' }].concat({ n: 3, key: 'secret' });
+const by = (key) => (a, b) => a[key] - b[key]; export const n = [...all].sort(by('n'))[0].n;
+
+const c = { n: 3, key: 'secret' }, load = () => JSON.parse(JSON.stringify(c));
+export const n = load().n;
+
+const c = Object.create({ n: 1, key: 'secret' }); function f(a) { return this.n + a.n; }
+export const n = c.hasOwnProperty('key') ? 0 : f.call(c, { n: 2, key: 'secret' });
+
 function f() { const g = () => { return 'secret'; }
 [1].length
 return 3 } export const n = f();

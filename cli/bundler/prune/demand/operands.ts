@@ -91,8 +91,12 @@ function listPatternOperands(
 ): Operand[] {
   if (!value) return [needWhole(pattern)];
   if (pattern.type === 'Identifier') return keys.length === 0 ? [[value, EXISTS]] : [];
-  if (pattern.type === 'AssignmentPattern')
-    return [needWhole(pattern.right), ...listPatternOperands(pattern.left, value, keys)];
+  if (pattern.type === 'AssignmentPattern') {
+    // Without the member, the default would run.
+    const tests: Operand[] =
+      pattern.right.type === 'Literal' ? [] : [[value, prefix(keys, EXISTS)]];
+    return [needWhole(pattern.right), ...tests, ...listPatternOperands(pattern.left, value, keys)];
+  }
   if (!hasKnownKeys(pattern)) return [needWhole(pattern), [value, prefix(keys, WHOLE)]];
   const inner = pattern.properties.flatMap((one) =>
     one.type === 'Property'

@@ -4,8 +4,8 @@ import type { AssignmentExpression, BinaryExpression, Identifier, TemplateLitera
 import { listChildren } from '../tree.ts';
 import type { SourceFile } from '../usage/source-file.ts';
 import { getConstant } from '../usage/variables.ts';
-import { callMethod, GLOBAL_FUNCTIONS } from './built-ins.ts';
-import { NULLISH, PRIMITIVE, PROTOTYPE, UNKNOWN, Use, type Cell } from './cell.ts';
+import { callMethod, clone, GLOBAL_FUNCTIONS } from './built-ins.ts';
+import { NULLISH, PRIMITIVE, PROTOTYPE, UNKNOWN, Use, type Cell, type Value } from './cell.ts';
 import type { Flow } from './flow.ts';
 import { defineClass, defineFunction, defineObject } from './functions.ts';
 import { ANY, HeapObject } from './heap-object.ts';
@@ -146,6 +146,8 @@ function evaluateCall(flow: Flow, node: CallExpression | NewExpression, scope: S
   const { file, activation: caller } = scope;
   const specifier = file.requires.get(node);
   if (specifier !== undefined) return flow.modules.require(file.imports.get(specifier) ?? null);
+  const original = findCloned(node, file);
+  if (original) return clone(flow, flow.evaluate(original, scope));
   const args = evaluateList(flow, node.arguments, scope);
   const isNew = node.type === 'NewExpression';
   const callee = node.callee.type === 'ChainExpression' ? node.callee.expression : node.callee;
@@ -165,6 +167,16 @@ function evaluateCall(flow: Flow, node: CallExpression | NewExpression, scope: S
   flow.heap.inherit(instance, flow.heap.read(value, 'prototype'));
   flow.calls.call(value, { ...call, self: flow.createCell(instance), isNew });
   return flow.createCell(instance);
+}
+
+/** Returns the `value` of `JSON.parse(JSON.stringify(value))`. */
+function findCloned(node: AnyNode, file: SourceFile): AnyNode | null {
+  const unwrap = (call: AnyNode | null, name: string): AnyNode | null => {
+    if (call?.type !== 'CallExpression' || file.getGlobalName(call.callee) !== name) return null;
+    const [only, other] = call.arguments;
+    return only && !other && only.type !== 'SpreadElement' ? only : null;
+  };
+  return unwrap(unwrap(node, 'JSON.parse'), 'JSON.stringify');
 }
 
 function assign(flow: Flow, { operator, left, right }: AssignmentExpression, scope: Scope): Cell {
@@ -209,12 +221,16 @@ function testInstance(flow: Flow, left: Cell, right: Cell): void {
   });
 }
 
+function mayBeFalsy(value: Value): boolean {
+  return typeof value === 'string' ? /^(?:0|false|)$/.test(value) : typeof value === 'symbol';
+}
+
 function combine(flow: Flow, operator: string, left: Cell, right: Cell): Cell {
   const result = flow.createCell();
   left.raise(Use.tested);
   if (operator === '||' || operator === '??') return result.take(left).take(right);
   if (operator === '&&') {
-    left.watch((value) => value instanceof HeapObject || result.add(value));
+    left.watch((value) => mayBeFalsy(value) && result.add(value));
     return result.take(right);
   }
   for (const operand of [left, right]) {

@@ -69,6 +69,15 @@ export class Heap {
     if (value.closure) this.#flow.calls.callFromUnknown(value.closure);
   }
 
+  /** For a model that holds only if the object has the language's method for this key. */
+  escapeIfOwn(object: HeapObject, key: string): void {
+    const check = (value: Value): void => {
+      if (value === UNKNOWN || value instanceof Accessor || Object(value).closure)
+        this.escapeValue(object);
+    };
+    object.watchChain((one) => one.watchFields(key, (field) => field.watch(check)));
+  }
+
   /** @param receiver the `this` of a getter */
   read(object: Cell, key: Key, receiver = object): Cell {
     const result = this.#flow.createCell(NULLISH).raise(Use.named);
