@@ -39,6 +39,9 @@ const VALUES = `V | V | V | V.K | V.K | V?.K?.K | S | S | 0 | 7 | null | undefin
   | V.flatMap((a) => a?.K) | V.indexOf(E) | [...V.entries()][0] | [...V.values()] | V.apply(E, E)
   | V.m.call(E, E) | Object.fromEntries([['x', E], E]) | JSON.parse(JSON.stringify(E))
   | { x: E, toJSON() { return this.x; } } | { x: S, hasOwnProperty() { return this.x; } }
+  | ((a) => (typeof a === 'object' ? a : a + S))(E) | ((a) => typeof a !== 'object' && a)(E)
+  | ((a) => (!(typeof a === 'object' || a) ? S : a))(E) | Object.isFrozen(E)
+  | ((a) => { if (typeof a !== 'object' && E) return; return a; })(E)
   | V.set(E, E) | V.has(E) | V.size | (V.K = E) | (V.K ??= E) | (V.K += E)`;
 
 const STATEMENTS = `V = E | V = E | V = E | V = E | V = E | V = E | V = E | V = E | V = E

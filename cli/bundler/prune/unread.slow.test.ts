@@ -154,6 +154,13 @@ export const n = load().n;
 const c = Object.create({ n: 1, key: 'secret' }); function f(a) { return this.n + a.n; }
 export const n = c.hasOwnProperty('key') ? 0 : f.call(c, { n: 2, key: 'secret' });
 
+function freeze(o) { for (const v of Object.values(o)) if (v && typeof v === 'object') freeze(v);
+return Object.freeze(o); } export const n = freeze({ n: 3, db: { key: 'secret' } }).n;
+
+const freeze = (o) => { if (typeof o !== 'object' || Object.isFrozen(o)) return;
+Object.values(Object.freeze(o)).forEach(freeze); };
+const c = { n: 3, db: { key: 'secret' } }; freeze(c); export const n = c.n;
+
 function f() { const g = () => { return 'secret'; }
 [1].length
 return 3 } export const n = f();

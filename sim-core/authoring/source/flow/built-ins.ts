@@ -10,7 +10,8 @@ import { getArgument } from './scope.ts';
 
 export const GLOBAL_FUNCTIONS = listModels({
   'Object.freeze': ({ args }) => getArgument(args, 0).raise(Use.tested),
-  'Object.keys': (site) => listProperties(site, () => site.flow.createCell(PRIMITIVE)),
+  'Object.keys Object.getOwnPropertyNames': (site) =>
+    listProperties(site, () => site.flow.createCell(PRIMITIVE)),
   'Object.values': (site) => listProperties(site, (object) => site.flow.heap.read(object, ANY)),
   'Object.entries': (site) =>
     listProperties(site, (object) =>
@@ -34,7 +35,7 @@ export const GLOBAL_FUNCTIONS = listModels({
   },
   'Object.hasOwn Object.prototype.hasOwnProperty.call': ({ flow, args }) =>
     hasKey(flow, getArgument(args, 0), getArgument(args, 1)),
-  'Array.isArray Boolean': ({ flow, args }) => {
+  'Array.isArray Boolean Object.isFrozen': ({ flow, args }) => {
     getArgument(args, 0).raise(Use.tested);
     return flow.createCell(PRIMITIVE);
   },

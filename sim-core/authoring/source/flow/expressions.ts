@@ -5,10 +5,20 @@ import { listChildren } from '../tree.ts';
 import type { SourceFile } from '../usage/source-file.ts';
 import { getConstant } from '../usage/variables.ts';
 import { callMethod, clone, GLOBAL_FUNCTIONS } from './built-ins.ts';
-import { NULLISH, PRIMITIVE, PROTOTYPE, UNKNOWN, Use, type Cell, type Value } from './cell.ts';
+import {
+  isPrimitive,
+  NULLISH,
+  PRIMITIVE,
+  PROTOTYPE,
+  UNKNOWN,
+  Use,
+  type Cell,
+  type Value,
+} from './cell.ts';
 import type { Flow } from './flow.ts';
 import { defineClass, defineFunction, defineObject } from './functions.ts';
 import { ANY, HeapObject } from './heap-object.ts';
+import { isKnownObject } from './narrowing.ts';
 import { evaluateMember } from './patterns.ts';
 import type { Arguments, Scope } from './scope.ts';
 
@@ -94,7 +104,13 @@ export function isEnvironment(node: AnyNode, file: SourceFile): boolean {
 function readVariable(flow: Flow, node: Identifier, scope: Scope): Cell {
   const { file, args } = scope;
   const variable = file.variables.references.get(node)?.variable;
-  if (variable) return flow.createCell().take(flow.getVariable(variable, scope));
+  if (variable) {
+    const [value, result] = [flow.getVariable(variable, scope), flow.createCell()];
+    const isFixed = !variable.isAssigned && file.typeTested.has(variable);
+    if (!isFixed || !isKnownObject(node, variable, flow.project)) return result.take(value);
+    value.raise(Use.tested).watch((one) => isPrimitive(one) || result.add(one));
+    return result;
+  }
   const { name } = node;
   if (name === 'undefined') return flow.createCell(NULLISH);
   if (name === 'module' || name === 'exports') return flow.createCell(flow.modules.get(file)[name]);

@@ -61,6 +61,8 @@ export class SourceFile {
   readonly accessorKeys = new Set<string | null>();
   /** The keys of the members whose value is written as a function. */
   readonly methodKeys = new Set<string | null>();
+  /** The variables that are the operand of a `typeof`. */
+  readonly typeTested = new Set<Variable | null | undefined>();
 
   /** @param places gets the nodes of this file */
   constructor(parsed: Parsed, isMain: boolean, places: Map<AnyNode, Place>) {
@@ -107,6 +109,8 @@ export class SourceFile {
       const specifier = name ? getConstant(name) : null;
       if (specifier !== null) this.requires.set(node, specifier);
     }
+    if (node.type === 'UnaryExpression' && node.operator === 'typeof')
+      this.typeTested.add(this.variables.references.get(node.argument)?.variable);
     if (isAccessor(node)) this.accessorKeys.add(getKey(node));
     const isTrap = 'callee' in node && ADDS_ACCESSORS.test(this.getGlobalName(node.callee));
     if (isTrap && !this.commonJs.has(place.parent)) this.accessorKeys.add(null);
