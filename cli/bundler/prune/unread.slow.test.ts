@@ -153,6 +153,12 @@ test.each(
 let n = 0; const f = () => ({ a: n++, b: [n++], get c() { return n++; } }); ({ ...f() });
 export { n };
 
+let count = 0; const STEP = 1, next = (by) => (count += by), ids = [next(STEP)];
+export const n = ids.length + count + 1;
+
+const table = {}, add = (key) => (table[key] = key); export const all = [add('a'), add('bc')];
+export const n = Object.keys(table).join('').length;
+
 function f(a) { try { const b = { c: a.b.c }; } catch { return 3; } } export const n = f({});
 
 function f() { try { const b = JSON.parse('{'); } catch { return 3; } } export const n = f();

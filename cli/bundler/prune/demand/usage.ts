@@ -70,7 +70,8 @@ export class Usage {
 
   need(node: AnyNode, demand: Demand): void {
     const { path, mode, receiver, except } = demand;
-    if (this.#unread.has(node)) return;
+    // An unread element of an array is a part, and still runs if it stays for its effect.
+    if (this.#unread.has(node) && this.project.getPlace(node).part !== node) return;
     if (path.length > MAX_PATH) return this.need(node, prefix(path.slice(0, MAX_PATH), WHOLE));
     if (receiver && !this.#ids.has(receiver)) this.#ids.set(receiver, this.#ids.size);
     const id = receiver ? this.#ids.get(receiver) : receiver;
