@@ -12,7 +12,8 @@ const VALUES = `{ x: A, y: B, n: 1 } | { ...A, K: B } | { K: A, ...B } | A | A.K
   | { x: A, y: bump(B), get n() { return this.x.n; } } | list.pop() ?? A | map.get('K') ?? A | held
   | { x: A, y: B, n: ++count } | { x: A, y: B, n: A.n + count } | Object.values(A)[0] | Box.x
   | { x: A, y: B, m: () => bump(B) } | class { static x = A; static y = B; static n = 4; }
-  | { x: A, y: B, m: A.m } | hooks[0]?.() ?? A | Object.create(A) | (A.K = B) | list[0] ?? B`;
+  | { x: A, y: B, m: A.m } | hooks[0]?.() ?? A | Object.create(A) | (A.K = B) | list[0] ?? B
+  | [bump(A), B][1]`;
 
 const STATEMENTS = `A.n = 7 | A.K.n++ | A.K = B | A.K.L = B | bump(A) | A.m?.() | list.push(A)
   | map.set('K', A) | held = A | held.n++ | list.forEach(bump) | hooks.push(() => bump(A))
@@ -21,7 +22,8 @@ const STATEMENTS = `A.n = 7 | A.K.n++ | A.K = B | A.K.L = B | bump(A) | A.m?.() 
   | A[pick('K')].n++ | A[pick('K')] = B | Object.assign(A, { m: () => bump(B) })
   | globalThis.shared = A | globalThis.shared && bump(shared)`;
 
-const PATTERNS = ['V', 'V', 'V', 'V', '{ K: V }', '{ K: V = B }', '{ K: _V, ...V }'];
+const PATTERNS = `V | V | V | V | V | { K: V } | { K: V = B } | { K: _V, ...V }
+  | { K: V, L: _V = bump(B) }`;
 const RESULTS = ['A.n', 'A.K.n', 'A.K.L.n', 'A.m?.().n', 'Object.keys(A)', 'held.n', 'count'];
 
 const START = `const pick = (key) => key, same = (one) => one;
@@ -51,7 +53,7 @@ function writeFile([first, ...lines]) {
   const body = lines.map((line) => {
     if (line[0] % 5 < 2) return `${fill(choose(split(STATEMENTS), line[1]), line)};`;
     const text = fill(
-      `const ${choose(PATTERNS, line[2])} = ${choose(split(VALUES), line[1])};`,
+      `const ${choose(split(PATTERNS), line[2])} = ${choose(split(VALUES), line[1])};`,
       line,
     );
     variables++;

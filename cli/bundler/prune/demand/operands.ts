@@ -91,8 +91,12 @@ function listPatternOperands(
 ): Operand[] {
   if (!value) return [needWhole(pattern)];
   if (pattern.type === 'Identifier') return keys.length === 0 ? [[value, EXISTS]] : [];
-  if (pattern.type === 'AssignmentPattern')
-    return [needWhole(pattern.right), ...listPatternOperands(pattern.left, value, keys)];
+  if (pattern.type === 'AssignmentPattern') {
+    const { left, right } = pattern;
+    // The member decides whether the default runs, even if nothing reads the variable.
+    const test: Operand[] = right.type === 'Literal' ? [] : [[value, prefix(keys, EXISTS)]];
+    return [...test, needWhole(right), ...listPatternOperands(left, value, keys)];
+  }
   if (!hasKnownKeys(pattern)) return [needWhole(pattern), [value, prefix(keys, WHOLE)]];
   const inner = pattern.properties.flatMap((one) =>
     one.type === 'Property'
