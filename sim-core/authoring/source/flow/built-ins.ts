@@ -141,6 +141,8 @@ function assign({ flow, node, args }: Site): Cell {
     flow.heap.findKey(source, ANY);
     flow.heap.copy(source, merged);
   }
+  // A primitive target gets a wrapper.
+  target.watch((value) => isPrimitive(value) && flow.heap.escapeValue(merged));
   merged.watchFields(ANY, (field, key) => flow.heap.write(target, key, field));
   return target;
 }

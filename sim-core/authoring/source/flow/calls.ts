@@ -40,7 +40,8 @@ export class Calls {
       const closure = value instanceof HeapObject && value.closure;
       if (!closure) {
         if (value instanceof HeapObject) return;
-        this.escapeArguments(call);
+        const self = this.#flow.createCell().take(call.self, (one) => !isNamespace(one));
+        this.escapeArguments({ self, args: call.args });
         return void result.add(UNKNOWN);
       }
       const returned = this.#link(closure, call).result;
@@ -118,4 +119,10 @@ export class Calls {
     flow.worklist.add(() => enter(flow, activation));
     return activation;
   }
+}
+
+/** True for the exports of an ES module. Unknown code is trusted not to use them as `this`. */
+function isNamespace(value: Value): boolean {
+  const node = value instanceof HeapObject ? value.node : null;
+  return node?.type === 'Program' && node.body.some(({ type }) => type.startsWith('Export'));
 }

@@ -1,6 +1,7 @@
 /** The definitions of functions, classes and object literals, and the start of a call. */
 import type { AnyNode, Class, Function as FunctionNode, ObjectExpression } from 'acorn';
 import { findRefusedBody } from '../usage/syntax.ts';
+import { getKey } from '../usage/variables.ts';
 import { NULLISH, UNKNOWN, type Cell } from './cell.ts';
 import type { Flow } from './flow.ts';
 import { Accessor, type HeapObject } from './heap-object.ts';
@@ -25,10 +26,11 @@ function addPrototype(flow: Flow, owner: HeapObject): HeapObject {
 
 export function defineObject(flow: Flow, node: ObjectExpression, scope: Scope): Cell {
   const object = flow.heap.create(node, 'object');
-  for (const member of node.properties) {
-    if (flow.isOmitted(member)) continue;
+  const members = node.properties.filter((one) => !flow.isOmitted(one));
+  for (const [index, member] of members.entries()) {
     if (member.type === 'SpreadElement') {
-      flow.heap.copy(flow.evaluate(member.argument, scope), object);
+      const hidden = members.slice(index).flatMap((one) => getKey(one) ?? []);
+      flow.heap.copy(flow.evaluate(member.argument, scope), object, hidden);
       continue;
     }
     const isMethod = member.method || member.kind !== 'init';

@@ -59,8 +59,9 @@ export class Heap {
     if (value instanceof Accessor) this.escape(value.method);
     if (!(value instanceof HeapObject) || value.isEscaped) return;
     value.isEscaped = true;
-    // A class escapes with any instance, so the known calls of its constructor are still followed.
-    value.isUnknown = !value.closure?.keys;
+    // The known calls of a class or an outer function are still followed. A class escapes with any
+    // instance, and an unknown method would take its object with it.
+    value.isUnknown = !value.closure?.keys && value.closure?.scope.activation !== null;
     if (value.isUnknown) for (const cell of value.holders) cell.add(UNKNOWN);
     value.all.raise(Use.read);
     value.getField(ANY).add(UNKNOWN);
@@ -77,7 +78,7 @@ export class Heap {
         if (name === '__proto__') this.escapeValue(value);
         const inherited = findInherited(value.kind, name);
         if (inherited) result.add(inherited);
-        if (inherited === PRIMITIVE) return;
+        if (inherited === PRIMITIVE) return void result.dependOn(value.getField(name));
         return value.watchChain((one) => this.readOwn(one, name, result, receiver));
       }
       if (value === UNKNOWN) result.add(UNKNOWN);
@@ -132,7 +133,10 @@ export class Heap {
     });
   }
 
-  /** Copies the members, as a spread does. */
+  /**
+   * Copies the members, as a spread does.
+   * @param except keys whose values are not copied, but whose getters and order still matter
+   */
   copy(source: Cell, target: HeapObject, except: readonly string[] = []): void {
     source.raise(Use.tested).watch((value) => {
       if (value === UNKNOWN) target.getField(ANY).add(UNKNOWN);
@@ -142,8 +146,9 @@ export class Heap {
       target.all.dependOn(value.all);
       target.watchFields(ANY, (_, key) => value.getField(key));
       value.watchFields(ANY, (field, key) => {
-        if (key === ANY || !except.includes(key))
-          this.#readField(field, target.getField(key), source);
+        const isCopied = key === ANY || !except.includes(key);
+        const copy = isCopied ? target.getField(key) : this.#flow.createCell().raise(Use.named);
+        this.#readField(field, copy, source);
       });
     });
   }

@@ -34,7 +34,9 @@ export function bind(flow: Flow, target: AnyNode, value: Cell, scope: Scope): vo
       return heap.write(receiver, key, value);
     }
     case 'AssignmentPattern': {
-      const either = flow.createCell().take(value.raise(Use.tested));
+      // The value decides whether the default runs.
+      if (target.right.type !== 'Literal') value.raise(Use.tested);
+      const either = flow.createCell().take(value);
       return bind(flow, target.left, either.take(flow.evaluate(target.right, scope)), scope);
     }
     case 'ObjectPattern':
