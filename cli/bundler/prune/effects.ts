@@ -5,7 +5,7 @@
  */
 import type { AnyNode } from 'acorn';
 import type { Footprint } from './demand/footprint.ts';
-import type { Locations } from './demand/locations.ts';
+import { Locations } from './demand/locations.ts';
 import type { Project } from '../../../sim-core/authoring/source/usage/project.ts';
 import {
   isPlainStatement,
@@ -56,6 +56,13 @@ export class Effects {
     // A check stays with the data that it checks.
     if (data.length === 0) return throws.some((one) => this.#project.getPlace(one).isOuter);
     return throws.length > 0 && data.some((one) => protocol.data.has(one));
+  }
+
+  /** Lists what the other parts may have changed. */
+  listLost(kept: ReadonlySet<AnyNode>): Locations {
+    const lost = new Locations();
+    for (const [part, { changed }] of this.#effects) if (!kept.has(part)) lost.addAll(changed);
+    return lost;
   }
 
   #analyse(part: AnyNode, includesStored: boolean): Effect {

@@ -1,7 +1,7 @@
 /** Prints the parts of a file that are in use, without comments. Every line keeps its number. */
 import type { AnyNode, AssignmentExpression, ExportNamedDeclaration, Token } from 'acorn';
 import { listChildren } from '../../../sim-core/authoring/source/tree.ts';
-import { PLACEHOLDERS } from '../../../sim-core/authoring/source/usage/edits.ts';
+import { canHaveGap, PLACEHOLDERS } from '../../../sim-core/authoring/source/usage/edits.ts';
 import { JSX } from '../../../sim-core/authoring/source/usage/parse.ts';
 import {
   getSpecifier,
@@ -22,7 +22,7 @@ interface Edit {
 
 interface Printed {
   readonly text: string;
-  /** The literals and classes that have lost members, with their offsets in the text. */
+  /** The literals, classes and functions that have lost members, with their offsets in the text. */
   readonly gaps: ReadonlyMap<AnyNode, number>;
   readonly hasPlaceholders: boolean;
 }
@@ -75,7 +75,7 @@ function printGap(gap: string, isFirst: boolean): string {
 
 class Editor {
   readonly edits: Edit[] = [];
-  /** The literals and classes that lose members, by their start. */
+  /** The literals, classes and functions that lose members, by their start. */
   readonly literals = new Map<number, AnyNode>();
   hasPlaceholders = false;
   readonly #file: SourceFile;
@@ -102,7 +102,8 @@ class Editor {
     const children = listChildren(node);
     const kept = children.filter((child) => this.#isKept(child, node));
     if (kept.length < children.length) this.#removeOthers(node, children, new Set(kept));
-    if (listMembers(node).some((one) => !this.#isKept(one, node)))
+    const isChanged = this.#selection.lost.has(node) && canHaveGap(node) && node.type !== 'Program';
+    if (isChanged || listMembers(node).some((one) => !this.#isKept(one, node)))
       this.literals.set(node.start, node);
     const isJsx = node.type === 'CallExpression' && Object(node.callee).name === JSX;
     // JSX evaluates its operands and is then refused, whatever its shape.

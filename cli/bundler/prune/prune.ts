@@ -14,7 +14,7 @@ import {
   type Imported,
 } from '../../../sim-core/authoring/source/usage/source-file.ts';
 import { Usage } from './demand/usage.ts';
-import { listMembers } from '../../../sim-core/authoring/source/usage/syntax.ts';
+import { isSetter, listMembers } from '../../../sim-core/authoring/source/usage/syntax.ts';
 import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';
 import { usesMachine } from '../../../sim-core/base/machine-file.ts';
 import { MAIN } from '../../../sim-core/spec/protocol-source.ts';
@@ -38,7 +38,7 @@ export function pruneFiles(inputs: readonly InputFile[]): ReadonlyMap<string, Pr
   const project = new Project(inputs);
   const selection = new Selection(project);
   const askedKeys = select(selection).listAskedKeys();
-  const { kept, isOmitted } = selection;
+  const { kept } = selection;
   const pruned = new Map<string, PrunedFile>();
   for (const { name, text } of inputs) {
     const file = project.files.get(name);
@@ -47,11 +47,10 @@ export function pruneFiles(inputs: readonly InputFile[]): ReadonlyMap<string, Pr
     const printed = printFile(file, selection);
     const start = name.endsWith('.json') ? JSON_START.length : 0;
     const gaps = [...printed.gaps].map(([node, offset]): Gap => {
-      const keys = listMembers(node).flatMap((one) => (!isOmitted(one) && getKey(one)) || []);
-      const readable = new Set([...(askedKeys.get(node) ?? []), ...keys]);
+      const readable = new Set([...(askedKeys.get(node) ?? []), ...listKeptKeys(node, selection)]);
       return [offset - start, [...readable].toSorted()];
     });
-    const exported = listReadableExports(file, kept, askedKeys.get(file.program));
+    const exported = listReadableExports(file, selection, askedKeys.get(file.program));
     if (exported !== null) gaps.unshift([EXPORTS, exported]);
     pruned.set(name, {
       text: restoreKind(name, text, printed.text),
@@ -62,10 +61,18 @@ export function pruneFiles(inputs: readonly InputFile[]): ReadonlyMap<string, Pr
   return pruned;
 }
 
+function listKeptKeys(node: AnyNode, { isOmitted, lost }: Selection): string[] {
+  const members = listMembers(node);
+  if (node.type !== 'ArrayExpression')
+    return members.flatMap((one) => (!isOmitted(one) && !isSetter(one) && getKey(one)) || []);
+  const hasLostSpread = members.some((one) => one.type === 'SpreadElement' && isOmitted(one));
+  return hasLostSpread || lost.has(node) ? [] : ['length'];
+}
+
 /** Returns null if the file has lost no export. */
 function listReadableExports(
   file: SourceFile,
-  kept: ReadonlySet<AnyNode>,
+  { kept, lost }: Selection,
   askedKeys: Iterable<string> = [],
 ): string[] | null {
   const isKept = (one: Export): boolean =>
@@ -73,7 +80,8 @@ function listReadableExports(
     (!('variable' in one) || one.variable.sources.every(({ name }) => kept.has(name)));
   const names = [...file.exports].flatMap(([name, one]) => (isKept(one) ? name : []));
   const others = [...file.commonJs.keys(), ...file.listStarExports()];
-  if (names.length === file.exports.size && others.every((one) => kept.has(one))) return null;
+  const isWhole = names.length === file.exports.size && others.every((one) => kept.has(one));
+  if (isWhole && !lost.has(file.program)) return null;
   return [...new Set([...names, ...askedKeys])].toSorted();
 }
 
@@ -89,6 +97,7 @@ function select(selection: Selection): Flow {
   for (let round = 1; ; round++) {
     const { size } = unread;
     selection.kept = findKept(new Usage(project, unread), files, effects);
+    selection.lost = effects.listLost(selection.kept);
     const flow = new Flow(project, isOmitted);
     if (!flow.run() || round === MAX_ROUNDS) return flow;
     addUnread(selection, flow);
@@ -151,7 +160,7 @@ function isBareImport(node: AnyNode, project: Project): boolean {
 
 /** JSON stays JSON, and a machine's file keeps its more lenient rules. */
 function restoreKind(name: string, original: string, text: string): string {
-  if (name.endsWith('.json')) return text.slice(JSON_START.length) || 'null';
+  if (name.endsWith('.json')) return text.slice(JSON_START.length).replace(/;$/, '') || 'null';
   const isLost = text !== '' && usesMachine(original) && !usesMachine(text);
   return isLost ? `${text}\nimport {} from 'xstate';` : text;
 }

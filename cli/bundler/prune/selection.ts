@@ -1,12 +1,15 @@
 /** What a link has of the imported files. */
 import type { AnyNode } from 'acorn';
 import type { Project } from '../../../sim-core/authoring/source/usage/project.ts';
+import { Locations } from './demand/locations.ts';
 
 export class Selection {
   readonly project: Project;
   /** The parts in use, with the specifiers, declared names and calls of `require` in use. */
   kept: ReadonlySet<AnyNode> = new Set();
-  /** The unused members, values and bodies of functions within those parts. */
+  /** What the other parts may have changed, as `config.key = 'abc'` does. */
+  lost = new Locations();
+  /** The unused members, values and bodies of functions within the parts in use. */
   readonly unread = new Set<AnyNode>();
   /** Those of them that are bodies. */
   readonly uncalled = new Set<AnyNode>();

@@ -7,6 +7,7 @@ import { Use } from '../../../sim-core/authoring/source/flow/cell.ts';
 import type { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
 import { listChildren, walk } from '../../../sim-core/authoring/source/tree.ts';
 import type { SourceFile } from '../../../sim-core/authoring/source/usage/source-file.ts';
+import { isSetter } from '../../../sim-core/authoring/source/usage/syntax.ts';
 import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';
 import { isInert } from './inert.ts';
 import type { Selection } from './selection.ts';
@@ -49,6 +50,8 @@ function isElement(node: AnyNode, parent: AnyNode): boolean {
 function isUnreadMember(member: AnyNode, flow: Flow): boolean {
   const key = getKey(member);
   if (key === null || key.startsWith('#') || !('key' in member)) return false;
+  // Without a setter, an edit that writes its key would go unnoticed.
+  if (isSetter(member)) return false;
   const use = flow.getUse(member);
   if (use === null) return member.type === 'PropertyDefinition';
   if (use > Use.none || !member.value) return use === Use.none;

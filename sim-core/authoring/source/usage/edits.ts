@@ -48,7 +48,7 @@ export function checkEdit(main: string, { imports, files }: Carried): void {
     const start = name.endsWith('.json') ? JSON_START.length : 0;
     for (const [node, keys] of asked) {
       const carried = gaps.get(node.type === 'Program' ? EXPORTS : node.start - start);
-      if (!carried || !isHere(node) || !HAS_MEMBERS.test(node.type)) continue;
+      if (!carried || !isHere(node) || !canHaveGap(node)) continue;
       const missing = [...keys].find((key) => !carried.includes(key));
       if (missing !== undefined)
         refuse(missing === ANY ? 'all of an object' : quoted(missing), name);
@@ -58,7 +58,9 @@ export function checkEdit(main: string, { imports, files }: Carried): void {
   }
 }
 
-const HAS_MEMBERS = /^(?:Program|(?:Object|Array)Expression|Class\w+)$/;
+export function canHaveGap(node: AnyNode): boolean {
+  return 'params' in node || /^(?:Program|(?:Object|Array)Expression|Class\w+)$/.test(node.type);
+}
 
 function refuse(what: string, file: string): never {
   throw new UsageError(describeUncarried(`${what} of ${quoted(file)}`));

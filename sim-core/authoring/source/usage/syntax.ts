@@ -10,6 +10,10 @@ export function isAccessor(member: AnyNode): boolean {
   return 'kind' in member && (member.kind === 'get' || member.kind === 'set');
 }
 
+export function isSetter(member: AnyNode): boolean {
+  return 'kind' in member && member.kind === 'set';
+}
+
 /** Returns the members of an object literal, an array literal or a class. */
 export function listMembers(node: AnyNode): readonly AnyNode[] {
   if (node.type === 'ObjectExpression') return node.properties;
