@@ -142,6 +142,13 @@ auth: JSON.stringify({ k: 'secret' }), b: ['secret'].includes('x') }); export co
 class Builder { o = {}; n(v) { this.o.n = v; return this; } key(v) { this.o.key = v; return this;
 } build() { return { ...this.o }; } } export const n = new Builder().n(3).key('secret').build().n;
 
+const f = () => ({ ...{ n: 3, pw: 'secret' }, pw: '' }); export const n = f().pw + f().n - 0;
+
+const get = (o) => o.n; Array.from([], get); export const n = get({ n: 3, pw: 'secret' });
+
+const same = (a) => a, load = () => ({ a: same(1), b: same(1), key: same('secret'), c: same(1) });
+const { a, b, c } = load(); export const n = a + b + c;
+
 function f() { const g = () => { return 'secret'; }
 [1].length
 return 3 } export const n = f();
@@ -158,6 +165,28 @@ export const n = ids.length + count + 1;
 
 const table = {}, add = (key) => (table[key] = key); export const all = [add('a'), add('bc')];
 export const n = Object.keys(table).join('').length;
+
+const fail = () => { throw new Error('No key'); }, s = { n: 3, key: 'k' };
+export const { n, key = fail() } = s;
+
+function f() { let n = 2; const g = (key = n++) => {}; g(void 0); g(1); return n; }
+export const n = f();
+
+const f = () => Object.keys({ ...{ b: 1, a: 2 }, a: 3, b: 4 }); export const n = f()[0] < 'b' || 3;
+
+let n = 0; const f = () => ({ ...{ get a() { n = 3; } }, a: 1 }); f(); export { n };
+
+const f = () => Object.assign('id', { m: 3 }); export const n = f().m;
+
+const f = () => [{ up: true }, { up: false }].filter((one) => one.up);
+export const n = f().length + 2;
+
+function f() { const o = {}, all = Array.of(o), set = () => { o.m = 3; }, call = (g) => g();
+call(() => call(set)); return all[0].m; } export const n = f();
+
+function F() { this.m = 3; } Reflect.set(F.prototype, 'get', function () { return this.m; });
+Object.setPrototypeOf(F.prototype, { get n() { return this.k; } });
+const f = new F(); f.k = 3; export const n = f.n;
 
 function f(a) { try { const b = { c: a.b.c }; } catch { return 3; } } export const n = f({});
 
@@ -194,6 +223,10 @@ const t = { m: 3 }; class A { constructor() { return t; } } export const n = new
 import { set, get } from 'p'; const f = () => set({ m: () => 3 }); f(); export const n = get().m();
 `),
 )('a link keeps what is read in: %s', checkFile);
+
+test('a JSON file that is one string stays JSON', () => {
+  check(`import key from './key.json';`, 'key ? 3 : 0', { 'key.json': '"secret"' });
+});
 
 test('an unread value still fails where the protocol’s data makes it fail', () => {
   const files = { 'a.ts': `export const f = (a) => ({\n  n: 3,\n  name: a.user.name,\n});` };
