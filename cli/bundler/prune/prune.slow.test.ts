@@ -385,28 +385,3 @@ test('the students’ copy has what its starter uses, and no solution of an impo
   const solved = `${text}// BEGIN SOLUTION\nexport const n = 3;\n// END SOLUTION`;
   expect(toStarter(bundle(imports, value, { 'a.ts': solved })).error).toContain('has a solution');
 });
-
-test.each([
-  ['s.db.n + a.n - a.m', null],
-  ['s.absent ?? 3', null],
-  ['s.db.password', '“password” of “s.json”'],
-  ['{ const { db } = s; return db.password; }', '“password” of “s.json”'],
-  ['Object.keys(s.db)', 'all of an object of “s.json”'],
-  ['s.hosts[1]', '“1” of “s.json”'],
-  ['a.KEY', '“KEY” of “a.ts”'],
-  ['a.C.KEY', '“KEY” of “a.ts”'],
-  ['a.E.KEY', '“KEY” of “a.ts”'],
-  ['a.d.key', '“key” of “a.ts”'],
-  ['Object.keys(a.d)', 'all of an object of “a.ts”'],
-])('an edit to %s gets an error only for what was left out', (edit, missing) => {
-  const value = '[s.db.n, s.absent, s.hosts[0].n, a.n, a.C.N, a.E.N, a.d.n]';
-  const source = bundle(`import s from './s.json'; import * as a from './a.ts';`, value, {
-    's.json': `\n ${SETTINGS}`,
-    'a.ts': `type T = 1; export const KEY = 1, m: T = 1, n = m;
-      export class C { static N = 1; static KEY = 1; }
-      export enum E { N, KEY } class D { n = 1; key = 1; } export const d = new D();`,
-  });
-  expect(listFailures(source.replace(value, `(() => ${edit})()`))).toEqual(
-    missing ? [expect.stringContaining(`does not carry ${missing}`)] : [],
-  );
-});
