@@ -92,10 +92,10 @@ function listPatternOperands(
   if (!value) return [needWhole(pattern)];
   if (pattern.type === 'Identifier') return keys.length === 0 ? [[value, EXISTS]] : [];
   if (pattern.type === 'AssignmentPattern') {
-    // Without the member, the default would run.
-    const tests: Operand[] =
-      pattern.right.type === 'Literal' ? [] : [[value, prefix(keys, EXISTS)]];
-    return [needWhole(pattern.right), ...tests, ...listPatternOperands(pattern.left, value, keys)];
+    const { left, right } = pattern;
+    // The member decides whether the default runs, even if nothing reads the variable.
+    const test: Operand[] = right.type === 'Literal' ? [] : [[value, prefix(keys, EXISTS)]];
+    return [...test, needWhole(right), ...listPatternOperands(left, value, keys)];
   }
   if (!hasKnownKeys(pattern)) return [needWhole(pattern), [value, prefix(keys, WHOLE)]];
   const inner = pattern.properties.flatMap((one) =>

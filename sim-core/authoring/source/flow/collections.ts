@@ -111,6 +111,12 @@ function visit(site: Site, ...before: Cell[]): Cell {
 }
 
 function select(site: Site): Cell {
+  const { flow, node } = site;
+  const [test] = 'arguments' in node ? node.arguments : [];
+  if (test && flow.project.getPlace(node).file.getGlobalName(test) === 'Boolean') {
+    getArgument(site.args, 0).raise(Use.tested);
+    return listElements(site).raise(Use.tested);
+  }
   visit(site).raise(Use.tested);
   return listElements(site);
 }
