@@ -12,10 +12,12 @@ import type { TestRun } from './test-run.ts';
 const exercised = new WeakMap<TestRun, Set<string>>();
 
 /**
- * Says why a user's claim is not exercised even if the run goes on to its end, or returns null.
+ * Says why a claim is not exercised even if the run goes on to its end, or returns null.
  * @param isSoFar true in what may be a loop, which must not copy the run each time
  */
 export function findIdleClaim(run: TestRun, claim: string, isSoFar: boolean): string | null {
+  const { vacuity } = run.getVerdict(claim);
+  if (vacuity !== undefined) return vacuity;
   if (run.getSpec().code === undefined) return null;
   const known = exercised.get(run) ?? new Set();
   exercised.set(run, known);

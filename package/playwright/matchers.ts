@@ -198,7 +198,7 @@ function checkDecided(verdict: Verdict, all: readonly Verdict[], { soFar }: Hold
 function findBlindSpot(run: TestRun, verdicts: readonly Verdict[], options: HoldOptions): Doubt {
   if (options.allowUnexercised || options.soFar) return null;
   for (const { claim } of verdicts) {
-    const blindSpot = run.findBlindSpot(claim);
+    const { blindSpot } = run.getVerdict(claim);
     if (blindSpot === undefined) continue;
     return `“${claim}” may have happened unseen. ${blindSpot} Add such a call, or ${ALLOW}.`;
   }

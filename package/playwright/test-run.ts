@@ -5,7 +5,7 @@
 import type { SourceMessages } from '../../sim-core/authoring/source/message-sites.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
-import type { ClaimKind } from '../../sim-core/checkers/claim.ts';
+import type { ClaimKind, Verdict } from '../../sim-core/checkers/claim.ts';
 import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
 import { findClaimId } from '../../sim-core/lesson/protocol-names.ts';
 import { flagVerdict } from '../../sim-core/lesson/verdict-flags.ts';
@@ -178,15 +178,15 @@ export class TestRun {
     throw new InputError(describeUnknown('claim', written, claims));
   }
 
-  findBlindSpot(claim: string): string | undefined {
-    const { verdicts } = this.player?.view ?? this.record();
-    return verdicts.find((one) => one.claim === claim)?.blindSpot;
+  getKind(claim: string): ClaimKind {
+    return this.getVerdict(claim).kind;
   }
 
-  getKind(claim: string): ClaimKind {
+  /** Returns the engine's verdict, which has more fields than a test sees. */
+  getVerdict(claim: string): Verdict {
     const found = (this.player?.view ?? this.record()).verdicts.find((one) => one.claim === claim);
     assert(found !== undefined, 'the claim has a verdict');
-    return found.kind;
+    return found;
   }
 
   listEvents(kind: EventKind): TraceEvent[] {

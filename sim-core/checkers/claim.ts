@@ -160,6 +160,8 @@ export interface Judgement extends VerdictDetails {
   readonly premises: number;
   /** Present if the claim holds, but nothing has looked where a violation would show. */
   readonly blindSpot?: string;
+  /** Present if the premise was met, but no result of the run could have violated the claim. */
+  readonly vacuity?: string;
   /** Data for the diagram in addition to the witness. */
   readonly evidence?: Evidence;
 }

@@ -29,6 +29,7 @@ import { STORE_ORDER } from './linearizability-object.ts';
 import { linearizableMemory } from './linearizable-memory.ts';
 import type { AnyModel } from './models/all.ts';
 import { withQuotedStrings } from './models/format-value.ts';
+import { markVacuity } from './vacuity.ts';
 import { count, formatAlternatives, formatNumber, mergeVerbs } from '../base/format.ts';
 
 /** Maximum length of an order that the verdict lists in full. */
@@ -46,7 +47,7 @@ export function linearizable(
   const historyModel = { model: model.name, initial: options.initial ?? {} };
   return historyClaim(
     { ...info, historyModel },
-    (operations) => judgeHistory(model, operations, options),
+    (operations) => markVacuity(judgeHistory(model, operations, options), model, operations),
     linearizableMemory(model, options),
   );
 }

@@ -18,6 +18,7 @@ import { getInitialState, type LinearizabilityOptions } from './linearizability.
 import type { AnyModel } from './models/all.ts';
 import { withQuotedStrings } from './models/format-value.ts';
 import { checkSequential, type SequentialResult, type StuckOrder } from './sequential.ts';
+import { markVacuity } from './vacuity.ts';
 import { formatNumber } from '../base/format.ts';
 
 /**
@@ -29,7 +30,9 @@ export function sequentiallyConsistent(
   model: AnyModel,
   options: LinearizabilityOptions = {},
 ): Claim {
-  return historyClaim(info, (operations) => judgeSequential(model, operations, options));
+  return historyClaim(info, (operations) =>
+    markVacuity(judgeSequential(model, operations, options), model, operations),
+  );
 }
 
 /** Checks a history and returns the verdict's sentence, witness and evidence. */

@@ -7,6 +7,7 @@ import type { AnyModel } from '../../checkers/models/all.ts';
 import { judgeSequential } from '../../checkers/sequentially-consistent.ts';
 import { judgeSerializable } from '../../checkers/transactions/serializable.ts';
 import { findHistoryModel } from '../../checkers/protocol-models.ts';
+import { markVacuity } from '../../checkers/vacuity.ts';
 import type { ConsistencyDeclaration, Declaration } from '../program/declaration.ts';
 
 interface Property {
@@ -41,7 +42,9 @@ export function createConsistencyClaims(declaration: Declaration): Claim[] {
     const sentence = `The history is that of a ${adjective} ${model.name}.`;
     const check = (operations: readonly HistoryOperation[]): Judgement => {
       const judged = judge({ ...model, initial }, operations);
-      return operations.some(hasReply) ? judged : { ...judged, premises: 0 };
+      return operations.some(hasReply)
+        ? markVacuity(judged, model, operations)
+        : { ...judged, premises: 0 };
     };
     // None of these properties depends on the real-time order of different clients' calls.
     const info = { name: id, kind: 'always', sentence, source } as const;

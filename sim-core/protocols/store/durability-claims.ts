@@ -122,8 +122,15 @@ export function refusedWriteNeverAppears(): Claim {
       return violated(`${rejection}, but ${read.node} read the value.`, [write.ended, read.ended]);
     }
     const sentence = `${count(rejected.length, 'write')} rejected and never read.`;
-    return holds(rejected.length === 0 ? 'No write was rejected.' : sentence, rejected.length);
+    if (rejected.length === 0) return holds('No write was rejected.', 0);
+    const isRead = rejected.some((write) => operations.some((one) => readsAfter(one, write)));
+    const vacuity = 'No call has read the key of a rejected write.';
+    return { ...holds(sentence, rejected.length), ...(!isRead && { vacuity }) };
   });
+}
+
+function readsAfter(read: HistoryOperation, { key, begun }: HistoryOperation): boolean {
+  return read.name === 'get' && read.key === key && read.outcome !== 'info' && read.ended > begun;
 }
 
 function returns(read: HistoryOperation, { key, args }: HistoryOperation): boolean {

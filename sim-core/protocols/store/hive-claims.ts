@@ -24,6 +24,7 @@ import { NEEDS_TIME } from '../../checkers/memory.ts';
 import { toAnyModel } from '../../checkers/models/all.ts';
 import { entryStore } from '../../checkers/models/entry-store.ts';
 import { eachEventually, eventually, onOperationEnd } from '../../checkers/progress/eventually.ts';
+import { markVacuity } from '../../checkers/vacuity.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { getSession } from './authors.ts';
 import { getField } from './claims.ts';
@@ -58,7 +59,7 @@ export function rightNodeOrError(contents: Contents): Claim {
     const multiEntryCall = operations.find(isMultiEntry);
     if (multiEntryCall)
       return unknown(`${multiEntryCall.name} is not atomic, so it fits no sequential order.`);
-    return judgeHistory(model, operations, { initial: contents });
+    return markVacuity(judgeHistory(model, operations, { initial: contents }), model, operations);
   };
   const memory = linearizableMemory(model, { initial: contents });
   return historyClaim(words, check, {

@@ -191,7 +191,8 @@ function writeAssertion(
   const failsLater = failingLater.includes(verdict.claim);
   const soFar = spec.open === true || failsLater;
   const isUnseen = verdict.blindSpot !== undefined && !soFar;
-  const isUntested = !isExercised(verdict) || isUnseen || idle.includes(verdict.claim);
+  const isVacuous = !isExercised(verdict) || verdict.vacuity !== undefined;
+  const isUntested = isVacuous || isUnseen || idle.includes(verdict.claim);
   const options = { ...(isUntested && { allowUnexercised: true }), ...(soFar && { soFar }) };
   const args = Object.keys(options).length > 0 ? `${claim}, ${toSource(options)}` : claim;
   const assertion = `expect(scenario).${matcher === 'toHappen' ? observed : matcher}(${args});`;

@@ -120,6 +120,7 @@ export function createVerdictSchema(event: z.ZodMiniType<number>): z.ZodMiniType
     subjects: z.exactOptional(texts),
     premises: whole,
     blindSpot: z.exactOptional(text),
+    vacuity: z.exactOptional(text),
     ...verdictDetails,
     lasso: z.optional(objectOf<Lasso>({ from: event, title: text, label: text })),
     evidence: z.optional(

@@ -32,7 +32,13 @@ export function toRecording(run: LessonRun): Recording {
 }
 
 function toRecordedVerdict(
-  { headline: _headline, subjects: _subjects, blindSpot: _blindSpot, ...verdict }: Verdict,
+  {
+    headline: _headline,
+    subjects: _subjects,
+    blindSpot: _blindSpot,
+    vacuity: _vacuity,
+    ...verdict
+  }: Verdict,
   { lesson, spec }: LessonRun,
 ): RecordedVerdict {
   const { claim, kind, outcome, premises } = verdict;
