@@ -62,6 +62,10 @@ export interface Scenario {
   ) => Problem | string | null;
   /** For a user's protocol: warns of crashes, timers and operations that no seed exercises. */
   readonly findWarnings?: (variant: string, seeds: number) => ProtocolWarning[];
+  /** For a user's protocol: warns of what its machines skip or lack in this run. */
+  readonly findMachineWarnings?: (spec: RunSpec) => string[];
+  /** For a user's protocol: reads its handlers and waits. Null if its source is not known. */
+  readonly readInputs?: (spec: RunSpec) => Inputs | null;
   /** For a user's protocol: names the handlers, among these or all, that no seed runs. */
   readonly findUnusedHandlers?: (
     variant: string,
@@ -84,6 +88,17 @@ export interface Scenario {
   readonly findSourceLines?: (spec: RunSpec) => readonly number[];
   /** For a user's protocol: compares a counterexample's steps with the declared timing. */
   readonly checkTiming?: (spec: RunSpec, claim: string) => Timing | null;
+}
+
+/** What a protocol's source says about the messages and timers of its nodes. */
+export interface Inputs {
+  /** Returns null if the node may take such a message in some run. */
+  describeUnhandled(node: string, type: string): string | null;
+  /**
+   * False only if the input can neither change these fields nor decide what happens next.
+   * @param fields null for every field
+   */
+  canAffect(node: string, type: string, fields: readonly string[] | null): boolean;
 }
 
 /** No claim of a user can have this name. `check` turns its violation into a warning. */

@@ -3,19 +3,24 @@ import { canonical } from '../../base/json.ts';
 import { err, ok, ProblemError, type Result } from '../../base/result.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { withoutRestClaims, type Scenario } from '../../lesson/scenario.ts';
-import { buildCluster, getParameters } from '../../run/run.ts';
+import { buildCluster, getParameters, run } from '../../run/run.ts';
 import { findSteps } from '../../run/steps.ts';
 import { mayMatch } from '../../spec/protocol-code.ts';
+import type { RunSpec } from '../../spec/spec.ts';
+import type { Declaration } from '../program/declaration.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import type { Build, Program, Setup } from '../program/program.ts';
 import { createClaims } from './claims.ts';
 import { createCluster, type LineTracer } from './cluster.ts';
 import { watchDeadlocks } from './deadlock.ts';
 import { findUnusedHandlers } from './handler-usage.ts';
+import { readInputs } from './inputs.ts';
 import { createFamily, createLesson, type BuiltVariant } from './lesson.ts';
+import { MachineWarnings } from './machine/warnings.ts';
 import { createModel } from './model.ts';
 import { createSemantics } from './faithful/semantics.ts';
 import { findSourceLines } from './source-lines.ts';
+import { readTokens, type Tokens } from './source-tokens.ts';
 import { findStall } from './stalls.ts';
 import { cacheKeys, createQuestion } from './teaching/question.ts';
 import type { BuildSource, KeyFinder } from './teaching/question.ts';
@@ -119,6 +124,11 @@ function assemble(program: Program, code: string | null, findKey?: KeyFinder): S
       },
     }),
   });
+  const declare = (spec: RunSpec): Declaration => {
+    const isModel = findSteps(spec)?.smallest;
+    const parameters = isModel ? 'explore' : getParameters(withTracer(null), spec);
+    return unwrap(find(spec.variant, parameters)).declaration;
+  };
   const scenario: Scenario = {
     ...withTracer(null),
     ...teaching,
@@ -139,17 +149,35 @@ function assemble(program: Program, code: string | null, findKey?: KeyFinder): S
     semantics: createSemantics((wrap) => withTracer(null, wrap), code),
     findSourceLines: (spec) =>
       findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
+    ...inspectRuns(declare, (wrap) => withTracer(null, wrap), code),
     checkTiming(spec, claim) {
-      const isModel = findSteps(spec)?.smallest;
-      const build = find(spec.variant, isModel ? 'explore' : getParameters(withTracer(null), spec));
       const toCluster = (tracer: LineTracer) => buildCluster(withTracer(tracer), spec);
-      return checkTiming(unwrap(build).declaration, toCluster, { spec, claim });
+      return checkTiming(declare(spec), toCluster, { spec, claim });
     },
   };
   const watch = (one: Scenario) => withDeadlockClaim(one, (...setup) => unwrap(find(...setup)));
   const semantics = createSemantics((wrap) => watch(withTracer(null, wrap)), code);
   const watched = { ...watch(scenario), semantics };
   return { ...scenario, watchDeadlocks: () => watched };
+}
+
+function inspectRuns(
+  declare: (spec: RunSpec) => Declaration,
+  derive: (wrap: (build: Build) => Build) => Scenario,
+  code: string | null,
+): Pick<Scenario, 'readInputs' | 'findMachineWarnings'> {
+  let tokens: Tokens | null | undefined;
+  return {
+    readInputs: (spec) => (tokens ??= readTokens(code)) && readInputs(declare(spec), tokens),
+    findMachineWarnings(spec) {
+      const declaration = declare(spec);
+      if (declaration.roles.every(({ machine }) => machine === null)) return [];
+      const warnings = new MachineWarnings(declaration);
+      const watched = derive((build) => warnings.watch(build));
+      run(watched, spec, { skipFingerprint: true });
+      return warnings.describe();
+    },
+  };
 }
 
 function withDeadlockClaim(
