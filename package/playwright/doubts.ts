@@ -1,13 +1,9 @@
 /** Reasons why a claim may hold only by accident. Each is found by running a copy of the run on. */
 import { formatList } from '../../sim-core/base/format.ts';
-import { DEADLOCK } from '../../sim-core/lesson/scenario.ts';
-import {
-  describeLaterFailure,
-  getLaterEnd,
-  isTimedProtocol,
-} from '../../sim-core/run/live/accidents.ts';
+import { describeLaterFailure, isTimedProtocol } from '../../sim-core/run/live/accidents.ts';
 import { isDecided } from '../../sim-core/run/live/decided.ts';
-import { buildCluster, runCluster } from '../../sim-core/run/run.ts';
+import { findDeadlock, findFlaw } from '../../sim-core/run/live/flaws.ts';
+import { getLaterEnd } from '../../sim-core/run/live/look-ahead.ts';
 import { isLeftOpen } from '../../sim-core/trace/event.ts';
 import type { Operation } from './scenario-types.ts';
 import type { TestRun } from './test-run.ts';
@@ -29,6 +25,23 @@ export function findEarlyCheck(run: TestRun, claims: readonly string[]): string 
   return `The verdict on “${broken.claim}” changes when the run goes on. ${broken.sentence}`;
 }
 
+/** The latest answer for each run, with the spec or the number of message types that it is for. */
+const flaws = new WeakMap<TestRun, { readonly key: unknown; readonly flaw: string | null }>();
+
+/**
+ * Says why a user's protocol proves nothing about any claim in this run, or returns null.
+ * @param isSoFar true in what may be a loop, which looks again only after a new type of message
+ */
+export function findRunFlaw(present: TestRun, isSoFar: boolean): string | null {
+  if (present.getSpec().code === undefined) return null;
+  const run = isSoFar ? present : present.previewEnd();
+  const key = run.getSpec().open ? run.readLog().sends.size : run.getSpec();
+  const known = flaws.get(run);
+  const flaw = known?.key === key ? known.flaw : findFlaw(run.prepared.scenario, run.record());
+  flaws.set(run, { key, flaw });
+  return flaw;
+}
+
 /** Says what goes wrong in a user's protocol beyond the part that has run, or returns null. */
 export function findLaterFailure(run: TestRun, claims: readonly string[]): string | null {
   if (!isTimedProtocol(run.getSpec())) return null;
@@ -48,7 +61,7 @@ export function findEndlessWait(present: TestRun): string | null {
   const stuck = listStuck(run);
   return stuck.length > 0
     ? `No result ever comes for ${nameOperations(stuck)}.`
-    : findDeadlock(run);
+    : findDeadlock(run.prepared.scenario, run.getSpec());
 }
 
 function listStuck(run: TestRun): Pick<Operation, 'node' | 'name'>[] {
@@ -59,14 +72,6 @@ function listStuck(run: TestRun): Pick<Operation, 'node' | 'name'>[] {
     .listEvents('end')
     .filter((end) => isLeftOpen(end) && open.some(({ cause }) => cause === end.cause))
     .map(({ node, type }) => ({ node, name: type }));
-}
-
-function findDeadlock(run: TestRun): string | null {
-  const watched = run.prepared.scenario.watchDeadlocks?.();
-  if (!watched) return null;
-  const { verdicts } = runCluster(buildCluster(watched, run.getSpec()), run.getSpec());
-  const found = verdicts.find(({ claim, outcome }) => claim === DEADLOCK && outcome === 'violated');
-  return found ? `The run ends in a deadlock. ${found.sentence}` : null;
 }
 
 function nameOperations(operations: readonly Pick<Operation, 'node' | 'name'>[]): string {

@@ -2,9 +2,9 @@
  * Claims that hold because nothing put them to the test. A verdict counts a claim's premises, but
  * a user's claim about states has none: it is true in a run that does nothing.
  */
-import { formatList } from '../../sim-core/base/format.ts';
 import { formatTime } from '../../sim-core/base/time.ts';
-import { findIdleSubjects } from '../../sim-core/run/live/accidents.ts';
+import { isExercised } from '../../sim-core/checkers/claim.ts';
+import { findIdleClaims } from '../../sim-core/run/live/idle-claims.ts';
 import type { Intervention } from '../../sim-core/spec/spec.ts';
 import type { TestRun } from './test-run.ts';
 
@@ -12,23 +12,29 @@ import type { TestRun } from './test-run.ts';
 const exercised = new WeakMap<TestRun, Set<string>>();
 
 /**
- * Says why a claim is not exercised even if the run goes on to its end, or returns null.
+ * Says why the first claim is not exercised even if the run goes on to its end. Returns null if any
+ * of the claims is exercised.
  * @param isSoFar true in what may be a loop, which must not copy the run each time
  */
-export function findIdleClaim(run: TestRun, claim: string, isSoFar: boolean): string | null {
-  const { vacuity } = run.getVerdict(claim);
-  if (vacuity !== undefined) return vacuity;
-  if (run.getSpec().code === undefined) return null;
+export function findIdleClaim(
+  run: TestRun,
+  claims: readonly string[],
+  isSoFar: boolean,
+): string | null {
+  const reasons = claims.map((claim) => {
+    const verdict = run.getVerdict(claim);
+    return isExercised(verdict) ? verdict.vacuity : verdict.sentence;
+  });
+  const open = claims.filter((_, index) => reasons[index] === undefined);
+  if (open.length === 0) return reasons[0] ?? null;
   const known = exercised.get(run) ?? new Set();
   exercised.set(run, known);
-  const isBusy = run.readLog().activeLanes.size === run.prepared.cluster.nodes.length;
-  if (isBusy || (isSoFar && known.has(claim))) return null;
-  const ended = run.previewEnd().record();
-  const idle = findIdleSubjects(run.prepared.cluster, ended, [claim]).get(claim);
-  if (idle)
-    return `Nothing happens at ${formatList(idle)}: no input is handled, and no state changes.`;
-  known.add(claim);
-  return null;
+  if (run.getSpec().code === undefined || (isSoFar && open.some((one) => known.has(one))))
+    return null;
+  const idle = findIdleClaims(run.prepared, run.previewEnd().record(), open);
+  const busy = open.filter((claim) => !idle.has(claim));
+  for (const claim of busy) known.add(claim);
+  return busy.length > 0 ? null : (reasons[0] ?? idle.get(open[0] ?? '') ?? null);
 }
 
 /** Says which fault came after the end of the run and had no work to disturb, or returns null. */

@@ -6,7 +6,7 @@
 import { NO_ERRORS } from '../../sim-core/base/no-errors.ts';
 import { isDecided } from '../../sim-core/run/live/decided.ts';
 import { checkFields, checkFlag } from './arguments.ts';
-import { findEarlyCheck, findEndlessWait, findLaterFailure } from './doubts.ts';
+import { findEarlyCheck, findEndlessWait, findLaterFailure, findRunFlaw } from './doubts.ts';
 import { findIdleClaim, findLateFault } from './exercise.ts';
 import type { HoldOptions, Scenario, ScenarioVerdict as Verdict } from './scenario-types.ts';
 import { inspectScenario } from './scenario.ts';
@@ -48,7 +48,9 @@ export function toHold(
   checkExercised(chosen, options);
   if (!this?.isNot) {
     const wait = named || options.soFar ? null : findEndlessWait(run);
-    if (wait) warn(`${wait} Fix the protocol. If the wait is intended, check each claim by name.`);
+    // A flaw is the likely cause of the wait, and has its own warning.
+    if (wait && !findRunFlaw(run, false))
+      warn(`${wait} Fix the protocol. If the wait is intended, check each claim by name.`);
     const doubt = findEarlyHold(run, chosen, options) ?? findAccident(run, chosen, options);
     if (doubt) warn(doubt);
   }
@@ -158,6 +160,8 @@ function findEarlyHold(run: TestRun, verdicts: readonly Verdict[], { soFar }: Ho
 
 /** Says why claims that hold prove less than the test assumes, and what to do. */
 function findAccident(run: TestRun, verdicts: readonly Verdict[], options: HoldOptions): Doubt {
+  const flaw = findRunFlaw(run, options.soFar === true);
+  if (flaw) return flaw;
   const failure = options.soFar ? null : findLaterFailure(run, listClaims(verdicts));
   if (failure) return `${failure} To check only the run so far, add { soFar: true }.`;
   if (options.allowUnexercised) return null;
@@ -171,12 +175,10 @@ function findAccident(run: TestRun, verdicts: readonly Verdict[], options: HoldO
 /** Any code that runs exercises `no-errors`, so that claim counts only if it is alone. */
 function findIdleRun(run: TestRun, verdicts: readonly Verdict[], { soFar }: HoldOptions): Doubt {
   const own = verdicts.filter(({ claim }) => claim !== NO_ERRORS || verdicts.length === 1);
-  let reason: Doubt = null;
-  for (const { claim, exercised, sentence } of own) {
-    const idle = exercised === false ? sentence : findIdleClaim(run, claim, soFar === true);
-    if (idle === null) return null;
-    reason ??= `The claim “${claim}” holds only because this run never exercised it. ${idle}`;
-  }
+  const claims = listClaims(own);
+  const idle = findIdleClaim(run, claims, soFar === true);
+  if (idle === null) return null;
+  const reason = `The claim “${claims[0]}” holds only because this run never exercised it. ${idle}`;
   const others = own.length > 1 ? ' The run exercised no other claim either.' : '';
   return `${reason}${others} Give a command or let the run go on, or ${ALLOW}.`;
 }

@@ -3,7 +3,6 @@
  * fixture reads the whole trace instead. It reads each event once, which keeps polling cheap.
  */
 import { getFields } from '../../sim-core/base/fields.ts';
-import { isActivity } from '../../sim-core/run/live/accidents.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Operation } from './scenario-types.ts';
@@ -11,8 +10,6 @@ import type { Operation } from './scenario-types.ts';
 export class RunLog {
   /** In the order in which they began. */
   readonly operations: Operation[] = [];
-  /** The lanes whose code has handled an input, or has done something that others can see. */
-  readonly activeLanes = new Set<number>();
   /** The indexes of the sends, by their type in lower case. */
   readonly sends = new Map<string, number[]>();
   /** The position of each pending operation, by its node and number. */
@@ -40,7 +37,6 @@ export class RunLog {
   private see(index: number): void {
     const { trace } = this;
     const kind = trace.kind(index);
-    if (isActivity(trace, index)) this.activeLanes.add(trace.lane(index));
     if (kind === 'begin') this.begin(trace.event(index));
     if (kind === 'end') this.end(trace.event(index));
     if (kind !== 'send') return;

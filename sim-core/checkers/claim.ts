@@ -107,8 +107,17 @@ export interface Monitor extends RecorderNeeds {
   state?(): Json;
   /** For a violated claim about states: what its condition read. Called after `verdict`. */
   listReads?(): readonly ClaimRead[];
-  /** For a user's claim: the nodes that it is about, or null if their state has ever changed. */
-  listUnchangedSubjects?(): readonly string[] | null;
+  /** For a user's claim: what it reads, or null if that has ever changed. */
+  findUnchangedSubjects?(): Subjects | null;
+}
+
+export interface Subjects {
+  readonly nodes: readonly string[];
+  /**
+   * The fields that are read, by node. A node without an entry counts whole. Null if the claim also
+   * reads messages, the time or the history.
+   */
+  readonly fields: ReadonlyMap<string, readonly string[]> | null;
 }
 
 export interface RunEnd {

@@ -13,7 +13,9 @@ import { describeParameters } from '../../../sim-core/reports/search.ts';
 import { runExample } from '../../../sim-core/run/example.ts';
 import { getParameters, getTexts } from '../../../sim-core/run/run.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
-import { getLaterEnd, hasDefaultEnd } from '../../../sim-core/run/live/accidents.ts';
+import { hasDefaultEnd } from '../../../sim-core/run/live/accidents.ts';
+import { findUnhandledMessage } from '../../../sim-core/run/live/flaws.ts';
+import { getLaterEnd, lookAhead } from '../../../sim-core/run/live/look-ahead.ts';
 import { parseWith } from '../../../sim-core/spec/field-schemas.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
@@ -45,7 +47,9 @@ export function searchClaims(
   options: SearchOptions,
 ): SearchOutcome {
   const request = toRequest(context.run, claims, options);
-  const { evidence, warnings } = gatherEvidence(request);
+  const { evidence, warnings: doubts } = gatherEvidence(request);
+  const unhandled = findUnhandledMessage(request.scenario, request.spec, listSeeds(request));
+  const warnings = unhandled === null ? doubts : [unhandled, ...doubts];
   const found = evidence
     .map((one) => addOpenedRun(context.run, request, one))
     .map((one) => waitLonger(context.run, request, one));
@@ -120,13 +124,13 @@ function addOpenedRun(run: TestRun, { spec }: SearchRequest, evidence: Evidence)
 
 /** The default end of a protocol's run is no deadline, so missing it violates nothing. */
 function waitLonger(run: TestRun, request: SearchRequest, evidence: Evidence): Evidence {
-  const { scenario, spec, seeds } = request;
+  const { scenario, spec } = request;
   const { claim, failing } = evidence;
   if (!failing || findSteps(failing) || !hasDefaultEnd(spec)) return evidence;
   if (runExample(scenario, failing, claim).code !== 'still-busy') return evidence;
   const longer = extendSpec(run, spec);
   let isDecided = true;
-  for (const seed of [spec.seed, ...Array.from({ length: seeds }, (_, index) => index + 1)]) {
+  for (const seed of listSeeds(request)) {
     const { outcome, code } = run.copy({ ...longer, seed }).findVerdict(claim);
     if (outcome === 'violated' && code !== 'still-busy')
       return { ...evidence, failing: { ...longer, seed } };
@@ -137,6 +141,10 @@ function waitLonger(run: TestRun, request: SearchRequest, evidence: Evidence): E
     `The claim “${claim}” is not decided, because a run has not ended after ` +
       `${formatTime(longer.ends)}. Set the protocol’s deadline with sim.duration.`,
   );
+}
+
+function listSeeds({ spec, seeds }: SearchRequest): number[] {
+  return [spec.seed, ...Array.from({ length: seeds }, (_, index) => index + 1)];
 }
 
 function extendSpec(run: TestRun, spec: RunSpec): RunSpec & { readonly ends: Micros } {
@@ -177,10 +185,18 @@ function findIdleness(run: TestRun, request: SearchRequest, evidence: Evidence):
   const spec = isOpenEnded ? extendSpec(run, request.spec) : request.spec;
   let idle: string | null = null;
   for (let seed = 1; seed <= request.seeds; seed++) {
-    idle = findIdleClaim(run.copy({ ...spec, seed }), evidence.claim, false);
+    idle = findIdleClaim(run.copy({ ...spec, seed }), [evidence.claim], false);
     if (idle === null) return null;
   }
+  if (isOpenEnded && isExercisedLater(run, request.spec, evidence.claim)) return null;
   return `${idle} The search gives no commands.`;
+}
+
+/** Tries one run that goes on beyond its pending timers, which may take much longer. */
+function isExercisedLater(run: TestRun, spec: RunSpec, claim: string): boolean {
+  const { cluster } = run.prepared;
+  const { ends } = lookAhead(cluster, spec, cluster.ends ?? 0);
+  return findIdleClaim(run.copy({ ...spec, ends }), [claim], false) === null;
 }
 
 function describePass({ claim, proof }: Evidence, { seeds }: SearchRequest): string {

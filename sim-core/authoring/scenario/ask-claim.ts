@@ -77,22 +77,40 @@ export function isRelevantChange(claim: UserClaim, before: NodeView, after: Node
   return describeState(claim, before) !== describeState(claim, after);
 }
 
-/** True if a node's views all have the state with which its role declares it. */
-export function hasInitialState(claim: UserClaim, views: readonly NodeView[]): boolean {
+/** Returns the state's fields among a claim's reads of a node, or null if it depends on all. */
+export function selectFields(
+  { build }: UserClaim,
+  node: string,
+  reads: readonly string[],
+): string[] | null {
+  const role = build.declaration.roles.find(({ nodes }) => nodes.includes(node));
+  const fields = reads.filter(isOwnKey);
+  return role?.machine === null && !(CLASS in role.state) && fields.length > 0 ? fields : null;
+}
+
+/**
+ * True if a node's views all have the state with which its role declares it.
+ * @param only the fields that count, or null for all
+ */
+export function hasInitialState(
+  claim: UserClaim,
+  views: readonly NodeView[],
+  only: readonly string[] | null,
+): boolean {
   const started = views.filter(({ status }) => status === 'up');
   const [first] = started;
   if (!first) return true;
   const declared = findRole(claim, first)?.machine ? first : { ...first, fields: {} };
-  const initial = describeState(claim, declared);
-  return started.every((view) => describeState(claim, view) === initial);
+  const initial = describeState(claim, declared, only);
+  return started.every((view) => describeState(claim, view, only) === initial);
 }
 
-function describeState(claim: UserClaim, view: NodeView): string {
+function describeState(claim: UserClaim, view: NodeView, only?: readonly string[] | null): string {
   const role = findRole(claim, view);
   const { value, fields, children } = role?.machine
     ? readMachine(role.machine, view)
     : { value: null, children: null, fields: { ...role?.state, ...view.fields } };
-  const keys = Object.keys(fields).filter((key) => isOwnKey(key) || key === CLASS);
+  const keys = [...(only ?? Object.keys(fields).filter((key) => isOwnKey(key) || key === CLASS))];
   return canonical([value, children, keys.sort().map((key) => [key, fields[key] ?? null])]);
 }
 

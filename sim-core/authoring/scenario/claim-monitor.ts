@@ -6,11 +6,18 @@ import { formatKey, isOwnKey } from '../../base/packed.ts';
 import { getDetails } from '../../base/result.ts';
 import { formatTime } from '../../base/time.ts';
 import { holds, unknown } from '../../checkers/claim.ts';
-import type { Judgement, Monitor, RunEnd } from '../../checkers/claim.ts';
+import type { Judgement, Monitor, RunEnd, Subjects } from '../../checkers/claim.ts';
 import type { ClaimRead } from '../../trace/columns.ts';
 import type { NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
 import type { HistoryData } from '../program/program.ts';
-import { askClaim, hasInitialState, HISTORY, isRelevantChange, isReported } from './ask-claim.ts';
+import {
+  askClaim,
+  hasInitialState,
+  HISTORY,
+  isRelevantChange,
+  isReported,
+  selectFields,
+} from './ask-claim.ts';
 import type { Answer, Subject, UserClaim } from './ask-claim.ts';
 import { listBookkeeping } from './bookkeeping.ts';
 import { explainResult, type NodeChange } from './explain-result.ts';
@@ -106,21 +113,24 @@ export class ClaimMonitor implements Monitor {
   }
 
   /** If nothing that the last evaluation reads has changed, every evaluation has read the same. */
-  listUnchangedSubjects(): readonly string[] | null {
+  findUnchangedSubjects(): Subjects | null {
     const { claim, system, changes } = this;
     if (!system || claim.kind === 'everyStep' || claim.kind === 'forAllPairs') return null;
     const answer = askClaim(claim, { system, history: this.history?.data ?? null }, true);
     const { reads, readsMessages, readsTime, evaluation } = answer;
     const isAboutAll = readsMessages || readsTime || reads.length === 0 || reads.includes(HISTORY);
-    const fields = evaluation.type === 'value' ? (evaluation.reads ?? []) : [];
-    const subjects = claim.allNodes.filter((_, index) => isAboutAll || reads.includes(index));
-    const isUnchanged = subjects.every((node) => {
+    const read = evaluation.type === 'value' ? (evaluation.reads ?? []) : [];
+    const nodes = claim.allNodes.filter((_, index) => isAboutAll || reads.includes(index));
+    const fields = new Map<string, readonly string[]>();
+    const isUnchanged = nodes.every((node) => {
       const views = (changes[claim.allNodes.indexOf(node)] ?? []).map(({ view }) => view);
-      const readsStatus = fields.some(([owner, field]) => owner === node && field === '$up');
+      const keys = read.filter(([owner]) => owner === node).map(([, key]) => key);
+      const own = isAboutAll ? null : selectFields(claim, node, keys);
+      if (own) fields.set(node, own.map(formatKey));
       const hasCrashed = views.some(({ status }) => status === 'down');
-      return hasInitialState(claim, views) && !(readsStatus && hasCrashed);
+      return hasInitialState(claim, views, own) && !(keys.includes('$up') && hasCrashed);
     });
-    return isUnchanged ? subjects : null;
+    return isUnchanged ? { nodes, fields: isAboutAll ? null : fields } : null;
   }
 
   /** Returns the judgement and forgets it, because a live run goes on after a verdict. */

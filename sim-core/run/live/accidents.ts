@@ -1,31 +1,34 @@
 /**
- * Claims of a user's protocol that hold by accident: nothing happens at the claim's nodes, or the
- * protocol fails after the end of the run. A verdict shows neither, so each takes another run. The
- * fixture's matchers refuse such a claim, and a saved test has the option that accepts it.
+ * Claims of a user's protocol that hold by accident: nothing exercises them, the protocol has a
+ * flaw, or it fails after the end of the run. No verdict shows these, so each takes another run.
+ * The fixture's matchers refuse such a claim, and a saved test has an assertion that accepts it.
  */
-import { assert } from '../../base/assert.ts';
-import { NO_ERRORS } from '../../base/no-errors.ts';
-import { formatTime, type Micros } from '../../base/time.ts';
+import { formatTime } from '../../base/time.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { mayMatch } from '../../spec/protocol-code.ts';
-import { MAX_END, type RunSpec } from '../../spec/spec.ts';
-import type { EventKind } from '../../trace/event.ts';
-import { openTrace, type Trace } from '../../trace/trace.ts';
+import type { RunSpec } from '../../spec/spec.ts';
 import type { PreparedRun } from '../prepare.ts';
 import { runCluster, type RunResult } from '../run.ts';
 import { findSteps } from '../steps.ts';
+import { findDeadlock, findFlaw } from './flaws.ts';
+import { findIdleClaims } from './idle-claims.ts';
+import { lookAhead } from './look-ahead.ts';
 import { planEnd } from './plan-end.ts';
 
 /** Each list has the names of claims that hold. */
 export interface Accidents {
-  /** Nothing happens at the claim's nodes, even if the run goes on to its end. */
+  /** Nothing exercises the claim, even if the run goes on to its end. */
   readonly idle: readonly string[];
   /** A longer run violates the claim, or the run does not reach its end. */
   readonly failingLater: readonly string[];
+  /** Says why the run proves nothing about any claim. */
+  readonly flaw?: string;
+  /** Says what waits forever at the end of the run. */
+  readonly deadlock?: string;
 }
 
 export function listAccidents(prepared: PreparedRun): Accidents {
-  const { cluster, spec } = prepared;
+  const { scenario, cluster, spec } = prepared;
   if (spec.code === undefined) return { idle: [], failingLater: [] };
   const present = runCluster(cluster, spec, { record: true });
   // A saved test reaches the present with `until`, unless it has a list of steps.
@@ -35,65 +38,15 @@ export function listAccidents(prepared: PreparedRun): Accidents {
     ? runCluster(cluster, planEnd(opened, spec, present.ends), { record: true })
     : present;
   const claims = present.verdicts.filter((one) => one.outcome === 'holds').map((one) => one.claim);
+  const flaw = findFlaw(scenario, present);
+  const deadlock = spec.open ? null : findDeadlock(scenario, spec);
   return {
-    idle: [...findIdleSubjects(cluster, ended, claims).keys()],
+    ...(flaw !== null && { flaw }),
+    ...(deadlock !== null && { deadlock }),
+    idle: [...findIdleClaims(prepared, ended, claims).keys()],
     failingLater: claims.filter((claim) => describeLaterFailure(cluster, ended, [claim]) !== null),
   };
 }
-
-/**
- * Returns those of the claims whose nodes are all idle, each with its nodes.
- * @param ended a recorded run that is not open
- */
-export function findIdleSubjects(
-  cluster: Cluster,
-  ended: RunResult,
-  names: readonly string[],
-): Map<string, readonly string[]> {
-  const { idle, addressed } = readActivity(ended);
-  const found = new Map<string, readonly string[]>();
-  if (names.includes(NO_ERRORS) && idle.length === cluster.nodes.length) found.set(NO_ERRORS, idle);
-  const watched = cluster.claims
-    .filter(({ name }) => names.includes(name))
-    .map((claim) => ({ claim, monitor: claim.monitor() }))
-    .filter(({ monitor }) => monitor.listUnchangedSubjects);
-  if (idle.length === 0 || watched.length === 0) return found;
-  const claims = watched.map(({ claim, monitor }) => ({ ...claim, monitor: () => monitor }));
-  runCluster({ ...cluster, claims }, ended.spec, { skipFingerprint: true });
-  for (const { claim, monitor } of watched) {
-    // A test may lose a message just to show that an event needs it.
-    const isIdle = (node: string): boolean =>
-      idle.includes(node) && !(claim.kind === 'never' && addressed.includes(node));
-    const subjects = monitor.listUnchangedSubjects?.();
-    if (subjects?.every(isIdle)) found.set(claim.name, subjects);
-  }
-  return found;
-}
-
-/** Lists the nodes that do nothing, and those to which a message is sent. */
-function readActivity(result: RunResult): Record<'idle' | 'addressed', string[]> {
-  assert(result.trace !== null, 'the run was recorded');
-  const trace = openTrace(result.trace);
-  const [active, addressed] = [new Set<number>(), new Set<number>()];
-  for (let index = 0; index < trace.length; index++) {
-    if (isActivity(trace, index)) active.add(trace.lane(index));
-    if (trace.kind(index) === 'send') addressed.add(trace.peerLane(index));
-  }
-  const names = trace.nodes.map(({ name }) => name);
-  return {
-    idle: names.filter((_, lane) => !active.has(lane)),
-    addressed: names.filter((_, lane) => addressed.has(lane)),
-  };
-}
-
-/** True if a node's code handles an input in this event, or does something that others can see. */
-export function isActivity(trace: Trace, index: number): boolean {
-  const kind = trace.kind(index);
-  if (kind === 'step') return !STARTS.includes(trace.kind(trace.cause(index)));
-  return kind === 'send' || kind === 'begin' || kind === 'fact';
-}
-
-const STARTS: readonly EventKind[] = ['start', 'restart'];
 
 /** True for a timed run of a user's protocol. Lessons have claims of their own for their ends. */
 export function isTimedProtocol(spec: RunSpec): boolean {
@@ -112,15 +65,20 @@ export function describeLaterFailure(
     return `The run does not reach its end. ${failure.sentence} Fix the protocol’s code.`;
   // An end that the test or the protocol has chosen stands, but the default one is arbitrary.
   if (ended !== 'planned' || !hasDefaultEnd(spec)) return null;
-  const broken = judgeLonger(cluster, spec, ends).find(({ claim, kind, outcome, code }) => {
-    const isViolated = kind !== 'eventually' && outcome === 'violated' && code === undefined;
-    return isViolated && claims.includes(claim);
+  const { verdicts: later, isAtRest, unreached } = lookAhead(cluster, spec, ends);
+  const broken = later.find(({ claim, kind, outcome, code }) => {
+    const isFinal = (isAtRest || kind !== 'eventually') && code === undefined;
+    return isFinal && outcome === 'violated' && claims.includes(claim);
   });
-  if (!broken) return null;
-  return (
-    `The run is cut off at ${formatTime(ends)}, and the verdict on “${broken.claim}” ` +
-    `changes after that. ${broken.sentence} Set the length of the run with sim.duration.`
-  );
+  const cut = `The run is cut off at ${formatTime(ends)}`;
+  const remedy = 'Set the length of the run with sim.duration.';
+  if (broken) {
+    const change = `the verdict on “${broken.claim}” changes after that`;
+    return `${cut}, and ${change}. ${broken.sentence} ${remedy}`;
+  }
+  if (!unreached) return null;
+  const timer = `${unreached.node}’s timer “${unreached.type}”`;
+  return `${cut}, and ${timer} is too far ahead to check what it does. ${remedy}`;
 }
 
 const BOUNDED = 'run-is-bounded';
@@ -132,23 +90,3 @@ export function hasDefaultEnd({ code, ends }: RunSpec): boolean {
 
 /** A line that is commented out does not count. The line with the imported code does. */
 const SETS_DURATION = /^(?![ \t]*\/\/(?!#)).*\bduration\(/m;
-
-/** Returns the end of a run that lasts at least twice as long as one that ends at this time. */
-export function getLaterEnd(cluster: Cluster, end: Micros): Micros {
-  const extra = Math.max(end, cluster.ends ?? 0, LEAST_PATIENCE);
-  return Math.min(end + extra, MAX_END);
-}
-
-/** A longer run gets at least this many more microseconds. */
-const LEAST_PATIENCE = 10_000_000;
-
-const laterVerdicts = new WeakMap<RunSpec, RunResult['verdicts']>();
-
-/** Most checks of a busy protocol need this run, so it records nothing. */
-function judgeLonger(cluster: Cluster, spec: RunSpec, end: Micros): RunResult['verdicts'] {
-  const longer = { ...spec, ends: getLaterEnd(cluster, end) };
-  const verdicts =
-    laterVerdicts.get(spec) ?? runCluster(cluster, longer, { skipFingerprint: true }).verdicts;
-  laterVerdicts.set(spec, verdicts);
-  return verdicts;
-}

@@ -41,11 +41,15 @@ export function writeSavedTest(run: SavedRun, accidents: Accidents = NO_ACCIDENT
   const subject = spec.code === undefined ? spec.scenario : 'my protocol';
   const verb = violated?.kind === 'never' ? 'shows' : 'violates';
   // A course may have hidden the verdicts.
-  const clean = verdicts.length > 0 ? 'violates no claim' : 'repeats its run';
+  const { flaw, deadlock } = accidents;
+  const fine = verdicts.length > 0 && !flaw ? 'violates no claim' : 'repeats its run';
+  const clean = deadlock ? 'ends in a deadlock' : fine;
   const result = violated ? `${verb} ${violated.claim}` : clean;
   const body = [
     ...writeCalls(run),
     '',
+    ...(deadlock ? writeComment(deadlock) : []),
+    ...(flaw ? writeComment(`${flaw} Until that is fixed, toHold refuses this run.`) : []),
     ...verdicts.flatMap((verdict) => writeAssertion(verdict, run, accidents)),
     '// Remove this line to accept other runs with the same verdicts.',
     `expect(scenario.fingerprint).toBe(${toSource(fingerprint)});`,
@@ -59,6 +63,16 @@ export function writeSavedTest(run: SavedRun, accidents: Accidents = NO_ACCIDENT
     '});',
     '',
   ].join('\n');
+}
+
+/** The text may come from untrusted code, so no line break of its own survives. */
+function writeComment(text: string): string[] {
+  const lines = ['//'];
+  for (const word of text.split(/\s+/)) {
+    const last = lines.pop() ?? '';
+    lines.push(...(last.length + word.length < WIDTH ? [`${last} ${word}`] : [last, `// ${word}`]));
+  }
+  return lines;
 }
 
 function writeSource({ code }: RunSpec): string[] {
@@ -176,11 +190,11 @@ function writeCall(method: string, ...args: readonly string[]): string {
 function writeAssertion(
   verdict: SavedRun['verdicts'][number],
   { verdicts, spec }: SavedRun,
-  { idle, failingLater }: Accidents,
+  { idle, failingLater, flaw }: Accidents,
 ): string[] {
   const { kind, outcome, code, isObservation = false } = verdict;
   const claim = toSource(verdict.claim);
-  if (!isDecided(verdict, verdicts)) {
+  if (!isDecided(verdict, verdicts) || (flaw && outcome === 'holds')) {
     const expected = toSource(code ? { code } : { outcome });
     return [`expect(scenario.verdict(${claim})).toMatchObject(${expected});`];
   }

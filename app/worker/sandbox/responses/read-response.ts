@@ -30,7 +30,12 @@ const problemSchema = objectOf<Problem>({
   file: z.optional(text),
 });
 
-const accidentsSchema = objectOf<Accidents>({ idle: listOf(text), failingLater: listOf(text) });
+const accidentsSchema = objectOf<Accidents>({
+  idle: listOf(text),
+  failingLater: listOf(text),
+  flaw: z.exactOptional(text),
+  deadlock: z.exactOptional(text),
+});
 
 /** An internal error becomes an input error, because the protocol's code may have caused it. */
 export function readResponse(data: unknown, request: WorkerRequest): Result<WorkerResponse> {
