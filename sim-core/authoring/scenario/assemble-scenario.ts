@@ -124,7 +124,7 @@ function assemble(program: Program, code: string | null, findKey?: KeyFinder): S
       },
     }),
   });
-  const declare = (spec: RunSpec): Declaration => {
+  const getDeclaration = (spec: RunSpec): Declaration => {
     const isModel = findSteps(spec)?.smallest;
     const parameters = isModel ? 'explore' : getParameters(withTracer(null), spec);
     return unwrap(find(spec.variant, parameters)).declaration;
@@ -149,10 +149,10 @@ function assemble(program: Program, code: string | null, findKey?: KeyFinder): S
     semantics: createSemantics((wrap) => withTracer(null, wrap), code),
     findSourceLines: (spec) =>
       findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
-    ...inspectRuns(declare, (wrap) => withTracer(null, wrap), code),
+    ...inspectRuns(getDeclaration, (wrap) => withTracer(null, wrap), code),
     checkTiming(spec, claim) {
       const toCluster = (tracer: LineTracer) => buildCluster(withTracer(tracer), spec);
-      return checkTiming(declare(spec), toCluster, { spec, claim });
+      return checkTiming(getDeclaration(spec), toCluster, { spec, claim });
     },
   };
   const watch = (one: Scenario) => withDeadlockClaim(one, (...setup) => unwrap(find(...setup)));
@@ -162,15 +162,15 @@ function assemble(program: Program, code: string | null, findKey?: KeyFinder): S
 }
 
 function inspectRuns(
-  declare: (spec: RunSpec) => Declaration,
+  getDeclaration: (spec: RunSpec) => Declaration,
   derive: (wrap: (build: Build) => Build) => Scenario,
   code: string | null,
 ): Pick<Scenario, 'readInputs' | 'findMachineWarnings'> {
   let tokens: Tokens | null | undefined;
   return {
-    readInputs: (spec) => (tokens ??= readTokens(code)) && readInputs(declare(spec), tokens),
+    readInputs: (spec) => (tokens ??= readTokens(code)) && readInputs(getDeclaration(spec), tokens),
     findMachineWarnings(spec) {
-      const declaration = declare(spec);
+      const declaration = getDeclaration(spec);
       if (declaration.roles.every(({ machine }) => machine === null)) return [];
       const warnings = new MachineWarnings(declaration);
       const watched = derive((build) => warnings.watch(build));
