@@ -77,6 +77,8 @@ describe('a rejected write', () => {
   it('satisfies the claim if it is not found', () => {
     const story = [...rejected, calls('B#1', 'get', 'car'), ends('B#1', '!alias_not_found')];
     expect(judgeEvents(never, story)).toMatchObject({ outcome: 'holds', premises: 1 });
+    expect(judgeEvents(never, story).vacuity).toBeUndefined();
+    expect(judgeEvents(never, rejected).vacuity).toContain('No call has read');
   });
 
   it('violates the claim if a client reads it', () => {
