@@ -17,6 +17,10 @@ export function markVacuity(
   const write = operations.find((one) => one.outcome === 'ok' && !showsState(model, one));
   if (operations.some((one) => one.ended > (write?.begun ?? -1) && showsState(model, one)))
     return judgement;
+  // A correct server that is cut off gives no answer, where a wrong one gives a stale value.
+  const isLaterRead = ({ name, begun }: HistoryOperation): boolean =>
+    begun > (write?.begun ?? Infinity) && model.operations[name]?.reads === true;
+  if (operations.some(isLaterRead)) return judgement;
   const vacuity = write
     ? 'No operation returned a result that could show a lost write.'
     : 'No operation returned a result that depends on the state.';
