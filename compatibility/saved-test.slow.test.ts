@@ -1,4 +1,7 @@
-/** A Playwright test that a released page saved. It runs unchanged, against the built package. */
+/**
+ * A Playwright test that a released page saved, against the built package. It checks the
+ * linearizability of writes alone, so it runs unchanged only without `strict`.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,11 +14,12 @@ import { copyReleasedFiles } from './testing/released-folder.ts';
 const folder = copyReleasedFiles();
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('the saved test of a live cluster passes', () => {
+test('the saved test of a live cluster passes without “strict”', () => {
   const launchOptions = { args: BROWSER_ARGS, executablePath: process.env['LIGHTCONE_BROWSER'] };
   // Playwright would compile the linked package, because its real path is outside `node_modules`.
   const build = { external: ['**/*.js'] };
-  const config = { timeout: 15 * 60_000, reporter: 'json', build, use: { launchOptions } };
+  const use = { launchOptions, strict: false };
+  const config = { timeout: 15 * 60_000, reporter: 'json', build, use };
   writeFileSync(join(folder, 'playwright.config.mjs'), `export default ${JSON.stringify(config)};`);
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   mkdirSync(join(folder, 'node_modules'));

@@ -133,8 +133,10 @@ test('a user’s text and code are escaped', async () => {
   expect(await replay(saved)).toMatchObject({ interventions });
 });
 
-test('a test that 0.3.0 saved still passes', async () => {
+test('a test that 0.3.0 saved without a read passes after the edit that its error names', async () => {
   const file = '../../compatibility/testdata/files-f44e75c/live-raft.spec.ts.txt';
   const text = readFileSync(new URL(file, import.meta.url), 'utf8');
-  expect(await replay(text)).toMatchObject({ scenario: 'live/raft' });
+  await expect(replay(text)).rejects.toThrow(/register-is-linearizable.*allowUnexercised/);
+  const edited = text.replace("linearizable'", '$&, { allowUnexercised: true }');
+  expect(await replay(edited)).toMatchObject({ scenario: 'live/raft' });
 });
