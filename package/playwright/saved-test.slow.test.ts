@@ -133,7 +133,7 @@ test('a user’s text and code are escaped', async () => {
   expect(await replay(saved)).toMatchObject({ interventions });
 });
 
-test('a test that 0.3.0 saved without a read passes after the edit that its error names', async () => {
+test('a test that 0.3.0 saved without a read passes after the edit in its error', async () => {
   const file = '../../compatibility/testdata/files-f44e75c/live-raft.spec.ts.txt';
   const text = readFileSync(new URL(file, import.meta.url), 'utf8');
   await expect(replay(text)).rejects.toThrow(/register-is-linearizable.*allowUnexercised/);
