@@ -111,7 +111,8 @@ describe('a history', () => {
 describe('an invalid history is rejected:', () => {
   it.each<readonly [string, RegExp | string]>([
     ['nothing', /^Line 1, column 1: a value was expected, but the input ends here\.$/],
-    ['[]', 'A history must be an object, not this list.'],
+    ['[]', 'This file has only an empty list, so it has no events.'],
+    ['7', 'A history must be an object or a list of events, not 7.'],
     ['{}', '“format” is missing. It must be “lightcone-history”.'],
     ['{"format": "jepsen"}', /must be “lightcone-history”, not “jepsen”\.$/],
     [historyText({ version: undefined }), '“version” is missing. It must be 1.'],

@@ -31,6 +31,8 @@ export const MAX_HISTORY_BYTES = 16_777_216;
 export const HISTORY_TOO_LARGE =
   'This history is larger than the limit of ' + `${MAX_HISTORY_BYTES} bytes.`;
 
+export const EMPTY_LIST = 'This file has only an empty list, so it has no events.';
+
 export const MAX_EVENTS = 200_000;
 
 export interface HistoryFile {
@@ -79,7 +81,10 @@ export function readHistoryDocument(text: string): Result<HistoryDocument> {
   const read = readEventFile(text, LAYOUT);
   if (!read.ok) return read;
   const notices = new Notices();
-  const header = readHeader(read.value.value, notices);
+  const { value } = read.value;
+  if (isList(value) && value.length === 0) return err(EMPTY_LIST);
+  // A list is still a list if its first item is no object. The check of that event says so.
+  const header = readHeader(isList(value) ? { ...LAYOUT.defaults, events: value } : value, notices);
   return header.ok ? ok({ header: header.value, notices, lineOf: read.value.lineOf }) : header;
 }
 
@@ -128,7 +133,8 @@ const LAYOUT: FileLayout = {
 };
 
 function readHeader(value: Json, notices: Notices): Result<Fields> {
-  if (!isObject(value)) return err(`A history must be an object, not ${quoted(value)}.`);
+  if (!isObject(value))
+    return err(`A history must be an object or a list of events, not ${quoted(value)}.`);
   const { format, version } = value;
   if (format === undefined) return err(`“format” is missing. It must be “${FORMAT}”.`);
   if (coerceKeyword(format, [FORMAT]) !== FORMAT) {

@@ -27,6 +27,7 @@ export function detectFormat(bytes: Uint8Array): Detected {
   if (isArchive || isGzip(bytes) || magic.endsWith('ustar')) return refuse('archive');
   const text = decodeLoosely(bytes);
   if (text.trim() === '') return refuse('empty');
+  if (/^\s*\[\s*\]\s*$/.test(text)) return refuse('empty-list');
   return detectStructured(text) ?? detectLog(text);
 }
 

@@ -56,8 +56,10 @@ function isRefused(detected: Detected, reason: keyof typeof REFUSALS): boolean {
 }
 
 function isVague(detected: Detected): boolean {
-  return isRefused(detected, 'unknown') || isRefused(detected, 'empty');
+  return VAGUE.some((reason) => isRefused(detected, reason));
 }
+
+const VAGUE = ['unknown', 'empty', 'empty-list'] as const;
 
 /** Explains why no file can be drawn, by the most specific reason. */
 function explainRefusal(all: readonly DetectedFile[]): Result<never> {

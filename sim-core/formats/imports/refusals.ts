@@ -1,5 +1,6 @@
 /** Files that Lightcone recognises and does not draw. Each message says what to do instead. */
 import { EMPTY_FILE_ERROR } from '../../base/file-text.ts';
+import { EMPTY_LIST } from '../exchange/history-file.ts';
 
 const RECORDING_FORMAT = 'reference/recording-format';
 const WRITE_RECORDING = `write a recording, as docs/${RECORDING_FORMAT}.md describes`;
@@ -33,6 +34,7 @@ export const REFUSALS = {
     'This is a run file, a course pack or an answers file of Lightcone. Drop it onto the page ' +
     'uncompressed and without other files.',
   empty: EMPTY_FILE_ERROR,
+  'empty-list': EMPTY_LIST,
   unknown:
     'Lightcone does not recognise this file. It opens Jepsen histories, Maelstrom runs, spans as ' +
     'OTLP, Jaeger or Zipkin JSON, ShiViz logs, its own runs, histories and recordings, and one ' +

@@ -3,7 +3,7 @@ import { gzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { toInputFile } from './given.ts';
 import { refuseLongText } from './history/count-entries.ts';
-import { readForJudging } from './judge-files.ts';
+import { readForJudging, readOwnHistory } from './judge-files.ts';
 import { openFiles } from './open.ts';
 import { findCandidate } from './sketch/candidate.ts';
 
@@ -59,6 +59,17 @@ it.each(['# Crème\nP: a>m\nQ: b<m', 'Zoë: |--W(x)1--|', 'Zoë: 1 1\nS2: 1'])(
     expect(findCandidate(toFiles(Buffer.from(text)), {}).text).toBe(text);
   },
 );
+
+it.each(['[]', '\ufeff[\r\n]\n'])('%j is an empty list', (text) => {
+  expect(refuse(Buffer.from(text))).toContain('only an empty list');
+  expect(openFiles(toFiles(Buffer.from(text))).error).toContain('only an empty list');
+});
+
+it('a list is a history if its items are events', () => {
+  const check = (list) => readOwnHistory(JSON.stringify(list), { model: 'register' }).error;
+  expect(check([{ process: 0, type: 'invoke', operation: 'read' }])).toBeUndefined();
+  expect(check([3])).toMatch(/^Event 0.*an event must be an object, not 3/);
+});
 
 it.each([[''], [' \r\n\t\u3000'], ['\ufeff'], ['\ufeff\n', 'utf16le']])(
   '%j is empty',
