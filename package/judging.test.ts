@@ -28,6 +28,8 @@ test('the option consistency selects the checker, which may reject an operation'
   const events = [
     { process: 0, type: 'invoke', operation: 'cas', args: { from: null, to: 1 } },
     { process: 0, type: 'ok' },
+    { process: 0, type: 'invoke', operation: 'read' },
+    { process: 0, type: 'ok', value: 1 },
   ] as const;
   const history = { model: 'cas-register', events };
   const { verdict } = judgeHistory(history, { consistency: 'sequential' });

@@ -69,7 +69,7 @@ describe('judge', () => {
   });
 
   test.each([
-    ['Jepsen’s', read(1, 7) + read(2, 7) + writes],
+    ['Jepsen’s', read(1, 7) + read(2, 7) + writes + read(1, 5)],
     [
       'our own',
       `{"model": "register"}

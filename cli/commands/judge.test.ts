@@ -38,6 +38,7 @@ test('a large number of operations has a separator', async () => {
 });
 
 describe('--consistency', () => {
+  const stored = ['--assume', 'stored-writes', '-'];
   const missed = history(
     [A, B].flatMap((who, turn) => [
       { ...who, ...write(1), key: turn },
@@ -54,7 +55,7 @@ describe('--consistency', () => {
     ['causal', '✓ causally consistent', 0, missed],
     ['causal', '✕ not causally consistent', 1, history(readOf(7))],
   ])('%s can report %s', async (consistency, verdict, exit, input) => {
-    const result = await runJudgeWithInput(input, '--consistency', consistency, '-');
+    const result = await runJudgeWithInput(input, '--consistency', consistency, ...stored);
     expect(result).toMatchObject({ exit, out: expect.stringContaining(verdict) });
   });
 
@@ -62,8 +63,14 @@ describe('--consistency', () => {
     ['sequential', STALE, "\n  order  B's read of nothing, A's write of 1"],
     ['causal', missed, "\n  order for A  A's write of 1 at 0, A's read of nothing at 1, B's"],
   ])('%s prints the valid order', async (consistency, input, order) => {
-    const { out } = await runJudgeWithInput(input, '--consistency', consistency, '-');
+    const { out } = await runJudgeWithInput(input, '--consistency', consistency, ...stored);
     expect(out).toContain(order);
+  });
+
+  test('says that a history without a seen write is allowed, and exits with 2', async () => {
+    const { exit, out } = await runJudgeWithInput(STALE, '--consistency', 'sequential', '-');
+    expect(exit).toBe(2);
+    expect(out).toContain('The history is sequentially consistent, but');
   });
 
   test('does not repeat an order that the sentence lists', async () => {

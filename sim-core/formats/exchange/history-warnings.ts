@@ -25,18 +25,27 @@ export function explainUnexercised(file: HistoryFile): string | null {
 }
 
 /**
- * True if many updates left no trace, so that a store which keeps nothing would give every result.
- * With fewer, the history may be an example of a stale read or of a failed write.
+ * True if a store that ignores updates would give every result, because each object could have
+ * stayed in its initial state.
+ *
+ * A result that shows preloaded content also tests the store. That suffices only if the history
+ * ends before any update can be read: all succeeded, and no call began after one had returned.
  */
 export function isNeverUpdated({ model, operations, initial }: HistoryFile): boolean {
-  const showsUpdate = (one: HistoryOperation): boolean =>
-    hasCheckedResult(model, one) &&
-    model.apply(getInitialState(model, one.key, { initial }), one) === null;
-  if (operations.some(showsUpdate)) return false;
-  return operations.filter(({ name }) => !model.operations[name]?.reads).length >= MANY_UPDATES;
+  const differsFrom = (states: HistoryFile['initial']): boolean =>
+    operations.some(
+      (one) =>
+        hasCheckedResult(model, one) &&
+        model.apply(getInitialState(model, one.key, { initial: states }), one) === null,
+    );
+  if (differsFrom(initial)) return false;
+  const lastBegun = operations.at(-1)?.begun ?? 0;
+  const endsEarly = operations.every(
+    ({ name, outcome, ended }) =>
+      model.operations[name]?.reads || (outcome === 'ok' && ended > lastBegun),
+  );
+  return !endsEarly || !differsFrom({});
 }
-
-const MANY_UPDATES = 5;
 
 interface Failure extends Pick<HistoryOperation, 'name' | 'outcome' | 'error'> {
   /** The error with its details, if `error` is only its name. */

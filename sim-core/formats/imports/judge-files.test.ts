@@ -194,7 +194,8 @@ describe('a run’s folder', () => {
     const run = (history) => ({ 'history.edn': history, 'results.edn': maelstrom(true) });
     const lost = run(write('[1 2]') + readNil);
     expect(judge(lost)).toMatchObject({ verdict: 'not linearizable' });
-    expect(judge(run(readNil + write('[1 2]'))).verdict).toBe('linearizable');
+    const seen = entry(1, 'invoke', 'read', '[1 nil]') + entry(1, 'ok', 'read', '[1 2]');
+    expect(judge(run(readNil + write('[1 2]') + seen)).verdict).toBe('linearizable');
     expect(judge(lost, { nilMeansEmpty: false }).exercised).toBe(false);
   });
 

@@ -7,6 +7,7 @@ import { toInputFile } from '../given.ts';
 import { judgeInput, readForJudging } from '../judge-files.ts';
 import { openFiles } from '../open.ts';
 
+const TEXTBOOK = { initial: 0, assume: ['stored-writes'] };
 const STALE = '0:x:write:1 1:x:read:1 2:x:read:0';
 const MISSED = '0:x:write:1 1:y:write:1 0:y:read:0 1:x:read:0';
 const OVERTAKEN = '0:x:write:1 0:z:write:1 0:y:write:1 1:y:read:1 1:x:read:0';
@@ -87,10 +88,10 @@ function toFiles(calls) {
 }
 
 function convert(calls, consistency, model = 'cas-register') {
-  return openFiles(toFiles(calls)).value.convert({ consistency, model, initial: 0 });
+  return openFiles(toFiles(calls)).value.convert({ ...TEXTBOOK, consistency, model });
 }
 
 function judge(calls, consistency) {
-  const options = { consistency, initial: 0 };
+  const options = { ...TEXTBOOK, consistency };
   return judgeInput(readForJudging(toFiles(calls), options).value, options);
 }

@@ -8,6 +8,7 @@
  */
 import { adviseAssuming, type Assumption } from '../../../checkers/assumptions.ts';
 import type { Judgement } from '../../../checkers/claim.ts';
+import { getChecker } from '../../../checkers/consistency.ts';
 import { isMarkedFinal, isUndermined } from '../../../checkers/workloads/results.ts';
 import type { Finding, Warning } from '../../../checkers/workloads/workload.ts';
 import type { HistoryFile } from '../../exchange/history-file.ts';
@@ -108,17 +109,17 @@ function listDoubts(file: Checkable, checked: Checked, settings: JudgeSettings):
   return [...guesses.filter((guess) => isUndermined(outcome, guess)).flatMap(weigh), ...own];
 }
 
-function listUntested(file: HistoryFile, { assume }: JudgeSettings): Doubt[] {
+/** The sentence also answers a user who asks only whether the model allows the history. */
+function listUntested(file: HistoryFile, { assume, consistency }: JudgeSettings): Doubt[] {
   const unexercised = explainUnexercised(file);
   if (unexercised !== null) return [{ sentence: unexercised }];
-  if (assume?.includes('stored-writes')) return [];
-  return isNeverUpdated(file) ? [NEVER_UPDATED] : [];
+  if (assume?.includes('stored-writes') || !isNeverUpdated(file)) return [];
+  const sentence =
+    'Nothing was tested: no result shows an update. The history is ' +
+    `${getChecker(consistency).property}, but a store that ignores updates would give the same ` +
+    'results. Log a result that depends on an update, such as a read of a written value.';
+  return [{ sentence, settledBy: ['stored-writes'] }];
 }
-
-const NEVER_UPDATED: Doubt = {
-  sentence: 'Nothing was tested: no result shows an update. Check that updates are stored.',
-  settledBy: ['stored-writes'],
-};
 
 /** A violation stands if the entries before the gap prove it, whatever follows them. */
 function mayChange(gap: Gap, file: Checkable, checked: Checked, settings: JudgeSettings): boolean {

@@ -6,6 +6,8 @@ import { read, stamp, toLines, write } from '../../../testing/history-texts.ts';
 const failed = (error) => ({ type: 'fail', error });
 const GOOD = write(1) + read(1);
 const LATE_WRITE = GOOD + write(2);
+const OPEN_WRITE = entry(0, 'invoke', 'write', 1);
+const WRITE = ['write', { value: 1 }];
 const CUT = '{:process 1, :type :inv';
 const LINES = toLines(GOOD);
 const LOG = LINES.replace(/^(?=.)/gm, 'INFO jepsen.util - ');
@@ -59,13 +61,13 @@ describeDoubts([
   ],
   [
     'named locks',
-    call('acquire', ':a') + call('acquire', ':b', ':b', 1),
+    call('acquire', ':a') + call('acquire', ':b', ':b', 1) + call('release', ':a'),
     ':key',
     { 'separate-locks': 'holds', 'one-lock': 'violated' },
   ],
   [
     'named owners',
-    call('acquire', 0) + call('acquire', 1, 1, 1),
+    call('acquire', 0) + call('acquire', 1, 1, 1) + call('release', 0),
     ':key',
     { 'separate-locks': 'holds', 'one-lock': 'violated' },
   ],
@@ -129,7 +131,21 @@ describeDoubts([
     'Line 6',
     HARMLESS,
   ]),
-  ['only failed writes', fail('write', 1, ':busy').repeat(5) + read('nil'), 'shows an', STORED],
+  ...[
+    ['a failed write', fail('write', 1, ':busy') + read('nil')],
+    ['a write that timed out', OPEN_WRITE + entry(0, 'info', 'write', 1) + read('nil')],
+    ['a write after the only read', read('nil') + write(1)],
+    ['a write during the only read', OPEN_WRITE + read('nil') + entry(0, 'ok', 'write', 1)],
+    ['a read of another key', stamp(write(1) + read('nil'), ':key', '1 1 2 2')],
+    ['one acquire', call('acquire', 'nil')],
+    ['one cas', call('cas', '[nil 1]')],
+    ['an enqueue after the only dequeue', call('dequeue', 'nil') + call('enqueue', 1)],
+    ['reads of an empty register', read('nil'), { model: 'register' }],
+    ['unread writes after a stated 0', read(0) + write(1) + write(2), { initial: 0 }],
+    ['a failed write after a stated 0', read(0) + fail('write', 1, ':busy'), { initial: 0 }],
+    ['a stale read of 0', write(1) + read(0), { initial: 0, consistency: 'sequential' }],
+    ['an unread write in our format', own('register', ['read', {}, { value: null }], WRITE)],
+  ].map(([name, text, options]) => [name, text, 'no result shows an update', STORED, options]),
   [
     'a register that forgets',
     [1, 2, 3, 4, 5].map((value) => write(value) + read('nil')).join(''),
@@ -156,12 +172,7 @@ describeDoubts([
     { 'file-order': 'holds' },
   ],
   ['a cut', GOOD + CUT, 'cut off', HARMLESS],
-  [
-    'a cut in JSON',
-    '[{"process":0,"type":"invoke","f":"acquire"},{"process":0,"type":"ok"},{"pro',
-    'cut off',
-    HARMLESS,
-  ],
+  ['a cut in JSON', `[${['acquire', 'release'].map(toJsonCall)},{"pro`, 'cut off', HARMLESS],
   [
     'a cut before a write that a read may see',
     write(1) + read(2) + CUT,
@@ -211,6 +222,10 @@ describeDoubts([
   ['no completion', entry(0, 'invoke', 'write', 1), 'unfinished', {}],
   ['only ignored reads', write(1) + read('nil'), 'only writes', {}, { nilMeansEmpty: false }],
 ]);
+
+function toJsonCall(f) {
+  return `{"process":0,"type":"invoke","f":"${f}"},{"process":0,"type":"ok"}`;
+}
 
 function toCsv(text, times) {
   const left = times.split(' ');
