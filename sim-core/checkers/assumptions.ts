@@ -20,6 +20,8 @@ export const ASSUMPTIONS = {
   'open-timeouts': 'a call that failed with a timeout may have taken effect',
   'state-errors': 'an unknown error reports the object’s state',
   'other-errors': 'an unknown error says nothing about the object',
+  'visible-text': 'texts that look alike are the same',
+  'exact-text': 'texts that look alike differ by their Unicode spelling',
   overdrafts: 'a balance may be negative',
   'no-overdrafts': 'no balance may be negative',
   'final-reads': 'each client’s last read came after the system had recovered',
@@ -39,6 +41,7 @@ const RIVALS: readonly (readonly Assumption[])[] = [
   ['invoked-values', 'completed-values'],
   ['failed-timeouts', 'open-timeouts'],
   ['state-errors', 'other-errors'],
+  ['visible-text', 'exact-text'],
   ['overdrafts', 'no-overdrafts'],
 ];
 

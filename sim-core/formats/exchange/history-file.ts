@@ -74,6 +74,8 @@ export interface HistoryOptions {
   readonly showsFaults?: boolean;
   /** False if the text was made from an object, so that its lines mean nothing to the user. */
   readonly hasLines?: boolean;
+  /** Changes the texts of the file before they are validated. */
+  readonly respell?: ((document: Fields) => Fields) | undefined;
 }
 
 export function readHistoryDocument(text: string): Result<HistoryDocument> {
@@ -91,7 +93,8 @@ export function readHistoryDocument(text: string): Result<HistoryDocument> {
 export function parseHistory(text: string, overrides: HistoryOptions = {}): Result<HistoryFile> {
   const document = readHistoryDocument(text);
   if (!document.ok) return document;
-  const { header, notices } = document.value;
+  const { header: written, notices } = document.value;
+  const header = overrides.respell?.(written) ?? written;
   const lineOf = overrides.hasLines === false ? () => 0 : document.value.lineOf;
   const model = overrides.model ? ok(overrides.model) : readModel(header);
   if (!model.ok) return model;

@@ -3,12 +3,14 @@ import { decodeLoosely } from '../../base/file-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { appliesToObjects } from '../../checkers/consistency.ts';
 import { findModel, parseHistory, readInitial } from '../exchange/history-file.ts';
-import { MAX_HISTORY_BYTES, type HistoryFile } from '../exchange/history-file.ts';
+import { MAX_HISTORY_BYTES } from '../exchange/history-file.ts';
+import type { HistoryFile, HistoryOptions } from '../exchange/history-file.ts';
 import { TOOLS, type Checkable, type PublishedVerdicts, type Tool } from './checkable.ts';
 import { hasJsonSteps } from './detect.ts';
 import { detectFile, findInput, IGNORE_PROGRESS, listNames } from './find-input.ts';
 import type { JudgeSettings } from './history/decide.ts';
 import { addOwnDoubts } from './history/own-doubts.ts';
+import { parseAsItLooks } from './history/own-spellings.ts';
 import { findUnsupported, judgeCheckable, VALIDITY } from './history/verdict.ts';
 import type { HistoryVerdict } from './history/verdict.ts';
 import { WORKLOAD_NAMES } from './history/workloads.ts';
@@ -62,15 +64,19 @@ export function readOwnHistory(
   options: ImportOptions,
   { hasLines = true } = {},
 ): Result<JudgeInput> {
-  const parsed = parseOwnHistory(text, options, hasLines);
-  const history = parsed.ok ? validate(ok(addOwnDoubts(parsed.value, options)), options) : parsed;
+  const parsed = parseAsItLooks(text, options, (settings, respell) => {
+    return parseOwnHistory(text, settings, { hasLines, respell });
+  });
+  if (!parsed.ok) return parsed;
+  const { file, guesses } = parsed.value;
+  const history = validate(ok(addOwnDoubts(file, options, { guesses })), options);
   return history.ok ? ok({ history: history.value, published: null }) : history;
 }
 
 function parseOwnHistory(
   text: string,
   options: ImportOptions,
-  hasLines: boolean,
+  reading: Pick<HistoryOptions, 'hasLines' | 'respell'>,
 ): Result<HistoryFile> {
   if (WORKLOAD_NAMES.includes(options.model ?? '')) {
     return err(`The model ${options.model} is for histories in Jepsen’s format.`);
@@ -78,7 +84,7 @@ function parseOwnHistory(
   const model = options.model === undefined ? null : findModel(options.model);
   if (model && !model.ok) return model;
   const overrides = { ...(model && { model: model.value }), initial: options.initialByKey ?? {} };
-  const history = parseHistory(text, { ...overrides, hasLines });
+  const history = parseHistory(text, { ...overrides, ...reading });
   if (!history.ok || options.initial === undefined) return history;
   const { initial: common } = options;
   const byKey = Object.fromEntries(history.value.operations.map(({ key }) => [key, common]));

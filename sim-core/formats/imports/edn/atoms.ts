@@ -1,5 +1,5 @@
 /** Conversion of EDN's scalars, maps and sets to JSON. */
-import { toHalfWidth } from '../../../base/characters.ts';
+import { mayHaveVariants, toHalfWidth, toVisible } from '../../../base/characters.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
 
@@ -71,13 +71,16 @@ function toFieldName(key: Json): string {
 
 const OWN_FIELD = { enumerable: true, writable: true, configurable: true };
 
-/** Sorts a set's elements, so that equal sets become equal lists. */
+/** Sorts a set's elements, so that equal sets become equal lists, in any spelling of their texts. */
 export function convertSet(items: Json[]): Json {
   const numbers = items.filter((item) => typeof item === 'number').sort((a, b) => a - b);
   const others = items
     .filter((item) => typeof item !== 'number')
-    .map((item) => ({ item, text: canonical(item) }))
-    .sort((a, b) => compareNames(a.text, b.text));
+    .map((item) => {
+      const text = canonical(item);
+      return { item, text, visible: mayHaveVariants(text) ? toVisible(text) : text };
+    })
+    .sort((a, b) => compareNames(a.visible, b.visible) || compareNames(a.text, b.text));
   return [...numbers, ...others.map(({ item }) => item)];
 }
 

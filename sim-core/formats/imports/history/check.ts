@@ -19,7 +19,9 @@ import {
   toCheckerInput,
 } from './models.ts';
 import { isReadOfMissingKey } from './models.ts';
-import { applyAssumptions, openTimeouts } from './reading.ts';
+import { openTimeouts } from './reading.ts';
+import { readAsItLooks } from './respell.ts';
+import { guessSpellings, unifyInitial } from './spellings.ts';
 import { describeCheck, describeHistory, explainNoModel } from './summary.ts';
 import { explainNearMiss, listWorkloads, prepareWorkload, WORKLOAD_NAMES } from './workloads.ts';
 import { chooseWrittenValues } from './written-values.ts';
@@ -33,7 +35,7 @@ export interface Check {
 
 /** The operations belong to their processes, because a lane is only a guess at the worker. */
 export function toCheckable(read: History, options: ImportOptions): Result<Checkable> {
-  const assumed = applyAssumptions(read, options.assume);
+  const assumed = readAsItLooks(read, options);
   if (!assumed.ok) return assumed;
   const history = assumed.value;
   const check = prepareCheck(history, options);
@@ -57,10 +59,11 @@ export function listOffered(history: History): string[] {
 
 /**
  * Returns null if the history is not to be checked.
- * @param history with the options' assumptions applied
+ * @param history as `readAsItLooks` returns it
  */
 export function prepareCheck(history: History, options: ImportOptions): Result<Check | null> {
   const { assume = [] } = options;
+  const { exact = history, spellings = null } = history.respelt ?? {};
   const opened = assume.includes('open-timeouts') ? openTimeouts(history) : history;
   const written = chooseWrittenValues(opened, assume);
   const readAgain = (other: History, changes: ImportOptions): Checkable | null => {
@@ -68,12 +71,13 @@ export function prepareCheck(history: History, options: ImportOptions): Result<C
     const again = toCheckable(other, { ...options, ...model, ...changes });
     return again.ok ? again.value : null;
   };
-  const reread: Reread = (changes) => readAgain(history, changes);
-  const check: Result<Check | null> = chooseCheck(written.history, options, reread);
+  const reread: Reread = (changes) => readAgain(exact, changes);
+  const unified = unifyInitial(options, spellings);
+  const check: Result<Check | null> = chooseCheck(written.history, unified, reread);
   if (!check.ok || !check.value) return check;
   const { file } = check.value;
   const readBefore = (line: number): Checkable | null => {
-    const { source, keySource } = history;
+    const { source, keySource } = exact;
     const end = source.entries.findIndex((entry) => entry.line >= line);
     const entries = end < 0 ? source.entries : source.entries.slice(0, end);
     const start = buildHistory({ ...source, entries }, 'jepsen', keySource);
@@ -86,6 +90,7 @@ export function prepareCheck(history: History, options: ImportOptions): Result<C
   );
   const guesses = [
     ...orders,
+    ...guessSpellings(spellings, options, reread),
     ...guessMeanings(written, options, reread),
     ...(file.doubts?.guesses ?? []),
   ];

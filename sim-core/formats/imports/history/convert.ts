@@ -13,7 +13,7 @@ import { decide, isOpen, type Decision } from './decide.ts';
 import { drawVerdicts } from './draw-verdicts.ts';
 import type { History } from './history.ts';
 import { judgeWorkload, type WorkloadJudgement } from './judge-workload.ts';
-import { applyAssumptions } from './reading.ts';
+import { readAsItLooks } from './respell.ts';
 import { describeHistory } from './summary.ts';
 import { findUnsupported } from './verdict.ts';
 
@@ -27,7 +27,7 @@ export function convertHistory(
   options: ImportOptions,
   report: ReportProgress,
 ): Result<HistoryConversion> {
-  const assumed = applyAssumptions(read, options.assume);
+  const assumed = readAsItLooks(read, options);
   if (!assumed.ok) return assumed;
   const history = assumed.value;
   const check = prepareCheck(history, options);

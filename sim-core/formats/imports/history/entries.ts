@@ -35,6 +35,8 @@ export interface Entries {
   readonly lacksProcesses?: boolean;
   /** True if the file has only completions, so that the invocations are made up. */
   readonly lacksInvocations?: boolean;
+  /** True if the file has characters with which a text can have two spellings. */
+  readonly mayVary?: boolean;
 }
 
 /** A value of the file, with the line on which it starts. */

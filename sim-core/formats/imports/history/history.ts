@@ -9,6 +9,7 @@ import type { Entries } from './entries.ts';
 import { createKeySplitter, findKeySource, type KeySource } from './keys.ts';
 import { nameError } from './labels.ts';
 import { assignLanes, pairEntries, READS, listMismatches, type Call } from './operations.ts';
+import type { Spellings } from './spellings.ts';
 
 export interface History {
   /** The start of the summary, such as "Jepsen history". */
@@ -27,6 +28,8 @@ export interface History {
   /** What the history was built from, so that it can be read in another way. */
   readonly source: Entries;
   readonly keySource: KeySource;
+  /** Present if texts that look alike were given one spelling. */
+  readonly respelt?: { readonly exact: History; readonly spellings: Spellings };
   lineOf(event: number): number;
   /** Builds the diagram on the first call. A verdict does not need it. */
   draw(): Drawing;

@@ -2,7 +2,7 @@
  * Reader of Lightcone's own history format. `history-file.ts` validates it and supplies the
  * checker's input, so the page and `judge` agree. Its events are drawn like Jepsen's entries.
  */
-import { coerceKeyword, isObject } from '../../../base/fields.ts';
+import { coerceKeyword, isObject, type Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { MODELS } from '../../../checkers/models/all.ts';
@@ -13,7 +13,7 @@ import {
   readHistoryDocument,
   parseHistory,
 } from '../../exchange/history-file.ts';
-import type { HistoryDocument, HistoryFile } from '../../exchange/history-file.ts';
+import type { HistoryDocument, HistoryFile, HistoryOptions } from '../../exchange/history-file.ts';
 import { toText } from '../edn/atoms.ts';
 import { readJsonDocuments } from '../json-documents.ts';
 import { NO_MODEL, type ImportOptions, type Source, type TextFile } from '../source.ts';
@@ -23,6 +23,7 @@ import { buildConversion } from './convert.ts';
 import { NANOSECONDS, readEntries, refuseUnnamed, toCut } from './entries.ts';
 import { buildHistory, type History } from './history.ts';
 import { addOwnDoubts } from './own-doubts.ts';
+import { listEvents, parseAsItLooks, takeProcesses, type SpeltFile } from './own-spellings.ts';
 import { describeCheck, describeHistory } from './summary.ts';
 
 /** @param gaps what is in doubt about the text from which the file was made */
@@ -52,19 +53,27 @@ function readText(text: string, gaps: readonly Gap[]): Result<Source> {
   const document = read.value;
   const events = readEvents(document.header['events']);
   if (!events.ok) return events;
+  const parse = (options: ImportOptions, showsFaults: boolean): Result<SpeltFile> =>
+    parseAsItLooks(text, options, (settings, respell) => {
+      return validate(text, document.header, settings, { showsFaults, respell });
+    });
   const toHistory = (options: ImportOptions): Result<Checkable> => {
-    const file = validate(text, events.value, options);
-    if (!file.ok) return file;
-    return ok(addOwnDoubts(file.value, options, { gaps }));
+    const parsed = parse(options, false);
+    if (!parsed.ok) return parsed;
+    const { file, guesses } = parsed.value;
+    return ok(addOwnDoubts(file, options, { gaps, guesses }));
   };
   return ok({
     format: 'lightcone-history',
     toHistory,
     convert(options, report) {
       const isJudged = (options.model ?? document.header['model'] ?? NO_MODEL) !== NO_MODEL;
-      const file = isJudged ? validate(text, events.value, options, true) : ok(null);
+      const file = isJudged ? parse(options, true) : ok(null);
       if (!file.ok) return file;
-      const history = draw(document, events.value, gaps);
+      // Keys and values are drawn as they are written, so that an export keeps their spellings.
+      const respelt = file.value?.respell?.(document.header);
+      const drawn = respelt ? takeProcesses(document.header, respelt) : document.header;
+      const history = draw(document, listEvents(drawn), gaps);
       if (!history.ok) return history;
       const names = [...new Set(history.value.operations.map(({ name }) => name))];
       const offered = MODELS.filter((model) =>
@@ -78,18 +87,19 @@ function readText(text: string, gaps: readonly Gap[]): Result<Source> {
 
 function validate(
   text: string,
-  events: readonly Json[],
+  header: Fields,
   { model: name, initial: common, initialByKey }: ImportOptions,
-  showsFaults = false,
+  reading: Pick<HistoryOptions, 'showsFaults' | 'respell'>,
 ): Result<HistoryFile> {
   const model = name === undefined ? ok(null) : findModel(name);
   if (!model.ok) return model;
+  const events = listEvents(reading.respell?.(header) ?? header);
   const keys = events.filter(isObject).filter((event) => event['operation'] !== undefined);
   const filled = common === undefined ? [] : keys.map(({ key }) => [toText(key ?? ''), common]);
   const initial = { ...Object.fromEntries(filled), ...initialByKey };
   return parseHistory(text, {
     initial,
-    showsFaults,
+    ...reading,
     ...(model.value ? { model: model.value } : {}),
   });
 }
@@ -156,7 +166,7 @@ function toJepsen(event: Json): Json {
 }
 
 /** Renumbers the operations' events from the file's to the draft's. */
-function toCheck(history: History, file: HistoryFile, options: ImportOptions): Check {
+function toCheck(history: History, { file, guesses }: SpeltFile, options: ImportOptions): Check {
   const { model, initial } = file;
   const byPosition = new Map(history.operations.map((one) => [one.position, one]));
   const operations = file.operations.map((one) => {
@@ -168,8 +178,9 @@ function toCheck(history: History, file: HistoryFile, options: ImportOptions): C
     Object.hasOwn(initial, key) ? (initial[key] ?? null) : model.initial,
   );
   const [common = model.initial] = states;
+  const context = { gaps: history.gaps, guesses, original: file };
   return {
-    file: addOwnDoubts({ ...file, operations }, options, { gaps: history.gaps, original: file }),
+    file: addOwnDoubts({ ...file, operations }, options, context),
     summary: `${describeHistory(history)}, ${describeCheck(model, states)}.`,
     choice: {
       chosen: model.name,

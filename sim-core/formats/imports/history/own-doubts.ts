@@ -14,11 +14,18 @@ import type { Checkable, Gap, Guess } from '../checkable.ts';
 import type { ImportOptions } from '../source.ts';
 import { ERRORS, guessBetween, TIMEOUTS } from './guesses.ts';
 
-/** @param original the same operations with the events' numbers in the file, if those differ */
+interface Context {
+  readonly gaps?: readonly Gap[];
+  /** The guesses that parsing took. */
+  readonly guesses?: readonly Guess[];
+  /** The same operations with the events' numbers in the file, if those differ. */
+  readonly original?: HistoryFile;
+}
+
 export function addOwnDoubts(
   given: HistoryFile,
   options: ImportOptions,
-  { gaps = [], original = given }: { gaps?: readonly Gap[]; original?: HistoryFile } = {},
+  { gaps = [], guesses: taken = [], original = given }: Context = {},
 ): HistoryFile & Pick<Checkable, 'doubts'> {
   const { model, operations } = original;
   const { assume = [] } = options;
@@ -31,7 +38,7 @@ export function addOwnDoubts(
   // An error whose meaning is open even under the assumption can only be renamed.
   const unclear = unknown.filter((one) => findMeantError(model, one) === null);
   const errors = assume.includes('other-errors') ? [] : unclear.length > 0 ? unclear : unknown;
-  const guesses: Guess[] = [];
+  const guesses = [...taken];
   if (errors.length > 0) {
     const detail = describeUnknownError(model, errors);
     const guess = { ...ERRORS, detail };

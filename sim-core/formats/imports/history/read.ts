@@ -1,4 +1,5 @@
 /** Reader of histories: Jepsen's in EDN, JSON, CSV or lines, Porcupine's, and Lightcone's own. */
+import { mayHaveVariants } from '../../../base/characters.ts';
 import type { Json } from '../../../base/json.ts';
 import { err, ok, withLine, type Problem, type Result } from '../../../base/result.ts';
 import type { Gap } from '../checkable.ts';
@@ -44,7 +45,8 @@ export function readJepsenHistory(file: TextFile, syntax: JepsenSyntax): Result<
   if (!read.ok) return read;
   const { length } = read.value.entries;
   if (length === 0) return err('This history has no whole entry.');
-  const completed = refuseTooMany(length) ?? completeEntries(read.value);
+  const mayVary = mayHaveVariants(file.text);
+  const completed = refuseTooMany(length) ?? completeEntries({ ...read.value, mayVary });
   return completed.ok ? buildHistory(completed.value, 'jepsen') : completed;
 }
 
