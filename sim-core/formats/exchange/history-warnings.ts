@@ -28,23 +28,22 @@ export function explainUnexercised(file: HistoryFile): string | null {
  * True if a store that ignores updates would give every result, because each object could have
  * stayed in its initial state.
  *
- * A result that shows preloaded content also tests the store. That suffices only if the history
- * ends before any update can be read: all succeeded, and no call began after one had returned.
+ * A store that keeps nothing cannot show preloaded content either. Such a result suffices for an
+ * example of a race with that content: every update succeeded on an object that showed its content,
+ * and no update followed another.
  */
 export function isNeverUpdated({ model, operations, initial }: HistoryFile): boolean {
-  const differsFrom = (states: HistoryFile['initial']): boolean =>
-    operations.some(
-      (one) =>
-        hasCheckedResult(model, one) &&
-        model.apply(getInitialState(model, one.key, { initial: states }), one) === null,
-    );
-  if (differsFrom(initial)) return false;
-  const lastBegun = operations.at(-1)?.begun ?? 0;
-  const endsEarly = operations.every(
-    ({ name, outcome, ended }) =>
-      model.operations[name]?.reads || (outcome === 'ok' && ended > lastBegun),
+  const isImpossible = (one: HistoryOperation, states: HistoryFile['initial']): boolean =>
+    hasCheckedResult(model, one) &&
+    model.apply(getInitialState(model, one.key, { initial: states }), one) === null;
+  if (operations.some((one) => isImpossible(one, initial))) return false;
+  const shown = new Set(operations.filter((one) => isImpossible(one, {})).map(({ key }) => key));
+  const updates = operations.filter(({ name }) => !model.operations[name]?.reads);
+  const lastBegun = updates.at(-1)?.begun ?? 0;
+  const isRace = updates.every(
+    ({ key, outcome, ended }) => shown.has(key) && outcome === 'ok' && ended > lastBegun,
   );
-  return !endsEarly || !differsFrom({});
+  return shown.size === 0 || !isRace;
 }
 
 interface Failure extends Pick<HistoryOperation, 'name' | 'outcome' | 'error'> {

@@ -73,6 +73,12 @@ it.each([
   ['a released lock', call('acquire', 'nil') + call('release', 'nil'), 'holds'],
   ['a cas that needs a write', write(1) + call('cas', '[1 2]'), 'holds'],
   ['reads of preloaded content', read(5), 'holds', { model: 'register', initial: 5 }],
+  [
+    'a stale read of a stated 0',
+    write(1) + read(0),
+    'holds',
+    { initial: 0, consistency: 'causal' },
+  ],
   ['a write that no read sees', write(1) + read('nil'), 'violated'],
   ['one write among failed ones', fail('write', 2, ':busy').repeat(5) + GOOD, 'holds'],
   ['a counter that starts as stated', read(10) + add(1) + read(11), 'violated', { initial: null }],

@@ -143,7 +143,12 @@ describeDoubts([
     ['reads of an empty register', read('nil'), { model: 'register' }],
     ['unread writes after a stated 0', read(0) + write(1) + write(2), { initial: 0 }],
     ['a failed write after a stated 0', read(0) + fail('write', 1, ':busy'), { initial: 0 }],
-    ['a stale read of 0', write(1) + read(0), { initial: 0, consistency: 'sequential' }],
+    [
+      'stale reads of a stated 0',
+      (write(1) + read(0)).repeat(2),
+      { initial: 0, consistency: 'sequential' },
+    ],
+    ['a stated 0 of another key', stamp(write(1) + read(0), ':key', '1 1 2 2'), { initial: 0 }],
     ['an unread write in our format', own('register', ['read', {}, { value: null }], WRITE)],
   ].map(([name, text, options]) => [name, text, 'no result shows an update', STORED, options]),
   [
