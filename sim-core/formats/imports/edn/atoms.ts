@@ -71,7 +71,7 @@ function toFieldName(key: Json): string {
 
 const OWN_FIELD = { enumerable: true, writable: true, configurable: true };
 
-/** Sorts a set's elements, so that equal sets become equal lists, in any spelling of their texts. */
+/** Sorts a set's elements, so that equal sets become equal lists in any spelling. */
 export function convertSet(items: Json[]): Json {
   const numbers = items.filter((item) => typeof item === 'number').sort((a, b) => a - b);
   const others = items
