@@ -25,18 +25,26 @@ export function explainUnexercised(file: HistoryFile): string | null {
 }
 
 /**
- * True if many updates left no trace, so that a store which keeps nothing would give every result.
- * With fewer, the history may be an example of a stale read or of a failed write.
+ * True if a store that ignores updates would give every result, because each object could have
+ * stayed in its initial state.
+ *
+ * A store that keeps nothing cannot show preloaded content either. Such a result suffices for an
+ * example of a race with that content: every update succeeded on an object that showed its content,
+ * and no update followed another.
  */
 export function isNeverUpdated({ model, operations, initial }: HistoryFile): boolean {
-  const showsUpdate = (one: HistoryOperation): boolean =>
+  const isImpossible = (one: HistoryOperation, states: HistoryFile['initial']): boolean =>
     hasCheckedResult(model, one) &&
-    model.apply(getInitialState(model, one.key, { initial }), one) === null;
-  if (operations.some(showsUpdate)) return false;
-  return operations.filter(({ name }) => !model.operations[name]?.reads).length >= MANY_UPDATES;
+    model.apply(getInitialState(model, one.key, { initial: states }), one) === null;
+  if (operations.some((one) => isImpossible(one, initial))) return false;
+  const shown = new Set(operations.filter((one) => isImpossible(one, {})).map(({ key }) => key));
+  const updates = operations.filter(({ name }) => !model.operations[name]?.reads);
+  const lastBegun = updates.at(-1)?.begun ?? 0;
+  const isRace = updates.every(
+    ({ key, outcome, ended }) => shown.has(key) && outcome === 'ok' && ended > lastBegun,
+  );
+  return shown.size === 0 || !isRace;
 }
-
-const MANY_UPDATES = 5;
 
 interface Failure extends Pick<HistoryOperation, 'name' | 'outcome' | 'error'> {
   /** The error with its details, if `error` is only its name. */
