@@ -67,8 +67,20 @@ describe('--consistency', () => {
     expect(out).toContain(order);
   });
 
+  test('passes a single stale read without a flag', async () => {
+    expect((await runJudgeWithInput(STALE, '--consistency', 'sequential', '-')).exit).toBe(0);
+  });
+
   test('says that a history without a seen write is allowed, and exits with 2', async () => {
-    const { exit, out } = await runJudgeWithInput(STALE, '--consistency', 'sequential', '-');
+    const forgotten = history(
+      [1, 2].flatMap((value) => [
+        { ...A, ...write(value) },
+        { ...A, type: 'ok' },
+        { ...B, ...read },
+        { ...B, ...returned(null) },
+      ]),
+    );
+    const { exit, out } = await runJudgeWithInput(forgotten, '--consistency', 'sequential', '-');
     expect(exit).toBe(2);
     expect(out).toContain('The history is sequentially consistent, but');
   });

@@ -28,9 +28,9 @@ export function explainUnexercised(file: HistoryFile): string | null {
  * True if a store that ignores updates would give every result, because each object could have
  * stayed in its initial state.
  *
- * A store that keeps nothing cannot show preloaded content either. Such a result suffices for an
- * example of a race with that content: every update succeeded on an object that showed its content,
- * and no update followed another.
+ * The exception is an example of a single race with the initial state: every update succeeded, and
+ * none followed another. Each needs a result on its object that ended after it began, or one that
+ * shows preloaded content, which a store that keeps nothing could not.
  */
 export function isNeverUpdated({ model, operations, initial }: HistoryFile): boolean {
   const isImpossible = (one: HistoryOperation, states: HistoryFile['initial']): boolean =>
@@ -40,10 +40,15 @@ export function isNeverUpdated({ model, operations, initial }: HistoryFile): boo
   const shown = new Set(operations.filter((one) => isImpossible(one, {})).map(({ key }) => key));
   const updates = operations.filter(({ name }) => !model.operations[name]?.reads);
   const lastBegun = updates.at(-1)?.begun ?? 0;
-  const isRace = updates.every(
-    ({ key, outcome, ended }) => shown.has(key) && outcome === 'ok' && ended > lastBegun,
-  );
-  return shown.size === 0 || !isRace;
+  const lastRead = new Map<HistoryOperation['key'], number>();
+  for (const one of operations)
+    if (model.operations[one.name]?.reads && hasCheckedResult(model, one))
+      lastRead.set(one.key, Math.max(one.ended, lastRead.get(one.key) ?? -1));
+  const isRace = updates.every(({ key, outcome, begun, ended }) => {
+    const isObserved = shown.has(key) || (lastRead.get(key) ?? -1) > begun;
+    return isObserved && outcome === 'ok' && ended > lastBegun;
+  });
+  return shown.size + updates.length === 0 || !isRace;
 }
 
 interface Failure extends Pick<HistoryOperation, 'name' | 'outcome' | 'error'> {

@@ -79,6 +79,11 @@ it.each([
     'holds',
     { initial: 0, consistency: 'causal' },
   ],
+  [
+    'a read of nil during a write',
+    entry(0, 'invoke', 'write', 1) + read('nil') + entry(0, 'ok', 'write', 1),
+    'holds',
+  ],
   ['a write that no read sees', write(1) + read('nil'), 'violated'],
   ['one write among failed ones', fail('write', 2, ':busy').repeat(5) + GOOD, 'holds'],
   ['a counter that starts as stated', read(10) + add(1) + read(11), 'violated', { initial: null }],

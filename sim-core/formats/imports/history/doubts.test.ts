@@ -135,7 +135,10 @@ describeDoubts([
     ['a failed write', fail('write', 1, ':busy') + read('nil')],
     ['a write that timed out', OPEN_WRITE + entry(0, 'info', 'write', 1) + read('nil')],
     ['a write after the only read', read('nil') + write(1)],
-    ['a write during the only read', OPEN_WRITE + read('nil') + entry(0, 'ok', 'write', 1)],
+    [
+      'two writes during the only read',
+      entry(3, 'invoke', 'read', 'nil') + write(1) + write(2) + entry(3, 'ok', 'read', 'nil'),
+    ],
     ['a read of another key', stamp(write(1) + read('nil'), ':key', '1 1 2 2')],
     ['one acquire', call('acquire', 'nil')],
     ['one cas', call('cas', '[nil 1]')],
