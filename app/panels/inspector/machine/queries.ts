@@ -65,10 +65,13 @@ function useQuery<Query, T>(cache: QueryCache<Query, T>, query: Query | null) {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const fail = useReportError();
   const key = JSON.stringify(query);
+  const result = cache.results.get(key) ?? null;
   useEffect(() => {
     const { results, send } = cache;
     const parsed = JSON.parse(key) as Query | null;
-    if (parsed === null || results.has(key)) return;
+    if (parsed === null || result !== null) return;
+    // Another component's request can be answered between the render and this effect.
+    if (results.has(key)) return redraw();
     const pending = send(parsed);
     pending.answer
       .then((answer) => {
@@ -80,6 +83,6 @@ function useQuery<Query, T>(cache: QueryCache<Query, T>, query: Query | null) {
       })
       .catch(fail);
     return () => pending.stop();
-  }, [cache, key, fail]);
-  return cache.results.get(key) ?? null;
+  }, [cache, key, result, fail]);
+  return result;
 }
