@@ -32,6 +32,7 @@ test('Back and Forward move between screens and recordings, until a reload', asy
   const title = await heading.innerText();
   await page.getByRole('link', { name: 'Lightcone: all lessons' }).click();
   await page.getByRole('link', { name: 'Courses' }).click();
+  await expect(heading).toHaveText('Courses');
   await page.getByLabel('Run file').setInputFiles('examples/postgres/serializable.edn');
   await expect(heading).toHaveText(/serializable/);
   await page.goBack();
