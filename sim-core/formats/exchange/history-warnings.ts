@@ -6,6 +6,7 @@
 import { nearest } from '../../base/nearest.ts';
 import { getItem } from '../../base/checked.ts';
 import { count } from '../../base/format.ts';
+import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
 import type { HistoryOperation } from '../../checkers/history.ts';
 import { getInitialState } from '../../checkers/linearizability.ts';
@@ -29,27 +30,34 @@ export function explainUnexercised(file: HistoryFile): string | null {
  * stayed in its initial state.
  *
  * The exception is an example of a single race with the initial state: every update succeeded, and
- * none followed another. Each needs a result on its object that ended after it began, or one that
- * shows preloaded content, which a store that keeps nothing could not.
+ * none followed another. Each needs a read that ended after it began and missed its effect, or a
+ * result that shows preloaded content, which a store that keeps nothing could not.
  */
 export function isNeverUpdated({ model, operations, initial }: HistoryFile): boolean {
-  const isImpossible = (one: HistoryOperation, states: HistoryFile['initial']): boolean =>
-    hasCheckedResult(model, one) &&
-    model.apply(getInitialState(model, one.key, { initial: states }), one) === null;
-  if (operations.some((one) => isImpossible(one, initial))) return false;
-  const shown = new Set(operations.filter((one) => isImpossible(one, {})).map(({ key }) => key));
+  const getState = ({ key }: HistoryOperation, states = initial): Json =>
+    getInitialState(model, key, { initial: states });
+  const isImpossible = (one: HistoryOperation, state: Json): boolean =>
+    hasCheckedResult(model, one) && model.apply(state, one) === null;
+  if (operations.some((one) => isImpossible(one, getState(one)))) return false;
+  const preloaded = operations.filter((one) => isImpossible(one, getState(one, {})));
   const updates = operations.filter(({ name }) => !model.operations[name]?.reads);
-  const lastBegun = updates.at(-1)?.begun ?? 0;
-  const lastRead = new Map<HistoryOperation['key'], number>();
-  for (const one of operations)
-    if (model.operations[one.name]?.reads && hasCheckedResult(model, one))
-      lastRead.set(one.key, Math.max(one.ended, lastRead.get(one.key) ?? -1));
-  const isRace = updates.every(({ key, outcome, begun, ended }) => {
-    const isObserved = shown.has(key) || (lastRead.get(key) ?? -1) > begun;
-    return isObserved && outcome === 'ok' && ended > lastBegun;
-  });
-  return shown.size + updates.length === 0 || !isRace;
+  if (preloaded.length + updates.length === 0 || updates.length > MAX_RACING_UPDATES) return true;
+  const isObserved = (update: HistoryOperation): boolean => {
+    const { key, begun } = update;
+    const next = model.apply(getState(update), update);
+    const misses = (one: HistoryOperation): boolean =>
+      one.key === key && one.ended > begun && next !== null && isImpossible(one, next.state);
+    return (
+      preloaded.some((one) => one.key === key) ||
+      operations.some((one) => !updates.includes(one) && misses(one))
+    );
+  };
+  const lastBegun = Math.max(...updates.map(({ begun }) => begun));
+  return !updates.every((one) => one.outcome === 'ok' && one.ended > lastBegun && isObserved(one));
 }
+
+/** In Dekker's example, two processes each write one key and miss the other's write. */
+const MAX_RACING_UPDATES = 2;
 
 interface Failure extends Pick<HistoryOperation, 'name' | 'outcome' | 'error'> {
   /** The error with its details, if `error` is only its name. */

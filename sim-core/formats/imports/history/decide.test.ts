@@ -84,6 +84,12 @@ it.each([
     entry(0, 'invoke', 'write', 1) + read('nil') + entry(0, 'ok', 'write', 1),
     'holds',
   ],
+  [
+    'a read of nil during two writes',
+    entry(3, 'invoke', 'write', 1) + write(2) + entry(3, 'ok', 'write', 1) + read('nil'),
+    'holds',
+    { consistency: 'sequential' },
+  ],
   ['a write that no read sees', write(1) + read('nil'), 'violated'],
   ['one write among failed ones', fail('write', 2, ':busy').repeat(5) + GOOD, 'holds'],
   ['a counter that starts as stated', read(10) + add(1) + read(11), 'violated', { initial: null }],
@@ -193,4 +199,12 @@ it('decides causal memory in a long history', () => {
   expect(check(start)).toBe('holds');
   expect(check(start + writes + read(-2) + read(-1))).toBe('holds');
   expect(check(start + writes + read(-2) + read(-1) + read(-2))).toBe('violated');
+});
+
+it.each([
+  [2, false, 'unknown'],
+  [1, true, 'holds'],
+])('an add of 1 and a search for %i that gives %s is “%s”', (element, value, outcome) => {
+  const text = own('set', ['add', { element: 1 }], ['contains', { element }, { value }]);
+  expect(judge(text).outcome).toBe(outcome);
 });

@@ -140,6 +140,14 @@ describeDoubts([
       entry(3, 'invoke', 'read', 'nil') + write(1) + write(2) + entry(3, 'ok', 'read', 'nil'),
     ],
     ['a read of another key', stamp(write(1) + read('nil'), ':key', '1 1 2 2')],
+    [
+      'a batch of lost writes',
+      [1, 2, 3].map((one) => entry(one, 'invoke', 'write', one)).join('') +
+        [1, 2, 3].map((one) => entry(one, 'ok', 'write', one)).join('') +
+        read('nil', 4),
+      { consistency: 'sequential' },
+    ],
+    ['a write of the empty value', write('nil') + read('nil'), { model: 'register' }],
     ['one acquire', call('acquire', 'nil')],
     ['one cas', call('cas', '[nil 1]')],
     ['an enqueue after the only dequeue', call('dequeue', 'nil') + call('enqueue', 1)],
