@@ -46,6 +46,11 @@ describe('a message that nothing takes', () => {
   test.each([
     "me.receive('audit')",
     "me.receive('au' + 'dit')",
+    "me.note(`from ${me.receive('audit').from}`)",
+    "me.note(`${[{}].map(() => `a '${1}`)}`); me.receive('audit')",
+    "me.note('a'.replace(/['`]/g, '')); me.receive('audit')",
+    "if (!/^https?:\\/\\//.test('a')) me.receive('audit')",
+    "const half = me.state.n! / 2; me.receive('audit'); me.note(`${half / 2}`)",
     "const types = ['audit']; me.receive(types)",
     "me.call(bank, 'deposit', {}, { reply: 'audit' })",
     "const reply = 'audit'; me.call(bank, 'deposit', {}, { reply })",

@@ -8,9 +8,14 @@ import { IMPORTS_MARK, splitSource, type Carried } from '../../spec/protocol-sou
 export type Tokens = readonly string[];
 
 const COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/;
-const TEXT = /'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?|`(?:\\[^]|[^`\\])*`?/;
+const TEXT = /'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/;
+/** Up to the end of a template, or to its next substitution. */
+const TEMPLATE = /[`}](?:\\[^]|[^`\\$]|\$(?!\{))*(?:`|\$\{)?/y;
+const REGEX = /\/(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/[\\\n])+\//y;
 const OTHER = /[\p{L}\d_$#]+|=>|&&|\|\||\S/u;
 const TOKEN = new RegExp(`${COMMENT.source}|(${TEXT.source}|${OTHER.source})`, 'gu');
+/** After any other token, a slash divides. */
+const BEFORE_REGEX = /^(?:[([{,;:=?]|=>|&&|\|\||return|)$/;
 
 /** Includes the imported code, and omits comments. Returns null if the source is not known. */
 export function readTokens(code: string | null): Tokens | null {
@@ -20,9 +25,30 @@ export function readTokens(code: string | null): Tokens | null {
   // The protocol has loaded, so its imports are valid.
   const carried = rest === '' ? null : (JSON.parse(rest.slice(IMPORTS_MARK.length)) as Carried);
   const files = (carried?.files ?? []).map(({ text }) => text);
-  return [main, ...files, carried?.packages?.script ?? ''].flatMap((text) =>
-    [...text.matchAll(TOKEN)].flatMap(([, token]) => token ?? []),
-  );
+  return [main, ...files, carried?.packages?.script ?? ''].flatMap(tokenize);
+}
+
+/** A regular expression is one token, and so is each piece of a template around its code. */
+function tokenize(text: string): string[] {
+  const tokens: string[] = [];
+  /** For each open brace, whether it starts a substitution. */
+  const braces: boolean[] = [];
+  const scanner = new RegExp(TOKEN);
+  for (let match = scanner.exec(text); match; match = scanner.exec(text)) {
+    const [, start] = match;
+    if (start === undefined) continue;
+    if (start === '{') braces.push(false);
+    const isTemplate = start === '`' || (start === '}' && braces.pop() === true);
+    // TypeScript also has “!” after an operand.
+    const before = tokens.at(tokens.at(-1) === '!' ? -2 : -1) ?? '';
+    const pattern = isTemplate ? TEMPLATE : start === '/' && BEFORE_REGEX.test(before) && REGEX;
+    if (pattern) pattern.lastIndex = match.index;
+    const token = (pattern && pattern.exec(text)?.[0]) || start;
+    if (isTemplate && token.endsWith('${')) braces.push(true);
+    scanner.lastIndex = match.index + token.length;
+    tokens.push(token);
+  }
+  return tokens;
 }
 
 /** Splits the tokens from `start` at their commas, up to the bracket that closes the list. */
