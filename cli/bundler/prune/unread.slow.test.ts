@@ -110,6 +110,20 @@ for (const [k, h] of Object.entries(hosts)) n += h.w; export { n };
 const table = new Map([['n', 3], ['key', 'secret']]); table.set('other', 'secret');
 export const n = table.get('n');
 
+const hosts = new Map([['a', { w: 1, pw: 'secret' }]]); let n = 0;
+for (const [name, { w }] of hosts) n += w + name.length; hosts.forEach((h) => { n += h.w; });
+export { n };
+
+const hosts = new Map([['a', { w: 3, pw: 'secret' }]]);
+export const n = Array.from(new Map(hosts).values())[0].w;
+
+const users = [{ id: 3, pw: 'secret' }]; export const [n] = Array.from(users, (u) => u.id);
+
+const regions = { eu: [{ id: 1, pw: 'secret' }], us: [[{ id: 2, pw: 'secret' }]] };
+export const n = Object.values(regions).flat(2).reduce((sum, one) => sum + one.id, 0);
+
+const c = { db: { n: 3, key: 'secret' } }; export const n = structuredClone(c).db.n;
+
 const s = Object.assign({}, { n: 1, key: 'secret' }, { n: 3 }); export const n = s.n;
 
 let cached = null; const get = () => (cached ??= { n: 3, key: 'secret' });
@@ -214,6 +228,18 @@ function f(a) { try { const b = { c: a.b.c }; } catch { return 3; } } export con
 function f() { try { const b = JSON.parse('{'); } catch { return 3; } } export const n = f();
 
 function f() { const a = [1, 2, 3, 4], b = a.pop(); return a.length; } export const n = f();
+
+const f = () => Array.from({ length: 1 }, function () { return this.m; }, { m: 3 });
+export const [n] = f();
+
+const f = (g) => Array.from([{ m: 3 }], g); export const n = f()[0].m;
+
+const f = () => [['a', 'b'], 'c', []].flat(); export const n = f().length;
+
+const f = () => [[[3]]].flat(); export const n = f()[0][0];
+
+function f() { let sum = 0; const all = new Map([[{ k: 1 }, { m: 2 }]]);
+all.forEach((v, key, map) => { sum = key.k + map.get(key).m; }); return sum; } export const n = f();
 
 function f() { return arguments[1].n; } export const n = f(0, { n: 3 });
 

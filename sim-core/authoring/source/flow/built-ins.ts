@@ -1,6 +1,6 @@
 /** Models of global functions, and of the methods of strings, objects and functions. */
 import { isPrimitive, NULLISH, PRIMITIVE, UNKNOWN, Use, type Cell, type Value } from './cell.ts';
-import { ARRAY_METHODS, collect, MAP_METHODS } from './collections.ts';
+import { ARRAY_METHODS, collect, copyElements, MAP_METHODS } from './collections.ts';
 import type { Flow } from './flow.ts';
 import { Accessor, ANY, HeapObject } from './heap-object.ts';
 import { watchKey } from './heap.ts';
@@ -35,12 +35,18 @@ export const GLOBAL_FUNCTIONS = listModels({
   },
   'Object.hasOwn Object.prototype.hasOwnProperty.call': ({ flow, args }) =>
     hasKey(flow, getArgument(args, 0), getArgument(args, 1)),
+  'Array.from': copyElements,
   'Array.isArray Boolean Object.isFrozen': ({ flow, args }) => {
     getArgument(args, 0).raise(Use.tested);
     return flow.createCell(PRIMITIVE);
   },
   'String Number parseInt parseFloat encodeURIComponent': (site) => convert(site, PRIMITIVE),
-}).set('new Map', (site) => collect(site, 'map'));
+})
+  .set('new Map', (site) => collect(site, 'map'))
+  .set('structuredClone', ({ flow, args }) => {
+    flow.heap.escape(getArgument(args, 1));
+    return clone(flow, getArgument(args, 0));
+  });
 
 const STRING_METHODS = listModels({
   'trim toLowerCase toUpperCase slice substring replace replaceAll startsWith endsWith': (site) =>
@@ -88,7 +94,7 @@ function findModel(value: Value, key: string): Model | undefined {
   return value.closure || key === 'hasOwnProperty' ? INHERITED_METHODS.get(key) : undefined;
 }
 
-/** For `JSON.parse(JSON.stringify(value))`. The original stands for its copy. */
+/** For a deep copy, as in `JSON.parse(JSON.stringify(a))`. The original stands for its copy. */
 export function clone(flow: Flow, original: Cell): Cell {
   const isObject = (value: Value): boolean => value instanceof HeapObject;
   const objects = flow.createCell().take(original, isObject);

@@ -9,6 +9,11 @@ export const ARRAY_METHODS = listModels({
   forEach: returning(NULLISH, visit),
   map: (site) => toArray(site, visit(site)),
   flatMap: (site) => toArray(site, flatten(site, visit(site))),
+  flat: (site) => {
+    const elements = site.flow.createCell().take(pick(site));
+    // Arrays stay among the elements, because the depth is not known.
+    return toArray(site, elements.take(flatten(site, elements)));
+  },
   filter: (site) => toArray(site, select(site)),
   'find findLast': select,
   'findIndex findLastIndex some every': returning(PRIMITIVE, select),
@@ -36,11 +41,13 @@ export const MAP_METHODS = listModels({
     site.flow.heap.write(site.self, escapeKey(site), getArgument(site.args, 1));
     return site.self;
   },
+  forEach: returning(NULLISH, (site) =>
+    callBack(site, 0, [readEntry(site, ANY), site.flow.createCell(UNKNOWN), site.self]),
+  ),
   'has delete': returning(PRIMITIVE, escapeKey),
   keys: (site) => toArray(site, site.flow.createCell(UNKNOWN)),
   values: (site) => toArray(site, readEntry(site, ANY)),
-  entries: (site) =>
-    toArray(site, createPair(site, site.flow.createCell(UNKNOWN), readEntry(site, ANY))),
+  entries: (site) => toArray(site, listElements(site)),
 });
 
 /** Makes a map or an object of pairs. */
@@ -53,6 +60,15 @@ export function collect({ flow, node, args }: Site, kind: 'map' | 'object'): Cel
     heap.write(result, heap.escape(heap.read(entry, '0')), heap.read(entry, '1'));
   });
   return result;
+}
+
+/** For `Array.from`. */
+export function copyElements(site: Site): Cell {
+  const { flow, args } = site;
+  const elements = flow.heap.iterate(getArgument(args, 0));
+  const results = callBack(site, 1, [elements, flow.createCell(PRIMITIVE)]);
+  getArgument(args, 1).watch((one) => one instanceof HeapObject || results.take(elements));
+  return toArray(site, results);
 }
 
 function readEntry({ flow, self }: Site, key: Cell | string): Cell {
@@ -103,11 +119,17 @@ function flatten({ flow }: Site, values: Cell): Cell {
 
 /** Calls the first argument with each element of the array. Returns its results. */
 function visit(site: Site, ...before: Cell[]): Cell {
-  const { flow, self, args, caller } = site;
-  const list = [...before, listElements(site), flow.createCell(PRIMITIVE), self];
+  const list = [...before, listElements(site), site.flow.createCell(PRIMITIVE), site.self];
+  // The argument after the function of `reduce` is not its `this`.
+  const args = { list: [getArgument(site.args, 0)], rest: site.flow.createCell(NULLISH) };
+  return callBack(before.length > 0 ? { ...site, args } : site, 0, list);
+}
+
+/** Calls the argument at this position, with the next one as its `this`. */
+function callBack({ flow, args, caller }: Site, position: number, list: Cell[]): Cell {
+  const call = { self: getArgument(args, position + 1), caller };
   const rest = flow.createCell(NULLISH);
-  const call = { self: before.length > 0 ? rest : getArgument(args, 1), args: { list, rest } };
-  return flow.calls.call(getArgument(args, 0), { ...call, caller });
+  return flow.calls.call(getArgument(args, position), { ...call, args: { list, rest } });
 }
 
 function select(site: Site): Cell {

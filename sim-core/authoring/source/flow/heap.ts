@@ -168,6 +168,13 @@ export class Heap {
     iterable.raise(Use.tested).watch((value) => {
       if (value instanceof HeapObject && value.kind === 'array')
         return this.readOwn(value, position, result, iterable);
+      if (value instanceof HeapObject && value.kind === 'map') {
+        const entry = this.create(value.node, 'array');
+        // Each key has escaped.
+        entry.getField('0').add(UNKNOWN);
+        this.readOwn(value, ANY, entry.getField('1'), iterable);
+        return void result.add(entry);
+      }
       if (value === NULLISH || value === BUILT_IN) return;
       iterable.raise(Use.read);
       this.escapeValue(value);
