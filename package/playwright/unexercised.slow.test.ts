@@ -36,6 +36,18 @@ describe('a history', () => {
     expect(seeing).toAlwaysHold(claim, FEW);
   });
 
+  test('of reads alone is not exercised, unless one is wrong', async () => {
+    const empty = await openStrict(create("linearizable('register')", read(null)));
+    expect(() => expect(empty).toHold('linearizable')).toThrow(/never exercised.*was written/);
+    const wrong = await openStrict(create(LINEARIZABLE, read(7)));
+    expect(wrong).toViolate('linearizable');
+    const raft = await openStrict('live/raft');
+    await raft.command('A', 'read');
+    await raft.finish();
+    expect(() => expect(raft).toHold('register-is-linearizable')).toThrow('Nothing was written');
+    await replay(await save(raft.link));
+  });
+
   test('of a live system needs a read, but its other claims do not', async () => {
     const scenario = await openStrict('live/raft', { variant: 'local-reads' });
     await scenario.command('A', 'write', 1);

@@ -4,6 +4,7 @@
  */
 import type { Judgement } from './claim.ts';
 import type { HistoryOperation } from './history.ts';
+import { getInitialState } from './linearizability.ts';
 import type { AnyModel } from './models/all.ts';
 import { database, listAccesses } from './transactions/model.ts';
 
@@ -14,6 +15,8 @@ export function markVacuity(
   operations: readonly HistoryOperation[],
 ): Judgement {
   if (judgement.outcome !== 'holds' || judgement.premises === 0) return judgement;
+  if (operations.every((one) => isEmptyRead(model, one)))
+    return { ...judgement, vacuity: 'Nothing was written, so every read found the initial state.' };
   const write = operations.find((one) => one.outcome === 'ok' && !showsState(model, one));
   if (operations.some((one) => one.ended > (write?.begun ?? -1) && showsState(model, one)))
     return judgement;
@@ -25,6 +28,12 @@ export function markVacuity(
     ? 'No operation returned a result that could show a lost write.'
     : 'No operation returned a result that depends on the state.';
   return { ...judgement, vacuity };
+}
+
+function isEmptyRead(model: AnyModel, operation: HistoryOperation): boolean {
+  if (model.operations[operation.name]?.reads !== true) return false;
+  const empty = getInitialState(model, operation.key, {});
+  return operation.outcome !== 'ok' || model.apply(empty, operation) !== null;
 }
 
 /** True for a value, and for the success or the rejection of a call that some states reject. */
