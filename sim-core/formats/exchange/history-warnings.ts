@@ -41,7 +41,8 @@ export function isNeverUpdated({ model, operations, initial }: HistoryFile): boo
   if (operations.some((one) => isImpossible(one, getState(one)))) return false;
   const preloaded = operations.filter((one) => isImpossible(one, getState(one, {})));
   const updates = operations.filter(({ name }) => !model.operations[name]?.reads);
-  if (preloaded.length + updates.length === 0 || updates.length > MAX_RACING_UPDATES) return true;
+  if (updates.length === 0) return preloaded.length === 0;
+  if (updates.length > RACE.updates || operations.length > RACE.operations) return true;
   const isObserved = (update: HistoryOperation): boolean => {
     const { key, begun } = update;
     const next = model.apply(getState(update), update);
@@ -56,8 +57,8 @@ export function isNeverUpdated({ model, operations, initial }: HistoryFile): boo
   return !updates.every((one) => one.outcome === 'ok' && one.ended > lastBegun && isObserved(one));
 }
 
-/** In Dekker's example, two processes each write one key and miss the other's write. */
-const MAX_RACING_UPDATES = 2;
+/** The size of the classic litmus tests. The largest has two writes and four independent reads. */
+const RACE = { updates: 2, operations: 6 };
 
 interface Failure extends Pick<HistoryOperation, 'name' | 'outcome' | 'error'> {
   /** The error with its details, if `error` is only its name. */

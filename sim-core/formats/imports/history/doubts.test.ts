@@ -147,6 +147,7 @@ describeDoubts([
         read('nil', 4),
       { consistency: 'sequential' },
     ],
+    ['a write that never shows', write(1) + read('nil').repeat(6), { consistency: 'sequential' }],
     ['a write of the empty value', write('nil') + read('nil'), { model: 'register' }],
     ['one acquire', call('acquire', 'nil')],
     ['one cas', call('cas', '[nil 1]')],
