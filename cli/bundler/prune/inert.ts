@@ -5,6 +5,7 @@ import { isEnvironment } from '../../../sim-core/authoring/source/flow/expressio
 import type { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
 import { listChildren } from '../../../sim-core/authoring/source/tree.ts';
 import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';
+import { isFailing } from './failing.ts';
 
 /** These change nothing but their arguments. */
 const PURE_FUNCTIONS = new RegExp(
@@ -15,7 +16,7 @@ const PURE_FUNCTIONS = new RegExp(
 
 /** True if the expression has no effect, and cannot fail in one run and succeed in another. */
 export function isInert(node: AnyNode, flow: Flow): boolean {
-  const { file, parent } = flow.project.getPlace(node);
+  const { file, parent, isOuter } = flow.project.getPlace(node);
   if (flow.isOmitted(node) || 'params' in node || node.type === 'ThisExpression') return true;
   if (node.type === 'Identifier')
     return node.name === 'undefined' || Boolean(file.variables.references.get(node)?.variable);
@@ -23,9 +24,8 @@ export function isInert(node: AnyNode, flow: Flow): boolean {
   if (node.type === 'Literal') return true;
   if (/^(?:Object|Array|Logical|Conditional)Expression$/.test(node.type))
     return listChildren(node).every((one) => isInert(one, flow));
-  return (
-    parent.type !== 'ExpressionStatement' && !isInTry(node, flow) && isClosed(node, node, flow)
-  );
+  if (parent.type === 'ExpressionStatement' || isInTry(node, flow)) return false;
+  return isClosed(node, node, flow) && (isOuter || !isFailing(node, flow));
 }
 
 function isInTry(node: AnyNode, flow: Flow): boolean {

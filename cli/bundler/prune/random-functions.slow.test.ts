@@ -43,6 +43,8 @@ const VALUES = `V | V | V | V.K | V.K | V?.K?.K | S | S | 0 | 7 | null | undefin
   | ((a) => (typeof a === 'object' ? a : a + S))(E) | ((a) => typeof a !== 'object' && a)(E)
   | ((a) => (!(typeof a === 'object' || a) ? S : a))(E) | Object.isFrozen(E)
   | ((a) => { if (typeof a !== 'object' && E) return; return a; })(E)
+  | V.bind(E) | V.bind(V, E) | V.m.bind(E)(E) | new (Old.bind(V))(E) | V.splice(E, 1, E)
+  | V.splice(0, 1) | Array.from(V) | Array.from(V, V) | V.flat()
   | V.set(E, E) | V.has(E) | V.size | (V.K = E) | (V.K ??= E) | (V.K += E)`;
 
 const STATEMENTS = `V = E | V = E | V = E | V = E | V = E | V = E | V = E | V = E | V = E

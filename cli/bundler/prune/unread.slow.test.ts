@@ -117,6 +117,15 @@ export { n };
 const hosts = new Map([['a', { w: 3, pw: 'secret' }]]);
 export const n = Array.from(new Map(hosts).values())[0].w;
 
+class Client { key = 'secret'; m = 3; constructor() { this.get = this.get.bind(this); }
+get() { return this.m; } } const { get } = new Client(); export const n = get();
+
+const all = [{ id: 1, pw: 'secret' }]; const [old] = all.splice(0, 1, { id: 2, pw: 'secret' });
+export const n = old.id + all[0].id;
+
+const TEXT = '{"key": "secret"}', f = () => ({ m: 3, all: JSON.parse(TEXT) });
+const g = () => { try { return f().m; } catch { return 0; } }; export const n = g();
+
 const users = [{ id: 3, pw: 'secret' }]; export const [n] = Array.from(users, (u) => u.id);
 
 const regions = { eu: [{ id: 1, pw: 'secret' }], us: [[{ id: 2, pw: 'secret' }]] };
@@ -226,6 +235,33 @@ const f = new F(); f.k = 3; export const n = f.n;
 function f(a) { try { const b = { c: a.b.c }; } catch { return 3; } } export const n = f({});
 
 function f() { try { const b = JSON.parse('{'); } catch { return 3; } } export const n = f();
+
+const isUrl = () => { const url = new URL('nowhere'); };
+function f() { try { isUrl(); return 0; } catch { return 3; } } export const n = f();
+
+function f() { try { const url = new URL(process.env.NO_URL); } catch { return 3; } }
+export const n = f();
+
+const TEXT = '{', load = () => JSON.parse(TEXT + ',');
+function f() { try { load(); return 0; } catch { return 3; } } export const n = f();
+
+const load = () => ({ m: 0, all: JSON.parse('{') }); let n = 3; try { n = load().m; } catch {}
+export { n };
+
+const load = () => { const day = new Date('never').toISOString(); };
+const f = (g) => { try { g(); } catch { return 3; } }; export const n = f(load);
+
+function get(a) { return this.m + a.k; } const f = get.bind({ m: 1 }).bind({ m: 7 });
+export const n = f.call({ m: 9 }, { k: 2 });
+
+const f = (a, b) => a.m + b.m; export const n = f.bind(null, { m: 1 })({ m: 2 });
+
+function F() { this.m = 3; } F.prototype.get = function () { return this.m; };
+const G = F.bind(null); export const n = new G().get();
+
+function f(k) { return k ? f.bind(this)(k - 1) : this.m; } export const n = f.call({ m: 3 }, 2);
+
+const f = () => { const a = [0, { m: 3 }]; a.splice(0, 1); return a[0].m; }; export const n = f();
 
 function f() { const a = [1, 2, 3, 4], b = a.pop(); return a.length; } export const n = f();
 

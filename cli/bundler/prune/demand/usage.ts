@@ -283,7 +283,8 @@ export class Usage {
     if (path.length > 1 && !isMethodAdded) this.needUnknown(demand);
     if (mode === 'exists' || mode === 'write') return;
     // A static method has the function as its `this`, and a prototype has it as its constructor.
-    if (path.length > 0 && !/^(?:call|apply|bind|name|length)$/.test(path[0] ?? '')) {
+    // With `new`, a bound function uses the prototype.
+    if (path.length > 0 && !/^(?:call|apply|name|length)$/.test(path[0] ?? '')) {
       if (mode !== 'whole' || path[0] === 'prototype') this.need(node, WHOLE);
       this.#callUnknown(demand);
     }

@@ -64,6 +64,7 @@ const INHERITED_METHODS = listModels({
     const spread = { list: [], rest: flow.heap.iterate(getArgument(args, 1)) };
     return flow.calls.call(self, { self: getArgument(args, 0), args: spread, caller });
   },
+  bind,
 });
 
 /** Calls a model with the objects that have one, and the member's value with all others. */
@@ -101,6 +102,28 @@ export function clone(flow: Flow, original: Cell): Cell {
   objects.take(flow.heap.read(objects, ANY).raise(Use.tested), isObject);
   objects.watch((one) => one instanceof HeapObject && flow.heap.escapeIfOwn(one, 'toJSON'));
   return flow.createCell(NULLISH).take(original);
+}
+
+/** A class, and a function that also gets its first arguments, are not followed. */
+function bind({ flow, node, self, args }: Site): Cell {
+  const result = flow.createCell();
+  const isPlain = 'arguments' in node && node.arguments.length === 1 && args.list.length === 1;
+  self.raise(Use.tested).watch((value) => {
+    if (!isPlain || !(value instanceof HeapObject) || !value.closure || value.closure.keys) {
+      flow.calls.escapeArguments({ self, args });
+      return void result.add(UNKNOWN);
+    }
+    if (value.closure.bound) return void result.add(value);
+    if (!value.boundCopy) {
+      value.boundCopy = flow.heap.create(node, 'function');
+      value.boundCopy.closure = { ...value.closure, bound: flow.createCell() };
+      // `new` gives an instance of the original.
+      value.boundCopy.getField('prototype').take(value.getField('prototype'));
+    }
+    value.boundCopy.closure?.bound?.take(getArgument(args, 0));
+    result.add(value.boundCopy);
+  });
+  return result;
 }
 
 function hasKey(flow: Flow, object: Cell, key: Cell): Cell {

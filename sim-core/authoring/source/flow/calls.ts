@@ -68,7 +68,7 @@ export class Calls {
   callFromUnknown(closure: Closure): void {
     const unknown = this.#flow.createCell(UNKNOWN);
     const call = { self: unknown, args: { list: [], rest: unknown }, caller: null };
-    this.#flow.heap.escape(this.#link(closure, call).result);
+    this.#flow.heap.escape(this.#link(closure, { ...call, isNew: true }).result);
     if (closure.next) this.#flow.heap.escape(this.call(closure.next, call));
   }
 
@@ -77,10 +77,11 @@ export class Calls {
     return this.call(method, { self, args, caller: null });
   }
 
-  #link(closure: Closure, { self, args, caller }: Call): Activation {
+  #link(closure: Closure, { self, args, caller, isNew }: Call): Activation {
     const activation = this.#findActivation(closure, caller);
     const { list, rest } = activation.args;
-    activation.self.take(self);
+    if (closure.bound) activation.self.take(closure.bound);
+    if (!closure.bound || isNew) activation.self.take(self);
     for (const [index, parameter] of list.entries()) parameter.take(getArgument(args, index));
     for (const argument of [...args.list.slice(list.length), args.rest]) rest.take(argument);
     return activation;

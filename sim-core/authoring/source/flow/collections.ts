@@ -30,6 +30,12 @@ export const ARRAY_METHODS = listModels({
   push: returning(PRIMITIVE, (site) => store(site, merge(site))),
   unshift: returning(PRIMITIVE, (site) => store(site, merge(site).take(listElements(site)))),
   shift: (site) => listElements({ ...site, self: store(site, listElements(site)) }),
+  splice: (site) => {
+    const { flow, args } = site;
+    for (const position of [0, 1]) flow.heap.escape(getArgument(args, position));
+    store(site, merge(site).take(listElements(site)));
+    return toArray(site, listElements(site));
+  },
   reverse: (site) => store(site, listElements(site)),
   sort: (site) => store(site, compare(site)),
   toSorted: (site) => toArray(site, compare(site)),

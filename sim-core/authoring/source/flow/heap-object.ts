@@ -18,6 +18,8 @@ export class HeapObject {
   /** Its prototypes, apart from those of the language. */
   parents: Cell | null = null;
   closure: Closure | null = null;
+  /** Stands for every function that `bind` makes of this one. */
+  boundCopy: HeapObject | null = null;
   isEscaped = false;
   /** True once it has escaped, and `UNKNOWN` stands for it in every cell. */
   isUnknown = false;

@@ -40,6 +40,8 @@ export interface Closure {
   readonly keys?: ReadonlyMap<AnyNode, Key>;
   /** The constructor of a class, or else its superclass. */
   readonly next?: Cell | undefined;
+  /** The `this` that `bind` gave it. */
+  readonly bound?: Cell;
 }
 
 /** One or more calls of a closure, which share their variables. */
