@@ -65,6 +65,7 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
       'fdir',
       'fflate',
       'get-east-asian-width',
+      'js-tokens',
       'jsonc-parser',
       'lightcone',
       'lines-and-columns',

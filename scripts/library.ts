@@ -17,7 +17,14 @@ import { parseImports } from './tidy/imports.ts';
 const ENTRY_POINTS = { index: 'package/index.ts', playwright: 'package/playwright/fixture.ts' };
 
 /** Most commands use small parts of these packages, whose 100 files take 0.15 s to load. */
-const BUNDLED_PACKAGES = ['zod', 'fflate', 'jsonc-parser', '@exodus/bytes', 'get-east-asian-width'];
+const BUNDLED_PACKAGES = [
+  'zod',
+  'fflate',
+  'jsonc-parser',
+  '@exodus/bytes',
+  'get-east-asian-width',
+  'js-tokens',
+];
 
 export default defineConfig({
   root: ROOT,

@@ -108,6 +108,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     ...RUNS,
     'sim-core/authoring/program',
     'sim-core/authoring/scenario/teaching',
+    'js-tokens',
     'xstate',
   ],
   // A lesson's answer key comes from searches.

@@ -2,20 +2,11 @@
  * A protocol's source as tokens, for questions about code that no run has reached. The scenario
  * loads no parser, so a reader of these tokens must accept that it cannot tell.
  */
+import jsTokens from 'js-tokens';
 import { unpackCode } from '../../spec/protocol-code.ts';
 import { IMPORTS_MARK, splitSource, type Carried } from '../../spec/protocol-source.ts';
 
 export type Tokens = readonly string[];
-
-const COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/;
-const TEXT = /'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/;
-/** Up to the end of a template, or to its next substitution. */
-const TEMPLATE = /[`}](?:\\[^]|[^`\\$]|\$(?!\{))*(?:`|\$\{)?/y;
-const REGEX = /\/(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/[\\\n])+\//y;
-const OTHER = /[\p{L}\d_$#]+|=>|&&|\|\||\S/u;
-const TOKEN = new RegExp(`${COMMENT.source}|(${TEXT.source}|${OTHER.source})`, 'gu');
-/** After any other token, a slash divides. */
-const BEFORE_REGEX = /^(?:[([{,;:=?]|=>|&&|\|\||return|)$/;
 
 /** Includes the imported code, and omits comments. Returns null if the source is not known. */
 export function readTokens(code: string | null): Tokens | null {
@@ -28,27 +19,14 @@ export function readTokens(code: string | null): Tokens | null {
   return [main, ...files, carried?.packages?.script ?? ''].flatMap(tokenize);
 }
 
-/** A regular expression is one token, and so is each piece of a template around its code. */
+/** Operators other than `=>`, `&&` and `||` are split, so `?.` has both a branch and a dot. */
 function tokenize(text: string): string[] {
-  const tokens: string[] = [];
-  /** For each open brace, whether it starts a substitution. */
-  const braces: boolean[] = [];
-  const scanner = new RegExp(TOKEN);
-  for (let match = scanner.exec(text); match; match = scanner.exec(text)) {
-    const [, start] = match;
-    if (start === undefined) continue;
-    if (start === '{') braces.push(false);
-    const isTemplate = start === '`' || (start === '}' && braces.pop() === true);
-    // TypeScript also has “!” after an operand.
-    const before = tokens.at(tokens.at(-1) === '!' ? -2 : -1) ?? '';
-    const pattern = isTemplate ? TEMPLATE : start === '/' && BEFORE_REGEX.test(before) && REGEX;
-    if (pattern) pattern.lastIndex = match.index;
-    const token = (pattern && pattern.exec(text)?.[0]) || start;
-    if (isTemplate && token.endsWith('${')) braces.push(true);
-    scanner.lastIndex = match.index + token.length;
-    tokens.push(token);
-  }
-  return tokens;
+  // In JavaScript, the slash in TypeScript's `n! / 2` would start a regular expression.
+  const tokens = [...jsTokens(text.replace(/(?<=[\w)\]])!(?= *\/)/g, ''))];
+  return tokens.flatMap(({ type, value }) => {
+    if (/Comment|WhiteSpace|LineTerminator/.test(type)) return [];
+    return type === 'Punctuator' ? (value.match(/=>|&&|\|\||./g) ?? []) : value;
+  });
 }
 
 /** Splits the tokens from `start` at their commas, up to the bracket that closes the list. */
