@@ -5,7 +5,7 @@ import { isEnvironment } from '../../../sim-core/authoring/source/flow/expressio
 import type { Flow } from '../../../sim-core/authoring/source/flow/flow.ts';
 import { listChildren } from '../../../sim-core/authoring/source/tree.ts';
 import { getKey } from '../../../sim-core/authoring/source/usage/variables.ts';
-import { isFailing } from './failing.ts';
+import { tryConstant } from './try-constant.ts';
 
 /** These change nothing but their arguments. */
 const PURE_FUNCTIONS = new RegExp(
@@ -24,8 +24,9 @@ export function isInert(node: AnyNode, flow: Flow): boolean {
   if (node.type === 'Literal') return true;
   if (/^(?:Object|Array|Logical|Conditional)Expression$/.test(node.type))
     return listChildren(node).every((one) => isInert(one, flow));
-  if (parent.type === 'ExpressionStatement' || isInTry(node, flow)) return false;
-  return isClosed(node, node, flow) && (isOuter || !isFailing(node, flow));
+  if (parent.type === 'ExpressionStatement' || !isClosed(node, node, flow)) return false;
+  if (isInTry(node, flow)) return tryConstant(node, flow) === 'returns';
+  return isOuter || tryConstant(node, flow) !== 'throws';
 }
 
 function isInTry(node: AnyNode, flow: Flow): boolean {

@@ -123,6 +123,9 @@ get() { return this.m; } } const { get } = new Client(); export const n = get();
 const all = [{ id: 1, pw: 'secret' }]; const [old] = all.splice(0, 1, { id: 2, pw: 'secret' });
 export const n = old.id + all[0].id;
 
+function load() { try { return { m: 3, db: new URL('db://secret@h') }; } catch { return {}; } }
+export const n = load().m;
+
 const TEXT = '{"key": "secret"}', f = () => ({ m: 3, all: JSON.parse(TEXT) });
 const g = () => { try { return f().m; } catch { return 0; } }; export const n = g();
 
@@ -235,6 +238,9 @@ const f = new F(); f.k = 3; export const n = f.n;
 function f(a) { try { const b = { c: a.b.c }; } catch { return 3; } } export const n = f({});
 
 function f() { try { const b = JSON.parse('{'); } catch { return 3; } } export const n = f();
+
+const encode = () => encodeURIComponent('\\ud800');
+function f() { try { encode(); return 0; } catch { return 3; } } export const n = f();
 
 const isUrl = () => { const url = new URL('nowhere'); };
 function f() { try { isUrl(); return 0; } catch { return 3; } } export const n = f();

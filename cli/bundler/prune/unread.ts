@@ -67,9 +67,11 @@ function isReplaceable(node: AnyNode, parent: AnyNode, file: SourceFile): boolea
   return !isMethod && parent.type !== 'MethodDefinition';
 }
 
+/** A placeholder cannot stand for a surrogate, which can make `encodeURIComponent` throw. */
 function isText(node: AnyNode): boolean {
-  if (node.type === 'TemplateElement') return node.value.raw !== '' && node.value.cooked !== '';
-  return node.type === 'Literal' && typeof node.value === 'string' && node.value !== '';
+  const isTemplate = node.type === 'TemplateElement';
+  const text = isTemplate ? (node.value.cooked ?? node.value.raw) : 'value' in node && node.value;
+  return typeof text === 'string' && text !== '' && !/[\ud800-\udfff]/.test(text);
 }
 
 /** Lists the default values and the computed keys. */

@@ -104,7 +104,7 @@ export function clone(flow: Flow, original: Cell): Cell {
   return flow.createCell(NULLISH).take(original);
 }
 
-/** A class, and a function that also gets its first arguments, are not followed. */
+/** Follows `f.bind(receiver)`. With a class or with further arguments, everything escapes. */
 function bind({ flow, node, self, args }: Site): Cell {
   const result = flow.createCell();
   const isPlain = 'arguments' in node && node.arguments.length === 1 && args.list.length === 1;

@@ -68,6 +68,7 @@ export class Calls {
   callFromUnknown(closure: Closure): void {
     const unknown = this.#flow.createCell(UNKNOWN);
     const call = { self: unknown, args: { list: [], rest: unknown }, caller: null };
+    // With `new`, unknown code can give even a bound function another `this`.
     this.#flow.heap.escape(this.#link(closure, { ...call, isNew: true }).result);
     if (closure.next) this.#flow.heap.escape(this.call(closure.next, call));
   }

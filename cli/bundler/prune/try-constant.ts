@@ -10,13 +10,13 @@ import { listChildren } from '../../../sim-core/authoring/source/tree.ts';
 /** Constants can build on each other, so each is evaluated once. */
 const VALUES = new WeakMap<AnyNode, unknown>();
 
-/** An expression that reads `process.env`, or code that is left out, is taken to succeed. */
-export function isFailing(node: AnyNode, flow: Flow): boolean {
+/** The outcome is unknown if the expression reads `process.env`, or code that is left out. */
+export function tryConstant(node: AnyNode, flow: Flow): 'returns' | 'throws' | 'unknown' {
   try {
     evaluate(node, flow);
-    return false;
+    return 'returns';
   } catch (error) {
-    return !(error instanceof ReferenceError);
+    return error instanceof ReferenceError ? 'unknown' : 'throws';
   }
 }
 
