@@ -60,6 +60,24 @@ describe('a message that nothing takes', () => {
     expect(await openStrict(createBank(taker, send('deposit') + send('audit')))).toHold();
   });
 
+  test.each([
+    "const clerk = sim.role('clerk'); clerk.command('go', (me) => { me.receive('audit'); });",
+    "sim.role('clerk', { count: 2 }).command('go', (me) => { me.receive('au' + 'dit'); });",
+  ])('is an error if only another role waits for it: %s', async (other) => {
+    const scenario = await openStrict(createBank(SERVES + other, send('deposit') + send('audit')));
+    expect(() => expect(scenario).toHold()).toThrow('bank has no handler for “audit”');
+  });
+
+  test.each([
+    `const wait = (me) => me.receive('audit'); bank.command('go', wait);
+     const clerk = sim.role('clerk'); clerk.command('go', wait);`,
+    `const clerk = sim.role('clerk');
+     for (const clerk of [bank]) clerk.command('go', (me) => { me.receive('audit'); });`,
+  ])('differs from one that shared code takes: %s', async (shared) => {
+    const protocol = createBank(SERVES + shared, send('deposit') + send('audit'));
+    expect(await openStrict(protocol)).toHold();
+  });
+
   test('is found by a search if only another seed sends it', async () => {
     const rare = `${send('deposit')} if (me.chance(0.1)) ${send('depsit')}`;
     const scenario = await openStrict(createBank(SERVES, rare), { seed: 2 });

@@ -5,10 +5,17 @@
 import { findNearest, nearest } from '../../base/nearest.ts';
 import type { Inputs } from '../../lesson/scenario.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
+import { omitOtherRoles } from './role-tokens.ts';
 import { readList, readTexts, toText, type Tokens } from './source-tokens.ts';
 
 export function readInputs({ roles }: Declaration, tokens: Tokens): Inputs {
-  const [waits, handlers] = [readWaits(tokens), readHandlers(tokens)];
+  const handlers = readHandlers(tokens);
+  const known = new Map<string, Waits>();
+  const getWaits = ({ name }: RoleDeclaration): Waits => {
+    const waits = known.get(name) ?? readWaits(omitOtherRoles(tokens, name));
+    known.set(name, waits);
+    return waits;
+  };
   const hasConditions = tokens.includes('waitUntil');
   const findRole = (node: string): RoleDeclaration | undefined =>
     roles.find(({ nodes, machine }) => machine === null && nodes.includes(node));
@@ -16,16 +23,19 @@ export function readInputs({ roles }: Declaration, tokens: Tokens): Inputs {
     describeUnhandled(node, type) {
       const role = findRole(node);
       const handled = role?.messages.map(({ name }) => name) ?? [];
-      if (!role || handled.includes(type) || waits.types.includes(type)) return null;
+      if (!role || handled.includes(type)) return null;
+      const waits = getWaits(role);
+      if (waits.types.includes(type)) return null;
       if (waits.isComputed && !isLoneMisspelling(tokens, type, handled)) return null;
       const near = nearest(type, [...handled, ...waits.types]) ?? findNearest(type, handled)[0];
       const hint = near === undefined ? 'Add one.' : `Did you mean “${near}”? If not, add one.`;
-      return `No script waits for “${type}”, and ${node} has no handler for it. ${hint}`;
+      return `${node} has no handler for “${type}”, and no script that waits for it. ${hint}`;
     },
     canAffect(node, type, fields) {
       const bodies = handlers?.get(type);
       const role = findRole(node);
       if (!role || !bodies) return true;
+      const waits = getWaits(role);
       const canWait = role.script !== null || role.commands || role.serves;
       if (canWait && (waits.isComputed || waits.types.includes(type))) return true;
       return bodies.some((body) => canAffect(body, canWait && hasConditions ? null : fields));
@@ -34,7 +44,7 @@ export function readInputs({ roles }: Declaration, tokens: Tokens): Inputs {
 }
 
 interface Waits {
-  /** The types that some script waits for, in any role. */
+  /** The types that a script of the role waits for. */
   readonly types: readonly string[];
   /** True if a script may wait for other types too. */
   readonly isComputed: boolean;
