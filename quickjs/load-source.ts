@@ -12,7 +12,7 @@ export async function loadProtocolSource(
   if (isTrusted) {
     const { loadTrustedScenario, whyQuickJS } =
       await import('../sim-core/authoring/source/load-trusted.ts');
-    const reason = whyQuickJS(source);
+    const reason = whyQuickJS(source, code);
     if (reason === null) return loadTrustedScenario(source, code);
     onFallback?.(reason);
   }

@@ -8,7 +8,7 @@ import { createScenario } from '../sim-core/authoring/scenario/create-scenario.t
 import { compileSource } from '../sim-core/authoring/source/link.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
-import { packCode } from '../sim-core/spec/protocol-code.ts';
+import { getOldRules, packCode, type OldRules } from '../sim-core/spec/protocol-code.ts';
 import { startEngine } from './engine.ts';
 import { addMeter } from './meter.ts';
 import { createSandbox, type FuelLimits } from './sandbox.ts';
@@ -30,7 +30,7 @@ export async function loadIsolatedScenario(
   code?: string,
   limits = DEFAULT_LIMITS,
 ): Promise<Result<Scenario>> {
-  const program = await loadIsolatedProgram(assets, source, limits);
+  const program = await loadIsolatedProgram(assets, source, limits, getOldRules(source, code));
   return program.ok ? createScenario(program.value, code ?? packCode(source)) : program;
 }
 
@@ -39,8 +39,9 @@ export async function loadIsolatedProgram(
   { wasm, guest }: QuickJSAssets,
   source: string,
   limits = DEFAULT_LIMITS,
+  oldRules: OldRules = null,
 ): Promise<Result<Program>> {
-  const compiled = compileSource(source);
+  const compiled = compileSource(source, oldRules);
   if (!compiled.ok) return compiled;
   const module = modules.get(wasm) ?? WebAssembly.compile(addMeter(wasm));
   modules.set(wasm, module);

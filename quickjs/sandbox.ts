@@ -108,7 +108,7 @@ class QuickJSSandbox {
     const { context } = this.#engine;
     return this.#run(() => {
       const read = context.newFunction('read', (what) => this.#serveRead(what));
-      const prelude = compiled.isReleased ? PRELUDE : `${PRELUDE}{${CORRECTION}}`;
+      const prelude = compiled.oldRules === '0.2.0' ? PRELUDE : `${PRELUDE}{${CORRECTION}}`;
       const script = `(function () {${prelude}${guest}\nreturn bundle.connect; })()`;
       const connect = context.evalCode(script, 'runtime.js', { type: 'global' }).unwrap();
       const main = context.evalCode(compiled.script, compiled.name, { type: 'global' });

@@ -2,7 +2,7 @@
  * The fields of a link: their names, their total length, and whether they ask the question. They
  * are separate from `link.ts`, so that the worker starts without `writeLink`.
  */
-import { getMaxCodeLength, PROTOCOL_ID } from './protocol-link.ts';
+import { MAX_BUNDLE_LENGTH, PROTOCOL_ID } from './protocol-link.ts';
 import type { ParsedLink } from './link.ts';
 
 /** Like `STORY_FIELDS`, these names have a dot so that no parameter can have them. */
@@ -62,7 +62,7 @@ export const MAX_LINK_LENGTH = 8192;
 
 /** A link that carries a protocol's source may be longer. */
 export function getMaxLinkLength(link: string): number {
-  return MAX_LINK_LENGTH + (link.includes(PROTOCOL_ID) ? getMaxCodeLength(link) : 0);
+  return MAX_LINK_LENGTH + (link.includes(PROTOCOL_ID) ? MAX_BUNDLE_LENGTH : 0);
 }
 
 /** Query field names that cannot be used as parameter names. */

@@ -1,20 +1,16 @@
 /**
- * A protocol's source as one field of a link or run file: the version of the authoring API, a dot,
- * and the deflated source in base64url. The number is 100 higher if 0.2.0 cannot run the source.
+ * A protocol's source as one field of a link or run file: the version of the format, a dot, and the
+ * deflated source in base64url. The version decides the rules by which the source runs.
  */
 import { decodeBase64url, encodeBase64url } from '../base/base64url.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
-import { API_VERSION } from '../base/api-version.ts';
 import { deflate, inflate } from './deflate.ts';
-import { IMPORTS_VERSION, MAX_BUNDLE_LENGTH } from './protocol-link.ts';
-import {
-  findSizeError,
-  MAX_BUNDLE_BYTES,
-  MAX_SOURCE_BYTES,
-  RELEASED_RULES,
-  splitSource,
-} from './protocol-source.ts';
+import { CODE_VERSION, MAX_BUNDLE_LENGTH } from './protocol-link.ts';
+import { findSizeError, FIRST_RULES, MAX_BUNDLE_BYTES } from './protocol-source.ts';
+
+/** The second one marks code that 0.2.0 could not run. */
+const OLD_VERSIONS = [1, 101];
 
 export const PACKED_CODE = /^\d{1,4}\.[\w-]{1,350000}$/;
 
@@ -22,14 +18,32 @@ export const DAMAGED_CODE =
   'The code in this link is damaged or cut off. Copy the whole link again.';
 
 export function packCode(source: string): string {
-  const isMarked = source.endsWith(RELEASED_RULES) && mayNeedCorrections(source);
-  const isNew = splitSource(source).rest !== '' || (!isMarked && mayNeedCorrections(source));
-  const text = isMarked && !isNew ? source.slice(0, -RELEASED_RULES.length) : source;
-  return `${isNew ? IMPORTS_VERSION : API_VERSION}.${encodeBase64url(deflate(encodeUtf8(text)))}`;
+  return `${CODE_VERSION}.${encodeBase64url(deflate(encodeUtf8(source)))}`;
 }
 
-function mayNeedCorrections(source: string): boolean {
-  const code = source.replace(RELEASED_RULES, '');
+/** True for code from a release up to 0.4.0. Its rules serve only to replay a stored run. */
+export function hasOldRules(code: string | null | undefined): boolean {
+  return OLD_VERSIONS.includes(Number.parseInt(code ?? '', 10));
+}
+
+/** Returns the same source under today's rules. */
+export function upgradeCode(code: string): string {
+  return hasOldRules(code) ? code.replace(/^\d+/, String(CODE_VERSION)) : code;
+}
+
+/**
+ * The release whose rules a source follows, or null for today's. In 0.2.0, `structuredClone` made
+ * plain objects of errors and typed arrays, and `BigInt.asUintN` could be negative.
+ */
+export type OldRules = '0.2.0' | '0.4.0' | null;
+
+export function getOldRules(source: string, code: string | undefined): OldRules {
+  if (!hasOldRules(code)) return null;
+  const isFirst = code?.startsWith('1.') && mayNeedCorrections(source);
+  return isFirst || source.includes(FIRST_RULES) ? '0.2.0' : '0.4.0';
+}
+
+function mayNeedCorrections(code: string): boolean {
   const hasBuiltIns = /\bcatch\b|\d(?:Clamped)?Array\b|DataView|(?<!throw new \w*)Error\b/;
   return code.includes('asUintN') || (code.includes('structuredClone') && hasBuiltIns.test(code));
 }
@@ -48,18 +62,14 @@ export function findPackingError(source: string): string | null {
 export function unpackCode(code: string): Result<string> {
   if (!PACKED_CODE.test(code)) return err(DAMAGED_CODE);
   const [version, packed = ''] = code.split('.');
-  const hasImports = Number(version) === IMPORTS_VERSION;
-  if (Number(version) !== API_VERSION && !hasImports) {
-    const supported = `This Lightcone has version ${API_VERSION}, so update Lightcone.`;
-    return err(`The code in this link needs version ${version} of the protocol API. ${supported}`);
+  if (Number(version) !== CODE_VERSION && !hasOldRules(code)) {
+    const supported = `This Lightcone reads format ${CODE_VERSION}, so update Lightcone.`;
+    return err(`The code in this link has format ${version}. ${supported}`);
   }
   const bytes = decodeBase64url(packed);
-  const [max, limit] = hasImports ? [MAX_BUNDLE_BYTES, '2 MB'] : [MAX_SOURCE_BYTES, '100 kB'];
-  const source = bytes === null ? 'damaged' : inflate(bytes, max);
-  if (source === 'large') return err(`The code in this link is larger than the limit of ${limit}.`);
-  if (source === 'damaged') return err(DAMAGED_CODE);
-  const text = decodeUtf8(source);
-  return ok(!hasImports && mayNeedCorrections(text) ? text + RELEASED_RULES : text);
+  const source = bytes === null ? 'damaged' : inflate(bytes, MAX_BUNDLE_BYTES);
+  if (source === 'large') return err('The code in this link is larger than the limit of 2 MB.');
+  return source === 'damaged' ? err(DAMAGED_CODE) : ok(decodeUtf8(source));
 }
 
 /** False if the packed source is known, and has none of these patterns. */

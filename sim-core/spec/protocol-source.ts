@@ -37,8 +37,8 @@ export interface Carried {
   readonly packages: CarriedPackages | null;
 }
 
-/** Ends the source of a link from 0.2.0 that may depend on one of two wrong rules. */
-export const RELEASED_RULES =
+/** With `code=101.`, this comment selects two wrong rules of 0.2.0. */
+export const FIRST_RULES =
   '\n// As in Lightcone 0.2.0, structuredClone turns errors and typed arrays into plain objects,' +
   '\n// and BigInt.asUintN can be negative. Delete this comment to correct both.\n';
 
@@ -61,7 +61,7 @@ export function joinSource(main: string, carried: Carried): string {
 
 /** Returns why the source is too large, or null. */
 export function findSizeError(source: string): string | null {
-  if (utf8Length(splitSource(source).main.replace(RELEASED_RULES, '')) > MAX_SOURCE_BYTES)
+  if (utf8Length(splitSource(source).main.replace(FIRST_RULES, '')) > MAX_SOURCE_BYTES)
     return 'A protocol’s file can have at most 100 kB.';
   const bytes = utf8Length(source);
   if (bytes <= MAX_BUNDLE_BYTES) return null;

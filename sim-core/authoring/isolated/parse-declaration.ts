@@ -211,6 +211,7 @@ const DECLARATION: Schema<Declaration> = object<Declaration>({
   downLimits: z.optional(list(z.strictObject({ nodes: NODES, max: integer() }), MAX_ITEMS, 1)),
   clocks: list(CLOCK, MAX_ITEMS),
   byzantine: z.nullable(BYZANTINE),
+  hasOldRules: z.optional(z.literal(true)),
   duration: integer(0, MAX_DELAY),
   claims: list(CLAIM, MAX_ITEMS),
   constraints: z.optional(list(object<Declared.Named>(NAMED), MAX_ITEMS, 1)),

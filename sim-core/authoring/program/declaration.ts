@@ -12,6 +12,8 @@ import type { LessonDeclaration, QuestionDeclaration, StepDeclaration } from './
 import type { MachineDeclaration } from './machine.ts';
 
 export interface Declaration {
+  /** Present if the protocol only replays a run from a release up to 0.4.0. */
+  readonly hasOldRules?: true;
   /** The default variant comes first. */
   readonly variants: readonly VariantDeclaration[];
   readonly parameters: readonly ParameterDeclaration[];

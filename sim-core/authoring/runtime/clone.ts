@@ -6,8 +6,8 @@ export const cloning = { keepsAlias: null as (() => boolean) | null };
 
 export const clone = createClone(true);
 
-/** The function of 0.2.0, which turns an error or a typed array into a plain object. */
-export const cloneAsReleased = createClone(false);
+/** By release. That of 0.2.0 turns an error or a typed array into a plain object. */
+export const oldClones = { '0.2.0': createClone(false), '0.4.0': clone };
 
 /** Like packing, a clone gives each reference to an object its own copy. */
 function createClone(keepsBuiltIns: boolean): (value: unknown) => unknown {

@@ -27,7 +27,7 @@ export const PARAMETERS: readonly string[] = [
 ];
 
 /** The function of the protocol's file, with the code that it imports. */
-export type Compiled = FileFunction & { readonly linked?: Linked };
+export type Compiled = FileFunction & { readonly linked?: Linked; readonly hasOldRules?: true };
 
 export function toModule(main: Compiled): ProtocolModule {
   const { linked = null } = main;
@@ -35,6 +35,7 @@ export function toModule(main: Compiled): ProtocolModule {
   if (linked && !SCRIPT_LINES.has(file)) SCRIPT_LINES.set(file, listLines(linked.layout.origins));
   return {
     file,
+    hasOldRules: main.hasOldRules ?? false,
     hidesState: linked?.layout.hidesState ?? false,
     load: () =>
       runModules(main, linked, (name) => importModule(stripNpm(name), file)).exports['default'],

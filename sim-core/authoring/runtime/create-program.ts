@@ -24,6 +24,8 @@ export interface ProtocolModule {
   readonly file: string | null;
   /** True if its code can keep data where no guard watches it, as a package can. */
   readonly hidesState?: boolean;
+  /** True to replay a run from a release up to 0.4.0. */
+  readonly hasOldRules?: boolean;
   /** Runs the file's top level and returns its default export. It is called once per build. */
   load(): unknown;
 }
@@ -59,7 +61,9 @@ function instantiate(module: ProtocolModule, setup: Setup): Result<Instance> {
     const { declared, hidden, slots } = watchDeclarations(() => {
       const protocol = collectClasses(table, () => loadProtocol(module));
       found.file = protocol.file;
-      found.described = collectClasses(table, () => describeProtocol(protocol, setup));
+      found.described = collectClasses(table, () =>
+        describeProtocol(protocol, setup, module.hasOldRules ?? false),
+      );
     });
     assert(found.described !== undefined, 'a protocol that does not throw is described');
     const own = declared.filter(({ line }) => !isInPackage(line));

@@ -61,6 +61,8 @@ export interface Reading {
 export interface Definition {
   /** The user's file, as stack traces name it. */
   readonly file: string;
+  /** True if the protocol only replays a run from a release up to 0.4.0. */
+  readonly hasOldRules: boolean;
   readonly roles: RoleDefinition[];
   readonly roleByNode: Map<string, RoleDefinition>;
   /** By name. */

@@ -31,9 +31,14 @@ export interface Described {
 }
 
 /** Throws if the protocol has a mistake. */
-export function describeProtocol({ describe, file }: Protocol, setup: Setup): Described {
+export function describeProtocol(
+  { describe, file }: Protocol,
+  setup: Setup,
+  hasOldRules: boolean,
+): Described {
   const definition: Definition = {
     file,
+    hasOldRules,
     roles: [],
     roleByNode: new Map(),
     foreignRoles: new Map(setup.foreignRoles?.map((role) => [role.name, role])),
@@ -61,6 +66,7 @@ export function describeProtocol({ describe, file }: Protocol, setup: Setup): De
   const constraints = definition.constraints.map(({ id, title, line }) => ({ id, title, line }));
   const declaration: Declaration = {
     ...declared,
+    ...(hasOldRules && { hasOldRules }),
     ...(downLimits.length > 0 && { downLimits }),
     ...(constraints.length > 0 && { constraints }),
     duration: draft.duration ?? getDefaultDuration({ faults: draft.faults, downLimits }),

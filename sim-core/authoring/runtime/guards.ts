@@ -5,7 +5,7 @@
 import { classes } from '../program/classes.ts';
 import { UsageError } from '../program/errors.ts';
 import { readGlobal } from './browser-globals.ts';
-import { cloneAsReleased } from './clone.ts';
+import { oldClones } from './clone.ts';
 import { deferFailures, JSX, PENDING } from './machine-imports.ts';
 import { isPackageObject } from './package-objects.ts';
 import type { PackageState, Slot } from './package-state.ts';
@@ -44,7 +44,7 @@ const ASYNC_IN_MACHINE =
 
 export const guards = {
   classes,
-  cloneAsReleased,
+  oldClones,
   attempt,
   checkValue,
   jsx: JSX,

@@ -5,7 +5,6 @@
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { usesMachine } from '../../base/machine-file.ts';
-import { RELEASED_RULES } from '../../spec/protocol-source.ts';
 import { UsageError } from '../program/errors.ts';
 import { GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
 import { addEngineGuards } from './engine-guards.ts';
@@ -39,9 +38,9 @@ export function compileFile(source: string, options: FileOptions): string {
   instrument(tree, null, file);
   // The block lets the file declare its own `console` or `fetch`.
   const block = `{${insert(code, file.insertions)}\n}`;
-  const released = `{const structuredClone=${GUARDS}.cloneAsReleased;${block}}`;
+  const old = `{const structuredClone=${GUARDS}.oldClones['${options.oldRules}'];${block}}`;
   const start = hasMachine ? `require=${GUARDS}.startMachineFile(require);` : '';
-  const body = `'use strict';${start}${source.includes(RELEASED_RULES) ? released : block}`;
+  const body = `'use strict';${start}${options.oldRules ? old : block}`;
   const text = `(function(${PARAMETERS.join()}){${body}})`;
   return addEngineGuards(text, options.isPackage ? null : options.toLine);
 }

@@ -48,11 +48,11 @@ export interface Difference {
 }
 
 /** Returns the first such feature, or null. */
-export function findDifference({ files, packages, isReleased }: CompiledSource): Difference | null {
+export function findDifference({ files, packages, oldRules }: CompiledSource): Difference | null {
   const sorts = files.some(({ text }) => /\.(?:sort|toSorted)\b/.test(text));
   const matches = (node: AnyNode, path: Path): boolean =>
     isDifferent(node, path) ||
-    (isReleased && getProperty(node) === 'asUintN') ||
+    (oldRules === '0.2.0' && getProperty(node) === 'asUintN') ||
     (sorts && 'params' in node && mayCompareCopies(node));
   const found = files.map((file) => findNode(file, matches)).find(Boolean);
   if (found || !packages) return found ?? null;

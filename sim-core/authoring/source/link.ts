@@ -2,7 +2,8 @@
 import { Hash64 } from '../../base/hash.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { getLineBase } from '../../base/source-line.ts';
-import { findSizeError, MAIN, RELEASED_RULES, splitSource } from '../../spec/protocol-source.ts';
+import type { OldRules } from '../../spec/protocol-code.ts';
+import { findSizeError, MAIN, splitSource } from '../../spec/protocol-source.ts';
 import type { Carried, CarriedFile } from '../../spec/protocol-source.ts';
 import { readCarried } from '../../spec/read-carried.ts';
 import { describeError, listLines, type LineOrigins } from '../program/errors.ts';
@@ -20,8 +21,7 @@ export interface CompiledSource {
   /** The functions in the script, apart from that of the packages. */
   readonly files: readonly CompiledFile[];
   readonly packages: CompiledFile | null;
-  /** True if the source keeps the wrong rules of 0.2.0. */
-  readonly isReleased: boolean;
+  readonly oldRules: OldRules;
 }
 
 export interface CompiledFile {
@@ -29,28 +29,29 @@ export interface CompiledFile {
   readonly toLine: FileOptions['toLine'];
 }
 
-let latest: { readonly source: string; readonly compiled: Result<CompiledSource> } | null = null;
+let latest: { source: string; oldRules: OldRules; compiled: Result<CompiledSource> } | null = null;
 
 /** A loader needs the result twice, first to choose an engine, and packages take long. */
-export function compileSource(source: string): Result<CompiledSource> {
-  if (latest?.source !== source) latest = { source, compiled: compileAll(source) };
+export function compileSource(source: string, oldRules: OldRules = null): Result<CompiledSource> {
+  if (latest?.source !== source || latest.oldRules !== oldRules)
+    latest = { source, oldRules, compiled: compileAll(source, oldRules) };
   return latest.compiled;
 }
 
-function compileAll(source: string): Result<CompiledSource> {
+function compileAll(source: string, oldRules: OldRules): Result<CompiledSource> {
   const sizeError = findSizeError(source);
   if (sizeError !== null) return err(sizeError);
   const carried = readCarried(source);
   if (!carried.ok) return carried;
   try {
-    const main = compile(splitSource(source).main, { toLine: (line) => line });
+    const main = compile(splitSource(source).main, { toLine: (line) => line, oldRules });
     if (carried.value) checkEdit(splitSource(source).main, carried.value);
     const name = carried.value ? nameScript(source) : SOURCE_FILE;
     const linked = carried.value
-      ? link(main, carried.value, name)
+      ? link(main, carried.value, name, oldRules && '0.4.0')
       : { script: main.text, files: [main], packages: null };
-    const script = `${linked.script}\n//# sourceURL=${name}`;
-    return ok({ ...linked, script, name, isReleased: source.includes(RELEASED_RULES) });
+    const marked = oldRules ? `Object.assign(${linked.script},{hasOldRules:true})` : linked.script;
+    return ok({ ...linked, script: `${marked}\n//# sourceURL=${name}`, name, oldRules });
   } catch (error) {
     return err(describeError(error, SOURCE_FILE));
   }
@@ -68,8 +69,9 @@ function link(
   main: CompiledFile,
   { imports, files, packages }: Carried,
   script: string,
-): Omit<CompiledSource, 'name' | 'isReleased'> {
-  const own = files.map((file) => ({ name: file.name, ...compileCarried(file) }));
+  oldRules: OldRules,
+): Omit<CompiledSource, 'name' | 'oldRules'> {
+  const own = files.map((file) => ({ name: file.name, ...compileCarried(file, oldRules) }));
   const origins: LineOrigins = [{ name: MAIN, ...main }, ...own].map(({ name, text }) => [
     name,
     text.split('\n').map(() => 1),
@@ -78,7 +80,7 @@ function link(
   if (packages) {
     const lines = listLines(packages.origins);
     const toLine = (line: number): number => lines[line] ?? 0;
-    units.push(compile(packages.script, { toLine, isPackage: true }));
+    units.push(compile(packages.script, { toLine, isPackage: true, oldRules }));
   }
   const layout: Layout = {
     script,
@@ -104,10 +106,10 @@ function compile(source: string, options: FileOptions): CompiledFile {
   return { text: compileFile(source, options), toLine: options.toLine };
 }
 
-function compileCarried({ name, text }: CarriedFile): CompiledFile {
+function compileCarried({ name, text }: CarriedFile, oldRules: OldRules): CompiledFile {
   const base = getLineBase(name);
   const isJson = name.endsWith('.json');
   const code = isJson ? `module.exports = JSON.parse(${JSON.stringify(text)});` : text;
   const allowsJsx = /\.(?:jsx?|tsx)$/.test(name);
-  return compile(code, { toLine: (line) => base + line, isImported: true, allowsJsx });
+  return compile(code, { toLine: (line) => base + line, isImported: true, allowsJsx, oldRules });
 }

@@ -4,7 +4,7 @@
  */
 import { err, withLine, type Result } from '../../base/result.ts';
 import type { Scenario } from '../../lesson/scenario.ts';
-import { packCode } from '../../spec/protocol-code.ts';
+import { getOldRules, packCode, type OldRules } from '../../spec/protocol-code.ts';
 import { withBuiltIns } from '../engines/built-ins.ts';
 import { describeError } from '../program/errors.ts';
 import type { Program } from '../program/program.ts';
@@ -18,12 +18,12 @@ import { reportPackageState } from './package-reports.ts';
 
 /** @param code the packed source, if it comes from a link. Runs then carry exactly that text. */
 export function loadTrustedScenario(source: string, code?: string): Result<Scenario> {
-  const program = loadTrustedProgram(source);
+  const program = loadTrustedProgram(source, getOldRules(source, code));
   return program.ok ? createScenario(program.value, code ?? packCode(source)) : program;
 }
 
-export function loadTrustedProgram(source: string): Result<Program> {
-  const compiled = compileSource(source);
+export function loadTrustedProgram(source: string, oldRules: OldRules = null): Result<Program> {
+  const compiled = compileSource(source, oldRules);
   if (!compiled.ok) return compiled;
   try {
     const { script, packages } = compiled.value;
@@ -37,10 +37,10 @@ export function loadTrustedProgram(source: string): Result<Program> {
 }
 
 /** Returns a sentence if the host may give this source another result than QuickJS does. */
-export function whyQuickJS(source: string): string | null {
+export function whyQuickJS(source: string, code?: string): string | null {
   const effect = 'the protocol runs in QuickJS, which is at least five times slower';
   if (!hostReportsLines()) return `This engine's stack traces have no lines, so ${effect}.`;
-  const compiled = compileSource(source);
+  const compiled = compileSource(source, getOldRules(source, code));
   const difference = compiled.ok ? findDifference(compiled.value) : null;
   if (difference === null) return null;
   const cause = `JavaScript engines may differ on ${difference.feature}`;

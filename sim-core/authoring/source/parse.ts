@@ -2,6 +2,7 @@
 import { parser } from '@lezer/javascript';
 import { parse, type AnyNode } from 'acorn';
 import { transform } from 'sucrase';
+import type { OldRules } from '../../spec/protocol-code.ts';
 import { UsageError } from '../program/errors.ts';
 import { GUARDS } from '../runtime/compiled-module.ts';
 import { rewriteNamespaces } from './namespaces.ts';
@@ -9,6 +10,7 @@ import { describeSyntaxError } from './syntax-errors.ts';
 import { insert } from './tree.ts';
 
 export interface FileOptions {
+  readonly oldRules?: OldRules;
   /** Returns the source line (`base/source-line.ts`) for a line of the text. */
   toLine(line: number): number;
   /** A package is JavaScript. It may contain what it never runs, and it may fill caches. */
