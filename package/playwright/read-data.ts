@@ -2,7 +2,7 @@
  * Packed values (`base/packed.ts`) as a test reads them. A protocol's classes exist only in its own
  * runtime, so an instance becomes a plain object, set, map or array.
  */
-import { toBody } from '../../sim-core/authoring/program/payload.ts';
+import { ESCAPED_FIELDS } from '../../sim-core/authoring/program/payload.ts';
 import { getFields, isObject, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { formatKey, isOwnKey, ITEMS, LITERAL, MAP, SET } from '../../sim-core/base/packed.ts';
@@ -15,8 +15,12 @@ export function readData(fields: Fields): Data {
   return Object.fromEntries(own.map(([key, value]) => [formatKey(key), readValue(value)]));
 }
 
+/** Keeps the order of the body's keys. */
 export function readBody({ data }: TraceEvent): Data {
-  return readData(toBody(getFields(data)));
+  const entries = Object.entries(getFields(data)).map(([key, value]) => {
+    return [key[0] === '$' && ESCAPED_FIELDS.includes(key.slice(1)) ? key.slice(1) : key, value];
+  });
+  return readData(Object.fromEntries(entries));
 }
 
 export function isPlainObject(value: unknown): value is Data {

@@ -26,7 +26,8 @@ import type { Bounds, EndReason, FollowedSteps, RunOutcome } from '../kernel/wor
 import type { World, WorldSpec } from '../kernel/world.ts';
 import { getEndMargin, type ClaimRead, type NodeInfo, type TraceData } from '../trace/columns.ts';
 import { recordFingerprint } from '../trace/fingerprint.ts';
-import { nodeInfo, recordTrace } from '../trace/record.ts';
+import { nodeInfo } from '../trace/record.ts';
+import { recordRun } from '../trace/record-run.ts';
 import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
 import { getLivenessModel, withoutRestClaims } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
@@ -224,7 +225,7 @@ export function createWorldSpec(
 function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResult {
   const fingerprint = options.skipFingerprint ? null : recordFingerprint();
   const monitors = createMonitors(cluster.claims);
-  const tracer = options.record ? recordTrace(getLanes(cluster)) : null;
+  const tracer = options.record ? recordRun(getLanes(cluster)) : null;
   const gauges = createGauges(cluster.measures ?? []);
   const watchers: Recorder[] = options.skipsUnreadEvents
     ? [...monitors.listRecorders(options.outcomesOnly ?? false), ...gauges.listRecorders()]

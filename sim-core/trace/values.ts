@@ -13,6 +13,7 @@
  */
 import { canonical, type Json } from '../base/json.ts';
 import { compareNames } from '../base/names.ts';
+import { hasPlainOrder } from '../base/plain-order.ts';
 import type { ValueTable } from './columns.ts';
 import { words, type Texts, type ReadColumn } from './growable.ts';
 import { LIST, OBJECT, SCALAR, TREE, type List } from './open-values.ts';
@@ -147,7 +148,7 @@ const NO_FIELDS: Spread = { keys: [], values: EMPTY_LIST };
 /** Omits fields that are `undefined`, as canonical JSON does. */
 function toSpread(fields: Fields): Spread {
   const keys = Object.keys(fields).filter((key) => fields[key] !== undefined);
-  keys.sort(compareNames);
+  if (!hasPlainOrder(fields)) keys.sort(compareNames);
   return { keys, values: keys.map((key) => fields[key] ?? null) };
 }
 

@@ -6,6 +6,7 @@ import { getFields, getOwn, type Fields } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { formatKey } from '../../base/packed.ts';
+import { hasPlainOrder, toPlainOrder } from '../../base/plain-order.ts';
 import { getDetails, type Problem } from '../../base/result.ts';
 import { unknown, violated, type Judgement } from '../../checkers/claim.ts';
 import { toWitness } from '../../checkers/stated.ts';
@@ -140,9 +141,10 @@ function describeField(claim: UserClaim, run: RunSoFar, node: string, field: str
     if (field === '$traitor') return isTraitor(view);
     if (field === '$children' && role?.machine)
       return describeChildren(readMachine(role.machine, view).children);
+    const own = getFields(toPlainOrder(view.fields));
     const { value, fields } = role?.machine
-      ? readMachine(role.machine, view)
-      : { value: view.value, fields: { ...role?.state, ...view.fields } };
+      ? readMachine(role.machine, { ...view, fields: own })
+      : { value: view.value, fields: { ...role?.state, ...own } };
     return (field === '$value' ? value : getOwn(fields, field)) ?? null;
   };
   const isOfMachine = field === '$value' || field === '$children';
@@ -235,7 +237,7 @@ function describeSilentNodes({ kind, build }: UserClaim, history: HistoryRecorde
 }
 
 function formatBriefly(value: Json): string {
-  // The sentence must not depend on the order of an object's keys.
-  const text = formatData(JSON.parse(canonical(value)));
+  // The sentence must not depend on an order of keys that the user did not give.
+  const text = formatData(hasPlainOrder(value) ? value : JSON.parse(canonical(value)));
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
 }

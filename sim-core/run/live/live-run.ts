@@ -16,7 +16,8 @@ import type { World } from '../../kernel/world.ts';
 import type { Intervention, TimedAction } from '../../spec/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import { recordFingerprint } from '../../trace/fingerprint.ts';
-import { nodeInfo, recordTrace, type TraceRecorder } from '../../trace/record.ts';
+import { nodeInfo, type TraceRecorder } from '../../trace/record.ts';
+import { recordRun } from '../../trace/record-run.ts';
 import type { PreparedRun } from '../prepare.ts';
 import { createWorldSpec } from '../run.ts';
 import { Captioner } from './captions/captioner.ts';
@@ -65,7 +66,7 @@ export class LiveRun {
       () => this.tracer.finish(this.world.now, [], 'view', 'view'),
       narrateScript,
     );
-    this.tracer = recordTrace(cluster.nodes.map(nodeInfo));
+    this.tracer = recordRun(cluster.nodes.map(nodeInfo));
     this.claims = cluster.claims.map(pollClaim);
     const monitors = this.claims.map(({ recorder }) => recorder);
     const { hash, tracer, commands, captions } = this;

@@ -7,6 +7,8 @@ import type { PartSnapshot, Trace } from '../../../trace/trace.ts';
 import { formatObject, type Field } from './json-fields.ts';
 import { openValues } from '../../../trace/open-values.ts';
 
+type Format = (value: Json) => string;
+
 export class StateWriter {
   private readonly names: readonly FieldName[];
   /** Rows of the state table that each event wrote. */
@@ -14,12 +16,15 @@ export class StateWriter {
   /** Current value of each slot. */
   private readonly held: Uint32Array;
   private readonly valueOf: (ref: number) => Json;
+  /** A user's objects keep the order of their keys. */
+  private readonly format: Format;
 
   constructor(private readonly trace: Trace) {
     const { data } = trace;
     this.names = data.states.fields.map(parseSlotName);
     this.held = new Uint32Array(this.names.length);
     this.valueOf = openValues(data, openTexts(data.texts));
+    this.format = data.guide?.words?.isLiteral ? JSON.stringify : canonical;
     data.states.step.forEach((_, row) => {
       const event = this.findEvent(row);
       const known = this.rows.get(event);
@@ -69,7 +74,7 @@ export class StateWriter {
   ): readonly Field[] {
     const lane = this.trace.nodes.findIndex(({ name }) => name === node);
     const { parts = [], timers = [] } = this.trace.stateAt(lane, index) ?? {};
-    const survivors = parts.map((part): Field => [part.name, formatObject(serializePart(part))]);
+    const survivors = parts.map((part): Field => [part.name, formatObject(serializePart(part, this.format))]);
     const isFirst = slots.some(
       ({ before, slot }) => before === 0 && this.names[slot]?.what === 'timers',
     );
@@ -94,7 +99,7 @@ export class StateWriter {
   }
 
   private formatValue(ref: number): string {
-    return canonical(this.valueOf(ref));
+    return this.format(this.valueOf(ref));
   }
 
   private isEmpty(ref: number): boolean {
@@ -157,7 +162,7 @@ function partFields(
   return [['states', formatObject(partEntries)]];
 }
 
-function serializePart({ value, context, durable }: PartSnapshot): readonly Field[] {
+function serializePart({ value, context, durable }: PartSnapshot, format: Format): readonly Field[] {
   const variables = Object.entries(context);
   return [
     ...(value === '' ? [] : [['state', canonical(value)] as const]),
@@ -166,9 +171,9 @@ function serializePart({ value, context, durable }: PartSnapshot): readonly Fiel
       : [
           [
             'variables',
-            formatObject(variables.map(([name, held]) => [name, canonical(held)])),
+            formatObject(variables.map(([name, held]) => [name, format(held)])),
           ] as const,
         ]),
-    ...(durable === null ? [] : [['disk', canonical(durable)] as const]),
+    ...(durable === null ? [] : [['disk', format(durable)] as const]),
   ];
 }
