@@ -162,7 +162,10 @@ const withRun: typeof withScenario = (subject, options, work) => {
   return withRequest(
     subject,
     { variant: options.variant, seed: options.seed },
-    ({ spec }, scenarios) => work(unwrap(findScenario(spec.scenario, scenarios)), spec),
+    ({ spec }, scenarios) => {
+      const scenario = unwrap(findScenario(spec.scenario, scenarios));
+      return work(scenario.today ? unwrap(scenario.today) : scenario, spec);
+    },
   );
 };
 

@@ -4,6 +4,7 @@ import type { Judgement } from '../sim-core/checkers/claim.ts';
 import type { Measurement } from '../sim-core/checkers/measure.ts';
 import { writeHistory } from '../sim-core/formats/exchange/write-history.ts';
 import type { Intervention } from '../sim-core/kernel/interventions.ts';
+import { checkOldRules } from '../sim-core/run/check-old-rules.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runCluster, type RunResult } from '../sim-core/run/run.ts';
@@ -66,7 +67,10 @@ export interface Run {
   readonly same: boolean | null;
   /** Interventions that matched nothing, or were skipped because they no longer apply. */
   readonly notApplied: readonly Intervention[];
-  /** The corrections since an earlier release that changed this link's run, if there are any. */
+  /**
+   * The corrections since an earlier release that changed this link's run, if there are any. For
+   * such a release's code: the verdicts that today's rules change.
+   */
   readonly corrections?: readonly string[];
 }
 
@@ -138,7 +142,9 @@ function execute(
   const run = toRun(request, result, prepared.scenario.lesson);
   const skipped = prepared.skipped.map(({ intervention }) => intervention);
   const causes = run.same === false ? findCauses(request, prepared) : null;
-  const corrections = causes?.corrections.map(({ sentence }) => sentence);
+  const corrections =
+    checkOldRules(prepared.scenario, result)?.causes ??
+    causes?.corrections.map(({ sentence }) => sentence);
   const notApplied = [...skipped, ...run.notApplied];
   return { result, run: { ...run, notApplied, ...(corrections && { corrections }) } };
 }

@@ -1,5 +1,6 @@
 /** Conversion of the library's inputs into scenarios. Each call gets a fresh scenario. */
 import { loadProtocolSource } from '../quickjs/load-source.ts';
+import { addToday } from '../quickjs/load-today.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { unpackCode } from '../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../sim-core/spec/protocol-link.ts';
@@ -52,7 +53,8 @@ export async function withRequest<Value>(
   if (id !== PROTOCOL_ID) return work(request, await loadScenarios(id));
   if (code === undefined) throw new InputError('This run has no code. Pass the protocol instead.');
   const source = unwrap(unpackCode(code));
-  return work(request, [unwrap(await loadProtocolSource(source, code, trust === true))]);
+  const scenario = unwrap(await loadProtocolSource(source, code, trust === true));
+  return work(request, [await addToday(scenario, trust === true)]);
 }
 
 async function loadSource(source: string): Promise<Scenario> {

@@ -9,6 +9,7 @@ import type { NodeMachine, ExplainedStep } from '../../sim-core/run/inspect-mach
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
 import type { CoverageByClaim } from '../../sim-core/run/claim-coverage.ts';
+import { upgradeSpec } from '../../sim-core/spec/protocol-link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { FetchError, classifyLoadError, trackPending } from '../ui/page/loads.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
@@ -97,7 +98,8 @@ export function requestJob<Name extends JobName>(
   onPartial?: (result: JobResult<Name>) => void,
 ): PendingRequest<JobResult<Name>> {
   // The cast widens one job's request to the union of all requests.
-  return sendRequest((id) => ({ ...(request as JobRequest), type: 'job', id }), onPartial);
+  const upgraded = { ...request, spec: upgradeSpec(request.spec) } as JobRequest;
+  return sendRequest((id) => ({ ...upgraded, type: 'job', id }), onPartial);
 }
 
 /** If a cancelled request is older than this many milliseconds, the worker is replaced. */

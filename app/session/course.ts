@@ -203,8 +203,9 @@ export function pickFollowed(stops: readonly CourseStop[]): CourseStop | undefin
   return stops[scores.indexOf(Math.max(...scores))];
 }
 
+/** A run belongs to its step under the old rules and under today's. */
 function hasCode({ href }: CourseStop, code: string): boolean {
-  return href.includes(`code=${code}`);
+  return href.replace(/\bcode=\d+/, 'code=').includes(code.replace(/^\d*/, 'code='));
 }
 
 /** The link was written from a validated course. */

@@ -3,11 +3,12 @@
  * one.
  */
 import { CARDS } from '../../scenarios/cards.ts';
-import type { Result } from '../../sim-core/base/result.ts';
+import { ok, type Result } from '../../sim-core/base/result.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
+import { hasOldRules, PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
+import { SEARCHED_TODAY, upgradeSpec } from '../../sim-core/spec/protocol-link.ts';
 import type { LessonCard } from '../../sim-core/lesson/lesson.ts';
 import { isLiveId, opensLive } from '../../sim-core/lesson/live.ts';
 import { isModelId } from '../../sim-core/lesson/model-id.ts';
@@ -89,8 +90,9 @@ export async function follow(hash: string): Promise<void> {
   const explored = parseExploreHash(repaired);
   const [link, place] =
     explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
-  const parsed = tryParseLink(link) ?? (await parseAfterLoading(link, visit));
-  if (!parsed) return;
+  const given = tryParseLink(link) ?? (await parseAfterLoading(link, visit));
+  if (!given) return;
+  const parsed = place === 'explore' ? upgradeLink(link, given) : given;
   const open = (lessons: readonly LessonCard[], signal = visit) =>
     place === 'lab' && parsed.ok && opensLiveScreen(parsed.value)
       ? followLiveLink(link, parsed.value, lessons, signal)
@@ -112,6 +114,14 @@ export async function follow(hash: string): Promise<void> {
   } catch (error) {
     reportRunFailure(error);
   }
+}
+
+/** Explore searches by today's rules, so it shows their run too. */
+function upgradeLink(hash: string, parsed: Result<ParsedLink>): Result<ParsedLink> {
+  if (!parsed.ok || !hasOldRules(parsed.value.spec.code)) return parsed;
+  const { fingerprint: _, spec, ...link } = parsed.value;
+  awaited = { hash, notices: [SEARCHED_TODAY] };
+  return ok({ ...link, spec: upgradeSpec(spec) });
 }
 
 /** A lesson's question comes first, because the live screen would show its answer. */
@@ -170,18 +180,19 @@ async function followLiveLink(
   current.setState(beginRun({ spec: link.spec, history: NO_HISTORY }));
   const systems = isLiveId(link.spec.scenario) ? lessons : [];
   await followLive({ link, systems }, visit).catch(reportRunFailure);
-  if (!visit.aborted && fromFile?.hash === hash) current.setState(addNotices(fromFile.notices));
-  fromFile = null;
+  if (!visit.aborted && awaited?.hash === hash) current.setState(addNotices(awaited.notices));
+  awaited = null;
 }
 
 /** Opens the link read from a run file, and shows the file's notices with the run. */
 export function followFile(hash: string, notices: readonly string[] = []): void {
-  fromFile = { hash, notices };
+  awaited = { hash, notices };
   location.hash = hash;
 }
 
-let fromFile: { readonly hash: string; readonly notices: readonly string[] } | null = null;
-onReset(() => (fromFile = null));
+/** The notices to show when this link has opened. */
+let awaited: { readonly hash: string; readonly notices: readonly string[] } | null = null;
+onReset(() => (awaited = null));
 
 const QUESTIONS_ARE_OFF = 'Questions are off in this tab. “Predict it first” turns them back on.';
 
@@ -212,8 +223,8 @@ async function followLink(
   const before = current.getState().run?.fingerprint;
   const arrive = (shown: RunPayload, linked: LinkedRun) => {
     showLinkedRun(linked, link, place);
-    if (fromFile?.hash === hash) current.setState(addNotices(fromFile.notices));
-    fromFile = null;
+    if (awaited?.hash === hash) current.setState(addNotices(awaited.notices));
+    awaited = null;
     if (hasQuestion && !asks) current.setState(addNotices([QUESTIONS_ARE_OFF]));
     // If a link has the fingerprint of the run on the screen, the user edited it in the address
     // bar.
@@ -294,10 +305,21 @@ function explainLink(outdated: OutdatedLink, replay: Replay, hasSkipped: boolean
  * @param exploreFields the link fields of Explore's sections, which may start a search
  */
 export function explore(claim = player.getState().claim, exploreFields = {}): void {
-  player.setState(pause);
-  player.setState({ claim, order: 0 });
-  current.setState({ place: 'explore', exploreFields });
-  notifyNavigated();
+  const enter = (): void => {
+    player.setState(pause);
+    player.setState({ claim, order: 0 });
+    current.setState({ place: 'explore', exploreFields });
+    notifyNavigated();
+  };
+  const { run, history } = current.getState();
+  if (!run || !hasSpec(run) || !hasOldRules(run.spec.code)) return enter();
+  void request({ spec: upgradeSpec(run.spec), history }, (shown) => {
+    const today = openRun(shown);
+    current.setState({ comparedSpec: null });
+    showNewRun(today, arriveByLink(today, {}, true).player, 'explore');
+    current.setState(addNotices([SEARCHED_TODAY]));
+    enter();
+  });
 }
 
 /** Returns from Explore to the same position in the lab. */

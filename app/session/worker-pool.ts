@@ -4,6 +4,7 @@
  */
 import { splitSeeds } from '../../sim-core/jobs/job.ts';
 import type { JobResult } from '../../sim-core/jobs/schemas.ts';
+import { upgradeSpec } from '../../sim-core/spec/protocol-link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import { trackPending } from '../ui/page/loads.ts';
 import { runAllInWorkers } from '../worker/run-in-workers.ts';
@@ -52,11 +53,11 @@ export function runSeeds<RequestKind extends Kind>(
   const batches = jobs.flatMap(({ spec, seeds: last, first = 1, batchSize = 10, claim = '' }, at) =>
     splitSeeds({ first, last }, batchSize).map((seeds) => ({
       at,
-      request: { job: job as Kind, spec, seeds, claim },
+      request: { job: job as Kind, spec: upgradeSpec(spec), seeds, claim },
     })),
   );
   const length = Math.min(countWorkers(), batches.length);
-  const workers = Array.from({ length }, () => nextWorker(jobs[0]?.spec.code));
+  const workers = Array.from({ length }, () => nextWorker(batches[0]?.request.spec.code));
   const stop = (): void => {
     stopWorkers();
     release();

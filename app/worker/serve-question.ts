@@ -1,5 +1,5 @@
 /** The run of a user's lesson, with its question. */
-import { err, type Result } from '../../sim-core/base/result.ts';
+import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
@@ -23,11 +23,13 @@ export function* runWithQuestion(
   if (!findKey || !isPlain || !variants.includes(spec.variant))
     return buildRunPayload(scenarios, requested, true);
   const signOfLife = { type: 'job', id, isOver: false, milliseconds: 0 } as const;
-  const work = findKey(spec.variant, getParameters(scenario, spec));
-  const key = yield* inSlices(work, () => signOfLife);
+  const { today = ok(scenario) } = scenario;
+  const searched = today.ok ? today.value.question : undefined;
+  const work = searched?.findKey?.(spec.variant, getParameters(scenario, spec));
+  const key = work && (yield* inSlices(work, () => signOfLife));
   const run = buildRunPayload(scenarios, requested, true);
   const isOwn = spec.seed === scenario.lesson.seed && Object.keys(spec.parameters).length === 0;
-  if (!run.ok || (key && !isOwn)) return run;
+  if (!run.ok || ((key || scenario.today) && !isOwn)) return run;
   const failure = findFailure(run.value);
   if (run.value.question && failure === undefined) return run;
   // Without its question, the lesson would open on the answer.

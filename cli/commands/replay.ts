@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { ok, err, errIn, type Result } from '../../sim-core/base/result.ts';
+import { checkOldRules } from '../../sim-core/run/check-old-rules.ts';
 import { explainCorrection, type CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import { parseLink } from '../../sim-core/spec/schema.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
@@ -37,7 +38,7 @@ export function replayLink(
   const { scenario, skipped } = prepared.value;
   const reported = runForReport(prepared.value, format.value);
   const { result } = reported;
-  const correction = explainCorrection(link, prepared.value);
+  const correction = checkOldRules(scenario, result) ?? explainCorrection(link, prepared.value);
   const replay = compareReplay(link, result.fingerprint, where, correction !== null);
   const answer = report(reported, format.value, terminal, replay);
   const notices = [...(link.notices ?? []), ...skipped.map(({ sentence }) => sentence)];
@@ -60,18 +61,21 @@ interface Changes {
 }
 
 /** Adds rows to the text and fields to the JSON. Other formats get lines on standard error. */
-function addChanges(
+export function addChanges(
   answer: CommandResult,
   { correction, skipped }: Changes,
   format: OutputFormat,
   { ink, width }: Terminal,
 ): CommandResult {
+  if (answer.out === '' || (correction === null && skipped.length === 0)) return answer;
   if (format === 'json') {
     const fields = { ...(correction && { correction }), ...(skipped.length > 0 && { skipped }) };
     return { ...answer, out: toJson({ ...JSON.parse(answer.out), ...fields }) };
   }
   if (correction === null) return answer;
-  const { sentence, advice, offer } = correction;
+  const { sentence, offer } = correction;
+  // The advice may quote the code of a link.
+  const advice = printable(correction.advice);
   if (format !== 'text') {
     return {
       ...answer,

@@ -2,6 +2,7 @@
 import { ok, err, type Result } from '../../sim-core/base/result.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { isObservation } from '../../sim-core/lesson/observation.ts';
+import { checkOldRules } from '../../sim-core/run/check-old-rules.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { PARAMETER, parseSpec, quoted, type PartialSpec } from '../../sim-core/spec/schema.ts';
@@ -9,7 +10,7 @@ import { inputError, type CommandResult } from '../command-result.ts';
 import { parseNumber, readArguments, type Arguments } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';
 import { getOrigin } from '../protocol/load.ts';
-import { readLinkArgument } from './replay.ts';
+import { addChanges, readLinkArgument } from './replay.ts';
 import { runForReport, OUTPUT_FORMATS, chooseFormat, report } from '../report.ts';
 import type { Terminal } from '../terminal.ts';
 import { repairLink } from '../../sim-core/spec/repair-link.ts';
@@ -31,7 +32,9 @@ export function run(
   const { scenario } = prepared.value;
   const reported = runForReport(prepared.value, format.value);
   const { result } = reported;
-  const answer = report(reported, format.value, terminal);
+  const changes = { correction: checkOldRules(scenario, result), skipped: [] };
+  const plain = report(reported, format.value, terminal);
+  const answer = addChanges(plain, changes, format.value, terminal);
   // A lesson's violation is its point. A user's run is a test.
   const isFailure = ({ claim, outcome, code }: Verdict): boolean =>
     outcome === 'violated' && !isObservation(scenario.lesson, result.spec.variant, claim, code);

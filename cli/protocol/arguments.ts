@@ -3,10 +3,12 @@
  * the command starts, so that the command can treat it as a lesson.
  */
 import { isAbsolute } from 'node:path';
+import { addToday } from '../../quickjs/load-today.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Problem, type Result } from '../../sim-core/base/result.ts';
 import { findClaimId, findVariantId } from '../../sim-core/lesson/protocol-names.ts';
-import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
+import { hasOldRules, PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
+import { SEARCHED_TODAY, upgradeSpec } from '../../sim-core/spec/protocol-link.ts';
 import { getOptions } from '../command-options.ts';
 import type { CommandResult } from '../command-result.ts';
 import type { Command } from '../help/table.js';
@@ -31,6 +33,8 @@ export interface ProtocolArguments {
 const TAKE_FILES = ['run', 'check', 'explore', 'shrink'];
 const TAKE_IDS = ['check', 'explore'];
 
+const SEARCHES = ['check', 'explore', 'shrink'];
+
 const SOURCE_EXTENSION = /\.m?[jt]s$/i;
 
 export async function loadProtocolArguments(
@@ -50,7 +54,7 @@ export async function loadProtocolArguments(
     if (arg.startsWith('--') || takesValue(args[index - 1] ?? '')) continue;
     const origin = findOrigin(command, arg, isTrusted);
     if (origin === null) continue;
-    const loaded = origin.ok ? await loadProtocolScenario(origin.value) : origin;
+    const loaded = origin.ok ? await loadForCommand(command, origin.value) : origin;
     if (!loaded.ok && !isCheck) return loaded;
     if (loaded.ok) protocols.push(loaded.value);
     else failures.push(loaded);
@@ -58,6 +62,22 @@ export async function loadProtocolArguments(
   }
   const [first] = protocols;
   return ok({ args: first && !isCheck ? replaceTitles(args, first) : args, protocols, failures });
+}
+
+/** A search takes a link's code under today's rules. A replay compares its verdicts with theirs. */
+async function loadForCommand(
+  command: Command,
+  origin: ProtocolOrigin,
+): Promise<Result<ProtocolScenario>> {
+  if (!hasOldRules(origin.code) || command === 'diff') return loadProtocolScenario(origin);
+  if (!SEARCHES.includes(command)) {
+    const old = await loadProtocolScenario(origin);
+    return old.ok ? ok(await addToday(old.value, origin.isTrusted)) : old;
+  }
+  const loaded = await loadProtocolScenario(upgradeSpec(origin));
+  if (!loaded.ok) return err(`${SEARCHED_TODAY}\n${loaded.error}`, loaded);
+  const notice = [SEARCHED_TODAY, loaded.value.notice].filter(Boolean).join('\n');
+  return ok({ ...loaded.value, notice });
 }
 
 /** A pattern that matches nothing stays, and is reported as a missing file. */

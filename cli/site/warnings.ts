@@ -7,6 +7,7 @@ import { LIVE_CARDS } from '../../scenarios/live/live-cards.ts';
 import { MODEL_CARDS } from '../../scenarios/models/model-cards.ts';
 import { suggest } from '../../sim-core/base/nearest.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
+import { CODE_VERSION } from '../../sim-core/spec/protocol-link.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { readNamedPack } from '../named-pack.ts';
 import { listFiles } from './seal-build.ts';
@@ -17,6 +18,15 @@ export function listUnknownSteps({ steps }: Pack): string[] {
     if ('challenge' in step) return checkId(step.challenge, CHALLENGES);
     if ('assignment' in step && !('source' in step)) return checkId(step.assignment, ASSIGNMENTS);
     return 'lesson' in step ? checkId(step.lesson, [...CARDS, ...MODEL_CARDS, ...LIVE_CARDS]) : [];
+  });
+}
+
+/** A step that is written by hand gets the old rules by mistake if it lacks the field. */
+export function listUnmarkedSteps({ steps }: Pack): string[] {
+  return steps.flatMap((step) => {
+    if (!('protocol' in step) || (step.codeFormat ?? step.fingerprint) !== undefined) return [];
+    const advice = `For today’s rules, add "codeFormat": ${CODE_VERSION} to it.`;
+    return `The step ${quoted(step.protocol)} runs by the rules of an earlier release. ${advice}`;
   });
 }
 

@@ -1,10 +1,13 @@
 /** Marking of answers other than code and sketches. A lesson is loaded once for the class. */
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
+import { addToday } from '../../quickjs/load-today.ts';
+import { getItem } from '../../sim-core/base/checked.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import type { ChallengeAnswer, ProtocolAnswer } from '../../sim-core/teaching/answer.ts';
 import { getConfidence, type StudentAnswer } from '../../sim-core/teaching/answer.ts';
+import { packStepCode } from '../../sim-core/teaching/code-step.ts';
 import { createLessonMarker, markAttempt, markCustom } from '../../sim-core/teaching/mark.ts';
 import type { MarkedAnswer } from '../../sim-core/teaching/mark.ts';
 import { fullName, isNamed, type Pack, type ProtocolStep } from '../../sim-core/teaching/pack.ts';
@@ -69,18 +72,8 @@ async function markChallenge(
  * The students' copy runs in QuickJS, with the limits of a link. Earlier answers may have used
  * those up, so an answer that cannot be marked gets one more try in a new sandbox.
  */
-function createProtocolMarker({ source, parameters }: ProtocolStep): Marker<ProtocolAnswer> {
-  const open = async () => {
-    const scenario = await loadProtocolSource(source, undefined, false);
-    const markLesson = createLessonMarker();
-    return (answer: ProtocolAnswer) =>
-      scenario.ok
-        ? markLesson(scenario.value, {
-            ...answer,
-            parameters: { ...parameters, ...answer.parameters },
-          })
-        : err(`The lesson has an error. ${scenario.error}`);
-  };
+function createProtocolMarker(step: ProtocolStep): Marker<ProtocolAnswer> {
+  const open = () => openProtocolMarker(step);
   let current: Awaited<ReturnType<typeof open>> | undefined;
   const failures = new Map<string, Result<MarkedAnswer>>();
   return async (answer) => {
@@ -96,6 +89,26 @@ function createProtocolMarker({ source, parameters }: ProtocolStep): Marker<Prot
     const failure = err(marked.error.replace(PROTOCOL_ID, 'The lesson'));
     failures.set(key, failure);
     return failure;
+  };
+}
+
+/**
+ * An answer does not record its release. On a step with an old mark, it is therefore right if it
+ * fits the question as the page asks it now, as the release asked it, or as today's rules ask it.
+ */
+async function openProtocolMarker(
+  step: ProtocolStep,
+): Promise<(answer: ProtocolAnswer) => Result<MarkedAnswer>> {
+  const loaded = await loadProtocolSource(step.source, packStepCode(step), false);
+  if (!loaded.ok) return () => err(`The lesson has an error. ${loaded.error}`);
+  const shown = await addToday(loaded.value, false);
+  const scenarios = new Set([shown, loaded.value, ...(shown.today?.ok ? [shown.today.value] : [])]);
+  const markers = [...scenarios].map((scenario) => createLessonMarker().bind(null, scenario));
+  return (given) => {
+    const answer = { ...given, parameters: { ...step.parameters, ...given.parameters } };
+    const marks = markers.map((mark) => mark(answer));
+    const right = marks.find((one) => one.ok && one.value.mark === 'right');
+    return right ?? marks.find((one) => one.ok) ?? getItem(marks, 0);
   };
 }
 

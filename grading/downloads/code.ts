@@ -1,18 +1,21 @@
 /** Code as a submission. It is recognised by its text, and never run here. */
 import { err, ok } from '../../sim-core/base/result.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
+import { hasOldRules } from '../../sim-core/spec/protocol-link.ts';
 import { findSizeError, splitSource } from '../../sim-core/spec/protocol-source.ts';
 import type { SubmissionResult } from './links.ts';
 
-export function readCode(source: string): SubmissionResult {
+export function readCode(source: string, notices: readonly string[] = []): SubmissionResult {
   if (findSizeError(source) !== null) return err('This code is larger than 100 kB.');
-  return ok({ handed: { answers: [] }, source, notices: [] });
+  return ok({ handed: { answers: [] }, source, notices });
 }
 
 export function readPackedCode(packed: string): SubmissionResult {
   const source = unpackCode(packed);
-  return source.ok ? readCode(source.value) : source;
+  return source.ok ? readCode(source.value, hasOldRules(packed) ? [GRADED_TODAY] : []) : source;
 }
+
+const GRADED_TODAY = 'The link is from an earlier release. Its code is graded by today’s rules.';
 
 const CALL = /\bprotocol\s*(?:<[^()]{0,2000}>\s*)?\(\s*(?:(['"`])((?:\\.|(?!\1).){0,300}))?/;
 

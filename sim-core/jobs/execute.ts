@@ -7,6 +7,7 @@ import { isLiveId } from '../lesson/live.ts';
 import { NOT_SEARCHABLE } from '../run/live/not-searchable.ts';
 import { prepareRun } from '../run/prepare.ts';
 import { parseWith } from '../spec/field-schemas.ts';
+import { hasOldRules } from '../spec/protocol-link.ts';
 import { parseSpec } from '../spec/schema.ts';
 import { openBug } from './bug.ts';
 import { openCheck } from './check.ts';
@@ -47,6 +48,9 @@ const FACTORIES: { readonly [Name in JobName]: JobFactory<Name> } = {
 /** The jobs whose results speak of all runs of a variant. */
 const SEARCHES: readonly JobName[] = ['check', 'explore', 'liveness', 'swarm', 'guided'];
 
+/** Each front end upgrades a link's code first, so that its results link to today's runs. */
+const ONLY_REPLAYS = 'The rules of an earlier release only replay a run. Search the code’s file.';
+
 export interface OpenJob<Name extends JobName = JobName> extends Job<JobResult<Name>> {
   readonly scenario: Scenario;
   /** Another thread opens the same job from this request. */
@@ -65,6 +69,7 @@ export function openJob<Name extends JobName>(
   if (!options.ok) return options;
   const prepared = prepareRun(scenarios, given.value);
   if (!prepared.ok) return prepared;
+  if (hasOldRules(prepared.value.spec.code)) return err(ONLY_REPLAYS);
   if (isLiveId(given.value.scenario) && SEARCHES.includes(name)) return err(NOT_SEARCHABLE);
   // The compiler cannot tell that the schema and the factory have the same name.
   const job = FACTORIES[name](

@@ -30,6 +30,8 @@ export interface Scenario {
   readonly family?: Family;
   /** The prediction question. Every built-in lesson has one. */
   readonly question?: Question;
+  /** For code with an old mark: the same source under today's rules (`quickjs/load-today.ts`). */
+  readonly today?: Result<Scenario>;
   /** A known solution, for a challenge that is solved by an edit or a text. */
   readonly solution?:
     | { readonly seed: number; readonly change: Intervention }

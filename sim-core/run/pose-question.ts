@@ -4,6 +4,7 @@
  */
 import { finish } from '../base/computation.ts';
 import { canonical } from '../base/json.ts';
+import type { Result } from '../base/result.ts';
 import type { Coverage } from '../lesson/coverage.ts';
 import { poseQuestion, withQuestionParameters } from '../lesson/question.ts';
 import type { AnswerKey, Choice, OutcomeSample } from '../lesson/question.ts';
@@ -25,6 +26,7 @@ export function poseLessonQuestion(
 ): PosedQuestion | null {
   const { question } = scenario;
   const posed = question ? poseQuestion(question, run) : null;
+  if (posed && scenario.today) return applyTodaysKey(posed, scenario.today, run, spec.seed);
   if (posed && question?.findKey) {
     const key = finish(question.findKey(run.variant, run.parameters));
     return key && applyKey(posed, key, spec.seed);
@@ -40,6 +42,22 @@ export function poseLessonQuestion(
     return { isPossible: false, coverage: findCoverage(scenario, spec.variant, choice, sample) };
   });
   return { ...posed, text: `${posed.text} ${TICK}`, possibilities };
+}
+
+/**
+ * A question about an old run gets its key from today's rules. If they do not allow that run's
+ * outcome, the user only predicts it.
+ */
+function applyTodaysKey(
+  posed: PosedQuestion,
+  today: Result<Scenario>,
+  { variant, parameters }: RunHistory,
+  seed: number,
+): PosedQuestion {
+  const findKey = today.ok ? today.value.question?.findKey : undefined;
+  const key = findKey ? finish(findKey(variant, parameters)) : null;
+  if (key?.[posed.answer.right]?.isPossible) return applyKey(posed, key, seed);
+  return { ...posed, text: posed.text.endsWith('?') ? posed.text : `${posed.text} ${PREDICT}` };
 }
 
 /** An author's own question needs no second one. */

@@ -6,29 +6,19 @@ import { decodeBase64url, encodeBase64url } from '../base/base64url.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { deflate, inflate } from './deflate.ts';
-import { CODE_VERSION, MAX_BUNDLE_LENGTH } from './protocol-link.ts';
-import { findSizeError, FIRST_RULES, MAX_BUNDLE_BYTES } from './protocol-source.ts';
+import { CODE_VERSION, hasOldRules, MAX_BUNDLE_LENGTH } from './protocol-link.ts';
+import { findSizeError, FIRST_RULES, MAX_BUNDLE_BYTES, splitSource } from './protocol-source.ts';
 
-/** The second one marks code that 0.2.0 could not run. */
-const OLD_VERSIONS = [1, 101];
+export { hasOldRules, upgradeCode } from './protocol-link.ts';
 
 export const PACKED_CODE = /^\d{1,4}\.[\w-]{1,350000}$/;
 
 export const DAMAGED_CODE =
   'The code in this link is damaged or cut off. Copy the whole link again.';
 
-export function packCode(source: string): string {
-  return `${CODE_VERSION}.${encodeBase64url(deflate(encodeUtf8(source)))}`;
-}
-
-/** True for code from a release up to 0.4.0. Its rules serve only to replay a stored run. */
-export function hasOldRules(code: string | null | undefined): boolean {
-  return OLD_VERSIONS.includes(Number.parseInt(code ?? '', 10));
-}
-
-/** Returns the same source under today's rules. */
-export function upgradeCode(code: string): string {
-  return hasOldRules(code) ? code.replace(/^\d+/, String(CODE_VERSION)) : code;
+/** @param format an old one only to keep the mark of a stored run */
+export function packCode(source: string, format = CODE_VERSION): string {
+  return `${format}.${encodeBase64url(deflate(encodeUtf8(source)))}`;
 }
 
 /**
@@ -41,6 +31,11 @@ export function getOldRules(source: string, code: string | undefined): OldRules 
   if (!hasOldRules(code)) return null;
   const isFirst = code?.startsWith('1.') && mayNeedCorrections(source);
   return isFirst || source.includes(FIRST_RULES) ? '0.2.0' : '0.4.0';
+}
+
+/** Returns the format in which 0.4.0 packed this source. */
+export function findOldFormat(source: string): number {
+  return splitSource(source).rest !== '' || mayNeedCorrections(source) ? 101 : 1;
 }
 
 function mayNeedCorrections(code: string): boolean {

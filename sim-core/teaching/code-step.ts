@@ -1,6 +1,6 @@
 /** Steps with the teacher's own code: their links, and their students' copy. */
 import { ok, type Result } from '../base/result.ts';
-import { packCode } from '../spec/protocol-code.ts';
+import { findOldFormat, packCode } from '../spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import {
   fullName,
@@ -13,7 +13,12 @@ import {
 import { toStarter, toStudentsCopy } from './students-copy.ts';
 
 export function writeProtocolLink(step: ProtocolStep): string {
-  return writeRunFields({ scenario: PROTOCOL_ID, code: packCode(step.source) }, step);
+  return writeRunFields({ scenario: PROTOCOL_ID, code: packStepCode(step) }, step);
+}
+
+/** A step without a format is from an earlier release, and keeps the mark that it had there. */
+export function packStepCode({ source, codeFormat }: ProtocolStep): string {
+  return packCode(source, codeFormat ?? findOldFormat(source));
 }
 
 export function writeAssignmentLink(pack: Pick<Pack, 'id'>, step: AssignmentStep): string {

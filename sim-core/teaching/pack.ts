@@ -93,6 +93,8 @@ interface OwnCode extends StepBase {
 export interface ProtocolStep extends OwnCode, RunFields {
   /** The step's name. */
   readonly protocol: string;
+  /** The number before the dot in a link's `code`. Releases up to 0.4.0 wrote none. */
+  readonly codeFormat?: number;
 }
 
 export type AssignmentStep = BuiltInAssignment | OwnAssignment;

@@ -7,7 +7,7 @@ import { ok, err, type Result } from '../base/result.ts';
 import { listOf, parseWith, text, integer } from '../spec/field-schemas.ts';
 import { EXPLORE_SECTIONS, isReserved } from '../spec/link-fields.ts';
 import { findPackingError } from '../spec/protocol-code.ts';
-import { PROTOCOL_ID } from '../spec/protocol-link.ts';
+import { CODE_VERSION, OLD_VERSIONS, PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { parseSpec, parseView } from '../spec/schema.ts';
 import { withoutSolution } from './code-step.ts';
 import {
@@ -107,9 +107,13 @@ const OWN_CODE = {
   title: freeText('The title of a step with code', MAX_LENGTHS.title, 1),
   source: freeText('The “source”', MAX_PACK_SIZE, 1),
 };
+const NO_FORMAT =
+  `The “codeFormat” should be ${CODE_VERSION}. ` +
+  'If a newer Lightcone wrote the course, update this one.';
 const PROTOCOL = z.object({
   protocol: text('The name of a protocol', NAME, NAME_HINT),
   ...OWN_CODE,
+  codeFormat: z.exactOptional(z.literal([...OLD_VERSIONS, CODE_VERSION], { error: NO_FORMAT })),
   ...RUN,
   ...COMMON_FIELDS,
 });

@@ -4,6 +4,7 @@ import type { PosedQuestion, Possibility } from '../../../sim-core/lesson/questi
 import { findIntroduction } from '../../../sim-core/lesson/introduction.ts';
 import type { LinkView, ParsedLink } from '../../../sim-core/spec/link.ts';
 import { startsWithQuestion } from '../../../sim-core/spec/link-fields.ts';
+import { upgradeSpec } from '../../../sim-core/spec/protocol-link.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { isSameData } from '../../ui/page/merge.ts';
 import type { OpenRun } from './open-run.ts';
@@ -53,8 +54,10 @@ export function getVariantSpec(whole: OpenRun, variant?: string): RunSpec {
 /** The run that shows a possible outcome. */
 export type Example = Omit<Extract<Possibility, { isPossible: true }>, 'isPossible'>;
 
+/** A search has found any other run than the question's own, so that run has today's rules. */
 export function getExampleSpec({ spec }: OpenRun, { seed, interventions = [] }: Example): RunSpec {
-  return { ...spec, seed, interventions };
+  const isOwn = seed === spec.seed && interventions.length === 0;
+  return { ...(isOwn ? spec : upgradeSpec(spec)), seed, interventions };
 }
 
 export function showsExample(
@@ -73,6 +76,16 @@ export function findSearchedOutcome(asking: QuestionState): number | null {
   return index < 0 ? null : index;
 }
 
+/** A seed alone would name a run with the old mark of the question's code. */
+function findUpgradedOutcome(asking: QuestionState): number | null {
+  const { example, whole, question } = asking;
+  if (!example || example.whole.spec.code === whole.spec.code) return null;
+  const index = question.possibilities?.findIndex((one) => {
+    return one.isPossible && showsExample(asking, one);
+  });
+  return index === undefined || index < 0 ? null : index;
+}
+
 type StageFields = Pick<
   LinkView,
   'ask' | 'stage' | 'step' | 'shownVariant' | 'shownSeed' | 'shownOutcome'
@@ -85,7 +98,7 @@ export function writeStage(asking: QuestionState, step: number | null): StageFie
   const linked = writeStep((asking.example ?? asking).whole, step);
   const fields = { stage, ...(linked !== undefined && { step: linked }) };
   if (stage === 'intro') return fields;
-  const shownOutcome = findSearchedOutcome(asking);
+  const shownOutcome = findSearchedOutcome(asking) ?? findUpgradedOutcome(asking);
   if (shownOutcome !== null) return { ...fields, shownOutcome };
   const { whole } = asking;
   const { variant, seed } = (asking.example ?? asking).whole.spec;

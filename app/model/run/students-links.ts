@@ -3,7 +3,7 @@ import { ok, type Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { writeLink, type LinkView } from '../../../sim-core/spec/link.ts';
 import { packCode, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
-import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
+import { getCodeFormat, PROTOCOL_ID, upgradeCode } from '../../../sim-core/spec/protocol-link.ts';
 import { toStarter, toStudentsCopy } from '../../../sim-core/teaching/students-copy.ts';
 
 export interface StudentsLinks {
@@ -32,7 +32,8 @@ export function getStudentsLinks(lesson: Lesson): Result<StudentsLinks> {
   if (!source.ok) return source;
   const copy = (lesson.assignment ? toStarter : toStudentsCopy)(source.value);
   if (!copy.ok) return copy;
-  const code = packCode(copy.value);
+  // The lesson keeps the rules of the run on the screen. An assignment always has today's.
+  const code = packCode(copy.value, getCodeFormat(lesson.code ?? ''));
   return ok({
     code,
     hasSolution: copy.value !== source.value,
@@ -48,5 +49,5 @@ export function linkToCode(code: string, view: LinkView = {}): string {
 }
 
 export function linkToAssignment(code: string): string {
-  return `#/assignments?code=${code}`;
+  return `#/assignments?code=${upgradeCode(code)}`;
 }

@@ -1,6 +1,7 @@
 /** Banners for failures, invalid links and edits that had no effect. */
 import { useStore } from 'zustand';
 import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
+import { hasOldRules } from '../../../sim-core/spec/protocol-link.ts';
 import { FetchError, FETCH_ERROR_HINT } from '../../ui/page/loads.ts';
 import {
   current,
@@ -9,6 +10,7 @@ import {
   type PageProblem,
 } from '../../session/current.ts';
 import { course, hidesVerdicts } from '../../session/course.ts';
+import { live } from '../../session/live/live.ts';
 import { offline } from '../../session/offline/offline-state.ts';
 import { showsPreview } from '../../session/protocol/preview.ts';
 import { CloseIcon } from '../../ui/controls/icons.tsx';
@@ -42,6 +44,10 @@ const UpdateNotice = lazyComponent(
   null,
 );
 
+const loadOldRules = () => import('./OldRules.tsx');
+const OldRules = lazyComponent(async () => (await loadOldRules()).OldRules, null);
+const OldLiveRules = lazyComponent(async () => (await loadOldRules()).OldLiveRules, null);
+
 export function Banners() {
   const open = useStore(course, (state) => state.open);
   const problem = useStore(current, (state) => state.problem);
@@ -66,6 +72,7 @@ export function Banners() {
         </div>
       )}
       <ChangedRun />
+      <OldRun />
       {open && <MissedStep />}
       {notices.length > 0 && (
         <div role="status" className={styles['notice']}>
@@ -112,6 +119,17 @@ function ChangedRun() {
       <Dismiss onClick={() => current.setState({ replay: null })} />
     </div>
   );
+}
+
+/** While the verdicts are hidden, even the fact that one differs would reveal something. */
+function OldRun() {
+  const liveCode = useStore(live, ({ spec }) => spec && !hidesVerdicts(spec) && spec.code);
+  const spec = useStore(current, ({ place, run, asking }) => {
+    if (place !== 'lab' || !run || !hasSpec(run) || isOutcomeSecret(asking)) return null;
+    return hidesVerdicts(run.spec) ? null : run.spec;
+  });
+  if (liveCode && hasOldRules(liveCode)) return <OldLiveRules key={liveCode} />;
+  return spec && hasOldRules(spec.code) && <OldRules spec={spec} />;
 }
 
 /** Collapses a long list of causes, so that it does not push the diagram off a small screen. */

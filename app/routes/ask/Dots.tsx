@@ -3,6 +3,7 @@ import { useRef, useState, type KeyboardEvent } from 'react';
 import type { RateQuestion } from '../../../sim-core/lesson/question.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { writeLink } from '../../../sim-core/spec/link.ts';
+import { upgradeSpec } from '../../../sim-core/spec/protocol-link.ts';
 import { CURRENT_STAMP } from '../../../sim-core/spec/stamp.ts';
 import { formatMeasure, type DotLayout, type RunDot } from './dot-layout.ts';
 import { LAB_STAGE } from '../../model/run/stage.ts';
@@ -70,7 +71,7 @@ export function Dots(props: DotsProps) {
 
 function linkTo(spec: RunSpec, seed: number): string {
   const view = spec.code === undefined ? { ask: false } : { stage: LAB_STAGE };
-  return writeLink({ spec: { ...spec, seed }, view, ...CURRENT_STAMP });
+  return writeLink({ spec: { ...upgradeSpec(spec), seed }, view, ...CURRENT_STAMP });
 }
 
 function describeDot({ seed, counts, measure }: RunDot, { yes, no, by }: RateQuestion): string {

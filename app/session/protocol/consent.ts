@@ -3,6 +3,7 @@
  * click. Code counts only once it has given a run, so code that hangs or crashes the tab does not
  * restart by itself. The code itself is stored, because a short hash could be matched on purpose.
  */
+import { upgradeCode } from '../../../sim-core/spec/protocol-link.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
 import { createTabFlag } from '../../ui/page/tab-storage.ts';
 import { onReset } from '../../ui/page/state.ts';
@@ -27,7 +28,7 @@ let busySandboxes = 0;
 addEventListener('pagehide', () => busyFlag.set(hasCrashed));
 
 export function isConfirmed(code: string): boolean {
-  return !hasCrashed && confirmed.getState().includes(code);
+  return !hasCrashed && confirmed.getState().some((one) => isSameSource(one, code));
 }
 
 export function rememberCode(code: string): void {
@@ -42,7 +43,12 @@ export function rememberCode(code: string): void {
 }
 
 export function forgetCode(code: string): void {
-  confirmed.update((codes) => codes.filter((one) => one !== code));
+  confirmed.update((codes) => codes.filter((one) => !isSameSource(one, code)));
+}
+
+/** The user confirms a source, whichever rules it runs by. */
+function isSameSource(code: string, other: string): boolean {
+  return upgradeCode(code) === upgradeCode(other);
 }
 
 export function trackBusySandbox(isBusy: boolean): void {

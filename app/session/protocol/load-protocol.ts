@@ -1,7 +1,7 @@
 /** Loads a protocol into the sandbox. No code runs unless `loadProtocol` was given it. */
 import { toProblem, type Problem, type Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
-import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
+import { PROTOCOL_ID, upgradeCode } from '../../../sim-core/spec/protocol-link.ts';
 import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
 import { closeSpareFrame, loadEngine, prepareSpareFrame } from '../../worker/sandbox/frame.ts';
 import { Sandbox, type EngineKind } from '../../worker/sandbox/sandbox.ts';
@@ -13,7 +13,7 @@ import { forgetCode, rememberCode, trackBusySandbox } from './consent.ts';
 import { NO_PROTOCOL, protocolStore } from '../protocol-store.ts';
 import { onReset } from '../../ui/page/state.ts';
 
-/** The code that may run, and its engine. */
+/** The code that may run, and its engine. A key has today's mark, and stands for the old too. */
 const engines = new Map<string, EngineKind>();
 onReset(() => {
   engines.clear();
@@ -24,7 +24,7 @@ registerSandbox(
   (code) =>
     new Sandbox({
       code,
-      engine: engines.get(code) ?? null,
+      engine: engines.get(upgradeCode(code)) ?? null,
       onBusy: trackBusySandbox,
       onFailure: () => forgetCode(code),
     }),
@@ -64,8 +64,8 @@ export async function loadProtocol(
   if (visit.aborted) return null;
   if (engine === 'confirmed') forgetCode(code);
   // A sandbox keeps the engine that it started with.
-  if (engines.has(code) && engines.get(code) !== engine) closeIdleSandboxes();
-  engines.set(code, engine);
+  if ((engines.get(upgradeCode(code)) ?? engine) !== engine) closeIdleSandboxes();
+  engines.set(upgradeCode(code), engine);
   return awaitAnswer(requestLesson(PROTOCOL_ID, code), visit);
 }
 

@@ -2,6 +2,7 @@
  * “Preview as a student”. The tab remembers the preview, so its address is the students' own link.
  * The preview ends when the address holds neither the students' copy nor the lecturer's source.
  */
+import { upgradeCode } from '../../../sim-core/spec/protocol-link.ts';
 import { onReset } from '../../ui/page/state.ts';
 import { current, type SessionState } from '../current.ts';
 
@@ -22,8 +23,8 @@ let preview = readPreview();
 onReset(() => setPreview(null));
 
 current.subscribe(() => {
-  if (preview && ![preview.code, preview.source].some((code) => location.hash.includes(code)))
-    setPreview(null);
+  const codes = preview && [preview.code, upgradeCode(preview.code), preview.source];
+  if (codes && !codes.some((code) => location.hash.includes(code))) setPreview(null);
 });
 
 export function getPreview(): Preview | null {
@@ -32,7 +33,7 @@ export function getPreview(): Preview | null {
 
 /** True if this code is being previewed. Nothing that the user does with it is then stored. */
 export function isPreviewOf(code: string | undefined): boolean {
-  return preview !== null && preview.code === code;
+  return preview !== null && upgradeCode(preview.code) === upgradeCode(code ?? '');
 }
 
 export function showsPreview({ forStudents, place, embed }: SessionState): boolean {

@@ -4,6 +4,7 @@ import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { resolveSpec } from '../../../sim-core/lesson/resolve.ts';
 import type { RunPayload } from '../../../sim-core/run/display-run.ts';
 import { findPackingError, packCode, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
+import { hasOldRules } from '../../../sim-core/spec/protocol-link.ts';
 import type { PartialSpec } from '../../../sim-core/spec/schema.ts';
 import { pickEnd, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { trackPending } from '../../ui/page/loads.ts';
@@ -101,6 +102,8 @@ async function runCounterexample(
   markRunning(code);
 }
 
+const EDITED_TODAY = 'The link was from an earlier release. The editor follows today’s rules.';
+
 async function runEdited(
   source: string,
   linked: PartialSpec | undefined,
@@ -127,6 +130,7 @@ async function runEdited(
   if (!run) return;
   if (!run.ok) return markFailed(run);
   show(run.value, wanted?.interventions.length ?? 0);
+  if (hasOldRules(wanted?.code)) current.setState(addNotices([EDITED_TODAY]));
   markRunning(code);
 }
 

@@ -11,16 +11,18 @@ import { isLiveId } from '../../../sim-core/lesson/live.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { describeParameters } from '../../../sim-core/reports/search.ts';
 import { runExample } from '../../../sim-core/run/example.ts';
+import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { getParameters, getTexts } from '../../../sim-core/run/run.ts';
 import { findSteps } from '../../../sim-core/run/steps.ts';
 import { hasDefaultEnd } from '../../../sim-core/run/live/accidents.ts';
 import { findUnhandledMessage } from '../../../sim-core/run/live/flaws.ts';
 import { getLaterEnd, lookAhead } from '../../../sim-core/run/live/look-ahead.ts';
 import { parseWith } from '../../../sim-core/spec/field-schemas.ts';
-import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
+import { PROTOCOL_ID, SEARCHED_TODAY } from '../../../sim-core/spec/protocol-link.ts';
 import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
 import { InputError, unwrap } from '../../input-error.ts';
 import { findIdleClaim } from '../exercise.ts';
+import { addRoleAliases } from '../role-aliases.ts';
 import type { SearchOptions } from '../scenario-types.ts';
 import type { TestRun } from '../test-run.ts';
 import { toCounterexample } from './counterexample.ts';
@@ -41,7 +43,22 @@ export interface SearchContext {
   readonly report: (link: string) => void;
 }
 
+/** Code with an old mark is searched under today's rules. */
 export function searchClaims(
+  context: SearchContext,
+  claims: readonly string[],
+  options: SearchOptions,
+): SearchOutcome {
+  const { run } = context;
+  const { today } = run.prepared.scenario;
+  if (!today) return searchRun(context, claims, options);
+  const prepared = unwrap(prepareRun([addRoleAliases(unwrap(today))], run.getSpec()));
+  const upgraded = { ...context, run: run.copy(prepared.spec, prepared) };
+  const { holds, message } = searchRun(upgraded, claims, options);
+  return { holds, message: `${message}\n${SEARCHED_TODAY}` };
+}
+
+function searchRun(
   context: SearchContext,
   claims: readonly string[],
   options: SearchOptions,

@@ -9,7 +9,7 @@ import { isExercised, type Verdict } from '../../checkers/claim.ts';
 import { isLiveId } from '../../lesson/live.ts';
 import { isNotApplied, type NotApplied } from '../../spec/intervention-key.ts';
 import { writeRunLink } from '../../spec/link.ts';
-import { unpackCode } from '../../spec/protocol-code.ts';
+import { hasOldRules, unpackCode } from '../../spec/protocol-code.ts';
 import { pickEnd, type Intervention, type RunSpec } from '../../spec/spec.ts';
 import type { Accidents } from './accidents.ts';
 import type { LiveAction } from './actions.ts';
@@ -75,7 +75,15 @@ function writeComment(text: string): string[] {
   return lines;
 }
 
-function writeSource({ code }: RunSpec): string[] {
+function writeSource({ scenario, code }: RunSpec): string[] {
+  if (hasOldRules(code)) {
+    return [
+      '// This code keeps the rules of an earlier release. To test your own file by today’s rules,',
+      `// open './mine.ts' in place of link.`,
+      `const link = ${toSource(`#/${scenario}?code=${code}`)};`,
+      '',
+    ];
+  }
   const source = code === undefined ? null : unpackCode(code);
   if (!source?.ok) return [];
   return [
@@ -149,7 +157,8 @@ function writeOpen(
     ...(given.length < interventions.length && { faults: false }),
     ...options,
   });
-  const start = `await scenario.open(${code === undefined ? toSource(scenario) : '{ source }'}, {`;
+  const protocol = hasOldRules(code) ? 'link' : '{ source }';
+  const start = `await scenario.open(${code === undefined ? toSource(scenario) : protocol}, {`;
   const close = '});';
   const line = `${start} ${fields} ${close}`;
   if (given.length === 0) return line.length <= WIDTH ? [line] : [start, `  ${fields},`, close];

@@ -3,6 +3,7 @@ import { ASSIGNMENTS } from '../../../../scenarios/assignments/all.ts?data';
 import { Hash64 } from '../../../../sim-core/base/hash.ts';
 import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
 import { unpackCode } from '../../../../sim-core/spec/protocol-code.ts';
+import { upgradeCode } from '../../../../sim-core/spec/protocol-link.ts';
 import { writeAssignmentLink } from '../../../../sim-core/teaching/code-step.ts';
 import { fullName, type Pack } from '../../../../sim-core/teaching/pack.ts';
 import { getDraftBase } from '../drafts.ts';
@@ -23,7 +24,8 @@ export interface LinkedAssignment {
 /** @param packs the courses that this browser has stored */
 export function findAssignment(query: string, packs: readonly Pack[]): Result<LinkedAssignment> {
   const fields = new URLSearchParams(query);
-  const [name, code] = [fields.get('open'), fields.get('code')];
+  const [name, linked] = [fields.get('open'), fields.get('code')];
+  const code = linked && upgradeCode(linked);
   const step = findStep(name, packs);
   if (code === null) {
     if (name !== null && ASSIGNMENTS.some(({ id }) => id === name)) {

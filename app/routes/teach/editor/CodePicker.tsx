@@ -25,7 +25,7 @@ export function CodePicker({ verb, label, change }: CodePickerProps) {
   const id = useId();
   const open = async (file: File): Promise<void> => {
     const source = await readSourceFile(file);
-    if (source !== null) await apply(source, change);
+    if (source !== null) await apply({ source }, change);
   };
   return (
     <div>
@@ -44,7 +44,10 @@ export function CodePicker({ verb, label, change }: CodePickerProps) {
             </option>
           ))}
         </select>
-        <Button disabled={!draft || isBusy} onClick={() => void apply(draft?.source ?? '', change)}>
+        <Button
+          disabled={!draft || isBusy}
+          onClick={() => void apply({ source: draft?.source ?? '' }, change)}
+        >
           {`${verb} draft`}
         </Button>
         <Button disabled={isBusy} onClick={() => input.current?.click()}>

@@ -35,7 +35,7 @@ export function LinkForm() {
       return setLink('');
     }
     const change: CodeChange = (draft, code) => addCode(draft, code, pasted.code);
-    if (await apply(pasted.code.source, change, pasted.notice)) setLink('');
+    if (await apply(pasted.code, change, pasted.notice)) setLink('');
   };
   return (
     <form

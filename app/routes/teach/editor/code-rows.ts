@@ -13,12 +13,14 @@ import { findName } from './merge-drafts.ts';
 export interface OfferedCode {
   readonly source: string;
   /** Those of the link that had the code. */
+  readonly codeFormat?: number;
   readonly run?: RunFields;
   readonly isAssignmentOnly?: true;
 }
 
 export interface InspectedCode {
   readonly whole: string;
+  readonly codeFormat: number;
   /** The students' copy, which gave `lesson`. */
   readonly copy: string;
   readonly lesson: Lesson;
@@ -114,8 +116,10 @@ function replaceInRow({ key, step }: Row, code: InspectedCode): Result<Row> {
     return err('This code does not call sim.question.');
   const spec = resolveRun(step, code.lesson);
   if (!spec.ok) return err(`The step’s run does not fit this code. ${spec.error}`);
-  const run = step.source === code.copy ? step : withoutFingerprint(step);
-  return ok({ key, step: { ...run, ...fields }, solution });
+  const { codeFormat } = code;
+  const isSame = step.source === code.copy && step.codeFormat === codeFormat;
+  const run = isSame ? step : withoutFingerprint(step);
+  return ok({ key, step: { ...run, ...fields, codeFormat }, solution });
 }
 
 /** A link from the playground always has a moment. Anything more was set up on purpose. */
@@ -138,6 +142,7 @@ function toProtocolStep(draft: Draft, code: InspectedCode, run: RunFields): Resu
     ...(code.copy === code.whole ? run : withoutFingerprint(run)),
     view: { ...view, ...question },
     ...toCodeFields(code),
+    codeFormat: code.codeFormat,
   });
 }
 

@@ -8,7 +8,7 @@ import { readSketchLink } from '../../../../sim-core/sketches/link.ts';
 import { repairLink, trimPunctuation } from '../../../../sim-core/spec/repair-link.ts';
 import type { ParsedLink } from '../../../../sim-core/spec/link.ts';
 import { unpackCode } from '../../../../sim-core/spec/protocol-code.ts';
-import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';
+import { getCodeFormat, PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';
 import { pickEnd } from '../../../../sim-core/spec/spec.ts';
 import { packStamp } from '../../../../sim-core/spec/stamp.ts';
@@ -51,7 +51,8 @@ export function readPastedLink(text: string): Result<Pasted> {
     const source = spec.code === undefined ? err(NO_CODE) : unpackCode(spec.code);
     if (!source.ok) return source;
     const run = toRunFields(parsed.value, isExplored);
-    return ok({ code: { source: source.value, run }, ...notice });
+    const codeFormat = getCodeFormat(spec.code ?? '');
+    return ok({ code: { source: source.value, codeFormat, run }, ...notice });
   }
   const resolved = resolveLink(parsed.value, RUN_CARDS);
   if (!resolved.ok) return resolved;

@@ -6,7 +6,7 @@ import { reportPageError } from '../../../ui/failures/page-error.ts';
 import { trackWork } from '../../../ui/page/loads.ts';
 import { drafts, updateDraft, type Draft } from './draft.ts';
 import { ErrorNotice } from '../parts/ErrorNotice.tsx';
-import type { DraftChange, InspectedCode } from './code-rows.ts';
+import type { DraftChange, InspectedCode, OfferedCode } from './code-rows.ts';
 import { inspectCode } from './inspect-code.ts';
 import styles from '../parts/teach.module.css';
 
@@ -17,7 +17,7 @@ export interface Outcome {
   readonly isBusy: boolean;
   show(outcome: Result<string>): void;
   /** Resolves to true if the draft was changed. */
-  apply(source: string, change: CodeChange, notice?: string): Promise<boolean>;
+  apply(offered: OfferedCode, change: CodeChange, notice?: string): Promise<boolean>;
 }
 
 export function useOutcome(): Outcome {
@@ -25,11 +25,11 @@ export function useOutcome(): Outcome {
   const [isBusy, setBusy] = useState(false);
   const work = useRef<AbortController | null>(null);
   useEffect(() => () => work.current?.abort(), []);
-  const apply: Outcome['apply'] = async (source, change, notice = '') => {
+  const apply: Outcome['apply'] = async (offered, change, notice = '') => {
     work.current = new AbortController();
     setBusy(true);
     show(ok('Loading the code in the sandbox …'));
-    const code = await trackWork(inspectCode(source, work.current.signal)).catch((error) => {
+    const code = await trackWork(inspectCode(offered, work.current.signal)).catch((error) => {
       reportPageError(error);
       return err('The sandbox could not be started.');
     });

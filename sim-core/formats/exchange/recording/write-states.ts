@@ -74,7 +74,10 @@ export class StateWriter {
   ): readonly Field[] {
     const lane = this.trace.nodes.findIndex(({ name }) => name === node);
     const { parts = [], timers = [] } = this.trace.stateAt(lane, index) ?? {};
-    const survivors = parts.map((part): Field => [part.name, formatObject(serializePart(part, this.format))]);
+    const survivors = parts.map((part): Field => [
+      part.name,
+      formatObject(serializePart(part, this.format)),
+    ]);
     const isFirst = slots.some(
       ({ before, slot }) => before === 0 && this.names[slot]?.what === 'timers',
     );
@@ -162,7 +165,10 @@ function partFields(
   return [['states', formatObject(partEntries)]];
 }
 
-function serializePart({ value, context, durable }: PartSnapshot, format: Format): readonly Field[] {
+function serializePart(
+  { value, context, durable }: PartSnapshot,
+  format: Format,
+): readonly Field[] {
   const variables = Object.entries(context);
   return [
     ...(value === '' ? [] : [['state', canonical(value)] as const]),
