@@ -1,4 +1,4 @@
-/** Links with code are a stored format. Under one API version, their runs never change. */
+/** Links with code are a stored format. Under one code format, their runs never change. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -21,7 +21,7 @@ test('each stored link keeps its source, fingerprint and verdicts', async () => 
       return `${[file, spec.variant, kind, fingerprint, ...outcomes].join(' ')}\n`;
     });
   const advice =
-    'A change to a released run needs a new API version. See docs/reference/compatibility.md.';
+    'A change to a released run needs a new code format. See docs/reference/compatibility.md.';
   await expect(results.join('')).toMatchFileSnapshot(join(FOLDER, 'results.txt'), advice);
 });
 

@@ -4,7 +4,7 @@ import { unpackCode } from '../sim-core/spec/protocol-code.ts';
 import { hasOldRules, upgradeCode } from '../sim-core/spec/protocol-link.ts';
 import { loadProtocolSource } from './load-source.ts';
 
-/** Adds `today`, from which the question then takes its answer key. Other scenarios are unchanged. */
+/** Adds `today`, which also gives the question's answer key. Other scenarios are unchanged. */
 export async function addToday<Loaded extends Scenario>(
   scenario: Loaded,
   isTrusted: boolean,

@@ -1,10 +1,10 @@
 /**
- * A user's data in plain TypeScript's order, for display. Packed values (`packed.ts`) are sorted and
- * have no `undefined` fields. A field `$exact` beside them has both, in the format of the runtime's
- * heap:
+ * A user's data in plain TypeScript's order, for display. Packed values (`packed.ts`) are sorted,
+ * and have no `undefined` fields. A field `$exact` beside them has what is lost, in the format of
+ * the runtime's heap:
  *
- *     { queue: { $set: ['a', 'b'] }, $exact: { queue: [{ $set: [] }, 0, 0, 'b', null, 'a', null] } }
- *     { queue: { $set: ['b', 'a'] } }
+ *     { q: { $set: ['a', 'b'] }, $exact: { q: [{ $set: [] }, 0, 0, 'b', null, 'a', null] } }
+ *     { q: { $set: ['b', 'a'] } }
  */
 import { getFields, getOwn, isObject, type Fields } from './fields.ts';
 import { canonical, type Json } from './json.ts';
@@ -77,7 +77,7 @@ function orderPayload(payload: Fields, exact: Json): Json {
 
 type Entry = readonly [key: Json, value: Json];
 
-/** @param packed the same value, if it is at hand. Only it shows that an instance is a collection. */
+/** @param packed the same value, if it is known. It has the tag of an empty instance of a set. */
 function decode(exact: Json, packed: Json = null): Json {
   if (typeof exact !== 'object' || exact === null) return exact;
   if (isObject(exact))

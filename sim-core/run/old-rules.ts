@@ -1,6 +1,6 @@
 /**
- * Runs of code with an old mark (`hasOldRules`). Such a run is replayed by the rules of its release.
- * This file tells the user where today's rules give another verdict.
+ * Runs of code with an old mark (`hasOldRules`). Such a run is replayed by the rules of its
+ * release. This file tells the user where today's rules give another verdict.
  */
 import type { Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';

@@ -5,7 +5,7 @@ import { parseLink } from './schema.ts';
 import { packCode, unpackCode } from './protocol-code.ts';
 import { PROTOCOL_ID } from './protocol-link.ts';
 import { readRunFile, writeRunFile } from './run-file.ts';
-import { MAX_SOURCE_BYTES } from './protocol-source.ts';
+import { MAX_BUNDLE_BYTES } from './protocol-source.ts';
 
 const SOURCE = 'export default "Żółw 🐢";\n';
 const toLink = (step: object) => ({
@@ -39,8 +39,8 @@ describe('a run with code', () => {
 it.each([
   ['cut off', packCode(SOURCE).slice(0, -6), /damaged or cut off/],
   ['not packed', SOURCE, /damaged or cut off/],
-  ['from a later API', packCode(SOURCE).replace('1.', '2.'), /needs version 2/],
-  ['too large', packCode(' '.repeat(MAX_SOURCE_BYTES + 1)), /larger than the limit/],
+  ['in a later format', packCode(SOURCE, 3), /has format 3/],
+  ['too large', packCode(' '.repeat(MAX_BUNDLE_BYTES + 1)), /larger than the limit/],
 ])('code is refused if it is %s', (_, code, error) => {
   expect(unpackCode(code)).toEqual({ ok: false, error: expect.stringMatching(error) });
 });

@@ -1,7 +1,7 @@
 /** Packs and answers with code and views. No students' copy holds a solution. */
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../base/result.ts';
-import { unpackCode } from '../spec/protocol-code.ts';
+import { packCode, unpackCode } from '../spec/protocol-code.ts';
 import { joinSource } from '../spec/protocol-source.ts';
 import { parseLink } from '../spec/schema.ts';
 import { toLessonAnswer, type ProtocolAnswer } from './answer.ts';
@@ -63,10 +63,23 @@ describe('a pack with code', () => {
     [[LESSON, { question: 'bank', ask: '?' }], /^Step 2: the name “bank” is already used/],
     [[{ assignment: 'a', title: 'A' }], /“source” should be a string/],
     [[{ ...LESSON, source: 'x'.repeat(100_001) }], /at most 100 kB/],
+    [[{ ...LESSON, codeFormat: 3 }], /“codeFormat” should be 2/],
     [[{ lesson: 'store/aba', view: { zoom: 2 } }], /A view should be an object/],
     [[{ lesson: 'store/aba', explore: { seed: '1' } }], /“explore” should hold/],
   ])('that is invalid is rejected: %#', (steps, sentence) => {
     expect(read({ steps })).toMatchObject({ error: expect.stringMatching(sentence) });
+  });
+
+  it.each([
+    [{}, 1],
+    [{ source: 'BigInt.asUintN(8, -1n);' }, 101],
+    [{ source: 'BigInt.asUintN(8, -1n);', codeFormat: 1 }, 1],
+    [{ codeFormat: 2 }, 2],
+    [{ codeFormat: 2, source: WHOLE }, 2],
+  ])('gives the step %j the mark %d', (fields, mark) => {
+    const { pack } = must(read({ steps: [{ ...LESSON, ...fields }] }));
+    const [step] = must(readPack(writePackForLink(pack))).pack.steps;
+    expect(writeProtocolLink(step)).toContain(`?code=${mark}.`);
   });
 
   it('links to each run with its view, and to each assignment', () => {
@@ -81,7 +94,7 @@ describe('a pack with code', () => {
     expect([must(unpackCode(spec.code ?? '')), spec.seed, view]).toEqual([COPY, 3, { ask: true }]);
     expect(writeAssignmentLink(PACK, { assignment: 'paxos' })).toBe('#/assignments?open=paxos');
     expect(writeAssignmentLink(PACK, ASSIGNMENT)).toBe(
-      `#/assignments?code=${spec.code}&open=mine/bank-code`,
+      `#/assignments?code=${packCode(COPY)}&open=mine/bank-code`,
     );
   });
 });

@@ -1,4 +1,4 @@
-/** The banner of a run with an old mark, if today's rules give another verdict or refuse its code. */
+/** The banner of a run with an old mark, if today's rules refuse it or change a verdict. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { ok } from '../../../sim-core/base/result.ts';

@@ -40,8 +40,11 @@ describe('a pasted link', () => {
     });
     expect(must(readPastedLink(`#/${PROTOCOL_ID}?code=${code}&seed=2`)).code).toEqual({
       source: 'source',
+      codeFormat: 2,
       run: { seed: 2 },
     });
+    const old = `#/${PROTOCOL_ID}?code=${packCode('source', 1)}`;
+    expect(must(readPastedLink(old)).code).toMatchObject({ codeFormat: 1 });
   });
 
   it.each([
@@ -67,7 +70,7 @@ describe('a teacher’s file', () => {
     assignment: { task: 'Write it.' },
   };
   const whole = '// BEGIN SOLUTION\nsecret();\n// END SOLUTION';
-  const code = { whole, copy: '// Your code', lesson };
+  const code = { whole, copy: '// Your code', codeFormat: 2, lesson };
   const run = { view: { at: 9 }, fingerprint: '0123456789abcdef', engine: 2 };
   const start = (): Draft => ({ ...emptyDraft(), title: 'Mine' });
   const added = must(addCode(start(), code, { run })).draft;
@@ -76,7 +79,7 @@ describe('a teacher’s file', () => {
     const fields = { title: 'Café bank', source: code.copy };
     const pack = draftToPack(added);
     expect(pack.steps).toEqual([
-      { protocol: 'cafe-bank', ...fields, view: { ask: true } },
+      { protocol: 'cafe-bank', ...fields, codeFormat: 2, view: { ask: true } },
       { assignment: 'cafe-bank-code', ...fields },
     ]);
     const reopen = (solved: 'with solutions' | 'without') =>
@@ -95,6 +98,15 @@ describe('a teacher’s file', () => {
     expect(addCode(added, code, {}).ok).toBe(false);
     const again = must(addCode(added, code, { run })).draft.rows[2].step;
     expect([again.view, again.fingerprint]).toEqual([{ at: 9, ask: false }, undefined]);
+  });
+
+  it('keeps the mark of an old link, until the teacher replaces the code', () => {
+    const plain = { ...code, whole: code.copy };
+    const prepared = { ...run, view: { show: 'topology' } };
+    const { draft } = must(addCode(start(), { ...plain, codeFormat: 1 }, { run: prepared }));
+    expect(draft.rows[0].step).toMatchObject({ codeFormat: 1, fingerprint: run.fingerprint });
+    const { step } = must(replaceCode(draft, 0, plain)).draft.rows[0];
+    expect([step.codeFormat, step.fingerprint]).toEqual([2, undefined]);
   });
 
   it('is replaced in all its steps, which keep their names', () => {
