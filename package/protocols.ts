@@ -14,18 +14,21 @@ import {
   runExample,
   writeExampleLink,
 } from '../sim-core/run/example.ts';
+import { fixParameters } from '../sim-core/run/fix-parameters.ts';
 import { findScenario, getConfiguration } from '../sim-core/run/prepare.ts';
 import { parseSpec, type PartialSpec } from '../sim-core/spec/schema.ts';
 import { omitUndefined } from './convert.ts';
 import { InputError, unwrap } from './input-error.ts';
 import { loadScenarios } from './load.ts';
 import { isProtocolInput, type ProtocolInput } from './protocol-input.ts';
-import type { CheckOptions, Intervention } from './runs.ts';
+import type { CheckOptions, Intervention, RunOptions } from './runs.ts';
 import { withProtocol, withRequest } from './with-protocol.ts';
 
 export interface ExploreOptions {
   /** Defaults to the first variant. */
   readonly variant?: string | undefined;
+  /** Values by name, for a protocol's model. */
+  readonly parameters?: RunOptions['parameters'];
   /** Checks only this claim. */
   readonly claim?: string | undefined;
   /** The search stops at about this many states. The default is one million. */
@@ -44,6 +47,8 @@ export interface ExploreRow extends ClaimSearch {
 export interface ShrinkOptions {
   /** Defaults to a lesson's first variant, or to a protocol's first that has a violation. */
   readonly variant?: string | undefined;
+  /** For a protocol: values by name, for the seeds and for the model. */
+  readonly parameters?: RunOptions['parameters'];
   /** Defaults to the first claim that is found violated. */
   readonly claim?: string | undefined;
   /** Shrinks the run of this seed, instead of the lesson's own run or any failing run. */
@@ -58,6 +63,8 @@ export interface ShrinkOptions {
 export interface Counterexample extends VerdictDetails {
   readonly variant: string;
   readonly seed: number;
+  /** Present if the run sets any. */
+  readonly parameters?: RunOptions['parameters'];
   readonly interventions: readonly Intervention[];
   readonly claim: string;
   /** One sentence for each step. */
@@ -78,11 +85,12 @@ type Subject = string | ProtocolInput;
 
 export function checkClaims(
   subject: Subject,
-  { variant, seeds, states, effort, strict }: CheckOptions,
+  { variant, parameters, seeds, states, effort, strict }: CheckOptions,
 ): Promise<readonly CheckRow[]> {
-  return withScenario(subject, { variant }, (scenario, spec) => {
+  return withScenario(subject, { variant, parameters }, (scenario, spec) => {
     const limits = omitUndefined({ seeds, states, effort, strict });
-    return unwrap(runJob({ job: 'check', spec, ...limits }, [scenario])).rows;
+    return unwrap(runJob({ job: 'check', spec, fixesParameters: true, ...limits }, [scenario]))
+      .rows;
   });
 }
 
@@ -91,8 +99,10 @@ export function exploreStates(
   options: ExploreOptions,
 ): Promise<readonly ExploreRow[]> {
   const { claim: wanted, states = DEFAULT_EXPLORE_STATES } = options;
-  return withScenario(subject, { variant: options.variant }, (scenario, given) => {
-    const spec = unwrap(resolveSpec(given, scenario.lesson));
+  const named = { variant: options.variant, parameters: options.parameters };
+  return withScenario(subject, named, (plain, given) => {
+    const spec = unwrap(resolveSpec(given, plain.lesson));
+    const scenario = unwrap(fixParameters(plain, given.parameters));
     const { variant } = spec;
     const { config, isMinimalModel } = getConfiguration(scenario, spec);
     if (!isMinimalModel)
@@ -130,7 +140,10 @@ export function findCounterexample(
       effort,
     });
     const from = isProtocolInput(subject) ? 'any' : 'run';
-    const result = runJob({ job: 'shrink', from, spec: given, ...limits }, [scenario]);
+    const result = runJob(
+      { job: 'shrink', from, spec: given, fixesParameters: from === 'any', ...limits },
+      [scenario],
+    );
     const found = !result.ok && result.code === 'no-violation' ? null : unwrap(result).report;
     if (found === null) return null;
     const { spec, claim, isProven } = found;
@@ -139,10 +152,11 @@ export function findCounterexample(
       verdict,
       sentences,
     } = replayExample(scenario, found, found.steps.length);
-    const { variant, interventions } = spec;
+    const { variant, parameters, interventions } = spec;
     return {
       variant,
       seed: spec.seed,
+      ...(Object.keys(parameters).length > 0 && { parameters }),
       interventions,
       claim,
       steps: sentences,
@@ -161,7 +175,7 @@ const withRun: typeof withScenario = (subject, options, work) => {
     return withScenario(subject, options, work);
   return withRequest(
     subject,
-    { variant: options.variant, seed: options.seed },
+    { variant: options.variant, seed: options.seed, parameters: options.parameters },
     ({ spec }, scenarios) => {
       const scenario = unwrap(findScenario(spec.scenario, scenarios));
       return work(scenario.today ? unwrap(scenario.today) : scenario, spec);
@@ -171,12 +185,14 @@ const withRun: typeof withScenario = (subject, options, work) => {
 
 async function withScenario<Value>(
   subject: Subject,
-  { variant, seed }: Pick<ShrinkOptions, 'variant' | 'seed'>,
+  { variant, seed, parameters }: Pick<ShrinkOptions, 'variant' | 'seed' | 'parameters'>,
   work: (scenario: Scenario, spec: PartialSpec) => Value,
 ): Promise<Value> {
   const parse = (scenario: string, id = variant) =>
     unwrap(
-      parseSpec(omitUndefined({ scenario, variant: id ?? undefined, seed: seed ?? undefined })),
+      parseSpec(
+        omitUndefined({ scenario, variant: id ?? undefined, seed: seed ?? undefined, parameters }),
+      ),
     );
   if (isProtocolInput(subject)) {
     return withProtocol(subject, (scenario) =>

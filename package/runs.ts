@@ -99,6 +99,8 @@ export interface TraceEvent extends Omit<RecordedEvent, 'at' | 'text'> {
 export interface CheckOptions {
   /** The default is all variants. */
   readonly variant?: string | undefined;
+  /** Values by name, for the seeds and for the model. */
+  readonly parameters?: RunOptions['parameters'];
   /**
    * Runs per variant, with the seeds from 1 up. The default is 200 and the limit is one million.
    */

@@ -19,6 +19,7 @@ import { nameProtocol, type ProtocolArguments } from '../protocol/arguments.ts';
 import { toArgument } from '../protocol/format-command.ts';
 import type { ProtocolScenario } from '../protocol/load.ts';
 import { readEffort } from '../protocol/read-effort.ts';
+import { readParameters } from '../read-parameters.ts';
 import { writeShard, parseSharding, type Sharding } from '../shard-file.ts';
 import type { Terminal } from '../terminal.ts';
 import { MAX_CORES } from '../threads/pool.ts';
@@ -47,7 +48,11 @@ export async function check(
   if (stray) return inputError(`--${stray} applies only to your own protocol, such as ./mine.ts.`);
   const selected = selectVariants(read.value, lessons);
   if (!selected.ok) return inputError(selected);
-  const options = readOptions(read.value, availableCores);
+  const options = readOptions(
+    read.value,
+    availableCores,
+    selected.value.map(({ lesson }) => lesson),
+  );
   if (!options.ok) return inputError(options);
   const runner = new CheckRunner(options.value.cores, terminal);
   const running = runRequest(selected.value, options.value, runner);
@@ -63,7 +68,7 @@ export async function checkProtocols(
 ): Promise<CommandResult> {
   const read = readArguments(args, getOptions('check'));
   if (!read.ok) return inputError(read);
-  const options = readOptions(read.value, availableCores);
+  const options = readOptions(read.value, availableCores, []);
   if (!options.ok) return inputError(options);
   const refusal = findRefusal(read.value);
   if (refusal !== null) return inputError(refusal);
@@ -133,7 +138,11 @@ interface CheckOptions extends Pick<CheckRequest, 'limits'> {
   readonly sharding: Sharding | null;
 }
 
-function readOptions(read: Arguments, availableCores: number): Result<CheckOptions> {
+function readOptions(
+  read: Arguments,
+  availableCores: number,
+  lessons: readonly Lesson[],
+): Result<CheckOptions> {
   const seeds = readCount(read, 'seeds', MAX_SEEDS, DEFAULT_CHECK_SEEDS);
   if (!seeds.ok) return seeds;
   const cores = readCount(read, 'cores', MAX_CORES, Math.min(availableCores, MAX_CORES));
@@ -144,7 +153,14 @@ function readOptions(read: Arguments, availableCores: number): Result<CheckOptio
   if (!states.ok) return states;
   const effort = readEffort(read);
   if (!effort.ok) return effort;
-  const limits = { seeds: seeds.value, states: states.value, effort: effort.value };
+  const parameters = readParameters(read, lessons);
+  if (!parameters.ok) return parameters;
+  const limits = {
+    seeds: seeds.value,
+    states: states.value,
+    effort: effort.value,
+    ...(read.lists.has('param') && { parameters: parameters.value }),
+  };
   return ok({ limits, cores: cores.value, sharding: sharding.value });
 }
 

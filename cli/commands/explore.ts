@@ -19,7 +19,7 @@ import { getOptions } from '../command-options.ts';
 import {
   buildTarget,
   parseExploreRequest,
-  toSpec,
+  toSubject,
   withCode,
   type ExploreRequest,
 } from './explore/request.ts';
@@ -94,7 +94,7 @@ export function mergeSearches(
 }
 
 function openSearch({ asked, subject }: ExploreContext) {
-  return openJob({ job: 'explore', spec: toSpec(asked), options: asked.options }, [
+  return openJob({ job: 'explore', ...toSubject(asked), options: asked.options }, [
     subject.scenario,
   ]);
 }
@@ -123,7 +123,7 @@ function exploreSeeds(
   context: ExploreContext,
 ): CommandResult {
   const typed = [...values.keys(), ...lists.keys(), ...switches];
-  const allowed = ['seeds', 'variant', 'size', 'claim', 'json'];
+  const allowed = ['seeds', 'variant', 'param', 'size', 'claim', 'json'];
   const other = typed.find((option) => !allowed.includes(option));
   if (other !== undefined) return inputError(`--${other} cannot be combined with --seeds.`);
   return sampleSeeds(context.subject.scenario, Number(values.get('seeds')), context);

@@ -1,15 +1,16 @@
 /** `lightcone run <id>`: runs a lesson or a user's protocol once. */
-import { ok, err, type Result } from '../../sim-core/base/result.ts';
+import { err, type Result } from '../../sim-core/base/result.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { isObservation } from '../../sim-core/lesson/observation.ts';
 import { checkOldRules } from '../../sim-core/run/check-old-rules.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
-import { PARAMETER, parseSpec, quoted, type PartialSpec } from '../../sim-core/spec/schema.ts';
+import { parseSpec, quoted, type PartialSpec } from '../../sim-core/spec/schema.ts';
 import { inputError, type CommandResult } from '../command-result.ts';
 import { parseNumber, readArguments, type Arguments } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';
 import { getOrigin } from '../protocol/load.ts';
+import { readParameters } from '../read-parameters.ts';
 import { addChanges, readLinkArgument } from './replay.ts';
 import { runForReport, OUTPUT_FORMATS, chooseFormat, report } from '../report.ts';
 import type { Terminal } from '../terminal.ts';
@@ -60,13 +61,9 @@ function readSpec(
     return err('Name a lesson to run. Run “lightcone list” to see all.');
   }
   if (more.length > 0) return err(`Unexpected argument ${quoted(more[0])}. Name only one lesson.`);
-  const typed = readParameters(read, parameters);
-  if (!typed.ok) return typed;
   const lesson = scenarios.find(({ lesson }) => lesson.id === scenario)?.lesson;
-  const texts = (lesson?.parameters ?? []).filter(({ unit }) => unit === 'text');
-  const settings = typed.value.map(([name, text]) => {
-    return [name, texts.some((one) => one.name === name) ? text : parseNumber(text)] as const;
-  });
+  const settings = readParameters(read, lesson ? [lesson] : [], parameters);
+  if (!settings.ok) return settings;
   const isLink = /#\/|\.json$/i.test(repairLink(scenario));
   const link =
     isLink || (scenarios.some(getOrigin) && !lesson) ? readLinkArgument([scenario]) : null;
@@ -76,28 +73,6 @@ function readSpec(
     ...base,
     ...(values.has('variant') ? { variant: values.get('variant') } : {}),
     ...(values.has('seed') ? { seed: parseNumber(values.get('seed')) } : {}),
-    parameters: { ...base.parameters, ...Object.fromEntries(settings) },
+    parameters: { ...base.parameters, ...settings.value },
   });
-}
-
-type ParameterArgument = readonly [name: string, text: string];
-
-/** Reads parameter values given as `--think 60` or as `--param think=60`. */
-function readParameters(
-  { values, lists }: Arguments,
-  names: readonly string[],
-): Result<readonly ParameterArgument[]> {
-  const typed = [...values].filter(([name]) => names.includes(name));
-  for (const pair of lists.get('param') ?? []) {
-    const equals = pair.indexOf('=');
-    const name = pair.slice(0, Math.max(0, equals));
-    if (!PARAMETER.test(name)) {
-      return err(`--param needs name=value, not ${quoted(pair)}.`);
-    }
-    if (typed.some(([known]) => known === name)) {
-      return err(`The parameter ${quoted(name)} is given twice.`);
-    }
-    typed.push([name, pair.slice(equals + 1)]);
-  }
-  return ok(typed);
 }

@@ -23,7 +23,7 @@ import { findTiming, replayExample } from '../../sim-core/run/example.ts';
 import { isPerturbed } from '../../sim-core/run/steps.ts';
 import { writeRunLink } from '../../sim-core/spec/link.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
-import { parseSpec } from '../../sim-core/spec/schema.ts';
+import { parseSpec, type PartialSpec } from '../../sim-core/spec/schema.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
 import { parseNumber, readArguments, readCount, readStateLimit } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';
@@ -31,6 +31,7 @@ import type { Arguments } from '../arguments.ts';
 import { formatCommand, toArgument } from '../protocol/format-command.ts';
 import { getOrigin, quoteLine } from '../protocol/load.ts';
 import { readEffort } from '../protocol/read-effort.ts';
+import { readParameters, toParameterFlags } from '../read-parameters.ts';
 import { readLinkArgument } from './replay.ts';
 import { formatVerdictRow } from '../report.ts';
 import {
@@ -71,7 +72,9 @@ export function shrink(
 
 function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): CommandResult {
   const { read, options, terminal } = context;
-  const stray = ['variant', 'seed', 'effort'].find((option) => read.values.has(option));
+  const stray = ['variant', 'param', 'seed', 'effort'].find(
+    (option) => read.values.has(option) || read.lists.has(option),
+  );
   if (stray) return inputError(`--${stray} applies only to a protocol’s file, such as ./mine.ts.`);
   const named = readLinkArgument(read.names);
   if (!named.ok) return inputError(named);
@@ -87,7 +90,7 @@ function shrinkLink(scenarios: readonly Scenario[], context: ShrinkContext): Com
       view.claim === undefined ? null : runJob({ claim: view.claim, ...request }, [scenario], show);
     return selected?.ok ? selected : runJob(request, [scenario], show);
   });
-  if (!found.ok) return refuse(found, scenario, request.spec.variant, errors);
+  if (!found.ok) return refuse(found, scenario, request.spec, errors);
   assert(found.value.report !== null, 'a failing run has a counterexample');
   return { ...commandResult(format(scenario, found.value.report, context)), errors };
 }
@@ -96,18 +99,21 @@ function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
   const { read, options, terminal } = context;
   if (read.names.length > 1) return inputError('Shrink one protocol at a time.');
   const [variant, typedSeed] = [read.values.get('variant'), parseNumber(read.values.get('seed'))];
+  const parameters = readParameters(read, []);
+  if (!parameters.ok) return inputError(parameters);
   const spec = parseSpec({
     scenario: PROTOCOL_ID,
+    parameters: parameters.value,
     ...(variant !== undefined && { variant }),
     ...(typedSeed !== undefined && { seed: typedSeed }),
   });
   if (!spec.ok) return inputError(spec);
   const effort = readEffort(read);
   if (!effort.ok) return inputError(effort);
-  const limits = { ...options, effort: effort.value };
+  const limits = { ...options, effort: effort.value, fixesParameters: true };
   const request = { job: 'shrink', from: 'any', spec: spec.value, ...limits } as const;
   const found = withProgress(terminal, (show) => runJob(request, [scenario], show));
-  if (!found.ok) return refuse(found, scenario, variant);
+  if (!found.ok) return refuse(found, scenario, spec.value);
   if (found.value.report) return commandResult(format(scenario, found.value.report, context));
   const search = options.states === 0 ? '' : ' or the search';
   const tried = `${formatNumber(SEEDS_TO_TRY)} seeds${search}`;
@@ -120,21 +126,23 @@ function shrinkFile(scenario: Scenario, context: ShrinkContext): CommandResult {
 function refuse(
   { error, code, line }: Problem,
   scenario: Scenario,
-  variant: string | undefined,
+  { variant, parameters }: PartialSpec,
   notices: readonly string[] = [],
 ): CommandResult {
   const origin = getOrigin(scenario);
   const errors = [...notices, error];
+  const flags = [
+    ...(variant === undefined ? [] : ['--variant', variant]),
+    ...toParameterFlags(parameters),
+  ];
   if (
     origin &&
     (code === 'no-violation' || code === 'other-violation' || code === 'not-shrinkable')
   ) {
-    const flags = variant === undefined ? [] : ['--variant', variant];
     const command = formatCommand('check', toArgument(origin), ...flags);
     errors.push(`To find other failing runs, and a link to each, run: ${command} --json`);
   }
   if (isModelId(scenario.lesson.id) && code === 'no-violation') {
-    const flags = variant === undefined ? [] : ['--variant', variant];
     const command = formatCommand('explore', scenario.lesson.id, ...flags);
     errors.push(`To search all runs for a minimal counterexample, run: ${command}`);
   }

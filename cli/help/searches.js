@@ -5,6 +5,7 @@ import { COMMON, CORES, flag, list, SHARD, value, VARIANT } from './entry.js';
 
 const OUT = value('out', 'file', 'Writes the shard to a file');
 const EFFORT = value('effort', 'x', "Scales your protocol's guided search; 0 skips it", 1);
+const PARAM = list('param', 'name=value', 'Sets a parameter, for the seeds and for the model');
 const STRICT = flag('strict', 'Fails your protocol for a warning or a claim not fully checked');
 
 /** @type {Entry} */
@@ -32,6 +33,7 @@ export const CHECK = {
     follows if that is incomplete.`,
   options: [
     value('variant', 'v', 'Checks only this variant'),
+    PARAM,
     value('seeds', 'n', 'Uses the seeds 1 to n', 200),
     value(
       'states',
@@ -80,6 +82,7 @@ export const EXPLORE = {
     violated claim. \`explore models\` lists the standalone models.`,
   options: [
     VARIANT,
+    PARAM,
     list('claim', 'c', 'Checks only this claim'),
     ...['crashes', 'losses', 'duplicates', 'partitions'].map((name) =>
       value(name, 'n', "Overrides the model's fault budget"),
@@ -122,6 +125,7 @@ export const SHRINK = {
     value('states', 'n', 'Limits the search for a shorter run; 0 skips it', 200_000),
     flag('test', 'Prints a regression test, to save in the current folder'),
     value('variant', 'v', "Your protocol's variant", 'the first that fails'),
+    PARAM,
     value('seed', 'n', 'Shrinks this seed of your protocol'),
     EFFORT,
     ...COMMON,

@@ -3,6 +3,7 @@ import type { Protocol } from '../../sim-core/authoring/api/protocol.ts';
 import { createProgram } from '../../sim-core/authoring/runtime/create-program.ts';
 import { assembleScenario } from '../../sim-core/authoring/scenario/assemble-scenario.ts';
 import { assert } from '../../sim-core/base/assert.ts';
+import { ok } from '../../sim-core/base/result.ts';
 import type { Lesson } from '../../sim-core/lesson/lesson.ts';
 import type { Question, SampledOutcomes } from '../../sim-core/lesson/question.ts';
 import { withoutRestClaims, type Scenario } from '../../sim-core/lesson/scenario.ts';
@@ -26,9 +27,20 @@ export function defineScenario(
   return {
     lesson,
     question: deferQuestion(getQuestion, sampled),
-    build: (...args) => getScenario().build(...args),
-    smallest(variant) {
-      const model = getScenario().smallest?.(variant);
+    ...deferBuilds(getScenario),
+    withParameters(fixed) {
+      const built = getScenario().withParameters?.(fixed);
+      assert(built !== undefined, 'a protocol takes parameters');
+      return built.ok ? ok({ lesson, fixed, ...deferBuilds(() => built.value) }) : built;
+    },
+  };
+}
+
+function deferBuilds(get: () => Scenario): Pick<Scenario, 'build' | 'smallest'> {
+  return {
+    build: (...args) => get().build(...args),
+    smallest(...args) {
+      const model = get().smallest?.(...args);
       return model ? withoutRestClaims(model) : null;
     },
   };

@@ -30,16 +30,17 @@ export function listBatches(lesson: Lesson, variants: readonly string[]): readon
 
 /** Returns the rows for each variant's claims, followed by the rows for paired claims. */
 export function lessonRows(
-  { lesson, family }: Scenario,
+  { lesson, family, fixed = {} }: Scenario,
   batches: readonly TalliedBatch[],
 ): readonly CheckRow[] {
   const variants = [...new Set(batches.map(({ variant }) => variant))];
   const getTallies = (variant: string): readonly Tally[] =>
     batches.filter((batch) => batch.variant === variant).map(({ tally }) => tally);
+  const hasTable = !Object.hasOwn(fixed, lesson.outcomes?.parameter ?? '');
   const rows = variants.flatMap((variant) => {
     const tallies = getTallies(variant);
     return checkRows(lesson, variant, tallies[0] ?? NO_RUNS).map((row) => {
-      const isInTable = row.claim === lesson.outcomes?.claim;
+      const isInTable = hasTable && row.claim === lesson.outcomes?.claim;
       return isInTable ? { ...row, choices: choiceRows(lesson, tallies) } : row;
     });
   });

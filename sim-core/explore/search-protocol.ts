@@ -128,8 +128,13 @@ export interface FoundSteps {
 export function withModelSteps(spec: RunSpec, model: MinimalModel, found: FoundSteps): RunSpec {
   const { predicate } = model.claims.find(({ name }) => name === found.claim) ?? {};
   const smallest = withSteps(spec, found.steps, { smallest: true, ...getEnding(found) });
-  if (predicate?.when !== 'at rest') return smallest;
+  if (predicate?.when !== 'at rest') return withFixed(smallest, model);
   return withSteps({ ...smallest, parameters: model.derived?.parameters ?? {} }, found.steps);
+}
+
+/** Adds the values that the model has in place of its own to the spec of one of its runs. */
+export function withFixed(spec: RunSpec, { derived, fixed = {} }: MinimalModel): RunSpec {
+  return derived ? { ...spec, parameters: fixed } : spec;
 }
 
 /** Returns the options that make a run continue as its finding does. */

@@ -52,7 +52,11 @@ export const openCheck: JobFactory<'check'> = ({ scenario, given }, options) => 
   // The author waits for the planted bugs, and the search of a correct variant takes longest.
   const rank = ({ variant }: RunBatch): number => (isProtocol && hasBug(scenario, variant) ? 0 : 1);
   const tasks = batches
-    .map((batch, index) => ({ ...batch, index }))
+    .map((batch, index) => ({
+      ...batch,
+      parameters: { ...scenario.fixed, ...batch.parameters },
+      index,
+    }))
     .sort((a, b) => rank(a) - rank(b));
   if (strict && !isProtocol) return err(STRICT_NEEDS_PROTOCOL);
   const empty = { tally: serializeTally(NO_RUNS), search: null };

@@ -4,6 +4,7 @@ import { finish, type Computation, type ProgressListener } from '../base/computa
 import { err, ok, type Result } from '../base/result.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { isLiveId } from '../lesson/live.ts';
+import { fixParameters, whyModelIgnoresFixed } from '../run/fix-parameters.ts';
 import { NOT_SEARCHABLE } from '../run/live/not-searchable.ts';
 import { prepareRun } from '../run/prepare.ts';
 import { parseWith } from '../spec/field-schemas.ts';
@@ -45,8 +46,10 @@ const FACTORIES: { readonly [Name in JobName]: JobFactory<Name> } = {
   models: openModels,
 };
 
+const MODEL_SEARCHES: readonly JobName[] = ['explore', 'liveness', 'swarm', 'guided'];
+
 /** The jobs whose results speak of all runs of a variant. */
-const SEARCHES: readonly JobName[] = ['check', 'explore', 'liveness', 'swarm', 'guided'];
+const SEARCHES: readonly JobName[] = ['check', ...MODEL_SEARCHES];
 
 /** Each front end upgrades a link's code first, so that its results link to today's runs. */
 const ONLY_REPLAYS = 'The rules of an earlier release only replay a run. Search the code’s file.';
@@ -70,13 +73,19 @@ export function openJob<Name extends JobName>(
   const prepared = prepareRun(scenarios, given.value);
   if (!prepared.ok) return prepared;
   if (hasOldRules(prepared.value.spec.code)) return err(ONLY_REPLAYS);
+  const parameters = request.fixesParameters === true ? given.value.parameters : {};
+  const fixed = fixParameters(prepared.value.scenario, parameters);
+  if (!fixed.ok) return fixed;
+  const scenario = fixed.value;
+  const { variant } = prepared.value.spec;
+  const refusal = MODEL_SEARCHES.includes(name) ? whyModelIgnoresFixed(scenario, variant) : null;
+  if (refusal !== null) return err(refusal);
   if (isLiveId(given.value.scenario) && SEARCHES.includes(name)) return err(NOT_SEARCHABLE);
   // The compiler cannot tell that the schema and the factory have the same name.
   const job = FACTORIES[name](
-    { ...prepared.value, given: given.value },
+    { ...prepared.value, scenario, given: given.value },
     options.value as JobOptions<Name>,
   );
-  const { scenario } = prepared.value;
   return job.ok ? ok({ ...exemptFromTotal(job.value, scenario), scenario, request }) : job;
 }
 

@@ -3,6 +3,7 @@ import { formatNumber } from '../base/format.ts';
 import { ok } from '../base/result.ts';
 import { LivenessSearch } from '../explore/liveness/search.ts';
 import { findLivenessTarget, toLassoSpec } from '../explore/liveness/target.ts';
+import { withFixed } from '../explore/search-protocol.ts';
 import { MEGABYTE } from '../reports/search.ts';
 import { createSingleTaskJob, type JobFactory } from './job.ts';
 import type { JobResult } from './schemas.ts';
@@ -24,7 +25,7 @@ export const openLiveness: JobFactory<'liveness'> = ({ scenario, spec }, { optio
         .filter((one) => 'loop' in one)
         .map((one) => ({
           claim: one.claim,
-          spec: toLassoSpec({ ...spec, seed: report.seed }, one),
+          spec: withFixed(toLassoSpec({ ...spec, seed: report.seed }, one), model),
         }));
       return { report, examples };
     };

@@ -181,6 +181,8 @@ export type JobResult<Name extends JobName = JobName> = Infer<(typeof JOB_SCHEMA
 export type JobRequest<Name extends JobName = JobName> = {
   readonly job: Name;
   readonly spec: Pick<RunSpec, 'scenario'> & Partial<RunSpec>;
+  /** True if the spec's parameters apply to every run and model of the job. */
+  readonly fixesParameters?: boolean;
 } & {
   [One in Name]: { readonly job: One } & (One extends 'models'
     ? unknown

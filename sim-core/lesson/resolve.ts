@@ -7,6 +7,7 @@ import { suggest } from '../base/nearest.ts';
 import { formatList } from '../base/format.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { describeChoices, type LessonCard, type Parameter } from './lesson.ts';
+import { isModelId } from './model-id.ts';
 import type { Link, ParsedLink } from '../spec/link.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { pickEnd, type RunSpec, type Settings, type PartialSpec } from '../spec/spec.ts';
@@ -49,7 +50,10 @@ export function findLesson<L extends { readonly id: string }>(
   return err(`Unknown lesson ${quoted(id)}. ${hint} Run “lightcone list” to see all.`);
 }
 
-/** Omits parameters that have their default value, so that each run has exactly one spec. */
+/**
+ * Omits parameters that have their default value, so that each run has exactly one spec. A run of a
+ * protocol's model keeps them, because its own defaults are the `explore` values.
+ */
 export function resolveSpec(spec: PartialSpec, lesson: LessonCard): Result<RunSpec> {
   if (spec.code !== undefined && lesson.id !== PROTOCOL_ID) {
     return err(`A run of the lesson ${lesson.id} cannot have “code”.`);
@@ -59,7 +63,8 @@ export function resolveSpec(spec: PartialSpec, lesson: LessonCard): Result<RunSp
   if (!variants.includes(variant)) {
     return err(`${lesson.id} has no variant ${quoted(variant)}. ${suggest(variant, variants)}`);
   }
-  const parameters = resolveParameters(spec.parameters, lesson);
+  const isInModel = spec.interventions.some((one) => one.do === 'steps' && one.smallest);
+  const parameters = resolveParameters(spec.parameters, lesson, isInModel && !isModelId(lesson.id));
   if (!parameters.ok) return parameters;
   return ok({
     scenario: lesson.id,
@@ -77,7 +82,11 @@ export function formatListOrNone(names: readonly string[]): string {
   return names.length === 0 ? 'none' : formatList(names);
 }
 
-function resolveParameters(parameters: Settings, lesson: LessonCard): Result<Settings> {
+function resolveParameters(
+  parameters: Settings,
+  lesson: LessonCard,
+  keepsDefaults: boolean,
+): Result<Settings> {
   const overrides: Record<string, number | string> = {};
   for (const [name, given] of Object.entries(parameters)) {
     const parameter = lesson.parameters.find((known) => known.name === name);
@@ -86,7 +95,7 @@ function resolveParameters(parameters: Settings, lesson: LessonCard): Result<Set
     const value = parameter.unit === 'text' ? given : coerceInteger(given);
     const error = validateValue(parameter, value);
     if (error !== null) return err(`“${name}” (${parameter.title}) ${error}.`);
-    if (value !== parameter.usual) overrides[name] = value;
+    if (keepsDefaults || value !== parameter.usual) overrides[name] = value;
   }
   return ok(overrides);
 }

@@ -22,7 +22,7 @@ import type { PublishedCounts } from './published.ts';
 import type { Question } from './question.ts';
 import type { Semantics } from './semantics.ts';
 import type { SearchesByLesson, SearchesByVariant } from './stored-search.ts';
-import type { Intervention, RunSpec, Step } from '../spec/spec.ts';
+import type { Intervention, RunSpec, Settings, Step } from '../spec/spec.ts';
 
 export interface Scenario {
   readonly lesson: Lesson;
@@ -44,9 +44,18 @@ export interface Scenario {
   /**
    * Returns a variant's minimal model, or null if it has none. All states of the model can be
    * enumerated, and so can all its interleavings unless it sets `onlyStates`. Only a standalone
-   * model reads the parameters, which hold its size.
+   * model reads the parameters, which hold its size. In a protocol's model, `fixed` replaces the
+   * `explore` values.
    */
-  readonly smallest?: (variant: string, parameters?: Parameters) => MinimalModel | null;
+  readonly smallest?: (
+    variant: string,
+    parameters?: Parameters,
+    fixed?: Parameters,
+  ) => MinimalModel | null;
+  /** For a protocol: returns it with these values in every run and model. */
+  readonly withParameters?: (fixed: Parameters) => Result<Scenario>;
+  /** The values that a search has fixed (`run/fix-parameters.ts`). */
+  readonly fixed?: Settings;
   /** For a standalone model: the state counts of other model checkers. */
   readonly published?: PublishedCounts;
   /**
@@ -155,6 +164,8 @@ export interface MinimalModel extends Cluster {
   readonly constraints?: readonly Constraint[];
   /** Present if the model was derived from a user's protocol. */
   readonly derived?: DerivedModel;
+  /** The values that replace a protocol's `explore` values. The spec of each run has them. */
+  readonly fixed?: Parameters;
   /** Builds the model for the liveness search, if that needs other parameters or claims. */
   readonly forLiveness?: () => Result<MinimalModel>;
 }

@@ -32,6 +32,8 @@ export function expectedSafetyClaims({ claims, variants }: Lesson, variant: stri
   return safetyClaims.map(({ name }) => name);
 }
 
+const OTHER_PARAMETERS = 'The stored search does not have these parameters.';
+
 /**
  * Computes the coverage of each expected safety claim. Builds the variant's state machines.
  * @param seeds the number of seeds that were sampled
@@ -48,6 +50,7 @@ export function computeCoverage(
     const sampledCoverage = (why: string): Coverage => ({ on: 'seeds', seeds, why });
     const why = unchecked[claim]?.sentence;
     if (why !== undefined || !model) return sampledCoverage(why ?? NO_MODEL);
+    if (Object.keys(scenario.fixed ?? {}).length > 0) return sampledCoverage(OTHER_PARAMETERS);
     if (!searched) return sampledCoverage(NOT_SEARCHED);
     const doubt = searched.doubts?.[claim];
     return doubt ? sampledCoverage(DOUBTS[doubt]) : modelCoverage(model, searched, claim);

@@ -12,9 +12,22 @@ import { describeSteps, openGuidedTrace } from './describe-steps.ts';
 import { run, type RunResult } from './run.ts';
 import { findSteps } from './steps.ts';
 
-export function toSeedSpec({ lesson }: Scenario, variant: string, seed: number): RunSpec {
+export function toSeedSpec(
+  { lesson, fixed = {} }: Scenario,
+  variant: string,
+  seed: number,
+): RunSpec {
   const { id: scenario, code } = lesson;
-  const spec = { scenario, variant, parameters: {}, seed, interventions: [] };
+  const changed = Object.entries(fixed).filter(([name, value]) =>
+    lesson.parameters.some((one) => one.name === name && one.usual !== value),
+  );
+  const spec = {
+    scenario,
+    variant,
+    parameters: Object.fromEntries(changed),
+    seed,
+    interventions: [],
+  };
   return { ...spec, ...(code !== undefined && { code }) };
 }
 

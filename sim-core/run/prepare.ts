@@ -5,7 +5,7 @@
 import { ok, err, type Result } from '../base/result.ts';
 import { checkInterventions, checkScript } from '../lesson/check-script.ts';
 import { findLesson, resolveSpec } from '../lesson/resolve.ts';
-import { buildCluster, getParameters, getTexts } from './run.ts';
+import { buildCluster, getFixedParameters, getModelOfRun, getParameters, getTexts } from './run.ts';
 import {
   getLivenessModel,
   type Cluster,
@@ -37,7 +37,10 @@ export function prepareRun(
   const { scenario: id, variant } = spec.value;
   const steps = findSteps(spec.value);
   if (steps?.smallest) {
-    const model = scenario.value.smallest?.(variant);
+    const fixed = getFixedParameters(spec.value);
+    const built = fixed && scenario.value.withParameters?.(fixed);
+    if (built && !built.ok) return built;
+    const model = getModelOfRun(scenario.value, spec.value);
     const none = `the variant “${variant}” of ${id} has none`;
     if (!model) return err(`These steps require a minimal model, but ${none}.`);
     const livenessModel = steps.loop === undefined ? null : getLivenessModel(model);

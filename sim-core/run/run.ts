@@ -116,7 +116,7 @@ type ClusterSpec = Pick<RunSpec, 'variant' | 'parameters'> &
 export function buildCluster(scenario: Scenario, spec: ClusterSpec): Cluster {
   const steps = findSteps(spec);
   if (steps?.smallest) {
-    const minimalModel = scenario.smallest?.(spec.variant, getParameters(scenario, spec)) ?? null;
+    const minimalModel = getModelOfRun(scenario, spec);
     assert(minimalModel !== null, 'the variant has the minimal model that the steps require');
     if (steps.loop === undefined) return withoutRestClaims(minimalModel);
     const livenessModel = getLivenessModel(minimalModel);
@@ -129,6 +129,18 @@ export function buildCluster(scenario: Scenario, spec: ClusterSpec): Cluster {
     getTexts(scenario, spec),
   );
   return applySeed(cluster, spec);
+}
+
+/** Returns the minimal model, with the values that the spec's steps were found with. */
+export function getModelOfRun(scenario: Scenario, spec: ClusterSpec): MinimalModel | null {
+  const parameters = getParameters(scenario, spec);
+  return scenario.smallest?.(spec.variant, parameters, getFixedParameters(spec)) ?? null;
+}
+
+/** In a run of a protocol's model, the spec's parameters replace the `explore` values. */
+export function getFixedParameters(spec: ClusterSpec): Parameters | undefined {
+  const numbers = findSteps(spec)?.smallest ? Object.entries(spec.parameters).filter(isNumber) : [];
+  return numbers.length > 0 ? Object.fromEntries(numbers) : undefined;
 }
 
 function applySeed(cluster: Cluster, { seed }: ClusterSpec): Cluster {

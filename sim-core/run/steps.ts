@@ -7,7 +7,7 @@ import { withoutEdits, type RunSpec } from '../spec/spec.ts';
  * Returns the spec with these steps in place of its interventions. Crashes in the middle of a step
  * are kept, because no step can express them. Node starts without decisions are dropped. A lesson's
  * minimal model has no parameters, so they are cleared for it, like the spec's end. A standalone
- * model keeps its size.
+ * model keeps its size, and a run that is already in a model keeps its fixed values.
  */
 export function withSteps(
   spec: RunSpec,
@@ -15,9 +15,11 @@ export function withSteps(
   options: Pick<Steps, 'smallest' | 'goesOn' | 'loop'> = {},
 ): RunSpec {
   const stepsWithoutStarts = steps.filter((step) => !isPlainStart(step));
+  const keepsParameters =
+    !options.smallest || isModelId(spec.scenario) || findSteps(spec)?.smallest;
   return {
     ...(options.smallest ? withoutEdits(spec) : spec),
-    parameters: options.smallest && !isModelId(spec.scenario) ? {} : spec.parameters,
+    parameters: keepsParameters ? spec.parameters : {},
     interventions: [
       { ...options, do: 'steps', steps: stepsWithoutStarts },
       ...spec.interventions.filter((one) => one.do === 'crashAfter'),

@@ -24,6 +24,8 @@ export interface RunSummary {
 }
 
 export interface CheckOptions {
+  /** Values by name, for the seeds and for the model. */
+  readonly parameters?: { readonly [name: string]: number | string };
   readonly variant?: string;
   readonly seeds?: number;
   /** For a protocol: the state limit of each search. */
@@ -53,15 +55,18 @@ export async function check(
   scenario: string,
   options: CheckOptions = {},
 ): Promise<readonly CheckRow[]> {
-  const { variant, seeds, states, effort, strict } = options;
+  const { variant, parameters = {}, seeds, states, effort, strict } = options;
   const { code } = scenario === PROTOCOL_ID ? getOpenProtocol() : {};
   const spec = {
     scenario,
+    parameters,
     ...(code !== undefined && { code }),
     ...(variant === undefined ? {} : { variant }),
   };
-  return unwrap(await requestJob({ seeds, states, effort, strict, job: 'check', spec }).answer)
-    .rows;
+  return unwrap(
+    await requestJob({ seeds, states, effort, strict, job: 'check', spec, fixesParameters: true })
+      .answer,
+  ).rows;
 }
 
 /** A script cannot start new code this way, because it may pass on code from anywhere. */

@@ -3,6 +3,7 @@ import { DEFAULT_CHECK_SEEDS, DEFAULT_CHECK_STATES } from '../../../sim-core/les
 import { DEFAULT_EFFORT } from '../../../sim-core/reports/guided.ts';
 import { formatCommand } from '../../protocol/format-command.ts';
 import type { ProtocolOrigin } from '../../protocol/load.ts';
+import { toParameterFlags } from '../../read-parameters.ts';
 import type { Limits } from './shards.ts';
 
 const MAX_LINK_LENGTH = 10_000;
@@ -11,13 +12,14 @@ const MAX_LINK_LENGTH = 10_000;
 export function replaceLongLink(
   text: string,
   { origin: { file }, variant }: { readonly origin: ProtocolOrigin; readonly variant: string },
-  { seeds, states = DEFAULT_CHECK_STATES, effort = DEFAULT_EFFORT }: Limits,
+  { seeds, states = DEFAULT_CHECK_STATES, effort = DEFAULT_EFFORT, parameters }: Limits,
 ): string {
   const last = text.slice(text.lastIndexOf(' ') + 1);
   // Without a file, the command would need an equally long link.
   if (file === null || !last.startsWith('#/') || last.length <= MAX_LINK_LENGTH) return text;
   const command = formatCommand(
     ...['check', file, '--variant', variant, '--json'],
+    ...toParameterFlags(parameters),
     ...(seeds === DEFAULT_CHECK_SEEDS ? [] : ['--seeds', String(seeds)]),
     ...(states === DEFAULT_CHECK_STATES ? [] : ['--states', String(states)]),
     ...(effort === DEFAULT_EFFORT ? [] : ['--effort', String(effort)]),

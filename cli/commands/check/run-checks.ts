@@ -19,10 +19,11 @@ export async function openChecks(
   protocol?: Scenario,
 ): Promise<Result<OpenJob<'check'>[]>> {
   const jobs: OpenJob<'check'>[] = [];
+  const { parameters = {}, ...options } = limits;
   for (const { lesson, variant } of selected) {
-    const spec = { scenario: lesson.id, ...(variant !== undefined && { variant }) };
+    const spec = { scenario: lesson.id, parameters, ...(variant !== undefined && { variant }) };
     const scenarios = protocol ? [protocol] : await loadMatchingScenarios(lesson.id);
-    const job = openJob({ job: 'check', spec, ...limits }, scenarios);
+    const job = openJob({ job: 'check', spec, fixesParameters: true, ...options }, scenarios);
     if (!job.ok) return job;
     jobs.push(job.value);
   }

@@ -2,6 +2,7 @@
 import { err, ok, type Result } from '../../../sim-core/base/result.ts';
 import { listCheckBatches, type CheckPart } from '../../../sim-core/jobs/check.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
+import type { Settings } from '../../../sim-core/spec/spec.ts';
 import {
   describeUnknownLesson,
   LESSONS_CHANGED,
@@ -13,6 +14,8 @@ export interface Limits {
   readonly seeds: number;
   readonly states?: number;
   readonly effort?: number;
+  /** Present if `--param` has fixed any. */
+  readonly parameters?: Settings;
 }
 
 export interface CheckRequest {
@@ -23,7 +26,7 @@ export interface CheckRequest {
 
 /** A shard reports one tally per batch, covering the seeds that were assigned to it. */
 type LessonWork = ShardWork<
-  { readonly lessons: ReturnType<typeof listBatches>; readonly seeds: number },
+  { readonly lessons: ReturnType<typeof listBatches> } & Limits,
   readonly CheckPart[number]['tally'][]
 >;
 
@@ -41,10 +44,11 @@ export function toCheckWork(
   parts: readonly CheckPart[],
 ): LessonWork | ProtocolWork {
   const [lessons, found, code] = [listBatches(selected), parts.flat(), selected[0]?.lesson.code];
+  const { seeds, parameters } = limits;
   return code === undefined
     ? {
         command: 'check',
-        asked: { lessons, seeds: limits.seeds },
+        asked: { lessons, seeds, ...(parameters && { parameters }) },
         found: found.map(({ tally }) => tally),
       }
     : {
@@ -67,7 +71,7 @@ export function readCheckShards(
       parts: [found],
     });
   }
-  const { lessons: batches, seeds } = shards.asked;
+  const { lessons: batches, ...limits } = shards.asked;
   const selected = [];
   for (const id of new Set(batches.map(({ scenario }) => scenario))) {
     const lesson = lessons.find((one) => one.id === id);
@@ -88,7 +92,7 @@ export function readCheckShards(
         .map((tally) => ({ tally, search: null })),
     ),
   );
-  return ok({ selected, limits: { seeds }, parts });
+  return ok({ selected, limits, parts });
 }
 
 function isOfProtocol(shards: CheckShards): shards is ShardSet<ProtocolWork> {

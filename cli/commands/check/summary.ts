@@ -13,6 +13,7 @@ import { DEFAULT_STATES, SEEDS_TO_TRY } from '../../../sim-core/reports/search.t
 import { applyStrict } from '../../../sim-core/reports/strict.ts';
 import { formatCommand, toArgument } from '../../protocol/format-command.ts';
 import { quoteLine, type ProtocolOrigin, type ProtocolScenario } from '../../protocol/load.ts';
+import { toParameterFlags } from '../../read-parameters.ts';
 import { formatBlock, formatTable, indent, type Ink, type Terminal } from '../../terminal.ts';
 import { replaceLongLink } from './long-link.ts';
 import type { Limits } from './shards.ts';
@@ -218,6 +219,7 @@ function formatShrink(row: PlacedRow, limits: Limits): string {
   const needsStates = search?.isGuided ? states !== DEFAULT_CHECK_STATES : states > DEFAULT_STATES;
   return formatCommand(
     ...['shrink', toArgument(origin), '--variant', variant, '--claim', claim],
+    ...toParameterFlags(limits.parameters),
     ...(seed > SEEDS_TO_TRY ? ['--seed', String(seed)] : []),
     ...(search?.outcome === 'violated' && needsStates ? ['--states', String(states)] : []),
     ...(search?.isGuided && effort !== DEFAULT_EFFORT ? ['--effort', String(effort)] : []),

@@ -22,11 +22,11 @@ import {
   type Terminal,
 } from '../../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
-import { toSpec } from './request.ts';
+import { toSubject } from './request.ts';
 import { describeModel, ONE_READING, type ExploreContext } from './states.ts';
 
 const ALLOWED = [
-  ...['liveness', 'variant', 'claim', 'json', 'size', 'memory', 'states', 'no-symmetry'],
+  ...['liveness', 'variant', 'param', 'claim', 'json', 'size', 'memory', 'states', 'no-symmetry'],
   ...['crashes', 'losses', 'duplicates', 'partitions'],
 ];
 
@@ -52,7 +52,7 @@ export function exploreLiveness(read: Arguments, context: ExploreContext): Comma
   const states = read.values.get('states');
   const options = { ...asked.options, ...(states !== undefined && { maxStates: Number(states) }) };
   const found = withProgress(terminal, (show) =>
-    runJob({ job: 'liveness', spec: toSpec(asked), options }, [subject.scenario], show),
+    runJob({ job: 'liveness', ...toSubject(asked), options }, [subject.scenario], show),
   );
   if (!found.ok) return inputError(found);
   const { report, examples } = found.value;

@@ -12,11 +12,17 @@ import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
 import {
   findScenario,
   getConfiguration,
+  prepareRun,
   type Configuration,
 } from '../../../sim-core/run/prepare.ts';
 import type { Scenario, MinimalModel, Parameters } from '../../../sim-core/lesson/scenario.ts';
 import { getSearchSeed } from '../../../sim-core/lesson/search-seed.ts';
+import { isModelId } from '../../../sim-core/lesson/model-id.ts';
+import { fixParameters } from '../../../sim-core/run/fix-parameters.ts';
+import { parseSpec } from '../../../sim-core/spec/schema.ts';
+import type { Settings } from '../../../sim-core/spec/spec.ts';
 import { parseNumber, type Arguments } from '../../arguments.ts';
+import { readParameters } from '../../read-parameters.ts';
 
 /** All inputs that determine the result, as plain data. */
 export interface ExploreRequest {
@@ -24,6 +30,8 @@ export interface ExploreRequest {
   readonly variant: string;
   /** Number of nodes, for a model whose size can vary. */
   readonly size: number | null;
+  /** Present if `--param` has fixed any. */
+  readonly parameters?: Settings;
   readonly options: SearchOptions;
 }
 
@@ -59,7 +67,9 @@ export function parseExploreRequest(
   if (size !== null && !MODELS.find((model) => model.id === id)?.size) {
     return err(`${id} has a fixed size, so --size does not apply.`);
   }
-  const { config, scenario } = buildTarget({ id, variant: variant.value, size }, scenarios);
+  const target = readTarget(read, { id, variant: variant.value, size }, scenarios);
+  if (!target.ok) return target;
+  const { config, scenario } = buildTarget(target.value, scenarios);
   const claims = [...new Set(lists.get('claim') ?? [])];
   const known = (values.has('seeds') ? scenario.lesson : config).claims;
   const unknownClaim = claims.find((claim) => !known.some(({ name }) => name === claim));
@@ -84,20 +94,44 @@ export function parseExploreRequest(
     ...(depth === undefined ? {} : { depth }),
     ...(memory === undefined ? {} : { mostBytes: memory * MEGABYTE }),
   };
-  return ok({ id, variant: variant.value, size, options });
+  return ok({ ...target.value, options });
+}
+
+type Target = Omit<ExploreRequest, 'options'>;
+
+/** Adds the values of `--param`, with the errors of `run`. */
+function readTarget(
+  read: Arguments,
+  plain: Target,
+  scenarios: readonly Scenario[],
+): Result<Target> {
+  if (!read.lists.has('param')) return ok(plain);
+  const { scenario } = buildTarget(plain, scenarios);
+  const given = readParameters(read, [scenario.lesson]);
+  if (!given.ok) return given;
+  if (plain.size !== null && 'size' in given.value)
+    return err('The parameter “size” is given twice.');
+  const spec = parseSpec(toSubject({ ...plain, parameters: given.value }).spec);
+  const prepared = spec.ok ? prepareRun([scenario], spec.value) : spec;
+  const fixed = prepared.ok ? fixParameters(scenario, given.value) : prepared;
+  if (!fixed.ok) return fixed;
+  // The only parameter of a standalone model is its size.
+  if (isModelId(plain.id)) return ok({ ...plain, size: Number(given.value['size']) });
+  return ok({ ...plain, parameters: given.value });
 }
 
 /** Builds the configuration for a request that `parseExploreRequest` has validated. */
-export function buildTarget(
-  request: Omit<ExploreRequest, 'options'>,
-  scenarios: readonly Scenario[],
-): SearchTarget {
+export function buildTarget(request: Target, scenarios: readonly Scenario[]): SearchTarget {
   const { id, variant } = request;
   const model = MODELS.find((one) => one.id === id);
-  const scenario = model ? ok(toScenario(model)) : findScenario(id, scenarios);
+  const found = model ? ok(toScenario(model)) : findScenario(id, scenarios);
+  const scenario = found.ok ? fixParameters(found.value, request.parameters ?? {}) : found;
   if (!scenario.ok) throw new Error(scenario.error);
   return {
-    ...getConfiguration(scenario.value, { variant, parameters: toParameters(request) }),
+    ...getConfiguration(scenario.value, {
+      variant,
+      parameters: { ...toParameters(request), ...request.parameters },
+    }),
     scenario: scenario.value,
   };
 }
@@ -108,8 +142,11 @@ export function toParameters({ id, size }: Pick<ExploreRequest, 'id' | 'size'>):
   return isDefault ? {} : { size };
 }
 
-export function toSpec(request: ExploreRequest): JobRequest['spec'] {
-  return { scenario: request.id, variant: request.variant, parameters: toParameters(request) };
+/** Returns the fields that every job of this request has. */
+export function toSubject(request: Target): Pick<JobRequest, 'spec' | 'fixesParameters'> {
+  const parameters = { ...toParameters(request), ...request.parameters };
+  const spec = { scenario: request.id, variant: request.variant, parameters };
+  return { spec, fixesParameters: true };
 }
 
 /** A shard file includes a user's protocol, so that `merge` needs no other file. */

@@ -11,7 +11,7 @@ import { inputError, toJson, type CommandResult } from '../../command-result.ts'
 import { describeVerdict } from '../../describe-verdict.ts';
 import { formatBlock, formatTable, withProgress, type Terminal } from '../../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
-import { toSpec } from './request.ts';
+import { toSubject } from './request.ts';
 import type { ExploreContext } from './states.ts';
 import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
 
@@ -26,13 +26,13 @@ export function sampleSeeds(
 ): CommandResult {
   const { asked, subject, terminal } = context;
   const { variant, options } = asked;
-  const spec = toSpec(asked);
+  const common = toSubject(asked);
   const [tally, coverage] = withProgress(
     terminal,
     (show) =>
       [
-        runJob({ job: 'sample', spec, seeds: { first: 1, last: seeds } }, [scenario], show),
-        runJob({ job: 'coverage', spec, seeds }, [scenario], show),
+        runJob({ job: 'sample', ...common, seeds: { first: 1, last: seeds } }, [scenario], show),
+        runJob({ job: 'coverage', ...common, seeds }, [scenario], show),
       ] as const,
   );
   if (!tally.ok) return inputError(tally);

@@ -89,6 +89,7 @@ function formatJson(
     scenario,
     variant,
     ...(size !== null && { size }),
+    ...(subject.config.derived && { parameters: subject.config.derived.parameters }),
     swarm: {
       seed: options.swarmSeed,
       searches: countSearches(tally),

@@ -29,7 +29,7 @@ import {
   extendTimeouts,
   parseExploreRequest,
   readTimeouts,
-  toSpec,
+  toSubject,
   withCode,
 } from './request.ts';
 import type { ExploreRequest } from './request.ts';
@@ -92,7 +92,7 @@ export function mergeSwarm(parts: readonly unknown[], context: SwarmReportContex
 }
 
 function openSearches({ asked, subject }: SwarmReportContext) {
-  return openJob({ ...asked, job: 'swarm', spec: toSpec(asked) }, [subject.scenario]);
+  return openJob({ ...asked, job: 'swarm', ...toSubject(asked) }, [subject.scenario]);
 }
 
 function trackProgress(

@@ -6,26 +6,24 @@ import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { unwrap } from '../../input-error.ts';
 import { omitUndefined, toLink } from '../../convert.ts';
 import { resolveSpec } from '../../../sim-core/lesson/resolve.ts';
-import { MISSED_BUG, noProof, sampleClaims, SKIPPED, toProof } from './evidence.ts';
+import { MISSED_BUG, noProof, SKIPPED, toProof } from './evidence.ts';
 import type { Evidence, Proof, Sampled, SearchRequest, SearchResult } from './evidence.ts';
 
 export function searchProtocol(request: SearchRequest): SearchResult {
   const { scenario, spec, claims, seeds, states, effort } = request;
   const limits = omitUndefined({ seeds, states, effort });
-  const { rows } = unwrap(runJob({ job: 'check', spec, ...limits }, [scenario]));
+  const { rows } = unwrap(
+    runJob({ job: 'check', spec, fixesParameters: true, ...limits }, [scenario]),
+  );
   const own = rows.filter(({ claim }) => claims.includes(claim));
   // Plain TypeScript gives another verdict, so neither a proof nor a counterexample counts.
   if (own.some(({ differs }) => differs))
     throw new Error(listWarnings(request, rows, true).join(' '));
-  // The job's seeds have the default parameters.
-  const resampled = Object.keys(spec.parameters).length > 0 ? sampleClaims(request) : [];
   const evidence = own.map((row): Evidence => {
-    const checked = readRow(scenario, row);
-    const sampled = resampled.find(({ claim }) => claim === row.claim) ?? checked;
+    const sampled = readRow(scenario, row);
     const proof = readProof(row);
     return {
       ...sampled,
-      failing: row.search?.outcome === 'violated' ? checked.failing : sampled.failing,
       isExercised: sampled.isExercised || proof.isProved,
       proof,
     };

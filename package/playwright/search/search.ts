@@ -111,13 +111,13 @@ function toRequest(run: TestRun, claims: readonly string[], options: SearchOptio
   return { scenario, spec: toPlainSpec(scenario, opened), claims: all, seeds, states, effort };
 }
 
-/** A model has parameters of its own, so it says nothing about a test that sets other values. */
+/** A lesson's model has its own parameters, so it says nothing about a test that sets others. */
 function gatherEvidence(request: SearchRequest): SearchResult {
   const { scenario, spec } = request;
+  if (spec.scenario === PROTOCOL_ID) return searchProtocol(request);
   const modelled = scenario.smallest?.(spec.variant)?.derived?.parameters ?? {};
   const others = Object.keys(spec.parameters).filter((id) => spec.parameters[id] !== modelled[id]);
-  if (others.length === 0)
-    return spec.scenario === PROTOCOL_ID ? searchProtocol(request) : searchLesson(request);
+  if (others.length === 0) return searchLesson(request);
   const own = describeParameters(modelled);
   const problem = `The model checker cannot use the test’s value of ${formatList(others)}.`;
   const proof = noProof(own === '' ? problem : `${problem} Its model has ${own}.`);

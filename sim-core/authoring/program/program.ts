@@ -33,6 +33,8 @@ export interface Setup {
   readonly variant: string | null;
   /** Values by parameter id, or the values for model checking or for the liveness search. */
   readonly parameters: { readonly [id: string]: number } | 'explore' | 'liveness';
+  /** Values that take the place of those that `parameters` selects. */
+  readonly fixed?: { readonly [id: string]: number };
   readonly foreignRoles?: readonly ForeignRole[];
 }
 

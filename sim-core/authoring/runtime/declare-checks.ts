@@ -60,7 +60,7 @@ export function toBreaks(given: unknown): VariantDeclaration['breaks'] {
 
 export function toParameter(
   named: Named,
-  { parameters }: Setup,
+  { parameters, fixed }: Setup,
   givenDefault: unknown,
   given: unknown,
 ): ParameterDeclaration {
@@ -75,7 +75,8 @@ export function toParameter(
   if (unit !== '' && unit !== 'ms')
     throw new UsageError(`“unit” should be 'ms', not ${show(unit)}.`);
   const chosen =
-    typeof parameters === 'string' ? { explore, liveness }[parameters] : parameters[named.id];
+    fixed?.[named.id] ??
+    (typeof parameters === 'string' ? { explore, liveness }[parameters] : parameters[named.id]);
   return {
     ...named,
     defaultValue,

@@ -2,8 +2,8 @@
 import { canonical } from '../../base/json.ts';
 import { err, ok, ProblemError, type Result } from '../../base/result.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
-import { withoutRestClaims, type Scenario } from '../../lesson/scenario.ts';
-import { buildCluster, getParameters, run } from '../../run/run.ts';
+import { withoutRestClaims, type Parameters, type Scenario } from '../../lesson/scenario.ts';
+import { buildCluster, getFixedParameters, getParameters, run } from '../../run/run.ts';
 import { findSteps } from '../../run/steps.ts';
 import { mayMatch } from '../../spec/protocol-code.ts';
 import type { RunSpec } from '../../spec/spec.ts';
@@ -43,14 +43,17 @@ const MAX_CACHED_BUILDS = 100;
 /**
  * @param code the packed source for links, or null if the source is not known
  * @param findKey works out which outcomes of the question can happen
+ * @param fixed the values that every run and model has
  */
 export function assembleScenario(
   program: Program,
   code: string | null,
   findKey?: KeyFinder,
+  fixed?: Parameters,
 ): Result<Scenario> {
   try {
-    return ok(assemble(program, code, findKey));
+    const withParameters = (values: Parameters) => assembleScenario(program, code, findKey, values);
+    return ok({ ...assemble(program, code, findKey, fixed), withParameters });
   } catch (error) {
     if (error instanceof ProblemError) return error.result;
     if (!(error instanceof UsageError)) throw error;
@@ -58,12 +61,19 @@ export function assembleScenario(
   }
 }
 
-type BuildFinder = (variant: string, parameters: Setup['parameters']) => Result<Build>;
+type BuildFinder = (
+  variant: string,
+  parameters: Setup['parameters'],
+  fixed?: Parameters,
+) => Result<Build>;
 
-function buildVariants(program: Program): { built: BuiltVariant[]; find: BuildFinder } {
+function buildVariants(
+  program: Program,
+  always?: Parameters,
+): { built: BuiltVariant[]; find: BuildFinder } {
   const builds = new Map<string, Result<Build>>();
   const tryBuild = (setup: Setup): Result<Build> => {
-    const key = canonical([setup.variant, setup.parameters]);
+    const key = canonical([setup.variant, setup.parameters, setup.fixed ?? null]);
     if (builds.size >= MAX_CACHED_BUILDS) builds.clear();
     const build = builds.get(key) ?? program.build(setup);
     builds.set(key, build);
@@ -76,8 +86,8 @@ function buildVariants(program: Program): { built: BuiltVariant[]; find: BuildFi
       variants.at(-1)?.line,
     );
   }
-  const find: BuildFinder = (id, parameters) =>
-    tryBuild({ variant: id === variants[0]?.id ? null : id, parameters });
+  const find: BuildFinder = (id, parameters, fixed = always) =>
+    tryBuild({ variant: id === variants[0]?.id ? null : id, parameters, ...(fixed && { fixed }) });
   const built = variants.map((variant): BuiltVariant => {
     const build = unwrap(find(variant.id, {}));
     const model = find(variant.id, 'explore');
@@ -106,8 +116,13 @@ function addTeaching(
   };
 }
 
-function assemble(program: Program, code: string | null, findKey?: KeyFinder): Scenario {
-  const { built, find } = buildVariants(program);
+function assemble(
+  program: Program,
+  code: string | null,
+  findKey?: KeyFinder,
+  always?: Parameters,
+): Scenario {
+  const { built, find } = buildVariants(program, always);
   const getBuild: BuildSource = (...setup) => unwrap(find(...setup));
   const bare = createLesson(program.title, built, code);
   const teaching = addTeaching(bare, built, getBuild, findKey);
@@ -115,19 +130,22 @@ function assemble(program: Program, code: string | null, findKey?: KeyFinder): S
   const withTracer = (tracer: LineTracer | null, wrap = (build: Build) => build): Scenario => ({
     lesson,
     build: (variant, parameters) => createCluster(wrap(unwrap(find(variant, parameters))), tracer),
-    smallest: (variant) => ({
-      ...createModel(wrap(unwrap(find(variant, 'explore'))), tracer),
+    ...(always && { fixed: always }),
+    smallest: (variant, _, fixed = always) => ({
+      ...createModel(wrap(unwrap(find(variant, 'explore', fixed))), tracer),
+      ...(fixed && { fixed }),
       forLiveness() {
-        const build = find(variant, 'liveness');
+        const build = find(variant, 'liveness', fixed);
         if (!build.ok) return err(`${build.error} ${ONLY_FOR_LIVENESS}`, build);
-        return ok(withoutRestClaims(createModel(withoutTiming(build.value), tracer)));
+        const model = withoutRestClaims(createModel(withoutTiming(build.value), tracer));
+        return ok({ ...model, ...(fixed && { fixed }) });
       },
     }),
   });
   const getDeclaration = (spec: RunSpec): Declaration => {
     const isModel = findSteps(spec)?.smallest;
     const parameters = isModel ? 'explore' : getParameters(withTracer(null), spec);
-    return unwrap(find(spec.variant, parameters)).declaration;
+    return unwrap(find(spec.variant, parameters, getFixedParameters(spec))).declaration;
   };
   const scenario: Scenario = {
     ...withTracer(null),

@@ -8,7 +8,7 @@ import type { Step } from '../../kernel/interventions.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
-import { buildCluster } from '../../run/run.ts';
+import { buildCluster, getModelOfRun } from '../../run/run.ts';
 import type { Scenario, MinimalModel } from '../../lesson/scenario.ts';
 import { PROTOCOL_ID } from '../../spec/protocol-link.ts';
 import type { Fault, RunSpec } from '../../spec/spec.ts';
@@ -32,7 +32,7 @@ export function searchShorter(
   const { steps, goesOn } = intervention;
   const faults = steps.flatMap((step) => ('fault' in step ? [step.fault] : []));
   const cluster = buildCluster(scenario, spec);
-  const model = scenario.lesson.id === PROTOCOL_ID ? scenario.smallest?.(spec.variant) : null;
+  const model = scenario.lesson.id === PROTOCOL_ID ? getModelOfRun(scenario, spec) : null;
   const config: MinimalModel = {
     ...cluster,
     // Each of the run's other faults may occur once, at any time.
