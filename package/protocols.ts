@@ -3,6 +3,7 @@ import { getDetails } from '../sim-core/base/result.ts';
 import type { VerdictDetails } from '../sim-core/checkers/claim.ts';
 import { runJob } from '../sim-core/jobs/execute.ts';
 import type { CheckRow, ClaimSearch, ExampleRun, Timing } from '../sim-core/lesson/check-row.ts';
+import { DEFAULT_CHECK_STATES } from '../sim-core/lesson/coverage.ts';
 import { isObservationInSearch } from '../sim-core/lesson/observation.ts';
 import { findClaimId, findVariantId } from '../sim-core/lesson/protocol-names.ts';
 import { resolveSpec } from '../sim-core/lesson/resolve.ts';
@@ -111,8 +112,9 @@ export function exploreStates(
       symmetry: true,
       ...(wanted !== undefined && { claims: [findClaimId(scenario, wanted)] }),
     };
+    const growth = { states: options.states ?? DEFAULT_CHECK_STATES, fixed: [] };
     const { report, examples } = unwrap(
-      runJob({ job: 'explore', spec, options: search, states }, [scenario]),
+      runJob({ job: 'explore', spec, options: search, states, growth }, [scenario]),
     );
     return report.findings.map((finding): ExploreRow => {
       const { claim } = finding;

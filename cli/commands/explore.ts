@@ -94,7 +94,8 @@ export function mergeSearches(
 }
 
 function openSearch({ asked, subject }: ExploreContext) {
-  return openJob({ job: 'explore', ...toSubject(asked), options: asked.options }, [
+  const { options, growth } = asked;
+  return openJob({ job: 'explore', ...toSubject(asked), options, ...(growth && { growth }) }, [
     subject.scenario,
   ]);
 }

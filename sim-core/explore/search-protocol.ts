@@ -1,86 +1,32 @@
-/** Model checking with progress reports, and with a limit on states so that it always ends. */
+/** Model checking of a protocol's variant, and the runs of its findings. */
 import { assert } from '../base/assert.ts';
 import { mapInterim, type Computation } from '../base/computation.ts';
-import { formatList, formatNumber } from '../base/format.ts';
 import type { Step, Steps } from '../kernel/interventions.ts';
 import { isObservation } from '../lesson/observation.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import { getSearchSeed } from '../lesson/search-seed.ts';
 import { withSteps } from '../run/steps.ts';
 import type { RunSpec } from '../spec/spec.ts';
-import { describeVarying, type Continuation } from '../reports/search.ts';
-import type { SearchOptions, SearchReport } from '../reports/search.ts';
+import type { Continuation, SearchOptions, SearchReport } from '../reports/search.ts';
 import { toSeedSpec } from '../run/example.ts';
+import type { SearchLimits } from './advance-search.ts';
+import { searchGrowing } from './grow-budgets.ts';
 import { auditSearch } from './states/audit.ts';
-import { searchStates, type StateSearch } from './states/search.ts';
-import { findMostVarying } from './states/varying.ts';
 
-export interface SearchLimits {
-  /** The search stops soon after it has found this many states. Its reach is then `under way`. */
-  readonly states?: number | undefined;
-  /** The search stops once it has expanded exactly this many states. */
-  readonly until?: number | undefined;
-  /** Stops as soon as one of the claims is violated. */
-  readonly endsAtFirst?: boolean;
-  /** Returns the lines that tell of these violated claims at once. */
-  readonly toNotices?: (claims: readonly string[]) => string[];
-}
-
-export interface SearchSnapshot {
-  readonly report: SearchReport;
-  readonly expanded: number;
-}
-
-/** States between two yields. The state limit is tested only then, so results depend on this. */
-const STATES_PER_ADVANCE = { limited: 500, unlimited: 100 };
-
-export function* advanceSearch(
-  search: StateSearch,
-  variant: string,
-  { states, until = Infinity, endsAtFirst, toNotices }: SearchLimits,
-): Computation<SearchSnapshot, SearchSnapshot> {
-  const batch = states
-    ? Math.min(states, STATES_PER_ADVANCE.limited)
-    : STATES_PER_ADVANCE.unlimited;
-  const maxDrawCost = states ?? Infinity;
-  const isFound = (): boolean =>
-    search.findings.known.some(({ violation }) => violation && !violation.isError) &&
-    search.report().findings.some((one) => one.outcome === 'violated' && !one.isError);
-  let told = 0;
-  function* tell(): Computation<void, never> {
-    const { length } = toNotices ? search.findings.known.filter(({ violation }) => violation) : [];
-    if (length === told) return;
-    told = length;
-    for (const notice of toNotices?.(listViolated(search.report())) ?? []) yield { notice };
-  }
-  for (let expanded = 0; ;) {
-    const more = Math.min(batch, until - expanded);
-    expanded += more;
-    const isUnderWay = search.advance(more, maxDrawCost);
-    yield* tell();
-    if (!isUnderWay || expanded === until) return { report: search.report(), expanded };
-    const isFull = search.rows.count >= (states ?? Infinity) || search.drawCost >= maxDrawCost;
-    if (isFull || (endsAtFirst && isFound())) {
-      return { report: { ...search.report(), varying: findMostVarying(search) }, expanded };
-    }
-    yield {
-      text: () => `Searching ${variant}: ${describeProgress(search)}`,
-      result: () => ({ report: search.report(), expanded }),
-    };
-  }
-}
-
+/** The default budgets grow within the limit on states. */
 export function* searchProtocol(
   scenario: Scenario,
   variant: string,
-  options: SearchLimits & Pick<SearchOptions, 'claims' | 'budgets'>,
+  options: SearchLimits & Pick<SearchOptions, 'claims'> & { readonly states: number },
 ): Computation<SearchReport, never> {
   const fixed = { seed: getSearchSeed(scenario.lesson), symmetry: true, endsAtViolation: true };
-  const search = searchStates(getModel(scenario, variant), { ...options, ...fixed });
-  return (yield* mapInterim(advanceSearch(search, variant, options))).report;
+  const subject = { lesson: scenario.lesson, variant, model: getModel(scenario, variant) };
+  const growth = { states: options.states, fixed: [] };
+  const searching = searchGrowing(subject, { ...options, ...fixed }, options, growth);
+  return (yield* mapInterim(searching)).report;
 }
 
-/** The search of `check` and of grading, whose `holds` findings are audited. */
+/** The search of `check`, whose `holds` findings are audited. */
 export function* checkModel(
   scenario: Scenario,
   variant: string,
@@ -141,19 +87,4 @@ export function withFixed(spec: RunSpec, { derived, fixed = {} }: MinimalModel):
 export function getEnding({ continuation }: FoundSteps): Pick<Steps, 'loop' | 'goesOn'> {
   const { from: _, ...ending } = continuation ?? { from: 0 };
   return ending;
-}
-
-function listViolated({ findings }: SearchReport): string[] {
-  return findings.filter(({ outcome }) => outcome === 'violated').map(({ claim }) => claim);
-}
-
-function describeProgress(search: StateSearch): string {
-  const report = search.report();
-  const [{ states, depth }, found] = [report, listViolated(report)];
-  const varying = search.config.derived && findMostVarying(search);
-  return [
-    `${formatNumber(states)} states, depth ${depth}`,
-    ...(varying ? [`growing most: ${describeVarying(varying)}`] : []),
-    ...(found.length > 0 ? [`has a run for ${formatList(found)}`] : []),
-  ].join('; ');
 }

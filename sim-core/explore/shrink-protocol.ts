@@ -164,7 +164,8 @@ export function describeShortest(
   const finding = search.findings.find((one) => one.claim === claim);
   if (finding?.outcome === 'violated' && finding.continuation) return 'There may be a shorter run.';
   const parameters = describeParameters(getModel(scenario, variant).derived?.parameters);
-  const within = `within these budgets: ${describeBudgets(search.budgets)}`;
+  const budgets = (finding?.outcome === 'violated' && finding.foundWithin) || search.budgets;
+  const within = `within these budgets: ${describeBudgets(budgets)}`;
   return `No shorter run exists ${parameters && `with ${parameters}, `}${within}.`;
 }
 

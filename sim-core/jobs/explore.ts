@@ -7,8 +7,10 @@ import { recordSearch, searchFaithfully } from '../explore/faithful/runs.ts';
 import { applyDoubts } from '../explore/doubts.ts';
 import { withdrawProofs } from '../explore/faithful/verdicts.ts';
 import { findLivenessTarget } from '../explore/liveness/target.ts';
-import { advanceSearch, getModel, withModelSteps } from '../explore/search-protocol.ts';
-import type { FoundSteps, SearchSnapshot } from '../explore/search-protocol.ts';
+import { advanceSearch, type SearchSnapshot } from '../explore/advance-search.ts';
+import { searchGrowing } from '../explore/grow-budgets.ts';
+import { getModel, withModelSteps } from '../explore/search-protocol.ts';
+import type { FoundSteps } from '../explore/search-protocol.ts';
 import { auditSearch } from '../explore/states/audit.ts';
 import { searchStates } from '../explore/states/search.ts';
 import { mergeShards, toShardResult, type ShardResult } from '../explore/states/shards.ts';
@@ -33,7 +35,8 @@ type ExplorePart = readonly (SearchSnapshot | ShardResult)[];
 /** A shard does not report the cost of its search. */
 const NO_COST = { steps: 0, expected: null, bytes: 0, mostBytes: 0, varying: null };
 
-export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, { options, ...limits }) => {
+export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, request) => {
+  const { options, growth, ...limits } = request;
   const { config, isMinimalModel } = getConfiguration(scenario, spec);
   const known = config.claims.map(({ name }) => name);
   const unknown = options.claims?.find((claim) => !known.includes(claim));
@@ -61,12 +64,14 @@ export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, { options
     *run(task) {
       const watch = config.derived && !canSplit ? scenario.semantics?.watch() : undefined;
       const model = watch ? getModel(watch.scenario, spec.variant) : config;
-      const search = searchStates(model, { ...settings, ...task });
-      const { report, expanded } = yield* mapInterim(
-        recordSearch(watch, advanceSearch(search, spec.variant, limits)),
-        toResult,
-      );
-      if (task.shard) return [toShardResult(search)];
+      if (task.shard) {
+        const search = searchStates(model, { ...settings, ...task });
+        yield* mapInterim(advanceSearch(search, spec.variant, limits), toResult);
+        return [toShardResult(search)];
+      }
+      const subject = { lesson: scenario.lesson, variant: spec.variant, model };
+      const searching = searchGrowing(subject, settings, limits, growth);
+      const { report, expanded } = yield* mapInterim(recordSearch(watch, searching), toResult);
       // The user saw a stopped search before its audit, and its link must show the same.
       const isStopped = expanded === limits.until && report.reach === 'under way';
       const audited = isStopped ? report : auditSearch(config, report);

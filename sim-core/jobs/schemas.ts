@@ -30,6 +30,7 @@ import {
 } from '../reports/sample.ts';
 import {
   coverageReportSchema,
+  growthSchema,
   minimizeReportSchema,
   modelSummarySchema,
   searchOptionsSchema,
@@ -67,6 +68,8 @@ export const JOB_SCHEMAS = {
       options: searchOptionsSchema,
       /** Stops the search soon after it has found this many states. */
       states: z.optional(integer('states', 1, MAX_STATES)),
+      /** Without it, the budgets stay as they are, as a stored result needs. */
+      growth: z.exactOptional(growthSchema),
       /** Repeats a search that the user stopped, up to the same `expanded`. */
       until: z.optional(whole),
     }),

@@ -78,13 +78,15 @@ export interface ClaimSearch {
    * Present if the run has no faults from the step with index `from`, and the claim stays false.
    */
   readonly continuation?: { readonly from: number; readonly loop?: number; readonly goesOn?: true };
+  /** The budgets of the search that found the counterexample, if they are not `budgets`. */
+  readonly foundWithin?: Budgets;
   /** Present if some runs never end, and the search has shown only that every state can recover. */
   readonly canRecover?: true;
   /** Present if `depth` says nothing about this claim, because its runs have not ended. */
   readonly hasNoDepth?: true;
   /** The reason why the claim was not checked. */
   readonly why?: string;
-  /** Present if only the search's limit or a default budget left the claim not checked. */
+  /** Present if only the search's limit left the claim not checked. */
   readonly isPartial?: true;
   /** The declared bound beyond which the claim was not checked. */
   readonly limit?: string;
@@ -98,6 +100,7 @@ export interface ClaimSearch {
   readonly states: number;
   readonly depth: number;
   readonly parameters: { readonly [name: string]: number };
+  /** Where default budgets have grown, the largest whose search was complete. */
   readonly budgets: Budgets;
   /** If the search stopped early, the field with the most distinct values. */
   readonly varying?: { readonly field: string; readonly values: number };

@@ -25,12 +25,16 @@ export interface DerivedModel {
   listUnusedHandlers(): string[];
   /** Present if a search must leave a claim about the end open, unless every run comes to rest. */
   readonly judgesOnlyRest?: true;
+  /** Present if the default budgets grow. A complete search then proves its claims within them. */
+  readonly growsBudgets?: true;
   /** True if the protocol declares a rate for this fault on any link. */
   hasRate(fault: 'losses' | 'duplicates'): boolean;
   /** True if the fault can occur on this link. */
   canOccur(fault: 'losses' | 'duplicates', from: NodeId, to: NodeId): boolean;
   /** True for a timer (`part/timer` or `node/part/timer`) whose budget is not declared. */
   hasDefaultBudget(timer: string): boolean;
+  /** Selects the budgets that the protocol does not declare, and that the claim may depend on. */
+  listDefaultLimits(claim: string, usedUp: readonly string[]): string[];
   /** Returns what a search that found no violation of this claim has left out, or null. */
   findGap(claim: string, limits: LimitsMet): Gap | null;
 }
@@ -58,6 +62,8 @@ export interface LimitsMet {
   readonly budgets: Budgets;
   /** The budgets that held back a step: `losses`, `duplicates` or `node/part/timer`. */
   readonly usedUp: readonly string[];
+  /** True if default budgets count as bounds of the result, like declared ones. */
+  readonly acceptsDefaults?: boolean;
   /** True if a node read a clock or drew a random number. */
   readonly hasReadings: boolean;
   /** The labels of the constraints that rejected a state. */

@@ -39,6 +39,7 @@ const search = objectOf<ClaimSearch>({
   outcome: z.enum(['holds', 'violated', 'not judged']),
   steps: z.optional(whole),
   continuation: z.optional(continuationSchema),
+  foundWithin: z.optional(budgetsSchema),
   canRecover: mark,
   hasNoDepth: mark,
   why: z.optional(text),

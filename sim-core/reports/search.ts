@@ -4,6 +4,7 @@ import { count, formatList, formatNumber } from '../base/format.ts';
 import type { Step } from '../kernel/interventions.ts';
 import type { ClaimSearch } from '../lesson/check-row.ts';
 import { OMISSION_CODES, type Omission } from '../lesson/coverage.ts';
+import { describeBudgets } from '../lesson/describe-budgets.ts';
 import type { PublishedSearch } from '../lesson/published.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
 import { isPlainStart } from '../run/steps.ts';
@@ -49,6 +50,15 @@ export const searchOptionsSchema = z.object({
   shard: z.exactOptional(shardSchema),
 });
 export type SearchOptions = Infer<typeof searchOptionsSchema>;
+
+/** Lets the default budgets of a protocol's model grow. */
+export const growthSchema = z.object({
+  /** The effort of the first search and the larger ones together. */
+  states: whole,
+  /** The budgets that the user has set: `losses`, `duplicates`, or keys of `timeouts`. */
+  fixed: texts,
+});
+export type Growth = Infer<typeof growthSchema>;
 
 export const MEGABYTE = 1024 * 1024;
 
@@ -114,6 +124,8 @@ const findingSchema = z.discriminatedUnion('outcome', [
     steps: stepsSchema,
     atRest: mark,
     continuation: z.exactOptional(continuationSchema),
+    /** The budgets of the search that found the run, if they are not those of the result. */
+    foundWithin: z.exactOptional(budgetsSchema),
     /** A cross-check found this violation and the search did not, so a shorter run may exist. */
     missedBySearch: mark,
     error: claimError,
@@ -200,6 +212,11 @@ export function describeContinuation({ from, loop, goesOn }: Continuation): stri
   const end =
     loop !== undefined ? 'stays false in a loop' : goesOn ? 'stays false' : 'is false at rest';
   return `${start} goes on without faults or timer budgets, and the claim ${end}.`;
+}
+
+/** Returns a sentence that starts with a space, or '' if the run has the result's own budgets. */
+export function describeFoundWithin({ foundWithin }: Pick<ClaimSearch, 'foundWithin'>): string {
+  return foundWithin ? ` Its search had other budgets: ${describeBudgets(foundWithin)}.` : '';
 }
 
 export const MISSED_BY_SEARCH =
@@ -337,6 +354,8 @@ export function toClaimSearch(
     ...(finding.outcome === 'violated' && { steps: countSteps(finding.steps) }),
     ...(finding.outcome === 'violated' &&
       finding.continuation && { continuation: finding.continuation }),
+    ...(finding.outcome === 'violated' &&
+      finding.foundWithin && { foundWithin: finding.foundWithin }),
     ...(finding.outcome === 'holds' && finding.canRecover && { canRecover: true }),
     ...(reach !== 'all' && lacksDepth(finding) && { hasNoDepth: true }),
     ...(finding.outcome === 'not judged' && { why: finding.why }),

@@ -139,7 +139,8 @@ export function getModelOfRun(scenario: Scenario, spec: ClusterSpec): MinimalMod
 
 /** In a run of a protocol's model, the spec's parameters replace the `explore` values. */
 export function getFixedParameters(spec: ClusterSpec): Parameters | undefined {
-  const numbers = findSteps(spec)?.smallest ? Object.entries(spec.parameters).filter(isNumber) : [];
+  const settings: Setting[] = findSteps(spec)?.smallest ? Object.entries(spec.parameters) : [];
+  const numbers = settings.filter(isNumber);
   return numbers.length > 0 ? Object.fromEntries(numbers) : undefined;
 }
 

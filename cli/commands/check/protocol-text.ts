@@ -8,6 +8,7 @@ import { getDisplayName } from '../../../sim-core/lesson/protocol-names.ts';
 import { describeExtent, describeRaisedTimers } from '../../../sim-core/reports/guided-text.ts';
 import { CAN_RECOVER, describeContinuation, RECOVERY } from '../../../sim-core/reports/search.ts';
 import {
+  describeFoundWithin,
   describeParameters,
   describeVarying,
   ENDLESS_GROWTH,
@@ -152,14 +153,15 @@ function describeTiming({ example, violated, claim, failingSeed }: CheckRow, ink
   return [ink.unsure('timing'), `${sentence}${seeds}`];
 }
 
-function describeViolation(row: CheckRow, { steps = 0, continuation }: ClaimSearch): string {
+function describeViolation(row: CheckRow, search: ClaimSearch): string {
+  const { steps = 0, continuation } = search;
   const { ok, observation, expect, example } = row;
   const thrown = example?.seed === null && describeThrow(row);
   if (thrown) return `${capitalise(thrown)}.`;
   const when = steps === 0 ? 'at the start' : `in ${count(steps, 'step')}`;
   const intended = !ok || observation || expect === 'holds' ? '' : ', as the variant declares';
   const ending = continuation ? ` ${describeContinuation(continuation)}` : '';
-  return `${observation ? 'Reached' : 'Violated'} ${when}${intended}.${ending}`;
+  return `${observation ? 'Reached' : 'Violated'} ${when}${intended}.${ending}${describeFoundWithin(search)}`;
 }
 
 function describeSearches(rows: readonly CheckRow[]): Fact[] {

@@ -117,7 +117,7 @@ function describeEvidence({ search, violated, runs, unchecked }: CheckRow): stri
   const shown = search.canRecover ? `each of ${states} can recover` : states;
   if (search.outcome === 'holds' && search.isComplete) return `${shown}, within the ${bounds}`;
   const exhaustive = search.isComplete
-    ? `${states} within default budgets`
+    ? `${states} within the ${bounds}`
     : search.hasNoDepth
       ? `an incomplete search of ${states}`
       : `model checking to depth ${search.depth}`;

@@ -6,7 +6,7 @@ import { suggest } from '../../../sim-core/base/nearest.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
 import { ok, err, type Result } from '../../../sim-core/base/result.ts';
 import type { JobRequest } from '../../../sim-core/jobs/schemas.ts';
-import { MEGABYTE, type SearchOptions } from '../../../sim-core/reports/search.ts';
+import { MEGABYTE, type Growth, type SearchOptions } from '../../../sim-core/reports/search.ts';
 import { FAULT_BUDGETS, type Budgets } from '../../../sim-core/lesson/budgets.ts';
 import { whyNotModelChecked } from '../../../sim-core/run/claim-coverage.ts';
 import {
@@ -17,6 +17,7 @@ import {
 } from '../../../sim-core/run/prepare.ts';
 import type { Scenario, MinimalModel, Parameters } from '../../../sim-core/lesson/scenario.ts';
 import { getSearchSeed } from '../../../sim-core/lesson/search-seed.ts';
+import { DEFAULT_CHECK_STATES } from '../../../sim-core/lesson/coverage.ts';
 import { isModelId } from '../../../sim-core/lesson/model-id.ts';
 import { fixParameters } from '../../../sim-core/run/fix-parameters.ts';
 import { parseSpec } from '../../../sim-core/spec/schema.ts';
@@ -33,6 +34,8 @@ export interface ExploreRequest {
   /** Present if `--param` has fixed any. */
   readonly parameters?: Settings;
   readonly options: SearchOptions;
+  /** Present if default budgets may grow. */
+  readonly growth?: Growth;
 }
 
 /** The configuration to search, and its lesson or standalone model. */
@@ -94,10 +97,19 @@ export function parseExploreRequest(
     ...(depth === undefined ? {} : { depth }),
     ...(memory === undefined ? {} : { mostBytes: memory * MEGABYTE }),
   };
-  return ok({ ...target.value, options });
+  const canGrow = config.derived !== undefined && depth === undefined;
+  return ok({ ...target.value, options, ...(canGrow && { growth: readGrowth(read, config) }) });
 }
 
-type Target = Omit<ExploreRequest, 'options'>;
+/** A budget that a flag sets does not grow. The flags must be valid. */
+function readGrowth({ values, lists }: Arguments, config: MinimalModel): Growth {
+  const typed = readTimeouts(lists.get('timeouts') ?? [], config);
+  const timers = Object.keys(typed.ok ? extendTimeouts(typed.value, config) : {});
+  const faults = FAULT_BUDGETS.filter((fault) => values.has(fault));
+  return { states: DEFAULT_CHECK_STATES, fixed: [...faults, ...timers] };
+}
+
+type Target = Omit<ExploreRequest, 'options' | 'growth'>;
 
 /** Adds the values of `--param`, with the errors of `run`. */
 function readTarget(

@@ -10,6 +10,7 @@ import type { ClaimKind, VerdictDetails } from '../../../sim-core/checkers/claim
 import type { MinimalModel } from '../../../sim-core/lesson/scenario.ts';
 import {
   describeContinuation,
+  describeFoundWithin,
   describeParameters,
   describeRecovery,
   describeVacuity,
@@ -207,8 +208,10 @@ function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreConte
     const minimal = `${verdict}${where} (minimal counterexample within the budgets: ${steps})`;
     const missed = `${verdict} (counterexample: ${steps}). ${MISSED_BY_SEARCH}`;
     const ending = one.continuation && describeContinuation(one.continuation);
-    if (ending) return [ink.bad('✕'), claim, `${verdict} (counterexample: ${steps}). ${ending}`];
-    return [ink.bad('✕'), claim, one.missedBySearch ? missed : minimal];
+    const other = printable(describeFoundWithin(one));
+    if (ending)
+      return [ink.bad('✕'), claim, `${verdict} (counterexample: ${steps}). ${ending}${other}`];
+    return [ink.bad('✕'), claim, one.missedBySearch ? missed : minimal + (other && `.${other}`)];
   }
   const { reach, states, depth, budgets } = found;
   const on = reach === 'all' ? 'all states' : 'depth';

@@ -126,7 +126,7 @@ function parseSwarmRequest(read: Arguments, scenarios: readonly Scenario[]): Res
   if (typeof swarmSeed !== 'number' || swarmSeed < 0 || swarmSeed > MAX_SEED) {
     return err(`--seed should be a whole number from 0 to ${MAX_SEED}, not ${quoted(swarmSeed)}.`);
   }
-  const { options: typed, ...target } = base.value;
+  const { options: typed, growth: _, ...target } = base.value;
   const { config, scenario } = buildTarget(target, scenarios);
   const timeouts = readTimeouts(read.lists.get('timeouts') ?? [], config);
   if (!timeouts.ok) return timeouts;

@@ -68,8 +68,6 @@ export function noProof(sentence: string): Proof {
 export const SKIPPED = 'The model checker was skipped, because “states” is 0.';
 export const MISSED_BUG = 'The variant declares that it breaks the claim, but no run showed that.';
 
-const RAISE_BOUND = 'A proof says nothing beyond its bounds, so declare the largest that you can.';
-
 /** Reads the result of a model checker that has found no violation. */
 export function toProof(search: ClaimSearch): Proof {
   const states = countLarge(search.states, 'state');
@@ -80,7 +78,7 @@ export function toProof(search: ClaimSearch): Proof {
     const stop = `The model checker stopped at its limit, after ${states}.`;
     return noProof(`${stop} ${remedy}${growth ?? ''}`);
   }
-  if (search.why !== undefined) return noProof(`${search.why} ${RAISE_BOUND}`);
+  if (search.why !== undefined) return noProof(search.why);
   if (search.exercised === false) {
     const sentence = `None of the model checker’s ${states} exercised the claim.`;
     return { ...noProof(sentence), isVacuous: true };

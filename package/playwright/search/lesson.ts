@@ -46,7 +46,7 @@ function checkModel(request: SearchRequest, model: MinimalModel, claims: string[
   const { states = Math.max(needed, DEFAULT_CHECK_STATES) } = request;
   const options = { symmetry: true, claims };
   const { report, examples } = unwrap(
-    runJob({ job: 'explore', spec, options, states }, [scenario]),
+    runJob({ job: 'explore', spec, options, states, growth: { states, fixed: [] } }, [scenario]),
   );
   return report.findings.map((finding): Checked => {
     const { claim } = finding;

@@ -75,12 +75,12 @@ describe('a protocol', () => {
     expect(right).toAlwaysHold('few', FEW);
   });
 
-  test('the seeds use the test’s parameters, which the model cannot', async () => {
+  test('the seeds and the model use the test’s parameters', async () => {
     const more = await openStrict(crowd(4), { parameters: { clients: 5 } });
     expect(() => expect(more).toAlwaysHold('few', UNPROVED)).toThrow('door.n = 5');
     const fewer = await openStrict(crowd(2), { parameters: { clients: 2 } });
-    expect(() => expect(fewer).toAlwaysHold('few', FEW)).toThrow(/not proved.*value of clients/);
-    expect(fewer).toAlwaysHold('few', UNPROVED);
+    expect(() => expect(fewer).not.toAlwaysHold('few', FEW)).toThrow('with clients = 2');
+    expect(fewer).toAlwaysHold('few', FEW);
     expect(await openStrict(crowd(4), { parameters: { clients: 4 } })).toAlwaysHold('few', FEW);
   });
 

@@ -37,10 +37,21 @@ export function findGap(searched: SearchedClaim, limits: LimitsMet): Gap | null 
   if (searched.claim !== CALLS_RETURN) return findAnyGap(searched, limits);
   // No fault matters to this claim, so only the timers can leave a gap.
   const declaration = { ...searched.declaration, faults: [] };
-  const usedUp = limits.usedUp.filter((budget) => budget.includes('/'));
-  const gap = findAnyGap({ ...searched, declaration }, { ...limits, usedUp });
+  const gap = findAnyGap({ ...searched, declaration }, limits);
   if (gap && !gap.isDeclared) return gap;
   return { ...gap, why: `${ONLY_AT_REST} ${gap?.why ?? ''}`.trimEnd(), isDeclared: true };
+}
+
+/** Selects the budgets that the protocol does not declare, and that the claim may depend on. */
+export function listDefaultLimits(searched: SearchedClaim, usedUp: readonly string[]): string[] {
+  return listRelevant(searched, usedUp).filter((one) => !isChosen(searched, searched.budgets, one));
+}
+
+function listRelevant(searched: SearchedClaim, usedUp: readonly string[]): string[] {
+  return [...new Set(usedUp)]
+    .filter((budget) => (searched.claim === CALLS_RETURN ? budget.includes('/') : budget !== ''))
+    .filter((budget) => !(budget === 'losses' && isCoveredByDelay(searched)))
+    .sort();
 }
 
 function findAnyGap(searched: SearchedClaim, limits: LimitsMet): Gap | null {
@@ -48,19 +59,12 @@ function findAnyGap(searched: SearchedClaim, limits: LimitsMet): Gap | null {
     findUnmodelledJump(searched.declaration, limits) ??
     (limits.hasReadings ? READINGS : findUnmodelledFault(searched, limits.budgets));
   if (why !== null) return { why: `No violation was found, but ${why}.`, isDeclared: false };
-  const usedUp = [...new Set(limits.usedUp)]
-    .filter((budget) => budget !== '' && !(budget === 'losses' && isCoveredByDelay(searched)))
-    .sort();
+  const usedUp = listRelevant(searched, limits.usedUp);
   const unchosen = usedUp.filter((budget) => !isChosen(searched, limits.budgets, budget));
-  if (unchosen.length > 0) {
+  if (unchosen.length > 0 && !limits.acceptsDefaults) {
     const ended = describeBudgets(unchosen, limits.budgets);
     const cause = `a default budget ended some runs early: ${ended}`;
-    const options = [...new Set(unchosen.map(getOption))]
-      .map((option) => `${option}: 1`)
-      .join(', ');
-    const advice = `To accept a bound, declare it, as in sim.explore({ ${options} }).`;
-    const sentences = `No violation was found, but ${cause}. ${advice}`;
-    return { why: sentences, isDeclared: false, isPartial: true };
+    return { why: `No violation was found, but ${cause}.`, isDeclared: false, isPartial: true };
   }
   const bounds = [
     ...(usedUp.length > 0 ? [describeBudgets(usedUp, limits.budgets)] : []),
@@ -153,11 +157,6 @@ function isChosen({ declaration, budgets }: SearchedClaim, used: Budgets, budget
     ['*', node, role, timer].some(isSet) ||
     [budget, key].some((one) => used.timeouts[one] !== budgets.timeouts[one])
   );
-}
-
-function getOption(budget: string): string {
-  if (budget === 'losses') return 'maxLosses';
-  return budget === 'duplicates' ? 'maxDuplicates' : 'maxTimeouts';
 }
 
 function describeBudgets(names: readonly string[], budgets: Budgets): string {

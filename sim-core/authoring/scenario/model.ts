@@ -11,7 +11,7 @@ import { SLEEP_TIMER, type Build, type CallIdReads } from '../program/program.ts
 import { createClaims } from './claims.ts';
 import { createCluster, type LineTracer } from './cluster.ts';
 import { createConstraints } from './constraints.ts';
-import { findGap } from './gaps.ts';
+import { findGap, listDefaultLimits, type SearchedClaim } from './gaps.ts';
 import { HandlerUsage } from './handler-usage.ts';
 import { getLinkSettings } from './network.ts';
 import { toStuckClaim } from './operations-return.ts';
@@ -35,6 +35,10 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
   const messageReaders = new Set<string>();
   let boundsMessages = false;
   const constraints = createConstraints(build, () => (boundsMessages = true));
+  const toSearched = (claim: string): SearchedClaim => {
+    const readsMessages = boundsMessages || messageReaders.has(claim);
+    return { declaration, budgets, claim, readsMessages };
+  };
   const derived: DerivedModel = {
     parameters: Object.fromEntries(declaration.parameters.map(({ id, value }) => [id, value])),
     crashLimits:
@@ -54,11 +58,8 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
       ['*', ...timer.split('/')].every(
         (one) => !Object.hasOwn(declaration.budgets.maxTimeouts, one),
       ),
-    findGap: (claim, limits) =>
-      findGap(
-        { declaration, budgets, claim, readsMessages: boundsMessages || messageReaders.has(claim) },
-        limits,
-      ),
+    listDefaultLimits: (claim, usedUp) => listDefaultLimits(toSearched(claim), usedUp),
+    findGap: (claim, limits) => findGap(toSearched(claim), limits),
   };
   return {
     ...cluster,

@@ -100,8 +100,9 @@ export function addGap(
   const { constraintProblem: why } = extent;
   if (why !== undefined) return { ...status, gap: { why, isDeclared: false } };
   const gap = status.gap ?? findUnfinished(status, extent.reach);
-  const found = gap ?? config.derived.findGap(claim.name, extent);
-  // To declare a budget would not help a search that does not even finish within it.
+  const acceptsDefaults = config.derived.growsBudgets === true && extent.reach === 'all';
+  const found = gap ?? config.derived.findGap(claim.name, { ...extent, acceptsDefaults });
+  // A budget is not the cause if the search does not even finish within it.
   const isEarly = found?.isPartial && !found.hasNoDepth && extent.reach === 'under way';
   if (isEarly) return { ...status, gap: UNFINISHED };
   return found ? { ...status, gap: found } : status;
