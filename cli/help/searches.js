@@ -60,8 +60,8 @@ export const CHECK = {
     'JSON has one row per claim, with these fields where they apply:',
     `- \`failingSeed\`: the first seed that violates a claim that should hold.
     - \`rateWarning\`: \`low\` or \`high\`.
-    - \`search\`: \`outcome\`, \`isComplete\`, \`states\`, \`depth\`, \`budgets\`,
-      \`isConstrained\` (a constraint limits the proof), \`guided\` (that
+    - \`search\`: \`outcome\`, \`isComplete\`, \`states\`, \`depth\`, \`budgets\` (the largest that
+      were searched in full), \`foundWithin\` (a violation's own budgets), \`isConstrained\` (a constraint limits the proof), \`guided\` (that
       search's extent) and \`isGuided\` (it found the violation).
     - \`unchecked\`: \`skipped\`, \`incomplete\`, \`not judged\` or \`not exercised\`.
     - \`example\`: a violation's sentence, link and \`timing\`.

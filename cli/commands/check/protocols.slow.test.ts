@@ -62,9 +62,9 @@ test('a search that stops early gives its depth, and does not blame a timer', as
   expect(early.out).toMatch(/\? +counts .*\n +search +Stopped early\. .* up to \d steps?\./);
   expect(early.out).not.toMatch(/maxTimeouts|guided/);
   const { out } = await check(file, '--effort', '0');
-  expect(out.match(/maxTimeouts/g)).toHaveLength(1);
-  expect(out).toMatch(/default budget ended some runs early.*same limit as no-errors.*not found/s);
-  expect(out).not.toContain('Not checked');
+  expect(out.match(/beyond these bounds.*fires at most 3 times/g)).toHaveLength(1);
+  expect(out).toMatch(/bounds are the same as for no-errors.*model-checked/s);
+  expect(out).not.toMatch(/Not checked|maxTimeouts/);
 });
 
 test('the suggested command and Show the bug find what only the guided search finds', async () => {

@@ -161,7 +161,9 @@ describe('budgets', () => {
     ${budgets};`;
 
   it('leave a claim not checked if a default cuts runs off', () => {
-    expect(loadBody(ticks('')).find('few')).toMatchObject(notChecked(/maxTimeouts: 1/));
+    expect(loadBody(ticks('')).find('few')).toMatchObject(
+      notChecked(/default budget.*fires at most once/),
+    );
   });
 
   it.each(['2', '{ tick: 2 }', '{ a: 2 }'])('are named with the result if declared: %s', (max) => {
@@ -198,7 +200,7 @@ describe('budgets', () => {
   const TWO_CRASHES = 'sim.crash(a, { at: 1, for: 1 }); sim.crash(a, { at: 5, for: 1 })';
 
   it.each([
-    ['some', 'sim.network({ lossRate: 0.6 })', '', notChecked(/maxLosses/)],
+    ['some', 'sim.network({ lossRate: 0.6 })', '', notChecked(/default budget.*a loss/)],
     [
       'some',
       'sim.network({ lossRate: 0.6 })',
@@ -207,7 +209,7 @@ describe('budgets', () => {
     ],
     ['some', 'sim.network({ lossRate: 0.6 })', 'maxLosses: 0', holdsWithin(/loss never occurs/)],
     ['some', 'sim.network({ lossRate: 0.6 })', 'maxLosses: 2', { outcome: 'violated' }],
-    ['few', 'sim.network({ duplicationRate: 0.6 })', '', notChecked(/maxDuplicates/)],
+    ['few', 'sim.network({ duplicationRate: 0.6 })', '', notChecked(/default budget.*a duplicate/)],
     ['few', 'sim.network({ duplicationRate: 0.6 })', 'maxDuplicates: 2', { outcome: 'violated' }],
     ['few', TWO_CRASHES, '', { outcome: 'violated' }],
     ['few', TWO_CRASHES, 'maxCrashes: 1', holdsWithin(/crash occurs at most once/)],

@@ -16,7 +16,7 @@ import { LinkErrors } from '../link/LinkErrors.tsx';
 import { createSwarmRequest } from './swarm-requests.ts';
 import { SwarmResults } from './SwarmResults.tsx';
 import { VariantSelect } from '../VariantSelect.tsx';
-import { listCheckFields, NO_SEARCH, readSearchOptions, type CheckValues } from './check-link.ts';
+import { listCheckFields, NO_SEARCH, readSearchRequest, type CheckValues } from './check-link.ts';
 import { GuidedResults } from './GuidedResults.tsx';
 import { Published } from './Published.tsx';
 import type { CheckSubject } from './ResultView.tsx';
@@ -76,9 +76,11 @@ interface CheckFormProps extends ExploreTarget {
 
 function CheckForm({ run, verdict, spec, configuration }: CheckFormProps) {
   const link = useCheckLink({ run, spec, configuration });
-  const { values, errors, update, search } = link;
+  const { values, errors, update } = link;
+  const { stop: _, budgets: __, ...limits } = values;
+  const fresh = readSearchRequest(spec, configuration, limits);
   const swarm = createSwarmRequest(spec, configuration, values, verdict.claim);
-  const { presses, start } = useStart(search, swarm, update);
+  const { presses, start } = useStart(fresh, swarm, update);
   const startButton = useRef<HTMLButtonElement>(null);
   // Move the focus, because the pressed button is about to be removed.
   const onStop = (): void => startButton.current?.focus({ preventScroll: true });
@@ -166,15 +168,15 @@ type StartSearch = (kind: NonNullable<CheckValues['run']>, effort?: number) => v
 
 /** Each press of a button counts, so that an identical request still restarts the search. */
 function useStart(
-  { spec, options }: SearchRequest<'explore'>,
+  search: SearchRequest<'explore'>,
   swarm: SearchRequest<'swarm'>,
   update: (changes: FieldChanges) => void,
 ) {
   const [presses, setPresses] = useState(0);
   const start: StartSearch = (kind, effort) => {
-    if (kind === 'states') forgetSearch({ job: 'explore', spec, options });
+    if (kind === 'states') forgetSearch(search);
     if (kind === 'swarm') forgetSearch(swarm);
-    if (kind === 'guided') forgetSearch(createGuidedRequest(spec, effort));
+    if (kind === 'guided') forgetSearch(createGuidedRequest(search.spec, effort));
     setPresses(presses + 1);
     update({ ...NO_SEARCH, run: kind, effort });
   };
@@ -186,9 +188,7 @@ function useCheckLink({ run, spec, configuration }: Omit<CheckFormProps, 'verdic
   const isSampling = useStore(current, (state) => state.exploreFields['check.run'] === 'seeds');
   const variants = run.lesson.variants.map(({ id }) => id);
   const link = useLinkFields('check', listCheckFields(configuration, variants, isSampling));
-  const until = link.values.stop;
-  const options = readSearchOptions(configuration, link.values);
-  const request = { job: 'explore', spec, options, ...(until && { until }) } as const;
+  const request = readSearchRequest(spec, configuration, link.values);
   // A new object would restart the search, so an equal request keeps the old object.
   const [search, setSearch] = useState<SearchRequest<'explore'>>(request);
   if (!isSameData(search, request)) setSearch(request);

@@ -171,8 +171,9 @@ function Violation({ short, report, configuration, control }: ViolationProps) {
   const noun = isExample ? 'example' : 'counterexample';
   const of = configuration.isMinimalModel ? ' in the minimal model' : '';
   const ends = finding?.outcome === 'violated' && finding.atRest ? ' among terminating runs' : '';
+  const within = (finding?.outcome === 'violated' && finding.foundWithin) || report.budgets;
   const budgets =
-    describeModelBudgets(report.budgets, configuration.disabled) +
+    describeModelBudgets(within, configuration.disabled) +
     (configuration.hasScript ? PLUS_SCRIPT : '');
   const caption = (
     <>

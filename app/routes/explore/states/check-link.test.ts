@@ -4,7 +4,7 @@ import { NO_FAULTS } from '../../../../sim-core/lesson/budgets.ts';
 import { writeExploreFields } from '../../../../sim-core/spec/link.ts';
 import { parseLink } from '../../../../sim-core/spec/schema.ts';
 import { parseFields } from '../link/fields.ts';
-import { listCheckFields, readSearchOptions } from './check-link.ts';
+import { listCheckFields, readSearchRequest } from './check-link.ts';
 
 const MODEL: ModelSummary = {
   variant: 'fixed',
@@ -26,7 +26,11 @@ function read(query: string, model = MODEL) {
   if (!link.ok) throw new Error(link.error);
   const known = listCheckFields(model, ['buggy', 'fixed'], query.includes('run=seeds'));
   const { values, errors } = parseFields(link.value.explore ?? {}, 'check', known);
-  return { spec: link.value.spec, errors, options: readSearchOptions(model, values) };
+  return {
+    spec: link.value.spec,
+    errors,
+    options: readSearchRequest(link.value.spec, model, values).options,
+  };
 }
 
 it('uses the model’s budgets for a link without fields', () => {
@@ -102,4 +106,12 @@ it.each([
   ['&chek.crashes=1', 'invalid field name “chek.crashes”'],
 ])('rejects the link with %s', (query, message) => {
   expect(() => read(query)).toThrow(message);
+});
+
+it('lets a protocol’s budgets grow, except those that the link sets', () => {
+  const grow = (spec, values) => readSearchRequest(spec, MODEL, values).growth?.fixed;
+  const values = { losses: 1, 'timeouts.S1/raft/wait timeout': 1 };
+  expect(grow({ code: '2.' }, values)).toEqual(['S1/raft/wait timeout', 'losses']);
+  expect(grow({ code: '2.' }, { budgets: 'fixed' })).toBeUndefined();
+  expect(grow({}, {})).toBeUndefined();
 });

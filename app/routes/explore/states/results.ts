@@ -8,6 +8,7 @@ import type { ClaimKind } from '../../../../sim-core/checkers/claim.ts';
 import type { ClaimTally } from '../../../../sim-core/reports/sample.ts';
 import {
   describeContinuation,
+  describeFoundWithin,
   describeRecovery,
   describeVacuity,
   describeVarying,
@@ -81,14 +82,11 @@ export function getSearchResults(report: SearchReport): readonly ClaimResult[] {
     }
     if (finding.outcome === 'not judged') return { claim, is: 'not judged', why: finding.why };
     const how = `in ${count(finding.steps.length, 'step')}`;
-    return {
-      claim,
-      is: 'violated',
-      how,
-      seed: null,
-      ...(finding.missedBySearch && { why: MISSED_BY_SEARCH }),
-      ...(finding.continuation && { why: describeContinuation(finding.continuation) }),
-    };
+    const note = finding.continuation
+      ? describeContinuation(finding.continuation)
+      : finding.missedBySearch && MISSED_BY_SEARCH;
+    const why = `${note ?? ''}${describeFoundWithin(finding)}`.trimStart();
+    return { claim, is: 'violated', how, seed: null, ...(why && { why }) };
   });
 }
 
