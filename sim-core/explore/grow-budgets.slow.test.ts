@@ -64,9 +64,12 @@ describe('a bug beyond the defaults', () => {
   });
 
   it('counts although its search does not finish, and the smaller proofs stay', () => {
-    const row = (claim) => check(sent(2, noise(6)), claim, 8000);
-    const budgets = { losses: 1 };
-    expect(row('fresh').search).toMatchObject({ budgets, foundWithin: { losses: 2 } });
+    const body = `${counted} ${noise(3)} sim.always('few', () => store.state.a < 3);`;
+    const { states } = explore(body, { growth: { ...GROWTH, states: 0 } }).report;
+    const row = (claim) => check(body, claim, 9 * states);
+    const budgets = { duplicates: 1 };
+    expect(row('few').search).toMatchObject({ budgets, foundWithin: { duplicates: 2 } });
+    expect(getVerdict(replayLink(row('few').example.link), 'few').outcome).toBe('violated');
     expect(row('no-errors')).toMatchObject({ ok: true, search: { isComplete: true, budgets } });
   });
 });
@@ -91,7 +94,7 @@ describe('the result', () => {
     expect([ok, search.budgets.losses]).toEqual([true, 1]);
   });
 
-  it('lets a client that retries recover', () => {
+  it('proves a client that retries with a backoff', () => {
     const body = `
       const client = sim.role('client', { state: { isDone: false, wait: 10 } });
       const server = sim.role('server');
@@ -103,7 +106,7 @@ describe('the result', () => {
       sim.network({ lossRate: 0.01, duplicationRate: 0.01 });
       sim.atEnd('done', () => client.state.isDone);`;
     const budgets = { losses: 3, duplicates: 3, timeouts: { 'client/retry': 3 } };
-    expect(check(body, 'done')).toMatchObject({ ok: true, search: { canRecover: true, budgets } });
+    expect(check(body, 'done')).toMatchObject({ ok: true, search: { outcome: 'holds', budgets } });
   });
 
   it('is the same after a stop as it was on the screen', () => {
@@ -128,7 +131,10 @@ describe('a budget stays', () => {
   });
 
   it('on the node that declares it, and for crashes', () => {
-    const body = ticks('true', 'sim.explore({ maxTimeouts: { N1: 1 } }); sim.crash(node);');
+    const body = ticks(
+      'true',
+      'sim.explore({ maxTimeouts: { N1: 1 } }); sim.crash(node, { at: 5 });',
+    );
     const { budgets } = explore(body.replace('{ state', '{ count: 2, state')).report;
     expect(budgets).toMatchObject({ crashes: 1, timeouts: { 'N1/node/tick': 1, 'node/tick': 3 } });
   });

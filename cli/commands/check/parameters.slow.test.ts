@@ -25,8 +25,9 @@ writeFileSync(
   join(folder, 'twice.ts'),
   toSource(`
     const cache = sim.role('cache', { state: { n: 0 } });
-    sim.role('db').onStart((me) => { me.send(cache, 'm'); me.setTimer('again', 5); })
-      .onTimer('again', (me) => { me.send(cache, 'm'); me.setTimer('again', 5); });
+    const db = sim.role('db');
+    db.onStart((me) => { me.send(cache, 'm'); me.setTimer('again', 5); });
+    db.onTimer('again', (me) => { me.send(cache, 'm'); me.setTimer('again', 5); });
     cache.on('m', (me) => void me.state.n++);
     sim.network({ duplicationRate: 0.01 });
     sim.always('few', () => cache.state.n < 4);`),
@@ -86,8 +87,8 @@ test.each(['clients', 'client=2', 'clients=9', 'clients=1 --param clients=2'])(
 );
 
 test('a classic takes the value, and a model without parameters refuses it', async () => {
-  const { parameters } = await json('explore classics/two-phase-commit --param participants=1');
-  expect(parameters).toMatchObject({ participants: 1 });
+  const { parameters } = await json('explore classics/two-phase-commit --param participants=3');
+  expect(parameters).toMatchObject({ participants: 3 });
   const { error } = await run('explore store/counter --param think=1');
   expect(error).toContain('has no parameters');
 });
