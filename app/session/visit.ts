@@ -121,7 +121,10 @@ function upgradeLink(hash: string, parsed: Result<ParsedLink>): Result<ParsedLin
   if (!parsed.ok || !hasOldRules(parsed.value.spec.code)) return parsed;
   const { fingerprint: _, spec, ...link } = parsed.value;
   awaited = { hash, notices: [SEARCHED_TODAY] };
-  return ok({ ...link, spec: upgradeSpec(spec) });
+  // The link's search had no growing budgets, and its result and stop point depend on that.
+  const isSearch = link.explore?.['check.run'] === 'states';
+  const kept = isSearch && { explore: { ...link.explore, 'check.budgets': 'fixed' } };
+  return ok({ ...link, ...kept, spec: upgradeSpec(spec) });
 }
 
 /** A lesson's question comes first, because the live screen would show its answer. */

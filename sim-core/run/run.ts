@@ -30,6 +30,7 @@ import { nodeInfo } from '../trace/record.ts';
 import { recordRun } from '../trace/record-run.ts';
 import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
 import { getLivenessModel, withoutRestClaims } from '../lesson/scenario.ts';
+import { hasOldRules } from '../spec/protocol-link.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { excuseAbsentNodes } from './absent-nodes.ts';
 import { excuseEarlyEnd } from './early-end.ts';
@@ -108,7 +109,7 @@ export function createSeedRunner(
 
 /** The fields of a spec that determine its cluster. */
 type ClusterSpec = Pick<RunSpec, 'variant' | 'parameters'> &
-  Partial<Pick<RunSpec, 'interventions' | 'seed'>>;
+  Partial<Pick<RunSpec, 'interventions' | 'seed' | 'code'>>;
 
 /**
  * Builds the cluster for the spec's variant, or the minimal model if the spec's steps require it.
@@ -139,7 +140,8 @@ export function getModelOfRun(scenario: Scenario, spec: ClusterSpec): MinimalMod
 
 /** In a run of a protocol's model, the spec's parameters replace the `explore` values. */
 export function getFixedParameters(spec: ClusterSpec): Parameters | undefined {
-  const settings: Setting[] = findSteps(spec)?.smallest ? Object.entries(spec.parameters) : [];
+  if (!findSteps(spec)?.smallest || hasOldRules(spec.code)) return undefined;
+  const settings: Setting[] = Object.entries(spec.parameters);
   const numbers = settings.filter(isNumber);
   return numbers.length > 0 ? Object.fromEntries(numbers) : undefined;
 }
