@@ -136,7 +136,7 @@ describe('a budget stays', () => {
       'sim.explore({ maxTimeouts: { N1: 1 } }); sim.crash(node, { at: 5 });',
     );
     const { budgets } = explore(body.replace('{ state', '{ count: 2, state')).report;
-    expect(budgets).toMatchObject({ crashes: 1, timeouts: { 'N1/node/tick': 1, 'node/tick': 3 } });
+    expect(budgets).toMatchObject({ crashes: 2, timeouts: { 'N1/node/tick': 1, 'node/tick': 3 } });
   });
 
   it('if no claim depends on it', () => {
