@@ -35,3 +35,28 @@ test('the model checker judges a system that never rests', async ({ page }) => {
   await expect(checker.getByRole('link', { name: 'Open as a run' })).toBeVisible(LONG_WAIT);
   await expect(checker).toContainText('the claim stays false in a loop. A shorter run may exist.');
 });
+
+const SENT_TWICE = `import { protocol } from 'lightcone';
+export default protocol('Sent twice', (sim) => {
+  const cache = sim.role('cache', { state: { isStale: true } });
+  sim.role('db').onStart((me) => [1, 2].forEach(() => me.send(cache, 'invalidate')));
+  cache.on('invalidate', (me) => void (me.state.isStale = false));
+  sim.network({ lossRate: 0.0001 });
+  sim.atEnd('fresh', () => !cache.state.isStale);
+});`;
+
+test('default budgets grow, except in the search of an old link', async ({ page }) => {
+  await open(page, '#/');
+  const code = packCode(SENT_TWICE).replace(/^\d+/, '1');
+  const link = `#/explore/playground/protocol?code=${code}&claim=fresh&${BRIEF}&check.run=states`;
+  await page.evaluate((hash) => window.lightcone.open(hash, { trust: true }), link);
+  const checker = page.getByRole('region', { name: 'All states' });
+  await expect(checker).toContainText('a default budget ended some runs early', LONG_WAIT);
+  await checker.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(checker).toContainText('Minimal counterexample in the minimal model', LONG_WAIT);
+  await expect(checker).toContainText('at most 2 message losses');
+  await checker.getByRole('spinbutton', { name: 'Losses' }).fill('1');
+  await checker.getByRole('button', { name: 'Run the model checker' }).click();
+  await expect(checker).toContainText('a loss occurs at most once', LONG_WAIT);
+  await expect(checker).toContainText('model-checked, 5 states');
+});

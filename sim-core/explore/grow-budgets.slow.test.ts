@@ -5,7 +5,9 @@ import { getVerdict, loadBody, replayLink } from '../testing/user-protocol.ts';
 /** The cache stays stale if every copy is lost. */
 const sent = (copies, more = '') => `
   const cache = sim.role('cache', { state: { isStale: true } });
-  sim.role('db').onStart((me) => { for (let i = 0; i < ${copies}; i++) me.send(cache, 'm', { i }); });
+  sim.role('db').onStart((me) => {
+    for (let i = 0; i < ${copies}; i++) me.send(cache, 'm', { i });
+  });
   cache.on('m', (me) => void (me.state.isStale = false));
   sim.network({ lossRate: 0.0001 });
   sim.atEnd('fresh', () => !cache.state.isStale); ${more}`;
@@ -21,7 +23,9 @@ const ticks = (claim, more = '') => `
 const noise = (count) => `
   const sink = sim.role('sink');
   sink.on('m', () => {});
-  sim.role('source').onStart((me) => { for (let i = 0; i < ${count}; i++) me.send(sink, 'm', { i }); });`;
+  sim.role('source').onStart((me) => {
+    for (let i = 0; i < ${count}; i++) me.send(sink, 'm', { i });
+  });`;
 
 function check(body, claim, states = 100_000) {
   const { rows } = loadBody(body).runJob('check', { seeds: 5, effort: 0, states, strict: true });

@@ -161,7 +161,8 @@ function describeViolation(row: CheckRow, search: ClaimSearch): string {
   const when = steps === 0 ? 'at the start' : `in ${count(steps, 'step')}`;
   const intended = !ok || observation || expect === 'holds' ? '' : ', as the variant declares';
   const ending = continuation ? ` ${describeContinuation(continuation)}` : '';
-  return `${observation ? 'Reached' : 'Violated'} ${when}${intended}.${ending}${describeFoundWithin(search)}`;
+  const verb = observation ? 'Reached' : 'Violated';
+  return `${verb} ${when}${intended}.${ending}${describeFoundWithin(search)}`;
 }
 
 function describeSearches(rows: readonly CheckRow[]): Fact[] {
