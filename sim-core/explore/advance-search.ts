@@ -47,9 +47,10 @@ export function* advanceSearch(
     const more = Math.min(batch, until - expanded);
     expanded += more;
     const isUnderWay = search.advance(more, maxDrawCost);
+    const isFull = search.rows.count >= (states ?? Infinity) || search.drawCost >= maxDrawCost;
+    if (isFull || (endsAtFirst && isFound())) search.confirm(maxDrawCost);
     yield* tell();
     if (!isUnderWay || expanded === until) return { report: search.report(), expanded };
-    const isFull = search.rows.count >= (states ?? Infinity) || search.drawCost >= maxDrawCost;
     if (isFull || (endsAtFirst && isFound())) {
       return { report: { ...search.report(), varying: findMostVarying(search) }, expanded };
     }

@@ -17,11 +17,9 @@ import { warnOfDeadlock } from './deadlock-warning.ts';
 import { applyDoubts } from './doubts.ts';
 import { describeAbsence } from './expectations.ts';
 import { explainSearchOnly } from './explain-search-only.ts';
-import type { ComparedSearchResult } from './faithful/guided.ts';
-import type { FaithfulSearch, SeedDifference } from './faithful/runs.ts';
-import { compareVerdicts } from './faithful/verdicts.ts';
 import { failOnFatalRun } from './fatal-runs.ts';
 import { listCounted, reportSearches } from './guided/plan.ts';
+import type { VariantSearchResult } from './guided/search-variant.ts';
 import { listOpenClaims } from './guided/targets.ts';
 import { getModel, toModelSpec, type FoundSteps } from './search-protocol.ts';
 import {
@@ -40,9 +38,7 @@ export interface VariantResults {
   readonly tally: Tally;
   /** Null if the search was skipped. */
   readonly search: SearchReport | null;
-  readonly guided: readonly ComparedSearchResult[];
-  readonly differences: readonly SeedDifference[];
-  readonly faithful: FaithfulSearch | null;
+  readonly guided: readonly VariantSearchResult[];
 }
 
 export function checkProtocolRows(
@@ -53,23 +49,17 @@ export function checkProtocolRows(
   const { tally } = results;
   const guided = listCounted(results.guided);
   const violations = guided.flatMap((one) => one.violations);
-  const faithfulViolations = guided.flatMap((one) => one.faithfulViolations ?? []);
-  const compared = compareVerdicts(scenario, variant, {
-    ...results,
-    violations,
-    faithfulViolations,
-  });
   const undone = scenario.findUndoneChanges?.(variant, tally.runs) ?? [];
   const stall = scenario.findStall?.(variant, listStallSeeds(tally)) ?? null;
   const hasError =
     forbidsErrors(scenario.lesson, variant) && isViolated(NO_ERRORS, results, violations);
   const doubts = { ...(undone.length > 0 && { undone: UNDONE }), hasError, stall };
-  const report = compared.search && applyDoubts(compared.search, doubts);
+  const report = results.search && applyDoubts(results.search, doubts);
   const searches = readSearches(scenario, variant, { ...results, search: report });
   const unused = scenario.findWarnings?.(variant, tally.runs).map(({ sentence }) => sentence) ?? [];
   const unusedHandlers = listUnusedHandlers(scenario, variant, results);
   const { answers = [], warnings: ofLesson = [] } = scenario.reviewLesson?.(variant) ?? {};
-  const warnings = [...compared.warnings.values(), ...unused, ...undone, ...ofLesson];
+  const warnings = [...unused, ...undone, ...ofLesson];
   const rows = checkRows(scenario.lesson, variant, tally).map((row, index): CheckRow => {
     const { claim } = row;
     const { search, counterexample } = searches(claim);
@@ -95,7 +85,6 @@ export function checkProtocolRows(
       ...(observation && { observation }),
       ...(search && { search }),
       ...(disagreement && { disagreement }),
-      ...(compared.warnings.has(claim) && { differs: true }),
       ...(index === 0 && warnings.length > 0 && { warnings }),
       ...(index === 0 && unusedHandlers.length > 0 && { unusedHandlers }),
       ...(index === 0 && answers.length > 0 && { answers }),

@@ -6,9 +6,7 @@
 import type { Computation } from '../base/computation.ts';
 import { err, ok } from '../base/result.ts';
 import { checkProtocolRows } from '../explore/check-protocol.ts';
-import { compareGuided, type ComparedSearchResult } from '../explore/faithful/guided.ts';
-import { compareSeeds, recordSearch, searchFaithfully } from '../explore/faithful/runs.ts';
-import type { FaithfulSearch, SeedDifference } from '../explore/faithful/runs.ts';
+import { searchVariant, type VariantSearchResult } from '../explore/guided/search-variant.ts';
 import { planSearchesAfter, type GuidedTask } from '../explore/guided/plan.ts';
 import { listOpenClaims } from '../explore/guided/targets.ts';
 import { lessonRows, listBatches, type RunBatch } from '../explore/lesson-rows.ts';
@@ -40,9 +38,7 @@ export type CheckPart = readonly BatchPart[];
 interface BatchPart {
   readonly tally: SerializedTally;
   readonly search: SearchReport | null;
-  readonly guided?: readonly ComparedSearchResult[];
-  readonly differences?: readonly SeedDifference[];
-  readonly faithful?: FaithfulSearch;
+  readonly guided?: readonly VariantSearchResult[];
 }
 
 export const openCheck: JobFactory<'check'> = ({ scenario, given }, options) => {
@@ -88,13 +84,11 @@ export const openCheck: JobFactory<'check'> = ({ scenario, given }, options) => 
     isFinal: (part) => part.some(({ guided }) => guided?.some(({ isFinal }) => isFinal)),
     merge: (parts) =>
       batches.map((_, index) => {
-        const { tally, search, guided, differences, faithful } = sumBatch(parts, index);
+        const { tally, search, guided } = sumBatch(parts, index);
         return {
           tally: serializeTally(tally),
           search,
           ...(guided.length > 0 && { guided }),
-          ...(differences.length > 0 && { differences }),
-          ...(faithful && { faithful }),
         };
       }),
     conclude(part) {
@@ -116,21 +110,9 @@ function* runCheckTask(
 ): Computation<Partial<BatchPart>, never> {
   const { variant, seeds, guided } = task;
   const watched = withDeadlocks(scenario);
-  if (seeds && watched.semantics) {
-    const { tally, differences } = compareSeeds(watched, variant, seeds);
-    return { tally: serializeTally(tally), differences };
-  }
   if (seeds) return { tally: serializeTally(tallyRuns(watched, task, seeds)) };
-  if (!guided) {
-    const watch = watched.semantics?.watch();
-    const report = yield* recordSearch(
-      watch,
-      checkModel(watch?.scenario ?? watched, variant, states),
-    );
-    const faithful = yield* searchFaithfully(watched, variant, { watch, report });
-    return { search: report, ...(faithful && { faithful }) };
-  }
-  return { guided: [yield* compareGuided(watched, variant, guided)] };
+  if (!guided) return { search: yield* checkModel(watched, variant, states) };
+  return { guided: [yield* searchVariant(watched, variant, guided)] };
 }
 
 /** Tells of the violations that a task has found. */
@@ -172,7 +154,5 @@ function sumBatch(parts: readonly CheckPart[], index: number) {
     tally: sumTallies(own.map(({ tally }) => tally)),
     search: own.find(({ search }) => search)?.search ?? null,
     guided: own.flatMap(({ guided = [] }) => guided),
-    differences: own.flatMap(({ differences = [] }) => differences),
-    faithful: own.find(({ faithful }) => faithful)?.faithful ?? null,
   };
 }

@@ -3,13 +3,11 @@ import { mapInterim } from '../base/computation.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { err, ok } from '../base/result.ts';
-import { recordSearch, searchFaithfully } from '../explore/faithful/runs.ts';
 import { applyDoubts } from '../explore/doubts.ts';
-import { withdrawProofs } from '../explore/faithful/verdicts.ts';
 import { findLivenessTarget } from '../explore/liveness/target.ts';
 import { advanceSearch, type SearchSnapshot } from '../explore/advance-search.ts';
 import { searchGrowing } from '../explore/grow-budgets.ts';
-import { getModel, withModelSteps } from '../explore/search-protocol.ts';
+import { withModelSteps } from '../explore/search-protocol.ts';
 import type { FoundSteps } from '../explore/search-protocol.ts';
 import { auditSearch } from '../explore/states/audit.ts';
 import { searchStates } from '../explore/states/search.ts';
@@ -62,25 +60,22 @@ export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, request) 
   return ok<Job<JobResult<'explore'>, Pick<SearchOptions, 'shard'>, ExplorePart>>({
     plan: (shard) => (shard && canSplit ? [{ shard }] : takeShard([{}], shard)),
     *run(task) {
-      const watch = config.derived && !canSplit ? scenario.semantics?.watch() : undefined;
-      const model = watch ? getModel(watch.scenario, spec.variant) : config;
       if (task.shard) {
-        const search = searchStates(model, { ...settings, ...task });
+        const search = searchStates(config, { ...settings, ...task });
         yield* mapInterim(advanceSearch(search, spec.variant, limits), toResult);
         return [toShardResult(search)];
       }
-      const subject = { lesson: scenario.lesson, variant: spec.variant, model };
+      const subject = { lesson: scenario.lesson, variant: spec.variant, model: config };
       const searching = searchGrowing(subject, settings, limits, growth);
-      const { report, expanded } = yield* mapInterim(recordSearch(watch, searching), toResult);
+      const { report, expanded } = yield* mapInterim(searching, toResult);
       // The user saw a stopped search before its audit, and its link must show the same.
       const isStopped = expanded === limits.until && report.reach === 'under way';
       const audited = isStopped ? report : auditSearch(config, report);
       // Shards could not repeat the comparison of a search with a depth limit.
       if (report.reach !== 'all' || canSplit) return [{ report: audited, expanded }];
-      const faithful = yield* searchFaithfully(scenario, spec.variant, { watch, report }, options);
-      const compared = withdrawProofs(scenario, spec.variant, audited, faithful);
-      const [undone] = (watch && scenario.findUndoneChanges?.(spec.variant, Infinity)) ?? [];
-      return [{ report: applyDoubts(compared, { undone }), expanded }];
+      const [undone] =
+        (config.derived && scenario.findUndoneChanges?.(spec.variant, Infinity)) ?? [];
+      return [{ report: applyDoubts(audited, { undone }), expanded }];
     },
     merge: (parts) => parts.flat(),
     conclude(part) {

@@ -116,6 +116,8 @@ export interface Begin {
   readonly args: Payload;
   /** Request id, shared by all duplicates and retries of the request. */
   readonly request?: string;
+  /** In a user's protocol, what the packed arguments lack. */
+  readonly $exact?: Json;
 }
 
 /** The end of the open operation. It took effect (`ok`), did not (`fail`) or may have (`info`). */
@@ -124,6 +126,8 @@ export interface End {
   readonly value?: Json;
   /** The error's name in the original system. */
   readonly error?: string;
+  /** In a user's protocol, what the packed value lacks. */
+  readonly $exact?: Json;
 }
 
 export type OperationOutcome = 'ok' | 'fail' | 'info';

@@ -144,7 +144,13 @@ export type Fact =
   /** A watcher received a bookmark, which says that it has seen every change up to this version. */
   | { readonly fact: 'bookmarked'; readonly watcher: string; readonly version: number }
   /** A user's protocol marked an event for its claims. `past` counts the earlier marks by node. */
-  | { readonly fact: 'marked'; readonly label: string; readonly data: Json; readonly past: Json }
+  | {
+      readonly fact: 'marked';
+      readonly label: string;
+      readonly data: Json;
+      readonly past: Json;
+      readonly $exact?: Json;
+    }
   /** A user's protocol added something to its diagram. */
   | ({ readonly fact: 'drawn' } & Drawing)
   /** The code of a user's protocol threw an exception or broke a rule. The process then exits. */

@@ -329,10 +329,10 @@ function recordCall(
 
 function beginOperation(world: World, stepContext: StepContext, begun: Begin): void {
   const { node, part } = stepContext;
-  const { operation, key, args, request = '' } = begun;
+  const { operation, key, args, request = '', $exact } = begun;
   assert(part.operation === null, 'a client has one operation at a time');
   const n = node.operations++;
-  const data = { process: node.process, key, args };
+  const data = { process: node.process, key, args, ...($exact !== undefined && { $exact }) };
   const event = draftForStep(world, stepContext, 'begin', operation);
   event.n = n;
   event.request = request;
@@ -344,14 +344,18 @@ function beginOperation(world: World, stepContext: StepContext, begun: Begin): v
 function endOperation(
   world: World,
   stepContext: StepContext,
-  { outcome, value, error }: End,
+  { outcome, value, error, $exact }: End,
 ): void {
   const { node, part } = stepContext;
   assert(part.operation !== null, 'an operation must begin before it ends');
   const { n, type, key } = part.operation;
   part.operation = null;
   if (outcome === 'info') node.process++;
-  const data = { ...(value === undefined ? {} : { value }), ...(error ? { error } : {}) };
+  const data = {
+    ...(value === undefined ? {} : { value }),
+    ...(error ? { error } : {}),
+    ...($exact !== undefined && { $exact }),
+  };
   const event = draftForStep(world, stepContext, 'end', type);
   event.n = n;
   event.why = outcome;

@@ -45,8 +45,6 @@ export interface CheckRow {
   readonly warnings?: readonly string[];
   /** In a variant's first row: the handlers that neither the seeds nor the searches ran. */
   readonly unusedHandlers?: readonly string[];
-  /** Present if a warning says that plain TypeScript gives this claim another verdict. */
-  readonly differs?: true;
   /** In the first row of a variant that has a `sim.question`: which outcomes can happen. */
   readonly answers?: readonly AnswerRow[];
   /** For a user's protocol: present if no violation was found, but one is not ruled out. */

@@ -21,6 +21,8 @@ export interface DerivedModel {
   readonly stayDown: readonly NodeId[];
   /** The nodes whose call ids a search must tell apart. The set grows as the code runs. */
   readonly exactCallers: Set<string>;
+  /** Omitted if a search must always keep orders and references in its states. */
+  readonly sorting?: Sorting;
   /** Names the handlers that no step of this model has run so far. */
   listUnusedHandlers(): string[];
   /** Present if a search must leave a claim about the end open, unless every run comes to rest. */
@@ -38,6 +40,29 @@ export interface DerivedModel {
   /** Returns what a search that found no violation of this claim has left out, or null. */
   findGap(claim: string, limits: LimitsMet): Gap | null;
 }
+
+/**
+ * Sorting is a reduction: it merges states that differ only in the order of a collection, or in
+ * which objects are the same. A search may keep it only if no step and no claim tells them apart.
+ */
+export interface Sorting {
+  /** Becomes true when a step produces an order or a reference. */
+  readonly isUseful: boolean;
+  begin(budgets: Budgets): SortedSearch;
+}
+
+export interface SortedSearch {
+  /** The model's states are sorted during this work. */
+  run<Value>(work: () => Value): Value;
+  /** @param states the size of the search, which limits the cost */
+  compare(states: number): Comparison;
+}
+
+/**
+ * With `same`, an exact search would find what the sorted one has found so far. With `same runs`,
+ * each run that it has found is real, but it may have missed one.
+ */
+export type Comparison = 'same' | 'same runs' | 'unfinished' | 'different';
 
 /** These nodes crash at most `max` times in total. */
 export interface CrashLimit {

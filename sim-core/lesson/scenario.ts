@@ -20,7 +20,6 @@ import type { Lesson } from './lesson.ts';
 import type { LiveOptions } from './live.ts';
 import type { PublishedCounts } from './published.ts';
 import type { Question } from './question.ts';
-import type { Semantics } from './semantics.ts';
 import type { SearchesByLesson, SearchesByVariant } from './stored-search.ts';
 import type { Intervention, RunSpec, Settings, Step } from '../spec/spec.ts';
 
@@ -91,8 +90,6 @@ export interface Scenario {
   readonly findStall?: (variant: string, seeds: readonly number[]) => Stall | null;
   /** For code in a sandbox: does work that does not count towards the sandbox's total. */
   readonly withoutTotal?: <Value>(work: () => Value) => Value;
-  /** For a user's protocol: compares its runs with those of plain TypeScript. */
-  readonly semantics?: Semantics<Scenario>;
   /** For a user's protocol: returns it with the claim `DEADLOCK` in each run and model. */
   readonly watchDeadlocks?: () => Scenario;
   /** For a user's protocol: returns the source line of each event of a run, or 0. */

@@ -116,7 +116,6 @@ export const checkRowSchema = objectOf<CheckRow>({
   example: z.optional(example),
   warnings: z.optional(texts),
   unusedHandlers: z.optional(texts),
-  differs: mark,
   answers: z.optional(listOf(answer)),
   unchecked: z.optional(z.enum(['skipped', 'incomplete', 'not judged', 'not exercised'])),
   failsStrict: z.optional(texts),

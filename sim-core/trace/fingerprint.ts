@@ -5,6 +5,7 @@
  * A checkpoint is kept every 256 events, so that two runs can be bisected to their first
  * difference.
  */
+import { dropExact, EXACT_FIELD } from '../base/exact.ts';
 import { Hash64, hashName, hashText } from '../base/hash.ts';
 import { canonical } from '../base/json.ts';
 import { CLASS, dropSubclasses } from '../base/packed.ts';
@@ -69,8 +70,7 @@ export function recordFingerprint(): FingerprintRecorder {
       words[11] = hashRecent(event.request);
       words[12] = event.request.length;
       setName(13, event.why);
-      // Released links have the fingerprints of plain collections.
-      const text = event.text.includes(CLASS) ? canonical(dropSubclasses(event.data)) : event.text;
+      const text = getHashedText(event);
       words[14] = hashRecent(text);
       words[15] = text.length;
       hash.words(words);
@@ -79,6 +79,12 @@ export function recordFingerprint(): FingerprintRecorder {
         marks.push({ event: event.index, hash: hash.digest() });
     },
   };
+}
+
+/** Released links have the fingerprints of plain, sorted collections. */
+function getHashedText({ text, data }: TraceEvent): string {
+  const isPlain = !text.includes(CLASS) && !text.includes(EXACT_FIELD);
+  return isPlain ? text : canonical(dropSubclasses(dropExact(data)));
 }
 
 /** Consecutive events often have the same name in a field, whose hash is then already in place. */

@@ -93,11 +93,8 @@ export function describeThrow({ example }: CheckRow): string | null {
   return `the claim threw an error${printable(line)}`;
 }
 
-const DIFFERS = 'plain TypeScript gives another verdict';
-
 function describeResult(row: PlacedRow): string {
-  const evidence = describeThrow(row) ?? describeEvidence(row);
-  return row.differs ? `${evidence}, but ${DIFFERS}` : evidence;
+  return describeThrow(row) ?? describeEvidence(row);
 }
 
 function describeEvidence({ search, violated, runs, unchecked }: CheckRow): string {
@@ -204,7 +201,6 @@ function formatFailure(row: PlacedRow, limits: Limits, { width }: Terminal) {
   const lines = [
     formatTable([[printable(example.sentence)]], width - 2),
     ...quoteLine(example, origin),
-    ...(row.differs ? [`${capitalise(DIFFERS)}. See the warning above.`] : []),
     ...(isViolated && isKnown ? [`${label}: ${formatShrink(row, limits)}`] : []),
     replaceLongLink(example.link, row, limits),
   ];

@@ -16,9 +16,6 @@ export function searchProtocol(request: SearchRequest): SearchResult {
     runJob({ job: 'check', spec, fixesParameters: true, ...limits }, [scenario]),
   );
   const own = rows.filter(({ claim }) => claims.includes(claim));
-  // Plain TypeScript gives another verdict, so neither a proof nor a counterexample counts.
-  if (own.some(({ differs }) => differs))
-    throw new Error(listWarnings(request, rows, true).join(' '));
   const evidence = own.map((row): Evidence => {
     const sampled = readRow(scenario, row);
     const proof = readProof(row);

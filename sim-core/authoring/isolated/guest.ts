@@ -36,8 +36,8 @@ export function connect(
     const { build } = built.value;
     if (request.type === 'step') return build.step(request.step);
     if (request.type === 'call') return build.callMachine(request.call);
-    const { claim, explains, fidelity } = request;
-    const evaluation = build.evaluate(claim, createSource(build, read), explains, fidelity);
+    const { claim, explains } = request;
+    const evaluation = build.evaluate(claim, createSource(build, read), explains);
     if (evaluation.type !== 'value' || !evaluation.reads) return evaluation;
     // A claim with nested loops reads the same field many times.
     const distinct = new Map(evaluation.reads.map((one) => [one.join('.'), one]));

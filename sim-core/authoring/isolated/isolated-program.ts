@@ -88,10 +88,10 @@ function createBuild(ask: Ask, declaration: Declaration): Build {
       const reply = ask({ type: 'call', call }, (text) => parse(text, call));
       return reply.ok ? reply.value : toProblem(reply);
     },
-    evaluate(claim, source, explains, fidelity) {
+    evaluate(claim, source, explains) {
       const { kind } = declaration.claims[claim] ?? {};
       const reply = ask(
-        { type: 'evaluate', claim, explains, fidelity },
+        { type: 'evaluate', claim, explains },
         (text) => parseReply(text, EVALUATION),
         (what) => JSON.stringify(readSource(source, kind, nodes[what] ?? what)),
       );

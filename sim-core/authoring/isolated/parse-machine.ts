@@ -11,7 +11,8 @@ import type { MachineReply, MachineRequest } from '../program/machine.ts';
 import { GHOST_FIELD } from '../program/program.ts';
 import { createUserMachine } from '../scenario/machine.ts';
 import { createPart, listTimers } from '../scenario/part.ts';
-import { createEffectSchema, findExactProblem, findRequestProblem, LOSSES } from './parse-step.ts';
+import { createEffectSchema, findRequestProblem } from './parse-step.ts';
+import { findExactProblem } from './parse-exact.ts';
 import {
   ARGUMENTS,
   CALLERS,
@@ -179,7 +180,6 @@ export function createCallParser(declaration: Declaration, role: RoleDeclaration
       skipped: z.exactOptional(list(KEY, MAX_EFFECTS)),
       missing: z.exactOptional(list(KEY, MAX_EFFECTS)),
       needsSnapshots: z.exactOptional(z.literal(true)),
-      losses: z.optional(LOSSES),
       readsCallsOf: CALLERS,
     }),
   ]);
@@ -190,7 +190,7 @@ export function createCallParser(declaration: Declaration, role: RoleDeclaration
     if (!reply.ok) return reply;
     if ('error' in reply.value) return ok(toPrintable(reply.value));
     const problem =
-      findExactProblem(reply.value, request) ?? findRequestProblem(reply.value, request);
+      findExactProblem(role, reply.value, request) ?? findRequestProblem(reply.value, request);
     if (problem !== null) return refuse(problem);
     // A delay's function does not know the name of its timer.
     const [name = ''] = delays.find(([, one]) => one === request.index) ?? [];

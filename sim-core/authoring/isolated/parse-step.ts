@@ -8,7 +8,7 @@ import type { Effect, Outgoing } from '../../kernel/effects.ts';
 import { findHistoryModel } from '../../checkers/protocol-models.ts';
 import { hasNoDuplicates } from '../../spec/field-schemas.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
-import { EXACT_FIELD, LOSS_KINDS, type Loss } from '../program/fidelity.ts';
+import { EXACT_FIELD } from '../program/fidelity.ts';
 import { ESCAPED_FIELDS, OWN_REPLY_FIELD, PAST_FIELD } from '../program/payload.ts';
 import {
   GHOST_FIELD,
@@ -18,9 +18,9 @@ import {
 } from '../program/program.ts';
 import { checkArguments, checkResult } from '../runtime/operations.ts';
 import { failStep } from '../program/program.ts';
-import { listMessages } from '../scenario/faithful/describe-reply.ts';
 import { listTimers } from '../scenario/part.ts';
 import { createDrawingSchema } from './parse-drawing.ts';
+import { findExactProblem } from './parse-exact.ts';
 import {
   CALLERS,
   DATA,
@@ -40,18 +40,12 @@ export type StepParser = (text: string, request: StepRequest) => Result<StepRepl
 const MAX_EFFECTS = 10_001;
 const MAX_CHOICES = 200;
 
-export const LOSSES = list(
-  object<Loss>({ kind: z.enum(LOSS_KINDS), subject: TITLE, line: LINE }),
-  MAX_EFFECTS,
-);
-
 export function createStepParser(declaration: Declaration, role: RoleDeclaration): StepParser {
   const fields = [...Object.keys(role.state), RUNTIME_FIELD, GHOST_FIELD, EXACT_FIELD];
   const schema = object<StepReply>({
     changes: z.nullable(fieldsAmong(fields)),
     effects: list(createEffectSchema(declaration, role), MAX_EFFECTS),
     lines: z.optional(list(LINE, MAX_EFFECTS + 1)),
-    losses: z.optional(LOSSES),
     isAtLoopStart: z.optional(z.boolean()),
     readsCallsOf: CALLERS,
   });
@@ -61,21 +55,11 @@ export function createStepParser(declaration: Declaration, role: RoleDeclaration
     const error = findFailure(reply.value.effects);
     if (error !== undefined) return ok(failStep(toPrintable(error)));
     const problem =
-      findExactProblem(reply.value, request) ??
+      findExactProblem(role, reply.value, request) ??
       findRequestProblem(reply.value, request) ??
       findOperationProblem(declaration, reply.value, request.context);
     return problem === null ? reply : refuse(problem);
   };
-}
-
-/** An exact value in an ordinary step could carry data past the checks of an assignment. */
-export function findExactProblem(
-  { changes, effects }: StepReply,
-  { fidelity }: Pick<StepRequest, 'fidelity'>,
-): string | null {
-  const payloads = effects.flatMap(listMessages).map(({ payload = {} }) => payload);
-  const hasExact = [changes ?? {}, ...payloads].some((fields) => EXACT_FIELD in fields);
-  return hasExact && !fidelity?.isFaithful ? 'it has a field that nobody asked for' : null;
 }
 
 function fieldsAmong(names: readonly string[]): Schema<Fields> {
@@ -116,9 +100,10 @@ export function createEffectSchema({ roles }: Declaration, role: RoleDeclaration
   const name = z.enum([...listTimers(role), ...(role.machine ? [''] : [])]);
   const fires = role.machine ? z.union([name, INPUT_TYPE]) : name;
   const timer = { name, fires, key: z.union([z.literal(''), TITLE]) };
+  const exact = { [EXACT_FIELD]: z.exactOptional(DATA) };
   const fact = z.discriminatedUnion('fact', [
     createDrawingSchema(roles.flatMap(({ nodes }) => nodes)),
-    z.strictObject({ fact: z.literal('marked'), label: TITLE, data: DATA, past }),
+    z.strictObject({ fact: z.literal('marked'), label: TITLE, data: DATA, past, ...exact }),
     z.strictObject({ fact: z.literal('failed'), ...PROBLEM }),
   ]);
   const schema = z.discriminatedUnion('type', [
@@ -128,16 +113,17 @@ export function createEffectSchema({ roles }: Declaration, role: RoleDeclaration
     effect('clearTimer', z.strictObject(timer)),
     z.strictObject({
       type: z.literal('persist'),
-      params: z.exactOptional(fieldsAmong(role.durable)),
+      params: z.exactOptional(fieldsAmong([...role.durable, EXACT_FIELD])),
     }),
     effect('request', REQUEST),
-    effect('begin', z.strictObject({ operation: NAME, key: z.string(), args: FIELDS })),
+    effect('begin', z.strictObject({ operation: NAME, key: z.string(), args: FIELDS, ...exact })),
     effect(
       'end',
       z.strictObject({
         outcome: z.enum(['ok', 'fail', 'info']),
         value: z.exactOptional(DATA),
         error: z.exactOptional(TITLE),
+        ...exact,
       }),
     ),
     effect('fact', list(fact, 1, 1)),

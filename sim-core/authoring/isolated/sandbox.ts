@@ -1,6 +1,5 @@
 /** The interface of a sandbox that holds one protocol's code. `quickjs/` implements it. */
 import type { Result } from '../../base/result.ts';
-import type { Fidelity } from '../program/fidelity.ts';
 import type { MachineRequest } from '../program/machine.ts';
 import type { Setup, StepRequest } from '../program/program.ts';
 
@@ -19,7 +18,6 @@ export type GuestRequest =
       readonly type: 'evaluate';
       readonly claim: number;
       readonly explains: boolean;
-      readonly fidelity?: Fidelity | undefined;
     };
 
 /** Returns the JSON that a claim asks for: a node by its index, or one of `READS`. */

@@ -2,12 +2,22 @@
  * Combines an assignment with a submission. The submission supplies only the state and the code of
  * the roles under test. The assignment supplies the nodes, faults, claims and all the rest.
  */
+import { getFields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import type { NodeView } from '../../kernel/system-view.ts';
 import { formatList } from '../../base/format.ts';
 import { formatKey } from '../../base/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Declaration, RoleDeclaration } from './declaration.ts';
 import { suggestName } from './errors.ts';
-import { failStep, type Build, type ForeignRole, type Program } from './program.ts';
+import { EXACT_FIELD, HELD, KEYS, mapObjects } from './fidelity.ts';
+import {
+  failStep,
+  type Build,
+  type ClaimSource,
+  type ForeignRole,
+  type Program,
+} from './program.ts';
 
 /**
  * Returns the named roles. The default is those of `sim.assignment`, or else the roles without a
@@ -33,7 +43,7 @@ export function combinePrograms(
 ): Program {
   return {
     title: assignment.title,
-    build(setup) {
+    build({ listsKeys: _, ...setup }) {
       const given = assignment.build({ ...setup, variant: null });
       if (!given.ok) return given;
       const values = given.value.declaration.parameters.map(({ id, value }) => [id, value]);
@@ -76,6 +86,7 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
     if (!replacement) return role;
     return { ...replacement, symmetric: role.symmetric && replacement.symmetric };
   });
+  const evaluate = requireFields(given, ownRoles);
   const variants = declaration.variants.slice(0, 1).map((one) => ({ ...one, breaks: [] }));
   return {
     declaration: { ...declaration, roles, variants },
@@ -86,9 +97,38 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
       return records && !clients.has(request.node) ? failStep(FORGED_OPERATION) : reply;
     },
     callMachine: (request) => (ownNodes.has(request.node) ? own : given).callMachine(request),
-    evaluate: requireFields(given, ownRoles),
+    evaluate: (claim, source, explains) => evaluate(claim, asForeign(source, ownNodes), explains),
   };
 }
+
+/** The submission's constants have other numbers than the assignment's, so claims get copies. */
+function asForeign(source: ClaimSource, nodes: ReadonlySet<string>): ClaimSource {
+  const copy = (exact: Json): Json =>
+    mapObjects(exact, (status, id) =>
+      typeof status === 'number' && status !== 0
+        ? [0, FIRST_CONSTANT + Math.abs(status)]
+        : [status, id],
+    );
+  const convert = (view: NodeView): NodeView => {
+    const exact = Object.entries(getFields(view.fields[EXACT_FIELD] ?? null));
+    if (!nodes.has(view.name) || exact.length === 0) return view;
+    const copies = exact.flatMap(([field, one]) =>
+      field === HELD ? [] : [[field, field === KEYS ? one : copy(one)]],
+    );
+    return { ...view, fields: { ...view.fields, [EXACT_FIELD]: Object.fromEntries(copies) } };
+  };
+  return {
+    ...source,
+    getNode: (name) => convert(source.getNode(name)),
+    getChange() {
+      const [before, after] = source.getChange();
+      return [convert(before), convert(after)];
+    },
+  };
+}
+
+/** Above all ids of ordinary objects. */
+const FIRST_CONSTANT = 1e9;
 
 /** A submission may rename or drop a state field, unless a claim reads it. */
 function requireFields(given: Build, ownRoles: readonly RoleDeclaration[]): Build['evaluate'] {
@@ -98,8 +138,8 @@ function requireFields(given: Build, ownRoles: readonly RoleDeclaration[]): Buil
       .map((field) => ({ name, nodes, field })),
   );
   if (missing.length === 0) return (...args) => given.evaluate(...args);
-  return (claim, source, _, fidelity) => {
-    const evaluation = given.evaluate(claim, source, true, fidelity);
+  return (claim, source) => {
+    const evaluation = given.evaluate(claim, source, true);
     const reads = (evaluation.type === 'value' && evaluation.reads) || [];
     const read = missing.find(({ nodes, field }) =>
       reads.some((one) => nodes.includes(one[0]) && one[1] === field),

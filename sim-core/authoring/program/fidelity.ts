@@ -1,43 +1,44 @@
 /**
- * Packing loses the order of sets, maps and keys, the identity of objects, fields that are
- * `undefined`, a null prototype, and the sign of -0. A request with a `Fidelity` reports these
- * losses, or avoids them. `check` thus finds the verdicts that plain TypeScript would not give.
+ * Exact values. Packing (`data.ts`) loses the order of sets, maps and keys, the identity of objects,
+ * fields that are `undefined`, a null prototype, `Object.freeze` and the sign of -0. A value that
+ * has any of these gets an exact value beside the packed one, and the user's code sees that.
+ *
+ * An object is written in full wherever it occurs, so each field can be read without the others:
+ *
+ *     [the empty object packed, status, id, key, value, key, value, …]
+ *
+ * An object without a prototype begins with null. `id` is positive for an object that something
+ * else refers to as well, and is otherwise 0. A primitive is itself, `{}` for `undefined`,
+ * `{ negativeZero: true }`, or `{ value }` with its packed form.
  */
+import type { Json } from '../../base/json.ts';
+
+export { EXACT_FIELD } from '../../base/exact.ts';
+
+/** Among a context's exact values: the objects that each waiting script may hold, by its name. */
+export const HELD = '$held';
+
+/** Among a context's exact values: the keys of `me.state`, unless they are the declared ones. */
+export const KEYS = '$keys';
+
+export type ExactObject = readonly [empty: Json, status: Status, id: number, ...items: Json[]];
 
 /**
- * Holds what packing loses, beside the packed values (`runtime/faithful/heap.ts`). A context has it
- * by field, the ghost has it for the durable fields, and a payload has it for the body.
+ * A number counts the constants outside the handlers from 1, and is negative for one that the node
+ * has from its initial state. An ordinary object has 0.
  */
-export const EXACT_FIELD = '$exact';
+export type Status = number | 'frozen' | 'sealed' | 'closed';
 
-export interface Fidelity {
-  /** True to avoid the losses. Otherwise the step is an ordinary one, and only reports them. */
-  readonly isFaithful: boolean;
-  /** False if the code cannot see the order of an object's keys. */
-  readonly listsKeys: boolean;
-  /** The losses to accept anyway, by `nameLoss`. That of an order stands for its whole subject. */
-  readonly accepted: readonly string[];
+export function isExactObject(exact: Json): exact is ExactObject {
+  return Array.isArray(exact);
 }
 
-/** A `held` object is one that a script may refer to while a handler changes it. */
-export const LOSS_KINDS = [
-  'held',
-  'constant',
-  'alias',
-  'undefined',
-  'zero',
-  'prototype',
-  'order',
-] as const;
-export type LossKind = (typeof LOSS_KINDS)[number];
-
-export interface Loss {
-  readonly kind: LossKind;
-  /** A role's field, such as `server.log`, or the body of a message type. */
-  readonly subject: string;
-  readonly line: number;
-}
-
-export function nameLoss({ kind, subject }: Omit<Loss, 'line'>): string {
-  return `${kind} ${subject}`;
+/** Returns the same exact value with another status and id for each object. */
+export function mapObjects(
+  exact: Json,
+  map: (status: Status, id: number) => [Status, number],
+): Json {
+  if (!isExactObject(exact)) return exact;
+  const items = exact.slice(3).map((item) => mapObjects(item, map));
+  return [exact[0], ...map(exact[1], exact[2]), ...items];
 }

@@ -7,7 +7,6 @@ import type { ArgumentSpec } from '../../kernel/command-spec.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import type { NodeView } from '../../kernel/system-view.ts';
-import type { Fidelity, Loss } from './fidelity.ts';
 import { RUNTIME_FIELD, type CallIdReads } from './program.ts';
 
 /** The statechart of a role's machine, or of a child machine. */
@@ -134,7 +133,6 @@ export interface MachineRequest {
   readonly snapshots?: { readonly [actor: string]: Fields };
   /** True to get `missing` in the reply, which is slow. */
   readonly watchesFields?: true;
-  readonly fidelity?: Fidelity;
 }
 
 export type MachineReply = Problem | MachineResult;
@@ -155,7 +153,6 @@ export interface MachineResult extends CallIdReads {
   readonly skipped?: readonly string[];
   /** The fields that its event lacks, if reading them has made a context field undefined or NaN. */
   readonly missing?: readonly string[];
-  readonly losses?: readonly Loss[];
 }
 
 /** An action that stays within the node. It follows the first `position` effects. */

@@ -15,7 +15,6 @@ import type { Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import type { MessageView, NodeView } from '../../kernel/system-view.ts';
 import type { Declaration } from './declaration.ts';
-import type { Fidelity, Loss } from './fidelity.ts';
 import type { MachineReply, MachineRequest } from './machine.ts';
 
 export interface Program {
@@ -36,6 +35,8 @@ export interface Setup {
   /** Values that take the place of those that `parameters` selects. */
   readonly fixed?: { readonly [id: string]: number };
   readonly foreignRoles?: readonly ForeignRole[];
+  /** False if no code of the run can see the order of an object's keys, which is then not kept. */
+  readonly listsKeys?: boolean;
 }
 
 /** A role whose code is in another file. It has these nodes, whatever this file declares. */
@@ -53,7 +54,7 @@ export interface Build {
   /** Calls a guard, an action or a delay of a role that is an XState machine. */
   callMachine(request: MachineRequest): MachineReply;
   /** @param claim an index into the declaration's claims, then its constraints and outcomes */
-  evaluate(claim: number, source: ClaimSource, explains: boolean, fidelity?: Fidelity): Evaluation;
+  evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
   /** Describes the first change to state outside the nodes that was undone since the last call. */
   takeUndoneChange?(): string | null;
 }
@@ -85,7 +86,6 @@ export interface StepRequest {
   readonly input: Input;
   /** True to get source lines, which is slow. */
   readonly tracesLines: boolean;
-  readonly fidelity?: Fidelity;
 }
 
 /** Any reply may have this field (`call-id-reads.ts`). */
@@ -100,8 +100,6 @@ export interface StepReply extends CallIdReads {
   readonly effects: readonly Effect[];
   /** The line of the handler or wait that took the input, and then one line per effect, or 0. */
   readonly lines?: readonly number[];
-  /** Present if the request has a fidelity, and packing loses something. */
-  readonly losses?: readonly Loss[];
   /** For a probe of compiled code: true if the wait is the first of an endless loop's body. */
   readonly isAtLoopStart?: boolean;
 }
@@ -162,6 +160,9 @@ export type OperationData = {
   readonly args: Fields;
   readonly outcome: 'pending' | 'ok' | 'fail' | 'unknown';
   readonly value: Json;
+  /** See `fidelity.ts`. */
+  readonly exactArgs?: Json;
+  readonly exactValue?: Json;
   readonly error: string;
   /** For each node, the number of its last operation that had returned when this one started. */
   readonly past: VectorClock;
@@ -177,6 +178,7 @@ export const UNORDERED = -1;
 export type MarkData = {
   readonly label: string;
   readonly data: Json;
+  readonly exactData?: Json;
   /** For each node, the number of its last mark that is this one or happens before it. */
   readonly past: VectorClock;
   /** The number of earlier marks, or 0 if the order is not kept. */

@@ -30,8 +30,8 @@ export type MessageData = {
   readonly from: string;
   readonly body: Fields;
   readonly callId?: string;
-  /** The body's exact value, in a faithful run. */
-  readonly exact?: Json;
+  /** See `program/fidelity.ts`. */
+  readonly $exact?: Json;
 };
 
 /** The simulator's bookkeeping for a node. It survives crashes. */
@@ -191,7 +191,7 @@ export class Activation {
   /** Packs the user's `me.state`. Returns `before` itself if nothing differs from it. */
   packState(state: unknown, before: Fields = this.state): Fields {
     const fields = keepIds(() => packState(this.site.role, state, before));
-    return current.keeper?.keep(this.site.role, Object(state), fields, this.line) ?? fields;
+    return current.keeper?.keep(this.site.role, Object(state), fields) ?? fields;
   }
 }
 

@@ -1,12 +1,13 @@
 /** Traitors during a run. The set of traitors is a shared choice, and each lie is a choice. */
 import type { Fields } from '../../base/fields.ts';
-import { canonical } from '../../base/json.ts';
+import { canonical, type Json } from '../../base/json.ts';
 import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { Activation } from './activation.ts';
 import { packBody, show } from './arguments.ts';
 import { chooseSilently, MAX_OPTIONS } from './choices.ts';
 import { addDrawing, toText } from './draw.ts';
+import { current, unpackBody } from './faithful/keeper.ts';
 
 /** Decides whether a node that starts is a traitor. The ghost field hides that from its code. */
 export function chooseLoyalty(activation: Activation): void {
@@ -18,29 +19,38 @@ export function chooseLoyalty(activation: Activation): void {
   if (isTraitor) addDrawing(activation, { shape: 'traitor' });
 }
 
-/** Returns the packed body that a traitor sends to this recipient, or null if it stays silent. */
+export interface Copy {
+  readonly body: Fields;
+  readonly exact: Json | undefined;
+}
+
+export function copyBody(given: unknown, type: string): Copy {
+  return { body: packBody(given, type), exact: current.keeper?.keepBody(given) };
+}
+
+/** Returns the body that a traitor sends to this recipient, or null if it stays silent. */
 export function chooseBody(
   activation: Activation,
   to: string,
   type: string,
-  truth: Fields,
-): Fields | null {
+  truth: Copy,
+): Copy | null {
   const { definition, node } = activation.site;
   const listLies = definition.byzantine?.lies.get(type);
   if (!listLies) return truth;
-  const bodies = [truth, ...packLies(listLies(unpack(truth), { from: node, to }), type)];
-  const chosen = chooseSilently(
-    activation,
-    bodies.map((body) => unpack(body)),
+  const lies = listLies(unpackBody(truth.body, truth.exact), { from: node, to });
+  const others = packLies(lies, type).map(
+    (body, index) => body && unpackBody(body, current.keeper?.keepBody(Object(lies)[index])),
   );
+  const chosen = chooseSilently(activation, [unpack(truth.body), ...others]);
   if (chosen === null) {
     activation.emit({ type: 'note', params: `withholds ${type} from ${to}` });
     return null;
   }
-  const body = packBody(chosen, type);
-  if (canonical(body) === canonical(truth)) return truth;
-  addDrawing(activation, { shape: 'lie', truth: toText(unpack(truth)) });
-  return body;
+  const lie = copyBody(chosen, type);
+  if (canonical(lie.body) === canonical(truth.body)) return truth;
+  addDrawing(activation, { shape: 'lie', truth: toText(unpack(truth.body)) });
+  return lie;
 }
 
 /** Validates the alternatives to a body. Null stands for silence. */

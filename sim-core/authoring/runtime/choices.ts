@@ -20,7 +20,8 @@ export function chooseOption(activation: Activation, given: unknown, settings: u
     throw new UsageError(`me.choose takes an array of 1 to 1,000 options, not ${show(given)}.`);
   }
   const { weights, label, shared } = toOptions(settings, 'me.choose', SETTINGS);
-  const names = options.map(nameOption);
+  const tellsObjectsApart = shared === undefined && !activation.site.definition.hasOldRules;
+  const names = tellsObjectsApart ? nameObjects(options) : options.map(nameOption);
   // Equal options are one option, and an option with weight 0 is none.
   const totals = new Map<string, number>();
   toWeights(weights, options.length).forEach((weight, index) => {
@@ -127,6 +128,19 @@ function toWeights(given: unknown, count: number): number[] {
   return weights.map((weight) =>
     weight === 0 ? 0 : Math.max(1, Math.round((weight / total) * MILLION)),
   );
+}
+
+/** Two objects with equal contents are two options, because the code may change one of them. */
+function nameObjects(options: readonly unknown[]): string[] {
+  const objects = new Map<string, unknown[]>();
+  return options.map((option) => {
+    const name = nameOption(option);
+    if (typeof option !== 'object') return name;
+    const equals = objects.get(name) ?? [];
+    if (!equals.includes(option)) objects.set(name, [...equals, option]);
+    const index = objects.get(name)?.indexOf(option) ?? 0;
+    return index === 0 ? name : `${name.slice(0, 100).replace(/\p{Cs}$/u, '')} (${index + 1})`;
+  });
 }
 
 function nameOption(option: unknown): string {

@@ -1,17 +1,52 @@
 /** `structuredClone`. QuickJS has none, and a run must not depend on the JavaScript engine. */
 import { cloneBuiltIn } from '../program/instances.ts';
 
-/** Set during a request with a fidelity. It returns true to keep an object's references shared. */
-export const cloning = { keepsAlias: null as (() => boolean) | null };
+export function clone(root: unknown): unknown {
+  const copies = new Map<object, unknown>();
+  const copy = (value: unknown): unknown => {
+    if (typeof value === 'function' || typeof value === 'symbol' || isWeak(value)) {
+      const error = new Error(`structuredClone cannot copy this ${typeof value}.`);
+      throw Object.assign(error, { name: 'DataCloneError' });
+    }
+    if (typeof value !== 'object' || value === null) return value;
+    if (copies.has(value)) return copies.get(value);
+    const whole = value instanceof RegExp ? new RegExp(value) : cloneBuiltIn(value, copy);
+    const result = whole ?? createEmpty(value);
+    copies.set(value, result);
+    if (whole) return whole;
+    if (value instanceof Set && result instanceof Set)
+      value.forEach((one) => result.add(copy(one)));
+    else if (value instanceof Map && result instanceof Map)
+      value.forEach((one, key) => result.set(copy(key), copy(one)));
+    else {
+      for (const [key, one] of Object.entries(value))
+        Object.defineProperty(result, key, { ...FIELD, value: copy(one) });
+    }
+    return result;
+  };
+  return copy(root);
+}
 
-export const clone = createClone(true);
+const FIELD = { writable: true, enumerable: true, configurable: true };
+
+function isWeak(value: unknown): boolean {
+  return value instanceof WeakMap || value instanceof WeakSet;
+}
+
+function createEmpty(value: object): object {
+  if (Array.isArray(value)) return Object.assign([], { length: value.length });
+  if (value instanceof ArrayBuffer) return value.slice(0);
+  if (value instanceof Set) return new Set();
+  return value instanceof Map ? new Map() : {};
+}
 
 /** By release. That of 0.2.0 turns an error or a typed array into a plain object. */
-export const oldClones = { '0.2.0': createClone(false), '0.4.0': clone };
+export const oldClones = { '0.2.0': createOldClone(false), '0.4.0': createOldClone(true) };
 
-/** Like packing, a clone gives each reference to an object its own copy. */
-function createClone(keepsBuiltIns: boolean): (value: unknown) => unknown {
-  const copyOnce = (value: object, copy: (part: unknown) => unknown): unknown => {
+/** Such a clone gives each reference to an object its own copy. */
+function createOldClone(keepsBuiltIns: boolean): (value: unknown) => unknown {
+  const copy = (value: unknown): unknown => {
+    if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map(copy);
     if (value instanceof Set) return new Set([...value].map(copy));
     const builtIn = keepsBuiltIns && cloneBuiltIn(value, copy);
@@ -20,15 +55,5 @@ function createClone(keepsBuiltIns: boolean): (value: unknown) => unknown {
       return new Map([...value].map(([key, one]) => [copy(key), copy(one)]));
     return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, copy(one)]));
   };
-  return (root) => {
-    const copies = cloning.keepsAlias && new Map<object, unknown>();
-    const copy = (value: unknown): unknown => {
-      if (typeof value !== 'object' || value === null) return value;
-      if (copies?.has(value) && cloning.keepsAlias?.()) return copies.get(value);
-      const result = copyOnce(value, copy);
-      copies?.set(value, result);
-      return result;
-    };
-    return copy(root);
-  };
+  return copy;
 }

@@ -5,7 +5,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { isInPackage } from '../../base/source-line.ts';
 import type { Protocol } from '../api/protocol.ts';
 import { reportReads } from '../program/call-id-reads.ts';
-import { ClassTable, collectClasses } from '../program/classes.ts';
+import { classes, ClassTable, collectClasses } from '../program/classes.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { failStep, type Build, type Program, type Setup } from '../program/program.ts';
 import type { Site } from './activation.ts';
@@ -17,7 +17,11 @@ import { LoadedFile, type Instance } from './loaded-file.ts';
 import { callMachine } from './machine-call.ts';
 import { PackageState, type Slot } from './package-state.ts';
 import { takeStep } from './step.ts';
-import { evaluateWithFidelity, stepWithFidelity } from './faithful/with-fidelity.ts';
+import {
+  checkInitialStates,
+  evaluateWithFidelity,
+  stepWithFidelity,
+} from './faithful/with-fidelity.ts';
 
 export interface ProtocolModule {
   /** The file's name in stack traces, or null to use the name that the protocol found itself. */
@@ -71,6 +75,8 @@ function instantiate(module: ProtocolModule, setup: Setup): Result<Instance> {
     const roots = [...own, ...hidden].map(({ read }): Slot => [read]);
     const packages = slots.length > 0 ? new PackageState([...slots, ...roots]) : null;
     const findChangedVariable = freezeVariables({ declared: own, hidden });
+    classes.table = table;
+    checkInitialStates(found.described.definition, own);
     const counters = declared.filter(({ line }) => isInPackage(line));
     return ok({
       ...found.described,
@@ -117,12 +123,12 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
       });
       return problem ?? reply;
     },
-    evaluate(index, source, explains, fidelity) {
+    evaluate(index, source, explains) {
       const { reply, problem } = file.call({
         kind: 'a claim',
         run: (one) =>
           reportReads(() =>
-            evaluateWithFidelity(one, source, fidelity, (read) =>
+            evaluateWithFidelity(one, source, (read) =>
               evaluateClaim(one.definition, getClaim(one, index), read, explains),
             ),
           ),

@@ -63,6 +63,8 @@ export interface Definition {
   readonly file: string;
   /** True if the protocol only replays a run from a release up to 0.4.0. */
   readonly hasOldRules: boolean;
+  /** See `Setup`. */
+  readonly listsKeys: boolean;
   readonly roles: RoleDefinition[];
   readonly roleByNode: Map<string, RoleDefinition>;
   /** By name. */

@@ -39,6 +39,7 @@ export function describeProtocol(
   const definition: Definition = {
     file,
     hasOldRules,
+    listsKeys: setup.listsKeys ?? true,
     roles: [],
     roleByNode: new Map(),
     foreignRoles: new Map(setup.foreignRoles?.map((role) => [role.name, role])),

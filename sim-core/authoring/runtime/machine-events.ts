@@ -52,9 +52,9 @@ export function unpackSnapshot({ status = 'active', value, context = null }: Fie
 }
 
 /** Packs what one actor passes to another. A faithful run keeps its order, as for a message. */
-export function packValue(value: unknown, name: string, { line }: Activation): Json {
+export function packValue(value: unknown, name: string, _: Activation): Json {
   const packed = keepIds(() => pack(value, name));
-  const exact = current.keeper?.keepBody(value, name, line);
+  const exact = current.keeper?.keepBody(value);
   return exact === undefined ? packed : { [EXACT_FIELD]: exact };
 }
 

@@ -2,15 +2,15 @@
 import { isObject, type Fields } from '../../base/fields.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import { watchCallId } from '../program/call-id-reads.ts';
-import { findLine, suggestName, UsageError } from '../program/errors.ts';
+import { suggestName, UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
 import { OWN_REPLY_FIELD, PAST_FIELD, toBody, toPayload } from '../program/payload.ts';
 import type { VectorClock } from '../program/program.ts';
 import type { Activation, MessageData } from './activation.ts';
-import { packBody, toEventType } from './arguments.ts';
-import { chooseBody } from './byzantine.ts';
+import { toEventType } from './arguments.ts';
+import { chooseBody, copyBody } from './byzantine.ts';
 import { canReceive, matchesType, resolveNodes } from './definition.ts';
-import { current, unpackBody } from './faithful/keeper.ts';
+import { unpackBody } from './faithful/keeper.ts';
 
 export interface Outgoing {
   readonly type: unknown;
@@ -25,12 +25,7 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
   const { callId: request = '', isReply } = message;
   const type = String(message.type);
   const past = activation.ghost?.past;
-  const truth = packBody(message.body ?? {}, type);
-  const exact = current.keeper?.keepBody(
-    message.body,
-    type,
-    (activation.lines && findLine(definition.file)) || activation.line,
-  );
+  const truth = copyBody(message.body ?? {}, type);
   for (const name of resolveNodes(definition, who)) {
     const role = definition.roleByNode.get(name);
     const foreign = role && definition.foreignRoles.get(role.name)?.types;
@@ -47,10 +42,10 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
       throw new UsageError(`${name} has no handler for “${type}”. ${hint}${advice}`);
     }
     if (role.machine || !role.messages.has(type)) toEventType(message.type, 'A message type');
-    const body = activation.ghost?.isTraitor ? chooseBody(activation, name, type, truth) : truth;
-    if (body === null) continue;
-    let payload = past ? { ...toPayload(body), [PAST_FIELD]: past } : toPayload(body);
-    if (exact !== undefined && body === truth) payload = { ...payload, [EXACT_FIELD]: exact };
+    const sent = activation.ghost?.isTraitor ? chooseBody(activation, name, type, truth) : truth;
+    if (sent === null) continue;
+    let payload = past ? { ...toPayload(sent.body), [PAST_FIELD]: past } : toPayload(sent.body);
+    if (sent.exact !== undefined) payload = { ...payload, [EXACT_FIELD]: sent.exact };
     const to = `${name}/${role.name}`;
     if (!isReply) activation.emit({ type: 'send', params: [{ to, type, payload, request }] });
     else {
@@ -80,13 +75,13 @@ export function receiveMessage(activation: Activation, input: Input): MessageDat
   }
   const [body, exact] = [toBody(input), input[EXACT_FIELD]];
   const message = request === '' ? { type, from, body } : { type, from, body, callId: request };
-  return exact === undefined ? message : { ...message, exact };
+  return exact === undefined ? message : { ...message, [EXACT_FIELD]: exact };
 }
 
 /** Returns the message as the user's code sees it. */
 export function unpackMessage(message: MessageData): Omit<MessageData, 'body'> & { body: unknown } {
   const { type, from, callId } = message;
-  const body = unpackBody(message.body, message.exact);
+  const body = unpackBody(message.body, message[EXACT_FIELD]);
   return callId === undefined ? { type, from, body } : watchCallId({ type, from, body }, callId);
 }
 

@@ -7,8 +7,9 @@ import type { Activation } from './activation.ts';
 import { show, toInteger, toRange, toTitle } from './arguments.ts';
 import { chooseOption, takeChance } from './choices.ts';
 import { NodeDrawing } from './draw.ts';
+import { toImage } from './faithful/keeper.ts';
 import { sendMessage } from './messages.ts';
-import { beginOperation, endOperation, packOperand } from './operations.ts';
+import { beginOperation, endOperation, keepForHistory, packOperand } from './operations.ts';
 import { unpackState } from './read-system.ts';
 
 const MAX_NOTE_LENGTH = 500;
@@ -124,7 +125,7 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
     const { durable, name } = activation.site.role;
     if (durable.length === 0) throw new UsageError(`“${name}” has no durable fields to write.`);
     const state = activation.packState(this.state);
-    activation.synced = Object.fromEntries(durable.map((field) => [field, state[field] ?? null]));
+    activation.synced = toImage(activation.site.role, state);
     activation.emit({ type: 'persist', params: activation.synced });
   }
 
@@ -136,7 +137,11 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
     if (!this.#activation.mayAct) return;
     const result =
       value === undefined ? {} : { value: packOperand(this.#activation, value, 'The result') };
-    endOperation(this.#activation, { outcome: 'ok', ...result });
+    endOperation(this.#activation, {
+      outcome: 'ok',
+      ...result,
+      ...keepForHistory(this.#activation, value),
+    });
   }
 
   fail(error: unknown = 'failed'): void {
@@ -155,13 +160,15 @@ export class HandlerNode implements Record<keyof HandlerContext<never, never>, u
     const before = activation.ghost?.past ?? {};
     const past = { ...before, [this.name]: (before[this.name] ?? 0) + 1 };
     activation.ghost = { ...activation.ghost, past };
-    activation.emit({ type: 'fact', params: [{ fact: 'marked', label, data, past }] });
+    const exact = keepForHistory(activation, given);
+    activation.emit({ type: 'fact', params: [{ fact: 'marked', label, data, past, ...exact }] });
   }
 
   record(givenLabel: unknown, given: unknown = null): void {
     if (!this.#activation.mayAct) return;
     const [label, data] = [toTitle(givenLabel, 'The label of a record'), pack(given, 'data')];
-    this.#activation.emit({ type: 'fact', params: [{ fact: 'marked', label, data, past: {} }] });
+    const fact = { label, data, past: {}, ...keepForHistory(this.#activation, given) };
+    this.#activation.emit({ type: 'fact', params: [{ fact: 'marked', ...fact }] });
   }
 
   note(text: unknown): void {

@@ -8,8 +8,10 @@ import { database } from '../../checkers/transactions/model.ts';
 import type { End } from '../../kernel/effects.ts';
 import { formatData, pack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
+import { EXACT_FIELD } from '../program/fidelity.ts';
 import type { Activation } from './activation.ts';
 import { isRecord, show, toName } from './arguments.ts';
+import { current } from './faithful/keeper.ts';
 
 const KIND_NAMES: Readonly<Record<ValueKind, string>> = {
   anything: 'any value',
@@ -25,6 +27,15 @@ const KIND_NAMES: Readonly<Record<ValueKind, string>> = {
 export function packOperand({ site }: Activation, value: unknown, name: string): Json {
   const packed = pack(value, name);
   return site.definition.model === null ? packed : dropSubclasses(packed);
+}
+
+/** Returns the exact value of an operation's or a mark's data, if a claim may read it. */
+export function keepForHistory({ site }: Activation, value: unknown): { $exact?: Json } {
+  const { claims, constraints, outcomes, foreignRoles } = site.definition;
+  const isRead =
+    foreignRoles.size > 0 || [claims, constraints, outcomes].flat().some((one) => one.usesHistory);
+  const exact = isRead ? current.keeper?.keepBody(value) : undefined;
+  return exact === undefined ? {} : { [EXACT_FIELD]: exact };
 }
 
 export function beginOperation(activation: Activation, name: unknown, given: unknown): void {
@@ -47,7 +58,8 @@ export function beginOperation(activation: Activation, name: unknown, given: unk
     throw new UsageError('A transaction names its keys in “steps”. Remove “key”.');
   checkArguments(model, operation, args);
   activation.operation = operation;
-  activation.emit({ type: 'begin', params: { operation, key, args } });
+  const exact = keepForHistory(activation, given);
+  activation.emit({ type: 'begin', params: { operation, key, args, ...exact } });
 }
 
 export function endOperation(activation: Activation, end: End): void {

@@ -1,9 +1,9 @@
 /** The history as a claim reads it, and its two partial orders. */
 import { compareNames } from '../../base/names.ts';
 import type { History, HistoryOperation, Mark } from '../api/history.ts';
-import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import type { ClaimSource, MarkData, OperationData, VectorClock } from '../program/program.ts';
+import { unpackBody } from './faithful/keeper.ts';
 import { createFieldGuard } from './field-guard.ts';
 import { toMilliseconds } from './read-system.ts';
 
@@ -70,14 +70,14 @@ function toOperation(data: OperationData, node: string, index: number): HistoryO
   const { name, args, outcome, value, error, past } = data;
   const hasReturned = outcome === 'ok' || outcome === 'fail';
   // The arguments were packed from an object.
-  const unpacked = unpack(args) as HistoryOperation['args'];
+  const unpacked = unpackBody(args, data.exactArgs) as HistoryOperation['args'];
   const operation = {
     node,
     name,
     args: unpacked,
     outcome,
     error,
-    value: unpack(value),
+    value: unpackBody(value, data.exactValue),
     startedAt: 0,
     endedAt: null,
   };
@@ -87,8 +87,12 @@ function toOperation(data: OperationData, node: string, index: number): HistoryO
   return guardOperation(operation);
 }
 
-function toMark({ label, data, past, time }: MarkData, node: string, index: number): Mark {
-  const mark = { node, label, data: unpack(data), time: 0 };
+function toMark(
+  { label, data, exactData, past, time }: MarkData,
+  node: string,
+  index: number,
+): Mark {
+  const mark = { node, label, data: unpackBody(data, exactData), time: 0 };
   defineTime(mark, 'time', time);
   POSITIONS.set(mark, { node, index, number: past[node] ?? Infinity, past });
   return guardMark(mark);

@@ -132,7 +132,7 @@ class Round {
   private readonly wake: Wake | null;
   private readonly journal: Journal;
   private readonly me: ScriptNode;
-  /** The values that `me.state` held before handlers replaced them. */
+  /** Under the old rules, the values that `me.state` held before handlers replaced them. */
   private readonly replaced: { field: string; value: unknown; packed: Json }[] = [];
   private readonly timerKey: string;
   private result: ScriptState | 'refused' | null = null;
@@ -205,7 +205,7 @@ class Round {
       const params = { ...timer, key: this.timerKey, fires: timer.name };
       this.activation.emit({ type: 'setTimer', params });
     }
-    current.keeper?.hold(this.activation.site.role, this.me.state);
+    current.keeper?.hold(this.activation.site.role, this.me.state, this.timerKey);
     this.keepState();
     return this.suspend({
       types,
@@ -219,11 +219,9 @@ class Round {
   private resume(wait: Wait): WaitEntry {
     const { activation, wake, saved } = this;
     const { state, site } = activation;
-    current.keeper?.hold(site.role, this.me.state);
+    current.keeper?.hold(site.role, this.me.state, this.timerKey);
     const own = activation.packState(this.me.state, state);
     const changes = findChanges(own, state);
-    if (activation.lines)
-      current.keeper?.seeChanges(site.role, own, state, findLine(site.definition.file));
     this.applyChanges(changes);
     let { received } = saved.waiting;
     const isMessage = typeof wake === 'object' && wake !== null;
@@ -269,7 +267,9 @@ class Round {
 
   private applyChanges(changes: Fields): void {
     const { state } = this.me;
-    if (current.keeper?.applyChanges(this.activation.site.role, state, changes)) return;
+    const { keeper } = current;
+    if (keeper)
+      return keeper.applyChanges(this.activation.site.role, state, changes, this.timerKey);
     for (const field in changes) {
       const value = readField(state, field);
       if (typeof value === 'object' && value !== null) {

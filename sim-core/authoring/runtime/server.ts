@@ -9,7 +9,6 @@
 import { UsageError } from '../program/errors.ts';
 import type { Activation, MessageData } from './activation.ts';
 import { addDrawing } from './draw.ts';
-import { current } from './faithful/keeper.ts';
 import { resumeScript, startRequest, type ScriptState, type Wake } from './script.ts';
 
 const MAX_REQUESTS = 1000;
@@ -68,7 +67,6 @@ export class Server {
     const { effects, lines, line } = activation;
     const first = effects.length;
     const next = startRequest(activation, { name, message });
-    this.seeOthers(name);
     if (next === null) return;
     // Only a request that waits has a bar, which begins before the request's other effects.
     effects.splice(first, 0, {
@@ -122,17 +120,9 @@ export class Server {
       if (!lines || wake !== 'changed') activation.line = line;
       return false;
     }
-    this.seeOthers(name);
     if (next === null) addDrawing(activation, { shape: 'span end', name, isRequest: true });
     this.store(name, next);
     return true;
-  }
-
-  /** Other code has run while requests wait, so their references to the state may be stale. */
-  seeOthers(running = ''): void {
-    const { site, state, line } = this.activation;
-    if (current.keeper && Object.keys(this.requests).some((name) => name !== running))
-      current.keeper.seeHandler(site.role, state, line);
   }
 
   private store(name: string, next: ScriptState | null): void {

@@ -16,7 +16,6 @@ import { Activation, type Ghost, type Site } from './activation.ts';
 import { chooseLoyalty } from './byzantine.ts';
 import type { UserFunction } from './definition.ts';
 import { guards } from './guards.ts';
-import { current } from './faithful/keeper.ts';
 import { receiveMessage, unpackMessage } from './messages.ts';
 import { addNote, runHandler } from './node.ts';
 import { findChanges, resumeScript, startCommand, startScript } from './script.ts';
@@ -127,10 +126,7 @@ function dispatch(
   const wake = input.type === PROBE ? 'changed' : 'timer';
   if (handler) callHandler(activation, handler, [key]);
   else if (activation.server && key) activation.server.resume(String(key), wake);
-  else {
-    activation.server?.seeOthers();
-    return script && keepIfRefused(script, resumeScript(activation, script, wake));
-  }
+  else return script && keepIfRefused(script, resumeScript(activation, script, wake));
   return testCondition(activation, script);
 }
 
@@ -146,10 +142,7 @@ function dispatchMessage(
   const isAddressed = script !== null && script.waiting.callId === callId;
   const isAwaited = isAddressed && script.waiting.types.includes(message.type);
   const next = isAwaited ? resumeScript(activation, script, message) : 'refused';
-  if (next !== 'refused') {
-    server?.seeOthers();
-    return next;
-  }
+  if (next !== 'refused') return next;
   if (server?.offer(message, callId)) return testCondition(activation, script);
   const handler = role.messages.get(message.type);
   if (handler && server && role.serves?.includes(message.type)) {
@@ -188,12 +181,10 @@ function callHandler(
 ): void {
   activation.line = handler.line;
   runHandler(activation, (me) => handler.call(me, ...args));
-  activation.server?.seeOthers();
 }
 
 /** A handler may have made the condition of `me.waitUntil` true. */
 function testCondition(activation: Activation, script: ScriptState | null): ScriptState | null {
-  if (script) current.keeper?.seeHandler(activation.site.role, activation.state, activation.line);
   if (!script?.waiting.hasCondition || activation.stopped !== null) return script;
   return keepIfRefused(script, resumeScript(activation, script, 'changed'));
 }

@@ -18,7 +18,7 @@ import { readInputs } from './inputs.ts';
 import { createFamily, createLesson, type BuiltVariant } from './lesson.ts';
 import { MachineWarnings } from './machine/warnings.ts';
 import { createModel } from './model.ts';
-import { createSemantics } from './faithful/semantics.ts';
+import { listsKeys } from './faithful/lists-keys.ts';
 import { findSourceLines } from './source-lines.ts';
 import { readTokens, type Tokens } from './source-tokens.ts';
 import { findStall } from './stalls.ts';
@@ -69,13 +69,15 @@ type BuildFinder = (
 
 function buildVariants(
   program: Program,
+  code: string | null,
   always?: Parameters,
 ): { built: BuiltVariant[]; find: BuildFinder } {
   const builds = new Map<string, Result<Build>>();
+  const keys = { listsKeys: listsKeys(readTokens(code)) };
   const tryBuild = (setup: Setup): Result<Build> => {
     const key = canonical([setup.variant, setup.parameters, setup.fixed ?? null]);
     if (builds.size >= MAX_CACHED_BUILDS) builds.clear();
-    const build = builds.get(key) ?? program.build(setup);
+    const build = builds.get(key) ?? program.build({ ...setup, ...keys });
     builds.set(key, build);
     return build;
   };
@@ -122,7 +124,7 @@ function assemble(
   findKey?: KeyFinder,
   always?: Parameters,
 ): Scenario {
-  const { built, find } = buildVariants(program, always);
+  const { built, find } = buildVariants(program, code, always);
   const getBuild: BuildSource = (...setup) => unwrap(find(...setup));
   const bare = createLesson(program.title, built, code);
   const teaching = addTeaching(bare, built, getBuild, findKey);
@@ -164,7 +166,6 @@ function assemble(
     findStall: (variant, seeds) =>
       findStall(unwrap(find(variant, {})), seeds, listBroken(scenario, variant)),
     ...(program.withoutTotal && { withoutTotal: program.withoutTotal }),
-    semantics: createSemantics((wrap) => withTracer(null, wrap), code),
     findSourceLines: (spec) =>
       findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
     ...inspectRuns(getDeclaration, (wrap) => withTracer(null, wrap), code),
@@ -173,9 +174,7 @@ function assemble(
       return checkTiming(getDeclaration(spec), toCluster, { spec, claim });
     },
   };
-  const watch = (one: Scenario) => withDeadlockClaim(one, (...setup) => unwrap(find(...setup)));
-  const semantics = createSemantics((wrap) => watch(withTracer(null, wrap)), code);
-  const watched = { ...watch(scenario), semantics };
+  const watched = withDeadlockClaim(scenario, (...setup) => unwrap(find(...setup)));
   return { ...scenario, watchDeadlocks: () => watched };
 }
 

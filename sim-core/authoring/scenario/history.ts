@@ -41,11 +41,15 @@ export class HistoryRecorder {
   }
 
   private begin({ node, type, data, at }: TraceEvent): void {
-    const { key = '', args = {} } = getFields(data);
+    const { key = '', args = {}, $exact } = getFields(data);
     const operation: OperationData = {
       name: type,
       args: { ...getFields(args), ...(key !== '' && { key }) },
-      ...{ outcome: 'pending', value: null, error: '', past: this.returned },
+      ...($exact !== undefined && { exactArgs: $exact }),
+      outcome: 'pending',
+      value: null,
+      error: '',
+      past: this.returned,
       order: this.keepsOrder ? this.operationCount++ : 0,
       ...(this.keepsTimes && { startedAt: at }),
     };
@@ -56,9 +60,14 @@ export class HistoryRecorder {
     const all = this.getOperations(node);
     const open = all.at(-1);
     if (!open) return;
-    const { value = null, error = '' } = getFields(data);
+    const { value = null, error = '', $exact } = getFields(data);
     const outcome = why === 'ok' || why === 'fail' ? why : 'unknown';
-    const ended = { ...open, value, error: outcome === 'fail' ? String(error) : '' };
+    const ended = {
+      ...open,
+      value,
+      error: outcome === 'fail' ? String(error) : '',
+      ...($exact !== undefined && { exactValue: $exact }),
+    };
     this.setOperations(
       node,
       all.with(-1, { ...ended, outcome, ...(this.keepsTimes && { endedAt: at }) }),
@@ -77,6 +86,7 @@ export class HistoryRecorder {
     const mark: MarkData = {
       label: fact.label,
       data: fact.data,
+      ...(fact.$exact !== undefined && { exactData: fact.$exact }),
       past,
       order: isRecord ? UNORDERED : this.keepsOrder ? this.markCount++ : 0,
       ...(this.keepsTimes && { time: at }),
@@ -99,5 +109,6 @@ export class HistoryRecorder {
 }
 
 function isSameRecord(a: MarkData, b: MarkData): boolean {
-  return a.order === b.order && a.label === b.label && canonical(a.data) === canonical(b.data);
+  if (a.order !== b.order || a.label !== b.label) return false;
+  return canonical(a.exactData ?? a.data) === canonical(b.exactData ?? b.data);
 }

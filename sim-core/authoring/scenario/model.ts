@@ -11,6 +11,7 @@ import { SLEEP_TIMER, type Build, type CallIdReads } from '../program/program.ts
 import { createClaims } from './claims.ts';
 import { createCluster, type LineTracer } from './cluster.ts';
 import { createConstraints } from './constraints.ts';
+import { addSorting } from './faithful/sorting.ts';
 import { findGap, listDefaultLimits, type SearchedClaim } from './gaps.ts';
 import { HandlerUsage } from './handler-usage.ts';
 import { getLinkSettings } from './network.ts';
@@ -26,7 +27,7 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
   const { declaration } = plain;
   const usage = new HandlerUsage(declaration);
   const exactCallers = new Set<string>();
-  const build = usage.watch(watchCallIds(plain, exactCallers));
+  const { build, sorting } = addSorting(usage.watch(watchCallIds(plain, exactCallers)));
   const { drawFaults: _, ...cluster } = createCluster(build, tracer);
   const crashes = declaration.faults.filter(
     ({ type, chance }) => type === 'crash' && chance.num > 0,
@@ -47,6 +48,7 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
       crashes.every(({ nodes, lasts }) => lasts === null || !nodes.includes(node)),
     ),
     exactCallers,
+    ...(sorting && { sorting }),
     listUnusedHandlers: () => usage.listUnused(),
     hasRate: (fault) => hasRate(declaration, fault),
     canOccur: (fault, from, to) =>

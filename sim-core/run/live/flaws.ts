@@ -2,12 +2,10 @@
  * Mistakes in a user's protocol that no verdict shows, although any claim may hold because of them:
  * a message that nothing takes, a run that is not the one that its code means, and a deadlock.
  */
-import { withLine } from '../../base/result.ts';
-import { isObservation } from '../../lesson/observation.ts';
 import { DEADLOCK, type Scenario } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { buildCluster, run, runCluster, type RunResult } from '../run.ts';
+import { buildCluster, runCluster, type RunResult } from '../run.ts';
 
 /** Says why the run proves nothing about any claim, or returns null. */
 export function findFlaw(scenario: Scenario, result: RunResult): string | null {
@@ -16,7 +14,7 @@ export function findFlaw(scenario: Scenario, result: RunResult): string | null {
   return (
     findUnhandledMessage(scenario, spec, [spec.seed]) ??
     scenario.findMachineWarnings?.(spec)[0] ??
-    findHiddenViolation(scenario, result)
+    null
   );
 }
 
@@ -55,22 +53,3 @@ export function findDeadlock(scenario: Scenario, spec: RunSpec): string | null {
 }
 
 const QUICK = { skipFingerprint: true };
-
-/** Describes a violation that only plain TypeScript's orders and references would give. */
-function findHiddenViolation(
-  { semantics, lesson }: Scenario,
-  { spec, verdicts }: RunResult,
-): string | null {
-  if (!semantics) return null;
-  for (const { claim, outcome } of run(semantics.faithful, spec, QUICK).verdicts) {
-    const holds = verdicts.some((one) => one.claim === claim && one.outcome === 'holds');
-    const cause = holds && outcome === 'violated' && semantics.findCause(spec, claim);
-    if (!cause) continue;
-    const { line, subject, explanation, advice } = cause;
-    const verb = isObservation(lesson, spec.variant, claim) ? 'reaches' : 'violates';
-    const dependence = `The verdict of ${claim} depends on ${subject}.`;
-    const plain = `In plain TypeScript, this run ${verb} it.`;
-    return withLine(line, `${dependence} ${plain} ${explanation} ${advice}`).error;
-  }
-  return null;
-}

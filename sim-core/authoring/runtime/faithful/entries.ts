@@ -6,6 +6,7 @@
 import type { Json } from '../../../base/json.ts';
 import { CLASS, escapeKey, formatKey, isOwnKey, ITEMS, MAP, SET } from '../../../base/packed.ts';
 import { classes, type Layout } from '../../program/classes.ts';
+import { CALL_ID, watchCallId } from '../../program/call-id-reads.ts';
 import { pack } from '../../program/data.ts';
 import { listParts, writeField } from '../../program/instances.ts';
 
@@ -19,12 +20,9 @@ export function isCollection(value: object): value is Set<unknown> | Map<unknown
   return value instanceof Set || value instanceof Map;
 }
 
-export function isPlainArray(value: object): value is unknown[] {
-  return Array.isArray(value) && findLayout(value) === null;
-}
-
-export function isPlainObject(value: object): boolean {
-  return !Array.isArray(value) && !isCollection(value) && findLayout(value) === null;
+/** True if the object is packed as an instance. */
+export function hasClass(object: object): boolean {
+  return findLayout(object) !== null;
 }
 
 const PLAIN: readonly unknown[] = [Object, Array, Set, Map].map(({ prototype }) => prototype);
@@ -113,7 +111,10 @@ function setFields(object: object, before: readonly Entry[], entries: readonly E
   const keys = before.map(([key]) => key);
   for (const key of listMisplaced(keys, entries))
     Reflect.deleteProperty(object, formatKey(String(key)));
-  for (const [key, value] of entries) writeField(object, String(key), value);
+  for (const [key, value] of entries) {
+    if (key === CALL_ID && typeof value === 'string') watchCallId(object, value);
+    else writeField(object, String(key), value);
+  }
 }
 
 /** Spares the keys that are already in order, because a script may be in a loop over them. */

@@ -1,21 +1,19 @@
 /**
- * Exact values: JSON that keeps what packing loses (`program/fidelity.ts`). An object is written in
- * full wherever it occurs, so each field can be read without the others:
+ * Reads and writes exact values (`program/fidelity.ts`).
  *
- *     [the empty object packed, constant, id, key, value, key, value, …]
- *
- * An object without a prototype begins with null. `constant` counts the outer constants from 1, and
- * is negative for one that the node has from its initial state. `id` is positive for an object that
- * occurs twice, and negative for one that a waiting script may hold. Both are otherwise 0.
+ * A waiting script may refer to objects of the state that a handler changes or removes. Each script
+ * therefore lists these objects when it waits. When it runs again, it lists its own objects in the
+ * same order, and the changes are made in them.
  */
-import { isObject, type Fields } from '../../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
 import { pack, unpack } from '../../program/data.ts';
-import { hasEntries, isCollection, isPlainObject, isReference, packEmpty } from './entries.ts';
-import { isPlainArray, listEntries, setEntries, type Entry } from './entries.ts';
-import type { LossKind } from '../../program/fidelity.ts';
+import { HELD, isExactObject, KEYS, type Status } from '../../program/fidelity.ts';
 import { writeField } from '../../program/instances.ts';
+import { hasEntries, isCollection, isReference, packEmpty } from './entries.ts';
+import { listEntries, setEntries, type Entry } from './entries.ts';
+import { Survey, type SurveyOptions } from './survey.ts';
 
 /** The objects that variables outside the handlers refer to. */
 export interface Constants {
@@ -23,27 +21,24 @@ export interface Constants {
   readonly numbers: ReadonlyMap<object, number>;
 }
 
-export const NO_CONSTANTS: Constants = { objects: [], numbers: new Map() };
-
-interface HeapOptions {
-  readonly constants: Constants;
-  readonly listsKeys: boolean;
+export interface HeapOptions extends Omit<SurveyOptions, 'findConstant'> {
+  /** Null for the heap of a copy. */
+  readonly constants: Constants | null;
   /** True if every constant that the heap hands out is restored afterwards. */
   readonly borrowsAll?: boolean;
 }
 
 type State = Record<string, unknown>;
-type ExactObject = readonly [empty: Json, constant: number, id: number, ...items: Json[]];
-
-/** Lists the held objects that handlers have removed from the state. */
-const REMOVED = '$removed';
 
 /** The objects of one handler, one execution of a script, or one node that a claim reads. */
 export class Heap {
   private readonly options: HeapOptions;
   private readonly byId = new Map<number, object>();
-  private readonly held = new Map<object, number>();
   private readonly decoded = new Set<object>();
+  /** The objects of each waiting script. */
+  private readonly held = new Map<string, readonly object[]>();
+  /** The objects that only other scripts can reach. */
+  private foreign = new Set<object>();
   /** Each node has its own initial state, so a change to one of these constants is undone. */
   private readonly borrowed = new Map<object, Entry[]>();
 
@@ -51,123 +46,111 @@ export class Heap {
     this.options = options;
   }
 
-  /** Replaces the fields that have an exact value. Held objects are changed in place. */
-  read(state: object, exact: Fields): void {
-    for (const field in exact) {
-      const value = this.decode(exact[field] ?? null);
-      if (field !== REMOVED) writeField(state, field, value);
+  /**
+   * Replaces the fields that have an exact value.
+   * @param holder the script whose held objects are changed in place
+   */
+  read(state: object, exact: Fields, holder?: string): void {
+    const { [HELD]: held = null, [KEYS]: _, ...fields } = exact;
+    const lists = getFields(held);
+    const own = holder === undefined ? [] : toList(lists[holder]);
+    if (holder !== undefined) {
+      const objects = this.held.get(holder) ?? [];
+      for (const table of [this.byId, this.decoded, this.held]) table.clear();
+      objects.forEach((object, index) => this.byId.set(getId(own[index] ?? 0), object));
     }
+    for (const field in fields) writeField(state, field, this.decode(fields[field] ?? null));
+    if (held === null) return;
+    // A script may have an object whose only full form is in another script's list.
+    const reached = new Set(this.byId.values());
+    const items = Object.values(lists).flatMap(toList);
+    for (const item of items) this.decode(item);
+    const find = (item: Json): object => this.byId.get(getId(item)) ?? {};
+    for (const object of this.listReachable(own.map(find))) reached.add(object);
+    this.foreign = new Set([...this.decoded].filter((object) => !reached.has(object)));
+    for (const name in lists) this.held.set(name, toList(lists[name]).map(find));
   }
 
-  /** Numbers all objects of the state. A script gets the same numbers when it runs again. */
-  hold(state: State): void {
-    this.letGo();
-    const visit = (value: unknown): void => {
-      if (!isReference(value) || this.held.has(value)) return;
-      this.held.set(value, -1 - this.held.size);
-      this.byId.set(-this.held.size, value);
-      for (const entry of this.list(value)) entry.forEach(visit);
-    };
-    Object.values(state).forEach(visit);
+  /** Lists the objects that this script shares with other code, in an order that it can repeat. */
+  hold(holder: string, state: State): void {
+    this.held.delete(holder);
+    const others = this.listHolders().flatMap((name) => this.held.get(name) ?? []);
+    const known = others.filter((object) => !this.foreign.has(object));
+    this.held.set(holder, [...this.listReachable([...Object.values(state), ...known])]);
   }
 
-  letGo(): void {
-    for (const table of [this.byId, this.held, this.decoded]) table.clear();
+  release(holder: string): void {
+    this.held.delete(holder);
   }
 
   restoreConstants(): void {
     for (const [object, entries] of this.borrowed) setEntries(object, entries);
   }
 
-  /**
-   * Returns the losses of each field, and the objects that occur twice.
-   * @param trustsSorted if true, a value that is sorted already has no order to lose
-   */
-  survey(state: State, trustsSorted: boolean) {
-    const { listsKeys } = this.options;
-    const losses = new Map<string, Set<LossKind>>();
-    const [owners, shared] = [new Map<object, string>(), new Set<object>()];
-    const add = (field: string, kind: LossKind): unknown =>
-      losses.set(field, (losses.get(field) ?? new Set<LossKind>()).add(kind));
-    const visit = (value: unknown, field: string): void => {
-      if (Object.is(value, -0)) add(field, 'zero');
-      if (!isReference(value)) return;
-      const owner = owners.get(value);
-      if (this.findConstant(value) !== 0) add(field, 'constant');
-      if (owner !== undefined) {
-        shared.add(value);
-        return [owner, field].forEach((one) => add(one, 'alias'));
-      }
-      owners.set(value, field);
-      if (isPlainArray(value)) return value.forEach((item) => visit(item, field));
-      if (Object.getPrototypeOf(value) === null) add(field, 'prototype');
-      const entries = listEntries(value);
-      const hasOrder = entries.length > 1 && (listsKeys || isCollection(value));
-      if (hasOrder && !(trustsSorted && isSorted(entries))) add(field, 'order');
-      for (const [key, item] of entries) {
-        if (item === undefined && isPlainObject(value)) add(field, 'undefined');
-        visit(key, field);
-        visit(item, field);
-      }
-    };
-    for (const field in state) visit(state[field], field);
-    return { losses, shared, owners };
-  }
-
-  /**
-   * Returns the exact values of the fields that need one.
-   * @param keeps false for a loss that is accepted
-   */
-  write(state: State, keeps: (kind: LossKind, field: string) => boolean) {
-    const { losses, shared, owners } = this.survey(state, false);
-    const ids = new Map<object, number>();
-    const encode = (value: unknown, field: string): Json => {
-      if (Object.is(value, -0) && keeps('zero', field)) return { negativeZero: true };
-      if (!isReference(value)) return encodePrimitive(value);
-      const isShared = shared.has(value) && keeps('alias', field);
-      if (isShared && !ids.has(value)) ids.set(value, ids.size + 1);
-      const id = (keeps('held', field) && this.held.get(value)) || (isShared && ids.get(value));
-      const constant = keeps('constant', field) ? this.findConstant(value) : 0;
-      const isBare = Object.getPrototypeOf(value) === null && keeps('prototype', field);
-      const exact = [isBare ? null : packEmpty(value), constant, id || 0];
-      for (const [key, item] of this.list(value)) {
-        if (item === undefined && isPlainObject(value) && !keeps('undefined', field)) continue;
-        exact.push(encode(key, field), encode(item, field));
-      }
-      return exact;
-    };
+  /** Returns the exact values of the fields that need one. */
+  write(state: State): Record<string, Json> {
+    const { listsKeys, isName, constants } = this.options;
+    const findConstant = constants && ((object: object) => this.findConstant(object));
+    const survey = new Survey({ listsKeys, isName, findConstant });
+    for (const field in state) survey.visit(state[field], field);
+    for (const objects of this.held.values()) for (const one of objects) survey.visit(one, HELD);
     const exact: Record<string, Json> = {};
-    for (const field in state) {
-      const isNeeded = losses.has(field) || (this.held.size > 0 && isReference(state[field]));
-      if (isNeeded && keeps('order', field)) exact[field] = encode(state[field], field);
-    }
-    const removed = [...this.held].filter(([object]) => !owners.has(object));
-    if (removed.length === 0) return { exact, losses };
-    const objects = removed.sort(([, a], [, b]) => b - a).map(([object]) => object);
-    // This throws if one of them is no longer data.
-    pack(objects, 'A former part of me.state');
-    return { exact: { ...exact, [REMOVED]: encode(objects, REMOVED) }, losses };
+    if (survey.needed.size === 0 && this.held.size === 0) return exact;
+    const ids = new Map<object, number>();
+    const encode = (value: unknown, needsId = false): Json => {
+      if (!isReference(value)) return encodePrimitive(value);
+      if ((needsId || survey.shared.has(value)) && !ids.has(value)) ids.set(value, ids.size + 1);
+      const empty = Object.getPrototypeOf(value) === null ? null : packEmpty(value);
+      const items = [empty, survey.getStatus(value), ids.get(value) ?? 0];
+      for (const [key, item] of this.list(value)) items.push(encode(key), encode(item));
+      return items;
+    };
+    for (const field in state) if (survey.needed.has(field)) exact[field] = encode(state[field]);
+    const encodeHeld = (object: object): Json => {
+      // This throws if the object is no longer data.
+      if (!ids.has(object)) pack(object, 'A former part of me.state');
+      return ids.get(object) ?? encode(object, true);
+    };
+    const lists = this.listHolders().map((name) => [name, this.held.get(name)?.map(encodeHeld)]);
+    if (lists.length > 0) exact[HELD] = Object.fromEntries(lists);
+    return exact;
   }
 
   decode(exact: Json): unknown {
     if (isObject(exact) && 'negativeZero' in exact) return -0;
     if (isObject(exact)) return 'value' in exact ? unpack(exact['value'] ?? null) : undefined;
     if (!isExactObject(exact)) return exact;
-    const [empty, constant, id] = exact;
+    const [empty, status, id] = exact;
     const { constants, borrowsAll } = this.options;
-    const known = constant === 0 ? this.byId.get(id) : constants.objects[Math.abs(constant) - 1];
+    const number = typeof status === 'number' ? status : 0;
+    const known = number === 0 ? this.byId.get(id) : constants?.objects[Math.abs(number) - 1];
     const object: object = known ?? (empty === null ? Object.create(null) : unpack(empty));
     if (id !== 0) this.byId.set(id, object);
-    if (id < 0) this.held.set(object, id);
     if (this.decoded.has(object)) return object;
     this.decoded.add(object);
     const entries: Entry[] = [];
     for (let index = 3; index < exact.length; index += 2)
       entries.push([this.decode(exact[index] ?? null), this.decode(exact[index + 1] ?? null)]);
-    if (constant === 0) setEntries(object, entries);
-    else if ((constant < 0 || borrowsAll) && !this.borrowed.has(object))
+    if (number === 0) setEntries(object, entries);
+    else if ((number < 0 || borrowsAll) && !this.borrowed.has(object))
       this.borrowed.set(object, listEntries(object));
+    close(object, status);
     return object;
+  }
+
+  private listHolders(): string[] {
+    return [...this.held.keys()].sort(compareNames);
+  }
+
+  private listReachable(roots: readonly unknown[]): Set<object> {
+    const objects = new Set<object>();
+    const visit = (value: unknown): void => {
+      if (!isReference(value) || objects.has(value)) return;
+      objects.add(value);
+      for (const entry of this.list(value)) entry.forEach(visit);
+    };
+    roots.forEach(visit);
+    return objects;
   }
 
   private list(object: object): Entry[] {
@@ -178,7 +161,7 @@ export class Heap {
   }
 
   private findConstant(object: object): number {
-    const number = this.options.constants.numbers.get(object) ?? 0;
+    const number = this.options.constants?.numbers.get(object) ?? 0;
     if (number === 0 || !(this.borrowed.has(object) || this.options.borrowsAll)) return number;
     return this.isUnchanged(object) ? -number : 0;
   }
@@ -190,31 +173,24 @@ export class Heap {
   }
 }
 
-/** Returns the exact value of a copy, which has the same order but shares no object. */
-export function withoutIdentities(exact: Json): Json {
-  return isExactObject(exact) ? [exact[0], 0, 0, ...exact.slice(3).map(withoutIdentities)] : exact;
+function toList(list: Json | undefined): readonly Json[] {
+  return Array.isArray(list) ? list : [];
 }
 
-/** @param exact has no identities */
-export function decodeCopy(exact: Json): unknown {
-  return new Heap({ constants: NO_CONSTANTS, listsKeys: true }).decode(exact);
+/** A held object is its id if it has been written already. */
+function getId(item: Json): number {
+  return isExactObject(item) ? item[2] : Number(item);
 }
 
-function isExactObject(exact: Json): exact is ExactObject {
-  return Array.isArray(exact);
+function close(object: object, status: Status): void {
+  if (status === 'frozen') Object.freeze(object);
+  else if (status === 'sealed') Object.seal(object);
+  else if (status === 'closed') Object.preventExtensions(object);
 }
 
 function encodePrimitive(value: unknown): Json {
   if (value === undefined) return {};
+  if (Object.is(value, -0)) return { negativeZero: true };
   const packed = pack(value, 'A value');
   return isReference(packed) ? { value: packed } : packed;
-}
-
-/** May be false for sorted keys that are neither all numbers nor all strings. */
-function isSorted(entries: readonly Entry[]): boolean {
-  return entries.every(([b], index) => {
-    const a = entries[index - 1]?.[0];
-    if (typeof a === 'number' && typeof b === 'number') return a < b;
-    return index === 0 || (typeof a === 'string' && typeof b === 'string' && a < b);
-  });
 }

@@ -1,153 +1,154 @@
-/** Reports or keeps what packing loses, during one request that has a `Fidelity`. */
+/** Keeps what packing loses, during one step or one evaluation of a claim. */
 import { getFields, type Fields } from '../../../base/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
-import { CLASS, formatKey } from '../../../base/packed.ts';
+import { CLASS, escapeKey } from '../../../base/packed.ts';
 import { ignoreReads } from '../../program/call-id-reads.ts';
 import { pack, unpack } from '../../program/data.ts';
-import { isReference } from './entries.ts';
-import { EXACT_FIELD, nameLoss } from '../../program/fidelity.ts';
-import type { Fidelity, Loss, LossKind } from '../../program/fidelity.ts';
-import { decodeCopy, Heap, NO_CONSTANTS, withoutIdentities } from './heap.ts';
-import type { Constants } from './heap.ts';
+import { EXACT_FIELD, KEYS, mapObjects } from '../../program/fidelity.ts';
 import { readField, writeField } from '../../program/instances.ts';
 import { GHOST_FIELD } from '../../program/program.ts';
 import type { RoleDefinition } from '../definition.ts';
+import { isReference, setEntries } from './entries.ts';
+import { Heap, type HeapOptions } from './heap.ts';
 
-/** Null during an ordinary request. */
+/** Null under the old rules, and outside steps and claims. */
 export const current = { keeper: null as Keeper | null };
 
 /** The initial states as the user wrote them, by their packed fields. */
 export const INITIAL_STATES = new WeakMap<Fields, object>();
 
-export function unpackBody(body: Fields, exact: Json | undefined): unknown {
-  return exact === undefined ? unpack(body) : decodeCopy(exact);
+const COPY: HeapOptions = { constants: null, listsKeys: true, isName: () => false };
+
+/** Unpacks a body, or the data of an operation or a mark. */
+export function unpackBody(body: Json, exact: Json | undefined): unknown {
+  return exact === undefined ? unpack(body) : new Heap(COPY).decode(exact);
 }
 
 export class Keeper {
-  readonly fidelity: Fidelity;
-  readonly losses = new Map<string, Loss>();
-  private readonly constants: Constants;
+  private readonly options: HeapOptions;
   /** For a claim, the heap of each node. All reads of a node then give the same objects. */
   private readonly heaps: Map<Fields, Heap> | null;
-  private heap: Heap;
+  private heap: Heap | null = null;
 
-  constructor(fidelity: Fidelity, constants: Constants, isClaim: boolean) {
-    this.fidelity = fidelity;
-    this.constants = constants;
+  constructor(options: HeapOptions, isClaim: boolean) {
+    this.options = options;
     this.heaps = isClaim ? new Map() : null;
-    this.heap = this.createHeap(false);
   }
 
   /** Returns the exact values of a node that starts or is down, from its initial state or disk. */
   findInitial(role: RoleDefinition, node: string, fields: Fields): Fields {
     const initial = role.machine?.declaration.contexts[node] ?? role.state;
-    const written = this.write(this.createHeap(true), role, INITIAL_STATES.get(initial), role.line);
-    const disk = getExact(getFields(fields[GHOST_FIELD] ?? null));
+    const given = INITIAL_STATES.get(initial);
+    const heap = new Heap({ ...this.options, borrowsAll: true });
+    const written = given ? ignoreReads(() => heap.write(readFields(role, given))) : {};
+    const isRestored = (field: string): boolean =>
+      role.durable.includes(field) && canonical(fields[field]) !== canonical(initial[field]);
+    const unchanged = Object.entries(written).filter(
+      ([one]) => !(one in fields && isRestored(one)),
+    );
     // A crash may have lost the write that the ghost describes.
     const fits = ([field, exact]: [string, Json]): boolean =>
-      canonical(pack(decodeCopy(withoutIdentities(exact)), field)) ===
+      canonical(pack(unpackBody(null, exact), field)) ===
       canonical((field in fields ? fields : initial)[field]);
-    return Object.fromEntries(Object.entries({ ...written, ...disk }).filter(fits));
+    const ghost = Object.entries(getExact(getFields(fields[GHOST_FIELD] ?? null)));
+    const disk = ghost.every(fits) && ghost.length > 0 ? ghost : Object.entries(getExact(fields));
+    return Object.fromEntries([...unchanged, ...disk.filter(fits)]);
   }
 
   /** Completes a state that has been unpacked from these fields. */
   restore(state: object, fields: Fields): void {
-    if (!this.fidelity.isFaithful) return;
-    const [{ heaps }, exact] = [this, getExact(fields)];
-    if (heaps === null) this.heap.restoreConstants();
-    this.heap = heaps?.get(exact) ?? this.createHeap(heaps !== null);
+    const { heaps } = this;
+    const exact = getExact(fields);
+    if (heaps === null) this.heap?.restoreConstants();
+    this.heap = null;
+    if (isEmpty(exact)) return;
+    this.heap = heaps?.get(exact) ?? new Heap({ ...this.options, borrowsAll: heaps !== null });
     heaps?.set(exact, this.heap);
     this.heap.read(state, exact);
+    orderKeys(state, exact[KEYS]);
   }
 
   /** Completes the fields that have been packed from this state. */
-  keep(role: RoleDefinition, state: object, packed: Fields, line: number): Fields {
-    const exact = this.write(this.heap, role, state, line);
-    const isSame = !this.fidelity.isFaithful || canonical(exact) === canonical(packed[EXACT_FIELD]);
+  keep(role: RoleDefinition, state: object, packed: Fields): Fields {
+    const fields = readFields(role, state);
+    const isPlain = this.heap === null && !Object.values(fields).some(mayNeedExact);
+    const exact = isPlain ? {} : ignoreReads(() => this.getHeap().write(fields));
+    const keys = role.machine || role.hasTags ? null : this.findKeys(role, state);
+    if (keys !== null) exact[KEYS] = keys;
+    const before = packed[EXACT_FIELD];
+    const isSame = JSON.stringify(exact) === JSON.stringify(before);
     return isSame ? packed : { ...packed, [EXACT_FIELD]: exact };
   }
 
-  /** Returns the exact value of a body, if it has an order. A real network also copies a body. */
-  keepBody(body: unknown, type: string, line: number): Json | undefined {
-    const { isFaithful, listsKeys, accepted } = this.fidelity;
-    const heap = new Heap({ constants: NO_CONSTANTS, listsKeys });
-    const { losses } = ignoreReads(() => heap.survey({ body }, !isFaithful));
-    if (!losses.get('body')?.has('order')) return undefined;
-    const loss: Loss = { kind: 'order', subject: `the body of “${type}”`, line };
-    this.report(loss);
-    if (!isFaithful || accepted.includes(nameLoss(loss))) return undefined;
-    return heap.write({ body }, (kind) => kind === 'order').exact['body'];
-  }
-
-  /** Returns true if a clone keeps two references to one object. */
-  keepCloned(findLine: () => number): boolean {
-    const { isFaithful, accepted } = this.fidelity;
-    const loss = { kind: 'alias', subject: 'the result of structuredClone' } as const;
-    if (!this.losses.has(nameLoss(loss))) this.report({ ...loss, line: findLine() });
-    const names = [nameLoss(loss), nameLoss({ ...loss, kind: 'order' })];
-    return isFaithful && !names.some((name) => accepted.includes(name));
-  }
-
-  /** A handler has run while a script waits. An ordinary step gives it copies of all objects. */
-  seeHandler(role: RoleDefinition, fields: Fields, line: number): void {
-    if (this.fidelity.isFaithful) return;
-    for (const field in role.state)
-      if (isReference(fields[field])) this.reportField('held', role, field, line);
-  }
-
-  /** Reports the objects that handlers have changed during the wait in this line. */
-  seeChanges(role: RoleDefinition, before: Fields, after: Fields, line: number): void {
-    const [old, next] = [getExact(before), getExact(after)];
-    for (const field in old)
-      if (canonical(old[field]) !== canonical(next[field]))
-        this.reportField('held', role, field, line);
+  /** Returns the exact value of a copy, if it needs one. */
+  keepBody(body: unknown): Json | undefined {
+    if (!mayNeedExact(body)) return undefined;
+    const heap = new Heap({ ...this.options, constants: null });
+    return ignoreReads(() => heap.write({ body }))['body'];
   }
 
   /** Call this where a script begins or continues a wait, before its state is packed. */
-  hold(role: RoleDefinition, state: object): void {
-    if (this.fidelity.isFaithful) this.heap.hold(readFields(role, state));
+  hold(role: RoleDefinition, state: object, holder: string): void {
+    if (role.messages.size + role.timers.size + role.commands.size === 0) return;
+    const fields = readFields(role, state);
+    if (this.heap === null && !Object.values(fields).some(isReference)) return;
+    ignoreReads(() => this.getHeap().hold(holder, fields));
   }
 
-  /** Makes the handlers' changes in the script's own objects. Returns false if not faithful. */
-  applyChanges(role: RoleDefinition, state: object, all: Fields): boolean {
-    if (!this.fidelity.isFaithful) return false;
+  /** Ends a script's wait, and makes the changes of other code in the script's own objects. */
+  applyChanges(role: RoleDefinition, state: object, all: Fields, holder: string): void {
     const { [EXACT_FIELD]: exact = null, ...changes } = all;
-    if (exact !== null) this.hold(role, state);
+    if (exact !== null) this.hold(role, state, holder);
     for (const field in changes) writeField(state, field, unpack(changes[field] ?? null));
-    this.heap.read(state, getFields(exact));
-    this.heap.letGo();
-    return true;
+    if (exact !== null) {
+      this.getHeap().read(state, getFields(exact), holder);
+      if (!role.hasTags) orderKeys(state, getFields(exact)[KEYS] ?? Object.keys(role.state));
+    }
+    this.heap?.release(holder);
   }
 
   close(): void {
-    for (const heap of this.heaps?.values() ?? [this.heap]) heap.restoreConstants();
+    for (const heap of this.heaps?.values() ?? [this.heap]) heap?.restoreConstants();
   }
 
-  private write(heap: Heap, role: RoleDefinition, given: object | undefined, line: number): Fields {
-    const { isFaithful, accepted } = this.fidelity;
-    const state = given ? readFields(role, given) : {};
-    const keeps = (kind: LossKind, field: string): boolean =>
-      accepted.length === 0 ||
-      !accepted.includes(nameLoss({ kind, subject: nameField(role, field) }));
-    const { losses, exact } = isFaithful
-      ? heap.write(state, keeps)
-      : { ...ignoreReads(() => heap.survey(state, true)), exact: {} };
-    for (const [field, kinds] of losses)
-      for (const kind of kinds) this.reportField(kind, role, field, line);
-    return exact;
+  private getHeap(): Heap {
+    return (this.heap ??= new Heap(this.options));
   }
 
-  private reportField(kind: LossKind, role: RoleDefinition, field: string, line: number): void {
-    this.report({ kind, subject: nameField(role, field), line });
+  private findKeys(role: RoleDefinition, state: object): string[] | null {
+    const keys = Object.keys(state);
+    const declared = Object.keys(role.state);
+    if (keys.length !== declared.length) return keys;
+    return this.options.listsKeys && keys.some((key, at) => key !== declared[at]) ? keys : null;
   }
+}
 
-  private report(loss: Loss): void {
-    if (!this.losses.has(nameLoss(loss))) this.losses.set(nameLoss(loss), loss);
-  }
+/** Returns the exact values that a disk has of the durable fields. Like a message, it has copies. */
+export function toDisk({ durable }: RoleDefinition, fields: Fields): Fields {
+  const exact = getExact(fields);
+  // These ids differ from those of an initial state.
+  const copy = (value: Json): Json => mapObjects(value, (_, id) => [0, -id || 0]);
+  const kept = durable.filter((field) => Object.hasOwn(exact, field));
+  return Object.fromEntries(kept.map((field) => [field, copy(exact[field] ?? null)]));
+}
 
-  private createHeap(borrowsAll: boolean): Heap {
-    return new Heap({ constants: this.constants, listsKeys: this.fidelity.listsKeys, borrowsAll });
-  }
+/** Returns what a write of this state puts on the disk. */
+export function toImage(role: RoleDefinition, state: Fields): Fields {
+  const image = Object.fromEntries(role.durable.map((field) => [field, state[field] ?? null]));
+  const disk = toDisk(role, state);
+  return isEmpty(disk) ? image : { ...image, [EXACT_FIELD]: disk };
+}
+
+function orderKeys(state: object, keys: Json | undefined): void {
+  if (!Array.isArray(keys)) return;
+  setEntries(
+    state,
+    keys.map((key: string) => [key, readField(state, escapeKey(key))]),
+  );
+}
+
+function mayNeedExact(value: unknown): boolean {
+  return isReference(value) || Object.is(value, -0);
 }
 
 function readFields(role: RoleDefinition, state: object): Record<string, unknown> {
@@ -156,10 +157,10 @@ function readFields(role: RoleDefinition, state: object): Record<string, unknown
   return fields;
 }
 
-function getExact(fields: Fields): Fields {
+export function getExact(fields: Fields): Fields {
   return getFields(fields[EXACT_FIELD] ?? null);
 }
 
-function nameField({ name }: RoleDefinition, field: string): string {
-  return `${name}.${formatKey(field)}`;
+export function isEmpty(fields: Fields): boolean {
+  return Object.keys(fields).length === 0;
 }

@@ -1,21 +1,21 @@
-/** Steps and claims that have a `Fidelity`. Each runs as usual, while a `Keeper` is current. */
+/** Runs steps and claims while a `Keeper` is current, unless the protocol has the old rules. */
 import { getFields, type Fields } from '../../../base/fields.ts';
 import { canonical } from '../../../base/json.ts';
+import type { Effect } from '../../../kernel/effects.ts';
 import type { NodeView } from '../../../kernel/system-view.ts';
-import { isCollection, listEntries } from './entries.ts';
-import { findLine } from '../../program/errors.ts';
-import { EXACT_FIELD, type Fidelity } from '../../program/fidelity.ts';
-import { withoutIdentities, type Constants } from './heap.ts';
+import { describeError, UsageError } from '../../program/errors.ts';
+import { EXACT_FIELD } from '../../program/fidelity.ts';
 import type { MachineReply } from '../../program/machine.ts';
-import { GHOST_FIELD, START } from '../../program/program.ts';
+import { GHOST_FIELD, RESTART } from '../../program/program.ts';
 import type { ClaimSource, Evaluation, StepReply, StepRequest } from '../../program/program.ts';
 import type { Site } from '../activation.ts';
-import { cloning } from '../clone.ts';
-import type { Definition } from '../definition.ts';
+import type { Definition, RoleDefinition } from '../definition.ts';
 import { hasFields, type Variable } from '../snapshot.ts';
-import { current, Keeper } from './keeper.ts';
+import { isCollection, listEntries } from './entries.ts';
+import type { Constants, HeapOptions } from './heap.ts';
+import { current, isEmpty, Keeper, toDisk, toImage } from './keeper.ts';
 
-type Request = Pick<StepRequest, 'context' | 'input' | 'fidelity'>;
+type Request = Pick<StepRequest, 'context' | 'input'>;
 
 export function stepWithFidelity<Asked extends Request, Reply extends StepReply | MachineReply>(
   site: Site,
@@ -23,49 +23,66 @@ export function stepWithFidelity<Asked extends Request, Reply extends StepReply 
   variables: readonly Variable[],
   step: (site: Site, request: Asked) => Reply,
 ): Reply {
-  const { fidelity, context, input } = request;
-  if (!fidelity) return step(site, request);
-  const keeper = new Keeper(fidelity, findConstants(variables), false);
+  const { definition, role, node } = site;
+  if (definition.hasOldRules) return step(site, request);
+  const { context, input } = request;
+  const keeper = new Keeper(getOptions(definition, variables), false);
   // An invoked actor has neither the role's initial state nor its disk.
   const isActor = 'actor' in request;
-  const isFirst = fidelity.isFaithful ? !(EXACT_FIELD in context) : input.type === START;
-  const exact = isFirst && !isActor ? keeper.findInitial(site.role, site.node, context) : null;
-  const added = exact && fidelity.isFaithful ? { [EXACT_FIELD]: exact } : null;
+  const isFirst =
+    !isActor && (!(EXACT_FIELD in context) || (!role.machine && input.type === RESTART));
+  const added = isFirst ? { [EXACT_FIELD]: keeper.findInitial(role, node, context) } : null;
   const asked = added ? { ...request, context: { ...context, ...added } } : request;
-  const reply = runWith(keeper, site.definition, () => step(site, asked));
+  const reply = runWith(keeper, () => step(site, asked));
   if ('error' in reply) return reply;
-  const losses = keeper.losses.size > 0 && { losses: [...keeper.losses.values()] };
   const hasEnded = !reply.effects.some(({ type }) => type === 'request' || type === 'exit');
   const changes = added && hasEnded ? { ...added, ...reply.changes } : reply.changes;
-  const withDisk = changes && !isActor ? addDisk(site, context, changes) : changes;
-  return { ...reply, changes: withDisk, ...losses };
+  if (changes === null || isActor || role.durable.length === 0) return { ...reply, changes };
+  const after = { ...context, ...changes };
+  const effects = reply.effects.map((effect) => addToWrite(role, after, effect));
+  return { ...reply, changes: addToGhost(role, after, changes), effects };
 }
 
-/** A disk holds copies of the durable fields, so only their order survives a crash. */
-function addDisk({ role }: Site, context: Fields, changes: Fields): Fields {
-  const exact = changes[EXACT_FIELD];
-  if (exact === undefined) return changes;
-  const disk = Object.fromEntries(
-    Object.entries(getFields(exact))
-      .filter(([field]) => role.durable.includes(field))
-      .map(([field, value]) => [field, withoutIdentities(value)]),
-  );
-  const ghost = getFields(changes[GHOST_FIELD] ?? context[GHOST_FIELD] ?? null);
-  if (canonical(disk) === canonical(ghost[EXACT_FIELD] ?? {})) return changes;
-  return { ...changes, [GHOST_FIELD]: { ...ghost, [EXACT_FIELD]: disk } };
+/** Throws if an initial state has something that no exact value can hold. */
+export function checkInitialStates(definition: Definition, variables: readonly Variable[]): void {
+  if (definition.hasOldRules) return;
+  const keeper = new Keeper(getOptions(definition, variables), false);
+  for (const role of definition.roles) {
+    try {
+      for (const node of role.machine ? role.nodes : role.nodes.slice(0, 1))
+        keeper.findInitial(role, node, {});
+    } catch (error) {
+      throw new UsageError(describeError(error, definition.file).error, role.line);
+    }
+  }
+}
+
+/** A step that only reorders a durable field writes nothing, so the ghost has the latest order. */
+function addToGhost(role: RoleDefinition, after: Fields, changes: Fields): Fields {
+  if (!(EXACT_FIELD in changes)) return changes;
+  const disk = toDisk(role, after);
+  const { [EXACT_FIELD]: before = {}, ...ghost } = getFields(after[GHOST_FIELD] ?? null);
+  if (canonical(disk) === canonical(before)) return changes;
+  return { ...changes, [GHOST_FIELD]: isEmpty(disk) ? ghost : { ...ghost, [EXACT_FIELD]: disk } };
+}
+
+/** A crash may lose the next write, so each write has its own exact values. */
+function addToWrite(role: RoleDefinition, after: Fields, effect: Effect): Effect {
+  if (effect.type !== 'persist' || effect.params) return effect;
+  const params = toImage(role, after);
+  return EXACT_FIELD in params ? { ...effect, params } : effect;
 }
 
 export function evaluateWithFidelity(
   { definition, variables }: { definition: Definition; variables: readonly Variable[] },
   source: ClaimSource,
-  fidelity: Fidelity | undefined,
   evaluate: (source: ClaimSource) => Evaluation,
 ): Evaluation {
-  if (!fidelity?.isFaithful) return evaluate(source);
-  const keeper = new Keeper(fidelity, findConstants(variables), true);
+  if (definition.hasOldRules) return evaluate(source);
+  const keeper = new Keeper(getOptions(definition, variables), true);
   const complete = (view: NodeView): NodeView => {
     const role = definition.roleByNode.get(view.name);
-    if (!role || EXACT_FIELD in view.fields) return view;
+    if (!role || (view.status === 'up' && EXACT_FIELD in view.fields)) return view;
     const exact = keeper.findInitial(role, view.name, view.fields);
     return { ...view, fields: { ...view.fields, [EXACT_FIELD]: exact } };
   };
@@ -79,26 +96,33 @@ export function evaluateWithFidelity(
     const [before, after] = source.getChange();
     return [complete(before), complete(after)];
   };
-  return runWith(keeper, definition, () => evaluate({ ...source, getNode, getChange }));
+  return runWith(keeper, () => evaluate({ ...source, getNode, getChange }));
 }
 
-function runWith<Value>(keeper: Keeper, { file }: Definition, code: () => Value): Value {
+function runWith<Value>(keeper: Keeper, code: () => Value): Value {
   current.keeper = keeper;
-  cloning.keepsAlias = () => keeper.keepCloned(() => findLine(file));
   try {
     return code();
   } finally {
-    current.keeper = cloning.keepsAlias = null;
+    current.keeper = null;
     keeper.close();
   }
 }
 
-const CONSTANTS = new WeakMap<readonly Variable[], Constants>();
+const OPTIONS = new WeakMap<Definition, HeapOptions>();
+
+function getOptions(definition: Definition, variables: readonly Variable[]): HeapOptions {
+  const options = OPTIONS.get(definition) ?? {
+    constants: findConstants(variables),
+    listsKeys: definition.listsKeys,
+    isName: (key) => definition.roleByNode.has(key),
+  };
+  OPTIONS.set(definition, options);
+  return options;
+}
 
 /** Numbers the objects that the variables lead to. Every engine finds them in the same order. */
 function findConstants(variables: readonly Variable[]): Constants {
-  const known = CONSTANTS.get(variables);
-  if (known) return known;
   const [objects, numbers] = [new Array<object>(), new Map<object, number>()];
   const add = (value: unknown): void => {
     if (hasFields(value) && !numbers.has(value)) numbers.set(value, objects.push(value));
@@ -109,6 +133,5 @@ function findConstants(variables: readonly Variable[]): Constants {
     // A getter is the user's code, so it is not called.
     for (const key of Object.keys(object)) add(Object.getOwnPropertyDescriptor(object, key)?.value);
   }
-  CONSTANTS.set(variables, { objects, numbers });
   return { objects, numbers };
 }
