@@ -34,6 +34,8 @@ export function explainSearchOnly(
   if (lacksRate('duplicate', 'duplicates'))
     return 'It duplicates a message. Seeds need a duplicationRate.';
   if (!timing) return '';
+  const faults = steps.filter((step) => 'fate' in step && step.fate !== 'deliver').length;
+  if (faults > 1) return `It loses or duplicates ${faults} messages, which is rare.`;
   if (!steps.some(({ choices }) => choices?.length)) return 'Its order of events is rare.';
   return `It needs a rare choice or random draw${steps.length > 1 ? ', or a rare order' : ''}.`;
 }

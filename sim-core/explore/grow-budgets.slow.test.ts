@@ -70,7 +70,7 @@ describe('a bug beyond the defaults', () => {
   it('counts although its search does not finish, and the smaller proofs stay', () => {
     const body = `${counted} ${noise(3)} sim.always('few', () => store.state.a < 3);`;
     const { states } = explore(body, { growth: { ...GROWTH, states: 0 } }).report;
-    const row = (claim) => check(body, claim, 9 * states);
+    const row = (claim) => check(body, claim, 5 * states);
     const budgets = { duplicates: 1 };
     expect(row('few').search).toMatchObject({ budgets, foundWithin: { duplicates: 2 } });
     expect(getVerdict(replayLink(row('few').example.link), 'few').outcome).toBe('violated');
@@ -84,6 +84,13 @@ describe('the result', () => {
       ok: true,
       search: { budgets: { losses: 3 }, limit: expect.stringContaining('at most 3 times') },
     });
+  });
+
+  it('is a proof where the search sorts a set', () => {
+    const body = sent(4)
+      .replace('isStale: true', 'isStale: true, seen: new Set()')
+      .replace('(me) => void (', '(me, { i }) => void (me.state.seen.add(i), ');
+    expect(check(body, 'fresh')).toMatchObject({ ok: true, search: { budgets: { losses: 3 } } });
   });
 
   it('has no bound once the budget holds back no step', () => {
@@ -151,7 +158,7 @@ describe('a budget stays', () => {
   it('if the next search is not expected to finish', () => {
     const body = sent(2, noise(6));
     const alone = explore(body, { growth: { ...GROWTH, states: 0 } });
-    const states = 8 * alone.report.states;
+    const states = 4 * alone.report.states;
     expect(explore(body, { growth: { ...GROWTH, states } }).expanded).toBe(alone.expanded);
   });
 });

@@ -5,6 +5,7 @@
  */
 import { CALLS_RETURN } from '../base/calls-return.ts';
 import { mapInterim, type Computation } from '../base/computation.ts';
+import { sum } from '../base/lists.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 import { NO_FAULTS, type Budgets } from '../lesson/budgets.ts';
 import { isObservationInSearch } from '../lesson/observation.ts';
@@ -37,7 +38,7 @@ export function searchGrowing(
 const MAX_BUDGET = 3;
 
 /** The share of the remaining states that all larger searches may find together. */
-const SHARE_OF_EFFORT = 0.25;
+const SHARE_OF_EFFORT = 0.5;
 
 /** The factors by which one kind of budget may multiply the states, until one has been measured. */
 const UNKNOWN_FACTOR = { low: 2, high: 10 };
@@ -143,7 +144,7 @@ class GrowingSearch {
       if (!this.violations.has(one.claim)) this.violations.set(one.claim, one);
     }
     const finished = { report, budgets, usedUp: search.space.limitsMet.usedUp };
-    const isLargest = report.states >= (this.largest?.report.states ?? 0);
+    const isLargest = !this.largest || sumBudgets(budgets) > sumBudgets(this.largest.budgets);
     if (report.reach === 'all' && isLargest) this.largest = finished;
     return finished;
   }
@@ -178,6 +179,10 @@ function getKind(name: string): Kind {
 function getBudget(budgets: Budgets, name: string): number {
   const kind = getKind(name);
   return kind === 'timers' ? (budgets.timeouts[name] ?? Infinity) : budgets[kind];
+}
+
+function sumBudgets({ losses, duplicates, timeouts }: Budgets): number {
+  return losses + duplicates + sum(Object.values(timeouts));
 }
 
 function raise(budgets: Budgets, names: readonly string[]): Budgets {
