@@ -1,6 +1,8 @@
 /** The library on a user's protocol. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { assign, createMachine } from 'xstate';
+import { listBuiltIns } from '../sim-core/authoring/engines/scope.ts';
 import { loadTrustedScenario } from '../sim-core/authoring/source/load-trusted.ts';
 import { finish } from '../sim-core/base/computation.ts';
 import { generateTest } from '../sim-core/jobs/generate-test.ts';
@@ -37,6 +39,29 @@ test('a link’s code reaches the caller’s realm only with trust', async () =>
   expect((await run(direct.link, { trust: true })).verdicts).toEqual(direct.verdicts);
   expect(direct.verdicts[1]).toMatchObject({ claim: 'isolated', outcome: 'violated' });
   expect((await run(direct.link)).verdicts[1]).toMatchObject({ outcome: 'holds' });
+});
+
+test('a machine leaves the caller’s built-in objects as they were', async () => {
+  const builtIns = [...listBuiltIns()].filter((one) => Object(one) === one && one !== globalThis);
+  // RegExp has accessors for its last match, so the values of accessors are not compared.
+  const describeAll = () =>
+    builtIns.map((one) => [Object.getPrototypeOf(one), Object.getOwnPropertyDescriptors(one)]);
+  const before = describeAll();
+  const machine = createMachine({
+    context: ({ self }) => ({ id: self.id }),
+    entry: assign({ name: ({ self }) => self.id }),
+    after: { 1: { actions: assign({ member: ({ self }) => self.send }) } },
+  });
+  const imported = protocol('A machine', (sim) => {
+    const node = sim.machine('m', machine);
+    sim.possible('has an id', () => node.state.context.id + node.state.context.name === 'mm');
+  });
+  const loaded = await loadProtocol(new URL('../examples/order.ts', import.meta.url));
+  const { verdicts } = await run(imported);
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['violated', 'violated']);
+  await check(loaded, { seeds: 2, states: 100, effort: 0 });
+  expect(['id', 'send', 'getSnapshot'].filter((name) => name in String.prototype)).toEqual([]);
+  expect(describeAll()).toEqual(before);
 });
 
 describe('an imported protocol', () => {

@@ -8,6 +8,8 @@ import { toSeedSpec } from '../sim-core/run/example.ts';
 import { run } from '../sim-core/run/run.ts';
 import { byDepth, chooseShare } from '../sim-core/testing/depth.ts';
 import { ORDINARY_DATA } from '../sim-core/testing/ordinary-data.ts';
+import { createDraws, createRandomMachine, EVENTS } from '../sim-core/testing/random-machines.ts';
+import { send, writeMachine } from '../sim-core/testing/user-machine.ts';
 import { toSource } from '../sim-core/testing/user-protocol.ts';
 import { loadAssets } from './assets.ts';
 import { loadIsolatedScenario } from './load.ts';
@@ -46,6 +48,22 @@ test.each(Object.entries(ORDINARY_DATA))('%s has the same run', async (_, source
   expect(inside).toEqual(observe(loadTrustedScenario(source).value));
 });
 
+test.each([1, 2, 3, 4, 5, 6])('random machine %i has the same run', async (seed) => {
+  const below = createDraws(seed);
+  const { source: machine, actors } = createRandomMachine(below, 15_000);
+  const bindings = actors.map(({ name }) => `${name}: { results: [{ n: 7 }] }`);
+  const options = `input: { n: 1 }, durable: true, actors: { ${bindings} }`;
+  const rest = `${send(...EVENTS)} sim.crash(m, { at: 60, for: 1 }); sim.duration(100);
+    sim.atEnd('its hash is 0', () => m.state.context.hash === 0);`;
+  const source = writeMachine(`((actors) => ${machine})({})`, options, rest);
+  const observe = (scenario) => {
+    const { fingerprint, verdicts } = run(scenario, toSeedSpec(scenario, 'main', 1));
+    return { fingerprint, verdicts };
+  };
+  const inside = observe((await loadIsolatedScenario(await loadAssets(), source)).value);
+  expect(inside).toEqual(observe(loadTrustedScenario(source).value));
+});
+
 test.each([
   [
     'shared choices and traitors',
@@ -72,7 +90,7 @@ test.each([
     'invocations and child machines',
     `
     const keep = x.assign({ got: ({ event, self }) => [event.error, self.id] });
-    const child = x.createMachine({ initial: 'a', entry: [() => {},
+    const child = x.createMachine({ initial: 'a', entry: [
       x.sendParent({ type: 'hi' }, { delay: 2 })],
       states: { c: { entry: x.assign(() => { throw new Error('no'); }) },
         a: { invoke: { src: 'pick', onDone: 'b', onError: 'c' } },

@@ -155,13 +155,18 @@ describe('a run that is not the one that its code means', () => {
       });`,
   });
 
+  test('cannot be opened if a machine would skip an action', async () => {
+    await expect(openStrict(createWallet('{}'))).rejects.toThrow("ignore: ['debit']");
+    const scenario = await openStrict(createWallet("{ ignore: ['debit'] }"));
+    expect(scenario).toHold({ allowUnexercised: true });
+  });
+
   test.each([
     [
       'In plain TypeScript',
       createRollback('me.state.row'),
       createRollback('{ n: me.state.row.n }'),
     ],
-    ['skips the action “debit”', createWallet('{}'), createWallet("{ ignore: ['debit'] }")],
   ])('is refused with “%s”', async (problem, wrong, right) => {
     const scenario = await openStrict(wrong);
     expect(() => expect(scenario).toHold()).toThrow(problem);

@@ -72,8 +72,6 @@ export interface Scenario {
   ) => Problem | string | null;
   /** For a user's protocol: warns of crashes, timers and operations that no seed exercises. */
   readonly findWarnings?: (variant: string, seeds: number) => ProtocolWarning[];
-  /** For a user's protocol: warns of what its machines skip or lack in this run. */
-  readonly findMachineWarnings?: (spec: RunSpec) => string[];
   /** For a user's protocol: reads its handlers and waits. Null if its source is not known. */
   readonly readInputs?: (spec: RunSpec) => Inputs | null;
   /** For a user's protocol: names the handlers, among these or all, that no seed runs. */
@@ -242,7 +240,7 @@ export interface Cluster {
 
 /** Something that a protocol declares and no seed exercises, or code that a machine skips. */
 export interface ProtocolWarning {
-  readonly kind: 'crash' | 'timer' | 'operation' | 'machine';
+  readonly kind: 'crash' | 'timer' | 'operation';
   readonly sentence: string;
 }
 

@@ -56,10 +56,12 @@ export interface MachineOptions<Context, Input> extends Omit<NodeOptions<Context
   readonly durable?: true | readonly NoInfer<(keyof Context & string) | 'value'>[];
   /**
    * Replaces named delays. Each delay is a timer with the delay's name, such as `retry` or `300ms`.
-   * Raising a delayed event again restarts its timer.
    */
   readonly delays?: Readonly<Record<string, Time>>;
-  /** The names of actions to leave out without a warning, such as those that update a screen. */
+  /**
+   * The names of actions to leave out, such as those that update a screen. It also allows an
+   * optional field, as in `event.note`, and a call of an import that cannot load.
+   */
   readonly ignore?: readonly string[];
 }
 

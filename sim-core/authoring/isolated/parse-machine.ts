@@ -5,7 +5,13 @@ import { ok, type Result } from '../../base/result.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
-import { FUNCTION_VERBS } from '../program/machine.ts';
+import {
+  FUNCTION_VERBS,
+  KEYS_FIELD,
+  LINKS_FIELD,
+  MAX_MICROSTEPS,
+  ROUTE,
+} from '../program/machine.ts';
 import type * as Declared from '../program/machine.ts';
 import type { MachineReply, MachineRequest } from '../program/machine.ts';
 import { GHOST_FIELD } from '../program/program.ts';
@@ -80,7 +86,11 @@ const STATE: Schema<Declared.StateDeclaration> = object<Declared.StateDeclaratio
   ),
 });
 
-const CHART = { root: STATE, delays: z.record(TIMER, integer()) };
+const CHART = {
+  root: STATE,
+  delays: z.record(TIMER, integer()),
+  maxMicrosteps: integer(0, MAX_MICROSTEPS),
+};
 
 export const MACHINE = object<Declared.MachineDeclaration>({
   ...CHART,
@@ -99,8 +109,8 @@ export const MACHINE = object<Declared.MachineDeclaration>({
     z.strictObject({ name: matching(/^[^\s\p{Cc}\p{Cs}]+$/u, 240), args: ARGUMENTS }),
     MAX_EVENT_TYPES,
   ),
-  skipped: list(KEY, MAX_EFFECTS),
-  missingInput: list(KEY, MAX_ITEMS),
+  readsSnapshots: z.boolean(),
+  hasOldRules: z.boolean(),
   saves: z.nullable(
     z.strictObject({
       value: z.boolean(),
@@ -137,7 +147,7 @@ function hasKnownInvocations(role: RoleDeclaration, machine: Declared.MachineDec
 
 export type CallParser = (text: string, request: MachineRequest) => Result<MachineReply>;
 
-const EVENT = z.strictObject({ type: INPUT_TYPE, $event: DATA });
+const EVENT = z.strictObject({ type: z.union([INPUT_TYPE, z.literal(ROUTE)]), $event: DATA });
 
 function createLocalSchema(role: RoleDeclaration): Schema<Declared.LocalAction> {
   const position = integer();
@@ -160,10 +170,12 @@ function createLocalSchema(role: RoleDeclaration): Schema<Declared.LocalAction> 
   ]);
 }
 
+const RUNTIME_KEYS = [GHOST_FIELD, EXACT_FIELD, LINKS_FIELD, KEYS_FIELD];
+
 /** A context may gain fields, but only the simulator writes its actors and its saved state. */
 const CHANGES = FIELDS.check(
   z.refine((fields) =>
-    Object.keys(fields).every((key) => isOwnKey(key) || [GHOST_FIELD, EXACT_FIELD].includes(key)),
+    Object.keys(fields).every((key) => isOwnKey(key) || RUNTIME_KEYS.includes(key)),
   ),
 );
 
@@ -177,9 +189,11 @@ export function createCallParser(declaration: Declaration, role: RoleDeclaration
       effects: list(createEffectSchema(declaration, role), MAX_EFFECTS),
       lines: list(LINE, MAX_EFFECTS + 1),
       local: z.exactOptional(list(createLocalSchema(role), MAX_EFFECTS)),
-      skipped: z.exactOptional(list(KEY, MAX_EFFECTS)),
-      missing: z.exactOptional(list(KEY, MAX_EFFECTS)),
-      needsSnapshots: z.exactOptional(z.literal(true)),
+      needsSnapshot: z.exactOptional(z.string()),
+      hasAssigned: z.exactOptional(z.literal(true)),
+      event: z.exactOptional(DATA),
+      touched: z.exactOptional(z.array(integer())),
+      nextLabel: z.exactOptional(integer()),
       readsCallsOf: CALLERS,
     }),
   ]);

@@ -5,6 +5,7 @@
  */
 import { quoted } from '../../base/quoted.ts';
 import { UsageError } from './errors.ts';
+import { noteSubstitute } from './substitutes.ts';
 
 /** Its only field is the ISO text, so it is packed, sorted and shown like any other instance. */
 export class UtcDate {
@@ -111,10 +112,12 @@ const PARTS = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Mill
 const LOCAL_FORMATS = { Date: [0, -14], Time: [-13, -5] };
 
 for (const [part, range] of Object.entries(LOCAL_FORMATS)) {
+  const name = `toLocale${part}String`;
   const value = function (this: UtcDate): string {
+    noteSubstitute(name, () => `${name} gives ISO text in any language.`);
     return this.iso?.slice(...range) ?? 'Invalid Date';
   };
-  Object.defineProperty(UtcDate.prototype, `toLocale${part}String`, { value, writable: true });
+  Object.defineProperty(UtcDate.prototype, name, { value, writable: true });
 }
 
 Object.defineProperty(UtcDate, 'name', { value: 'Date' });

@@ -33,6 +33,11 @@ export function isExactObject(exact: Json): exact is ExactObject {
   return Array.isArray(exact);
 }
 
+/** A disk has copies of constants. Its ids differ from those of an initial state. */
+export function toDiskCopy(exact: Json): Json {
+  return mapObjects(exact, (_, id) => [0, -Math.abs(id) || 0]);
+}
+
 /** Returns the same exact value with another status and id for each object. */
 export function mapObjects(
   exact: Json,

@@ -1,5 +1,5 @@
 /** A user's XState machine at the boundary: its structure as JSON, with numbered functions. */
-import { getFields, type Fields } from '../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../base/fields.ts';
 import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { Problem } from '../../base/result.ts';
@@ -14,6 +14,8 @@ export interface ChartDeclaration {
   readonly root: StateDeclaration;
   /** By timer, the function that sets it. */
   readonly delays: { readonly [timer: string]: number };
+  /** The limit of one macrostep. */
+  readonly maxMicrosteps: number;
 }
 
 export interface MachineDeclaration extends ChartDeclaration {
@@ -35,10 +37,10 @@ export interface MachineDeclaration extends ChartDeclaration {
   readonly results: readonly string[];
   /** One for each type of event. */
   readonly commands: readonly { readonly name: string; readonly args: readonly ArgumentSpec[] }[];
-  /** The plain functions among the actions, except those that `ignore` lists. */
-  readonly skipped: readonly string[];
-  /** The fields that the default input lacks, if that leaves a field of the context undefined. */
-  readonly missingInput: readonly string[];
+  /** True if the code of a function names `getSnapshot`. */
+  readonly readsSnapshots: boolean;
+  /** As in the protocol's declaration. */
+  readonly hasOldRules: boolean;
   /** What survives a crash in `SAVED_FIELD`. The initial context lacks these fields. */
   readonly saves: { readonly value: boolean; readonly fields: readonly string[] | 'all' } | null;
 }
@@ -125,14 +127,18 @@ export interface MachineRequest {
   readonly event: Input;
   /** The invoked actor that the function belongs to, such as `order/payment`. */
   readonly actor?: string;
-  /** The running actors that have a `systemId`. */
-  readonly system?: { readonly [systemId: string]: string };
+  /** The reference to that actor, if it is not its name (`scenario/machine/directory.ts`). */
+  readonly self?: string;
+  /** The references to the running actors that have a `systemId`, oldest first. */
+  readonly system?: readonly (readonly [systemId: string, reference: string])[];
+  /** True in the first microstep of a start, when XState counts only the root as active. */
+  readonly isEntering?: true;
+  /** The lowest label that is free, unless that is 0. See `LINKS_FIELD`. */
+  readonly nextLabel?: number;
   /** The number of calls before this one, in a step that has drawn a random number. */
   readonly serial?: number;
-  /** The value and context of each machine on the node, once a reply has asked for them. */
-  readonly snapshots?: { readonly [actor: string]: Fields };
-  /** True to get `missing` in the reply, which is slow. */
-  readonly watchesFields?: true;
+  /** By reference, the value and context of the machines that a reply has asked for, or null. */
+  readonly snapshots?: { readonly [actor: string]: Fields | null };
 }
 
 export type MachineReply = Problem | MachineResult;
@@ -146,13 +152,16 @@ export interface MachineResult extends CallIdReads {
   readonly effects: readonly Effect[];
   /** The line of the function or 0, and then one line per effect. */
   readonly lines: readonly number[];
-  /** If present, the rest is empty, and the call must be repeated with `snapshots`. */
-  readonly needsSnapshots?: true;
+  /** If present, the rest is empty, and the call must be repeated with this actor's snapshot. */
+  readonly needsSnapshot?: string;
   readonly local?: readonly LocalAction[];
-  /** The names of the plain functions that it has left out. */
-  readonly skipped?: readonly string[];
-  /** The fields that its event lacks, if reading them has made a context field undefined or NaN. */
-  readonly missing?: readonly string[];
+  /** True after an `assign`, which makes XState try the eventless transitions again. */
+  readonly hasAssigned?: true;
+  /** The current event, packed, if the call has changed it or has begun to share its objects. */
+  readonly event?: Json;
+  /** The labels of the shared objects that the call has changed in place. */
+  readonly touched?: readonly number[];
+  readonly nextLabel?: number;
 }
 
 /** An action that stays within the node. It follows the first `position` effects. */
@@ -181,6 +190,43 @@ export interface LocalDelay {
 
 /** The context field that holds a machine's durable state value and optional fields. */
 export const SAVED_FIELD = '$saved';
+
+/**
+ * In a context or a parcel, lists the objects that something else on the node also holds. Copies
+ * with the same label are one object (`runtime/machine-sharing.ts`).
+ */
+export const LINKS_FIELD = '$links';
+
+export type Link = [position: number, label: number];
+
+/** In a context, lists its fields in their order, unless they are as declared and then sorted. */
+export const KEYS_FIELD = '$keys';
+
+/** A *parcel* is an event, input or output between a node's actors. This field has it packed. */
+export const VALUE_FIELD = '$value';
+
+/** Marks a parcel that comes from the protocol, as a whole (`all`) or in its `output`. */
+export const EXTERNAL_FIELD = '$external';
+
+export const MAX_MICROSTEPS = 1000;
+
+/** XState's event for a state that has `route`. */
+export const ROUTE = 'xstate.route';
+
+/** Follows an actor's name in a reference, if the node still refers to an earlier actor. */
+export const SUCCESSOR = '%~';
+
+export function readLinks(fields: Fields): Link[] {
+  const links = fields[LINKS_FIELD];
+  if (!Array.isArray(links)) return [];
+  return links.flatMap((one): Link[] =>
+    Array.isArray(one) ? [[Number(one[0]), Number(one[1])]] : [],
+  );
+}
+
+export function openParcel(parcel: Json): Json {
+  return isObject(parcel) && VALUE_FIELD in parcel ? (parcel[VALUE_FIELD] ?? null) : parcel;
+}
 
 /** Returns the name of an invoked actor. A node's name has no slash. */
 export function nameChild(parent: string, id: string): string {

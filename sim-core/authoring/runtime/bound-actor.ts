@@ -9,9 +9,10 @@ import type { LocalActionBody } from '../program/machine.ts';
 import type { Activation } from './activation.ts';
 import { isRecord, type Options } from './arguments.ts';
 import { resolveNodes } from './definition.ts';
+import { current, unpackBody } from './faithful/keeper.ts';
 import { getName } from './machine-actions.ts';
 import type { Binding, OutcomeBinding, OutcomeKind, RequestBinding } from './machine-definition.ts';
-import { packValue, unpackValue } from './machine-events.ts';
+import type { Courier } from './machine-events.ts';
 import { getParent, identifyNode } from './machine-refs.ts';
 import { receiveMessage, sendMessage, startCall, unpackMessage } from './messages.ts';
 import { addNote } from './node.ts';
@@ -20,6 +21,9 @@ export interface ActorStep {
   readonly activation: Activation;
   /** The actor's name, such as `order/charge`. */
   readonly actor: string;
+  /** The reference to it. */
+  readonly self: string;
+  readonly courier: Courier;
   readonly event: Input;
   readonly act: (action: LocalActionBody) => void;
 }
@@ -32,7 +36,7 @@ export function runBoundActor(binding: Binding, step: ActorStep): Json {
 }
 
 function runRequest(binding: RequestBinding, step: ActorStep): Json {
-  const { activation, event } = step;
+  const { activation, courier, event } = step;
   if (event.from !== undefined) return readReply(binding, step);
   const node = findServer(binding, activation);
   if (event.type !== 'xstate.init') {
@@ -40,11 +44,11 @@ function runRequest(binding: RequestBinding, step: ActorStep): Json {
       type,
       from: _,
       ...body
-    }: Options = Object(unpackValue(event['$event'] ?? { type: event.type }));
+    }: Options = Object(courier.unpack(event['$event'] ?? { type: event.type }));
     sendMessage(activation, node, { type, body });
     return null;
   }
-  const input = unpackValue(event['input'] ?? null);
+  const input = courier.unpack(event['input'] ?? null);
   const body = input === undefined || isRecord(input) ? input : { input };
   const callId = startCall(activation);
   sendMessage(activation, node, { type: binding.request, body, callId });
@@ -105,17 +109,20 @@ function runOutcomes({ name, timer, range, outcomes }: OutcomeBinding, step: Act
         );
   const outcome = outcomes.get(chosen ?? '');
   if (outcome === undefined) throw new UsageError(`The actor “${name}” has no ${chosen}.`);
-  const text = `${name} ${VERBS[outcome.kind]} ${formatShortData(pack(outcome.value, name))}`;
+  const packed = pack(outcome.value, name);
+  const text = `${name} ${VERBS[outcome.kind]} ${formatShortData(packed)}`;
   activation.emit({ type: 'note', params: { text, why: 'choice' } });
-  report(step, name, outcome.kind, outcome.value);
+  // The machine gets a copy, as it would from a server.
+  const exact = current.keeper?.keepBody(outcome.value);
+  report(step, name, outcome.kind, unpackBody(packed, exact));
 }
 
 const ACTIONS = { result: 'finish', error: 'fail', snapshot: 'publish' } as const;
 
 function report(step: ActorStep, name: string, kind: OutcomeKind, given: unknown): void {
-  const { actor, act, activation } = step;
-  const value = packValue(given, `${name}.${kind}`, activation);
+  const { self, act, courier } = step;
+  const value = courier.pack(given, `${name}.${kind}`, true);
   if (kind !== 'event') return act({ does: ACTIONS[kind], value });
-  const [to, event] = [getParent(actor), { type: getName(given), $event: value }];
+  const [to, event] = [getParent(self), { type: getName(given), $event: value }];
   act({ does: 'send', to, isChild: false, event, delay: null });
 }

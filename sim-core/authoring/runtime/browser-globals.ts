@@ -1,11 +1,16 @@
 /** The browser's globals that have a plain meaning for a machine (`source/machine-files.ts`). */
 import { InertAbortController } from '../program/abort-controller.ts';
 import { ENTRY_LISTS } from '../program/entry-lists.ts';
+import { noteSubstitute } from '../program/substitutes.ts';
 
 const ignore = (): void => {};
 
-/** Storage starts empty. No step can read it, so a step's writes need not be kept. */
-const STORAGE = { loading: { getItem: () => null }, step: { setItem: ignore, removeItem: ignore } };
+function drop(): void {
+  noteSubstitute('storage', () => 'This write to the storage is dropped, so a restart lacks it.');
+}
+
+/** Storage starts empty, and no step can read it. */
+const STORAGE = { loading: { getItem: () => null }, step: { setItem: drop, removeItem: drop } };
 
 const ALWAYS = {
   AbortController: InertAbortController,

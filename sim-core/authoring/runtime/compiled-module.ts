@@ -7,7 +7,7 @@ import { findLine, listLines, SCRIPT_LINES, UsageError } from '../program/errors
 import type { ProtocolModule } from './create-program.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
 import { guards } from './guards.ts';
-import { UncarriedError, wrapActors } from './machine-imports.ts';
+import { MACHINE_CREATORS, UncarriedError, wrapActors } from './machine-imports.ts';
 import { ACTION_LINES } from './machine-actions.ts';
 import { runModules, type FileFunction, type Linked } from './modules.ts';
 import { describeUncarried } from './packages.ts';
@@ -68,6 +68,7 @@ function importModule(name: string, file: string): unknown {
     return {
       ...xstate,
       ...Object.fromEntries(actions),
+      ...MACHINE_CREATORS,
       ...wrapActors(() => guards.machine?.isLoading === true),
     };
   }

@@ -6,14 +6,16 @@ import { unescapeTimer } from '../../base/timer-names.ts';
 import { pack } from '../program/data.ts';
 import { findLine, suggestName, UsageError } from '../program/errors.ts';
 import type { ChartDeclaration, MachineDeclaration } from '../program/machine.ts';
+import { checkFailures, checkSubstitutes } from '../program/substitutes.ts';
 import { isRecord, show, toList, toName, toOptions, toRange, type Options } from './arguments.ts';
 import { addRole, createHandle, listShownFields, nameNodes } from './declare-role.ts';
 import { NODE_OPTIONS } from './declare-role.ts';
 import type { Definition, RoleDefinition } from './definition.ts';
 import { addChart, addFunction, describeChart, isMachine } from './describe-chart.ts';
 import { createContexts, shareLaterFunctions } from './initial-context.ts';
-import { nameTimer } from './machine-actions.ts';
+import { nameTimer, refusePlain } from './machine-actions.ts';
 import { checkBindings } from './machine-bindings.ts';
+import { readCode, watchFixedValues } from './machine-code.ts';
 import { declareEvents, listRoutes } from './machine-commands.ts';
 import { mayAssign } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
@@ -24,19 +26,15 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
   const options = toOptions(given, 'sim.machine', [...NODE_OPTIONS, ...MACHINE_OPTIONS]);
   if (!isMachine(machine))
     throw new UsageError(`sim.machine takes the result of createMachine, not ${show(machine)}.`);
-  const source = createSource(
-    options,
-    nameNodes(definition, toName(name, 'A role’s name'), options),
-  );
-  const own = addChart(source, machine);
+  const roleName = toName(name, 'A role’s name');
+  const nodes = nameNodes(definition, roleName, options);
+  const source = createSource(options, nodes, definition.hasOldRules);
+  const own = addChart(source, machine, roleName);
   const receive = addFunction(source, { kind: 'receive', chart: own, code: null });
-  const { contexts, missingInput, isVarying } = createContexts(
-    source,
-    own,
-    options['input'] === undefined,
-  );
+  const { contexts, isVarying } = createContexts(source, own);
   const chart = describeOwnChart(source, own, findLine(definition.file));
   shareLaterFunctions(source, findLine(definition.file));
+  if (!source.hasOldRules) watchFixedValues(source, findLine(definition.file));
   const { role, saves } = addMachineRole(definition, { name, options, contexts }, source, own);
   const results = [...source.bindings.values()].flatMap((one) =>
     one && 'timer' in one ? [one.timer] : [],
@@ -60,8 +58,8 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
     routes,
     results,
     commands: commands.map((one) => ({ name: one.name, args: one.args })),
-    skipped: [...source.skipped],
-    missingInput,
+    readsSnapshots: source.functions.some((one) => readCode(one).includes('getSnapshot')),
+    hasOldRules: source.hasOldRules,
     saves,
   };
   const readers = new Map(commands.map((one) => [one.name, one.read]));
@@ -69,9 +67,21 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
   return createHandle(definition, role, {});
 }
 
+/** Throws if the files have loaded with a substitute that no machine's `ignore` lists. */
+export function checkMachineFiles({ file, roles, hasOldRules }: Definition): void {
+  const lists = roles.flatMap(({ machine }) => (machine ? [machine.ignore] : []));
+  if (hasOldRules) return;
+  if (lists.length > 0) checkSubstitutes(file, lists.flat());
+  else checkFailures(file);
+}
+
 const MACHINE_OPTIONS = ['input', 'actors', 'events', 'delays', 'ignore'];
 
-function createSource(options: Options, nodes: readonly string[]): MachineSource {
+function createSource(
+  options: Options,
+  nodes: readonly string[],
+  hasOldRules: boolean,
+): MachineSource {
   const toInput = (name: string): unknown => {
     const [{ input }, node] = [options, identifyNode(name, nodes)];
     return typeof input === 'function' ? input(node) : (input ?? node);
@@ -89,6 +99,7 @@ function createSource(options: Options, nodes: readonly string[]): MachineSource
     actorNames: new Set(),
     systemIds: new Set(),
     skipped: new Set(),
+    hasOldRules,
   };
 }
 
@@ -111,6 +122,8 @@ function describeOwnChart(source: MachineSource, own: Chart, line: number): Char
       const hint = suggestName(delay, listDelays(source).map(unescapeTimer));
       throw new UsageError(`The machine has no delay “${delay}”. ${hint}`);
     }
+    if (source.skipped.size > 0 && !source.hasOldRules)
+      throw refusePlain([...source.skipped], source.ignore);
     return chart;
   } catch (error) {
     throw error instanceof UsageError ? new UsageError(error.message, error.line || line) : error;
@@ -151,5 +164,6 @@ function addMachineRole(
   const settings = { ...options, durable: durable.filter((one) => !isOptional(one)), show: shown };
   const role = Object.assign(addRole(definition, name, settings, state), { state: first });
   const saves = { value, fields: keepsAll ? ('all' as const) : fields };
-  return { role, saves: value || fields.length > 0 ? saves : null };
+  const isSaved = value || fields.length > 0 || (durable.length > 0 && !source.hasOldRules);
+  return { role, saves: isSaved ? saves : null };
 }

@@ -1,7 +1,9 @@
 /** Describes a statechart as JSON, and numbers its functions. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { escapeKey } from '../../base/packed.ts';
+import { listStates } from '../../kernel/stepper.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
+import { MAX_MICROSTEPS, ROUTE } from '../program/machine.ts';
 import type { ChartDeclaration, FunctionDeclaration } from '../program/machine.ts';
 import type { InvokeDeclaration, StateDeclaration } from '../program/machine.ts';
 import type { TransitionDeclaration } from '../program/machine.ts';
@@ -10,23 +12,36 @@ import {
   findAction,
   getName,
   getVerb,
+  listEnqueuedDelays,
   listEnqueuedPlain,
   nameAction,
   nameTimer,
 } from './machine-actions.ts';
 import { toBinding } from './machine-bindings.ts';
 import type { Binding, Chart, MachineFunction, MachineSource } from './machine-definition.ts';
-import { checkLoaded } from './machine-imports.ts';
+import { checkDepth, checkLoaded } from './machine-imports.ts';
+import { toKernelTarget, toKernelType } from './machine-names.ts';
 
 export function isMachine(value: unknown): value is AnyStateMachine {
   const { root, implementations }: Options = Object(typeof value === 'object' && value);
   return root !== undefined && implementations !== undefined;
 }
 
-export function addChart(source: MachineSource, machine: AnyStateMachine): Chart {
+/** @param role names the root of the role's own machine, unless that has an id */
+export function addChart(source: MachineSource, machine: AnyStateMachine, role?: string): Chart {
   const { delays } = machine.implementations;
+  checkDepth(machine.config);
+  const states = listStates(machine.root);
+  const stateIds = new Set(states.map(({ id }) => id));
+  const keys = states.flatMap(({ config }) => Object.keys(config.after ?? {}));
+  const isTaken = !source.hasOldRules && stateIds.has(role ?? '');
   const chart: Chart = {
     machine,
+    kernelId: role === undefined || machine.config.id || isTaken ? machine.id : role,
+    stateIds,
+    afterDelays: source.hasOldRules
+      ? []
+      : [...new Set(keys)].sort((a, b) => b.length - a.length).map(toDelay),
     delays: { ...delays, ...source.delays },
     timers: new Map(Object.keys(delays).map((one) => [nameTimer(one), one])),
     events: new Set(),
@@ -43,7 +58,16 @@ export function describeChart(source: MachineSource, chart: Chart): ChartDeclara
     timer,
     addFunction(source, { kind: 'delay', chart, code }),
   ]);
-  return { root, delays: Object.fromEntries(delays) };
+  const limit = source.hasOldRules ? Infinity : chart.machine.options?.maxIterations;
+  return {
+    root: { ...root, id: chart.kernelId },
+    delays: Object.fromEntries(delays),
+    maxMicrosteps: Math.min(limit ?? Infinity, MAX_MICROSTEPS),
+  };
+}
+
+function toDelay(key: string): string | number {
+  return Number.isNaN(Number(key)) ? key : Number(key);
 }
 
 export function addFunction({ functions }: MachineSource, one: MachineFunction): number {
@@ -71,11 +95,13 @@ function describeState(scope: Scope, state: AnyStateNode): StateDeclaration {
   const describeEvent = ([type, transitions]: [string, unknown]) => {
     if (!type.startsWith('xstate.')) chart.events.add(type);
     if (!/^xstate\.|(^|\.)\*$/.test(type)) toEventType(type);
-    return [escapeKey(type), describeAll(transitions, type)];
+    return [
+      escapeKey(source.hasOldRules ? type : toKernelType(chart, type)),
+      describeAll(transitions, type),
+    ];
   };
   const describeDelay = ([key, transitions]: [string, unknown]) => {
-    const delay = Number.isNaN(Number(key)) ? key : Number(key);
-    return [addTimer(chart, delay, ''), describeAll(transitions, 'after')];
+    return [addTimer(scope, toDelay(key), ''), describeAll(transitions, 'after')];
   };
   const describeActorEvents = (invoke: Options) =>
     Object.entries(ACTOR_EVENTS)
@@ -85,11 +111,12 @@ function describeState(scope: Scope, state: AnyStateNode): StateDeclaration {
         describeAll(invoke[trigger], trigger),
       ]);
   const { output } = state;
+  const routes = state.parent || source.hasOldRules ? [] : listRouteTransitions(state);
   return {
     id,
     type: state.type,
     history: state.history,
-    target: toList(target ?? []).map(String),
+    target: listTargets(chart, target),
     initial: initial === undefined ? null : describeTransition(scope, initial, toPlace('initial')),
     entry: describeActions(scope, entry, toPlace('entry')),
     exit: describeActions(scope, exit, toPlace('exit')),
@@ -98,6 +125,7 @@ function describeState(scope: Scope, state: AnyStateNode): StateDeclaration {
     on: Object.fromEntries([
       ...Object.entries(on).map(describeEvent),
       ...state.invoke.flatMap((invoke) => describeActorEvents({ ...invoke })),
+      ...(routes.length > 0 ? [[ROUTE, describeAll(routes, ROUTE)]] : []),
     ]),
     after: Object.fromEntries(Object.entries(after).map(describeDelay)),
     always: describeAll(state.config.always ?? [], 'always'),
@@ -107,6 +135,18 @@ function describeState(scope: Scope, state: AnyStateNode): StateDeclaration {
       Object.entries(state.states).map(([key, child]) => [key, describeState(scope, child)]),
     ),
   };
+}
+
+/** XState gives the root a transition for each state that has `route`. */
+function listRouteTransitions(root: AnyStateNode): Options[] {
+  return (root.transitions.get(ROUTE) ?? []).map((one) => ({
+    ...one,
+    target: one.target?.map(({ id }) => `#${id}`),
+  }));
+}
+
+function listTargets(chart: Chart, targets: unknown): string[] {
+  return toList(targets || []).map((one) => toKernelTarget(chart, String(one)));
 }
 
 /** An inline actor without an id has the name of its state. */
@@ -145,8 +185,15 @@ function describeInvoke(
   return {
     ...declared,
     timer,
-    // Listed outcomes ignore the input, so it need not be data.
-    input: addInput(timer === null ? input : undefined),
+    // Listed outcomes ignore the input, so it need not be data. It may change the context.
+    input:
+      timer === null
+        ? addInput(input)
+        : addFunction(source, {
+            kind: 'unused input',
+            chart,
+            code: typeof input === 'function' && !source.hasOldRules ? input : undefined,
+          }),
     child: null,
     run: binding ? addFunction(source, { kind: 'actor', chart, binding }) : 0,
   };
@@ -191,18 +238,15 @@ function describeTransition(scope: Scope, given: unknown, place: string): Transi
     };
   };
   return {
-    target: toList(target || []).map(String),
+    target: listTargets(chart, target),
     reenter: Boolean(reenter),
     guard: guard === undefined ? null : describeGuard(),
     actions: describeActions(scope, actions, place),
   };
 }
 
-function describeActions(
-  { source, chart }: Scope,
-  actions: unknown,
-  place: string,
-): FunctionDeclaration[] {
+function describeActions(scope: Scope, actions: unknown, place: string): FunctionDeclaration[] {
+  const { source, chart } = scope;
   return toList(actions ?? []).flatMap((code) => {
     if (source.ignore.includes(getName(code))) return [];
     const action = findAction(chart, code);
@@ -211,18 +255,23 @@ function describeActions(
     if (action === null) source.skipped.add(name);
     for (const one of listEnqueuedPlain(chart, action, name || place))
       if (!source.ignore.includes(one)) source.skipped.add(one);
-    if (action?.delay !== undefined) addTimer(chart, action.delay, getName(action.event));
+    if (action?.delay !== undefined) addTimer(scope, action.delay, getName(action.event));
+    if (!source.hasOldRules)
+      for (const delay of listEnqueuedDelays(chart, action)) addTimer(scope, delay, '');
     const index = addFunction(source, { kind: 'action', chart, code, place: name || place });
     return [{ index, name, does: getVerb(action) }];
   });
 }
 
-function addTimer({ timers, delays }: Chart, delay: unknown, event: string): string {
+function addTimer({ source, chart }: Scope, delay: unknown, event: string): string {
+  const { timers, delays } = chart;
   if (typeof delay === 'string' && !Object.hasOwn(delays, delay)) {
     const advice = `Add it with delays: { ${delay}: [low, high] }.`;
     throw new UsageError(`The delay “${delay}” has no length. ${advice}`);
   }
   const timer = nameTimer(delay, event);
-  timers.set(timer, delay);
+  // An `after` may have the name of this event, and needs its own delay.
+  const isTaken = typeof delay === 'function' && timers.has(timer) && !source.hasOldRules;
+  if (!isTaken) timers.set(timer, delay);
   return timer;
 }

@@ -17,7 +17,7 @@ import { toConstraint, toHistoryModel, toNamed, toParameter } from './declare-ch
 import { checkEnvironment, declareClock, declareFault, declareLinks } from './declare-faults.ts';
 import { declareDownLimit, getDefaultDuration } from './declare-faults.ts';
 import { declareLesson, declareQuestion, declareStep } from './declare-lesson.ts';
-import { declareMachine } from './declare-machine.ts';
+import { checkMachineFiles, declareMachine } from './declare-machine.ts';
 import { addRole, declareRole } from './declare-role.ts';
 import { requireDescribing } from './definition.ts';
 import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
@@ -74,6 +74,7 @@ export function describeProtocol(
     roles: definition.roles.map(toRoleDeclaration),
     claims: definition.claims.map(({ condition: _, explain: __, ...claim }) => claim),
   };
+  checkMachineFiles(definition);
   checkEnvironment(definition, declaration);
   checkLies(definition);
   checkBudgets(declaration);

@@ -5,9 +5,10 @@
 import { Hash64 } from '../../base/hash.ts';
 import { joinParts, parseDate, UtcDate } from '../program/date.ts';
 import { UsageError } from '../program/errors.ts';
+import { noteSubstitute } from '../program/substitutes.ts';
 import { clone } from './clone.ts';
 import { CONSOLE } from './console.ts';
-import { guards, type MachineSources } from './guards.ts';
+import { CONSTANT_SOURCES, guards, type MachineSources } from './guards.ts';
 
 /** A use of real time or randomness. `advice` names the replacement that a handler has. */
 export class NondeterminismError extends UsageError {
@@ -30,7 +31,7 @@ const NO_PROMISES = [
 
 const PROMISE_METHODS = 'all allSettled any race reject resolve try withResolvers'.split(' ');
 
-export const readRandom = (): number => getSources('Math.random', USE_CHOICE).random();
+export const readRandom = (): number => draw('Math.random');
 export const readNow = (): number => Math.floor(getSources('Date.now', USE_CLOCK).now());
 
 /** By global name. Only the user's file sees them. */
@@ -66,7 +67,18 @@ function refuse(problem: string, advice?: string): () => never {
 /** A machine's file may start a demo as it loads. Its timers never fire. */
 function refuseTimer(name: string): () => number {
   const refused = refuse(`${name} waits in real time.`, USE_TIMER);
-  return () => (guards.machine?.isLoading === true ? 0 : refused());
+  return () => {
+    if (guards.machine?.isLoading !== true) refused();
+    noteSubstitute(name, () => `The file calls ${name} as it loads, but that timer never fires.`);
+    return 0;
+  };
+}
+
+function draw(name: string): number {
+  const sources = getSources(name, USE_CHOICE);
+  if (sources === CONSTANT_SOURCES)
+    noteSubstitute(name, () => `${name} gives one constant while the file loads.`);
+  return sources.random();
 }
 
 function getSources(name: string, advice: string): MachineSources {
@@ -82,7 +94,7 @@ function createDate(...args: unknown[]): UtcDate | string {
 
 /** Returns any number of 32-bit words for one draw, because each draw repeats the step. */
 function drawWords(name: string): (index: number) => number {
-  const drawn = getSources(name, USE_CHOICE).random();
+  const drawn = draw(name);
   return (index) => {
     const hash = new Hash64();
     hash.text(`${index} ${drawn}`);

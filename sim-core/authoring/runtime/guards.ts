@@ -4,6 +4,7 @@
  */
 import { classes } from '../program/classes.ts';
 import { UsageError } from '../program/errors.ts';
+import { noteSubstitute, substitutes } from '../program/substitutes.ts';
 import { readGlobal } from './browser-globals.ts';
 import { oldClones } from './clone.ts';
 import { deferFailures, JSX, PENDING } from './machine-imports.ts';
@@ -89,8 +90,13 @@ export const guards = {
 
   /** Stands for the body of an async function. A machine's file may call one as it loads. */
   refuseAsync(line: number, message: string): object {
-    if (guards.machine?.isLoading) return PENDING;
-    return guards.refuse(line, guards.machine ? ASYNC_IN_MACHINE : message);
+    if (!guards.machine?.isLoading)
+      guards.refuse(line, guards.machine ? ASYNC_IN_MACHINE : message);
+    noteSubstitute(
+      'async',
+      () => 'The file calls this async function as it loads, but it never runs.',
+    );
+    return PENDING;
   },
 
   readGlobal(name: string, member: string): unknown {
@@ -141,10 +147,12 @@ export function watchDeclarations(code: () => void): OuterState {
   // An error of createMachine is more than V8's ten frames away from the user's line.
   const stackTraceLimit: unknown = Reflect.get(Error, 'stackTraceLimit');
   Object.assign(Error, { stackTraceLimit: 100 });
+  substitutes.used = [];
   try {
     code();
   } finally {
     Object.assign(guards, { outer: null, machine: null });
+    substitutes.used = null;
     Object.assign(Error, { stackTraceLimit });
   }
   return state;

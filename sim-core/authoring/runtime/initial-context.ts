@@ -1,6 +1,6 @@
 /** The initial context of a role's machine. It is computed once, unless it can vary. */
 import type { Fields } from '../../base/fields.ts';
-import { canonical } from '../../base/json.ts';
+import { formatList } from '../../base/format.ts';
 import { classes, shareFunctions } from '../program/classes.ts';
 import { pack } from '../program/data.ts';
 import { blameMachine, UsageError } from '../program/errors.ts';
@@ -8,52 +8,62 @@ import { CONSTANT_SOURCES, guards } from './guards.ts';
 import { refuseSpawn } from './machine-actions.ts';
 import { packContext } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
-import { watchMissingFields } from './machine-events.ts';
-import { defineReferences, references } from './machine-refs.ts';
+import { withReferences } from './machine-refs.ts';
+import { isNothing, needsField, watchInput } from './missing-fields.ts';
 
 interface InitialContexts {
   /** By node. */
   readonly contexts: Record<string, Fields>;
-  readonly missingInput: readonly string[];
   /** True if the context reads the clock or a random number. */
   readonly isVarying: boolean;
 }
 
-export function createContexts(
-  { inputs }: MachineSource,
-  { machine }: Chart,
-  isDefaultInput: boolean,
-): InitialContexts {
-  const [{ context = {} }, sources, missing] = [machine.config, guards.machine, new Set<string>()];
+export function createContexts(source: MachineSource, { machine }: Chart): InitialContexts {
+  const [{ context = {} }, sources] = [machine.config, guards.machine];
   let isVarying = false;
   const watch = (read: () => number) => (): number => ((isVarying = true), read());
-  defineReferences();
-  references.nodes = inputs;
   guards.machine = {
     now: watch(CONSTANT_SOURCES.now),
     random: watch(CONSTANT_SOURCES.random),
     isLoading: true,
   };
   try {
-    const entries = [...inputs].map(([self, given]) => {
-      const input = isDefaultInput
-        ? watchMissingFields(Object(given), (field) => missing.add(field))
-        : given;
-      references.node = self;
-      const args = { input, self, spawn: refuseSpawn };
-      const created: unknown = typeof context === 'function' ? context(args) : context;
+    const entries = [...source.inputs.keys()].map((self) => {
+      const created = typeof context === 'function' ? callContext(source, self, context) : context;
       return [self, shareFunctions(() => packContext(created))] as const;
     });
     if (new Set(entries.map(([, one]) => Object.keys(one).sort().join())).size > 1)
       throw new UsageError('The context should have the same fields on every node.');
-    const contexts = Object.fromEntries(entries);
-    const hasUndefined = canonical(contexts).includes(canonical(pack(undefined, '')));
-    return { contexts, missingInput: hasUndefined ? [...missing] : [], isVarying };
+    return { contexts: Object.fromEntries(entries), isVarying };
   } catch (error) {
     throw blameMachine(error);
   } finally {
-    [references.nodes, guards.machine] = [null, sources];
+    guards.machine = sources;
   }
+}
+
+/** Throws if the function needs a field that the node's input lacks. */
+function callContext(
+  { inputs, hasOldRules }: MachineSource,
+  self: string,
+  create: (args: never) => unknown,
+): unknown {
+  const input = inputs.get(self);
+  const missing: string[] = [];
+  const call = (): unknown =>
+    Reflect.apply(create, undefined, [{ input, self, spawn: refuseSpawn }]);
+  const created = withReferences({ nodes: inputs, node: self, findSnapshot: () => null }, () =>
+    watchInput(input, (field) => missing.push(field), call),
+  );
+  const hasNothing = Object.values(created ?? {}).some(isNothing);
+  const needed = missing.filter((field) => needsField(String(create), field, hasNothing));
+  if (needed.length === 0 || hasOldRules) return created;
+  const fields = needed.map((field) => `${field}: …`).join(', ');
+  throw new UsageError(
+    `The machine reads ${formatList(needed.map((field) => `input.${field}`))}, which its input ` +
+      `lacks. Give sim.machine the option input: { ${fields} }. ` +
+      'An optional field can be undefined there.',
+  );
 }
 
 /** A step cannot store a new closure, so a field with one keeps the value of the declaration. */

@@ -97,9 +97,10 @@ export class LoadedFile {
   }
 }
 
-function describeChange({ name, line, isError }: Change, changer: keyof typeof ADVICE): Problem {
+function describeChange(change: Change, changer: keyof typeof ADVICE): Problem {
+  const { name, line, isError, advice = ADVICE[changer] } = change;
   const problem = `“${name}” is declared outside the nodes, and ${changer} changes it.`;
   const undoing = 'Unlike plain TypeScript, Lightcone undoes that change after each step.';
-  const sentences = [problem, ...(isError ? [] : [undoing]), ADVICE[changer]];
+  const sentences = [problem, ...(isError ? [] : [undoing]), advice];
   return withLine(line, sentences.join(' '), 'api-misuse');
 }

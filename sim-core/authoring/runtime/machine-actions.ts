@@ -1,7 +1,9 @@
 /** XState's built-in actions as data: which ones a node supports, and their lines. */
+import { formatList } from '../../base/format.ts';
 import { escapeTimer } from '../../base/timer-names.ts';
 import { UsageError } from '../program/errors.ts';
 import type { FunctionDeclaration } from '../program/machine.ts';
+import { writeIgnore } from '../program/substitutes.ts';
 import { toTitle } from './arguments.ts';
 import type { Chart } from './machine-definition.ts';
 
@@ -62,6 +64,31 @@ export function listEnqueuedPlain(
   );
 }
 
+/** The timer of an enqueued delay that is computed. */
+export const COMPUTED_DELAY = 'delay';
+
+/** Matches the option `delay`, with its value if that is a name or a number. */
+const DELAY = /\bdelay\b(?:\s*:\s*(?:(['"])(.+?)\1|([\d._e]+))\s*[,}])?/g;
+
+/** Finds the delays in the text of an `enqueueActions`, because timers are declared first. */
+export function listEnqueuedDelays({ delays }: Chart, action: BuiltInAction | null): unknown[] {
+  return [...String(action?.collect).matchAll(DELAY)].flatMap(([, , name, digits]): unknown[] => {
+    if (name !== undefined) return Object.hasOwn(delays, name) ? [name] : [];
+    const time = Number(digits?.replaceAll('_', ''));
+    return [Number.isNaN(time) ? () => 0 : time];
+  });
+}
+
+/** Returns the error for plain functions that `ignore` does not list. */
+export function refusePlain(names: readonly string[], ignore: readonly unknown[]): UsageError {
+  const [actions, them] = names.length === 1 ? ['action', 'it'] : ['actions', 'them'];
+  return new UsageError(
+    `The machine would skip the ${actions} ${formatList(names.map((name) => `“${name}”`))}, ` +
+      `because a plain function never runs. If no claim depends on ${them}, give sim.machine ` +
+      `the option ${writeIgnore([...ignore, ...names])}. Otherwise use assign, raise or sendTo.`,
+  );
+}
+
 const VERBS: Readonly<Record<string, FunctionDeclaration['does']>> = {
   'xstate.sendTo': 'send',
   'xstate.raise': 'raise',
@@ -77,7 +104,7 @@ export function getVerb(action: BuiltInAction | null): FunctionDeclaration['does
 /** A timer has the name of its delay. If the delay is a function, it has the name of its event. */
 export function nameTimer(delay: unknown, event = ''): string {
   if (typeof delay === 'number') return `${delay}ms`.replace('.', '_');
-  const name = typeof delay === 'function' ? event.replaceAll('.', '_') || 'delay' : delay;
+  const name = typeof delay === 'function' ? event.replaceAll('.', '_') || COMPUTED_DELAY : delay;
   return escapeTimer(toTitle(name, 'A delay’s name'));
 }
 

@@ -68,7 +68,7 @@ test('self is a name with an id, and other strings have none', () => {
     '["m/a%2Fb", "a/b", undefined]',
     '{id: "m"}',
   ]);
-  expect('m'.id).toBeUndefined();
+  expect('id' in String.prototype).toBe(false);
 });
 
 test('an event keeps its own “from”, also when it is forwarded to a node', () => {
@@ -94,23 +94,20 @@ describe('a plain function as an action', () => {
   const machine = `x.setup({ actions: { track() { throw 1; } } }).createMachine({ initial: 'a',
     entry: ['track', 'later'], states: { a: { entry: [() => { throw 2; },
       x.enqueueActions(({ enqueue }) => enqueue(function paint() { throw 3; }))] } } })`;
-  const observe = (ignore) => {
-    const protocol = loadMachine(machine, `ignore: ${JSON.stringify(ignore)}`);
-    return [
-      protocol.listNotes(),
-      protocol.scenario.findWarnings('main', 1).map(({ sentence }) => sentence),
-    ];
-  };
+  const load = (ignore) => loadMachine(machine, `ignore: ${JSON.stringify(ignore)}`);
 
-  test('becomes a note and a warning', () => {
-    expect(observe(['later'])).toEqual([
-      ['skips track', 'skips a.entry', 'skips paint'],
-      [expect.stringMatching(/ignore: \['track', 'a.entry', 'paint'\]/)],
-    ]);
+  test('stops the file from loading, and the error has the line to add', () => {
+    expect(() => load(['later'])).toThrow(/Line 6: .*ignore: \['later', 'track', 'a.entry'\]/);
   });
 
-  test('is left out silently if “ignore” lists it', () => {
-    expect(observe(['track', 'later', 'a.entry', 'paint'])).toEqual([[], []]);
+  test('violates no-errors if only a step shows it', () => {
+    expect(() => load(['later', 'track', 'a.entry']).listNotes()).toThrow(
+      /Line 5: .*ignore: \['later', 'track', 'a.entry', 'paint'\]/,
+    );
+  });
+
+  test('is left out if “ignore” lists it', () => {
+    expect(load(['track', 'later', 'a.entry', 'paint']).listNotes()).toEqual([]);
   });
 });
 
@@ -120,7 +117,8 @@ describe('a command', () => {
     const { scenario, spec } = loadMachine(config, options);
     const interventions = [{ do: 'command', at: 5, node: 'm', name: 'add-item', args }];
     const result = run(scenario, { ...spec, interventions }, { record: true });
-    return listEvents(result, 'note').map(({ data }) => data);
+    const { outcome, sentence } = getVerdict(result, 'no-errors');
+    return outcome === 'holds' ? listEvents(result, 'note').map(({ data }) => data) : sentence;
   };
 
   test('is an event with its arguments, and the rest of its example', () => {
@@ -128,20 +126,26 @@ describe('a command', () => {
   });
 
   test('says which fields it lacks', () => {
-    expect(give(`events: { 'add item': { n: 1 } }`, ['4'])).toEqual([
-      expect.stringMatching(/^event.tags is undefined/),
-      '[4, undefined]',
-    ]);
+    expect(give(`events: { 'add item': { n: 1 } }`, ['4'])).toContain(
+      `events: { 'add item': { tags: … } }`,
+    );
   });
 });
 
 test.each([
-  ['input.id', '', [expect.stringMatching(/undefined for input.id. Add input: \{ id: … \}/)]],
-  ['input.id', 'input: { id: 1 }', []],
-  ['input.id ?? 1', '', []],
-])('a context with %s and { %s } has its warnings', (field, options, warnings) => {
-  const { scenario } = loadMachine(`{ context: ({ input }) => ({ id: ${field} }) }`, options);
-  expect(scenario.findWarnings('main', 1).map(({ sentence }) => sentence)).toEqual(warnings);
+  ['input.id', '', true],
+  ['input.id > 1', 'input: { other: 1 }', true],
+  ['read(input)', '', true],
+  ['input.id', 'input: { id: 1 }', false],
+  ['input.id', 'input: { id: undefined }', false],
+  ['input.id ?? 1', '', false],
+  ['read(input) ?? 1', '', false],
+])('a context with %s and { %s } is refused: %s', (field, options, isRefused) => {
+  const config = `((read) => x.createMachine({ context: ({ input }) => ({ it: ${field} }) }))(
+    ({ id }) => id)`;
+  const load = () => loadMachine(config, options);
+  if (isRefused) expect(load).toThrow(/reads input.id, .* input: \{ id: … \}/);
+  else expect(load).not.toThrow();
 });
 
 test('a context that draws is computed at each start, so no search proves a claim', () => {
@@ -157,27 +161,56 @@ test.each([
   [`enqueue('refund')`, 'refund'],
   [`enqueue({ type: 'refund' })`, 'refund'],
   [`enqueue(({ event }) => event)`, 'entry.enqueued'],
-])('%s gets a warning although no seed reaches it', (code, name) => {
+])('%s is refused although no seed reaches it', (code, name) => {
   const config = `{ entry: x.enqueueActions(({ enqueue, context }) => context.no && ${code}) }`;
-  expect(
-    loadMachine(config)
-      .scenario.findWarnings('main', 1)
-      .map(({ sentence }) => sentence),
-  ).toEqual([expect.stringContaining(`ignore: ['${name}']`)]);
+  expect(() => loadMachine(config)).toThrow(`ignore: ['${name}']`);
 });
 
-test.each([
-  ['event.m + 1', 'event.output', [/m reads event.m, which “go” lacks/]],
-  ['event.m ?? 1', 'event.output.id', [/m reads event.output.id, .* the actor’s result/]],
-  ['event.n', 'event.output.id ?? null', []],
-])('storing %s and %s has its warnings', (ofMessage, ofResult, warnings) => {
+describe('a field that an event lacks', () => {
   const keep = (value) => `{ actions: x.assign({ it: ({ event }) => ${value} }) }`;
-  const config = `{ on: { go: ${keep(ofMessage)} },
-    invoke: { src: 'ask', onDone: ${keep(ofResult)} } }`;
-  const { scenario } = loadMachine(config, `actors: { ask: { results: [{}] } }`, send('go'));
-  expect(scenario.findWarnings('main', 1).map(({ sentence }) => sentence)).toEqual(
-    warnings.map((one) => expect.stringMatching(one)),
-  );
+  const judge = (config, options = '') =>
+    getVerdict(loadMachine(config, options, send('go')).run(), 'no-errors').sentence;
+
+  test.each([
+    keep('event.m + 1'),
+    keep('[event.m]'),
+    `{ guard: ({ event }) => event.m > 1 && true }`,
+    `{ guard: x.not(({ event: { m } }) => 2 === m || false) }`,
+    `{ actions: [x.assign({ n: 1 }), x.log(({ event }) => event.m)] }`,
+  ])('is an error in %s, unless “ignore” lists it', (transition) => {
+    const config = `{ on: { go: ${transition} } }`;
+    expect(judge(config)).toMatch(/reads event.m, which “go” lacks. Add \{ m: … \}.*'event.m'/);
+    expect(judge(config, `ignore: ['event.m']`)).toMatch(/without an error/);
+  });
+
+  test.each([
+    'event.n',
+    'event.m ?? 1',
+    'event.m?.id',
+    'event.m || 1',
+    'event.m ? event.m + 1 : 0',
+    '!event.m',
+    'event.m !== undefined',
+    `typeof event.m === 'string'`,
+    `'m' in event`,
+    '(({ m = 1 }) => m)(event)',
+    '{ if (event.m) return 1; }',
+  ])('is no error in %s', (value) => {
+    expect(judge(`{ on: { go: ${keep(value)} } }`)).toMatch(/without an error/);
+  });
+
+  test.each([
+    ['event.output.id', /reads event.output.id, which the actor’s output lacks/],
+    ['event.output.id ?? null', /without an error/],
+  ])('of a result, in %s', (value, sentence) => {
+    const config = `{ on: { go: {} }, invoke: { src: 'ask', onDone: ${keep(value)} } }`;
+    expect(judge(config, `actors: { ask: { results: [{}] } }`)).toMatch(sentence);
+  });
+
+  test('is undefined if the machine has raised the event itself', () => {
+    const config = `{ on: { go: { actions: x.raise({ type: 'a' }) }, a: ${keep('event.m')} } }`;
+    expect(judge(config)).toMatch(/without an error/);
+  });
 });
 
 test('an event can get data from the context, as from a screen', () => {
@@ -190,7 +223,8 @@ test('an event can get data from the context, as from a screen', () => {
 
 test('a date has one format in any language', () => {
   const format = `[new Date().toLocaleDateString('de'), new Date(61000).toLocaleTimeString()]`;
-  expect(loadMachine(`{ entry: x.log(() => ${format}) }`).listNotes()).toEqual([
-    '["1970-01-01", "00:01:01"]',
-  ]);
+  const load = (options) => loadMachine(`{ entry: x.log(() => ${format}) }`, options);
+  const ignore = `ignore: ['toLocaleDateString', 'toLocaleTimeString']`;
+  expect(() => load('').listNotes()).toThrow(ignore);
+  expect(load(ignore).listNotes()).toEqual(['["1970-01-01", "00:01:01"]']);
 });

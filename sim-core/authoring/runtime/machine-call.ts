@@ -1,29 +1,28 @@
 /** One call of a function of a user's machine. XState itself runs in `scenario/`. */
 import { assert } from '../../base/assert.ts';
 import { getFields, getOwn, type Fields } from '../../base/fields.ts';
-import type { Json } from '../../base/json.ts';
+import { canonical, type Json } from '../../base/json.ts';
 import { pack } from '../program/data.ts';
 import { blameMachine, describeError, UsageError } from '../program/errors.ts';
+import { KEYS_FIELD, LINKS_FIELD } from '../program/machine.ts';
 import type { MachineReply, MachineRequest, MachineResult } from '../program/machine.ts';
 import { isReplyToCall } from '../program/payload.ts';
 import { GHOST_FIELD } from '../program/program.ts';
+import { checkSubstitutes, substitutes } from '../program/substitutes.ts';
 import { Activation, type Ghost, type Site } from './activation.ts';
 import { runBoundActor } from './bound-actor.ts';
 import { NondeterminismError } from './globals.ts';
 import { guards, type MachineSources } from './guards.ts';
 import { renewContext } from './initial-context.ts';
 import { refuseSpawn } from './machine-actions.ts';
-import { packContext, widenRole } from './machine-context.ts';
+import { readCode } from './machine-code.ts';
+import { describeKeys, packContext, widenRole } from './machine-context.ts';
 import type { MachineDefinition, MachineFunction } from './machine-definition.ts';
-import {
-  packEvent,
-  packValue,
-  unpackEvent,
-  unpackSnapshot,
-  watchMissingFields,
-} from './machine-events.ts';
-import { references } from './machine-refs.ts';
+import { Courier, unpackMessage } from './machine-events.ts';
+import { toXStateType } from './machine-names.ts';
+import { withReferences } from './machine-refs.ts';
 import { receiveMessage } from './messages.ts';
+import { needsField, refuseMissing, watchMissingFields } from './missing-fields.ts';
 import { addNote } from './node.ts';
 import { Performer } from './perform-action.ts';
 import { unpackState } from './read-system.ts';
@@ -39,11 +38,12 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
   guards.iterations = 0;
   guards.log = (text) => addNote(activation, text);
   guards.machine = createSources(activation, request, called.kind === 'context');
-  references.nodes = site.definition.roleByNode;
-  references.node = site.node;
-  references.findSnapshot = (actor) => call.findSnapshot(actor);
+  substitutes.used = machine.hasOldRules ? null : [];
+  const findSnapshot = (actor: string) => call.findSnapshot(actor);
+  const references = { nodes: site.definition.roleByNode, node: site.node, findSnapshot };
   try {
-    const reply = call.run();
+    const reply = withReferences(references, () => call.run());
+    checkSubstitutes(site.definition.file, machine.ignore);
     if (activation.stopped === null) return reply;
   } catch (error) {
     if (activation.stopped === null) {
@@ -54,11 +54,11 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
       );
     }
   } finally {
-    guards.log = guards.machine = references.nodes = references.findSnapshot = null;
+    guards.log = guards.machine = substitutes.used = null;
   }
   const { stopped } = activation;
   assert(stopped !== null, 'only a stop interrupts a machine');
-  if (stopped === 'waiting') return { ...NO_RESULT, needsSnapshots: true };
+  if (stopped === 'waiting') return { ...NO_RESULT, needsSnapshot: call.wanted };
   return { ...NO_RESULT, effects: [{ type: 'request', params: stopped }] };
 }
 
@@ -91,9 +91,22 @@ function createSources(
   };
 }
 
+type Changes = Pick<MachineResult, 'changes' | 'hasAssigned' | 'event' | 'touched' | 'nextLabel'>;
+
+/** Under the old rules, a guard, a delay, an input and an output cannot change the context. */
+function keepOldChanges({ kind }: MachineFunction, changes: Fields | null): Changes {
+  if (changes === null || !['action', 'context', 'receive'].includes(kind))
+    return { changes: null };
+  return { changes, hasAssigned: true };
+}
+
 class MachineCall {
   readonly activation: Activation;
-  private readonly missing: string[] = [];
+  /** The actor whose snapshot the code has stopped for. */
+  wanted = '';
+  private readonly courier: Courier;
+  /** The context as the call got it. */
+  private readonly given: object;
   private readonly performer: Performer;
   private readonly site: { -readonly [Field in keyof Site]: Site[Field] };
 
@@ -110,45 +123,51 @@ class MachineCall {
     // Only the kernel writes the answers, and only the runtime writes the ghost.
     this.activation = new Activation(this.site, state, Object(input['$answers']), false);
     this.activation.ghost = (state[GHOST_FIELD] ?? null) as Ghost | null;
-    const [context, event] = [unpackState(this.site.role, state), this.getEvent()];
+    const courier = new Courier(this.activation, request.nextLabel ?? 0);
+    this.courier = courier;
+    this.given = courier.sharing.join(unpackState(this.site.role, state), state);
     this.performer = new Performer(
-      { source, chart: called.chart, request },
+      { source, chart: called.chart, request, courier },
       this.activation,
-      context,
-      event,
+      this.given,
+      this.getEvent(),
     );
   }
 
   run(): MachineResult {
-    const { activation, performer, site, missing } = this;
+    const { activation, performer, site, source, called } = this;
     const { state, ghost, effects } = activation;
+    if (this.hasEvent) this.courier.sharing.watch(performer.event);
     const result = this.evaluate();
-    const { raised, lines, local, skipped, context } = performer;
+    this.checkMissingFields();
+    const { raised, lines, local, context } = performer;
     for (const field in context)
       if (!Object.hasOwn(site.role.state, field))
         site.role = widenRole(site.role, [toFieldKey(field)]);
     const next = activation.packState(context);
-    let changes: Fields | null = next === state ? null : findChanges(state, next);
-    if (activation.ghost !== ghost) changes = { ...changes, [GHOST_FIELD]: activation.ghost };
+    const own = next === state ? null : findChanges(state, next);
+    const rest = source.hasOldRules ? keepOldChanges(called, own) : this.share(own);
+    const hasNewGhost = activation.ghost !== ghost;
     return {
       result,
-      changes,
       raised,
       effects,
       lines: [activation.line, ...lines],
       ...(local.length > 0 && { local }),
-      ...(skipped.length > 0 && { skipped }),
-      ...(performer.hasStoredNothing && missing.length > 0 && { missing }),
+      ...rest,
+      ...(hasNewGhost && { changes: { ...rest.changes, [GHOST_FIELD]: activation.ghost } }),
     };
   }
 
   /** Few functions read a snapshot, so a request has none until the code stops here. */
   findSnapshot(actor: string): object | null {
-    const { snapshots = this.activation.stop('waiting'), node } = this.request;
+    const { snapshots = {}, node } = this.request;
     const snapshot = getOwn(snapshots, actor);
-    if (snapshot === undefined) return null;
+    this.wanted ||= snapshot === undefined ? actor : '';
+    if (snapshot === undefined) return this.activation.stop('waiting');
+    if (snapshot === null) return null;
     const initial = actor === node ? this.source.declaration.contexts[node] : null;
-    return unpackSnapshot({
+    return this.courier.unpackSnapshot({
       ...snapshot,
       context: { ...initial, ...getFields(snapshot['context'] ?? null) },
     });
@@ -157,7 +176,9 @@ class MachineCall {
   /** As in XState, an exception in a child machine goes to its parent's `onError`. */
   escalate(error: unknown): MachineResult | null {
     const isMistake = MISTAKES.some((kind) => error instanceof kind);
-    if (isMistake || !this.request.actor || this.called.kind === 'actor') return null;
+    // XState replaces the exception of a guard by one of its own.
+    const isGuard = this.called.kind === 'guard' && !this.source.hasOldRules;
+    if (isMistake || isGuard || !this.request.actor || this.called.kind === 'actor') return null;
     const { line = 0, file } = describeError(error, this.site.definition.file);
     try {
       const local = [{ position: 0, does: 'fail', value: pack(error, 'The error') } as const];
@@ -167,15 +188,62 @@ class MachineCall {
     }
   }
 
+  /** True if the function's event is data of the node. The input of its own machine is not. */
+  private get hasEvent(): boolean {
+    const { called, request, source } = this;
+    if (called.kind === 'actor' || called.kind === 'receive' || source.hasOldRules) return false;
+    return request.event.type !== 'xstate.init' || request.actor !== undefined;
+  }
+
+  /** Adds the order of the context's fields, and the objects that it shares, to its changes. */
+  private share(own: Fields | null): Changes {
+    const { activation, performer, courier, request, site } = this;
+    const { context, hasAssigned } = performer;
+    const { sharing } = courier;
+    const { line, state } = activation;
+    const declared = request.actor ? {} : (this.source.declaration.contexts[request.node] ?? {});
+    const mayShare = own !== null || context !== this.given || sharing.isInUse;
+    let event: Json = null;
+    const { links, touched } = sharing.finish(
+      { context: mayShare ? context : null, event: this.hasEvent ? performer.event : null },
+      () => (event = courier.pack(performer.event, 'event')),
+      (one) => (activation.line = one),
+    );
+    activation.line = line;
+    const keys = describeKeys(context, site.role, declared);
+    const records = { [LINKS_FIELD]: links.length > 0 ? links : null, [KEYS_FIELD]: keys };
+    const changed = Object.entries(records).filter(
+      ([field, value]) => canonical(value) !== canonical(state[field] ?? null),
+    );
+    return {
+      changes: changed.length > 0 ? { ...own, ...Object.fromEntries(changed) } : own,
+      ...(hasAssigned && { hasAssigned }),
+      ...(event !== null && { event }),
+      ...(touched.length > 0 && { touched }),
+      ...(sharing.nextLabel > (request.nextLabel ?? 0) && { nextLabel: sharing.nextLabel }),
+    };
+  }
+
+  private checkMissingFields(): void {
+    const { courier, called, performer, source, request } = this;
+    if (courier.missing.length === 0 || source.hasOldRules) return;
+    const path = courier.missing.find(
+      (one) =>
+        !source.ignore.includes(`event.${one}`) &&
+        needsField(readCode(called), one.replace(/^\w+\./, ''), performer.hasStoredNothing),
+    );
+    if (path !== undefined) throw refuseMissing(path, request, source.ignore);
+  }
+
   private getEvent(): object {
     const { event, input, node, actor } = this.request;
-    const { kind } = this.called;
+    const { kind, chart } = this.called;
     if (kind === 'actor' || kind === 'receive') return {};
     if (event.type === 'xstate.init' && !actor)
       return { type: event.type, input: this.source.inputs.get(node) };
-    const unpacked = unpackEvent(event);
-    if (this.request.watchesFields)
-      return watchMissingFields(unpacked, (path) => this.missing.push(path));
+    if (!this.source.hasOldRules)
+      return this.courier.unpackEvent({ ...event, type: toXStateType(chart, event.type) });
+    const unpacked = this.courier.unpackEvent(event);
     if (input['args'] === undefined || input.from !== undefined) return unpacked;
     const type = this.source.commands.get(String(input['name']))?.([])['type'];
     if (!`/${String(type)}`.endsWith(`/${event.type}`)) return unpacked;
@@ -188,20 +256,27 @@ class MachineCall {
   }
 
   private evaluate(): Json {
-    const { called, performer, activation, request } = this;
+    const { called, performer, activation, request, courier } = this;
     const { actor = '', event } = request;
     switch (called.kind) {
       case 'guard':
         return performer.test(called.code);
       case 'output':
-        if (actor) return packValue(performer.evaluate(called.code), 'output', activation);
-        return pack(performer.evaluate(called.code) ?? null, 'output');
+        if (actor || !this.source.hasOldRules)
+          return courier.pack(performer.map(called.code), 'output');
+        return pack(performer.map(called.code) ?? null, 'output');
       case 'input':
-        return packValue(performer.evaluate(called.code), 'input', activation);
+        return courier.pack(performer.map(called.code), 'input');
+      case 'unused input':
+        performer.map(called.code);
+        courier.missing.length = 0;
+        return courier.pack(undefined, 'input');
       case 'actor':
         return runBoundActor(called.binding, {
           activation,
           actor,
+          self: performer.self,
+          courier,
           event,
           act: (one) => performer.act(one),
         });
@@ -221,16 +296,17 @@ class MachineCall {
   }
 
   private createContext(code: unknown): object {
-    const { actor, node } = this.request;
+    const { actor } = this.request;
     const args = {
-      input: Reflect.get(this.getEvent(), 'input'),
-      self: actor ?? node,
+      input: Reflect.get(this.performer.event, 'input'),
+      self: this.performer.self,
       spawn: refuseSpawn,
     };
     const context: object = typeof code === 'function' ? code(args) : code;
     if (!actor) return renewContext(this.performer.context, context);
     packContext(context);
-    return context;
+    // XState copies what the function returns.
+    return { ...context };
   }
 
   /** Returns a command's event as a raised one. A command is from the node itself. */
@@ -245,7 +321,7 @@ class MachineCall {
     const field = ['type', 'callId'].find((one) => one in body);
     if (isReplyToCall(node, input)) return;
     if (field === undefined)
-      return this.findData(type) ? this.raise(type, unpackEvent(input)) : undefined;
+      return this.findData(type) ? this.raise(type, unpackMessage(input)) : undefined;
     throw new UsageError(
       `A machine’s event has its own “${field}”. Rename that field of “${type}”.`,
     );
@@ -256,7 +332,10 @@ class MachineCall {
     const { performer } = this;
     const data: object = Object(performer.evaluate(this.findData(type) ?? {}));
     const whole = Object.defineProperties({ ...data }, Object.getOwnPropertyDescriptors(event));
-    performer.raised.push(packEvent(type, whole));
+    const route = getOwn(this.source.declaration.routes, type);
+    performer.raised.push(
+      performer.packEvent(type, Object.assign(whole, route && { type: route.type }), true),
+    );
   }
 
   private findData(type: string): unknown {

@@ -12,6 +12,10 @@ import type { Chart, MachineSource } from './machine-definition.ts';
 const WILDCARD = /(^|\.)\*$/;
 const MAX_TYPE_LENGTH = 120;
 
+/** Machines that each invoke another twice multiply quickly. */
+const MAX_CHILDREN = 100_000;
+const TOO_MANY_CHILDREN = 'The machine can invoke over 100,000 child machines, at all its levels.';
+
 export interface EventCommand {
   readonly name: string;
   readonly args: readonly ArgumentSpec[];
@@ -57,8 +61,10 @@ function toCommand(type: string, { type: _, ...example }: Options): EventCommand
 /** Lets a message or a command such as `payment/RETRY` reach a child machine, as a screen can. */
 export function listRoutes({ charts }: MachineSource, own: Chart): MachineDeclaration['routes'] {
   const routes = new Map<string, { type: string; paths: string[] }>();
+  let visits = 0;
   const visit = (chart: Chart, prefixes: string, path: string, above: readonly Chart[]): void => {
     for (const { prefix, id, child } of chart.machines) {
+      if (++visits > MAX_CHILDREN) throw new UsageError(TOO_MANY_CHILDREN);
       const [inner, innerPath] = [getItem(charts, child + 1), nameChild(path, id)];
       if (above.includes(inner)) continue;
       for (const type of inner.events) {

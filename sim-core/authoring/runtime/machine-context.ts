@@ -1,10 +1,13 @@
 /** A machine's context. Unlike a role's state, it may gain fields that it did not start with. */
 import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
-import { CLASS, isOwnKey } from '../../base/packed.ts';
+import { CLASS, formatKey, isOwnKey } from '../../base/packed.ts';
 import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
+import { KEYS_FIELD } from '../program/machine.ts';
 import type { RoleDefinition } from './definition.ts';
+import { setEntries, type Entry } from './faithful/entries.ts';
+import { current } from './faithful/keeper.ts';
 import { findAction } from './machine-actions.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
 import { packInitialState } from './state-fields.ts';
@@ -43,8 +46,34 @@ export function mayAssign({ functions }: MachineSource, chart: Chart, field: str
   });
 }
 
-/** Unpacks the context of a child machine. */
-export function unpackContext(context: Json): object {
-  const own = Object.entries(getFields(context)).filter(([key]) => isOwnKey(key));
-  return Object(unpack(Object.fromEntries(own)));
+/** Unpacks the context of another actor than the one whose function runs. */
+export function unpackContext(packed: Json): object {
+  const fields = getFields(packed);
+  const own = Object.entries(fields).filter(([key]) => isOwnKey(key));
+  const context: object = Object(unpack(Object.fromEntries(own)));
+  current.keeper?.restoreOther(context, fields);
+  return arrangeFields(context, fields);
+}
+
+/** Puts the fields in the order of `KEYS_FIELD`, and removes those that the code has deleted. */
+export function arrangeFields<Context extends object>(context: Context, packed: Fields): Context {
+  const keys = packed[KEYS_FIELD];
+  if (!Array.isArray(keys)) return context;
+  setEntries(
+    context,
+    keys.map((key): Entry => [key, Reflect.get(context, String(key))]),
+  );
+  return context;
+}
+
+/**
+ * Returns the value of `KEYS_FIELD`. Equal contexts with different orders are different states, so
+ * an order that cannot be told from the fields is recorded.
+ */
+export function describeKeys(context: object, role: RoleDefinition, declared: Fields): Json {
+  const keys = Object.keys(context);
+  const added = Object.keys(role.state).filter((key) => !Object.hasOwn(declared, key));
+  const usual = [...Object.keys(declared), ...added.sort()].map(formatKey);
+  const isUsual = keys.length === usual.length && keys.every((key, index) => key === usual[index]);
+  return isUsual ? null : keys;
 }

@@ -22,12 +22,19 @@ export interface MachineSource {
   /** The names and ids by which an actor could be bound. */
   readonly actorNames: Set<string>;
   readonly systemIds: Set<string>;
+  /** The plain functions among the actions, except those that `ignore` lists. */
   readonly skipped: Set<string>;
+  readonly hasOldRules: boolean;
 }
 
 /** One result of `createMachine`. */
 export interface Chart {
   readonly machine: AnyStateMachine;
+  /** The id of its root state in the kernel (`machine-names.ts`). */
+  readonly kernelId: string;
+  readonly stateIds: ReadonlySet<string>;
+  /** The keys of all its `after`, with the longest first. */
+  readonly afterDelays: readonly (string | number)[];
   /** The lengths of the named delays. */
   readonly delays: Options;
   /** By timer, its delay as the machine gives it: a name, a number or a function. */
@@ -48,7 +55,14 @@ export interface MachineDefinition extends MachineSource {
 
 export type MachineFunction = { readonly chart: Chart } & (
   | {
-      readonly kind: 'guard' | 'delay' | 'output' | 'input' | 'context' | 'receive';
+      readonly kind:
+        | 'guard'
+        | 'delay'
+        | 'output'
+        | 'input'
+        | 'unused input'
+        | 'context'
+        | 'receive';
       /** As written in the machine's configuration. */
       readonly code: unknown;
     }

@@ -3,85 +3,106 @@ import { matchesState, type StateValue } from 'xstate';
 import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { Input } from '../../kernel/stepper.ts';
-import { CALL_ID, keepIds, watchCallId } from '../program/call-id-reads.ts';
+import { keepIds, watchCallId } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
+import { UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
-import type { PackedEvent } from '../program/machine.ts';
+import { EXTERNAL_FIELD } from '../program/machine.ts';
 import { toBody } from '../program/payload.ts';
 import type { Activation } from './activation.ts';
-import { current, unpackBody } from './faithful/keeper.ts';
+import { unpackBody } from './faithful/keeper.ts';
 import { createFieldGuard } from './field-guard.ts';
 import { unpackContext } from './machine-context.ts';
+import { Sharing } from './machine-sharing.ts';
+import { isPlainObject, watchMissingFields } from './missing-fields.ts';
+
+const guardSnapshot = createFieldGuard('A snapshot', {
+  computed: {
+    matches: (snapshot) => (state: StateValue) =>
+      matchesState(state, Reflect.get(snapshot, 'value')),
+    output: readEnding,
+    error: readEnding,
+  },
+});
+
+function readEnding(snapshot: object): undefined {
+  if (Reflect.get(snapshot, 'status') === 'active') return undefined;
+  throw new UsageError('A snapshot has no output or error. Read it in onDone or onError.');
+}
+
+/** Packs and unpacks what the actors of a node pass to each other, during one call. */
+export class Courier {
+  readonly sharing: Sharing;
+  /** The paths that the code has read, and that an event from outside the node lacks. */
+  readonly missing: string[] = [];
+  private readonly external = new Set<unknown>();
+
+  constructor(
+    private readonly activation: Activation,
+    nextLabel: number,
+  ) {
+    this.sharing = new Sharing(nextLabel);
+  }
+
+  /** @param isExternal true if the protocol supplies the value, and not the machine */
+  pack(value: unknown, name: string, isExternal = this.external.has(value)): Json {
+    const { site, line } = this.activation;
+    if (site.definition.hasOldRules) return keepIds(() => pack(value, name));
+    const { output } = Object.getOwnPropertyDescriptors<object>(Object(value));
+    const part = isExternal ? 'all' : this.external.has(output?.value) && 'output';
+    return this.sharing.hand(value, name, line, part ? { [EXTERNAL_FIELD]: part } : {});
+  }
+
+  unpack(packed: Json, path = ''): unknown {
+    const part = getFields(packed)[EXTERNAL_FIELD];
+    return this.sharing.unpack(packed, (value) => {
+      if (part !== 'output') return part ? this.watch(value, path) : value;
+      return Object.assign(Object(value), { output: this.watch(Object(value).output, 'output.') });
+    });
+  }
+
+  unpackEvent(input: Input): object {
+    const { type, from, $event, snapshot } = input;
+    if ($event !== undefined) {
+      const packed: { readonly snapshot?: object } = Object(this.unpack($event));
+      if (type.startsWith('xstate.snapshot.')) guardSnapshot(packed.snapshot ?? {});
+      return packed;
+    }
+    if (from !== undefined) return Object(this.watch(unpackMessage(input), ''));
+    // XState's own events have packed data in these fields.
+    const event: Record<string, unknown> = { type };
+    for (const field of ['input', 'output', 'error', 'actorId']) {
+      const value = input[field];
+      if (value !== undefined) event[field] = this.unpack(value, `${field}.`);
+    }
+    if (snapshot) event['snapshot'] = this.unpackSnapshot(getFields(snapshot));
+    return event;
+  }
+
+  /** A bound actor's snapshot has no state value, and any data as its context. */
+  unpackSnapshot({ status = 'active', value, context = null }: Fields): object {
+    if (value === undefined)
+      return guardSnapshot({ status, context: this.sharing.unpack(context) });
+    const own = this.sharing.join(unpackContext(context), context);
+    return guardSnapshot({ status, value: unpack(value), context: own });
+  }
+
+  private watch(value: unknown, path: string): unknown {
+    if (!isPlainObject(value)) return value;
+    const watched = watchMissingFields(value, (field) => this.missing.push(path + field));
+    this.external.add(watched);
+    return watched;
+  }
+}
 
 /** A message's own field `from` wins over its sender, so a forwarded event stays the same. */
-export function unpackEvent(input: Input): object {
-  const { type, from, request, $event, snapshot } = input;
-  if ($event !== undefined) return Object(unpackValue($event));
-  if (from !== undefined) {
-    // The body is a fresh copy, but it may be an instance of a class.
-    const body: object = Object(unpackBody(toBody(input), input[EXACT_FIELD]));
-    const isPlain = Object.getPrototypeOf(body) === Object.prototype;
-    const event: Record<string, unknown> = isPlain ? Object(body) : { ...body };
-    event['type'] = type;
-    if (!('from' in event)) event['from'] = from;
-    return request ? watchCallId(event, request) : event;
-  }
-  // XState's own events have packed data in these fields.
-  const event: Record<string, unknown> = { type };
-  for (const field of ['input', 'output', 'error', 'actorId']) {
-    const value = input[field];
-    if (value !== undefined) event[field] = unpackValue(value);
-  }
-  if (snapshot) event['snapshot'] = unpackSnapshot(getFields(snapshot));
-  return event;
-}
-
-const guardSnapshot = createFieldGuard('A snapshot');
-
-/** A bound actor's snapshot has no state value, and any data as its context. */
-export function unpackSnapshot({ status = 'active', value, context = null }: Fields): object {
-  const unset = { output: {}, error: {} };
-  if (value === undefined)
-    return guardSnapshot(Object.defineProperties({ status, context: unpackValue(context) }, unset));
-  const snapshot = { status, value: unpack(value), context: unpackContext(context) };
-  // The value comes from a machine.
-  const matches = (state: StateValue): boolean => matchesState(state, value as StateValue);
-  return guardSnapshot(
-    Object.defineProperties(snapshot, { ...unset, matches: { value: matches } }),
-  );
-}
-
-/** Packs what one actor passes to another. A faithful run keeps its order, as for a message. */
-export function packValue(value: unknown, name: string, _: Activation): Json {
-  const packed = keepIds(() => pack(value, name));
-  const exact = current.keeper?.keepBody(value);
-  return exact === undefined ? packed : { [EXACT_FIELD]: exact };
-}
-
-export function unpackValue(value: Json): unknown {
-  const exact = getFields(value)[EXACT_FIELD];
-  return exact === undefined ? unpack(value) : unpackBody({}, exact);
-}
-
-export function packEvent(type: string, event: object): PackedEvent {
-  return { type, $event: keepIds(() => pack(event, 'event')) };
-}
-
-/** Types are erased, so only a read shows that an event or an input should have had a field. */
-export function watchMissingFields(object: object, report: (path: string) => void): object {
-  const known = new Set([CALL_ID, 'toJSON']);
-  return new Proxy(object, {
-    get(target, field) {
-      const value: unknown = Reflect.get(target, field);
-      if (typeof field !== 'string' || known.has(field)) return value;
-      if (!(field in target)) {
-        known.add(field);
-        report(field);
-      }
-      const isOutput = field === 'output' && Object.getPrototypeOf(value ?? 0) === Object.prototype;
-      return isOutput
-        ? watchMissingFields(Object(value), (inner) => report(`output.${inner}`))
-        : value;
-    },
-  });
+export function unpackMessage(input: Input): object {
+  const { type, from, request } = input;
+  // The body is a fresh copy, but it may be an instance of a class.
+  const body: object = Object(unpackBody(toBody(input), input[EXACT_FIELD]));
+  const isPlain = Object.getPrototypeOf(body) === Object.prototype;
+  const event: Record<string, unknown> = isPlain ? Object(body) : { ...body };
+  event['type'] = type;
+  if (!('from' in event)) event['from'] = from;
+  return request ? watchCallId(event, request) : event;
 }

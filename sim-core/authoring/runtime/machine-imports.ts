@@ -2,12 +2,13 @@
  * What an application's machine imports. Its file may start a demo, or import a client that cannot
  * load here. Neither matters to a protocol, which takes only the machine.
  */
-import { createActor, SimulatedClock, type AnyActorLogic, type AnyStateMachine } from 'xstate';
+import { createActor, createMachine, setup, SimulatedClock } from 'xstate';
+import { type AnyActorLogic, type AnyStateMachine } from 'xstate';
 import { stripNpm, VIEW_PACKAGES } from '../../base/machine-file.ts';
 import { quoted } from '../../base/quoted.ts';
 import { listStates } from '../../kernel/stepper.ts';
 import { blameMachine, describeError, UsageError } from '../program/errors.ts';
-import { checkValue, createStandIn } from './stand-ins.ts';
+import { checkValue, createStandIn, noteSkipped } from './stand-ins.ts';
 
 /** The import of a module that the source does not carry. */
 export class UncarriedError extends UsageError {}
@@ -21,6 +22,32 @@ export function wrapActors(isLoading: () => boolean): object {
     isLoading() ? createDemoActor(logic, options) : createActor(logic, options);
   return { createActor: create, interpret: create };
 }
+
+/** A state value is data, which has at most 64 levels. */
+const MAX_STATE_DEPTH = 64;
+
+/** Throws for states that are nested too deeply, before XState overflows the stack. */
+export function checkDepth<Config>(config: Config): Config {
+  let level: unknown[] = [config];
+  for (let depth = 0; level.length > 0; depth++) {
+    if (depth > MAX_STATE_DEPTH + 1)
+      throw new UsageError(`The machine’s states are nested over ${MAX_STATE_DEPTH} levels deep.`);
+    level = [...new Set(level.flatMap((state) => Object.values(Object(state).states ?? {})))];
+  }
+  return config;
+}
+
+/** XState's exports for creating a machine, with `checkDepth`. */
+export const MACHINE_CREATORS: object = {
+  createMachine: (config: never, given: never) => createMachine(checkDepth(config), given),
+  setup(given: never): object {
+    const creator = setup(given);
+    return {
+      ...creator,
+      createMachine: (config: never) => creator.createMachine(checkDepth(config)),
+    };
+  },
+};
 
 /** Its timers never fire, and it does not start if it would run an actor's own code. */
 function createDemoActor(logic: AnyActorLogic, options?: object): object {
@@ -39,16 +66,23 @@ function createDemoActor(logic: AnyActorLogic, options?: object): object {
   return Object.assign(actor, { subscribe: observe }, invokes && { start: () => actor });
 }
 
+/** @param isBare true for `import 'name'`, which is there for its effect */
+type Require = (name: string, isBare?: boolean) => unknown;
+
+const ASSET = /\.(?:s?css|sass|less|svg|png|jpe?g|gif|webp|woff2?)(?:\?.*)?$/;
+
 /** Returns a `require` whose failure is thrown only when the code uses one of the exports. */
-export function deferFailures(require: (name: string) => unknown): (name: string) => unknown {
-  return (name) => {
+export function deferFailures(require: (name: string) => unknown): Require {
+  return (name, isBare = false) => {
     try {
       return require(name);
     } catch (error) {
       const fail = (): never => {
         throw explainFailure(stripNpm(name), blameMachine(error));
       };
-      const standIn = createStandIn(fail);
+      const isHarmless = VIEW_PACKAGES.includes(stripNpm(name)) || ASSET.test(name);
+      if (isBare && !isHarmless) noteSkipped(name, fail);
+      const standIn = createStandIn(fail, isHarmless ? undefined : name);
       const get = (_: object, key: PropertyKey): unknown =>
         key === '__esModule' || Reflect.get(standIn, key);
       return new Proxy({}, { get, ownKeys: fail });

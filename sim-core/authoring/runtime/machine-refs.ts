@@ -2,42 +2,56 @@
  * References to actors. A machine gets a name wherever XState has a reference, because a name is
  * data: `order` is a node, and `order/payment` is an actor that it invokes. Released protocols
  * compare `self` with strings, so it must stay a primitive. Only `String.prototype` can give a
- * primitive an `id`. Its accessors return undefined, as before, except for an actor's name while a
- * machine's function runs.
+ * primitive an `id`. The page and a user's tests share that object, so it has the accessors only
+ * while a function of a machine runs.
  */
 import type { NodeIdentity } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
+import { SUCCESSOR } from '../program/machine.ts';
 
-/** What the names refer to, while a function of a machine runs. */
-export const references = {
-  nodes: null as { has(node: string): boolean } | null,
-  node: '',
+/** What the names refer to. */
+interface References {
+  readonly nodes: { has(node: string): boolean };
+  readonly node: string;
   /** Returns null if no machine on the node has this name and a state. */
-  findSnapshot: null as ((actor: string) => object | null) | null,
-};
+  findSnapshot(actor: string): object | null;
+}
+
+let references: References | null = null;
 
 /** The other members of an `ActorRef`. */
 const UNAVAILABLE = 'send getPersistedSnapshot subscribe on stop ref src sessionId systemId system';
 
-/** Call this before a machine's code first runs. */
-export function defineReferences(): void {
-  if (Object.hasOwn(String.prototype, 'id')) return;
-  define('id', (name) => {
-    const id = name.slice(name.lastIndexOf('/') + 1);
+const ACCESSORS = [
+  toAccessor('id', (name) => {
+    const id = name.slice(name.lastIndexOf('/') + 1).replaceAll(SUCCESSOR, '');
     return id.replaceAll('%2F', '/').replaceAll('%25', '%');
-  });
-  define('_parent', (name) => (name.includes('/') ? getParent(name) : undefined));
-  define('getSnapshot', (name) => () => {
-    const snapshot = references.findSnapshot?.(name);
+  }),
+  toAccessor('_parent', (name) => (name.includes('/') ? getParent(name) : undefined)),
+  toAccessor('getSnapshot', (name) => () => {
+    const snapshot = references?.findSnapshot(name);
     if (snapshot) return snapshot;
     throw new UsageError(`“${name}” has no snapshot. Only a running machine on this node has one.`);
-  });
-  for (const member of UNAVAILABLE.split(' ')) {
-    define(member, (name) => {
-      if (getNode(name) !== references.node) return undefined;
+  }),
+  ...UNAVAILABLE.split(' ').map((member) =>
+    toAccessor(member, (name) => {
+      if (getNode(name) !== references?.node) return undefined;
       const advice = 'Use sendTo or raise to send it an event, and system.get to find another.';
       throw new UsageError(`The actor “${name}” has an id, but no “${member}”. ${advice}`);
-    });
+    }),
+  ),
+];
+
+/** Runs a function of a machine. A member that the host has added to strings itself stays. */
+export function withReferences<Value>(given: References, code: () => Value): Value {
+  const added = ACCESSORS.filter(([member]) => !Object.hasOwn(String.prototype, member));
+  for (const [member, accessor] of added) Object.defineProperty(String.prototype, member, accessor);
+  references = given;
+  try {
+    return code();
+  } finally {
+    references = null;
+    for (const [member] of added.reverse()) Reflect.deleteProperty(String.prototype, member);
   }
 }
 
@@ -53,12 +67,10 @@ export function identifyNode(name: string, nodes: readonly string[]): NodeIdenti
   return { name, index: nodes.indexOf(name), peers: nodes.filter((one) => one !== name) };
 }
 
-function define(member: string, read: (name: string) => unknown): void {
-  Object.defineProperty(String.prototype, member, {
-    configurable: true,
-    get(this: string) {
-      const name = String(this);
-      return references.nodes?.has(getNode(name)) ? read(name) : undefined;
-    },
-  });
+function toAccessor(member: string, read: (name: string) => unknown): [string, PropertyDescriptor] {
+  function get(this: string): unknown {
+    const name = String(this);
+    return references?.nodes.has(getNode(name)) ? read(name) : undefined;
+  }
+  return [member, { configurable: true, get }];
 }

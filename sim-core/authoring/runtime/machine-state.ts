@@ -5,15 +5,19 @@ import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { unpack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import { nameChild } from '../program/machine.ts';
+import { LINKS_FIELD, nameChild } from '../program/machine.ts';
 import { createFieldGuard, type FieldGuard } from './field-guard.ts';
 import { mayAssign, unpackContext } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
+import { Sharing } from './machine-sharing.ts';
 
 interface NodeReading {
   readonly machine: MachineSource;
   /** The running child machines at any depth, by name. */
   readonly children: Fields;
+  /** The context of the node's own machine, which may share objects with its children. */
+  readonly own: { readonly context: object; readonly fields: Fields };
+  sharing?: Sharing;
   /** Records a read, for the claim's explanation. */
   readonly see: ((field: '$value' | '$children') => void) | null;
 }
@@ -60,13 +64,22 @@ function readChildren(node: NodeReading, parent: ActorReading): object {
   for (const { prefix, id, child } of parent.chart.machines) {
     const [name, chart] = [nameChild(parent.name, id), getItem(machine.charts, child + 1)];
     const { value, context = null } = getFields(children[name] ?? null);
-    const read = () => getContextGuard(machine, chart)(unpackContext(context));
+    const read = () =>
+      getContextGuard(machine, chart)(getSharing(node).join(unpackContext(context), context));
     states[prefix] ??=
       value === undefined
         ? undefined
         : toMachineState(node, { name, chart, value, context: read() });
   }
   return createFieldGuard('“children”')(states);
+}
+
+function getSharing(node: NodeReading): Sharing {
+  if (node.sharing) return node.sharing;
+  const { context, fields } = node.own;
+  node.sharing = new Sharing();
+  if (LINKS_FIELD in fields) node.sharing.join({ ...context }, fields);
+  return node.sharing;
 }
 
 const GUARDS = new WeakMap<Chart, FieldGuard>();

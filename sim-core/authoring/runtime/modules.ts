@@ -3,6 +3,7 @@ import { FAILED } from '../../base/machine-file.ts';
 import { quoted } from '../../base/quoted.ts';
 import { getLineBase } from '../../base/source-line.ts';
 import { blameMachine, UsageError, type LineOrigins } from '../program/errors.ts';
+import { withoutNotes } from '../program/substitutes.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
 import { CONSTANT_SOURCES, guards } from './guards.ts';
 import { FailedImportError } from './machine-imports.ts';
@@ -61,7 +62,8 @@ export function runModules(main: FileFunction, linked: Linked | null, provide: P
         throw new UsageError(`Import ${quoted(specifier)} at the top of the file.`);
       // Packages such as lodash read the clock or draw a number when they load.
       guards.machine = CONSTANT_SOURCES;
-      if (index < 0) return (getPackage ??= loadPackages(unit, provide))(name, specifier);
+      if (index < 0)
+        return withoutNotes(() => (getPackage ??= loadPackages(unit, provide))(name, specifier));
       const module: Module = { exports: {} };
       modules.set(name, module);
       try {

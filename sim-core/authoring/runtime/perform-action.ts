@@ -4,24 +4,27 @@ import type { Range } from '../../base/integers.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import { peekCallId } from '../program/call-id-reads.ts';
 import { UsageError } from '../program/errors.ts';
-import { nameChild, type LocalAction, type LocalActionBody } from '../program/machine.ts';
-import type { LocalDelay, MachineRequest } from '../program/machine.ts';
+import { nameChild, ROUTE, type LocalAction, type LocalActionBody } from '../program/machine.ts';
+import type { LocalDelay, MachineRequest, PackedEvent } from '../program/machine.ts';
 import type { Activation } from './activation.ts';
 import { show, toEventType, toRange, toTitle, type Options } from './arguments.ts';
 import { formatLogged } from './console.ts';
 import { guards } from './guards.ts';
 import { ACTION_LINES, findAction, getName, nameAction, nameTimer } from './machine-actions.ts';
-import { refuseSpawn, type BuiltInAction } from './machine-actions.ts';
+import { COMPUTED_DELAY, refusePlain, refuseSpawn, type BuiltInAction } from './machine-actions.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
-import { packEvent, packValue } from './machine-events.ts';
+import type { Courier } from './machine-events.ts';
+import { toKernelType } from './machine-names.ts';
 import { getNode, getParent } from './machine-refs.ts';
 import { sendMessage } from './messages.ts';
+import { isNothing } from './missing-fields.ts';
 import { addNote } from './node.ts';
 
 interface CallSite {
   readonly source: MachineSource;
   readonly chart: Chart;
   readonly request: MachineRequest;
+  readonly courier: Courier;
 }
 
 /** An action with the value of its `params`. */
@@ -39,9 +42,11 @@ class GuardSnapshot {
     readonly machine: AnyStateMachine,
     readonly context: object,
     private readonly value: StateValue,
+    private readonly isEntering: boolean,
   ) {}
 
   get _nodes(): unknown {
+    if (this.isEntering) return [this.machine.root];
     return this.machine.resolveState({ value: this.value, context: this.context })._nodes;
   }
 
@@ -53,25 +58,35 @@ class GuardSnapshot {
 export class Performer {
   readonly raised: Input[] = [];
   readonly local: LocalAction[] = [];
-  readonly skipped: string[] = [];
   /** One per effect. */
   readonly lines: number[] = [];
   /** True once an `assign` has stored undefined or NaN. */
   hasStoredNothing = false;
-  private readonly self: string;
-  private readonly system = { get: (name: string) => this.findInSystem(name) };
+  hasAssigned = false;
+  readonly self: string;
+  private readonly system = {
+    get: (name: string) => this.findInSystem(name),
+    getAll: () => Object.fromEntries(this.site.request.system ?? []),
+  };
 
   constructor(
     private readonly site: CallSite,
     private readonly activation: Activation,
     public context: object,
-    private readonly event: object,
+    readonly event: object,
   ) {
-    this.self = site.request.actor ?? site.request.node;
+    this.self = site.request.self ?? site.request.actor ?? site.request.node;
   }
 
   evaluate(code: unknown, params?: unknown): unknown {
     return typeof code === 'function' ? code(this.args, params) : code;
+  }
+
+  /** Evaluates an `input` or an `output`, to which XState does not give the system. */
+  map(code: unknown): unknown {
+    if (this.site.source.hasOldRules) return this.evaluate(code);
+    const { context, event, self } = this;
+    return typeof code === 'function' ? code({ context, event, self }) : code;
   }
 
   test(guard: unknown): boolean {
@@ -98,29 +113,39 @@ export class Performer {
 
   /** Sets the timer of an `after`. The caller knows its name. */
   setTimer(delay: unknown): void {
-    const params = { name: '', key: '', fires: '', range: this.toRange(delay) };
-    this.activation.emit({ type: 'setTimer', params });
+    const range = this.toRange(delay);
+    if (range === null) return;
+    this.activation.emit({ type: 'setTimer', params: { name: '', key: '', fires: '', range } });
+  }
+
+  packEvent(type: string, event: object, isExternal?: boolean): PackedEvent {
+    return { type, $event: this.site.courier.pack(event, 'event', isExternal) };
   }
 
   private get args(): { context: object; event: object; self: string; system: object } {
     return { context: this.context, event: this.event, self: this.self, system: this.system };
   }
 
-  /** A name that is no `systemId` stands for a node. */
+  /** A name that is no `systemId` may be that of a node. */
   private findInSystem(name: string): string | undefined {
     const { source, request } = this.site;
-    return source.systemIds.has(name) ? request.system?.[name] : name;
+    if (source.systemIds.has(name)) return request.system?.find(([id]) => id === name)?.[1];
+    return source.hasOldRules || this.activation.site.definition.roleByNode.has(name)
+      ? name
+      : undefined;
   }
 
   private getSnapshot(): GuardSnapshot {
     const { chart, request } = this.site;
+    const { value, isEntering = false } = request;
     // The value comes from a machine with the same states.
-    return new GuardSnapshot(chart.machine, this.context, request.value as StateValue);
+    return new GuardSnapshot(chart.machine, this.context, value as StateValue, isEntering);
   }
 
   private skip(name: string): void {
-    if (this.site.source.ignore.includes(name)) return;
-    this.skipped.push(name);
+    const { ignore, hasOldRules } = this.site.source;
+    if (ignore.includes(name)) return;
+    if (!hasOldRules) throw refusePlain([name], ignore);
     addNote(this.activation, `skips ${name}`);
   }
 
@@ -164,34 +189,33 @@ export class Performer {
     const fields = Object.entries(Object(assignment)).map(([field, code]) => [field, get(code)]);
     const changes = typeof assignment === 'function' ? get(assignment) : Object.fromEntries(fields);
     this.context = { ...args.context, ...Object(changes) };
-    if (this.site.request.watchesFields)
-      this.hasStoredNothing ||= Object.values(Object(changes)).some(
-        (one) => one === undefined || Number.isNaN(one),
-      );
+    this.hasAssigned = true;
+    const isComputed = (field: string): boolean =>
+      typeof assignment === 'function' || typeof Object(assignment)[field] === 'function';
+    for (const [field, value] of Object.entries(changes ?? {}))
+      this.hasStoredNothing ||= isNothing(value) && isComputed(field);
   }
 
   private send(invoked: Invoked): void {
-    const [to, event] = [this.evaluate(invoked.action.to, invoked.params), this.getEvent(invoked)];
-    const isDelayed = invoked.action.delay !== undefined;
-    const target = this.findLocalTarget(to, isDelayed);
-    if (target === null && isDelayed)
-      throw new UsageError('The machine sends with a delay to a node. Wait with “after” instead.');
+    const { hasOldRules } = this.site.source;
+    const given = this.evaluate(invoked.action.to, invoked.params);
+    // XState sends to the actor itself if there is no receiver.
+    const to = given || given === '' || hasOldRules ? given : this.self;
+    const event = this.getEvent(invoked);
+    const delay = this.toDelay(invoked);
+    const target = this.findLocalTarget(to, delay !== null);
+    if (target === null && delay !== null) throw new UsageError(DELAYED_MESSAGE);
     if (target === null) return this.sendToNode(to, event);
-    const delay = isDelayed ? this.toDelay(invoked) : null;
-    this.act({
-      does: 'send',
-      ...target,
-      event: { type: getName(event), $event: packValue(event, 'event', this.activation) },
-      delay,
-    });
+    const type = getName(event);
+    if (COMMANDS.includes(type) && !hasOldRules) toEventType(type);
+    this.act({ does: 'send', ...target, event: this.packEvent(type, event), delay });
   }
 
-  /** What a node's own machine sends to itself crosses the network, like any message to itself. */
   private findLocalTarget(
     to: unknown,
     isDelayed: boolean,
   ): { to: string; isChild: boolean } | null {
-    const [{ self }, { chart, request }] = [this, this.site];
+    const [{ self }, { source, chart, request }] = [this, this.site];
     if (typeof to !== 'string') return null;
     if (to === '#_internal') return { to: self, isChild: false };
     if (to === '#_parent') {
@@ -201,10 +225,9 @@ export class Performer {
       );
     }
     const id = to.replace(/^#_/, '');
-    if (chart.childIds.has(id)) return { to: nameChild(self, id), isChild: true };
-    const isLocal =
-      getNode(to) === request.node && (to !== request.node || to !== self || isDelayed);
-    return isLocal ? { to, isChild: false } : null;
+    if (chart.childIds.has(id)) return { to: nameChild(request.actor ?? self, id), isChild: true };
+    const usesNetwork = source.hasOldRules && to === request.node && to === self && !isDelayed;
+    return getNode(to) === request.node && !usesNetwork ? { to, isChild: false } : null;
   }
 
   private sendToNode(to: unknown, event: Options): void {
@@ -226,35 +249,46 @@ export class Performer {
   }
 
   private raise(invoked: Invoked): void {
-    const [{ action }, event] = [invoked, this.getEvent(invoked)];
-    const type = toEventType(event['type']);
-    if (action.delay === undefined) return void this.raised.push(packEvent(type, event));
+    const event = this.getEvent(invoked);
+    const type = event['type'] === ROUTE ? ROUTE : toEventType(event['type']);
     const delay = this.toDelay(invoked);
-    if (this.site.request.actor || Object.keys(event).length > 1) {
-      const packed = packEvent(type, event);
-      return this.act({ does: 'send', to: this.self, isChild: false, event: packed, delay });
+    if (delay === null) return void this.raised.push(this.packEvent(type, event));
+    if (this.hasPlainTimers && Object.keys(event).length <= 1) {
+      const params = { name: delay.timer, key: delay.id ?? type, fires: type, range: delay.range };
+      return this.activation.emit({ type: 'setTimer', params });
     }
-    const params = { name: delay.timer, key: delay.id ?? type, fires: type, range: delay.range };
-    this.activation.emit({ type: 'setTimer', params });
+    const packed = this.packEvent(type, event);
+    this.act({ does: 'send', to: this.self, isChild: false, event: packed, delay });
   }
 
   private cancel(id: string): void {
-    this.act({ does: 'cancel', id });
-    if (this.site.request.actor) return;
+    this.act({ does: 'cancel', id: toKernelType(this.site.chart, id) });
+    if (!this.hasPlainTimers) return;
     for (const name of this.site.chart.timers.keys())
       this.activation.emit({ type: 'clearTimer', params: { name, key: id, fires: name } });
   }
 
-  private toDelay({ action, params }: Invoked): LocalDelay {
-    const timer = nameTimer(action.delay, getName(action.event));
-    if (!this.site.chart.timers.has(timer))
+  /** Under the old rules, a delayed event without data is only a timer. */
+  private get hasPlainTimers(): boolean {
+    return this.site.source.hasOldRules && !this.site.request.actor;
+  }
+
+  /** Returns null if the event is sent at once. */
+  private toDelay({ action, params }: Invoked): LocalDelay | null {
+    if (action.delay === undefined) return null;
+    const { source, chart } = this.site;
+    const own = nameTimer(action.delay, getName(action.event));
+    const isComputed = typeof action.delay !== 'string' && !source.hasOldRules;
+    const timer = chart.timers.has(own) || !isComputed ? own : COMPUTED_DELAY;
+    if (!chart.timers.has(timer))
       throw new UsageError('An enqueued delay needs to be named. Add it to setup({ delays }).');
     const id = action.id === undefined ? null : toTitle(action.id, 'An id');
-    return { timer, id, range: this.toRange(action.delay, params) };
+    const range = this.toRange(action.delay, params);
+    return range && { timer, id, range };
   }
 
   /** A random delay would keep the model checker from proving anything, and a range does not. */
-  private toRange(delay: unknown, params?: unknown): Range {
+  private toRange(delay: unknown, params?: unknown): Range | null {
     const sources = guards.machine;
     guards.machine = sources && { now: sources.now, random: refuseRandomDelay };
     const time = this.evaluate(
@@ -262,9 +296,16 @@ export class Performer {
       params,
     );
     guards.machine = sources;
-    return toRange(time, 'A delay');
+    if (this.site.source.hasOldRules) return toRange(time, 'A delay');
+    if (time === undefined || time === null) return null;
+    return toRange(typeof time === 'number' ? Math.max(0, time) : time, 'A delay');
   }
 }
+
+const DELAYED_MESSAGE = 'The machine sends with a delay to a node. Wait with “after” instead.';
+
+/** XState's actors treat these events specially. */
+const COMMANDS = ['xstate.init', 'xstate.stop', 'xstate.error'];
 
 function refuseRandomDelay(): never {
   throw new UsageError(

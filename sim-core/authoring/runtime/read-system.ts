@@ -13,7 +13,7 @@ import { isTraitor } from '../program/program.ts';
 import type { Definition, Reading, RoleDefinition } from './definition.ts';
 import { createFieldGuard } from './field-guard.ts';
 import { guards } from './guards.ts';
-import { widenRole } from './machine-context.ts';
+import { arrangeFields, widenRole } from './machine-context.ts';
 import { getContextGuard, toMachineState } from './machine-state.ts';
 import { current, unpackBody } from './faithful/keeper.ts';
 
@@ -70,7 +70,7 @@ export function readState(role: RoleDefinition, view: NodeView, reads: Reading['
   );
   const see = reads && ((field: string): void => void reads.push([view.name, field]));
   return toMachineState(
-    { machine, children, see },
+    { machine, children, see, own: { context, fields } },
     { name: view.name, chart: machine.own, value, context },
   );
 }
@@ -101,7 +101,7 @@ function readFields(
 export function unpackState(role: RoleDefinition, fields: Fields): Record<string, unknown> {
   const state = unpackFields(role, fields);
   current.keeper?.restore(state, fields);
-  return state;
+  return role.machine ? arrangeFields(state, fields) : state;
 }
 
 function unpackFields(role: RoleDefinition, fields: Fields): Record<string, unknown> {

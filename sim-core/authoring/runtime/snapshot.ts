@@ -10,6 +10,8 @@ export interface Variable {
   readonly line: number;
   readonly isConstant: boolean;
   readonly read: () => unknown;
+  /** Replaces the usual advice in the error for a change. */
+  readonly advice?: string;
   /** Set by `findChanged` if the change is in an instance of a package's class. */
   readonly isPackaged?: true;
 }

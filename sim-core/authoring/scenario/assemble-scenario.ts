@@ -3,7 +3,7 @@ import { canonical } from '../../base/json.ts';
 import { err, ok, ProblemError, type Result } from '../../base/result.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { withoutRestClaims, type Parameters, type Scenario } from '../../lesson/scenario.ts';
-import { buildCluster, getFixedParameters, getParameters, run } from '../../run/run.ts';
+import { buildCluster, getFixedParameters, getParameters } from '../../run/run.ts';
 import { findSteps } from '../../run/steps.ts';
 import { mayMatch } from '../../spec/protocol-code.ts';
 import type { RunSpec } from '../../spec/spec.ts';
@@ -16,7 +16,6 @@ import { watchDeadlocks } from './deadlock.ts';
 import { findUnusedHandlers } from './handler-usage.ts';
 import { readInputs } from './inputs.ts';
 import { createFamily, createLesson, type BuiltVariant } from './lesson.ts';
-import { MachineWarnings } from './machine/warnings.ts';
 import { createModel } from './model.ts';
 import { listsKeys } from './faithful/lists-keys.ts';
 import { findSourceLines } from './source-lines.ts';
@@ -149,6 +148,7 @@ function assemble(
     const parameters = isModel ? 'explore' : getParameters(withTracer(null), spec);
     return unwrap(find(spec.variant, parameters, getFixedParameters(spec))).declaration;
   };
+  let tokens: Tokens | null | undefined;
   const scenario: Scenario = {
     ...withTracer(null),
     ...teaching,
@@ -168,7 +168,7 @@ function assemble(
     ...(program.withoutTotal && { withoutTotal: program.withoutTotal }),
     findSourceLines: (spec) =>
       findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
-    ...inspectRuns(getDeclaration, (wrap) => withTracer(null, wrap), code),
+    readInputs: (spec) => (tokens ??= readTokens(code)) && readInputs(getDeclaration(spec), tokens),
     checkTiming(spec, claim) {
       const toCluster = (tracer: LineTracer) => buildCluster(withTracer(tracer), spec);
       return checkTiming(getDeclaration(spec), toCluster, { spec, claim });
@@ -176,25 +176,6 @@ function assemble(
   };
   const watched = withDeadlockClaim(scenario, (...setup) => unwrap(find(...setup)));
   return { ...scenario, watchDeadlocks: () => watched };
-}
-
-function inspectRuns(
-  getDeclaration: (spec: RunSpec) => Declaration,
-  derive: (wrap: (build: Build) => Build) => Scenario,
-  code: string | null,
-): Pick<Scenario, 'readInputs' | 'findMachineWarnings'> {
-  let tokens: Tokens | null | undefined;
-  return {
-    readInputs: (spec) => (tokens ??= readTokens(code)) && readInputs(getDeclaration(spec), tokens),
-    findMachineWarnings(spec) {
-      const declaration = getDeclaration(spec);
-      if (declaration.roles.every(({ machine }) => machine === null)) return [];
-      const warnings = new MachineWarnings(declaration);
-      const watched = derive((build) => warnings.watch(build));
-      run(watched, spec, { skipFingerprint: true });
-      return warnings.describe();
-    },
-  };
 }
 
 function withDeadlockClaim(

@@ -287,7 +287,11 @@ test.each([
   [`on: { go: { actions: x.assign(() => { throw new Error('no'); }) } }`, /Line 3: Error: no\./],
   [`on: { go: { actions: x.assign({ n: () => () => 1 }) } }`, /Line 3: context.n is a function/],
   [`entry: x.assign({ n: ({ spawn }) => spawn('a') })`, /Line 3: The machine spawns/],
-  [`entry: x.enqueueActions(({ enqueue }) => enqueue.raise({ type: 'a' }, { delay: 1 }))`, /named/],
+  [
+    `entry: ((it) => x.enqueueActions(({ enqueue }) => enqueue.raise({ type: 'a' }, it)))(
+      { delay: 1 })`,
+    /named/,
+  ],
   [`entry: x.spawnChild('a')`, /Line 3: .* spawns or stops an actor/],
   [`entry: x.stopChild('a')`, /Line 3: .* spawns or stops an actor/],
   [`entry: x.sendParent({ type: 'a' })`, /Line 3: The machine sends to its parent/],
@@ -298,14 +302,14 @@ test.each([
   [`entry: x.sendTo('d', { type: 'hi' })`, /Line 3: There is no node “d”/],
   [`entry: x.raise({ type: 'a' }, { delay: () => Math.random() })`, /Line 3: Math.random.*delays/],
   [`after: { random: {} }`, /Line 3: Math.random.*delays/],
-  [`after: { negative: {} }`, /Line 4: A delay should be a number/],
+  [`after: { text: {} }`, /Line 4: A delay should be a number/],
   [`on: { go: { guard: () => ++outer } }`, /Line 2: “outer” is declared outside the nodes/],
   [`on: { go: { guard: () => { for (;;); } } }`, /Line 3: This loop did not end/],
   [LOOP, /Line 4: XState reports: Infinite loop/],
   [`on: { go: { actions: x.raise({ type: 'go' }) } }`, /Line 4: XState reports: Infinite loop/],
 ])('%s violates no-errors', (fields, error) => {
   const config = `{ context: { n: 0 }, on: { go: {} }, ...{ ${fields} } }`;
-  const delays = '{ random: () => Math.random(), negative: -1 }';
+  const delays = '{ random: () => Math.random(), text: "1" }';
   const machine = `x.createMachine(${config}, { delays: ${delays} })`;
   const scenario = load(write(machine, '', send('go')));
   expect(record(scenario).verdicts[0]?.sentence).toMatch(error);

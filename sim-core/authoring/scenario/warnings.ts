@@ -14,19 +14,12 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { WAIT_TIMER, type Build } from '../program/program.ts';
 import { createCluster } from './cluster.ts';
-import { MachineWarnings } from './machine/warnings.ts';
 import { describeLine } from '../../base/source-line.ts';
 
 /** The first seeds always run. The others run only while a warning remains. */
 const MIN_SEEDS = 10;
 
 export function findWarnings(build: Build, seeds: number): ProtocolWarning[] {
-  const ofMachines = new MachineWarnings(build.declaration);
-  const unused = findUnused(ofMachines.watch(build), seeds);
-  return [...toWarnings('machine', ofMachines.describe()), ...unused];
-}
-
-function findUnused(build: Build, seeds: number): ProtocolWarning[] {
   const cluster = { ...createCluster(build, null), claims: [] };
   const usage = new Usage(build.declaration);
   const recorder = { event: (event: TraceEvent) => usage.see(event) };

@@ -20,9 +20,6 @@ test.each([
   `import { createActorContext } from '@xstate/react'; createActorContext().Provider;`,
   `import { randomUUID } from 'node:crypto'; randomUUID(), new Date().toISOString();`,
   `const url = process.env.URL ?? import.meta.env.URL; if (import.meta.hot) throw url;`,
-  `const actor = x.createActor(${WAITS}).start(); setTimeout(() => actor.send({ type: 'a' }));`,
-  `async function main() { await 1; } main().catch(console.error); (async () => {})();`,
-  `import { create, Base } from 'rpc'; const f = create().use(new Base()); class A extends Base {}`,
   `const { origin } = window.location, url = new URL(origin); export const a = { url };`,
   `enum Kind { A = 'a' } const enum Size { B } const one = { kind: Kind.A } satisfies object;`,
 ])('a machine’s file loads with %s', (top) => {
@@ -30,6 +27,21 @@ test.each([
 });
 
 test.each([
+  [`const actor = x.createActor(${WAITS}).start(); setTimeout(() => actor.stop());`, 'setTimeout'],
+  [`async function main() { await 1; } main().catch(console.error); (async () => {})();`, 'async'],
+  [`import { create, Base } from 'rpc'; create().use(new Base()); class A extends Base {}`, 'rpc'],
+  [`import 'polyfill'; import './style.css';`, 'polyfill'],
+  [`const limits = {}; const host = apply(limits); function apply() { window.name; }`, 'host'],
+  [`const isCanary = Math.random() < 0.1;`, 'Math.random'],
+])('%s loads only if “ignore” has %s', (top, name) => {
+  const load = (ignore: string) =>
+    loadSource(write(top, `sim.machine('m', x.createMachine({}), { ${ignore} });`));
+  expect(() => load('')).toThrow(new RegExp(`^Line 2: .* ignore: \\['${name}'\\]`));
+  expect(load(`ignore: ['${name}']`).listNotes()).toEqual([]);
+});
+
+test.each([
+  [`import { apply } from 'rpc'; apply();`, '', 'Line 2: The code of “rpc” does not run here'],
   ['', 'a.run(async () => {});', 'Line 3: A protocol has no async functions.'],
   ['', 'Math.random();', 'Line 3: Math.random would give'],
   [`import { MAX } from './limits'; MAX + 1;`, '', 'does not carry “./limits”'],
@@ -63,7 +75,7 @@ test.each([
 function runStep(top: string, context: string, value: string, input = '{}'): string[] {
   const machine = `const m = x.createMachine({ context: ({ input }) => (${context}),
     after: { 1: { actions: x.log(({ context: c }) => String(${value})) } } });`;
-  const body = `sim.machine('m', m, { input: ${input} });`;
+  const body = `sim.machine('m', m, { input: ${input}, ignore: ['rpc'] });`;
   return loadSource(write(`${top}; ${machine}`, body)).listNotes();
 }
 
@@ -106,6 +118,7 @@ test.each([
   ['', '{}', 'new Request()', 'set a substitute on globalThis'],
   ['const a = new Request()', '{}', 'a.url', 'set a substitute on globalThis'],
   ['let n = 0', '{ f: () => n++ }', 'c.f()', '“n” is declared outside the nodes'],
+  ['', '{}', `localStorage.setItem('a', 1)`, `ignore: ['rpc', 'storage']`],
   ['', '{}', `localStorage.getItem('a')`, 'Set a substitute on globalThis'],
 ])('after “%s”, the context %s and the step %s fail', (top, context, value, error) => {
   expect(() => runStep(top, context, value)).toThrow(error);

@@ -6,7 +6,7 @@ import type { AnyNode } from 'acorn';
 import { ACTOR_CREATOR } from '../../base/machine-file.ts';
 import { BROWSER_GLOBALS } from '../runtime/browser-globals.ts';
 import { GUARDS } from '../runtime/compiled-module.ts';
-import { getProperty, type Insertion } from './tree.ts';
+import { getProperty, listChildren, listNames, type Insertion } from './tree.ts';
 
 type Wrap = [before: Insertion, after: Insertion];
 
@@ -39,8 +39,16 @@ export function adaptNode(node: AnyNode, code: string): Wrap | null {
 /** Returns the text around a value that may fail or be a stand-in (`runtime/stand-ins.ts`). */
 export function guardValue(node: AnyNode, parent: AnyNode | null, isTop: boolean): Wrap | null {
   if (parent === null || /Literal$|(?:Function|Class)Expression$/.test(node.type)) return null;
-  if (isTop && parent.type === 'VariableDeclarator' && parent.init === node)
-    return wrap(node, ` ${GUARDS}.attempt(()=>(`, '))');
+  if (isTop && parent.type === 'VariableDeclarator' && parent.init === node) {
+    const name = JSON.stringify(listNames(parent.id)[0] ?? '');
+    return wrap(node, ` ${GUARDS}.attempt(()=>(`, `),${name},${hasCall(node)})`);
+  }
+  const [specifier] = node.type === 'CallExpression' ? node.arguments : [];
+  if (specifier && parent.type === 'ExpressionStatement' && getName(node) === 'require')
+    return [
+      [node.start, ''],
+      [node.end - 1, ',true'],
+    ];
   const isChecked = isTested(node, parent) && !/^(?:Binary|Unary)Expression$/.test(node.type);
   return isChecked ? wrap(node, ` ${GUARDS}.checkValue((`, '))') : null;
 }
@@ -86,6 +94,16 @@ function isTested(node: AnyNode, parent: AnyNode): boolean {
   if (parent.type === 'SwitchStatement') return parent.discriminant === node;
   if (parent.type !== 'UnaryExpression') return 'test' in parent && parent.test === node;
   return parent.operator === '!' || (parent.operator === 'typeof' && node.type !== 'Identifier');
+}
+
+function hasCall(node: AnyNode): boolean {
+  return (
+    node.type === 'CallExpression' || (!('params' in node) && listChildren(node).some(hasCall))
+  );
+}
+
+function getName(node: AnyNode): string {
+  return 'callee' in node && node.callee.type === 'Identifier' ? node.callee.name : '';
 }
 
 function isEnvironment(node: AnyNode): node is AnyNode & { type: 'MemberExpression' } {

@@ -11,11 +11,7 @@ import { buildCluster, runCluster, type RunResult } from '../run.ts';
 export function findFlaw(scenario: Scenario, result: RunResult): string | null {
   const { spec } = result;
   if (spec.code === undefined) return null;
-  return (
-    findUnhandledMessage(scenario, spec, [spec.seed]) ??
-    scenario.findMachineWarnings?.(spec)[0] ??
-    null
-  );
+  return findUnhandledMessage(scenario, spec, [spec.seed]);
 }
 
 /** Describes the first message in these seeds' runs that its receiver can never take. */

@@ -83,6 +83,12 @@ export class Heap {
     this.held.delete(holder);
   }
 
+  /** Lets the heap read exact values that another `write` has numbered. */
+  forgetIds(): void {
+    this.byId.clear();
+    this.decoded.clear();
+  }
+
   restoreConstants(): void {
     for (const [object, entries] of this.borrowed) setEntries(object, entries);
   }

@@ -4,8 +4,9 @@ import { canonical, type Json } from '../../../base/json.ts';
 import { CLASS, escapeKey } from '../../../base/packed.ts';
 import { ignoreReads } from '../../program/call-id-reads.ts';
 import { pack, unpack } from '../../program/data.ts';
-import { EXACT_FIELD, KEYS, mapObjects } from '../../program/fidelity.ts';
+import { EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
 import { readField, writeField } from '../../program/instances.ts';
+import { SAVED_FIELD } from '../../program/machine.ts';
 import { GHOST_FIELD } from '../../program/program.ts';
 import type { RoleDefinition } from '../definition.ts';
 import { isReference, setEntries } from './entries.ts';
@@ -46,6 +47,8 @@ export class Keeper {
     const unchanged = Object.entries(written).filter(
       ([one]) => !(one in fields && isRestored(one)),
     );
+    const saved = getFields(fields[SAVED_FIELD] ?? null)['exact'] ?? null;
+    if (role.machine) return { ...Object.fromEntries(unchanged), ...getFields(saved) };
     // A crash may have lost the write that the ghost describes.
     const fits = ([field, exact]: [string, Json]): boolean =>
       canonical(pack(unpackBody(null, exact), field)) ===
@@ -87,6 +90,24 @@ export class Keeper {
     return ignoreReads(() => heap.write({ body }))['body'];
   }
 
+  /** Returns the exact value of what one actor of a machine passes to another, if it needs one. */
+  keepValue(value: unknown, name: string): Json | undefined {
+    if (!mayNeedExact(value)) return undefined;
+    return ignoreReads(() => this.getHeap().write({ [name]: value }))[name];
+  }
+
+  restoreValue(exact: Json): unknown {
+    this.getHeap().forgetIds();
+    return this.getHeap().decode(exact);
+  }
+
+  /** Completes the context of another actor of the same node. */
+  restoreOther(context: object, fields: Fields): void {
+    if (this.heaps) return this.restore(context, fields);
+    this.getHeap().forgetIds();
+    this.getHeap().read(context, getExact(fields));
+  }
+
   /** Call this where a script begins or continues a wait, before its state is packed. */
   hold(role: RoleDefinition, state: object, holder: string): void {
     if (role.messages.size + role.timers.size + role.commands.size === 0) return;
@@ -126,10 +147,8 @@ export class Keeper {
 /** Returns the exact values that a disk has of the durable fields. Like a message, it has copies. */
 export function toDisk({ durable }: RoleDefinition, fields: Fields): Fields {
   const exact = getExact(fields);
-  // These ids differ from those of an initial state.
-  const copy = (value: Json): Json => mapObjects(value, (_, id) => [0, -id || 0]);
   const kept = durable.filter((field) => Object.hasOwn(exact, field));
-  return Object.fromEntries(kept.map((field) => [field, copy(exact[field] ?? null)]));
+  return Object.fromEntries(kept.map((field) => [field, toDiskCopy(exact[field] ?? null)]));
 }
 
 /** Returns what a write of this state puts on the disk. */

@@ -37,7 +37,7 @@ export function stepWithFidelity<Asked extends Request, Reply extends StepReply 
   if ('error' in reply) return reply;
   const hasEnded = !reply.effects.some(({ type }) => type === 'request' || type === 'exit');
   const changes = added && hasEnded ? { ...added, ...reply.changes } : reply.changes;
-  if (changes === null || isActor || role.durable.length === 0) return { ...reply, changes };
+  if (changes === null || role.machine || role.durable.length === 0) return { ...reply, changes };
   const after = { ...context, ...changes };
   const effects = reply.effects.map((effect) => addToWrite(role, after, effect));
   return { ...reply, changes: addToGhost(role, after, changes), effects };

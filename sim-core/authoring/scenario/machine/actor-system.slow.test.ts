@@ -1,10 +1,14 @@
 /** A node and XState's own `createActor` get the same events and replies, and must agree. */
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import * as xstate from 'xstate';
-import { Hash64 } from '../../../base/hash.ts';
 import { standardStepper } from '../../../kernel/stepper.ts';
 import { chooseShare } from '../../../testing/depth.ts';
-import { createRandomMachine, EVENTS } from '../../../testing/random-machines.ts';
+import {
+  createDraws,
+  createRandomMachine,
+  EVENTS,
+  SHARES,
+} from '../../../testing/random-machines.ts';
 import { getVerdict, loadSource } from '../../../testing/user-protocol.ts';
 import { XStateClock } from '../../../testing/xstate-clock.ts';
 
@@ -12,21 +16,19 @@ import { XStateClock } from '../../../testing/xstate-clock.ts';
 const END = 400_000;
 
 function createCase(seed) {
-  let draws = 0;
-  const below = (count) => {
-    const hash = new Hash64();
-    hash.word(seed);
-    hash.word(draws++);
-    return Number.parseInt(hash.digest().slice(8), 16) % count;
-  };
-  let machine = createRandomMachine(below);
-  while (machine.source.length > 30_000) machine = createRandomMachine(below);
+  const below = createDraws(seed);
+  const machine = createRandomMachine(below, 30_000);
   const events = Array.from({ length: 10 }, (_, n) => {
     return { at: 1 + below(END), type: EVENTS[below(EVENTS.length)], n };
   });
   const crash = below(3) === 0 ? { at: 1 + below(END - 20_000), lasts: 1 + below(20_000) } : null;
   // XState's persisted snapshot loses a reference to a parent, and a node keeps it.
-  const source = crash ? machine.source.replaceAll('context.parent', `'#_parent'`) : machine.source;
+  // A disk holds copies, but this test does not serialise XState's snapshot.
+  const source = crash
+    ? machine.source
+        .replaceAll('context.parent', `'#_parent'`)
+        .replace(SHARES, '(item) => ({ ...item })')
+    : machine.source;
   return { ...machine, source, events, crash };
 }
 
@@ -58,46 +60,48 @@ function writeProtocol({ source, actors, events, crash }) {
     });`;
 }
 
-/** Keeps each snapshot that differs from the last one, and each message to the server. */
-function createLog() {
-  const log = { snapshots: [], messages: [], hasFailed: false };
-  const see = (snapshot) => {
-    if (JSON.stringify(snapshot) !== JSON.stringify(log.snapshots.at(-1)))
-      log.snapshots.push(snapshot);
-  };
-  return { log, see };
+/** Returns what a log has before a time: each instant's last snapshot, messages and failures. */
+function summarize({ snapshots, messages, failure }, end) {
+  const before = (entries) => entries.filter(([at]) => at < Math.min(end, failure));
+  const states = [...new Map(before(snapshots))];
+  const isNew = ([, one], index) => JSON.stringify(one) !== JSON.stringify(states[index - 1]?.[1]);
+  return { snapshots: states.filter(isNew), messages: before(messages), fails: failure < end };
 }
 
+/** The hash covers the fields that are objects. */
 function describeActor(name, value, { parent: _, ...context }) {
-  const fields = Object.entries(context).filter(([field]) => !field.startsWith('$'));
+  const fields = Object.entries(context).filter(
+    ([field, one]) => !field.startsWith('$') && typeof one !== 'object',
+  );
   return [name, value, Object.fromEntries(fields.sort())];
 }
 
-function runLightcone(one, end) {
-  const { log, see } = createLog();
+function runLightcone(one) {
+  const log = { snapshots: [], messages: [], failure: Infinity, end: END };
   const inner = standardStepper();
   let now = 0;
   const recorder = { event: ({ at }) => void (now = at) };
-  const watch = (machine, result, isRestart = false) => {
-    if (now >= end) return result;
-    log.hasFailed ||= result.effects.some(({ type }) => type === 'exit');
-    if (machine.id !== 'm' || log.hasFailed) return result;
+  const watch = (machine, result) => {
+    if (result.effects.some(({ type }) => type === 'exit'))
+      log.failure = Math.min(log.failure, now);
+    if (machine.id !== 'm' || log.failure <= now) return result;
     const { value, context } = result.state;
     const invoked = Object.entries(context.$runtime?.invoked ?? {}).map(([name, child]) =>
       child.context ? describeActor(name, child.value, child.context) : [name],
     );
-    see([describeActor('m', value, context), ...invoked].sort());
+    log.snapshots.push([now, [describeActor('m', value, context), ...invoked].sort()]);
     const sent = result.effects.flatMap(({ type, params }) => (type === 'send' ? params : []));
-    const messages = sent.map(({ type, payload }) => [type, payload.n]);
-    log.messages.push(...(isRestart ? messages.sort() : messages));
+    log.messages.push(...sent.map(({ type, payload }) => [now, type, payload.n]));
     return result;
   };
   const stepper = {
-    start: (machine, input) => watch(machine, inner.start(machine, input), input.lives > 0),
+    start: (machine, input) => watch(machine, inner.start(machine, input)),
     step: (machine, state, input) => watch(machine, inner.step(machine, state, input)),
   };
   const result = loadSource(writeProtocol(one)).run(1, { stepper, recorder, record: false });
   const { outcome, sentence } = getVerdict(result, 'no-errors');
+  // A node refuses a change in place of a context that a waiting snapshot has.
+  if (sentence.includes('changes an object in place')) return { ...log, end: log.failure };
   if (outcome !== 'holds') expect(sentence).toMatch(/no state handles|is not invoking/);
   return log;
 }
@@ -105,14 +109,14 @@ function runLightcone(one, end) {
 function createLogic({ name, kind, fails, time }, clock, messages) {
   const ask = ({ n }, reply) => {
     if (kind === 'listed') return clock.after(time, () => reply({ n: 7 }));
-    messages.push([name, n]);
+    messages.push([clock.now, name, n]);
     return clock.after(time + n, () => reply({ n: n + 1 }));
   };
   if (kind !== 'callback')
     return xstate.fromPromise(({ input }) => new Promise((ok, no) => ask(input, fails ? no : ok)));
   return xstate.fromCallback(({ input, sendBack, receive }) => {
     ask(input, (body) => sendBack({ type: 'a', ...body }));
-    receive(({ type, n }) => messages.push([type, n]));
+    receive(({ type, n }) => messages.push([clock.now, type, n]));
   });
 }
 
@@ -126,7 +130,8 @@ function listActors(name, actor) {
 }
 
 async function runXState({ source, actors, events, crash }) {
-  const [{ log, see }, clock] = [createLog(), new XStateClock(END)];
+  const log = { snapshots: [], messages: [], failure: Infinity };
+  const clock = new XStateClock(END);
   const logic = actors.map((one) => [one.name, createLogic(one, clock, log.messages)]);
   const machine = new Function('x', 'actors', `return ${source}`)(
     xstate,
@@ -135,7 +140,7 @@ async function runXState({ source, actors, events, crash }) {
   let actor = null;
   const launch = (snapshot) => {
     actor = xstate.createActor(machine, { clock, snapshot, input: { n: 1 } });
-    actor.subscribe({ error: () => (log.hasFailed = true) });
+    actor.subscribe({ error: () => (log.failure = clock.now) });
     actor.start();
   };
   for (const { at, type, n } of events) clock.after(at, () => actor?.send({ type, n }));
@@ -144,26 +149,24 @@ async function runXState({ source, actors, events, crash }) {
       const snapshot = actor.getPersistedSnapshot();
       actor.stop();
       actor = null;
-      clock.after(crash.lasts, () => {
-        // XState restarts actors by age, and a node in the order of its states.
-        const { length } = log.messages;
-        launch(snapshot);
-        log.messages.push(...log.messages.splice(length).sort());
-      });
+      clock.after(crash.lasts, () => launch(snapshot));
     });
   }
-  let sent = 0;
   launch();
   do {
     // A promise settles in a microtask.
     for (let turn = 0; turn < 5; turn++) await Promise.resolve();
-    if (log.hasFailed) break;
-    sent = log.messages.length;
-    if (actor) see(listActors('m', actor).sort());
+    if (log.failure < Infinity) break;
+    if (actor) log.snapshots.push([clock.now, listActors('m', actor).sort()]);
   } while (clock.fireNext());
-  // A step that fails sends nothing.
-  return { expected: { ...log, messages: log.messages.slice(0, sent) }, end: clock.end };
+  return { ...log, end: clock.end };
 }
+
+// XState warns of each event for an actor that has stopped.
+beforeEach(() => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  return () => warn.mockRestore();
+});
 
 const BATCHES = Array.from({ length: 100 }, (_, batch) => batch);
 
@@ -171,8 +174,10 @@ test.each(chooseShare('machines', BATCHES))('batch %i has XState’s snapshots',
   let snapshots = 0;
   for (let seed = 10 * batch; seed < 10 * (batch + 1); seed++) {
     const one = createCase(seed);
-    const { expected, end } = await runXState(one);
-    expect(runLightcone(one, end), `seed ${seed}`).toEqual(expected);
+    const logs = [runLightcone(one), await runXState(one)];
+    const end = Math.min(...logs.map((log) => log.end));
+    const [actual, expected] = logs.map((log) => summarize(log, end));
+    expect(actual, `seed ${seed}`).toEqual(expected);
     snapshots += expected.snapshots.length;
   }
   expect(snapshots).toBeGreaterThan(20);

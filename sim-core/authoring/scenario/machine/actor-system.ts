@@ -10,17 +10,20 @@ import type { Json } from '../../../base/json.ts';
 import { formatShortData } from '../../../base/packed.ts';
 import type { PartInput } from '../../../kernel/part.ts';
 import type { Input, MachineState } from '../../../kernel/stepper.ts';
-import { nameChild, SAVED_FIELD } from '../../program/machine.ts';
+import { nameChild, openParcel } from '../../program/machine.ts';
 import type { InvokeDeclaration, LocalAction } from '../../program/machine.ts';
 import type { MachineDeclaration, MachineResult } from '../../program/machine.ts';
 import { isReplyToCall } from '../../program/payload.ts';
 import { RUNTIME_FIELD } from '../../program/program.ts';
 import { Actor, type ActorLogic } from './actor.ts';
+import { Caller, omitActors } from './caller.ts';
 import type { Args, ChartCalls, Statechart } from './chart.ts';
 import { DelayedEvents } from './delayed.ts';
-import { takeMacrostep, type Environment } from './macrostep.ts';
-import { readSaved, restoreState, storeActors, type Invocations } from './saved.ts';
+import { Directory } from './directory.ts';
+import { cancelDelayed, takeMacrostep, type Environment } from './macrostep.ts';
+import { addRestored, readSaved, restoreState, storeActors, type Invocations } from './saved.ts';
 import type { MachineStep } from './step.ts';
+import { nameTimer, Ties, type Timer } from './ties.ts';
 
 export interface Statecharts {
   readonly declared: MachineDeclaration;
@@ -28,14 +31,15 @@ export interface Statecharts {
   readonly children: readonly Statechart[];
 }
 
-const MAX_DEPTH = 20;
 const MAX_EVENTS = 10_000;
 
 export class ActorSystem implements ChartCalls, ActorLogic, Environment {
   readonly delayed: DelayedEvents;
+  timer: MachineResult | null = null;
+  private readonly directory: Directory;
+  private readonly caller: Caller;
+  private readonly ties: Ties;
   private readonly root: Actor;
-  /** Every actor of this step, oldest first. */
-  private readonly actors: Actor[] = [];
   /** The actor whose macrostep is in progress. */
   private current: Actor;
   /** The actors to which an entry action has sent, before their state invokes them. */
@@ -47,8 +51,11 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     private readonly charts: Statecharts,
     readonly scope: AnyActorScope,
   ) {
-    this.current = this.root = this.add(null, null);
     this.delayed = new DelayedEvents(step);
+    this.ties = new Ties(charts.declared.results);
+    this.directory = new Directory(step, charts.declared.hasOldRules);
+    this.caller = new Caller(step, charts.declared, this.directory, this.delayed);
+    this.current = this.root = this.add(null, null, step.site.node);
   }
 
   /** Starts the machine, or restores its durable state. */
@@ -57,12 +64,13 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     const input = this.renewContext(given);
     const context = restore(input);
     const saved = readSaved(context);
+    this.directory.see(omitActors(context));
     if (saved?.value === undefined) {
       this.runMachine(root, (scope) => charts.own.start(scope, input));
     } else {
       root.state = restoreState(charts.own.machine, { ...saved, context });
       this.load(root, saved.invoked ?? {}, false);
-      const hasTimers = this.actors.some((one) =>
+      const hasTimers = this.directory.actors.some((one) =>
         one.listActiveStates().some(({ after }) => Object.keys(after).length > 0),
       );
       const text = `restores ${formatShortData(saved.value)}`;
@@ -74,48 +82,55 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
 
   /** Gives the step's input to the actor that it is for. */
   receive(before: MachineState): MachineState {
-    const { root, step } = this;
+    const { root, step, directory, delayed } = this;
     const runtime = getFields(before.context[RUNTIME_FIELD] ?? null);
     root.state = before;
     if (before.status === 'active') root.resume();
     // Only `storeActors` writes this field.
     if (this.charts.declared.invokes)
       this.load(root, (runtime['invoked'] ?? {}) as Invocations, true);
-    this.delayed.load(runtime['delayed'] ?? null, (name) => this.find(name));
-    this.deliver(step.input);
+    directory.sortSystem(runtime['systemIds'] ?? null);
+    delayed.load(runtime['delayed'] ?? null, (name) => directory.findByName(name));
+    for (const holder of [omitActors(before.context), ...delayed.listParcels()]) this.see(holder);
+    this.ties.load(runtime['ties'] ?? null);
+    const due = this.ties.take(step.input);
+    if (due.length > 1) this.fire(due);
+    else this.deliver(step.input);
     return this.finish();
   }
 
-  call(
-    index: number,
-    args: Args,
-    value: Json = null,
-    entering: readonly InvokeDeclaration[] = [],
-  ): MachineResult {
+  call(index: number, args: Args, entering: readonly InvokeDeclaration[] = []): MachineResult {
     const actor = this.current;
-    const reply = this.ask(actor, index, args, value);
+    const reply = this.caller.ask(actor, index, args);
     this.perform(actor, reply, entering);
     return reply;
+  }
+
+  prepareTimer(index: number, { context, event }: Args): boolean {
+    const reply = this.caller.ask(this.current, index, { context, event });
+    this.timer = reply.effects.at(-1)?.type === 'setTimer' ? reply : null;
+    if (this.timer === null) this.perform(this.current, reply, []);
+    return this.timer !== null;
+  }
+
+  getContext(): Fields {
+    return this.current.macrostep?.context ?? {};
   }
 
   invoke(invoke: InvokeDeclaration, args: Args): void {
     const parent = this.current;
     const input = this.call(invoke.input, args).result;
-    const actor = this.expected.get(invoke) ?? this.add(parent, invoke);
+    const actor = this.expected.get(invoke) ?? this.create(parent, invoke);
     this.expected.delete(invoke);
-    if (
-      invoke.systemId !== null &&
-      this.listSystem().some(([id, one]) => id === invoke.systemId && one !== actor)
-    )
-      this.step.fail(`Two actors have the systemId “${invoke.systemId}”.`);
+    this.directory.register(actor);
     actor.input = input;
     parent.children.set(actor.name, actor);
     parent.defer(() => actor.launch());
     const { chart } = actor;
     if (chart === null) return;
     this.runMachine(actor, (scope) => {
-      const { changes } = this.call(invoke.run, { context: {}, event: { type: 'xstate.init' } });
-      return chart.start(scope, { context: changes ?? {} });
+      this.call(invoke.run, { context: {}, event: { type: 'xstate.init' } });
+      return chart.start(scope, { context: this.getContext() });
     });
   }
 
@@ -131,13 +146,20 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
   }
 
   handle(actor: Actor, event: Input): void {
-    this.count();
-    const { state, chart } = actor;
-    if (chart === null || state === null) return void this.runBound(actor, event);
+    if (++this.events > MAX_EVENTS)
+      this.step.fail('The actors send each other events without end.');
+    const { chart } = actor;
+    if (chart === null) return void this.runBound(actor, event);
+    if (this.charts.declared.readsSnapshots) this.caller.expose(actor);
+    const { state } = actor;
+    assert(state !== null, 'a machine has a state');
     this.runMachine(actor, (scope) => chart.transition(state, event, scope));
+    this.caller.labels.deliver(event);
     if (actor !== this.root || actor.outcome?.does !== 'fail') return;
-    const cause = this.actors.findLast((one) => one !== actor && one.outcome?.does === 'fail');
-    const error = formatShortData(actor.outcome.value, 200);
+    const cause = this.directory.actors.findLast(
+      (one) => one !== actor && one.outcome?.does === 'fail',
+    );
+    const error = formatShortData(openParcel(actor.outcome.value), 200);
     this.step.fail(
       `The actor “${cause?.invoke?.actor}” fails with ${error}, and no state handles the error. ` +
         'Add onError to its invoke.',
@@ -145,45 +167,23 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     );
   }
 
+  share(actor: Actor): Json {
+    this.caller.expose(actor);
+    // A copy is a holder of its own.
+    const context = { ...actor.state?.context };
+    this.caller.labels.send(context);
+    return context;
+  }
+
   release(actor: Actor): void {
     const { name, invoke, outcome } = actor;
     this.delayed.cancel(actor);
     const timer = invoke?.timer;
     // A busy parent stops late, so its successor may already have set the same timer again.
-    const isReplaced = this.actors.some(
-      (one) => one.status === 'running' && one.name === name && one.invoke?.timer === timer,
-    );
+    const latest = this.directory.findByName(name);
+    const isReplaced = latest?.status === 'running' && latest.invoke?.timer === timer;
     if (timer && !outcome && !isReplaced)
       this.step.emit({ type: 'clearTimer', params: { name: timer, key: name, fires: timer } });
-  }
-
-  ask(actor: Actor, index: number, args: Args, value: Json = null): MachineResult {
-    const { [RUNTIME_FIELD]: runtime, [SAVED_FIELD]: saved } = args.context;
-    const context =
-      runtime === undefined && saved === undefined ? args.context : omitActors(args.context);
-    const { type } = args.event;
-    const event =
-      type === 'xstate.init' ? { type, ...(actor.parent && { input: actor.input }) } : args.event;
-    const system = this.actors.length > 1 ? this.listSystem() : [];
-    const request = {
-      index,
-      value,
-      context,
-      event,
-      ...(actor.parent && { actor: actor.name }),
-      ...(system.length > 0 && {
-        system: Object.fromEntries(system.map(([id, one]) => [id, one.name])),
-      }),
-    };
-    const first = this.step.call(request);
-    const reply = first.needsSnapshots
-      ? this.step.call({ ...request, snapshots: listSnapshots(this.actors) })
-      : first;
-    const last = reply.local?.at(-1);
-    if (!actor.parent || (last?.does !== 'finish' && last?.does !== 'fail')) return reply;
-    actor.outcome = { does: last.does, value: last.value, line: reply.lines[0] ?? 0 };
-    if (actor.chart === null) return reply;
-    throw new Error('The child machine has thrown.');
   }
 
   private renewContext(input: PartInput): PartInput {
@@ -191,52 +191,77 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     if (index === null || (saves?.fields === 'all' && readSaved(input.restored ?? {})))
       return input;
     const { changes } = this.call(index, { context: {}, event: { type: 'xstate.init' } });
-    return { ...input, restored: { ...changes, ...input.restored } };
+    return { ...input, restored: addRestored(changes ?? {}, input.restored ?? {}) };
   }
 
-  private count(): void {
-    if (++this.events > MAX_EVENTS)
-      this.step.fail('The actors send each other events without end.');
+  private create(parent: Actor, invoke: InvokeDeclaration): Actor {
+    const usual = nameChild(parent.reference, invoke.id);
+    const isReachable = invoke.child !== null || invoke.systemId !== null;
+    return this.add(parent, invoke, isReachable ? this.directory.chooseReference(usual) : usual);
   }
 
-  private add(parent: Actor | null, invoke: InvokeDeclaration | null): Actor {
+  private add(parent: Actor | null, invoke: InvokeDeclaration | null, reference: string): Actor {
     const name = parent && invoke ? nameChild(parent.name, invoke.id) : this.step.site.node;
     const { own, children } = this.charts;
     const child = invoke?.child ?? null;
     const chart = invoke === null ? own : child === null ? null : getItem(children, child);
-    const actor = new Actor({ name, parent, invoke, chart }, this);
-    if (name.split('/').length > MAX_DEPTH)
-      this.step.fail('The machines invoke each other without end.');
-    this.count();
-    this.actors.push(actor);
+    const actor = new Actor({ name, reference, parent, invoke, chart }, this);
+    this.directory.add(actor);
     return actor;
+  }
+
+  /** Notes the labels and references in data from an earlier step. */
+  private see(holder: Json): void {
+    this.caller.labels.load(holder);
+    this.directory.see(holder);
   }
 
   /** @param isRunning false after a crash, when each bound actor starts again */
   private load(parent: Actor, invoked: Invocations, isRunning: boolean): void {
-    for (const invoke of parent.listActiveStates().flatMap((state) => state.invoke)) {
-      const actor = this.add(parent, invoke);
-      const invocation = invoked[actor.name];
+    const find = ({ id }: InvokeDeclaration) => invoked[nameChild(parent.name, id)];
+    const invokes = parent.listActiveStates().flatMap((state) => state.invoke);
+    for (const invoke of invokes.sort((a, b) => (find(a)?.age ?? 0) - (find(b)?.age ?? 0))) {
+      const invocation = find(invoke);
+      const reference = invocation?.reference ?? nameChild(parent.name, invoke.id);
+      const actor = this.add(parent, invoke, reference);
       parent.children.set(actor.name, actor);
       if (invocation === undefined) actor.status = 'stopped';
       else if (isRunning) actor.resume();
       [actor.callId, actor.input] = [invocation?.callId ?? null, invocation?.input ?? null];
+      if (invocation !== undefined) this.directory.register(actor);
       if (invocation === undefined || actor.chart === null) continue;
+      this.see(invocation.context ?? null);
       actor.state = restoreState(actor.chart.machine, invocation);
       this.load(actor, invoked, isRunning);
     }
   }
 
+  /** Fires timers in order, unless an earlier one cancels them. The last is the step's input. */
+  private fire(timers: readonly Timer[]): void {
+    const { step } = this;
+    const cancelled = new Set<string>();
+    for (const timer of timers) {
+      if (cancelled.has(nameTimer(timer))) continue;
+      if (timer !== timers.at(-1)) step.emit({ type: 'clearTimer', params: timer });
+      const { length } = step.effects;
+      this.deliver({ type: timer.fires, key: timer.key });
+      for (const { type, params } of step.effects.slice(length))
+        if (type === 'clearTimer') cancelled.add(nameTimer(params));
+    }
+  }
+
   private deliver(input: Input): void {
-    const { root } = this;
+    const { root, directory } = this;
     const { invokes, results } = this.charts.declared;
     const delayed = this.delayed.take(input);
     if (delayed) return delayed.to?.send(delayed.event);
     if (input.from === undefined && results.includes(input.type))
-      return this.find(String(input['key']))?.complete(input);
+      return directory.findByName(String(input['key']))?.complete(input);
     if (input.from === undefined && !('args' in input)) return root.send(input);
     const isReply = invokes && isReplyToCall(root.name, input);
-    const caller = isReply ? this.actors.find(({ callId }) => callId === input.request) : undefined;
+    const caller = isReply
+      ? directory.actors.find(({ callId }) => callId === input.request)
+      : undefined;
     if (caller) return caller.complete(input);
     const { state } = root;
     assert(state !== null, 'a machine has a state');
@@ -255,10 +280,9 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     if (route === undefined) return this.root.send(event);
     const { type, paths } = route;
     const child = paths
-      .map((path) => this.find(this.root.name + path))
+      .map((path) => this.directory.findByName(this.root.name + path))
       .find((one) => one?.status === 'running');
-    const packed = '$event' in event && { $event: { ...getFields(event['$event'] ?? null), type } };
-    if (child) child.send({ ...event, type, ...packed });
+    if (child) child.send({ ...event, type });
     else this.discard('that child machine is not running');
   }
 
@@ -277,7 +301,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
 
   private runBound(actor: Actor, event: Input): MachineResult {
     assert(actor.invoke !== null, 'only an invoked actor is bound');
-    const reply = this.ask(actor, actor.invoke.run, { context: {}, event });
+    const reply = this.caller.ask(actor, actor.invoke.run, { context: {}, event });
     this.perform(actor, reply, []);
     return reply;
   }
@@ -303,17 +327,20 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     entering: readonly InvokeDeclaration[],
     line: number,
   ): void {
-    if (action.does === 'cancel') return actor.defer(() => this.delayed.cancel(actor, action.id));
+    if (action.does === 'cancel') return actor.defer(() => cancelDelayed(this, actor, action.id));
     if (action.does === 'publish') return actor.defer(() => actor.publish(action.value));
     if (action.does !== 'send') return;
     const { to, isChild, event, delay } = action;
     const receiver = isChild
       ? (this.expect(actor, to, entering) ?? actor.children.get(to))
-      : this.find(to);
+      : this.directory.find(to, this.current);
     if (isChild && !receiver)
       this.step.fail(`The machine sends to “${to}”, which it is not invoking now.`, line);
     if (!delay) return actor.defer(() => receiver?.send(event));
-    actor.defer(() => this.delayed.schedule(actor, { to: receiver, event }, delay, line));
+    actor.defer(() => {
+      this.caller.labels.deliver(event);
+      this.delayed.schedule(actor, { to: receiver, event }, delay, line);
+    });
   }
 
   private expect(
@@ -322,43 +349,21 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     entering: readonly InvokeDeclaration[],
   ): Actor | undefined {
     const invoke = entering.find(({ id }) => nameChild(parent.name, id) === name);
-    if (invoke && !this.expected.has(invoke)) this.expected.set(invoke, this.add(parent, invoke));
+    if (invoke && !this.expected.has(invoke))
+      this.expected.set(invoke, this.create(parent, invoke));
     return invoke && this.expected.get(invoke);
   }
 
-  private find(name: string): Actor | undefined {
-    const { current } = this;
-    for (let one: Actor | null = current; one; one = one.parent) if (one.name === name) return one;
-    return this.actors.findLast((one) => one.name === name);
-  }
-
-  private listSystem(): [systemId: string, actor: Actor][] {
-    return this.actors.flatMap((one): [string, Actor][] => {
-      const { invoke, isRegistered, status, outcome, parent, name } = one;
-      const isLive = isRegistered && status !== 'stopped' && (status === 'running' || !outcome);
-      return invoke?.systemId && isLive && parent?.children.get(name) === one
-        ? [[invoke.systemId, one]]
-        : [];
+  private finish(): MachineState {
+    const { root, charts, delayed, step, directory } = this;
+    const systemIds = directory.listSystem().map(([id]) => id);
+    const ties = charts.declared.hasOldRules ? null : this.ties.toJson(step.effects);
+    return storeActors(charts.declared, root, {
+      delayed,
+      durable: step.site.role.durable,
+      ties,
+      systemIds,
+      ghost: step.ghost,
     });
   }
-
-  private finish(): MachineState {
-    const { root, charts, delayed, step } = this;
-    return storeActors(charts.declared, root, { delayed: delayed.toJson(), ghost: step.ghost });
-  }
-}
-
-/** The program needs neither field, and in a sandbox each call would copy them. */
-function omitActors({ [RUNTIME_FIELD]: _, [SAVED_FIELD]: __, ...context }: Fields): Fields {
-  return context;
-}
-
-/** An actor that is taking a macrostep still has the state from before it, as in XState. */
-function listSnapshots(actors: readonly Actor[]): Record<string, Fields> {
-  const entries = actors.flatMap(({ name, state }) =>
-    state
-      ? [[name, { status: state.status, value: state.value, context: omitActors(state.context) }]]
-      : [],
-  );
-  return Object.fromEntries(entries);
 }

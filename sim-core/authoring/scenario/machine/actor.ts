@@ -14,6 +14,8 @@ import type { Statechart } from './chart.ts';
 export interface ActorLogic {
   begin(actor: Actor): void;
   handle(actor: Actor, event: Input): void;
+  /** Returns the context for a snapshot that goes to the parent. */
+  share(actor: Actor): Json;
   /** Releases the actor's timers. */
   release(actor: Actor): void;
 }
@@ -24,12 +26,23 @@ type Outcome = {
   readonly line: number;
 };
 
+/** XState lets any function change the context or the event in place, so they are kept here. */
+export interface Macrostep {
+  /** Null until the first call of a start. */
+  context: Fields | null;
+  /** The current event as XState has it, and as the functions get it. */
+  original?: Input | string;
+  event?: Input;
+}
+
 const STOP: Input = { type: 'xstate.stop' };
 
-type ActorIdentity = Pick<Actor, 'name' | 'parent' | 'invoke' | 'chart'>;
+type ActorIdentity = Pick<Actor, 'name' | 'reference' | 'parent' | 'invoke' | 'chart'>;
 
 export class Actor {
   readonly name: string;
+  /** What the user's code gets for it. See `Directory.chooseReference`. */
+  readonly reference: string;
   /** These two are null for the role's own machine. */
   readonly parent: Actor | null;
   readonly invoke: InvokeDeclaration | null;
@@ -39,6 +52,7 @@ export class Actor {
   /** By name. An actor that has ended stays until its state is left. */
   readonly children = new Map<string, Actor>();
   state: MachineState | null = null;
+  macrostep: Macrostep | null = null;
   /** Packed. */
   input: Json = null;
   /** The call that a bound actor awaits. */
@@ -56,6 +70,7 @@ export class Actor {
     private readonly logic: ActorLogic,
   ) {
     [this.name, this.parent] = [identity.name, identity.parent];
+    this.reference = identity.reference;
     [this.invoke, this.chart] = [identity.invoke, identity.chart];
   }
 
@@ -144,7 +159,8 @@ export class Actor {
     for (let work = this.deferred.shift(); work; work = this.deferred.shift()) work();
     const { outcome, state } = this;
     if (isStopping || outcome) return this.end(outcome);
-    if (state) this.publish(state.context, { value: state.value });
+    if (state && this.invoke?.hasOnSnapshot)
+      this.publish(this.logic.share(this), { value: state.value });
   }
 
   private end(outcome: Outcome | null): void {

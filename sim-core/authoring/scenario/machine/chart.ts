@@ -13,17 +13,20 @@ import type { StateDeclaration, TransitionDeclaration } from '../../program/mach
 export interface Args {
   readonly context: Fields;
   readonly event: Input;
+  /** The state value, for a guard or an action. */
+  readonly value?: Json;
+  /** See `MachineRequest`. */
+  readonly isEntering?: boolean;
 }
 
 /** What a machine asks of the actor whose macrostep is in progress. */
 export interface ChartCalls {
   /** @param entering the invocations that start after this entry action */
-  call(
-    index: number,
-    args: Args,
-    value?: Json,
-    entering?: readonly InvokeDeclaration[],
-  ): MachineResult;
+  call(index: number, args: Args, entering?: readonly InvokeDeclaration[]): MachineResult;
+  /** Prepares the timer of an `after`. Returns false if its delay has no length. */
+  prepareTimer(index: number, args: Args): boolean;
+  /** Returns the context after the calls so far. */
+  getContext(): Fields;
   invoke(invoke: InvokeDeclaration, args: Args): void;
   cancelInvoke(invoke: InvokeDeclaration): void;
 }
@@ -33,22 +36,22 @@ export interface Host {
   system: ChartCalls | null;
 }
 
-const MAX_MICROSTEPS = 1000;
-
-/** The length of each delay is the index of its function. */
 export function createChart(
   host: Host,
-  { root, delays }: ChartDeclaration,
+  { root, delays, maxMicrosteps }: ChartDeclaration,
   settings: object,
 ): AnyStateMachine {
   const config = {
     ...settings,
     ...toStateConfig(host, root),
     // A finite limit also turns off the kernel's fast path, which would bypass `transition`.
-    options: { maxIterations: MAX_MICROSTEPS },
+    options: { maxIterations: maxMicrosteps },
   };
+  // The timer has the real length. Without any, XState raises the event at once.
+  const toDelay = (index: number) => (args: Args) =>
+    getCalls(host).prepareTimer(index, args) ? 0 : undefined;
   // XState's types cannot describe a machine whose states are known only at run time.
-  return createMachine(config as never, { delays });
+  return createMachine(config as never, { delays: mapValues(delays, toDelay) } as never);
 }
 
 /** A machine with XState's own methods, which the role's machine then replaces. */
@@ -98,9 +101,20 @@ function toStateConfig(host: Host, state: StateDeclaration): object {
   };
 }
 
+function withState({ context, event }: Args, state: MachineState): Args {
+  const { value } = readState(state);
+  // Only the first microstep has a root that lacks its active children.
+  return {
+    context,
+    event,
+    value,
+    isEntering: state._nodes.length === 1 && event.type === 'xstate.init',
+  };
+}
+
 function toGuard(host: Host, { index, name }: FunctionDeclaration): object {
   const guard = createGuard(
-    (state, args) => getCalls(host).call(index, args, readState(state).value).result === true,
+    (state, args) => getCalls(host).call(index, withState(args, state)).result === true,
   );
   return Object.assign(guard, { rule: { name } });
 }
@@ -112,13 +126,10 @@ function toAction(
 ): object {
   const action = enqueueActions(({ enqueue, check }) => {
     const perform = (state: MachineState, args: Args): boolean => {
-      const { changes, raised } = getCalls(host).call(
-        index,
-        args,
-        readState(state).value,
-        entering,
-      );
-      if (changes) enqueue.assign(() => changes);
+      const calls = getCalls(host);
+      const { hasAssigned, raised } = calls.call(index, withState(args, state), entering);
+      const context = calls.getContext();
+      if (hasAssigned) enqueue.assign(() => context);
       for (const event of raised) enqueue.raise(event);
       return true;
     };

@@ -1,5 +1,5 @@
 /** The delayed events of a node's actors. Each has a timer, and waits here as data. */
-import { getFields } from '../../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import type { Input } from '../../../kernel/stepper.ts';
 import type { LocalDelay } from '../../program/machine.ts';
@@ -24,13 +24,15 @@ type Pending = DelayedEvent<Actor | undefined>;
 export class DelayedEvents {
   /** By the name and key of its timer. */
   private readonly events = new Map<string, Pending>();
+  /** The keys of each sender's events. */
+  private readonly keys = new Map<Actor | undefined, Set<string>>();
 
   constructor(private readonly step: MachineStep) {}
 
   load(saved: Json, find: (name: string) => Actor | undefined): void {
     // Only `toJson` writes these entries.
     for (const [key, one] of Object.entries(getFields(saved)) as [string, DelayedEvent<string>][])
-      this.events.set(key, { ...one, from: find(one.from), to: find(one.to) });
+      this.add(key, { ...one, from: find(one.from), to: find(one.to) });
   }
 
   schedule(
@@ -45,15 +47,15 @@ export class DelayedEvents {
     const label = `${from.name}/${(id ?? sent.event.type).replace(/^xstate\.after\.[^.]*\./, '')}`;
     let key = label;
     for (let number = 2; this.events.has(`${timer} ${key}`); number++) key = `${label} (${number})`;
-    this.events.set(`${timer} ${key}`, { ...sent, from, timer, key, id });
+    this.add(`${timer} ${key}`, { ...sent, from, timer, key, id });
     this.step.emit({ type: 'setTimer', params: { name: timer, key, fires: timer, range } }, line);
   }
 
   /** Cancels an actor's event with this id, or else all of its events. */
   cancel(from: Actor, id?: string): void {
-    for (const [key, one] of this.events) {
-      if (one.from !== from || one.isUntracked || (id !== undefined && one.id !== id)) continue;
-      this.events.delete(key);
+    for (const [key, one] of this.listFrom(from)) {
+      if (one.isUntracked || (id !== undefined && one.id !== id)) continue;
+      this.remove(key);
       this.step.emit({
         type: 'clearTimer',
         params: { name: one.timer, key: one.key, fires: one.timer },
@@ -65,24 +67,47 @@ export class DelayedEvents {
   take({ type, from, key }: Input): Pending | undefined {
     const event = from === undefined ? this.events.get(`${type} ${key}`) : undefined;
     if (event === undefined) return undefined;
-    this.events.delete(`${type} ${key}`);
+    this.remove(`${type} ${key}`);
     this.untrack(event.from, event.id);
     return event;
   }
 
-  toJson(): Json {
+  /** In an order that does not depend on the node's past. */
+  listParcels(): Json[] {
+    return [...this.events.keys()].sort().map((key) => this.events.get(key)?.event.$event ?? null);
+  }
+
+  /** @param finish returns the form in which a parcel is stored */
+  toJson(finish: (parcel: Fields) => Fields): Json {
     if (this.events.size === 0) return null;
     const toName = (actor?: Actor): string => (actor?.status === 'running' ? actor.name : '');
-    const entries = [...this.events].map(([key, one]) => [
-      key,
-      { ...one, from: toName(one.from), to: toName(one.to) },
-    ]);
+    const entries = [...this.events].map(([key, one]) => {
+      const { $event } = one.event;
+      const event = isObject($event) ? { ...one.event, $event: finish($event) } : one.event;
+      return [key, { ...one, event, from: toName(one.from), to: toName(one.to) }];
+    });
     return Object.fromEntries(entries);
   }
 
+  private add(key: string, event: Pending): void {
+    this.events.set(key, event);
+    this.keys.set(event.from, (this.keys.get(event.from) ?? new Set<string>()).add(key));
+  }
+
+  private listFrom(from: Actor | undefined): [string, Pending][] {
+    return [...(this.keys.get(from) ?? [])].flatMap((key): [string, Pending][] => {
+      const event = this.events.get(key);
+      return event ? [[key, event]] : [];
+    });
+  }
+
+  private remove(key: string): void {
+    this.keys.get(this.events.get(key)?.from)?.delete(key);
+    this.events.delete(key);
+  }
+
   private untrack(from: Actor | undefined, id: string | null): void {
-    for (const [key, one] of this.events)
-      if (id !== null && one.from === from && one.id === id)
-        this.events.set(key, { ...one, isUntracked: true });
+    for (const [key, one] of id === null ? [] : this.listFrom(from))
+      if (one.id === id) this.events.set(key, { ...one, isUntracked: true });
   }
 }

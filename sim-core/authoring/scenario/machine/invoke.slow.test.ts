@@ -311,12 +311,12 @@ test.each([
     `{ invoke: { src: x.createMachine({ type: 'final', output: { z: 1, a: 2 } }), onDone: KEEP } }`,
     '',
   ],
-])('a verdict that depends on the order in an output is no proof (%#)', (config, options) => {
+])('an output keeps the order of its keys (%#)', (config, options) => {
   const keep = `{ actions: x.assign({ first: ({ event }) => Object.keys(event.output)[0] }) }`;
   const rest = `${serve(`me.reply('done', { z: 1, a: 2 })`)}
     sim.always('a', () => m.state.context.first !== 'z');`;
   const [, row] = loadMachine(config.replace('KEEP', keep), options, rest).check();
-  expect(row.search.outcome).toBe('not judged');
+  expect(row.search.outcome).toBe('violated');
 });
 
 test('each timer of a child machine has its own budget', () => {

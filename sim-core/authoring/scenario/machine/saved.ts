@@ -4,8 +4,9 @@
  */
 import type { AnyStateMachine } from 'xstate';
 import { assert } from '../../../base/assert.ts';
-import { getFields, type Fields } from '../../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../base/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
+import { compareNames } from '../../../base/names.ts';
 import { isOwnKey } from '../../../base/packed.ts';
 import {
   listRacingStates,
@@ -14,12 +15,24 @@ import {
   readState,
   type MachineState,
 } from '../../../kernel/stepper.ts';
-import { SAVED_FIELD, type MachineDeclaration } from '../../program/machine.ts';
+import {
+  KEYS_FIELD,
+  LINKS_FIELD,
+  SAVED_FIELD,
+  type MachineDeclaration,
+} from '../../program/machine.ts';
+import { EXACT_FIELD, toDiskCopy } from '../../program/fidelity.ts';
 import { GHOST_FIELD, RUNTIME_FIELD } from '../../program/program.ts';
 import type { Actor } from './actor.ts';
+import type { DelayedEvents } from './delayed.ts';
+import { renumber, withoutLinks } from './labels.ts';
 
 type Invocation = {
   readonly actor: string;
+  /** Present if it is not the actor's name. */
+  readonly reference?: string;
+  /** Its place among its siblings, if a restart needs that and their states have another order. */
+  readonly age?: number;
   readonly callId?: string;
   /** Present if a restart needs it. */
   readonly input?: Json;
@@ -40,6 +53,8 @@ type Saved = {
   readonly invoked?: Invocations;
   /** The optional fields that are durable. */
   readonly context: Fields;
+  /** The exact values of all durable fields. */
+  readonly exact?: Fields;
 };
 
 export function readSaved(context: Fields): Saved | null {
@@ -47,61 +62,144 @@ export function readSaved(context: Fields): Saved | null {
   return (context[SAVED_FIELD] ?? null) as Saved | null;
 }
 
+interface Rest {
+  readonly delayed: DelayedEvents;
+  readonly durable: readonly string[];
+  readonly ties: Json;
+  readonly systemIds: readonly string[];
+  readonly ghost: Json | undefined;
+}
+
 /** Returns the root's state with its actors in the context, or the same state if none changed. */
 export function storeActors(
   declared: MachineDeclaration,
   root: Actor,
-  { delayed, ghost }: { readonly delayed: Json; readonly ghost: Json | undefined },
+  { delayed: events, durable, ties, systemIds, ghost }: Rest,
 ): MachineState {
   const [{ state }, { saves }] = [root, declared];
   assert(state !== null, 'a machine has a state');
   const before = readState(state).context;
-  const hasActors =
-    declared.invokes || saves !== null || delayed !== null || RUNTIME_FIELD in before;
-  if (!hasActors && ghost === before[GHOST_FIELD]) return state;
-  const invoked = toInvocations(root, Boolean(saves?.value));
-  const isIdle = Object.keys(invoked).length === 0 && delayed === null;
-  const runtime = isIdle ? undefined : { invoked, ...(delayed !== null && { delayed }) };
-  const next = saves ? toSaved(declared, root, state) : undefined;
+  const parcels = events.listParcels();
+  const isPlain = !declared.invokes && saves === null && parcels.length === 0 && ties === null;
+  const hasRecords = RUNTIME_FIELD in before || LINKS_FIELD in before;
+  if (isPlain && !hasRecords && ghost === before[GHOST_FIELD]) return state;
+  const running = Object.entries(toInvocations(root, declared));
+  const contexts = running
+    .toSorted(([a], [b]) => compareNames(a, b))
+    .map(([, one]) => one.context ?? null);
+  const finish = renumber([before, ...contexts, ...parcels]);
+  const invoked = mapContexts(running, finish);
+  const delayed = events.toJson(finish);
+  const runtime =
+    running.length === 0 && delayed === null && ties === null
+      ? undefined
+      : {
+          invoked,
+          ...(delayed !== null && { delayed }),
+          ...(ties !== null && { ties }),
+          ...(systemIds.length > 1 && { systemIds: [...systemIds] }),
+        };
+  const next = saves ? toSaved(declared, root, state, durable) : undefined;
   const saved =
     next && canonical(next) === canonical(before[SAVED_FIELD]) ? before[SAVED_FIELD] : next;
-  const fields = { [GHOST_FIELD]: ghost, [RUNTIME_FIELD]: runtime, [SAVED_FIELD]: saved };
+  const fields = {
+    [GHOST_FIELD]: ghost,
+    [RUNTIME_FIELD]: runtime,
+    [SAVED_FIELD]: saved,
+    [LINKS_FIELD]: finish(before)[LINKS_FIELD],
+  };
   if (Object.entries(fields).every(([key, value]) => value === before[key])) return state;
   const entries = Object.entries({ ...before, ...fields }).filter(([, one]) => one !== undefined);
   return { ...state, context: Object.fromEntries(entries) };
 }
 
-function toSaved(declared: MachineDeclaration, root: Actor, state: MachineState): Saved {
+function toSaved(
+  declared: MachineDeclaration,
+  root: Actor,
+  state: MachineState,
+  durable: readonly string[],
+): Saved | undefined {
   const { saves, contexts } = declared;
   const isKept = ([key]: [string, Json]): boolean =>
     saves?.fields === 'all'
       ? isOwnKey(key) && !Object.hasOwn(contexts[root.name] ?? {}, key)
       : Boolean(saves?.fields.includes(key));
-  const context = Object.fromEntries(Object.entries(readState(state).context).filter(isKept));
-  if (!saves?.value) return { context };
-  const invoked = Object.entries(toInvocations(root, true)).map(
-    ([name, { callId: _, order: __, ...one }]) => [name, one],
+  const { context: fields } = readState(state);
+  const keys = saves?.fields === 'all' && fields[KEYS_FIELD];
+  const kept = Object.fromEntries(Object.entries(fields).filter(isKept));
+  const context = keys ? { ...kept, [KEYS_FIELD]: keys } : kept;
+  const exact = toSavedExact(fields, [...durable, ...Object.keys(kept)]);
+  const data = Object.keys(exact).length > 0 ? { context, exact } : { context };
+  const isNeeded = 'exact' in data || saves?.fields.length !== 0;
+  if (!saves?.value) return isNeeded ? data : undefined;
+  const invoked = Object.entries(toInvocations(root, declared)).map(
+    ([name, { callId: _, order: __, ...one }]): [string, Invocation] => [name, one],
   );
-  return { ...describeState(state), context, invoked: Object.fromEntries(invoked) };
+  return { ...describeState(state), ...data, invoked: mapContexts(invoked, withoutLinks) };
 }
 
-function toInvocations(parent: Actor, keepsInputs: boolean): Invocations {
-  const invocations: Record<string, Invocation> = {};
-  for (const child of parent.children.values()) {
-    const { name, invoke, state, callId, input, status } = child;
-    if (status !== 'running' || invoke === null) continue;
+/** A context has no exact values until its first call, and the disk then keeps its own. */
+function toSavedExact(context: Fields, durable: readonly string[]): Fields {
+  if (!(EXACT_FIELD in context)) return readSaved(context)?.exact ?? {};
+  const exact = Object.entries(getFields(context[EXACT_FIELD] ?? null));
+  const kept = exact.filter(([field]) => durable.includes(field));
+  return Object.fromEntries(kept.map(([field, value]) => [field, toDiskCopy(value)]));
+}
+
+/** Returns a context that a start has computed again, with the disk's fields. */
+export function addRestored(created: Fields, restored: Fields): Fields {
+  if (!(EXACT_FIELD in created)) return { ...created, ...restored };
+  const saved = readSaved(restored);
+  const own = Object.entries(getFields(created[EXACT_FIELD] ?? null));
+  const kept = own.filter(([field]) => !Object.hasOwn(restored, field));
+  return {
+    ...created,
+    ...restored,
+    [EXACT_FIELD]: { ...Object.fromEntries(kept), ...saved?.exact },
+  };
+}
+
+function mapContexts(
+  invoked: readonly (readonly [string, Invocation])[],
+  map: (context: Fields) => Fields,
+): Invocations {
+  const entries = invoked.map(([name, one]) => [
+    name,
+    one.context ? { ...one, context: map(one.context) } : one,
+  ]);
+  return Object.fromEntries(entries);
+}
+
+function toInvocations(
+  parent: Actor,
+  declared: MachineDeclaration,
+  invocations: Record<string, Invocation> = {},
+): Invocations {
+  const isSaved = Boolean(declared.saves?.value);
+  const running = [...parent.children.values()].filter(({ status }) => status === 'running');
+  const hasAges = isSaved && !declared.hasOldRules && !isInStateOrder(parent, running);
+  for (const [age, child] of running.entries()) {
+    const { name, reference, invoke, state, callId, input } = child;
     const order = state ? listRacingStates(state) : [];
-    const invocation: Invocation = state
-      ? {
-          actor: invoke.actor,
-          ...describeState(state),
-          context: state.context,
-          ...(order.length > 0 && { order }),
-        }
-      : { actor: invoke.actor, ...(callId !== null && { callId }), ...(keepsInputs && { input }) };
-    Object.assign(invocations, { [name]: invocation }, toInvocations(child, keepsInputs));
+    invocations[name] = {
+      actor: invoke?.actor ?? '',
+      ...(reference !== name && { reference }),
+      ...(hasAges && { age }),
+      ...(state && { ...describeState(state), context: state.context }),
+      ...(order.length > 0 && { order }),
+      ...(callId !== null && { callId }),
+      ...(isSaved && !state && { input: isObject(input) ? withoutLinks(input) : input }),
+    };
+    toInvocations(child, declared, invocations);
   }
   return invocations;
+}
+
+function isInStateOrder(parent: Actor, children: readonly Actor[]): boolean {
+  if (children.length < 2) return true;
+  const own = new Set(children.map(({ invoke }) => invoke));
+  const invokes = parent.listActiveStates().flatMap(({ invoke }) => invoke);
+  return invokes.filter((one) => own.has(one)).every((one, age) => one === children[age]?.invoke);
 }
 
 export function restoreState(
