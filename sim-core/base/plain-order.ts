@@ -1,16 +1,14 @@
 /**
  * A user's data in plain TypeScript's order, for display. Packed values (`packed.ts`) are sorted,
- * and have no `undefined` fields. A field `$exact` beside them has what is lost, in the format of
- * the runtime's heap:
+ * and have no `undefined` fields. Their exact values (`authoring/program/fidelity.ts`) have both:
  *
  *     { q: { $set: ['a', 'b'] }, $exact: { q: [{ $set: [] }, 0, 0, 'b', null, 'a', null] } }
  *     { q: { $set: ['b', 'a'] } }
  */
+import { EXACT_FIELD } from './exact.ts';
 import { getFields, getOwn, isObject, type Fields } from './fields.ts';
 import { canonical, type Json } from './json.ts';
 import { CLASS, escapeKey, isOwnKey, ITEMS, LITERAL, MAP, SET } from './packed.ts';
-
-export const EXACT_FIELD = '$exact';
 
 const UNDEFINED = { [LITERAL]: 'undefined' };
 const TAGS = [SET, MAP, ITEMS];
@@ -43,11 +41,10 @@ function orderList(list: readonly Json[]): Json {
 }
 
 function orderFields(all: Fields): Json {
-  if (isKeptMessage(all)) {
-    const { exact = null, body, ...message } = all;
-    return { ...message, body: decode(exact, body) };
-  }
   const { [EXACT_FIELD]: exact, ...fields } = all;
+  // A message in a mailbox or a journal has a sender. A payload would have that key escaped.
+  if (Array.isArray(exact) && 'from' in fields)
+    return { ...fields, body: decode(exact, fields['body']) };
   if (Array.isArray(exact)) return orderPayload(fields, exact);
   const entries = Object.entries(fields).map(([key, value]) => {
     const own = getOwn(getFields(exact ?? null), key);
@@ -55,12 +52,6 @@ function orderFields(all: Fields): Json {
   });
   const isSame = exact === undefined && entries.every(([key, value]) => value === all[key]);
   return isSame ? all : Object.fromEntries(entries);
-}
-
-/** True for a message in a mailbox or a journal, which has its body's exact value as `exact`. */
-function isKeptMessage({ type, from, body, exact }: Fields): boolean {
-  const isExact = Array.isArray(exact) && isObject(exact[0]) && exact[1] === 0 && exact[2] === 0;
-  return isExact && typeof type === 'string' && typeof from === 'string' && isObject(body);
 }
 
 /** A payload escapes some keys of its body with `$`, and has fields of the runtime. */

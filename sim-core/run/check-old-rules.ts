@@ -21,5 +21,5 @@ function judge(scenario: Scenario, requested: RunSpec): Result<JudgedRun> {
   if (!prepared.ok) return prepared;
   const { cluster, spec } = prepared.value;
   const { verdicts } = runCluster(cluster, spec);
-  return ok({ lesson: scenario.lesson, spec, verdicts, guide: cluster.guide });
+  return ok({ lesson: scenario.lesson, spec, verdicts, guide: scenario.family?.guide });
 }

@@ -2,9 +2,9 @@
  * The trace recorder of a simulated run. It stores a user's states and messages in plain
  * TypeScript's order (`base/plain-order.ts`), so that no reader of a trace sees `$exact`.
  */
+import { dropExact, EXACT_FIELD } from '../base/exact.ts';
 import { getFields, getOwn, isObject, type Fields } from '../base/fields.ts';
-import { canonical, type Json } from '../base/json.ts';
-import { EXACT_FIELD, toPlainOrder, tryPlainOrder } from '../base/plain-order.ts';
+import { toPlainOrder, tryPlainOrder } from '../base/plain-order.ts';
 import type { PartReading } from '../kernel/recorder.ts';
 import type { NodeInfo } from './columns.ts';
 import { recordTrace, type TraceRecorder } from './record.ts';
@@ -14,6 +14,9 @@ interface Disk {
   readonly packed: Fields;
   readonly shown: Fields;
 }
+
+/** A history keeps the sorted values, which its checker compares. */
+const HISTORY: readonly string[] = ['begin', 'end', 'fact'];
 
 export function recordRun(nodes: readonly NodeInfo[]): TraceRecorder {
   const recorder = recordTrace(nodes);
@@ -30,7 +33,7 @@ export function recordRun(nodes: readonly NodeInfo[]): TraceRecorder {
     ...recorder,
     event(event) {
       if (!event.text.includes(EXACT_FIELD)) return recorder.event(event);
-      const data = toPlainOrder(event.data);
+      const data = HISTORY.includes(event.kind) ? dropExact(event.data) : toPlainOrder(event.data);
       recorder.event(data === event.data ? event : { ...event, data, text: JSON.stringify(data) });
     },
     settled(step, node) {
@@ -47,20 +50,15 @@ function mayHaveExact({ context }: PartReading): boolean {
 }
 
 /**
- * The ghost has the order of the latest write. The disk keeps its former order until that write has
- * synced, and while the node is down.
+ * A step that only reorders a field writes nothing, so the ghost has the latest order. A node that
+ * is down has no ghost in its reading, and keeps the order that it had.
  */
 function orderDisk(packed: Fields, context: Fields, before: Disk | undefined): Disk {
-  const isDown = Object.keys(context).length === 0;
+  if (Object.keys(context).length === 0 && before?.packed === packed) return before;
   const exact = getFields(getFields(context['$ghost'] ?? null)[EXACT_FIELD] ?? null);
-  const order = (field: string, value: Json): Json => {
-    const written = getOwn(exact, field);
-    const latest = written === undefined ? null : tryPlainOrder(value, written);
-    if (latest !== null || !before || (written === undefined && !isDown)) return latest ?? value;
-    const isKept = canonical(getOwn(before.packed, field)) === canonical(value);
-    return (isKept ? getOwn(before.shown, field) : null) ?? value;
-  };
-  const fields = Object.entries(getFields(toPlainOrder(packed)));
-  const shown = Object.fromEntries(fields.map(([field, value]) => [field, order(field, value)]));
-  return { packed, shown };
+  const fields = Object.entries(getFields(toPlainOrder(packed))).map(([field, written]) => {
+    const latest = getOwn(exact, field);
+    return [field, latest === undefined ? written : (tryPlainOrder(written, latest) ?? written)];
+  });
+  return { packed, shown: Object.fromEntries(fields) };
 }
