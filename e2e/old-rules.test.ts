@@ -7,7 +7,7 @@ import { openChoices } from './page-actions.ts';
 
 const LINKS = JSON.parse(
   readFileSync('compatibility/testdata/old-rules-f0c7a47/links.json', 'utf8'),
-) as Record<'rollback' | 'first-job', { readonly link: string }>;
+) as Record<'rollback' | 'backup' | 'first-job', { readonly link: string }>;
 const ROLLBACK = LINKS.rollback.link;
 const FINGERPRINT = '7ddff5f5d4d43eb9';
 const VIOLATED = 'By today’s rules, “an abort undoes the write” is violated.';
@@ -64,15 +64,15 @@ test('an embed and a live run say it too, unless nothing differs', async ({ page
   await open(page, `${LINKS['first-job'].link}&embed`);
   await expectFingerprint(page, '3815cfad7bfcd4d5');
   await expect(offer(page)).toBeHidden();
-  await confirm(page, `${ROLLBACK.replace(/&fp=.*/, '')}&run.until=500000&run.open`);
-  await expect(page.getByText(VIOLATED)).toBeVisible();
+  await confirm(page, `${LINKS.backup.link.replace(/&fp=.*/, '')}&run.until=500000&run.open`);
+  await expect(page.getByText('“the backup never changes” is violated.')).toBeVisible();
   await expect(page).toHaveURL(/code=1\./);
 });
 
 test('an old lesson reveals nothing before the answer, and has today’s key', async ({ page }) => {
   const lesson = LINKS['first-job'].link.replace(/&seed=.*/, '');
   await open(page, `${lesson}&seed=2&ask`);
-  await expect(page.getByText('Which job can run first?')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Which job can run first?' })).toBeVisible();
   await expect(page.locator('body')).not.toContainText('today’s rules');
   await open(page, `${lesson}&seed=2&stage=answer`);
   await expect(offer(page)).toHaveAttribute('href', /code=2\..*stage=lab/);
@@ -84,4 +84,15 @@ test('an old lesson reveals nothing before the answer, and has today’s key', a
   await openChoices(page);
   await press(page, 'Show a run: c');
   await expect(page).toHaveURL(/code=1\..*outcome=2/);
+});
+
+test('TEMP shots', async ({ page }) => {
+  await confirm(page, ROLLBACK);
+  for (const colorScheme of ['light', 'dark'] as const)
+    for (const width of [1280, 360]) {
+      await page.emulateMedia({ colorScheme });
+      await page.setViewportSize({ width, height: 720 });
+      await waitForIdle(page);
+      await page.screenshot({ path: `/tmp/mark-gen/${colorScheme}${width}.png` });
+    }
 });

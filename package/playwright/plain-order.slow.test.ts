@@ -44,7 +44,7 @@ export default protocol('Order', (sim) => {
 
 test('the fixture returns sets, maps and keys in their order', async () => {
   const scenario = await openStrict({ source }, { until: '90ms' });
-  const { jobs, ages, line, idle } = scenario.node('queue').data;
+  const { jobs, ages, line, idle } = scenario.nodeState('queue').data;
   expect([[...jobs], [...line], idle]).toEqual([['c', 'a', 'b'], ['c', 'a', 'b'], new Set()]);
   expect([...ages.keys(), ...ages.get('x')]).toEqual(['y', 'x', 2, 1]);
   expect(Object.entries(ages.get('y')[0]).flat()).toEqual(['n', -0, 'm', 1]);
@@ -77,5 +77,5 @@ test('a disk keeps its latest order through a crash', async () => {
   const [{ durable }] = trace.stateAt(0, trace.length - 1).parts;
   expect(formatData(durable)).toBe('{jobs: {"b", "c", "a"}}');
   await scenario.restart('queue');
-  expect([...scenario.node('queue').data.jobs]).toEqual(['b', 'c', 'a']);
+  expect([...scenario.nodeState('queue').data.jobs]).toEqual(['b', 'c', 'a']);
 });

@@ -3,32 +3,17 @@
  * TypeScript's order (`base/plain-order.ts`), so that no reader of a trace sees `$exact`.
  */
 import { dropExact, EXACT_FIELD } from '../base/exact.ts';
-import { getFields, getOwn, isObject, type Fields } from '../base/fields.ts';
+import { getFields, getOwn, isObject } from '../base/fields.ts';
 import { toPlainOrder, tryPlainOrder } from '../base/plain-order.ts';
 import type { PartReading } from '../kernel/recorder.ts';
 import type { NodeInfo } from './columns.ts';
 import { recordTrace, type TraceRecorder } from './record.ts';
-
-/** A disk as the kernel has it, and as it is shown. */
-interface Disk {
-  readonly packed: Fields;
-  readonly shown: Fields;
-}
 
 /** A history keeps the sorted values, which its checker compares. */
 const HISTORY: readonly string[] = ['begin', 'end', 'fact'];
 
 export function recordRun(nodes: readonly NodeInfo[]): TraceRecorder {
   const recorder = recordTrace(nodes);
-  /** Only for the nodes that have had an exact value. A user's node has one part. */
-  const disks = new Map<string, Disk>();
-  const orderPart = (node: string, part: PartReading): PartReading => {
-    const context = getFields(toPlainOrder(part.context));
-    if (!isObject(part.durable)) return { ...part, context };
-    const disk = orderDisk(part.durable, part.context, disks.get(node));
-    disks.set(node, disk);
-    return { ...part, context, durable: disk.shown };
-  };
   return {
     ...recorder,
     event(event) {
@@ -37,28 +22,32 @@ export function recordRun(nodes: readonly NodeInfo[]): TraceRecorder {
       recorder.event(data === event.data ? event : { ...event, data, text: JSON.stringify(data) });
     },
     settled(step, node) {
-      const { name, parts } = node;
-      const isPlain = !disks.has(name) && !parts.some(mayHaveExact);
-      const ordered = isPlain ? node : { ...node, parts: parts.map((one) => orderPart(name, one)) };
+      const { parts } = node;
+      const ordered = parts.some(mayHaveExact) ? { ...node, parts: parts.map(orderPart) } : node;
       recorder.settled?.(step, ordered);
     },
   };
 }
 
-function mayHaveExact({ context }: PartReading): boolean {
-  return EXACT_FIELD in context || '$runtime' in context || '$ghost' in context;
+const GHOST = '$ghost';
+
+function mayHaveExact({ context, durable }: PartReading): boolean {
+  if (EXACT_FIELD in context || '$runtime' in context || GHOST in context) return true;
+  return isObject(durable) && (EXACT_FIELD in durable || GHOST in durable);
 }
 
 /**
- * A step that only reorders a field writes nothing, so the ghost has the latest order. A node that
- * is down has no ghost in its reading, and keeps the order that it had.
+ * A step that only reorders a durable field writes nothing, so the ghost has the latest order. A
+ * crash moves the ghost to the disk.
  */
-function orderDisk(packed: Fields, context: Fields, before: Disk | undefined): Disk {
-  if (Object.keys(context).length === 0 && before?.packed === packed) return before;
-  const exact = getFields(getFields(context['$ghost'] ?? null)[EXACT_FIELD] ?? null);
-  const fields = Object.entries(getFields(toPlainOrder(packed))).map(([field, written]) => {
+function orderPart(part: PartReading): PartReading {
+  const context = getFields(toPlainOrder(part.context));
+  if (!isObject(part.durable)) return { ...part, context };
+  const ghost = getFields(part.context[GHOST] ?? part.durable[GHOST] ?? null);
+  const exact = getFields(ghost[EXACT_FIELD] ?? null);
+  const fields = Object.entries(getFields(toPlainOrder(part.durable))).map(([field, written]) => {
     const latest = getOwn(exact, field);
     return [field, latest === undefined ? written : (tryPlainOrder(written, latest) ?? written)];
   });
-  return { packed, shown: Object.fromEntries(fields) };
+  return { ...part, context, durable: Object.fromEntries(fields) };
 }
