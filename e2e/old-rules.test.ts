@@ -74,7 +74,7 @@ test('an old lesson reveals nothing before the answer, and has today’s key', a
   await open(page, `${lesson}&seed=2&ask`);
   await expect(page.getByRole('heading', { name: 'Which job can run first?' })).toBeVisible();
   await expect(page.locator('body')).not.toContainText('today’s rules');
-  await open(page, `${lesson}&seed=2&stage=answer`);
+  await open(page, `${lesson}&seed=2&story.stage=answer`);
   await expect(offer(page)).toHaveAttribute('href', /code=2\..*stage=lab/);
 
   await open(page, `${lesson}&seed=1&ask`);
@@ -84,15 +84,4 @@ test('an old lesson reveals nothing before the answer, and has today’s key', a
   await openChoices(page);
   await press(page, 'Show a run: c');
   await expect(page).toHaveURL(/code=1\..*outcome=2/);
-});
-
-test('TEMP shots', async ({ page }) => {
-  await confirm(page, ROLLBACK);
-  for (const colorScheme of ['light', 'dark'] as const)
-    for (const width of [1280, 360]) {
-      await page.emulateMedia({ colorScheme });
-      await page.setViewportSize({ width, height: 720 });
-      await waitForIdle(page);
-      await page.screenshot({ path: `/tmp/mark-gen/${colorScheme}${width}.png` });
-    }
 });

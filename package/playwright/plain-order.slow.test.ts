@@ -49,7 +49,7 @@ test('the fixture returns sets, maps and keys in their order', async () => {
   expect([...ages.keys(), ...ages.get('x')]).toEqual(['y', 'x', 2, 1]);
   expect(Object.entries(ages.get('y')[0]).flat()).toEqual(['n', -0, 'm', 1]);
   const early = await openStrict({ source }, { until: '1us' });
-  const [{ body }] = early.messages({ type: 'put' });
+  const [{ body }] = early.messages({ message: 'put' });
   expect([Object.keys(body), [...body.jobs]]).toEqual([
     ['type', 'jobs', 'gone'],
     ['c', 'a', 'b'],
