@@ -5,7 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { listUnmarkedSteps } from '../cli/site/warnings.ts';
 import { runLightcone } from '../cli/testing/command.ts';
+import { readPackedCode } from '../grading/downloads/code.ts';
 import { findCounterexample } from '../package/protocols.ts';
 import { replay, save } from '../package/playwright/testing/saved.ts';
 import { openStrict } from '../package/playwright/testing/strict.ts';
@@ -37,6 +39,7 @@ describe('an old link', () => {
   test.each([
     ['rollback', [VIOLATED]],
     ['oldest-first', ['By today’s rules, “the oldest job runs first” holds.']],
+    ['getter', [expect.stringMatching(/^Today’s rules refuse it\. .*“total”/)]],
     ['first-job', undefined],
   ])('says which verdicts today’s rules change: %s', async (name, expected) => {
     expect((await makeRun(LINKS[name].link, { trust: true })).corrections).toEqual(expected);
@@ -73,6 +76,14 @@ describe('an old link', () => {
     expect(sampled).toMatchObject({ error: expect.stringContaining('only replay') });
   });
 
+  test('is handed in as its source, with a notice', () => {
+    const { source, notices } = readPackedCode(/code=([^&]+)/.exec(ROLLBACK)[1]).value;
+    expect([source, notices]).toEqual([
+      expect.stringContaining('Rollback'),
+      [expect.stringContaining('graded by today’s rules')],
+    ]);
+  });
+
   test('keeps its run in a Playwright test, whose search has today’s rules', async () => {
     const scenario = await openStrict(ROLLBACK, { trust: true });
     expect(scenario).toHold(UNDOES);
@@ -87,6 +98,11 @@ describe('an old course', () => {
   test('keeps the runs of its steps', async () => {
     expect(writeProtocolLink(steps[1])).toBe(ROLLBACK);
     expect(writeProtocolLink(steps[0])).toContain('code=1.');
+  });
+
+  test('gets a warning from “site” for a step that stores no run', () => {
+    expect(listUnmarkedSteps({ steps })).toEqual([expect.stringContaining('“first-job”')]);
+    expect(listUnmarkedSteps({ steps: [{ ...steps[0], codeFormat: 2 }] })).toEqual([]);
   });
 
   test('asks what can happen by today’s rules, or else about its own run', async () => {

@@ -52,7 +52,7 @@ test('the duelling proposers are found and shown as a lasso', async ({ page }) =
 
 test('a lasso of a user’s protocol passes through the sandbox', async ({ page }) => {
   const code = deflateRawSync(ECHO).toString('base64url');
-  await open(page, `#/playground/protocol?code=1.${code}`);
+  await open(page, `#/playground/protocol?code=2.${code}`);
   await page.getByRole('button', { name: 'Run this code' }).click();
   await waitForIdle(page);
   await page.getByRole('button', { name: 'Explore', exact: true }).click();

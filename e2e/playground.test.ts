@@ -381,5 +381,5 @@ test('imported code survives an edit, and its errors name its file', async ({ pa
   await expect(errors(page)).toBeEmpty();
   await write(page, main.replace('greet(1)', 'greet(2)'));
   await expect(errors(page)).toHaveText('server fails. Line 2 of greet.ts: Error: No.');
-  expect(await getShareLink(page)).toContain('code=101.');
+  expect(await getShareLink(page)).toContain('code=2.');
 });

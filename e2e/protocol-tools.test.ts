@@ -8,7 +8,7 @@ import { chooseNewSeed, openExport } from './header-actions.ts';
 import { BRIEF, open, waitForIdle, LONG_WAIT } from './page-actions.ts';
 
 const CODE = deflateRawSync(readFileSync('examples/two-phase-commit.ts')).toString('base64url');
-const LINK = `#/playground/protocol?code=1.${CODE}&variant=no-log`;
+const LINK = `#/playground/protocol?code=2.${CODE}&variant=no-log`;
 
 test.beforeEach(async ({ page }) => {
   await open(page, LINK);
@@ -79,7 +79,7 @@ test('a saved test has the options that its claims need', async ({ page }) => {
       sim.always('positive', () => busy.state.n >= 0);
       sim.always('zero', () => idle.state.n === 0);
     });`;
-  await open(page, `#/playground/protocol?code=1.${deflateRawSync(source).toString('base64url')}`);
+  await open(page, `#/playground/protocol?code=2.${deflateRawSync(source).toString('base64url')}`);
   await page.getByRole('button', { name: 'Run this code' }).click();
   await waitForIdle(page);
   const dialog = await openExport(page, 'Save as a test');

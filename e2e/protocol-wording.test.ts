@@ -12,7 +12,7 @@ test('the story, the inspector and Explore describe a protocol in its own words'
   page,
 }) => {
   const source = await readFile(new URL('../examples/two-phase-commit.ts', import.meta.url));
-  const code = `1.${deflateRawSync(source).toString('base64url')}`;
+  const code = `2.${deflateRawSync(source).toString('base64url')}`;
 
   await open(page, `#/playground/protocol?variant=no-log&code=${code}&seed=35`);
   await page.getByRole('button', { name: 'Run this code' }).click();

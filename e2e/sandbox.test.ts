@@ -23,7 +23,7 @@ const EXAMPLE = readFileSync('examples/two-phase-commit.ts', 'utf8');
 /** Returns the link of the example, with some code before it. */
 function linkTo(prelude = '', view = ''): string {
   const code = deflateRawSync(`${prelude}\n${EXAMPLE}`).toString('base64url');
-  return `#/playground/protocol?code=1.${code}&seed=3${view}`;
+  return `#/playground/protocol?code=2.${code}&seed=3${view}`;
 }
 
 /** The worker's own global object. A protocol's `globalThis` is another one. */

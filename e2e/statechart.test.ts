@@ -46,7 +46,7 @@ export default protocol('Door', (sim) => {
 });`;
 
 test('a machine’s live event moves its statechart, and the link replays it', async ({ page }) => {
-  const code = `1.${deflateRawSync(DOOR).toString('base64url')}`;
+  const code = `2.${deflateRawSync(DOOR).toString('base64url')}`;
   await open(page, `#/playground/protocol?code=${code}&run.screen=live`);
   await page.getByRole('button', { name: 'Run this code' }).click();
   await expectActiveState(page, 'shut');
