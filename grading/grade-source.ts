@@ -33,6 +33,9 @@ export async function loadAssignment(origin: AssignmentOrigin): Promise<Result<L
   if (!program.ok) return program;
   const scenario = createScenario(program.value, null);
   if (!scenario.ok) return scenario;
+  const { lesson, checkLongTimers } = scenario.value;
+  const longTimers = checkLongTimers?.(lesson.variants[0]?.id ?? '');
+  if (longTimers?.ok === false) return longTimers;
   const build = program.value.build({ variant: null, parameters: {} });
   const named = 'roles' in origin ? origin.roles : [];
   const roles = build.ok ? selectRoles(build.value.declaration, named) : build;

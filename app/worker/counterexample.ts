@@ -4,6 +4,7 @@ import { generateTest } from '../../sim-core/jobs/generate-test.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { findTiming, replayExample } from '../../sim-core/run/example.ts';
 import { findSteps } from '../../sim-core/run/steps.ts';
+import { MAX_STEPS } from '../../sim-core/spec/intervention-schema.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { CounterexampleRun } from './job-messages.ts';
 import { buildRunPayload } from './run-payload.ts';
@@ -15,7 +16,7 @@ export function buildCounterexample(
 ): CounterexampleRun {
   const run = buildRunPayload([scenario], spec);
   assert(run.ok, 'the steps of a counterexample must be runnable');
-  const length = findSteps(spec)?.steps.length ?? 0;
+  const length = findSteps(spec)?.steps.length ?? MAX_STEPS;
   const { trace, steps } = replayExample(scenario, { claim, spec }, length + 1);
   return {
     claim,

@@ -234,15 +234,26 @@ function formatText(report: ShrinkReport, scenario: Scenario, terminal: Terminal
     ['timing', report.timing && printable(report.timing.sentence)],
     ['shorter', shorter.sentence + advice],
     ['link', report.link],
+    ['timed run', report.timing?.link],
   ];
   return [
     `${getDisplayName(scenario.lesson)}, ${report.variant}${seed}`,
     formatBlock(formatSteps(report, ink), width),
     formatBlock([formatVerdictRow(verdict, ink, verdict.observation)], width),
+    formatTimedSteps(report, terminal),
     formatFacts(facts, terminal),
   ]
     .filter(Boolean)
     .join('\n\n');
+}
+
+/** The shrunk steps may be late, so the run that confirms them can have other times and steps. */
+function formatTimedSteps({ steps, timing }: ShrinkReport, { ink, width }: Terminal): string {
+  const timed = timing?.steps ?? [];
+  const own = steps.slice(-timed.length);
+  if (timed.every(({ at }, index) => at === own[index]?.at)) return '';
+  const rows = timed.map(({ at, sentence }) => [ink.soft(formatTime(at)), printable(sentence)]);
+  return `Within the declared times:\n${formatBlock(rows, width)}`;
 }
 
 /** With more steps than this, only faults and witness steps are listed. The rest are counted. */

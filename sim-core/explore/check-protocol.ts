@@ -99,6 +99,7 @@ export function checkProtocolRows(
 }
 
 const UNDONE = 'Lightcone undoes a change outside the nodes, as the warning explains.';
+const ONLY_IN_TIME = 'The violation depends on time, which model checking ignores.';
 const STALL_SEEDS = 10;
 
 function listUnusedHandlers(
@@ -147,6 +148,7 @@ function readSearches(
       ...toClaimSearch(model, report, finding),
       ...(targets.includes(claim) && { guided: extent }),
       ...(deep && { isGuided: true as const }),
+      ...(deep?.timed && { why: ONLY_IN_TIME }),
       ...(lacksDepth(findClaim(report, claim)) &&
         report.reach !== 'all' && { hasNoDepth: true as const }),
     };

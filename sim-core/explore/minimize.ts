@@ -22,6 +22,7 @@ import {
 } from '../reports/search.ts';
 import type { Search } from './states/search.ts';
 import { findUnbudgetedFaults, searchShorter } from './states/shorter.ts';
+import { keepReadingsPossible } from './timed/minimize.ts';
 import { describeBudgets } from '../lesson/describe-budgets.ts';
 
 export interface MinimizeOptions extends ShrinkOptions {
@@ -50,7 +51,8 @@ export function startMinimizing(
   if (findSteps(spec)?.loop !== undefined)
     return err('A lasso cannot be shrunk, because removing a step would break its loop.');
   const started = startShrinking(scenario, spec, options);
-  return started.ok ? ok(new Minimizer(scenario, started.value, options)) : started;
+  if (!started.ok) return started;
+  return ok(keepReadingsPossible(scenario, spec, new Minimizer(scenario, started.value, options)));
 }
 
 type Conclusion = Pick<MinimizeReport, 'shorter'> & Partial<MinimizeReport>;

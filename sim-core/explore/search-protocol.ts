@@ -5,7 +5,9 @@ import type { Step, Steps } from '../kernel/interventions.ts';
 import { isObservation } from '../lesson/observation.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import { getSearchSeed } from '../lesson/search-seed.ts';
+import type { TimedExample } from '../lesson/timed-run.ts';
 import { withSteps } from '../run/steps.ts';
+import { withTimedExample } from '../run/timed/example.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import type { Continuation, SearchOptions, SearchReport } from '../reports/search.ts';
 import { toSeedSpec } from '../run/example.ts';
@@ -68,10 +70,12 @@ export interface FoundSteps {
   readonly claim: string;
   readonly steps: readonly Step[];
   readonly continuation?: Continuation | undefined;
+  readonly timed?: TimedExample | undefined;
 }
 
 /** Only the full cluster has a verdict for a claim about rest. It gets the model's parameters. */
 export function withModelSteps(spec: RunSpec, model: MinimalModel, found: FoundSteps): RunSpec {
+  if (found.timed) return withTimedExample(spec, found.timed);
   const { predicate } = model.claims.find(({ name }) => name === found.claim) ?? {};
   const smallest = withSteps(spec, found.steps, { smallest: true, ...getEnding(found) });
   if (predicate?.when !== 'at rest') return withFixed(smallest, model);

@@ -32,6 +32,7 @@ import { startMinimizing } from './minimize.ts';
 import type { MinimizeOptions } from './minimize.ts';
 import { getModel, searchProtocol, toModelSpec, type FoundSteps } from './search-protocol.ts';
 import { compactRun } from './shrink.ts';
+import { KEEPS_TIMES } from './timed/minimize.ts';
 import { describeBudgets } from '../lesson/describe-budgets.ts';
 
 export interface ProtocolShrinkOptions extends MinimizeOptions {
@@ -79,7 +80,8 @@ export function* shrinkProtocol(
   for (const [variant, search] of searches) {
     const deep = yield* findDeepViolation(scenario, variant, search, { states, effort });
     const found = deep && reportFinding(scenario, variant, search, deep);
-    if (found) return ok({ ...found, ...describeGuided(search, deep.claim) });
+    const timed = deep?.timed && { shorter: KEEPS_TIMES };
+    if (found) return ok({ ...found, ...describeGuided(search, deep.claim), ...timed });
   }
   return ok(null);
 }
@@ -132,7 +134,7 @@ function reportFinding(
   finding: FoundSteps,
 ): MinimizeReport | null {
   const spec = toModelSpec(scenario, variant, finding);
-  const steps = findSteps(spec)?.steps ?? [];
+  const steps = findSteps(spec)?.steps ?? finding.steps;
   const { events, verdicts } = run(scenario, spec);
   // A lesson's search ignores time, so its steps may not violate the claim in a timed run.
   if (!isViolated(verdicts, [finding.claim])) return null;
@@ -149,7 +151,7 @@ function reportFinding(
     progress: 1,
     stage: 'done',
     search,
-    isProven: !finding.continuation,
+    isProven: !finding.continuation && !finding.timed,
     isGivenUp: false,
     shorter: describeShortest(scenario, variant, search, finding.claim),
   };
@@ -163,6 +165,7 @@ export function describeShortest(
 ): string {
   const finding = search.findings.find((one) => one.claim === claim);
   if (finding?.outcome === 'violated' && finding.continuation) return 'There may be a shorter run.';
+  if (finding?.outcome === 'violated' && finding.timed) return KEEPS_TIMES;
   const parameters = describeParameters(getModel(scenario, variant).derived?.parameters);
   const budgets = (finding?.outcome === 'violated' && finding.foundWithin) || search.budgets;
   const within = `within these budgets: ${describeBudgets(budgets)}`;

@@ -8,7 +8,7 @@ import { fixParameters, whyModelIgnoresFixed } from '../run/fix-parameters.ts';
 import { NOT_SEARCHABLE } from '../run/live/not-searchable.ts';
 import { prepareRun } from '../run/prepare.ts';
 import { parseWith } from '../spec/field-schemas.ts';
-import { hasOldRules } from '../spec/protocol-link.ts';
+import { hasOldRules, PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { parseSpec } from '../spec/schema.ts';
 import { openBug } from './bug.ts';
 import { openCheck } from './check.ts';
@@ -81,6 +81,8 @@ export function openJob<Name extends JobName>(
   const refusal = MODEL_SEARCHES.includes(name) ? whyModelIgnoresFixed(scenario, variant) : null;
   if (refusal !== null) return err(refusal);
   if (isLiveId(given.value.scenario) && SEARCHES.includes(name)) return err(NOT_SEARCHABLE);
+  const contradiction = findContradiction(name, scenario, variant, given.value.variant);
+  if (contradiction) return contradiction;
   // The compiler cannot tell that the schema and the factory have the same name.
   const job = FACTORIES[name](
     { ...prepared.value, scenario, given: given.value },
@@ -145,4 +147,14 @@ export function runJob<Name extends JobName>(
 ): Result<JobResult<Name>> {
   const job = openJob<Name>(request, scenarios);
   return job.ok ? job.value.conclude(finish(runTasks(job.value), onProgress)) : job;
+}
+
+/** Only a search relies on a protocol's `longTimers`, so any run of it still replays. */
+function findContradiction(name: JobName, scenario: Scenario, variant: string, named?: string) {
+  const isSearch = SEARCHES.includes(name) || name === 'shrink';
+  if (!isSearch || scenario.lesson.id !== PROTOCOL_ID) return undefined;
+  const hasAll = named === undefined && (name === 'check' || name === 'shrink');
+  return (hasAll ? scenario.lesson.variants.map(({ id }) => id) : [variant])
+    .map((id) => scenario.checkLongTimers?.(id))
+    .find((result) => result?.ok === false);
 }

@@ -81,7 +81,7 @@ export function answerRequest(
     case 'trueTime':
       return { ...answers, trueTime: readTime(world) };
     case 'random': {
-      if (!answers.enumerates && enumerates(getLog(world))) return { ...answers, enumerates: true };
+      if (!answers.enumerates && enumerates(world)) return { ...answers, enumerates: true };
       const n = nextCount(node, `${RANDOM_COUNTER}${address}`);
       return { ...answers, random: world.choices.u32('random', address, n) };
     }
@@ -94,8 +94,10 @@ function readTime(world: World): Instant {
 }
 
 /** A search enumerates small random ranges. Its steps list the values, and other runs draw them. */
-function enumerates({ takesFirst, given }: DecisionLog): boolean {
-  return takesFirst || (given?.choices?.some((one) => one.startsWith(DRAWN)) ?? false);
+function enumerates(world: World): boolean {
+  const { takesFirst, given } = getLog(world);
+  if (takesFirst || given?.choices?.some((one) => one.startsWith(DRAWN))) return true;
+  return world.spec.interventions.some((one) => one.do === 'draws' && one.enumerates);
 }
 
 /** Prefix of the node counters that number the draws for `random` requests. */

@@ -91,11 +91,15 @@ export function newFaultSchedule(spec: WorldSpec, drawn: readonly ScriptedFault[
     timedInterventions: spec.interventions.filter(isTimedEdit),
     due,
     // These always count as having taken effect.
-    acted: new Set(spec.interventions.filter((one) => one.do === 'swarm' || one.do === 'noFaults')),
+    acted: new Set(spec.interventions.filter(isAboutWholeRun)),
     drawn: new Map(),
     wrapRecorder: (recorder) =>
       triggers.length === 0 ? recorder : withTriggers(recorder, triggers, due),
   };
+}
+
+function isAboutWholeRun(one: Intervention): boolean {
+  return one.do === 'swarm' || one.do === 'noFaults' || one.do === 'draws';
 }
 
 function isTimedEdit(one: Intervention): one is TimedEdit {

@@ -16,7 +16,7 @@ import type { Rule } from '../network/rules.ts';
 import { giveDecisions, readDecisions } from './decisions.ts';
 import type { QueueEntry } from './event-queue.ts';
 import { exceededBound } from './emit.ts';
-import type { Step, Steps } from './interventions.ts';
+import { canAccompanySteps, type Step, type Steps } from './interventions.ts';
 import { getActionName, perform, performWithOutcome, type PendingAction } from './perform.ts';
 import { runWokenThreads } from './reactor.ts';
 import { recordSystem } from './record-state.ts';
@@ -36,7 +36,7 @@ export function withoutRandomFaults<
     network: { ...spec.network, rules: withoutRandomRules(spec.network.rules) },
     script: spec.script.filter((one) => 'crashAfter' in one),
     drawFaults: undefined,
-    interventions: spec.interventions.filter((one) => one.do === 'crashAfter'),
+    interventions: spec.interventions.filter(canAccompanySteps),
   };
 }
 

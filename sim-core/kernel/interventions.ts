@@ -39,7 +39,7 @@ export type Step = { readonly at?: Micros } & Decisions &
 
 /**
  * An explicit schedule for the whole run (`follow-steps.ts`). All other interventions except
- * `crashAfter` are ignored.
+ * `crashAfter` and `draws` are ignored.
  */
 export interface Steps {
   readonly do: 'steps';
@@ -50,6 +50,17 @@ export interface Steps {
   readonly goesOn?: true;
   /** The steps from this index on are said to repeat forever. `run/lasso/` verifies that. */
   readonly loop?: number;
+}
+
+/** The arguments of a random draw (`base/choices.ts`), and its result. */
+export type Draw = readonly [domain: string, key: string, counter: number, value: number];
+
+/** Replaces some draws of the seed. Every delay and fault therefore stays in its declared range. */
+export interface Draws {
+  readonly do: 'draws';
+  readonly draws: readonly Draw[];
+  /** Each small random range is drawn as a choice, as in a search. */
+  readonly enumerates?: true;
 }
 
 export type Intervention =
@@ -66,7 +77,13 @@ export type Intervention =
   | ({ readonly do: 'swarm' } & Swarm)
   /** Turns off the lesson's own faults (`run/own-faults.ts`). */
   | { readonly do: 'noFaults' }
+  | Draws
   | Steps;
 
 /** An intervention that changes nothing before its time, so that a live run can add it. */
 export type TimedAction = Extract<Intervention, { readonly at: Micros }>;
+
+/** True for an intervention that also applies to a list of steps. */
+export function canAccompanySteps(one: Intervention): boolean {
+  return one.do === 'crashAfter' || one.do === 'draws';
+}

@@ -7,6 +7,7 @@ import type { Choices } from '../base/choices.ts';
 import { sortedByName } from '../base/names.ts';
 import { START, at, later } from '../base/time.ts';
 import { drawSwarm } from '../network/swarm.ts';
+import { replaceDraws } from './chosen-draws.ts';
 import { EventQueue, type QueueEntry } from './event-queue.ts';
 import { withoutRandomFaults, followSteps } from './follow-steps.ts';
 import { closeOperations, draft, exceededBound, findNeededEvents, record } from './emit.ts';
@@ -139,7 +140,7 @@ function stepWithScheduler(world: World, order: Scheduler): boolean {
 
 /** Creates the initial world, with the node starts in the event queue. */
 export function newWorld(spec: WorldSpec): World {
-  const choices = recordDraws(spec);
+  const choices = recordDraws(replaceDraws(spec.choices, spec.interventions), spec);
   const names = spec.nodes.map(({ name }) => name);
   const swarms = spec.interventions.flatMap((one) =>
     one.do === 'swarm' ? [{ ...drawSwarm(one, choices, names), until: one.until }] : [],
@@ -218,7 +219,7 @@ function createTieBreaker(choices: Choices, nodes: readonly NodeState[]) {
 }
 
 /** Wraps the RNG to report every draw to the recorder. */
-function recordDraws({ choices, recorder }: WorldSpec): Choices {
+function recordDraws(choices: Choices, { recorder }: WorldSpec): Choices {
   if (!recorder?.draw) return choices;
   return {
     u32(domain, key, counter) {

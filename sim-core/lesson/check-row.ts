@@ -122,13 +122,16 @@ export interface ExampleRun extends VerdictDetails {
   readonly seed: number | null;
   readonly sentence: string;
   readonly link: string;
-  /** For a protocol's counterexample, unless it is too long to decide. */
+  /** For a protocol's counterexample, unless that is not known. */
   readonly timing?: Timing;
 }
 
 /** Whether a counterexample's steps can occur within the times that its protocol declares. */
 export interface Timing {
   readonly isPossible: boolean;
+  /** The timed run that confirms possible steps, and its last steps up to the violation. */
+  readonly link?: string;
+  readonly steps?: readonly { readonly at: number; readonly sentence: string }[];
   /** What the steps ignore, if they are not possible. */
   readonly ignores?:
     | 'latency'

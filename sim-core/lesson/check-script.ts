@@ -128,6 +128,7 @@ function findProblem(one: Intervention, runNodes: RunNodes): string | null {
       return findTimerProblem(one, runNodes);
     case 'collide':
       return findTimerProblem(one.timers[0], runNodes) ?? findTimerProblem(one.timers[1], runNodes);
+    case 'draws':
     case 'noFaults':
       return null;
     case 'swarm':

@@ -3,14 +3,19 @@
  * leaves out. Nobody reviews a derived model, so its search is stricter:
  *
  * - A claim is *not checked* if the search left out something that the claim may depend on.
- * - A violation counts only if a run with real times repeats it.
+ * - A violation counts only if a run with real times repeats it. If it depends on a clock reading,
+ *   that run must also keep the declared times.
  * - Each key of a timer has its own budget.
  * - `symmetric` is a guess. A group that proves to be asymmetric is dropped without a warning.
  */
 import { formatList } from '../base/format.ts';
 import type { NodeId } from '../base/names.ts';
+import type { Claim } from '../checkers/claim.ts';
 import type { StateTest } from '../checkers/predicate.ts';
+import type { RunSpec } from '../spec/spec.ts';
 import type { Budgets } from './budgets.ts';
+import type { Cluster } from './scenario.ts';
+import type { TimedRun } from './timed-run.ts';
 
 export interface DerivedModel {
   /** The parameter values of the model, by name. */
@@ -39,6 +44,10 @@ export interface DerivedModel {
   listDefaultLimits(claim: string, usedUp: readonly string[]): string[];
   /** Returns what a search that found no violation of this claim has left out, or null. */
   findGap(claim: string, limits: LimitsMet): Gap | null;
+  /** The cluster of the model's seeded runs, which draws the declared faults. */
+  readonly timed: Cluster;
+  /** Returns a timed run that confirms a counterexample's steps, or null if none is found. */
+  confirm(claim: Claim, spec: RunSpec): TimedRun | null;
 }
 
 /**

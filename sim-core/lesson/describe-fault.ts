@@ -57,6 +57,8 @@ export function describeIntervention(
         `${one.timers.map((timer) => describeTimer(timer, words)).join(' and ')} fire at the ` +
         'same time'
       );
+    case 'draws':
+      return 'some random draws are chosen, within their declared ranges';
     case 'noFaults':
       return 'the declared faults are off';
     case 'swarm':

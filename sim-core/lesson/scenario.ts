@@ -13,7 +13,7 @@ import type { Network } from '../network/rules.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Guide } from '../trace/guide.ts';
 import type { Budgets } from './budgets.ts';
-import type { LessonReview, Timing } from './check-row.ts';
+import type { LessonReview } from './check-row.ts';
 import type { Constraint, DerivedModel } from './derived-model.ts';
 import type { Family } from './family.ts';
 import type { Lesson } from './lesson.ts';
@@ -21,6 +21,7 @@ import type { LiveOptions } from './live.ts';
 import type { PublishedCounts } from './published.ts';
 import type { Question } from './question.ts';
 import type { SearchesByLesson, SearchesByVariant } from './stored-search.ts';
+import type { TimingResult } from './timed-run.ts';
 import type { Intervention, RunSpec, Settings, Step } from '../spec/spec.ts';
 
 export interface Scenario {
@@ -93,7 +94,12 @@ export interface Scenario {
   /** For a user's protocol: returns the source line of each event of a run, or 0. */
   readonly findSourceLines?: (spec: RunSpec) => readonly number[];
   /** For a user's protocol: compares a counterexample's steps with the declared timing. */
-  readonly checkTiming?: (spec: RunSpec, claim: string) => Timing | null;
+  readonly checkTiming?: (spec: RunSpec, claim: string) => TimingResult | null;
+  /**
+   * For a user's protocol: returns an error if its `longTimers` contradict its times, and false if
+   * only a chance meeting with another wait breaks their assumption.
+   */
+  readonly checkLongTimers?: (variant: string) => Result<boolean>;
 }
 
 /** What a protocol's source says about the messages and timers of its nodes. */
@@ -161,6 +167,8 @@ export interface MinimalModel extends Cluster {
   readonly derived?: DerivedModel;
   /** The values that replace a protocol's `explore` values. The spec of each run has them. */
   readonly fixed?: Parameters;
+  /** For a user's protocol: builds the model with the parameters of its seeded runs. */
+  readonly forSeeds?: () => MinimalModel;
   /** Builds the model for the liveness search, if that needs other parameters or claims. */
   readonly forLiveness?: () => Result<MinimalModel>;
 }
@@ -218,6 +226,8 @@ export interface Cluster {
   readonly forSeed?: (seed: number) => Required<Pick<Cluster, 'nodes' | 'disks'>>;
   /** For a user's protocol: true if these steps set the clocks as a seeded run could. */
   readonly hasDeclaredClocks?: (steps: readonly Step[]) => boolean;
+  /** For a user's protocol: present if the seeds give its clocks different offsets. */
+  readonly hasSkew?: true;
   readonly claims: readonly Claim[];
   /** One entry for each measure that the lesson names. */
   readonly measures?: readonly Measure[];

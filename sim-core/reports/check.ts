@@ -67,8 +67,12 @@ const choice = objectOf<ChoiceRow>({
   first: z.nullable(whole),
 });
 
+const link = text.check(z.regex(/^#\//));
+
 export const timingSchema = objectOf<Timing>({
   isPossible: flag,
+  link: z.optional(link),
+  steps: z.optional(listOf(z.object({ at: whole, sentence: text }))),
   ignores: z.optional(
     z.enum(['latency', 'timer', 'disk', 'crash', 'crash-point', 'overlap', 'duration']),
   ),
@@ -76,8 +80,6 @@ export const timingSchema = objectOf<Timing>({
   line: z.optional(whole),
   file: z.optional(text),
 });
-
-const link = text.check(z.regex(/^#\//));
 
 const example = objectOf<ExampleRun>({
   seed: z.nullable(whole),

@@ -11,7 +11,7 @@ import {
   word,
   type Infer,
 } from './fields.ts';
-import { continuationSchema } from './search.ts';
+import { continuationSchema, timedSchema } from './search.ts';
 
 export const DEFAULT_EFFORT = 1;
 export const MAX_EFFORT = 10_000;
@@ -36,6 +36,7 @@ const violationSchema = z.object({
   search: whole,
   steps: stepsSchema,
   continuation: z.exactOptional(continuationSchema),
+  timed: z.exactOptional(timedSchema),
 });
 export type GuidedViolation = Infer<typeof violationSchema>;
 

@@ -8,6 +8,8 @@ import { describeBudgets } from '../lesson/describe-budgets.ts';
 import type { PublishedSearch } from '../lesson/published.ts';
 import type { MinimalModel } from '../lesson/scenario.ts';
 import { isPlainStart } from '../run/steps.ts';
+import type { TimedExample } from '../lesson/timed-run.ts';
+import { specSchema } from '../spec/schema.ts';
 import {
   budgetsSchema,
   claimKind,
@@ -93,6 +95,13 @@ export const continuationSchema = z.object({
 });
 export type Continuation = Infer<typeof continuationSchema>;
 
+export const timedSchema = objectOf<TimedExample>({
+  seed: whole,
+  parameters: specSchema.shape.parameters,
+  interventions: specSchema.shape.interventions,
+  length: whole,
+});
+
 /** The result for one claim. */
 const findingSchema = z.discriminatedUnion('outcome', [
   /**
@@ -126,6 +135,8 @@ const findingSchema = z.discriminatedUnion('outcome', [
     continuation: z.exactOptional(continuationSchema),
     /** The budgets of the search that found the run, if they are not those of the result. */
     foundWithin: z.exactOptional(budgetsSchema),
+    /** Present if the violation depends on a clock. A shorter run may exist. */
+    timed: z.exactOptional(timedSchema),
     /** A cross-check found this violation and the search did not, so a shorter run may exist. */
     missedBySearch: mark,
     error: claimError,
@@ -172,6 +183,8 @@ export const searchReportSchema = z.object({
   hasPrompt: flag,
   /** Present if a timer's budget that the protocol does not declare has held back a step. */
   isCutOff: mark,
+  /** Present if a node of a user's protocol has read a clock. */
+  readsClock: mark,
   /** For a user's protocol: the handlers that no step of the search has run. */
   unusedHandlers: z.exactOptional(texts),
   findings: listOf(findingSchema, MAX_ITEMS),
@@ -351,7 +364,7 @@ export function toClaimSearch(
 ): ClaimSearch {
   return {
     outcome: finding.outcome,
-    ...(finding.outcome === 'violated' && { steps: countSteps(finding.steps) }),
+    ...(finding.outcome === 'violated' && { steps: finding.timed?.length ?? countSteps(finding.steps) }),
     ...(finding.outcome === 'violated' &&
       finding.continuation && { continuation: finding.continuation }),
     ...(finding.outcome === 'violated' &&

@@ -1,16 +1,20 @@
 /** Runs as a result reports them: with their verdicts, their link and their steps. */
 import { assert } from '../base/assert.ts';
+import { count, formatList } from '../base/format.ts';
 import { getDetails } from '../base/result.ts';
+import { formatTime, type Micros } from '../base/time.ts';
 import type { ExampleRun } from '../lesson/check-row.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import type { Scenario } from '../lesson/scenario.ts';
+import { isDeclaredRun } from '../lesson/timed-run.ts';
 import { flagVerdict } from '../lesson/verdict-flags.ts';
 import { writeRunLink } from '../spec/link.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { describeSteps, openGuidedTrace } from './describe-steps.ts';
-import { run, type RunResult } from './run.ts';
+import { getModelOfRun, run, type RunResult } from './run.ts';
 import { findSteps } from './steps.ts';
+import { findLastEvent } from './timed/play.ts';
 
 export function toSeedSpec(
   { lesson, fixed = {} }: Scenario,
@@ -49,8 +53,40 @@ export function findTiming(
   { claim, spec }: { readonly claim: string; readonly spec: RunSpec },
 ): Pick<ExampleRun, 'timing'> {
   const timing = scenario.lesson.id === PROTOCOL_ID && scenario.checkTiming?.(spec, claim);
-  const isTrivial = timing && timing.isPossible && findSteps(spec)?.steps.length === 0;
-  return timing && !isTrivial ? { timing } : {};
+  if (!timing) return {};
+  if (!timing.isPossible) return { timing };
+  if (findSteps(spec)?.steps.length === 0 || !isDeclaredRun(timing.run)) return {};
+  const model = findSteps(spec)?.smallest && getModelOfRun(scenario, spec);
+  const parameters = (model && model.derived?.parameters) || spec.parameters;
+  const { result, verdict, trace, steps } = replayExample(scenario, {
+    claim,
+    spec: { ...spec, ...timing.run, parameters },
+  });
+  if (verdict.outcome !== 'violated') return {};
+  const kind = scenario.lesson.claims.find(({ name }) => name === claim)?.kind ?? 'eventually';
+  const last = findLastEvent({ kind }, verdict);
+  const timed = steps
+    .filter(({ event }) => event <= last)
+    .map(({ event, sentence }) => ({ at: trace.at(event), sentence }));
+  return {
+    timing: {
+      isPossible: true,
+      sentence: describeTimes(timed.map(({ at }) => at)),
+      link: writeExampleLink(result, claim),
+      steps: timed.slice(-MAX_TIMED_STEPS),
+    },
+  };
+}
+
+const MAX_TIMED_STEPS = 70;
+const MAX_TIMES = 10;
+
+function describeTimes(times: readonly Micros[]): string {
+  const confirms = 'A run within the declared times confirms this';
+  if (times.length === 0) return `${confirms}.`;
+  const list = formatList(times.slice(-MAX_TIMES).map(formatTime));
+  const last = times.length > MAX_TIMES ? `the last ${MAX_TIMES} of ` : '';
+  return `${confirms}, with ${last}${count(times.length, 'step')} at ${list}.`;
 }
 
 /** Links to a run's verdict. A run of steps opens on the Story axis, with a column for each. */

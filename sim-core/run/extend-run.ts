@@ -71,7 +71,7 @@ function tryEnd(cluster: Cluster, spec: RunSpec, ends: Micros) {
 /** @param now the time at which the edit acts */
 function findEnd(edit: Intervention, now: Micros): Micros {
   // These edits belong to the whole run.
-  if (edit.do === 'swarm' || edit.do === 'noFaults') return -Infinity;
+  if (edit.do === 'swarm' || edit.do === 'noFaults' || edit.do === 'draws') return -Infinity;
   if ('until' in edit) return edit.until;
   if ('by' in edit) return now + edit.by;
   return 'fault' in edit ? now + getFaultDuration(edit.fault) : now;

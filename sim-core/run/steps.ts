@@ -1,13 +1,14 @@
 /** Specs for step-by-step runs, which follow a list of steps instead of the clock. */
+import { canAccompanySteps } from '../kernel/interventions.ts';
 import type { Intervention, Step, Steps } from '../kernel/interventions.ts';
 import { isModelId } from '../lesson/model-id.ts';
 import { withoutEdits, type RunSpec } from '../spec/spec.ts';
 
 /**
- * Returns the spec with these steps in place of its interventions. Crashes in the middle of a step
- * are kept, because no step can express them. Node starts without decisions are dropped. A lesson's
- * minimal model has no parameters, so they are cleared for it, like the spec's end. A standalone
- * model keeps its size, and a run that is already in a model keeps its fixed values.
+ * Returns the spec with these steps in place of its interventions. Draws and crashes in the middle
+ * of a step are kept, because no step can express them. Node starts without decisions are dropped.
+ * A lesson's minimal model has no parameters, so they are cleared for it, like the spec's end. A
+ * standalone model keeps its size, and a run that is already in a model keeps its fixed values.
  */
 export function withSteps(
   spec: RunSpec,
@@ -22,7 +23,7 @@ export function withSteps(
     parameters: keepsParameters ? spec.parameters : {},
     interventions: [
       { ...options, do: 'steps', steps: stepsWithoutStarts },
-      ...spec.interventions.filter((one) => one.do === 'crashAfter'),
+      ...spec.interventions.filter(canAccompanySteps),
     ],
   };
 }

@@ -8,7 +8,7 @@ import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import type { EffectBoundary } from '../kernel/script.ts';
 import { EVENT_KINDS } from '../kernel/event.ts';
-import type { Intervention, Step } from '../kernel/interventions.ts';
+import { canAccompanySteps, type Intervention, type Step } from '../kernel/interventions.ts';
 import type { Pattern } from '../kernel/pattern.ts';
 import type { FlightEdit } from '../network/interventions.ts';
 import { SWARM_KINDS } from '../network/swarm.ts';
@@ -35,6 +35,7 @@ const MAX_COPIES = 1000;
 export const MAX_STEPS = 1000;
 /** Maximum length of a step's `take`, which can hold a node, a part, a timer and its key. */
 const MAX_STEP_LENGTH = 2 * MAX_LONG_NAME_LENGTH;
+const MAX_DRAWS = 2000;
 const MAX_TIMES = 1000;
 const MAX_FIELDS = 16;
 /** Maximum length of a chain of patterns linked by `after`. */
@@ -172,6 +173,16 @@ const step = record('A step', {
   }),
 ) as z.ZodMiniType<Step>;
 
+const draw = z.tuple(
+  [
+    longName('The domain of a draw', /^[a-z ]+$/),
+    longName('The key of a draw', /^[^\p{Cc}\p{Cs}]*$/u),
+    sequenceNumber('The number of a draw'),
+    integer('The value of a draw', 0, 0xffff_ffff),
+  ],
+  { error: 'A draw should be a list of a domain, a key, a number and a value.' },
+);
+
 function optionalTrue(what: string) {
   return z.exactOptional(z.literal(true, { error: `“${what}” should be true or omitted.` }));
 }
@@ -195,6 +206,7 @@ const INTERVENTION_KINDS = [
   'hold',
   'release',
   'noFaults',
+  'draws',
 ];
 
 function flightEdit<const Kind extends FlightEdit['do']>(kind: Kind, what: string) {
@@ -257,6 +269,11 @@ const intervention = z.discriminatedUnion(
       until: micros('The end of a swarm'),
     }),
     record('“noFaults”', { do: z.literal('noFaults') }),
+    record('A list of draws', {
+      do: z.literal('draws'),
+      draws: listOf('The draws', draw, MAX_DRAWS),
+      enumerates: optionalTrue('enumerates'),
+    }),
     record('A step-by-step run', {
       do: z.literal('steps'),
       steps: listOf('The steps', step, MAX_STEPS),
@@ -285,12 +302,12 @@ export const interventions: z.ZodMiniType<readonly Intervention[]> = listOf(
   }),
   z.refine(isCompatibleWithSteps, {
     error:
-      'Steps define the whole run, so the only other intervention allowed with them is a ' +
-      'crash after an effect.',
+      'Steps define the whole run, so the only other interventions allowed with them are ' +
+      'draws and a crash after an effect.',
   }),
 );
 
 function isCompatibleWithSteps(list: readonly Intervention[]): boolean {
-  const others = list.filter((one) => one.do !== 'crashAfter');
+  const others = list.filter((one) => !canAccompanySteps(one));
   return others.length === 1 || others.every((one) => one.do !== 'steps');
 }

@@ -203,6 +203,10 @@ export const anyIntervention: fc.Arbitrary<Intervention> = fc.oneof(
   fc.tuple(timer, micros).map(([one, at]) => ({ do: 'hurry' as const, at, ...one })),
   fc.record({ do: is('collide'), timers: fc.tuple(timer, timer) }),
   fc.record({ do: is('fault'), at: micros, fault: anyFault }),
+  fc.record({
+    do: is('draws'),
+    draws: fc.array(fc.tuple(is('latency'), anyName, number(1000), number(0xffff_ffff))),
+  }),
   anyTriggered.map((one) => ({ do: 'when' as const, ...one })),
   sparseRecord<Intervention>({
     do: is('crashAfter'),

@@ -13,6 +13,7 @@ import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import { prepareRun } from '../run/prepare.ts';
 import { createSeedRunner, run, type RunOptions, type RunResult } from '../run/run.ts';
 import { withSteps } from '../run/steps.ts';
+import { withTimedExample } from '../run/timed/example.ts';
 import { writeLink } from '../spec/link.ts';
 import { parseLink } from '../spec/schema.ts';
 import { unpackCode } from '../spec/protocol-code.ts';
@@ -135,6 +136,7 @@ export class TestProtocol {
   /** Searches for a counterexample, and runs it from its link. */
   replayCounterexample(claim: string, finding = this.find(claim)): RunResult {
     if (finding.outcome !== 'violated') throw new Error(`Found ${JSON.stringify(finding)}.`);
+    if (finding.timed) return replayLink(toLink(withTimedExample(this.spec, finding.timed)));
     return replayLink(
       toLink(
         withSteps({ ...this.spec, seed: 0 }, finding.steps, { ...SMALLEST, ...getEnding(finding) }),

@@ -82,6 +82,7 @@ function createMatcher(intervention: Intervention): EventMatcher {
         kinds: EVENT_KINDS.filter(isFaultEvent),
         is: ({ cause }) => cause < 0,
       };
+    case 'draws':
     case 'noFaults':
     case 'steps':
       return { kinds: [], is: () => false };

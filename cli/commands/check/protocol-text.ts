@@ -32,7 +32,12 @@ export function formatCheck(all: CheckedProtocols, isStrict: boolean, terminal: 
         .flatMap((row) => row.answers ?? [])
         .map((one) => replaceLongLink(describeAnswer(one), { origin, variant }, all.limits));
       if (lesson.assignment && answers.length > 0) answers.push(COPY_MAY_DIFFER);
-      const body = formatVariant(own, { answers, warnings }, terminal);
+      const links = own
+        .flatMap(({ claim, example }) =>
+          example?.timing?.link ? `${claim}: ${example.timing.link}` : [],
+        )
+        .map((one) => replaceLongLink(one, { origin, variant }, all.limits));
+      const body = formatVariant(own, { answers, warnings, links }, terminal);
       return `${file}${getDisplayName(lesson)}, ${variant}\n${body}`;
     });
   });
@@ -57,14 +62,15 @@ function describeAnswer(answer: AnswerRow): string {
   return `${outcome} counts as impossible. ${evidence} ${describeCoverageLimits(coverage)}`;
 }
 
-type VariantTexts = Readonly<Record<'answers' | 'warnings', readonly string[]>>;
+type VariantTexts = Readonly<Record<'answers' | 'warnings' | 'links', readonly string[]>>;
 
 function formatVariant(rows: readonly CheckRow[], texts: VariantTexts, terminal: Terminal) {
   const { ink, width } = terminal;
   const claims = rows.flatMap((row) => formatClaim(row, rows, ink));
   const answers = texts.answers.map((one): Fact => ['answer', printable(one)]);
   const warnings = texts.warnings.map((one): Fact => [ink.unsure('warning'), printable(one)]);
-  const notes = [...describeSearches(rows), describeUnused(rows), ...answers, ...warnings];
+  const links = texts.links.map((one): Fact => ['timed run', printable(one)]);
+  const notes = [...describeSearches(rows), describeUnused(rows), ...links, ...answers, ...warnings];
   const facts = formatFacts(notes, terminal);
   return `${formatBlock(claims, width)}\n\n${facts}`;
 }
@@ -103,6 +109,7 @@ function formatMark(row: CheckRow, ink: Ink): string {
 function describeExhaustive(row: CheckRow, search: ClaimSearch, rows: readonly CheckRow[]): string {
   const { outcome, why, limit, isComplete, isPartial, isGuided, depth, exercised } = search;
   if (outcome === 'violated' && !isGuided) return describeViolation(row, search);
+  if (isGuided && why) return `Not found. ${why}`;
   // Several claims often have the same long reason or bounds. Only the first one prints them.
   const first = rows.find((one) => printsNote(one) && getNote(one) === getNote(row));
   const same = first && first !== row ? first.claim : null;

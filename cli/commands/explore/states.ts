@@ -205,7 +205,8 @@ function formatRow(one: ClaimReport, found: SearchOutcome, context: ExploreConte
     const verdict = kind === 'never' ? 'happens' : 'violated';
     const steps = count(one.steps.length, 'step');
     const where = one.atRest ? ' in a terminal state' : '';
-    const minimal = `${verdict}${where} (minimal counterexample within the budgets: ${steps})`;
+    const size = one.timed ? 'counterexample' : 'minimal counterexample within the budgets';
+    const minimal = `${verdict}${where} (${size}: ${steps})`;
     const missed = `${verdict} (counterexample: ${steps}). ${MISSED_BY_SEARCH}`;
     const ending = one.continuation && describeContinuation(one.continuation);
     const other = printable(describeFoundWithin(one));
@@ -326,5 +327,6 @@ export function formatCounterexample(
   const mark = observation ? ink.soft(' ○') : ink.bad(' ✕');
   const notes = timing ? [['', printable(timing.sentence)]] : [];
   const lines = [formatTable([...steps, [mark, printable(sentence)], ...notes], width - 2), link];
+  if (timing?.link) lines.push(`The timed run: ${timing.link}`);
   return `${claim}\n${indent(lines.join('\n'), 2)}`;
 }

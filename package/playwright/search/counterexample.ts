@@ -40,9 +40,10 @@ export function toCounterexample(run: TestRun, failing: RunSpec, claim: string):
     verdict.sentence,
     '',
     ...(length === undefined ? [`Seed ${spec.seed} shows it.`] : formatSteps(sentences)),
-    ...(timing && !timing.isPossible ? [timing.sentence] : []),
+    ...(timing ? [timing.sentence] : []),
     '',
     `Replay it with: npx lightcone open "${link}"`,
+    ...(timing?.link && !run.view.embed ? [`The timed run: ${timing.link}`] : []),
   ];
   return { text: lines.join('\n'), link, isError: isClaimError(verdict) };
 }

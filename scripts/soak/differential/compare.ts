@@ -58,7 +58,11 @@ function checkTimingOfSeeds(scenario: Scenario): string[] {
     const spec = toSeedSpec(scenario, 'main', index + 1);
     const { trace } = run(scenario, spec, { record: true });
     assert(trace !== null, 'the run was recorded');
-    const steps = extractSteps(openTrace(trace)).map(({ step }) => step);
+    const opened = openTrace(trace);
+    // With an explicit outcome, the solver judges the steps, and not their own seed.
+    const steps = extractSteps(opened).map(({ step, event }) =>
+      'take' in step && opened.kind(event) === 'deliver' ? { fate: 'deliver' as const, ...step } : step,
+    );
     // The initial state violates this claim.
     const timing = scenario.checkTiming?.(withSteps(spec, steps), 'never-00');
     return timing?.isPossible ? [] : [`seed ${spec.seed}: ${timing?.sentence}`];

@@ -27,6 +27,7 @@ import { reviewLesson } from './teaching/review.ts';
 import { chooseSeed } from './teaching/sample.ts';
 import { addTexts, findDeclaredLesson, listAsked } from './teaching/texts.ts';
 import { checkTiming } from './timing/check-timing.ts';
+import { checkLongTimers } from './timing/long-timers.ts';
 import { findUndoneChanges } from './undone-changes.ts';
 import { findWarnings } from './warnings.ts';
 
@@ -135,6 +136,7 @@ function assemble(
     smallest: (variant, _, fixed = always) => ({
       ...createModel(wrap(unwrap(find(variant, 'explore', fixed))), tracer),
       ...(fixed && { fixed }),
+      forSeeds: () => createModel(wrap(unwrap(find(variant, {}, fixed))), tracer),
       forLiveness() {
         const build = find(variant, 'liveness', fixed);
         if (!build.ok) return err(`${build.error} ${ONLY_FOR_LIVENESS}`, build);
@@ -169,6 +171,7 @@ function assemble(
     findSourceLines: (spec) =>
       findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
     readInputs: (spec) => (tokens ??= readTokens(code)) && readInputs(getDeclaration(spec), tokens),
+    checkLongTimers: (variant) => checkLongTimers(unwrap(find(variant, 'explore'))),
     checkTiming(spec, claim) {
       const toCluster = (tracer: LineTracer) => buildCluster(withTracer(tracer), spec);
       return checkTiming(getDeclaration(spec), toCluster, { spec, claim });

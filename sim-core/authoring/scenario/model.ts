@@ -17,6 +17,7 @@ import { HandlerUsage } from './handler-usage.ts';
 import { getLinkSettings } from './network.ts';
 import { toStuckClaim } from './operations-return.ts';
 import { listTimers } from './part.ts';
+import { findTimedRun } from './timing/check-timing.ts';
 
 const RATES = { losses: 'lossRate', duplicates: 'duplicationRate' } as const;
 
@@ -49,6 +50,8 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
     ),
     exactCallers,
     ...(sorting && { sorting }),
+    timed: createCluster(usage.watch(plain), tracer),
+    confirm: (claim, spec) => findTimedRun(plain, claim, spec),
     listUnusedHandlers: () => usage.listUnused(),
     hasRate: (fault) => hasRate(declaration, fault),
     canOccur: (fault, from, to) =>

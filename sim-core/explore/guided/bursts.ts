@@ -162,8 +162,6 @@ export class Bursts {
   private decide(move: Move, position: number): Move {
     const { walk, dice, alternatives } = this;
     const step = walk.space.findStep(walk.row, move, position);
-    const timed = walk.toTimed(move, step);
-    if (timed !== move) return this.decide(timed, position);
     if (!step.decided) return move;
     const crashes = this.triggers.hasFaults && dice.isOneIn(CRASH_RARITY);
     alternatives.count = 0;

@@ -14,6 +14,8 @@ export interface GuidedTask {
   readonly search: number;
   /** The budget, in memoized steps. */
   readonly work: number;
+  /** The budget for timed runs, if they are known to be needed. */
+  readonly timedWork?: number;
 }
 
 /** How a search draws its bursts. */
@@ -65,9 +67,18 @@ export function planSearches(effort: number): GuidedTask[] {
 const SMALL_MODEL_SHARE = 0.1;
 
 /** A model that was searched to its end, with each timer firing once, needs less effort. */
-export function planSearchesAfter({ reach }: SearchReport, effort: number): GuidedTask[] {
-  return planSearches(reach === 'all' ? effort * SMALL_MODEL_SHARE : effort);
+export function planSearchesAfter(report: SearchReport, effort: number): GuidedTask[] {
+  const share = report.reach === 'all' ? SMALL_MODEL_SHARE : 1;
+  // Only timed runs can add to a search that nothing has cut off.
+  const needsTime = report.readsClock || (report.reach === 'all' && !report.isCutOff);
+  if (!needsTime) return planSearches(effort * share);
+  return planSearches(effort).map(({ search, work }) => {
+    return { search, work: Math.ceil(work * share), timedWork: Math.ceil(work * TIMED_SHARE) };
+  });
 }
+
+/** If a node reads a clock, this much more work goes to timed runs. */
+export const TIMED_SHARE = 1;
 
 /** A default budget of a timer only limits the model's size, whereas a declared one is kept. */
 export function getGuidedBudgets({ budgets, derived }: MinimalModel): Budgets {

@@ -7,6 +7,8 @@
  *       take a few random bursts of steps (bursts.ts), and check the claims after each step
  *       keep the states that have new features (features.ts)
  *
+ * The clock stands still. If a node reads it, a search of timed runs follows (`timed/search.ts`).
+ *
  * A search has its own state space, and counts steps and not time. Its result therefore depends on
  * neither the machine nor the searches that ran before it.
  *
@@ -14,12 +16,15 @@
  * more work to find Raft's Figure 8. Bursts without coverage needed six times as much.
  */
 import type { Computation } from '../../base/computation.ts';
+import type { Claim } from '../../checkers/claim.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { GuidedSearchResult, GuidedViolation } from '../../reports/guided.ts';
 import { MEGABYTE } from '../../reports/search.ts';
+import { isModelCheckable } from '../states/findings.ts';
+import { TimedSearch } from '../timed/search.ts';
 import { Dice } from './dice.ts';
 import { Explorer } from './explorer.ts';
-import { getStyle, type GuidedTask } from './plan.ts';
+import { getStyle, TIMED_SHARE, type GuidedTask } from './plan.ts';
 import { isSettled, type Targets } from './targets.ts';
 import { Violations } from './violations.ts';
 
@@ -37,53 +42,109 @@ export interface GuidedOptions extends Targets {
 const MAX_BYTES = 160 * MEGABYTE;
 const WORK_PER_YIELD = 1000;
 
-/** If a node reads its clock, this much more work goes to runs in which the clock advances. */
-const CLOCK_SHARE = 0.5;
-
 /** Yields the share of the budget that it has spent. */
 export function* searchGuided(
   config: MinimalModel,
   options: GuidedOptions,
-  { search, work }: GuidedTask,
+  task: GuidedTask,
 ): Computation<GuidedSearchResult, number> {
-  const { seed, mostBytes = MAX_BYTES } = options;
-  const dice = new Dice(options.searchSeed, search);
-  const found: GuidedViolation[] = [];
-  const listFound = (): string[] => found.map(({ claim }) => claim);
-  const done = { work: 0, steps: 0, depth: 0 };
-  let [isFinal, isOver, hasReadClock] = [false, false, false];
-  function* explore(hasClock: boolean, limit: number): Computation<void, number> {
-    for (let isFull = true; isFull && !isFinal && !isOver && done.work < limit;) {
-      const claims = options.claims.filter((claim) => !listFound().includes(claim));
-      const violations = new Violations(config, claims, { seed, hasClock }, (violation) => {
-        found.push({ ...violation, search });
-        isFinal = isSettled(options, listFound());
-      });
-      const explorer = new Explorer(config, violations, dice, getStyle(search));
+  const search = new GuidedSearch(config, options, task);
+  yield* search.walk();
+  yield* search.takeTimedRuns();
+  return search.report();
+}
+
+class GuidedSearch {
+  private readonly dice: Dice;
+  private readonly found: GuidedViolation[] = [];
+  private readonly done = { work: 0, steps: 0, depth: 0 };
+  private timedWork: number;
+  private isFinal = false;
+  private isOver = false;
+
+  constructor(
+    private readonly config: MinimalModel,
+    private readonly options: GuidedOptions,
+    private readonly task: GuidedTask,
+  ) {
+    this.dice = new Dice(options.searchSeed, task.search);
+    this.timedWork = task.timedWork ?? 0;
+  }
+
+  report(): GuidedSearchResult {
+    const { done, found: violations, isFinal, task } = this;
+    return { search: task.search, steps: done.steps, depth: done.depth, violations, isFinal };
+  }
+
+  *walk(): Computation<void, number> {
+    const { config, options, task, done } = this;
+    const { seed, mostBytes = MAX_BYTES } = options;
+    for (let isFull = true; isFull && this.canGoOn(done.work, task.work);) {
+      const claims = this.listOpen(config).filter(isModelCheckable);
+      const violations = new Violations(config, claims, seed, (one) => this.add(one));
+      const explorer = new Explorer(config, violations, this.dice, getStyle(task.search));
       const { walk } = violations;
       const getSpent = (): number => done.work + explorer.work;
-      const result = (): number => {
-        const isExtended = hasClock || walk.space.stage.hasReadClock;
-        return Math.min(1, getSpent() / (isExtended ? work * (1 + CLOCK_SHARE) : work));
-      };
-      const text = (): string => `search ${search} is ${Math.floor(100 * result())}% done`;
       let due = 0;
       do {
         if (explorer.work >= due) {
           due = explorer.work + WORK_PER_YIELD;
-          yield { text, result };
+          yield this.describe(getSpent);
         }
         explorer.takeRun();
+        if (walk.space.stage.hasReadClock) this.timedWork ||= task.work * TIMED_SHARE;
         isFull = explorer.bytes > mostBytes;
-        isOver = options.isOver?.(getSpent()) ?? false;
-      } while (!isFull && !isFinal && !isOver && !explorer.isExhausted && getSpent() < limit);
-      done.work += explorer.work;
-      done.steps += walk.steps;
-      done.depth = Math.max(done.depth, walk.maxDepth);
-      hasReadClock ||= walk.space.stage.hasReadClock;
+        this.isOver = options.isOver?.(getSpent()) ?? false;
+      } while (!isFull && !explorer.isExhausted && this.canGoOn(getSpent(), task.work));
+      this.count(explorer.work, walk.steps, walk.maxDepth);
     }
   }
-  yield* explore(false, work);
-  if (hasReadClock) yield* explore(true, work * (1 + CLOCK_SHARE));
-  return { search, steps: done.steps, depth: done.depth, violations: found, isFinal };
+
+  /** Every second search has the parameters of the seeded runs, for which the times are meant. */
+  *takeTimedRuns(): Computation<void, number> {
+    const { config, options, task, timedWork } = this;
+    if (!this.canGoOn(0, timedWork)) return;
+    const model = (task.search % 2 === 0 && config.forSeeds?.()) || config;
+    const { derived } = model;
+    if (!derived) return;
+    const claims = this.listOpen(model).filter(({ predicate }) => predicate?.when !== 'at rest');
+    const search = new TimedSearch({ ...model, derived }, claims, this.dice, (claim, found) =>
+      this.add({ claim, ...found }),
+    );
+    const runs = search.takeRuns();
+    for (let due = 0; this.canGoOn(search.work, timedWork) && !runs.next().done;) {
+      this.isOver = options.isOver?.(this.done.work + search.work) ?? false;
+      if (search.work < due) continue;
+      due = search.work + WORK_PER_YIELD;
+      yield this.describe(() => task.work + search.work);
+    }
+    this.count(search.work, search.steps, search.depth);
+  }
+
+  private canGoOn(spent: number, limit: number): boolean {
+    return !this.isFinal && !this.isOver && spent < limit;
+  }
+
+  private listOpen({ claims }: MinimalModel): Claim[] {
+    const isFound = (name: string): boolean => this.found.some(({ claim }) => claim === name);
+    return claims.filter(({ name }) => this.options.claims.includes(name) && !isFound(name));
+  }
+
+  private add(violation: Omit<GuidedViolation, 'search'>): void {
+    this.found.push({ ...violation, search: this.task.search });
+    const claims = this.found.map(({ claim }) => claim);
+    this.isFinal = isSettled(this.options, claims);
+  }
+
+  private count(work: number, steps: number, depth: number): void {
+    this.done.work += work;
+    this.done.steps += steps;
+    this.done.depth = Math.max(this.done.depth, depth);
+  }
+
+  private describe(getSpent: () => number) {
+    const { search, work } = this.task;
+    const result = (): number => Math.min(1, getSpent() / (work + this.timedWork));
+    return { text: () => `search ${search} is ${Math.floor(100 * result())}% done`, result };
+  }
 }

@@ -15,7 +15,7 @@ export interface Targets {
   readonly observations?: readonly string[];
 }
 
-/** @param wanted defaults to all claims */
+/** @param wanted defaults to all claims that do not depend on elapsed time */
 export function listTargets(
   scenario: Scenario,
   variant: string,
@@ -23,7 +23,7 @@ export function listTargets(
 ): Targets {
   const expect = scenario.lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
   const claims = getModel(scenario, variant)
-    .claims.filter(isModelCheckable)
+    .claims.filter((claim) => wanted !== undefined || isModelCheckable(claim))
     .map(({ name }) => name)
     .filter((name) => name !== DEADLOCK && (wanted?.includes(name) ?? true));
   const observed = claims.filter((name) => isObservation(scenario.lesson, variant, name));
@@ -48,23 +48,30 @@ function isDone({ claims, expectedToHold, observations }: Targets, found: readon
 
 /**
  * Lists the claims that an exhaustive search has left open, because it stopped early or because a
- * default budget of a timer ended some runs early. It omits those that no search can judge.
+ * default budget of a timer ended some runs early. It omits those that no search can judge. If a
+ * node reads a clock, all claims are open, and timed runs can judge them.
  */
 export function listOpenClaims(
   scenario: Scenario,
   variant: string,
   report: SearchReport,
 ): string[] {
-  const targets = listTargets(scenario, variant);
+  const all = report.readsClock && report.findings.map(({ claim }) => claim);
+  const targets = listTargets(scenario, variant, all);
   const found = report.findings.flatMap(({ claim, outcome }) =>
     outcome === 'violated' ? claim : [],
   );
   const isComplete = report.reach === 'all' && !report.isCutOff;
-  if (isComplete) return [];
+  // The search has left out the timed runs in which a long timer meets another wait.
+  const keepsLongTimers = (): boolean => {
+    const result = scenario.checkLongTimers?.(variant);
+    return !result?.ok || result.value;
+  };
+  if (isComplete && !all && keepsLongTimers()) return [];
   const hopeless = report.findings.flatMap((one) =>
     one.outcome === 'not judged' && one.hasNoDepth && !one.isPartial ? one.claim : [],
   );
-  const claims = targets.claims.filter((claim) => !hopeless.includes(claim));
+  const claims = targets.claims.filter((claim) => all || !hopeless.includes(claim));
   if (isDone({ ...targets, claims }, found)) return [];
   return claims.filter((claim) => !found.includes(claim));
 }

@@ -118,7 +118,7 @@ export class Triggers {
     if (this.kinds[index] !== 'message' || space.isOrdered) return true;
     const move = getItem(list.moves, index);
     const step = space.findStep(row, move, getPosition(list, index));
-    if (!step.isLocal || step.decided || (step.readsClock && this.walk.now > 0)) return true;
+    if (!step.isLocal || step.decided) return true;
     return step.node !== getValue(row, move.node) || step.sent.length > 0;
   }
 }

@@ -11,17 +11,18 @@ import { CallIds } from '../states/call-ids.ts';
 import { Findings } from '../states/findings.ts';
 import type { RowView, StatePredicate } from '../states/predicates.ts';
 import { replayPath } from '../states/replay-path.ts';
-import { createPace, STOPPED_CLOCK } from '../states/running-clock.ts';
 import { SearchPath, type PathMove, type SwarmContext } from '../swarm/path.ts';
 import { shorten, type ShorteningTask } from '../swarm/shorten.ts';
 import { SharedSpaces } from '../swarm/spaces.ts';
 import { confirmViolation } from '../swarm/violation.ts';
+import { checkReadings, type FoundCounterexample, type PossibleSteps } from '../timed/readings.ts';
 import { getGuidedBudgets } from './plan.ts';
 import { listReorderings } from './reorder.ts';
 import { Walk } from './walk.ts';
 
 /** After this many violations that no timed run repeats, the search gives a claim up. */
 const MAX_UNCONFIRMED = 20;
+const MAX_ORDERS = 6;
 
 export class Violations {
   readonly walk: Walk;
@@ -41,17 +42,15 @@ export class Violations {
 
   constructor(
     config: MinimalModel,
-    names: readonly string[],
-    { seed, hasClock }: { readonly seed: number; readonly hasClock: boolean },
+    claims: readonly Claim[],
+    seed: number,
     private readonly onViolation: (violation: Omit<GuidedViolation, 'search'>) => void,
   ) {
-    const claims = config.claims.filter(({ name }) => names.includes(name));
     const budgets = getGuidedBudgets(config);
     const spaces = new SharedSpaces(config, { own: budgets, budgets }, claims, seed);
-    const [stepper, pace] = [memoizeStepper(standardStepper()), hasClock && createPace(config)];
-    this.context = { config, claims, seed, spaces, stepper, ...(pace && { pace }) };
+    this.context = { config, claims, seed, spaces, stepper: memoizeStepper(standardStepper()) };
     this.path = new SearchPath(this.context, { budgets, cutLinks: [], enabled: [] });
-    this.walk = new Walk(this.path.space, pace || STOPPED_CLOCK);
+    this.walk = new Walk(this.path.space);
     this.findings = this.createFindings();
     this.needsRest =
       claims.some(({ predicate }) => predicate?.when === 'at rest') ||
@@ -109,7 +108,7 @@ export class Violations {
       const { name: claim } = getItem(this.findings.judged, predicate.index);
       if (!recovery || this.reported.has(claim) || recovery.isGivenUp(predicate)) continue;
       const getStem = () => walk.listSteps().map(toMove);
-      const found = recovery.judge(predicate, { row: walk.row, now: walk.now, getStem }, () => {
+      const found = recovery.judge(predicate, { row: walk.row, getStem }, () => {
         const isViolated = (): boolean => !recovery.recovers(predicate, path);
         const moves = this.shorten(
           { claim, isViolated, isConfirmed: () => true },
@@ -117,11 +116,11 @@ export class Violations {
         );
         path.truncate(0);
         for (const move of moves) path.push(move);
-        return { row: path.row, now: path.now, getStem: () => path.moves.map(toMove) };
+        return { row: path.row, getStem: () => path.moves.map(toMove) };
       });
       if (typeof found === 'string') continue;
       this.reported.add(claim);
-      this.onViolation({ claim, ...found });
+      if (this.findPossible(claim, found)) this.onViolation({ claim, ...found });
     }
   }
 
@@ -145,8 +144,32 @@ export class Violations {
     const real = isConfirmed(found) ? found : this.reorder(claim, found, isConfirmed);
     if (!real) return false;
     const moves = this.shorten({ claim, isConfirmed }, real);
-    this.onViolation({ claim, steps: confirmViolation(context, claim, moves) ?? [] });
-    return true;
+    const possible = this.findPossibleOrder(claim, moves);
+    if (possible) this.onViolation({ claim, ...possible });
+    return possible !== null;
+  }
+
+  /** Another order of the moves may give the nodes possible readings. */
+  private findPossibleOrder(claim: string, moves: readonly PathMove[]): PossibleSteps | null {
+    let tried = 0;
+    const attempt = (order: readonly PathMove[]) => {
+      const steps = confirmViolation(this.context, claim, order);
+      if (steps) tried++;
+      return steps && this.findPossible(claim, { steps });
+    };
+    let possible = attempt(moves);
+    for (const order of possible ? [] : listReorderings(this.path, moves)) {
+      possible = attempt(order);
+      if (possible || tried === MAX_ORDERS) break;
+    }
+    return possible;
+  }
+
+  private findPossible(name: string, found: FoundCounterexample) {
+    const { config, claims, seed } = this.context;
+    const claim = claims.find((one) => one.name === name);
+    const isPlain = !claim || !this.walk.space.stage.hasReadClock;
+    return isPlain ? { steps: found.steps } : checkReadings(config, claim, seed, found);
   }
 
   /**
@@ -157,7 +180,7 @@ export class Violations {
     found: readonly PathMove[],
     isConfirmed: ShorteningTask['isConfirmed'],
   ): readonly PathMove[] | null {
-    if (!this.walk.space.stage.hasReadClock || this.context.pace) return null;
+    if (!this.walk.space.stage.hasReadClock) return null;
     const short = this.shorten({ claim, isConfirmed: () => true }, found);
     if (isConfirmed(short)) return short;
     for (const moves of listReorderings(this.path, short)) if (isConfirmed(moves)) return moves;

@@ -1,7 +1,6 @@
 /** A run through the state space that only grows, and that can continue from a checkpoint. */
 import type { Move } from '../states/moves.ts';
 import { newRow, type Row } from '../states/rows.ts';
-import { toTimedMove, type Pace } from '../states/running-clock.ts';
 import { createMoveList, type MoveList, type StateSpace, type Step } from '../states/space.ts';
 
 /** The last step of a run. Runs share their common steps. */
@@ -16,7 +15,6 @@ export interface Checkpoint {
   readonly row: readonly number[];
   readonly trail: Trail | null;
   readonly depth: number;
-  readonly now: number;
   /** Index of the node whose state changed last, or -1. */
   readonly changedNode: number;
 }
@@ -26,8 +24,6 @@ export class Walk {
   /** The state before the last step. */
   previous: Row = newRow();
   depth = 0;
-  /** The time of the last step. It stays 0 unless the clock runs. */
-  now = 0;
   changedNode = -1;
   /** The steps of all runs so far, including rejected ones, and the length of the longest run. */
   steps = 0;
@@ -38,25 +34,23 @@ export class Walk {
 
   constructor(
     readonly space: StateSpace,
-    private readonly pace: Pace,
   ) {
     space.first(this.row);
     this.start = this.save();
   }
 
   save(): Checkpoint {
-    const { row, trail, depth, now, changedNode } = this;
+    const { row, trail, depth, changedNode } = this;
     const values: number[] = [];
     for (let i = 0; i < row.length; i++) values.push(row.values[i] ?? 0);
-    return { row: values, trail, depth, now, changedNode };
+    return { row: values, trail, depth, changedNode };
   }
 
-  restore({ row, trail, depth, now, changedNode }: Checkpoint): void {
+  restore({ row, trail, depth, changedNode }: Checkpoint): void {
     for (let i = 0; i < row.length; i++) this.row.values[i] = row[i] ?? 0;
     this.row.length = row.length;
     this.trail = trail;
     this.depth = depth;
-    this.now = now;
     this.changedNode = changedNode;
   }
 
@@ -70,11 +64,6 @@ export class Walk {
     return this.enabled;
   }
 
-  /** Returns the move as it would happen next. */
-  toTimed(move: Move, step: Step): Move {
-    return step.readsClock ? toTimedMove(move, step, this.now + this.pace(move)) : move;
-  }
-
   /** Returns null if a state constraint rejects the move, or if its state is too large. */
   take(move: Move, position: number): Step | null {
     const { row, previous: next } = this;
@@ -84,7 +73,6 @@ export class Walk {
     if (move.node >= 0 && row.values[move.node] !== next.values[move.node]) {
       this.changedNode = move.node;
     }
-    this.now += this.pace(move);
     this.previous = row;
     this.row = next;
     this.trail = { before: this.trail, move, position };

@@ -19,6 +19,7 @@ import type { Move } from '../states/moves.ts';
 import { replayPath } from '../states/replay-path.ts';
 import { MAX_BYTES } from '../../reports/search.ts';
 import { validateModel } from '../states/validate-model.ts';
+import { checkReadings } from '../timed/readings.ts';
 import { listExactLassos, listGrowingLassos, type Candidate, type Region } from './candidates.ts';
 import { Traversal } from './graph.ts';
 import { DEFAULT_MAX_STATES } from '../../reports/liveness.ts';
@@ -164,6 +165,9 @@ export class LivenessSearch {
     if (lasso.steps.length > MAX_STEPS) return `it has more than ${MAX_STEPS} steps`;
     const verified = verifyLasso({ ...config, claims: [claim] }, seed, lasso);
     if (!verified.ok) return verified.error;
+    const found = { steps: lasso.steps, continuation: { loop: lasso.loop } };
+    if (this.graph.space.stage.hasReadClock && !checkReadings(config, claim, seed, found))
+      return 'it depends on clock readings that no run within the declared times confirms';
     const [livelock] = verified.value;
     assert(livelock !== undefined, 'a verified lasso has a claim');
     return { outcome: livelock.escapes ? 'improbable' : 'livelock', ...livelock, ...lasso };

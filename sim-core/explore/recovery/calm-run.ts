@@ -26,7 +26,6 @@ interface Deadline {
 /** A state, and the time at which a run has reached it. */
 export interface Origin {
   readonly row: Row;
-  readonly now: number;
 }
 
 export interface CalmStyle {
@@ -63,7 +62,7 @@ export class CalmRun {
 
   constructor(readonly space: StateSpace) {}
 
-  start({ row: from, now }: Origin, style: CalmStyle = {}): void {
+  start({ row: from }: Origin, style: CalmStyle = {}): void {
     copyRow(from, this.row);
     this.space.forgetSpending(this.row);
     let hash = style.attempt ?? 0;
@@ -71,7 +70,7 @@ export class CalmRun {
       hash = (Math.imul(hash, 31) + (this.space.values.low[from.values[i] ?? 0] ?? 0)) | 0;
     }
     this.dice.restart(hash);
-    [this.now, this.length, this.firedAt] = [now, 0, 0];
+    [this.now, this.length, this.firedAt] = [0, 0, 0];
     this.turns = style.isRegular ? new Map() : null;
     this.patience = style.isImpatient ? PATIENCE : Infinity;
     this.deadlines.clear();

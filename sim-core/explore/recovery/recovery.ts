@@ -71,7 +71,7 @@ export class Recovery {
     const first = newRow();
     space.first(first);
     const isBusy = (attempt: number): boolean => {
-      run.start({ row: first, now: 0 }, { attempt });
+      run.start({ row: first }, { attempt });
       while (run.length < MAX_CALM_STEPS && run.advance());
       return !run.isAtRest;
     };

@@ -151,6 +151,7 @@ export class BreadthFirstSearch {
       hasReadings: space.stage.hasReadings,
       hasPrompt: this.config.keepsEager === true && (this.config.eager ?? []).length > 0,
       ...(isCutOff && { isCutOff }),
+      ...(this.config.derived && space.stage.hasReadClock && { readsClock: true }),
       ...(unusedHandlers.length > 0 && { unusedHandlers }),
       findings: this.listStatuses().map(toFinding),
     };

@@ -4,6 +4,7 @@ import { NEEDS_TIME } from '../../checkers/memory.ts';
 import type { PredicateResult } from '../../checkers/predicate.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
+import type { TimedExample } from '../../lesson/timed-run.ts';
 import { CONSTRAINED, CUT_OFF, CYCLE } from './gaps.ts';
 import { hasCycle, type StateGraph } from './livelock.ts';
 import type { Exercise } from './memories.ts';
@@ -40,6 +41,7 @@ export interface FoundRun {
   readonly moves: readonly number[];
   readonly steps: readonly Step[];
   readonly continuation?: Continuation;
+  readonly timed?: TimedExample;
 }
 
 /** Conversion from a state to a real run. */
@@ -233,6 +235,7 @@ function toOutcome(status: ClaimStatus): Finding {
       ...(violation.continuation
         ? { continuation: violation.continuation }
         : needsRest && { atRest: true }),
+      ...(violation.timed && { timed: violation.timed }),
       ...(violation.isError && { isError: true }),
     };
   }

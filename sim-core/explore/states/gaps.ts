@@ -5,7 +5,8 @@ import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
-import type { ClaimStatus } from './findings.ts';
+import { checkReadings } from '../timed/readings.ts';
+import type { ClaimStatus, FoundRun } from './findings.ts';
 import type { Reach } from '../../reports/search.ts';
 
 export const CUT_OFF: Gap = {
@@ -67,7 +68,9 @@ const UNTIMED_ONLY =
   'The search ignores time and found a violation, but the same steps do not violate the claim ' +
   'in a timed run. The code depends on time, or keeps data outside me.state.';
 
-const OTHER_CLOCKS = 'The search found a violation, but without the declared skew or drift.';
+const IMPOSSIBLE_READINGS =
+  'A node reads a clock, and the search ignores time. No run within the declared times confirms ' +
+  'what it found.';
 
 /** The search that the statuses come from. */
 export interface SearchExtent extends LimitsMet {
@@ -86,16 +89,19 @@ export function addGap(
   // Only a claim about a history has a premise. Any state exercises the others.
   const exercise = !claim.historyModel && { hasSeenEvent: true, hasMetPremise: true };
   const judge = (steps: readonly Step[]) => judgeInTime(config, claim, steps, extent.seed);
-  const isUnreal = plain.error && judge(plain.error.steps)?.code !== 'claim-error';
+  const findPossible = (found: FoundRun) =>
+    extent.hasReadings ? checkReadings(config, claim, extent.seed, found) : {};
+  const isUnreal =
+    plain.error && (judge(plain.error.steps)?.code !== 'claim-error' || !findPossible(plain.error));
   const status = { ...plain, ...exercise, ...(isUnreal && { error: undefined }) };
   if (status.violation) {
-    if (extent.hasReadings && config.hasDeclaredClocks?.(status.violation.steps) === false) {
-      return { ...status, violation: null, gap: { why: OTHER_CLOCKS, isDeclared: false } };
-    }
     const { steps, continuation } = status.violation;
     // Real runs have confirmed a continuation already.
-    if (continuation || judge(steps)?.outcome === 'violated') return status;
-    return { ...status, violation: null, gap: { why: UNTIMED_ONLY, isDeclared: false } };
+    const isRepeated = continuation !== undefined || judge(steps)?.outcome === 'violated';
+    const possible = isRepeated && findPossible(status.violation);
+    if (possible) return { ...status, violation: { ...status.violation, ...possible } };
+    const why = isRepeated ? IMPOSSIBLE_READINGS : UNTIMED_ONLY;
+    return { ...status, violation: null, gap: { why, isDeclared: false } };
   }
   const { constraintProblem: why } = extent;
   if (why !== undefined) return { ...status, gap: { why, isDeclared: false } };

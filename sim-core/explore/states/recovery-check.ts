@@ -55,7 +55,7 @@ export class RecoveryCheck {
       const { index } = predicate;
       if (findings.isViolated(index) || recovery.isGivenUp(predicate) || this.gaps.has(index))
         continue;
-      if (!recovery.isRestless) recovery.watchForUnrest(predicate, { row, now: 0 });
+      if (!recovery.isRestless) recovery.watchForUnrest(predicate, { row });
       if (recovery.isRestless) this.judge(predicate, state, row);
     }
   }
@@ -103,7 +103,7 @@ export class RecoveryCheck {
         space.constraints?.stopsRun(row, scratch);
       if (!isEnd) continue;
       if (symmetry) findings.predicates.testState(predicate, row);
-      if (recovery.recovers(predicate, { row, now: 0 })) continue;
+      if (recovery.recovers(predicate, { row })) continue;
       const isRecovered = this.judge(predicate, state, row);
       // A timed run says nothing about the state's renamings.
       if (isRecovered) findings.predicates.asymmetry ??= symmetry?.renamings[1] ?? null;
@@ -121,7 +121,7 @@ export class RecoveryCheck {
       this.gaps.set(predicate.index, READS_TIME_AT_END);
       return false;
     }
-    const result = recovery.judge(predicate, { row, now: 0, getStem: () => this.getPath(state) });
+    const result = recovery.judge(predicate, { row, getStem: () => this.getPath(state) });
     if (typeof result === 'object')
       findings.addViolation(predicate.index, { ...result, moves: [] });
     return result === 'recovers';

@@ -12,7 +12,6 @@ import { Findings } from '../states/findings.ts';
 import type { Move } from '../states/moves.ts';
 import { replayPath } from '../states/replay-path.ts';
 import { newRow, type Row } from '../states/rows.ts';
-import { toTimedMove, type Pace } from '../states/running-clock.ts';
 import { createMoveList, type StateSpace } from '../states/space.ts';
 import { getAllowance, type MoveTraits } from './move-traits.ts';
 import type { SharedSpaces } from './spaces.ts';
@@ -24,8 +23,6 @@ export interface SwarmContext {
   readonly seed: number;
   readonly spaces: SharedSpaces;
   readonly stepper: Stepper;
-  /** Absent if the clock is stopped. */
-  readonly pace?: Pace;
 }
 
 /** A move of the path's last state. */
@@ -68,11 +65,6 @@ export class SearchPath {
     return this.getRow(this.moves.length);
   }
 
-  /** The time of the last step. */
-  get now(): number {
-    return this.moves.reduce((time, { move }) => time + (this.context.pace?.(move) ?? 0), 0);
-  }
-
   /** @param hasAlternatives false to leave them out, since finding them takes every move's step */
   listMoves(hasAlternatives = true): PathMove[] {
     const { space, row, enabled, spent } = this;
@@ -90,8 +82,7 @@ export class SearchPath {
   }
 
   /** Returns false if the model's state constraint rejects the move, or its state is too large. */
-  push(given: PathMove): boolean {
-    const chosen = this.context.pace ? this.toTimed(given, this.context.pace) : given;
+  push(chosen: PathMove): boolean {
     const step = this.space.take(this.row, chosen.move, chosen.position, this.next);
     if (step.isTakenBack || this.next.length < 0) return false;
     this.storeNext(this.moves.push(chosen));
@@ -123,12 +114,6 @@ export class SearchPath {
     const { length } = this.moves;
     if (length > 0) findings.seeStep(0, 0, this.getRow(length - 1), this.row);
     if (isNew) findings.see(0, this.row);
-  }
-
-  private toTimed(given: PathMove, pace: Pace): PathMove {
-    const step = this.space.findStep(this.row, given.move, given.position);
-    if (!step.readsClock) return given;
-    return { ...given, move: toTimedMove(given.move, step, this.now + pace(given.move)) };
   }
 
   private getRow(length: number): Row {

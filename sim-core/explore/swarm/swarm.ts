@@ -29,7 +29,7 @@ import { createDraw, planSearch } from './plan.ts';
 import { shorten } from './shorten.ts';
 import { SharedSpaces } from './spaces.ts';
 import { STRATEGIES, type Traversal } from './strategies.ts';
-import { confirmViolation, listBeyondModel } from './violation.ts';
+import { confirmReadings, listBeyondModel } from './violation.ts';
 
 /** Receives each state that a search visits. */
 export type StateListener = (row: Row, space: StateSpace) => void;
@@ -153,7 +153,7 @@ class SingleSearch implements Traversal {
     for (const status of this.findings.known) {
       const { claim, violation, error } = status;
       if (!(violation ?? error) || this.violated.has(claim) || !this.isApplicable(status)) continue;
-      const isReal = confirmViolation(this.context, claim, moves) !== null;
+      const isReal = confirmReadings(this.context, claim, moves) !== null;
       this.violated.set(claim, isReal ? [...moves] : null);
       this.isConfirmed ||= isReal;
     }
@@ -163,10 +163,10 @@ class SingleSearch implements Traversal {
     const { context, path } = this;
     const { plan, limits } = this.settings;
     const isConfirmed = (moves: readonly PathMove[]): boolean =>
-      confirmViolation(context, claim, moves) !== null;
+      confirmReadings(context, claim, moves) !== null;
     const isOutOfMemory = (): boolean => this.isOutOfMemory();
     const moves = shorten({ path, claim, isConfirmed, isOutOfMemory }, found);
-    const steps = confirmViolation(context, claim, moves) ?? [];
+    const steps = confirmReadings(context, claim, moves) ?? [];
     return { claim, plan, steps, beyondModel: listBeyondModel(context.config, limits.own, moves) };
   }
 

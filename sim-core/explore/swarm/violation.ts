@@ -1,14 +1,13 @@
 /** Confirmation of a counterexample in a real run, and its relation to the model's limits. */
 import { formatTimes } from '../../base/format.ts';
 import { matchNames } from '../../kernel/match-names.ts';
-import type { TraceEvent } from '../../kernel/event.ts';
 import type { ScheduledChoice } from '../../kernel/scheduler.ts';
 import { isMessage, type Budgets, type FaultBudget } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import { replayPath } from '../states/replay-path.ts';
-import { hasReading } from '../states/stage.ts';
+import { checkReadings } from '../timed/readings.ts';
 import { getAllowance, isFaultBudget } from './move-traits.ts';
 import type { PathMove, SwarmContext } from './path.ts';
 import { describeDisabledMessages } from '../../lesson/describe-budgets.ts';
@@ -23,16 +22,22 @@ export function confirmViolation(
   const { steps } = replayPath(config, path, { seed, stepper });
   const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };
   const cluster = { ...config, claims: config.claims.filter(({ name }) => name === claim) };
-  // As in the exhaustive search, a declared skew or drift matters only to a run that reads a clock.
-  const lacksClocks = config.hasDeclaredClocks?.(steps) === false;
-  let hasReadings = false;
-  const recorder = { event: (event: TraceEvent) => void (hasReadings ||= hasReading(event)) };
-  const options = { skipFingerprint: true, ...(lacksClocks && { recorder }) };
-  const run = runCluster(cluster, withSteps(spec, steps), options);
-  if (hasReadings) return null;
+  const run = runCluster(cluster, withSteps(spec, steps), { skipFingerprint: true });
   const hasAllSteps = run.notApplied.every((one) => one.do !== 'steps');
   const { outcome, code } = run.verdicts[0] ?? {};
   return hasAllSteps && (outcome === 'violated' || code === 'claim-error') ? steps : null;
+}
+
+/** Like `confirmViolation`, but also null if the violation needs an impossible clock reading. */
+export function confirmReadings(
+  context: SwarmContext,
+  name: string,
+  moves: readonly PathMove[],
+): readonly ScheduledChoice[] | null {
+  const { config, seed } = context;
+  const steps = confirmViolation(context, name, moves);
+  const claim = config.claims.find((one) => one.name === name);
+  return steps && claim && checkReadings(config, claim, seed, { steps }) ? steps : null;
 }
 
 const FAULT_NOUNS: Readonly<Record<FaultBudget, readonly [string, string]>> = {

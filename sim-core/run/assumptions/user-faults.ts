@@ -138,6 +138,7 @@ function classifyEdit(edit: Intervention, spec: RunSpec, log: FaultLog): Classif
       return endsOwnCrash(edit, spec) ? [] : classifyFault(edit, log);
     case 'command':
     case 'release':
+    case 'draws':
     case 'noFaults':
       return [];
     case 'hold':

@@ -92,6 +92,7 @@ function listTests(trace: Trace, edit: Intervention, isNew: Test): Test[] {
         ({ kind, why, at, node }) =>
           kind === 'lose' && why === 'you' && at >= edit.from && node === (edit.to ?? node),
       ];
+    case 'draws':
     case 'noFaults':
       return [];
     case 'hurry':
@@ -192,6 +193,8 @@ function describeEdit(trace: Trace, edit: Intervention, event: TraceEvent): Word
       const { sentence, label } = describeFaultEdit(trace, event, null);
       return { sentence: `${sentence}, in the middle of a step`, label };
     }
+    case 'draws':
+      return { sentence: 'A search has chosen some random draws', label: 'Chosen draws' };
     case 'noFaults':
       return { sentence: 'You turn the declared faults off', label: 'You turn faults off' };
     case 'swarm':

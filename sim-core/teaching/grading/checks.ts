@@ -9,7 +9,7 @@ import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import { searchGuided } from '../../explore/guided/search.ts';
 import { listTargets } from '../../explore/guided/targets.ts';
-import { getEnding, getModel, toModelSpec } from '../../explore/search-protocol.ts';
+import { getEnding, getModel, toModelSpec, type FoundSteps } from '../../explore/search-protocol.ts';
 import { searchStates } from '../../explore/states/search.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { isObservation } from '../../lesson/observation.ts';
@@ -18,6 +18,7 @@ import type { SearchOptions, SearchReport } from '../../reports/search.ts';
 import { toSeedSpec } from '../../run/example.ts';
 import { createSeedRunner, getExceededBound, run } from '../../run/run.ts';
 import { findSteps, withSteps } from '../../run/steps.ts';
+import { withTimedExample } from '../../run/timed/example.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import type { Budget } from './budget.ts';
 
@@ -140,11 +141,9 @@ export class Checks {
     this.guidedSteps += next.value.steps;
     const found = next.value.violations.filter(({ claim }) => this.isFailure(claim));
     const spec = toSeedSpec(scenario, variant, seed);
-    return (
-      found
-        .map((one) => this.replay(withSteps(spec, one.steps, getEnding(one)), one.claim))
-        .find(Boolean) ?? null
-    );
+    const toSpec = (one: FoundSteps): RunSpec =>
+      one.timed ? withTimedExample(spec, one.timed) : withSteps(spec, one.steps, getEnding(one));
+    return found.map((one) => this.replay(toSpec(one), one.claim)).find(Boolean) ?? null;
   }
 
   private findFailure(verdicts: readonly Verdict[]): Verdict | undefined {

@@ -5,15 +5,16 @@
 import type { Computation } from '../../../base/computation.ts';
 import { count } from '../../../base/format.ts';
 import { searchGuided } from '../../../explore/guided/search.ts';
+import type { FoundSteps } from '../../../explore/search-protocol.ts';
 import { isModelCheckable } from '../../../explore/states/findings.ts';
 import { searchStates } from '../../../explore/states/search.ts';
-import type { Step } from '../../../kernel/interventions.ts';
-import type { Timing } from '../../../lesson/check-row.ts';
 import type { Coverage } from '../../../lesson/coverage.ts';
 import type { Possibility } from '../../../lesson/question.ts';
 import type { MinimalModel } from '../../../lesson/scenario.ts';
+import type { TimingResult } from '../../../lesson/timed-run.ts';
 import type { SearchReport } from '../../../reports/search.ts';
 import { withSteps } from '../../../run/steps.ts';
+import { withTimedExample } from '../../../run/timed/example.ts';
 import { inLine } from '../../program/errors.ts';
 import type { Build } from '../../program/program.ts';
 import { createCluster, type LineTracer } from '../cluster.ts';
@@ -78,7 +79,7 @@ export class OutcomeSearch {
     }
     const report = (this.report = search.report());
     for (const finding of report.findings) {
-      if (finding.outcome === 'violated') this.consider(finding.claim, finding.steps);
+      if (finding.outcome === 'violated') this.consider(finding);
       if (finding.outcome !== 'holds' || report.reach !== 'all' || this.isCutOff) continue;
       const { states, budgets } = report;
       const besides = finding.limit === undefined ? {} : { besides: [finding.limit] };
@@ -98,7 +99,7 @@ export class OutcomeSearch {
       const isOver = (): boolean => this.calls >= limit;
       const options = { claims, expectedToHold: [], seed: 1, searchSeed: 1, isOver };
       const found = yield* searchGuided(this.model, options, { search, work: GUIDED_WORK });
-      for (const { claim, steps } of found.violations) this.consider(claim, steps);
+      for (const violation of found.violations) this.consider(violation);
     }
   }
 
@@ -143,13 +144,14 @@ export class OutcomeSearch {
     return this.model.claims.map(({ name }) => name).filter((name) => targets.includes(name));
   }
 
-  private consider(claim: string, steps: readonly Step[]): void {
+  private consider({ claim, steps, timed }: FoundSteps): void {
     const { build, searched } = this;
-    const spec = withSteps(BARE_SPEC, steps, { goesOn: true });
+    const base = timed ? withTimedExample(BARE_SPEC, timed) : BARE_SPEC;
+    const spec = withSteps(base, steps, { goesOn: true });
     const run = playRun(build, createCluster(build, null), spec);
     const crashes = run.history?.all({ kind: 'crash' }).length ?? 0;
     const toCluster = (tracer: LineTracer) => requireEvents(build, createCluster(searched, tracer));
-    const example = { spec: withSteps(BARE_SPEC, steps), claim };
+    const example = { spec: withSteps(base, steps), claim };
     const doubt =
       findIgnoredFault(build, crashes) ??
       describeTiming(checkTiming(build.declaration, toCluster, example));
@@ -177,7 +179,7 @@ function findIgnoredFault({ declaration }: Build, crashes: number): string | nul
   return `The model checker found it only in a run without the ${name}${inLine(fault.line)}.`;
 }
 
-function describeTiming(timing: Timing | null): string | null {
+function describeTiming(timing: TimingResult | null): string | null {
   if (!timing) return UNDECIDED;
   if (timing.isPossible) return null;
   return `The model checker found it only by ignoring time. ${timing.sentence}`;

@@ -1,18 +1,27 @@
 /** Decides whether one timeline fits the declared timing. */
 import { getItem } from '../../../base/checked.ts';
 import type { Micros } from '../../../base/time.ts';
-import type { Timing } from '../../../lesson/check-row.ts';
+import type { TimingConflict } from '../../../lesson/timed-run.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { findMismatch, findMissingCrash, getCrashRequirements } from './crashes.ts';
-import { listCrashes, listMatchings, MAX_MATCHINGS } from './crashes.ts';
-import { before, WaitRules, type Omission, type Reason, type Requirements } from './rules.ts';
-import type { Rule, Solver } from './solve.ts';
-import type { Timeline } from './timeline.ts';
+import { listCrashes, listMatchings, MAX_MATCHINGS, type Matching } from './crashes.ts';
+import { before, WaitRules } from './rules.ts';
+import type { Episode, Omission, Reason, Requirements } from './rules.ts';
+import type { Moment, Rule, Solver } from './solve.ts';
+import type { Timeline, Wait } from './timeline.ts';
 import { describeConflict, describeOverrun } from './wording.ts';
 
 export type Assessment =
-  | { readonly fits: true; readonly needsTie: boolean }
-  | { readonly fits: false; readonly timing: Timing; readonly overdue?: Overdue };
+  | ({ readonly fits: true } & Fit)
+  | { readonly fits: false; readonly timing: TimingConflict; readonly overdue?: Overdue };
+
+/** Times that meet all rules, and the moments that are not steps. */
+export interface Fit {
+  readonly times: readonly Micros[];
+  readonly arrivals: ReadonlyMap<Wait, Moment>;
+  readonly episodes: readonly Episode[];
+  readonly matching: Matching;
+}
 
 /** The first omission that does not fit, and times that meet all rules before it. */
 export interface Overdue {
@@ -43,6 +52,7 @@ export function assess(timeline: Timeline, claim: AssessedClaim): Assessment | n
     const result = assessRules(timeline, claim, waits, {
       rules: [...waits.rules, ...ofCrashes.rules, getHistoryOrder(timeline, claim)],
       omissions: [...waits.omissions, ...ofCrashes.omissions],
+      matching,
     });
     if (result === null) return null;
     if (result.fits) {
@@ -57,17 +67,18 @@ export function assess(timeline: Timeline, claim: AssessedClaim): Assessment | n
 }
 
 function assessRules(
-  { end }: Timeline,
-  { solver, declaration }: AssessedClaim,
-  { moments, withoutTies }: WaitRules,
-  { rules, omissions }: Requirements,
+  timeline: Timeline,
+  claim: AssessedClaim,
+  { moments, withoutTies, arrivals, episodes }: WaitRules,
+  { rules, omissions, matching }: Requirements & Pick<Fit, 'matching'>,
 ): Assessment | null {
+  const { solver, declaration } = claim;
   const all = [...rules];
   const taken = solver.solve(moments, all);
   if (taken === null) return null;
   if ('cycle' in taken) return { fits: false, timing: describeConflict(taken.cycle) };
   let { times } = taken;
-  const [needed, { duration }] = [getItem(times, end), declaration];
+  const [needed, { duration }] = [getItem(times, timeline.end), declaration];
   if (needed > duration) return { fits: false, timing: describeOverrun(needed, duration) };
   const getDeadline = ({ from, within }: Omission): Micros => getItem(taken.times, from) + within;
   for (const omission of omissions.toSorted((a, b) => getDeadline(a) - getDeadline(b))) {
@@ -79,8 +90,34 @@ function assessRules(
     }
     ({ times } = next);
   }
-  const apart = solver.solve(moments, [...all, ...withoutTies]);
-  return { fits: true, needsTie: apart !== null && 'cycle' in apart };
+  for (const group of [withoutTies, ...listSeparations(timeline, claim, omissions)]) {
+    const apart = solver.solve(moments, [...all, ...group]);
+    if (apart === null || 'cycle' in apart) continue;
+    all.push(...group);
+    ({ times } = apart);
+  }
+  return { fits: true, times, arrivals, episodes: [...episodes.values()], matching };
+}
+
+/** The kernel has its own order within an instant, so these rules avoid ties where they can. */
+function listSeparations(
+  timeline: Timeline,
+  claim: AssessedClaim,
+  omissions: readonly Omission[],
+): Rule<Reason>[][] {
+  const faults = timeline.outages.flatMap(({ from, restart }) => [from, restart]);
+  const aroundFaults = faults.flatMap((moment) =>
+    [0, 1].map((side) =>
+      timeline.order
+        .filter((pair) => pair[side] === moment && pair[0] !== pair[1])
+        .map(([earlier, later]) => before(earlier, later)),
+    ),
+  );
+  const [history = []] = getHistoryOrder(timeline, claim);
+  const beforeDeadlines = omissions.map(({ from, within, until }) => before(until, from, -within));
+  return [...aroundFaults, history.filter((one) => one.earlier !== one.later), beforeDeadlines].map(
+    (bounds) => [[bounds.map((bound) => ({ ...bound, gap: bound.gap + 1 }))]],
+  );
 }
 
 /** An operation that has ended precedes those that begin later. Marks keep their whole order. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { toModelSpec } from '../../../explore/search-protocol.ts';
 import { runJob } from '../../../jobs/execute.ts';
 import type { Timing } from '../../../lesson/check-row.ts';
+import { findTiming } from '../../../run/example.ts';
 import { loadBody, unwrap } from '../../../testing/user-protocol.ts';
 
 /** Checks the shortest counterexample of the claim `safe`. */
@@ -10,7 +11,7 @@ function checkTiming(body: string, claim = 'safe'): Timing | null | undefined {
   const finding = protocol.find(claim, { claims: [claim], endsAtViolation: true });
   if (finding.outcome !== 'violated') throw new Error(`Found ${JSON.stringify(finding)}.`);
   const { scenario, spec } = protocol;
-  return scenario.checkTiming?.(toModelSpec(scenario, spec.variant, finding), claim);
+  return findTiming(scenario, { claim, spec: toModelSpec(scenario, spec.variant, finding) }).timing;
 }
 
 function getResult(body: string, claim?: string): string | undefined {

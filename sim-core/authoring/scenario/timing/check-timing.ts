@@ -3,27 +3,33 @@
  *
  * A short counterexample leaves out whatever its violation does not need, so it often has an
  * overdue message or timer that does not matter. Such a step is added at its deadline. It gets the
- * blame only if the claim then holds.
+ * blame only if the claim then holds. Steps that fit count only if a timed run confirms them.
  */
 import { getItem } from '../../../base/checked.ts';
+import { canonical, type LooseJson } from '../../../base/json.ts';
 import type { Claim } from '../../../checkers/claim.ts';
 import type { Step } from '../../../kernel/interventions.ts';
-import type { Timing } from '../../../lesson/check-row.ts';
 import { isLiveSpec } from '../../../lesson/live.ts';
 import type { Cluster } from '../../../lesson/scenario.ts';
+import type { TimedRun, TimingResult } from '../../../lesson/timed-run.ts';
 import { restart } from '../../../network/faults.ts';
+import { extractSteps } from '../../../run/extract-steps.ts';
 import { runCluster } from '../../../run/run.ts';
 import { findSteps, withSteps } from '../../../run/steps.ts';
+import { playTimed } from '../../../run/timed/play.ts';
 import type { RunSpec } from '../../../spec/spec.ts';
-import type { TraceEvent } from '../../../trace/event.ts';
-import type { Declaration, FaultDeclaration } from '../../program/declaration.ts';
-import type { StepReply } from '../../program/program.ts';
-import type { LineTracer } from '../cluster.ts';
+import { openTrace } from '../../../trace/trace.ts';
+import type { Declaration } from '../../program/declaration.ts';
+import type { Build } from '../../program/program.ts';
+import { createCluster, type LineTracer } from '../cluster.ts';
+import { drawFaults } from '../draw-faults.ts';
 import { assess, type AssessedClaim, type Overdue } from './assess.ts';
+import { confirmSchedule, type Target } from './confirm.ts';
 import { listCrashes } from './crashes.ts';
+import { listRounds, Schedule } from './schedule.ts';
 import { Solver } from './solve.ts';
-import { Timeline, type TimerSetting } from './timeline.ts';
-import { describePossible } from './wording.ts';
+import { Timeline } from './timeline.ts';
+import { TimerSettings } from './timer-settings.ts';
 
 /** Limits on the length of a counterexample, on the added steps and on the solver's work. */
 const [MAX_STEPS, MAX_ADDED_STEPS, MAX_WORK] = [500, 60, 20_000_000];
@@ -38,23 +44,30 @@ interface Attempt {
   readonly timeline: Timeline;
 }
 
-/** Returns null if the run is not a list of steps, or if it is too long to decide. */
+/** Returns null if that is not known, as for steps that are too many or that no timed run confirms. */
 export function checkTiming(
   declaration: Declaration,
   build: (tracer: LineTracer) => Cluster,
   example: { readonly spec: RunSpec; readonly claim: string },
-): Timing | null {
+): TimingResult | null {
   const given = findSteps(example.spec);
-  if (!given || isLiveSpec(example.spec)) return null;
+  if (isLiveSpec(example.spec) || example.spec.interventions.length === 0) return null;
+  const runner = new Runner(declaration, build, example);
+  const own = runner.findOwnRun();
+  if (own || !given) return own && { isPossible: true, run: own };
   const isEndless = given.goesOn || given.loop !== undefined;
   if (isEndless && !given.smallest) return null;
   if (given.steps.length > MAX_STEPS) return null;
-  const runner = new Runner(declaration, build, example);
   const timing = assessSteps(declaration, runner, given.steps);
-  if (!isEndless || timing?.isPossible !== false) return timing;
+  if (!isEndless || timing?.isPossible) return timing;
   // The last steps only show that the damage lasts, and may be in an order that it does not need.
-  const damaging = assessSteps(declaration, runner, cutToDamage(runner, given.steps));
-  return damaging?.isPossible === false ? damaging : null;
+  return assessSteps(declaration, runner, cutToDamage(runner, given.steps));
+}
+
+export function findTimedRun(build: Build, claim: Claim, spec: RunSpec): TimedRun | null {
+  const toCluster = (tracer: LineTracer) => ({ ...createCluster(build, tracer), claims: [claim] });
+  const timing = checkTiming(build.declaration, toCluster, { spec, claim: claim.name });
+  return timing?.isPossible ? timing.run : null;
 }
 
 /** Removes as many of the last steps as a run that goes on does not need for its violation. */
@@ -72,17 +85,22 @@ function assessSteps(
   declaration: Declaration,
   runner: Runner,
   steps: readonly Step[],
-): Timing | null {
-  const faults = declaration.faults.flatMap(listRounds);
+): TimingResult | null {
+  const faults = listRounds(declaration);
   const solver = new Solver(MAX_WORK);
   const claim = { declaration: { ...declaration, faults }, solver, reads: runner.reads };
   const first = runner.follow(steps);
   const ownNames = new Set(first?.timeline.waits.map(({ take }) => take));
-  let blame: Timing | null = null;
+  let blame: TimingResult | null = null;
   for (let attempt = first, added = 0; attempt && added <= MAX_ADDED_STEPS; added++) {
     const result = assess(attempt.timeline, claim);
     if (result === null) return null;
-    if (result.fits) return describePossible(added, result.needsTie);
+    if (result.fits) {
+      const { timeline } = attempt;
+      const schedule = new Schedule(declaration, faults, timeline, result);
+      const run = runner.target && confirmSchedule(runner.target, timeline, schedule);
+      return run && { isPossible: true, run };
+    }
     const { timing, overdue } = result;
     if (!overdue) return blame ?? timing;
     // The user sees only the given steps, so the blame must fall on something that they leave out.
@@ -91,17 +109,6 @@ function assessSteps(
     attempt = addStep(runner, attempt.steps, overdue);
   }
   return blame;
-}
-
-/** Returns each round of a recurring fault as a fault of its own. */
-function listRounds(fault: FaultDeclaration): FaultDeclaration[] {
-  const { at, repeats } = fault;
-  if (!at || !repeats) return [fault];
-  const { low, high } = repeats.every;
-  return Array.from({ length: repeats.times }, (_, round) => ({
-    ...fault,
-    at: { low: at.low + round * low, high: at.high + round * high },
-  }));
 }
 
 /** Sorts the steps by time, and adds the overdue one. Returns null if the claim then holds. */
@@ -122,38 +129,64 @@ function addStep(runner: Runner, steps: readonly Step[], overdue: Overdue): Atte
 
 class Runner {
   readonly reads: AssessedClaim['reads'];
+  /** Null if the cluster lacks the claim. */
+  readonly target: Target | null;
   private readonly cluster: Cluster;
   private readonly claim: Claim | undefined;
   private readonly spec: RunSpec;
-  private reply: StepReply | null = null;
+  private readonly timers = new TimerSettings();
 
   constructor(
     private readonly declaration: Declaration,
     build: (tracer: LineTracer) => Cluster,
     { spec, claim: name }: { readonly spec: RunSpec; readonly claim: string },
   ) {
-    const cluster = build((reply) => void (this.reply = reply));
+    const cluster = build(this.timers.tracer);
     const claims = cluster.claims.filter((claim) => claim.name === name);
     this.cluster = { ...cluster, claims, bounds: { ...cluster.bounds, events: MAX_EVENTS } };
     this.claim = claims[0];
     this.spec = spec;
     const usesHistory = declaration.claims.some((one) => one.id === name && one.usesHistory);
     this.reads = usesHistory ? 'marks' : this.claim?.historyModel ? 'operations' : 'states';
+    this.target = this.claim ? this.createTarget({ ...cluster, claims }, this.claim) : null;
+  }
+
+  /** Returns the run of the spec's seed and draws, if it begins with the steps and fails alike. */
+  findOwnRun(): TimedRun | null {
+    const { spec, target } = this;
+    const interventions = spec.interventions.filter((one) => one.do !== 'steps');
+    if (!target || interventions.some((one) => one.do !== 'draws')) return null;
+    const run = { seed: spec.seed, interventions };
+    const { verdicts, trace } = playTimed(target.cluster, run, { record: true }).result;
+    if (!trace || !verdicts[0] || !target.isSame(verdicts[0])) return null;
+    const taken = extractSteps(openTrace(trace));
+    const steps = findSteps(spec)?.steps ?? [];
+    // A step is plain data.
+    const toText = (step?: Step): string => canonical({ ...step, at: 0 } as LooseJson);
+    return steps.every((step, index) => toText(step) === toText(taken[index]?.step)) ? run : null;
+  }
+
+  private createTarget(cluster: Cluster, claim: Claim): Target {
+    const { spec, declaration } = this;
+    const [own] = runCluster(this.cluster, spec, { skipFingerprint: true }).verdicts;
+    const steps = findSteps(spec);
+    const mayBeBusy = !steps || steps.goesOn || steps.loop !== undefined;
+    return {
+      cluster: {
+        ...(claim.kind === 'eventually' ? cluster : this.cluster),
+        drawFaults: (choices) => drawFaults(declaration, choices),
+      },
+      claim,
+      seed: spec.seed,
+      isSame: ({ outcome, code }) =>
+        outcome === 'violated' && (code === own?.code || (!!mayBeBusy && code !== 'claim-error')),
+    };
   }
 
   /** Returns null if these steps do not violate the claim. */
   follow(wanted: readonly Step[]): Attempt | null {
-    const events: TraceEvent[] = [];
-    const settings = new Map<number, TimerSetting>();
-    const ofSteps = new Map<number, TimerSetting[]>();
-    const event = (one: TraceEvent): void => {
-      events.push({ ...one });
-      // The kernel records a step just after its state machine has taken it.
-      if (one.kind === 'step') ofSteps.set(one.index, this.takeSettings());
-      const setting = one.kind === 'timerSet' && ofSteps.get(one.cause)?.shift();
-      if (setting) settings.set(one.index, setting);
-    };
-    const options = { ...LOOSELY, recorder: { event } };
+    const { events, settings, recorder } = this.timers.record();
+    const options = { ...LOOSELY, recorder };
     const { followed, verdicts } = runCluster(this.cluster, withSteps(this.spec, wanted), options);
     const taken = followed?.taken.filter((one) => one !== null) ?? [];
     const attempt = {
@@ -174,14 +207,5 @@ class Runner {
       .flatMap((outage) => (outage.restart === null ? [{ fault: restart(outage.node) }] : []));
     const spec = withSteps(this.spec, [...steps, ...restarts], { goesOn: true });
     return runCluster(this.cluster, spec, LOOSELY).verdicts[0]?.outcome === 'violated';
-  }
-
-  private takeSettings(): TimerSetting[] {
-    const { effects = [], lines = [] } = this.reply ?? {};
-    this.reply = null;
-    return effects.flatMap((effect, index) => {
-      const range = effect.type === 'setTimer' && effect.params.range;
-      return range ? [{ range, line: lines[index + 1] || (lines[0] ?? 0) }] : [];
-    });
   }
 }

@@ -1,5 +1,5 @@
 /** Matches the crashes of a timeline with the declared ones, and gives the rules of each match. */
-import type { Timing } from '../../../lesson/check-row.ts';
+import type { TimingConflict } from '../../../lesson/timed-run.ts';
 import { crash, restart } from '../../../network/faults.ts';
 import type { Declaration, FaultDeclaration } from '../../program/declaration.ts';
 import { atLeast, atMost, before, type Requirements, type WaitRules } from './rules.ts';
@@ -41,7 +41,7 @@ function listSpared(fault: FaultDeclaration, matching: Matching): string[] {
 }
 
 /** Finds a crash that no choice of times can make a declared one. */
-export function findMismatch(matching: Matching, { outputs }: Timeline): Timing | null {
+export function findMismatch(matching: Matching, { outputs }: Timeline): TimingConflict | null {
   for (const { outage, fault } of matching) {
     const { node, send, isMidStep } = outage;
     if (outage.restart !== null && fault.lasts === null) return describeRestart(node, fault);
@@ -61,7 +61,7 @@ export function findMismatch(matching: Matching, { outputs }: Timeline): Timing 
 export function findMissingCrash(
   crashes: readonly FaultDeclaration[],
   { outputs, outages }: Timeline,
-): Timing | null {
+): TimingConflict | null {
   for (const fault of crashes.filter(isCertain)) {
     const survivor = fault.nodes.find(
       (node) =>

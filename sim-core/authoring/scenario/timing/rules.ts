@@ -41,7 +41,10 @@ export interface Requirements {
 }
 
 /** A pause or a partition, which may occur although it is not a step. */
-interface Episode {
+export interface Episode {
+  readonly fault: FaultDeclaration;
+  /** Empty for a partition. */
+  readonly node: string;
   readonly start: Moment;
   readonly end: Moment;
 }
@@ -66,8 +69,10 @@ export class WaitRules implements Requirements {
   /** These hold too if no two inputs of a node arrive at the same instant. */
   readonly withoutTies: Rule<Reason>[] = [];
   moments: number;
-  private readonly arrivals = new Map<string, Moment>();
-  private readonly episodes = new Map<string, Episode>();
+  readonly arrivals = new Map<Wait, Moment>();
+  /** Each node's latest arrival. */
+  private readonly latest = new Map<string, Moment>();
+  readonly episodes = new Map<string, Episode>();
 
   constructor(
     readonly declaration: Declaration,
@@ -93,7 +98,8 @@ export class WaitRules implements Requirements {
     const { kind, node, peer, from, until, isDone, since, synced } = wait;
     const { lossRate } = getLinkSettings(this.declaration, peer, node);
     if (kind === 'message' && !isDone && (lossRate?.num ?? 0) > 0) return;
-    const [arrival, previous] = [this.moments++, this.arrivals.get(node)];
+    const [arrival, previous] = [this.moments++, this.latest.get(node)];
+    this.arrivals.set(wait, arrival);
     const isInput = kind !== 'write';
     const inOrder = isInput ? [before(since, arrival), before(previous ?? 0, arrival)] : [];
     const held = [
@@ -115,7 +121,7 @@ export class WaitRules implements Requirements {
     this.rules.push(...rules, [[before(arrival, until)]]);
     if (!isInput) return;
     if (previous !== undefined) this.withoutTies.push([[before(previous, arrival, 1)]]);
-    this.arrivals.set(node, arrival);
+    this.latest.set(node, arrival);
   }
 
   /** A partition loses a message that is due meanwhile. On a tcp link, it holds the message. */
@@ -139,8 +145,9 @@ export class WaitRules implements Requirements {
       const [start, end] = [this.moments++, this.moments++];
       const length = lasts ? [before(start, end, lasts.low), before(end, start, -lasts.high)] : [];
       this.rules.push([[before(0, start, at.low), before(start, 0, -at.high), ...length]]);
-      this.episodes.set(key, { start, end });
-      return [{ start, end }];
+      const episode = { fault, node, start, end };
+      this.episodes.set(key, episode);
+      return [episode];
     });
   }
 }
@@ -168,7 +175,7 @@ function findDeclared(declaration: Declaration, wait: Wait): Declared | null {
 }
 
 /** The range covers the tail latency too. */
-function findLatency(declaration: Declaration, from: string, to: string) {
+export function findLatency(declaration: Declaration, from: string, to: string) {
   const { latency = DEFAULT_LATENCY, tailLatency } = getLinkSettings(declaration, from, to);
   const tail = tailLatency && tailLatency.chance.num > 0 ? tailLatency.latency : latency;
   const range = { low: Math.min(latency.low, tail.low), high: Math.max(latency.high, tail.high) };
@@ -180,7 +187,7 @@ function findLatency(declaration: Declaration, from: string, to: string) {
 }
 
 /** Converts a range on a node's clock to true time. */
-function toTrueTime({ clocks, faults }: Declaration, node: string, range: Range): Range {
+export function toTrueTime({ clocks, faults }: Declaration, node: string, range: Range): Range {
   const clock = clocks.find(({ type, nodes }) => type === 'drift' && nodes.includes(node));
   const drift = clock?.range ?? { low: 0, high: 0 };
   const jumps = faults.flatMap(({ jump, nodes }) =>

@@ -2,18 +2,14 @@
  * The timeline of a step-driven run: what takes time in it, and which steps must keep their order.
  * It has no times. Step n has the moment n + 1, and the end of the run has the moment after those.
  */
-import type { Range } from '../../../base/integers.ts';
+import { getFields } from '../../../base/fields.ts';
 import type { TakenStep } from '../../../kernel/world.ts';
+import { messageRngKey } from '../../../network/delivery-outcome.ts';
 import { getMessageKey } from '../../../run/event-choice.ts';
 import { isStart } from '../../../run/steps.ts';
 import { readCrash, type TraceEvent } from '../../../trace/event.ts';
 import type { Moment } from './solve.ts';
-
-/** What the code gave for a timer. */
-export interface TimerSetting {
-  readonly range: Range;
-  readonly line: number;
-}
+import type { TimerSetting } from './timer-settings.ts';
 
 interface OpenWait {
   readonly kind: 'message' | 'timer' | 'write';
@@ -24,6 +20,8 @@ interface OpenWait {
   readonly peer: string;
   readonly type: string;
   readonly from: Moment;
+  /** The key and the counter of the draw that gives its length. */
+  readonly drawn: readonly [string, number];
   readonly setting?: TimerSetting | undefined;
 }
 
@@ -71,6 +69,11 @@ export class Timeline {
   readonly order: (readonly [Moment, Moment])[] = [];
   /** Each send, and each event that a claim about the history can see. */
   readonly outputs: { readonly event: TraceEvent; readonly at: Moment }[] = [];
+  /** Each send, loss and duplication. */
+  readonly transits: TraceEvent[] = [];
+  /** The options that each node picks, in order. */
+  readonly picks = new Map<string, string[]>();
+  private readonly writes = new Map<string, number>();
   private readonly open = new Map<string, OpenWait>();
   private readonly latest = new Map<string, Moment>();
   private readonly since = new Map<string, Moment>();
@@ -114,15 +117,19 @@ export class Timeline {
     if (kind === 'send' || kind === 'duplicate') {
       const ends = kind === 'send' ? { node: peer, peer: node } : { node, peer };
       const take = getMessageKey({ ...event, ...ends });
-      this.open.set(take, { kind: 'message', take, ...ends, type, from });
+      const key = messageRngKey(`${ends.peer}>${ends.node}:${type}`, event.copy, 0);
+      this.open.set(take, { kind: 'message', take, ...ends, type, from, drawn: [key, event.n] });
     } else if (kind === 'timerSet') {
       const take = `${node}/${event.part}/${type}@${event.peerPart} ${event.n}`;
       const setting = this.settings.get(index);
-      this.open.set(String(index), { kind: 'timer', take, node, peer, type, from, setting });
+      const drawn = [`${node}/${event.part}:${type}@${event.peerPart}`, event.n] as const;
+      this.open.set(String(index), { kind: 'timer', take, node, peer, type, from, drawn, setting });
     } else if (kind === 'persist') {
       // A step that is matched loosely takes the node's earliest write.
       const take = `synced ${node} 0`;
-      this.open.set(String(index), { kind: 'write', take, node, peer, type, from });
+      const drawn = [node, this.writes.get(node) ?? 0] as const;
+      this.writes.set(node, drawn[1] + 1);
+      this.open.set(String(index), { kind: 'write', take, node, peer, type, from, drawn });
     } else if (kind === 'timerFired' || kind === 'timerCancelled' || kind === 'synced') {
       this.close(String(cause), from, kind !== 'timerCancelled');
     } else if (kind === 'deliver' || (kind === 'lose' && (why === 'down' || why === 'reset'))) {
@@ -146,6 +153,10 @@ export class Timeline {
     if (kind === 'synced') this.synced.set(node, at);
     if (kind === 'step' || kind === 'persist' || kind === 'end') this.sends.delete(node);
     if (kind === 'send') this.sends.set(node, { type, at });
+    if (kind === 'send' || kind === 'lose' || kind === 'duplicate') this.transits.push(event);
+    const { choices } = kind === 'step' ? getFields(event.data) : {};
+    if (Array.isArray(choices))
+      this.picks.set(node, [...(this.picks.get(node) ?? []), ...choices.map(String)]);
     if (['send', 'begin', 'end', 'fact'].includes(kind)) this.outputs.push({ event, at });
   }
 

@@ -1,14 +1,13 @@
 /** The sentences that compare a counterexample with the declared timing. */
 import { formatTimer } from '../../../base/timer-names.ts';
 import { describeLine, locateLine } from '../../../base/source-line.ts';
-import { count } from '../../../base/format.ts';
 import type { Range } from '../../../base/integers.ts';
 import { sum } from '../../../base/lists.ts';
 import { formatTime, type Micros } from '../../../base/time.ts';
-import type { Timing } from '../../../lesson/check-row.ts';
+import type { TimingConflict } from '../../../lesson/timed-run.ts';
 import type { FaultDeclaration } from '../../program/declaration.ts';
 import { inLine } from '../../program/errors.ts';
-import type { Reason } from './rules.ts';
+import type { Declared, Reason } from './rules.ts';
 import type { Bound } from './solve.ts';
 
 /** The likeliest culprit comes first. */
@@ -24,15 +23,7 @@ const CAUSES = {
 
 const IGNORES = 'These steps ignore the declared timing';
 
-/** @param added the number of steps that the run needs in addition */
-export function describePossible(added: number, needsTie: boolean): Timing {
-  const more = added > 0 ? `, with ${count(added, 'more step')} that they leave out` : '';
-  const tie = ' Two inputs of a node must be due at the same instant, and seeds fix their order.';
-  const sentence = `The declared timing allows these steps${more}.${needsTie ? tie : ''}`;
-  return { isPossible: true, sentence };
-}
-
-export function describeConflict(cycle: readonly Bound<Reason>[]): Timing {
+export function describeConflict(cycle: readonly Bound<Reason>[]): TimingConflict {
   const reasons = cycle.flatMap(({ reason }) => reason ?? []);
   const late = reasons
     .filter(({ end }) => end === 'high')
@@ -78,14 +69,21 @@ function describeReason(reason: Reason): string {
   }[kind];
 }
 
-export function describeMovedCrash(node: string, fault: FaultDeclaration): Timing {
+export function describeWait({ kind, node, peer, type, range, line }: Declared): string {
+  const declared = `(${formatRange(range)}${line > 0 ? `, ${describeLine(line)}` : ''})`;
+  if (kind === 'message') return `“${type}” from ${peer} to ${node} ${declared}`;
+  if (kind === 'write') return `a write of ${node} ${declared}`;
+  return `the “${formatTimer(type ?? '')}” timer of ${node} ${declared}`;
+}
+
+export function describeMovedCrash(node: string, fault: FaultDeclaration): TimingConflict {
   const sentence =
     `The crash of ${node} was moved: it is declared${inLine(fault.line)} to occur ` +
     `${describePoint(fault)}. The search tries a crash at every point.`;
   return ignore('crash-point', sentence, fault.line);
 }
 
-export function describeMissingCrash(node: string, fault: FaultDeclaration): Timing {
+export function describeMissingCrash(node: string, fault: FaultDeclaration): TimingConflict {
   const declared = `which is declared${inLine(fault.line)} to occur ${describePoint(fault)}`;
   const sentence = `These steps leave out the crash of ${node}, ${declared}.`;
   return ignore('crash-point', sentence, fault.line);
@@ -96,17 +94,17 @@ function describePoint({ afterSending, chance }: FaultDeclaration): string {
   return `just after the node ${chance.num < chance.of ? '' : 'first '}sends “${afterSending}”`;
 }
 
-export function describeRestart(node: string, { line }: FaultDeclaration): Timing {
+export function describeRestart(node: string, { line }: FaultDeclaration): TimingConflict {
   const sentence = `${IGNORES}: ${node} restarts, but the crash${inLine(line)} has no “for”.`;
   return ignore('crash', sentence, line);
 }
 
-export function describeOverrun(needed: Micros, duration: Micros): Timing {
+export function describeOverrun(needed: Micros, duration: Micros): TimingConflict {
   const ends = `a seeded run ends at ${formatTime(duration)} (sim.duration)`;
   return ignore('duration', `These steps take at least ${formatTime(needed)}, but ${ends}.`);
 }
 
-function ignore(ignores: NonNullable<Timing['ignores']>, sentence: string, line = 0): Timing {
+function ignore(ignores: NonNullable<TimingConflict['ignores']>, sentence: string, line = 0): TimingConflict {
   return { isPossible: false, ignores, sentence, ...(line > 0 && locateLine(line)) };
 }
 
