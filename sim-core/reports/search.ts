@@ -364,7 +364,9 @@ export function toClaimSearch(
 ): ClaimSearch {
   return {
     outcome: finding.outcome,
-    ...(finding.outcome === 'violated' && { steps: finding.timed?.length ?? countSteps(finding.steps) }),
+    ...(finding.outcome === 'violated' && {
+      steps: finding.timed?.length ?? countSteps(finding.steps),
+    }),
     ...(finding.outcome === 'violated' &&
       finding.continuation && { continuation: finding.continuation }),
     ...(finding.outcome === 'violated' &&

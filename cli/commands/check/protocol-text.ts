@@ -70,7 +70,13 @@ function formatVariant(rows: readonly CheckRow[], texts: VariantTexts, terminal:
   const answers = texts.answers.map((one): Fact => ['answer', printable(one)]);
   const warnings = texts.warnings.map((one): Fact => [ink.unsure('warning'), printable(one)]);
   const links = texts.links.map((one): Fact => ['timed run', printable(one)]);
-  const notes = [...describeSearches(rows), describeUnused(rows), ...links, ...answers, ...warnings];
+  const notes = [
+    ...describeSearches(rows),
+    describeUnused(rows),
+    ...links,
+    ...answers,
+    ...warnings,
+  ];
   const facts = formatFacts(notes, terminal);
   return `${formatBlock(claims, width)}\n\n${facts}`;
 }

@@ -37,7 +37,9 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     ...(clocks.length > 0 && {
       hasDeclaredClocks: (steps) => hasDeclaredClocks(declaration, steps),
     }),
-    ...(clocks.some(({ type, range }) => type === 'skew' && range.low < range.high) && { hasSkew: true }),
+    ...(clocks.some(({ type, range }) => type === 'skew' && range.low < range.high) && {
+      hasSkew: true,
+    }),
     claims: createClaims(build),
     guide: { words: WORDS },
     bounds: BOUNDS,

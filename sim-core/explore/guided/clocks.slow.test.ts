@@ -7,7 +7,7 @@ function search(body) {
   return examples.map(({ spec }) => replayLink(toLink(spec)));
 }
 
-const toLease = (fences) => `
+const toLease = (fences, slowest = 300) => `
   const clients = sim.role('client', { count: 2 });
   const lock = sim.role('lock', { state: { expires: 0, token: 0 } });
   const store = sim.role('store', { state: { token: 0, stale: false } });
@@ -26,11 +26,13 @@ const toLease = (fences) => `
     me.state.stale ||= token < me.state.token;
     me.state.token = token;
   });
+  sim.network({ to: store, latency: [1, ${slowest}] });
   sim.always('safe', () => !store.state.stale);`;
 
-it('a lease expires, and the counterexample has the times that the search gave it', () => {
+it('a lease expires, and the counterexample is a timed run', () => {
   const [result] = search(toLease(false));
   expect(result.notApplied).toEqual([]);
   expect(getVerdict(result, 'safe').outcome).toBe('violated');
   expect(search(toLease(true))).toEqual([]);
+  expect(search(toLease(false, 150))).toEqual([]);
 });

@@ -32,9 +32,7 @@ export class Walk {
   private trail: Trail | null = null;
   private readonly enabled = createMoveList();
 
-  constructor(
-    readonly space: StateSpace,
-  ) {
+  constructor(readonly space: StateSpace) {
     space.first(this.row);
     this.start = this.save();
   }

@@ -35,7 +35,9 @@ export function dependsOnClock(cluster: Cluster, spec: RunSpec): boolean {
   if (!own.readsClock) return false;
   if (cluster.hasDeclaredClocks?.(findSteps(spec)?.steps ?? []) === false) return true;
   const distortions = cluster.hasSkew ? [CRAWLING, RACING] : [STOPPED, RACING, BACKWARDS];
-  return distortions.some((one) => observe(cluster, spec, distortClocks(one)).outline !== own.outline);
+  return distortions.some(
+    (one) => observe(cluster, spec, distortClocks(one)).outline !== own.outline,
+  );
 }
 
 export function isClockReading({ kind, data }: TraceEvent): boolean {

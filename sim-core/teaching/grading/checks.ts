@@ -9,7 +9,12 @@ import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { Verdict } from '../../checkers/claim.ts';
 import { searchGuided } from '../../explore/guided/search.ts';
 import { listTargets } from '../../explore/guided/targets.ts';
-import { getEnding, getModel, toModelSpec, type FoundSteps } from '../../explore/search-protocol.ts';
+import {
+  getEnding,
+  getModel,
+  toModelSpec,
+  type FoundSteps,
+} from '../../explore/search-protocol.ts';
 import { searchStates } from '../../explore/states/search.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { isObservation } from '../../lesson/observation.ts';

@@ -38,7 +38,11 @@ export function ShortRunView({ short, caption, control, children }: ShortRunView
         <SteppedFigure run={run} {...(control ?? { step, onStep })} />
         <figcaption>
           {caption}
-          {timing && <p>{timing.sentence} {timing.link && <a href={timing.link}>Open the timed run</a>}</p>}
+          {timing && (
+            <p>
+              {timing.sentence} {timing.link && <a href={timing.link}>Open the timed run</a>}
+            </p>
+          )}
         </figcaption>
       </figure>
       <div className={styles['told']}>

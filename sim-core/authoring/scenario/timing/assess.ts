@@ -114,10 +114,13 @@ function listSeparations(
     ),
   );
   const [history = []] = getHistoryOrder(timeline, claim);
-  const beforeDeadlines = omissions.map(({ from, within, until }) => before(until, from, -within));
-  return [...aroundFaults, history.filter((one) => one.earlier !== one.later), beforeDeadlines].map(
-    (bounds) => [[bounds.map((bound) => ({ ...bound, gap: bound.gap + 1 }))]],
-  );
+  const toDeadlines = (margin: Micros) =>
+    omissions.map(({ from, within, until }) => before(until, from, margin - within));
+  // A drifting clock rounds its timers, so a larger margin comes last.
+  const ordered = history.filter((one) => one.earlier !== one.later);
+  return [...aroundFaults, ordered, toDeadlines(0), toDeadlines(2)].map((bounds) => [
+    [bounds.map((bound) => ({ ...bound, gap: bound.gap + 1 }))],
+  ]);
 }
 
 /** An operation that has ended precedes those that begin later. Marks keep their whole order. */

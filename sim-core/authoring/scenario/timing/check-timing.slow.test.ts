@@ -3,7 +3,13 @@ import { toModelSpec } from '../../../explore/search-protocol.ts';
 import { runJob } from '../../../jobs/execute.ts';
 import type { Timing } from '../../../lesson/check-row.ts';
 import { findTiming } from '../../../run/example.ts';
-import { loadBody, unwrap } from '../../../testing/user-protocol.ts';
+import {
+  getVerdict,
+  listEvents,
+  loadBody,
+  replayLink,
+  unwrap,
+} from '../../../testing/user-protocol.ts';
 
 /** Checks the shortest counterexample of the claim `safe`. */
 function checkTiming(body: string, claim = 'safe'): Timing | null | undefined {
@@ -65,14 +71,36 @@ describe('a timeout that beats a reply', () => {
     expect(getResult(race(more))).toBe(result);
   });
 
-  it('says if two inputs must be due at one instant', () => {
-    expect(checkTiming(race('sim.network({ latency: 25 })'))?.isPossible).toBe(true);
+  it('is not called possible if it needs a tie that no timed run breaks that way', () => {
+    expect(checkTiming(race('sim.network({ latency: 25 })'))).toBeUndefined();
+  });
+
+  it('links to a timed run, whose delays are in their ranges', () => {
+    const timing = checkTiming(race('sim.network({ latency: [1, 25.1] })'));
+    const result = replayLink(timing?.link ?? '');
+    expect(result.spec.interventions.map((one) => one.do)).toEqual(['draws']);
+    expect(getVerdict(result, 'safe').outcome).toBe('violated');
+    const [ping, timeout, pong] = listEvents(result, 'deliver', 'timerFired').map(({ at }) => at);
+    expect(timing?.steps?.map(({ at }) => at)).toEqual([ping, timeout]);
+    expect(Math.max(ping, pong - ping)).toBeLessThanOrEqual(25_100);
+  });
+
+  it('is not called possible if it needs a fault that only a budget allows', () => {
     const timing = checkTiming(`
-      const a = sim.role('a', { state: { fired: '' } });
-      a.onStart((me) => ['x', 'y'].forEach((key) => me.setTimer('t', 5, key)));
-      a.onTimer('t', (me, key) => void (me.state.fired += key));
-      sim.always('safe', () => a.state.fired !== 'yx');`);
-    expect(timing?.sentence).toContain('the same instant');
+      const a = sim.role('a', { state: { n: 0 } });
+      a.onStart((me) => me.send(a, 'm'));
+      a.on('m', (me) => void me.state.n++);
+      sim.explore({ maxDuplicates: 1 });
+      sim.always('safe', () => a.state.n < 2);`);
+    expect(timing).toBeUndefined();
+  });
+
+  it.each([`me.choose([...Array(30).keys()])`, 'me.random(0, 29)'])('repeats %s', (draw) => {
+    const body = `
+      const a = sim.role('a', { state: { picks: '' } });
+      a.run((me) => { for (let i = 0; i < 2; i++) me.state.picks += ${draw} + ' '; });
+      sim.always('safe', () => a.state.picks !== '17 4 ');`;
+    expect(getResult(body)).toBe('possible');
   });
 
   it('has the result in each row of check, and calls only a possible order rare', () => {
@@ -104,7 +132,7 @@ describe('a step that a counterexample leaves out', () => {
 
   it('gets no blame if the violation does not depend on it', () => {
     expect(checkTiming(body(90, ''))?.sentence).toBe(
-      'The declared timing allows these steps, with 3 more steps that they leave out.',
+      'A run within the declared times confirms this, with 4 steps at 1 ms, 31 ms, 61 ms and 90 ms.',
     );
     expect(getResult(body(90, 'sim.crash(b, { at: 20, for: 5 })'))).toBe('possible');
   });

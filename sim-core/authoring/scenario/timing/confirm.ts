@@ -46,7 +46,7 @@ export function confirmSchedule(
     const episodes = selectEpisodes(schedule, attempt);
     const choose = (domain: string, key: string, n: number): number | undefined => {
       const name = nameDraw(domain, key, n);
-      const solved = [schedule.draws, ...episodes].find((draws) => draws.has(name))?.get(name);
+      const solved = [...episodes, schedule.draws].find((draws) => draws.has(name))?.get(name);
       if (solved !== undefined) return solved;
       if (domain === 'choice') return picker.draw;
       if (domain === 'fault') return drawFault(name, key, attempt);
@@ -57,7 +57,8 @@ export function confirmSchedule(
     const played = playTimed(cluster, base, { choose, stepper: picker.stepper });
     const [verdict] = played.result.verdicts;
     if (verdict && isSame(verdict)) return toTimedRun(played, findLastEvent(claim, verdict));
-    if (!played.draws.some(({ draw }) => draw[0] === 'fault' || draw[0] === 'crash point')) break;
+    const mayVary = played.draws.some(({ draw }) => ['fault', 'crash point'].includes(draw[0]));
+    if (!mayVary && attempt >= schedule.episodes.length) break;
     events += played.result.events;
   }
   return null;

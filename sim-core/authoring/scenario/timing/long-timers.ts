@@ -171,6 +171,7 @@ class Waits {
     else if (kind === 'timerFired' || kind === 'timerCancelled' || kind === 'synced')
       open.delete(cause);
     else if (kind === 'crash')
-      for (const [key, one] of open) if (one.node === node && one.kind !== 'message') open.delete(key);
+      for (const [key, one] of open)
+        if (one.node === node && one.kind !== 'message') open.delete(key);
   }
 }

@@ -152,7 +152,7 @@ export class WaitRules implements Requirements {
   }
 }
 
-function maySeparate({ type, nodes, count, from }: FaultDeclaration, a: string, b: string) {
+export function maySeparate({ type, nodes, count, from }: FaultDeclaration, a: string, b: string) {
   const isCut = (one: string, other: string): boolean =>
     nodes.includes(one) &&
     (count < nodes.length || !nodes.includes(other)) &&

@@ -11,7 +11,7 @@ import type { TraceEvent } from '../../../trace/event.ts';
 import type { Declaration, FaultDeclaration } from '../../program/declaration.ts';
 import { DEFAULT_LATENCY, getLinkSettings } from '../network.ts';
 import type { Fit } from './assess.ts';
-import { toTrueTime } from './rules.ts';
+import { maySeparate, toTrueTime } from './rules.ts';
 import type { Timeline, Wait } from './timeline.ts';
 
 /** One round of a declared fault, with the times of that round. */
@@ -56,7 +56,10 @@ export class Schedule {
     private readonly fit: Fit,
   ) {
     for (const event of timeline.transits) this.addFate(event);
-    for (const wait of timeline.waits) this.addWait(wait);
+    for (const wait of timeline.waits) {
+      const arrival = wait.isDone ? fit.arrivals.get(wait) : undefined;
+      this.addWait(this.draws, wait, arrival === undefined ? Infinity : this.getTime(arrival));
+    }
     for (const outage of timeline.outages) {
       const { node } = outage;
       const start = this.getTime(outage.from);
@@ -70,6 +73,11 @@ export class Schedule {
     this.episodes = fit.episodes.map(({ fault, node, start, end }) => {
       const draws = new Map<string, number>();
       this.addFault(draws, fault, node, [this.getTime(start), this.getTime(end)]);
+      const cut = timeline.waits.filter(
+        (wait) =>
+          wait.kind === 'message' && !wait.isDone && maySeparate(fault, wait.peer, wait.node),
+      );
+      for (const wait of cut) this.addWait(draws, wait, this.getTime(start));
       return draws;
     });
   }
@@ -96,13 +104,11 @@ export class Schedule {
   }
 
   /** What the steps leave out takes as long as it can, and a message is lost if it can be. */
-  private addWait(wait: Wait): void {
+  private addWait(draws: Map<string, number>, wait: Wait, due: Micros): void {
     const { kind, node, peer, setting, drawn, isDone } = wait;
-    const arrival = isDone ? this.fit.arrivals.get(wait) : undefined;
-    const length =
-      arrival === undefined ? Infinity : this.getTime(arrival) - this.getTime(wait.from);
+    const length = due - this.getTime(wait.from);
     const set = (domain: string, value: number): void =>
-      void this.draws.set(nameDraw(domain, ...drawn), value);
+      void draws.set(nameDraw(domain, ...drawn), value);
     const { declaration } = this;
     if (setting) set('timer', toDraw(length, toTrueTime(declaration, node, setting.range)));
     if (kind === 'write' && declaration.syncLatency)
@@ -110,7 +116,7 @@ export class Schedule {
     if (kind !== 'message') return;
     const { latency = DEFAULT_LATENCY, tailLatency } = getLinkSettings(declaration, peer, node);
     const getDistance = ({ low, high }: Range): number =>
-      isDone ? Math.max(0, low - length, length - high) : -high;
+      due < Infinity ? Math.max(0, low - length, length - high) : -high;
     const tail = tailLatency?.chance.num ? tailLatency.latency : latency;
     const isTail = getDistance(tail) < getDistance(latency);
     set('tail', isTail ? 0 : MAX_DRAW);

@@ -104,7 +104,11 @@ export function describeOverrun(needed: Micros, duration: Micros): TimingConflic
   return ignore('duration', `These steps take at least ${formatTime(needed)}, but ${ends}.`);
 }
 
-function ignore(ignores: NonNullable<TimingConflict['ignores']>, sentence: string, line = 0): TimingConflict {
+function ignore(
+  ignores: NonNullable<TimingConflict['ignores']>,
+  sentence: string,
+  line = 0,
+): TimingConflict {
   return { isPossible: false, ignores, sentence, ...(line > 0 && locateLine(line)) };
 }
 
