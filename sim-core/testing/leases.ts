@@ -36,7 +36,7 @@ export const countFromReply = (lease: number): string => `${toServer(lease)}
   });${ONE_HOLDER}`;
 
 /** No node reads a clock. The holder lets go 100 ms after it asked. */
-export const useTimers = (lease: number | string): string => `
+export const expireByTimers = (lease: number | string): string => `
   const server = sim.role('server', { state: { taken: false } });
   const clients = sim.role('client', { count: 2, state: { holds: false, late: false } });
   server.on('ask', (me) => {
@@ -56,7 +56,7 @@ export const useTimers = (lease: number | string): string => `
   clients.on('no', () => {});${ONE_HOLDER}`;
 
 /** A lease in an object store, with losses, and with clocks that differ by up to 10 ms. */
-export const useObjectStore = (margin: number): string => `
+export const storeInObject = (margin: number): string => `
   const s3 = sim.role('s3', { state: { etag: 0, lease: { owner: null, until: 0 } } });
   const clients = sim.role('client', { count: 2, state: { holds: false } });
   s3.on('get', (me) => me.reply('object', me.state));

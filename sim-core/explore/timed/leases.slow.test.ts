@@ -4,7 +4,7 @@ import { runJob } from '../../jobs/execute.ts';
 import { findTiming } from '../../run/example.ts';
 import { findSteps } from '../../run/steps.ts';
 import { countFromReply, countFromRequest } from '../../testing/leases.ts';
-import { useObjectStore, useTimers } from '../../testing/leases.ts';
+import { storeInObject, expireByTimers } from '../../testing/leases.ts';
 import { getVerdict, listEvents, loadBody, replayLink } from '../../testing/user-protocol.ts';
 import { toLink } from '../../testing/user-protocol.ts';
 
@@ -30,7 +30,7 @@ describe('check', () => {
   it.each([
     ['from the request', countFromRequest(500)],
     ['from the reply', countFromReply(110)],
-    ['in an object store', useObjectStore(20)],
+    ['in an object store', storeInObject(20)],
   ])('neither refutes nor proves a correct lease %s', (_, body) => {
     const row = check(body);
     expect(row).toMatchObject({ ok: true, search: { outcome: 'not judged' } });
@@ -41,7 +41,7 @@ describe('check', () => {
     ['from the request', countFromRequest(90)],
     ['from the reply', countFromReply(100)],
     ['with a window of 1 ms', countFromReply(107)],
-    ['in an object store', useObjectStore(0)],
+    ['in an object store', storeInObject(0)],
     ['with a timed claim', countFromReply(100).replace('<= 1', '<= 1, { timed: true }')],
   ])('finds a timed run of a broken lease %s', (_, body) => {
     const { ok, example } = check(body, 1);
@@ -52,8 +52,8 @@ describe('check', () => {
   });
 
   it.each([
-    ['reads no clock', useTimers(500)],
-    ['only logs the time', useTimers(500).replace('me.state.taken = true', '$& ; me.now()')],
+    ['reads no clock', expireByTimers(500)],
+    ['only logs the time', expireByTimers(500).replace('me.state.taken = true', '$& ; me.now()')],
   ])('keeps the untimed counterexample of a protocol that %s', (_, body) => {
     expect(check(body)).toMatchObject({ ok: false, example: { timing: { isPossible: false } } });
   });
@@ -67,7 +67,7 @@ describe('check', () => {
 
 /** The server's timer can fire while the holder's is overdue, even if the clock stands still. */
 const toMixed = (lease) =>
-  useTimers(lease).replace(`me.send(server, 'ask')`, 'if (me.now() > 60_000) return; $&');
+  expireByTimers(lease).replace(`me.send(server, 'ask')`, 'if (me.now() > 60_000) return; $&');
 
 describe('a violation that needs an impossible reading', () => {
   it('is no finding of the model checker, unless a timed run confirms it', () => {
@@ -82,7 +82,8 @@ describe('a violation that needs an impossible reading', () => {
     [500, 0],
     [90, 1],
   ])('with a lease of %i ms, the swarm has %i violations', (lease, violations) => {
-    const { examples } = loadBody(toMixed(lease)).runJob('swarm', { searches: 20, options: {} });
+    const options = { swarmSeed: 1, claims: [CLAIM], steps: 500, mostBytes: 5e7 };
+    const { examples } = loadBody(toMixed(lease)).runJob('swarm', { searches: 20, options });
     expect(examples).toHaveLength(violations);
   });
 

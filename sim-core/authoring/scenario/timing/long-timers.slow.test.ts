@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { runJob } from '../../../jobs/execute.ts';
-import { useTimers } from '../../../testing/leases.ts';
+import { expireByTimers } from '../../../testing/leases.ts';
 import { getVerdict, loadBody, replayLink, toLink } from '../../../testing/user-protocol.ts';
 
 const withLongTimer = (body, timer) => `${body}\n sim.explore({ longTimers: ['${timer}'] });`;
@@ -17,7 +17,7 @@ const call = (timeout, more = '') => `
   ${more};`;
 
 it('refuses a long timer that is shorter than the timer that it must follow', () => {
-  expect(check(withLongTimer(useTimers(90), 'expire'))).toMatchObject({
+  expect(check(withLongTimer(expireByTimers(90), 'expire'))).toMatchObject({
     line: 19,
     error:
       'longTimers in line 19 says that “expire” fires only when nothing else can happen, but the ' +
@@ -27,8 +27,8 @@ it('refuses a long timer that is shorter than the timer that it must follow', ()
 });
 
 it.each([
-  [false, useTimers('[95, 900]'), 'expire'],
-  [true, useTimers(500), 'expire'],
+  [false, expireByTimers('[95, 900]'), 'expire'],
+  [true, expireByTimers(500), 'expire'],
   [false, call(19), 'wait timeout'],
   [true, call(21), 'wait timeout'],
   [
@@ -42,7 +42,7 @@ it.each([
 });
 
 it('proves the lease whose long timer is long enough', () => {
-  const { rows } = check(withLongTimer(useTimers(500), 'expire')).value;
+  const { rows } = check(withLongTimer(expireByTimers(500), 'expire')).value;
   expect(rows.at(-1)).toMatchObject({ ok: true, search: { outcome: 'holds', isComplete: true } });
 });
 
@@ -59,6 +59,6 @@ it('finds the bug that a long timer hides if it meets another timer by chance', 
 });
 
 it('replays a run of a protocol that it refuses', () => {
-  const { spec } = loadBody(withLongTimer(useTimers(90), 'expire'));
+  const { spec } = loadBody(withLongTimer(expireByTimers(90), 'expire'));
   expect(getVerdict(replayLink(toLink(spec)), 'no-errors').outcome).toBe('holds');
 });
