@@ -61,7 +61,9 @@ function checkTimingOfSeeds(scenario: Scenario): string[] {
     const opened = openTrace(trace);
     // With an explicit outcome, the solver judges the steps, and not their own seed.
     const steps = extractSteps(opened).map(({ step, event }) =>
-      'take' in step && opened.kind(event) === 'deliver' ? { fate: 'deliver' as const, ...step } : step,
+      'take' in step && opened.kind(event) === 'deliver'
+        ? { fate: 'deliver' as const, ...step }
+        : step,
     );
     // The initial state violates this claim.
     const timing = scenario.checkTiming?.(withSteps(spec, steps), 'never-00');

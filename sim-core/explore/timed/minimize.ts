@@ -100,8 +100,7 @@ class TimedMinimizer implements MinimizeTask {
     const played = playTimed({ ...timed, claims: [claim] }, run);
     const shrinker = new TimedShrinker(timed, claim, played, SHRINKING_EVENTS);
     const work = shrinker.shrink();
-    for (let runs = 1; !work.next().done; runs++)
-      if (runs % RUNS_PER_ADVANCE === 0) yield;
+    for (let runs = 1; !work.next().done; runs++) if (runs % RUNS_PER_ADVANCE === 0) yield;
     const found = toTimedSteps(timed, claim, shrinker.best, parameters);
     if (!found || (!isFirst && found.timed.length >= this.best.steps.length)) return false;
     const { seed, interventions } = found.timed;
