@@ -78,15 +78,13 @@ class TimedMinimizer implements MinimizeTask {
   private *minimize(): Generator<void> {
     const { untimed, spec } = this;
     const own = findSteps(spec) ? this.confirm(spec) : spec;
-    let hasRun = own !== null && (yield* this.shrink(own, true));
+    const hasRun = own !== null && (yield* this.shrink(own, true));
     while (untimed.advance()) yield;
     const short = untimed.report();
     if (!dependsOnClock(this.cluster, short.spec)) return void (this.conclusion = {});
     const confirmed = this.confirm(short.spec);
-    if (confirmed) hasRun = (yield* this.shrink(confirmed, !hasRun)) || hasRun;
-    const isProven = hasRun && short.isProven && this.best.steps.length <= short.steps.length;
-    const shorter = isProven ? short.shorter : KEEPS_TIMES;
-    this.conclusion = { ...this.best, isProven, isGivenUp: false, shorter };
+    if (confirmed) yield* this.shrink(confirmed, !hasRun);
+    this.conclusion = { ...this.best, isProven: false, isGivenUp: false, shorter: KEEPS_TIMES };
   }
 
   private confirm(spec: RunSpec): TimedRun | null {
