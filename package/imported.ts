@@ -11,7 +11,7 @@ import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { ok } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { toSeedSpec } from '../sim-core/run/example.ts';
-import { run } from '../sim-core/run/run.ts';
+import { buildCluster, runCluster } from '../sim-core/run/run.ts';
 import { InputError, unwrap } from './input-error.ts';
 
 const NOT_REPEATABLE =
@@ -29,7 +29,11 @@ export function withImported<Value>(
   // A fingerprint omits the nodes' states, so the code's own replies are compared.
   const record = (): string => {
     replies = [];
-    for (const { id } of scenario.lesson.variants) run(scenario, toSeedSpec(scenario, id, 1));
+    for (const { id } of scenario.lesson.variants) {
+      const spec = toSeedSpec(scenario, id, 1);
+      // The search for an open end takes some runs only once.
+      runCluster({ ...buildCluster(scenario, spec), openEnd: undefined }, spec);
+    }
     const text = JSON.stringify(replies);
     replies = null;
     return text;

@@ -26,14 +26,18 @@ test.each(NATIVE_CASES)('%s %s', async (declarations, expression, result) => {
   expect(whyQuickJS(source)).toBeNull();
 });
 
-test.each(COUNTERS)('%s starts again in each step: %s', async (name, declarations, next) => {
-  for (const scenario of await loadBoth(toCaseSource(declarations, next))) {
-    expect(observeCase(scenario).result).toBe('1');
-    expect(scenario.findUndoneChanges('main', 1)).toEqual([
-      expect.stringContaining(`Line 2: “${name}” is declared outside the nodes`),
-    ]);
-  }
-});
+test.each(COUNTERS)(
+  'a change to %s is an error, except by the old rules: %s',
+  async (name, declarations, next) => {
+    const source = toCaseSource(declarations, next);
+    for (const scenario of await loadBoth(source)) {
+      const [{ sentence }] = run(scenario, toSeedSpec(scenario, 'main', 1)).verdicts;
+      expect(sentence).toContain(`Line 2: “${name}” is declared outside the nodes`);
+    }
+    const old = loadTrustedScenario(source, packCode(source).replace('2.', '1.'));
+    expect(observeCase(old.value).result).toBe('1');
+  },
+);
 
 test.each(QUICKJS_CASES)('trusted code runs in QuickJS: %s %s', async (top, expression, result) => {
   const source = toCaseSource(top, expression);

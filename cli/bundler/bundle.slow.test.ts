@@ -5,6 +5,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { loadProtocol } from '../../package/index.ts';
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { whyQuickJS } from '../../sim-core/authoring/source/load-trusted.ts';
+import { runJob } from '../../sim-core/jobs/execute.ts';
 import { toSeedSpec } from '../../sim-core/run/example.ts';
 import { run } from '../../sim-core/run/run.ts';
 import { writeLink } from '../../sim-core/spec/link.ts';
@@ -195,18 +196,18 @@ test.each([
   expect((await findFailure(source)).sentence).toContain(message);
 });
 
-test('a package forgets what a step stores in it, and check says so', async () => {
+test('a package forgets what a step stores in it, and check fails', async () => {
   const main = write(`import { box } from 'p';`, `3; box.n = 1; me.send(node, 'm')`).replace(
     'sim.atEnd',
     `node.on('m', (me) => { me.state.out += box.n; }); $&`,
   );
   const { value } = readSource(createProject(main, { [PACKAGE]: 'export const box = { n: 0 };' }));
-  expect(await findFailure(value)).toBeNull();
-  expect(
-    (await loadProtocolSource(value, undefined, true)).value.findUndoneChanges('main', 1),
-  ).toEqual([
-    expect.stringContaining('Line 6: This code reads data that an earlier step has left'),
-  ]);
+  const scenario = (await loadProtocolSource(value, undefined, true)).value;
+  const [row] = runJob({ job: 'check', spec: toSeedSpec(scenario, 'main', 1), seeds: 2 }, [
+    scenario,
+  ]).value.rows;
+  expect(row).toMatchObject({ claim: 'no-errors', ok: false, example: { line: 6 } });
+  expect(row.example.sentence).toContain('This code reads data that an earlier step has left');
 });
 
 test.each([
@@ -244,9 +245,13 @@ test.each([
   const file = createProject(main.replace('sim.atEnd', handler), { [PACKAGE]: code });
   const { value } = readSource(file);
   expect(whyQuickJS(value)).toBeNull();
-  expect(await findFailure(value)).toBeNull();
   const scenario = (await loadProtocolSource(value, undefined, true)).value;
-  expect(scenario.findUndoneChanges('main', 1)).toEqual([expect.stringContaining('has left')]);
+  const [errors, ...own] = run(scenario, toSeedSpec(scenario, 'main', 1)).verdicts;
+  expect(errors).toMatchObject({
+    code: 'handler-error',
+    sentence: expect.stringContaining('has left'),
+  });
+  expect(own.map(({ outcome }) => outcome)).toEqual(['holds']);
 });
 
 test('the reason for QuickJS has the imported file and its line', async () => {

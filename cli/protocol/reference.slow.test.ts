@@ -56,6 +56,8 @@ const VIOLATED = {
   'budgets.ts': { main: ['three-copies-arrive'] },
   'terms.ts': { main: [] },
   'corridor.ts': { main: [] },
+  'hour.ts': { main: [] },
+  'deadlock.ts': { main: ['no-errors'], patient: [] },
   'mistake.ts': { main: [], wrong: ['no-errors'] },
   'job.ts': { main: ['it-runs-anyway'] },
   'greeters.ts': { main: [] },
@@ -66,7 +68,7 @@ const VIOLATED = {
 };
 
 /** The one warning of `check`. The other examples have none. */
-const WARNINGS = { 'deadlock.ts': 'There is a deadlock', 'persisted.ts': 'set but never fired' };
+const WARNINGS = { 'persisted.ts': 'set but never fired' };
 
 /** The notes of the first run, sorted. */
 const NOTES = {

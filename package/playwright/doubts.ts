@@ -2,8 +2,7 @@
 import { formatList } from '../../sim-core/base/format.ts';
 import { describeLaterFailure, isTimedProtocol } from '../../sim-core/run/live/accidents.ts';
 import { isDecided } from '../../sim-core/run/live/decided.ts';
-import { findDeadlock, findFlaw } from '../../sim-core/run/live/flaws.ts';
-import { getLaterEnd } from '../../sim-core/run/live/look-ahead.ts';
+import { MAX_END } from '../../sim-core/spec/spec.ts';
 import { isLeftOpen } from '../../sim-core/trace/event.ts';
 import type { Operation } from './scenario-types.ts';
 import type { TestRun } from './test-run.ts';
@@ -25,27 +24,10 @@ export function findEarlyCheck(run: TestRun, claims: readonly string[]): string 
   return `The verdict on “${broken.claim}” changes when the run goes on. ${broken.sentence}`;
 }
 
-/** The latest answer for each run, with the spec or the number of message types that it is for. */
-const flaws = new WeakMap<TestRun, { readonly key: unknown; readonly flaw: string | null }>();
-
-/**
- * Says why a user's protocol proves nothing about any claim in this run, or returns null.
- * @param isSoFar true in what may be a loop, which looks again only after a new type of message
- */
-export function findRunFlaw(present: TestRun, isSoFar: boolean): string | null {
-  if (present.getSpec().code === undefined) return null;
-  const run = isSoFar ? present : present.previewEnd();
-  const key = run.getSpec().open ? run.readLog().sends.size : run.getSpec();
-  const known = flaws.get(run);
-  const flaw = known?.key === key ? known.flaw : findFlaw(run.prepared.scenario, run.record());
-  flaws.set(run, { key, flaw });
-  return flaw;
-}
-
 /** Says what goes wrong in a user's protocol beyond the part that has run, or returns null. */
-export function findLaterFailure(run: TestRun, claims: readonly string[]): string | null {
+export function findLaterFailure(run: TestRun): string | null {
   if (!isTimedProtocol(run.getSpec())) return null;
-  return describeLaterFailure(run.prepared.cluster, run.previewEnd().record(), claims);
+  return describeLaterFailure(run.previewEnd().record());
 }
 
 /**
@@ -59,16 +41,18 @@ export function findEndlessWait(present: TestRun): string | null {
   const isCutOff = isPartitioned || network.loss > 0 || messages.some(({ isHeld }) => isHeld);
   if (isCutOff || nodes.some(({ is }) => is !== 'up')) return null;
   const stuck = listStuck(run);
-  return stuck.length > 0
-    ? `No result ever comes for ${nameOperations(stuck)}.`
-    : findDeadlock(run.prepared.scenario, run.getSpec());
+  return stuck.length > 0 ? `No result ever comes for ${nameOperations(stuck)}.` : null;
 }
+
+/** An open operation gets at least this many more microseconds. */
+const LEAST_PATIENCE = 10_000_000;
 
 function listStuck(run: TestRun): Pick<Operation, 'node' | 'name'>[] {
   const open = run.listEvents('end').filter(isLeftOpen);
   if (open.length === 0) return [];
+  const extra = Math.max(run.getNow(), run.prepared.cluster.ends ?? 0, LEAST_PATIENCE);
   return run
-    .copy({ ...run.getSpec(), ends: getLaterEnd(run.prepared.cluster, run.getNow()) })
+    .copy({ ...run.getSpec(), ends: Math.min(run.getNow() + extra, MAX_END) })
     .listEvents('end')
     .filter((end) => isLeftOpen(end) && open.some(({ cause }) => cause === end.cause))
     .map(({ node, type }) => ({ node, name: type }));

@@ -4,9 +4,9 @@
  * accident gives a warning, which is an error unless the test has `strict: false`.
  */
 import { NO_ERRORS } from '../../sim-core/base/no-errors.ts';
-import { isDecided } from '../../sim-core/run/live/decided.ts';
+import { isDecided, isFailure } from '../../sim-core/run/live/decided.ts';
 import { checkFields, checkFlag } from './arguments.ts';
-import { findEarlyCheck, findEndlessWait, findLaterFailure, findRunFlaw } from './doubts.ts';
+import { findEarlyCheck, findEndlessWait, findLaterFailure } from './doubts.ts';
 import { findIdleClaim, findLateFault } from './exercise.ts';
 import type { HoldOptions, Scenario, ScenarioVerdict as Verdict } from './scenario-types.ts';
 import { inspectScenario } from './scenario.ts';
@@ -48,9 +48,7 @@ export function toHold(
   checkExercised(chosen, options);
   if (!this?.isNot) {
     const wait = named || options.soFar ? null : findEndlessWait(run);
-    // A flaw is the likely cause of the wait, and has its own warning.
-    if (wait && !findRunFlaw(run, false))
-      warn(`${wait} Fix the protocol. If the wait is intended, check each claim by name.`);
+    if (wait) warn(`${wait} Fix the protocol. If the wait is intended, check each claim by name.`);
     const doubt = findEarlyHold(run, chosen, options) ?? findAccident(run, chosen, options);
     if (doubt) warn(doubt);
   }
@@ -160,9 +158,7 @@ function findEarlyHold(run: TestRun, verdicts: readonly Verdict[], { soFar }: Ho
 
 /** Says why claims that hold prove less than the test assumes, and what to do. */
 function findAccident(run: TestRun, verdicts: readonly Verdict[], options: HoldOptions): Doubt {
-  const flaw = findRunFlaw(run, options.soFar === true);
-  if (flaw) return flaw;
-  const failure = options.soFar ? null : findLaterFailure(run, listClaims(verdicts));
+  const failure = options.soFar ? null : findLaterFailure(run);
   if (failure) return `${failure} To check only the run so far, add { soFar: true }.`;
   if (options.allowUnexercised) return null;
   const doubt = findBlindSpot(run, verdicts, options) ?? findIdleRun(run, verdicts, options);
@@ -186,7 +182,7 @@ function findIdleRun(run: TestRun, verdicts: readonly Verdict[], { soFar }: Hold
 function checkDecided(verdict: Verdict, all: readonly Verdict[], { soFar }: HoldOptions): void {
   if (isDecided(verdict, all) && (!verdict.soFar || soFar === true)) return;
   const { claim, outcome, code } = verdict;
-  const failure = outcome === 'holds' ? all.find((one) => one.code === 'handler-error') : undefined;
+  const failure = outcome === 'holds' ? all.find(isFailure) : undefined;
   const advice =
     code === 'pending' || (verdict.soFar && !failure)
       ? `${FINISH}.`

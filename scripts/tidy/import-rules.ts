@@ -83,7 +83,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'zod',
   ],
   // A user's protocol. `program` is the boundary between its runtime and the engine.
-  'sim-core/authoring/program': ['sim-core/base', 'sim-core/kernel'],
+  'sim-core/authoring/program': ['sim-core/base', 'sim-core/kernel', 'js-tokens'],
   'sim-core/authoring/api': [
     'sim-core/base',
     'sim-core/kernel/drawing.ts',
@@ -108,7 +108,6 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     ...RUNS,
     'sim-core/authoring/program',
     'sim-core/authoring/scenario/teaching',
-    'js-tokens',
     'xstate',
   ],
   // A lesson's answer key comes from searches.

@@ -48,6 +48,8 @@ export interface Claim {
   readonly memory?: ClaimMemory | typeof NEEDS_TIME;
   /** For a claim about states: the test that the model checker applies to each state. */
   readonly predicate?: Predicate;
+  /** True if no code runs in any state of a search, which therefore does not exercise the claim. */
+  readonly isIdleInSearch?: true;
   /** True if the claim sets its own time to recover, so that a longer run cannot excuse it. */
   readonly allowsRecovery?: boolean;
   /** True if a live run may report a violation at once. By default `memory` decides. */
@@ -68,7 +70,14 @@ export interface HistoryModel {
 /** A claim without its monitor, as a catalogue lists it. @public */
 export type ClaimInfo = Omit<
   Claim,
-  'monitor' | 'memory' | 'predicate' | 'allowsRecovery' | 'isFinal' | 'coordinator' | 'mayBeAbsent'
+  | 'monitor'
+  | 'memory'
+  | 'predicate'
+  | 'isIdleInSearch'
+  | 'allowsRecovery'
+  | 'isFinal'
+  | 'coordinator'
+  | 'mayBeAbsent'
 >;
 
 /**
@@ -144,6 +153,7 @@ export const VERDICT_CODES = [
   'node-absent',
   'pending',
   'stuck',
+  'deadlock',
 ] as const;
 
 export interface VerdictDetails {

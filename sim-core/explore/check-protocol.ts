@@ -13,11 +13,10 @@ import { MAX_USAGE_SEEDS } from '../lesson/coverage.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { runExample, toSeedSpec } from '../run/example.ts';
 import { checkRows } from './check.ts';
-import { warnOfDeadlock } from './deadlock-warning.ts';
-import { applyDoubts } from './doubts.ts';
+import { applyDoubts, listFirstSeeds, STALL_SEEDS } from './doubts.ts';
 import { describeAbsence } from './expectations.ts';
 import { explainSearchOnly } from './explain-search-only.ts';
-import { failOnFatalRun } from './fatal-runs.ts';
+import { failOnFatalRun, failOnSeed } from './fatal-runs.ts';
 import { listCounted, reportSearches } from './guided/plan.ts';
 import type { VariantSearchResult } from './guided/search-variant.ts';
 import { listOpenClaims } from './guided/targets.ts';
@@ -30,6 +29,7 @@ import {
   type SearchReport,
 } from '../reports/search.ts';
 import { findUnchecked } from '../reports/strict.ts';
+import { reportStuckWork } from './stuck-work.ts';
 import type { Tally } from './tally.ts';
 import { describeBudgets } from '../lesson/describe-budgets.ts';
 
@@ -49,17 +49,17 @@ export function checkProtocolRows(
   const { tally } = results;
   const guided = listCounted(results.guided);
   const violations = guided.flatMap((one) => one.violations);
-  const undone = scenario.findUndoneChanges?.(variant, tally.runs) ?? [];
+  const undone = scenario.findUndoneChange?.(variant, tally.runs) ?? null;
   const stall = scenario.findStall?.(variant, listStallSeeds(tally)) ?? null;
   const hasError =
     forbidsErrors(scenario.lesson, variant) && isViolated(NO_ERRORS, results, violations);
-  const doubts = { ...(undone.length > 0 && { undone: UNDONE }), hasError, stall };
+  const doubts = { undone: undone?.sentence, hasError, stall };
   const report = results.search && applyDoubts(results.search, doubts);
   const searches = readSearches(scenario, variant, { ...results, search: report });
   const unused = scenario.findWarnings?.(variant, tally.runs).map(({ sentence }) => sentence) ?? [];
   const unusedHandlers = listUnusedHandlers(scenario, variant, results);
   const { answers = [], warnings: ofLesson = [] } = scenario.reviewLesson?.(variant) ?? {};
-  const warnings = [...unused, ...undone, ...ofLesson];
+  const warnings = [...unused, ...ofLesson];
   const rows = checkRows(scenario.lesson, variant, tally).map((row, index): CheckRow => {
     const { claim } = row;
     const { search, counterexample } = searches(claim);
@@ -91,16 +91,16 @@ export function checkProtocolRows(
     };
   });
   const sources = { ...results, deep: violations };
-  const judged = rows.map((row) => failOnFatalRun(scenario, row, sources));
-  return warnOfDeadlock(scenario, judged, stall).map((row) => {
+  const judged = rows
+    .map((row) => failOnFatalRun(scenario, row, sources))
+    .map((row) => (undone ? failOnSeed(scenario, row, undone.seed) : row));
+  return reportStuckWork(scenario, judged, stall).map((row) => {
     const unchecked = row.ok && findUnchecked(row);
     return unchecked ? { ...row, unchecked } : row;
   });
 }
 
-const UNDONE = 'Lightcone undoes a change outside the nodes, as the warning explains.';
 const ONLY_IN_TIME = 'The violation depends on time, which model checking ignores.';
-const STALL_SEEDS = 10;
 
 function listUnusedHandlers(
   scenario: Scenario,
@@ -117,7 +117,7 @@ function listUnusedHandlers(
 
 /** The first seeds, and the first one that leaves an operation open. */
 function listStallSeeds({ runs, claims }: Tally): number[] {
-  const seeds = Array.from({ length: Math.min(runs, STALL_SEEDS) }, (_, index) => index + 1);
+  const seeds = listFirstSeeds(runs);
   const open = claims[CALLS_RETURN]?.violated.first ?? 0;
   return open > STALL_SEEDS ? [...seeds, open] : seeds;
 }

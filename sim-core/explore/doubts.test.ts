@@ -6,11 +6,12 @@ const ROLE = `const a = sim.role('a', { count: 2, state: { n: 0 } });
   sim.always('small', () => a.states.every(({ n }) => n < 2));`;
 const getRow = (protocol) => protocol.check(3).find(({ claim }) => claim === 'small');
 
-it('claims no proof if a change outside the nodes is undone', () => {
+it('fails a step that changes a private field outside the nodes', () => {
   const protocol = loadBody(`${ROLE} class Ids { #n = 0; next() { return ++this.#n; } }
     const ids = new Ids(); a.onStart((me) => void (me.state.n = ids.next()));`);
   expect(getRow(protocol)).toMatchObject({ ok: true, unchecked: 'not judged' });
-  expect(protocol.runJob('explore', { options: {} }).report.findings[1].why).toContain('“#n”');
+  expect(protocol.runJob('explore', { options: {} }).report.findings[0].outcome).toBe('violated');
+  expect(protocol.run().verdicts[0]).toMatchObject({ outcome: 'violated', line: 2 });
 });
 
 it('claims no proof if a node stops on an error that the variant does not declare', () => {

@@ -4,6 +4,7 @@
  */
 import { CALLS_RETURN } from '../base/calls-return.ts';
 import { count } from '../base/format.ts';
+import { NO_ERRORS } from '../base/no-errors.ts';
 import { isClaimError } from '../lesson/bug.ts';
 import type { CheckRow, ExampleRun } from '../lesson/check-row.ts';
 import type { Scenario } from '../lesson/scenario.ts';
@@ -28,6 +29,18 @@ export function failOnFatalRun(scenario: Scenario, row: CheckRow, found: FatalSo
   const { disagreement: _, unchecked: __, ...rest } = row;
   const sentence = fatal ? `The claim has an error ${describeRuns(fatal, row)}.` : row.sentence;
   return { ...rest, ok: false, sentence, example };
+}
+
+/** Fails `no-errors` for an error that only a single run looks for (`run/undone-change.ts`). */
+export function failOnSeed(scenario: Scenario, row: CheckRow, seed: number): CheckRow {
+  if (row.claim !== NO_ERRORS || row.violated > 0) return row;
+  return {
+    ...row,
+    ok: row.expect !== 'holds',
+    sentence: `Violated with seed ${seed}.`,
+    failingSeed: seed,
+    example: runExample(scenario, toSeedSpec(scenario, row.variant, seed), NO_ERRORS),
+  };
 }
 
 function failIfStuck(scenario: Scenario, row: CheckRow, fatal: OutcomeCount | undefined): CheckRow {

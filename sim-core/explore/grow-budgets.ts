@@ -9,7 +9,7 @@ import { sum } from '../base/lists.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 import { NO_FAULTS, type Budgets } from '../lesson/budgets.ts';
 import { isObservationInSearch } from '../lesson/observation.ts';
-import { DEADLOCK, type MinimalModel, type Scenario } from '../lesson/scenario.ts';
+import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import type { Finding, Growth, SearchOptions, SearchReport } from '../reports/search.ts';
 import { advanceSearch, type SearchLimits, type SearchSnapshot } from './advance-search.ts';
 import { isModelCheckable } from './states/findings.ts';
@@ -46,7 +46,7 @@ const UNKNOWN_FACTOR = { low: 2, high: 10 };
 const KINDS = ['losses', 'duplicates', 'timers'] as const;
 type Kind = (typeof KINDS)[number];
 
-const OWN_CLAIMS = [NO_ERRORS, CALLS_RETURN, DEADLOCK];
+const OWN_CLAIMS = [NO_ERRORS, CALLS_RETURN];
 
 type Violation = Extract<Finding, { outcome: 'violated' }>;
 

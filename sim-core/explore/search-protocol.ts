@@ -3,7 +3,7 @@ import { assert } from '../base/assert.ts';
 import { mapInterim, type Computation } from '../base/computation.ts';
 import type { Step, Steps } from '../kernel/interventions.ts';
 import { isObservation } from '../lesson/observation.ts';
-import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
+import { isRestClaim, type MinimalModel, type Scenario } from '../lesson/scenario.ts';
 import { getSearchSeed } from '../lesson/search-seed.ts';
 import type { TimedExample } from '../lesson/timed-run.ts';
 import { withSteps } from '../run/steps.ts';
@@ -76,9 +76,9 @@ export interface FoundSteps {
 /** Only the full cluster has a verdict for a claim about rest. It gets the model's parameters. */
 export function withModelSteps(spec: RunSpec, model: MinimalModel, found: FoundSteps): RunSpec {
   if (found.timed) return withTimedExample(spec, found.timed);
-  const { predicate } = model.claims.find(({ name }) => name === found.claim) ?? {};
+  const claim = model.claims.find(({ name }) => name === found.claim);
   const smallest = withSteps(spec, found.steps, { smallest: true, ...getEnding(found) });
-  if (predicate?.when !== 'at rest') return withFixed(smallest, model);
+  if (!claim || !isRestClaim(claim)) return withFixed(smallest, model);
   return withSteps({ ...smallest, parameters: model.derived?.parameters ?? {} }, found.steps);
 }
 

@@ -68,7 +68,7 @@ export const openCheck: JobFactory<'check'> = ({ scenario, given }, options) => 
     planFollowUps: (part, shard) =>
       tasks.flatMap((task) => {
         const search = part[task.index]?.search;
-        const claims = search ? listOpenClaims(withDeadlocks(scenario), task.variant, search) : [];
+        const claims = search ? listOpenClaims(withOperations(scenario), task.variant, search) : [];
         const planned = search && claims.length > 0 ? planSearchesAfter(search, effort) : [];
         const searches = takeShard(planned, shard);
         return searches.length > 0
@@ -95,7 +95,7 @@ export const openCheck: JobFactory<'check'> = ({ scenario, given }, options) => 
       const all = batches.map((batch, index) => ({ ...batch, ...sumBatch([part], index) }));
       const rows = isProtocol
         ? all.flatMap(({ variant, ...found }) =>
-            checkProtocolRows(withDeadlocks(scenario), variant, found),
+            checkProtocolRows(withOperations(scenario), variant, found),
           )
         : withCoverage(lessonRows(scenario, all), scenario);
       return ok({ rows: strict ? applyStrict(rows) : rows });
@@ -109,7 +109,7 @@ function* runCheckTask(
   states: number,
 ): Computation<Partial<BatchPart>, never> {
   const { variant, seeds, guided } = task;
-  const watched = withDeadlocks(scenario);
+  const watched = withOperations(scenario);
   if (seeds) return { tally: serializeTally(tallyRuns(watched, task, seeds)) };
   if (!guided) return { search: yield* checkModel(watched, variant, states) };
   return { guided: [yield* searchVariant(watched, variant, guided)] };
@@ -135,9 +135,9 @@ function hasBug({ lesson }: Scenario, id: string): boolean {
   return variant !== undefined && listExpectedFailures(lesson, variant).length > 0;
 }
 
-/** The check of a user's protocol also looks for deadlocks and stuck operations. */
-function withDeadlocks(scenario: Scenario): Scenario {
-  return (scenario.lesson.id === PROTOCOL_ID && scenario.watchDeadlocks?.()) || scenario;
+/** The check of a user's protocol also looks for stuck operations. */
+function withOperations(scenario: Scenario): Scenario {
+  return (scenario.lesson.id === PROTOCOL_ID && scenario.watchOperations?.()) || scenario;
 }
 
 /** @param variant defaults to all variants */

@@ -3,7 +3,7 @@ import { mapInterim } from '../base/computation.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { err, ok } from '../base/result.ts';
-import { applyDoubts } from '../explore/doubts.ts';
+import { applyDoubts, listFirstSeeds } from '../explore/doubts.ts';
 import { findLivenessTarget } from '../explore/liveness/target.ts';
 import { advanceSearch, type SearchSnapshot } from '../explore/advance-search.ts';
 import { searchGrowing } from '../explore/grow-budgets.ts';
@@ -73,9 +73,9 @@ export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, request) 
       const audited = isStopped ? report : auditSearch(config, report);
       // Shards could not repeat the comparison of a search with a depth limit.
       if (report.reach !== 'all' || canSplit) return [{ report: audited, expanded }];
-      const [undone] =
-        (config.derived && scenario.findUndoneChanges?.(spec.variant, Infinity)) ?? [];
-      return [{ report: applyDoubts(audited, { undone }), expanded }];
+      const undone = scenario.findUndoneChange?.(spec.variant, Infinity)?.sentence;
+      const stall = scenario.findStall?.(spec.variant, listFirstSeeds(Infinity)) ?? null;
+      return [{ report: applyDoubts(audited, { undone, stall }), expanded }];
     },
     merge: (parts) => parts.flat(),
     conclude(part) {

@@ -74,7 +74,7 @@ function recordBound(world: World, why: keyof Bounds): number {
 
 /** Runs up to and including `ends`. A call with a later time continues the run. */
 export function loop(world: World, ends = world.spec.ends): EndReason {
-  const { order, bounds, afterStep } = world.spec;
+  const { order, bounds, afterStep, postponeEnd } = world.spec;
   const { time } = bounds;
   for (;;) {
     const earliest = world.queue.earliest();
@@ -86,7 +86,14 @@ export function loop(world: World, ends = world.spec.ends): EndReason {
       // A scheduler may inject a fault even when nothing is pending.
       if (!stepWithScheduler(world, order)) return earliest === null ? 'quiet' : 'order';
     } else if (earliest !== null) {
-      if (ends !== undefined && earliest > ends) return 'planned';
+      if (ends !== undefined && earliest > ends) {
+        if (!postponeEnd) return 'planned';
+        const next = postponeEnd(world, ends);
+        if (next <= ends) world.now = at(Math.max(world.now, ends));
+        if (next <= ends) return 'planned';
+        ends = next;
+        continue;
+      }
       if (earliest > time) return 'time';
       step(world);
       if (afterStep?.(world) === false) return 'order';

@@ -58,6 +58,8 @@ export interface WorldSpec {
   readonly bounds: Bounds;
   /** Planned end time, unless the run goes quiet earlier. */
   readonly ends?: Micros | undefined;
+  /** Called at each planned end of a busy run. A later time becomes the planned end. */
+  readonly postponeEnd?: ((world: World, ends: Micros) => Micros) | undefined;
   /**
    * Minimum duration of a run that goes quiet. Blocked parties count as waiting for that whole
    * time.

@@ -10,7 +10,7 @@ import type { NodeSpec } from '../kernel/part.ts';
 import type { FaultDrawer, ScriptedFault } from '../kernel/script.ts';
 import type { Bounds } from '../kernel/world.ts';
 import type { Network } from '../network/rules.ts';
-import type { TraceEvent } from '../trace/event.ts';
+import type { NodeView, TraceEvent } from '../trace/event.ts';
 import type { Guide } from '../trace/guide.ts';
 import type { Budgets } from './budgets.ts';
 import type { LessonReview } from './check-row.ts';
@@ -83,14 +83,17 @@ export interface Scenario {
   ) => string[];
   /** For a user's protocol that is a lesson: works out a variant's answers, and warns of gaps. */
   readonly reviewLesson?: (variant: string) => LessonReview;
-  /** For a user's protocol: warns of a change outside the nodes that Lightcone has undone. */
-  readonly findUndoneChanges?: (variant: string, seeds: number) => string[];
+  /** For a user's protocol: finds a seed that depends on data that a package has kept. */
+  readonly findUndoneChange?: (
+    variant: string,
+    seeds: number,
+  ) => { readonly seed: number; readonly sentence: string } | null;
   /** For a user's protocol: warns of the first of these seeds whose run is busy but stalls. */
   readonly findStall?: (variant: string, seeds: readonly number[]) => Stall | null;
   /** For code in a sandbox: does work that does not count towards the sandbox's total. */
   readonly withoutTotal?: <Value>(work: () => Value) => Value;
-  /** For a user's protocol: returns it with the claim `DEADLOCK` in each run and model. */
-  readonly watchDeadlocks?: () => Scenario;
+  /** For a user's protocol: returns it with the claim that no operation is stuck. */
+  readonly watchOperations?: () => Scenario;
   /** For a user's protocol: returns the source line of each event of a run, or 0. */
   readonly findSourceLines?: (spec: RunSpec) => readonly number[];
   /** For a user's protocol: compares a counterexample's steps with the declared timing. */
@@ -104,17 +107,12 @@ export interface Scenario {
 
 /** What a protocol's source says about the messages and timers of its nodes. */
 export interface Inputs {
-  /** Returns null if the node may take such a message in some run. */
-  describeUnhandled(node: string, type: string): string | null;
   /**
    * False only if the input can neither change these fields nor decide what happens next.
    * @param fields null for every field
    */
   canAffect(node: string, type: string, fields: readonly string[] | null): boolean;
 }
-
-/** No claim of a user can have this name. `check` turns its violation into a warning. */
-export const DEADLOCK = '_deadlock';
 
 export interface MinimalModel extends Cluster {
   /**
@@ -178,8 +176,13 @@ export interface MinimalModel extends Cluster {
  * them, so their counterexamples are runs of the full cluster (`explore/search-protocol.ts`).
  */
 export function withoutRestClaims(model: MinimalModel): MinimalModel {
-  const claims = model.claims.filter(({ predicate }) => predicate?.when !== 'at rest');
+  const claims = model.claims.filter((claim) => !isRestClaim(claim));
   return claims.length === model.claims.length ? model : { ...model, claims };
+}
+
+/** True for a claim that is only about runs that come to rest without a fault. */
+export function isRestClaim({ kind, predicate }: Claim): boolean {
+  return kind === 'eventually' && predicate?.when === 'at rest';
 }
 
 /** Returns the model that the liveness search examines, and that its lassos run in. */
@@ -236,6 +239,10 @@ export interface Cluster {
    * End time, for a run that does not end by itself. Such a run counts as complete, not as cut off.
    */
   readonly ends?: Micros;
+  /** For a user's protocol: the first step since the last call that read a package's data. */
+  readonly takeUndoneChange?: () => Problem | null;
+  /** Present if `ends` is no deadline, but only the earliest end of a busy run. */
+  readonly openEnd?: OpenEnd | undefined;
   /** Minimum duration. The run continues even if it is idle, and blocked callers keep waiting. */
   readonly lasts?: Micros;
   /** Duration of a disk sync. Defaults to zero. */
@@ -248,6 +255,18 @@ export interface Cluster {
   readonly live?: LiveOptions;
 }
 
+/** What decides the end of a protocol's run without a deadline (`run/open-end/`). */
+export interface OpenEnd {
+  /** The claims about the end. */
+  readonly claims: readonly Claim[];
+  /** True if the node could not go on much longer, because of a limit of the simulator. */
+  readonly isFull: (node: NodeView) => boolean;
+  /** Returns the cluster of the protocol's seeded runs. */
+  readonly createCluster: () => Cluster;
+  /** The same object for all clusters of one build. */
+  readonly key: object;
+}
+
 /** Something that a protocol declares and no seed exercises, or code that a machine skips. */
 export interface ProtocolWarning {
   readonly kind: 'crash' | 'timer' | 'operation';
@@ -256,7 +275,7 @@ export interface ProtocolWarning {
 
 /** An operation that stays open, or scripts that all wait, in a run that never comes to rest. */
 export interface Stall {
-  /** `CALLS_RETURN` or `DEADLOCK`. */
+  /** `CALLS_RETURN`, or `NO_ERRORS` for what may be a deadlock. */
   readonly claim: string;
   readonly warning: string;
 }

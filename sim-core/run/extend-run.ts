@@ -27,7 +27,8 @@ const MAX_EVENTS = 200_000;
 
 /** Returns the spec with a later end if an edit needs one, and otherwise the spec itself. */
 export function extendRun(cluster: Cluster, spec: RunSpec): RunSpec {
-  const planned = spec.ends ?? cluster.ends;
+  // A run without a deadline finds its own end.
+  const planned = spec.ends ?? (cluster.openEnd ? undefined : cluster.ends);
   if (planned === undefined || spec.interventions.length === 0 || findSteps(spec)) return spec;
   const own = tryEnd(cluster, spec, planned);
   if (own.ended !== 'planned') return spec;

@@ -36,8 +36,10 @@ import { excuseAbsentNodes } from './absent-nodes.ts';
 import { excuseEarlyEnd } from './early-end.ts';
 import { addLassoVerdicts } from './lasso/judge-lasso.ts';
 import { markPending } from './live/pending.ts';
+import { OpenRun, type SeedFactory } from './open-end/open-run.ts';
 import { applyNoFaults } from './own-faults.ts';
 import { findSteps, withSteps } from './steps.ts';
+import { failOnUndoneChange } from './undone-change.ts';
 
 export interface RunOptions {
   /** Keep a trace. */
@@ -176,7 +178,8 @@ function isText(setting: Setting): setting is Setting<string> {
 
 export function runCluster(built: Cluster, spec: RunSpec, options: RunOptions = {}): RunResult {
   const cluster = applyEnd(built, spec);
-  const result = simulate(cluster, spec, options);
+  const take = (): RunResult => simulate(cluster, spec, options);
+  const result = options.skipFingerprint ? take() : failOnUndoneChange(cluster, take);
   // A link with code keeps its verdicts, which have the code `still-busy` if it ends early.
   if (spec.code !== undefined || options.rng || spec.open) return result;
   if (spec.interventions.length === 0) return result;
@@ -201,7 +204,8 @@ function applyEnd(cluster: Cluster, spec: RunSpec): Cluster {
   const { ends } = spec;
   if (ends === undefined) return cluster;
   const steps = findSteps(spec);
-  return steps && !steps.goesOn ? { ...cluster, ends } : { ...cluster, ends, lasts: ends };
+  const fixed = { ...cluster, ends, openEnd: undefined };
+  return steps && !steps.goesOn ? fixed : { ...fixed, lasts: ends };
 }
 
 /** Every run's world and bounds have the same fields, so that the kernel sees one object shape. */
@@ -224,6 +228,7 @@ export function createWorldSpec(
     order: options.order,
     bounds: { time, events, bytes, instances, repeats },
     ends: cluster.ends,
+    postponeEnd: undefined,
     lasts: cluster.lasts,
     isOpen: spec.open,
     disks,
@@ -239,7 +244,8 @@ export function createWorldSpec(
 
 function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResult {
   const fingerprint = options.skipFingerprint ? null : recordFingerprint();
-  const monitors = createMonitors(cluster.claims);
+  const open = openRun(cluster, spec, options);
+  const monitors = createMonitors(open?.claims ?? cluster.claims);
   const tracer = options.record ? recordRun(getLanes(cluster)) : null;
   const gauges = createGauges(cluster.measures ?? []);
   const watchers: Recorder[] = options.skipsUnreadEvents
@@ -248,14 +254,15 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
   if (fingerprint) watchers.unshift(fingerprint);
   if (tracer) watchers.push(tracer);
   if (options.recorder) watchers.push(options.recorder);
+  if (open) watchers.push(open.recorder);
   const world = createWorldSpec(cluster, spec, options, watchers);
-  const [outcome, { bounds }] = [runWorld(world), world];
+  const [outcome, { bounds }] = [runWorld(open ? { ...world, ...open.end } : world), world];
   const exceeded = getExceededBound(outcome);
   const ended = getEndReason(outcome, cluster);
   const cut = exceeded !== null || ended === 'steps' || spec.open === true;
   const { events, lastEventAt } = outcome;
   const own = spec.ends !== undefined && { isBusy: ended === 'planned' };
-  const judged = monitors.verdicts({
+  const found = monitors.verdicts({
     events,
     cut,
     lastEventAt,
@@ -263,6 +270,8 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
     isAtRest: ended === 'quiet' && !cut,
     ...own,
   });
+  const isBusy = open && ended === 'planned';
+  const judged = isBusy ? found.map((one) => open.judge(one, outcome.at)) : found;
   const initial = spec.open ? markPending(judged, cluster.claims) : judged;
   const confirmed =
     ended === 'steps' && !options.skipFingerprint
@@ -290,6 +299,22 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
     },
   };
 }
+
+/** Returns null unless the run follows the clock, and nobody has chosen its end. */
+function openRun(cluster: Cluster, spec: RunSpec, options: RunOptions): OpenRun | null {
+  const { openEnd } = cluster;
+  const steps = findSteps(spec);
+  if (!openEnd || options.order || spec.open || (steps && !steps.goesOn)) return null;
+  const { afterStep: _, ...same } = options;
+  return new OpenRun(
+    { ...cluster, openEnd },
+    (recorders) => createWorldSpec(cluster, spec, same, recorders),
+    createSeedWorld,
+  );
+}
+
+const createSeedWorld: SeedFactory = (cluster, spec) => (recorders) =>
+  createWorldSpec(cluster, { scenario: '', variant: '', parameters: {}, ...spec }, {}, recorders);
 
 /** The diagram has no room for more values. */
 const MAX_READS = 100;

@@ -1,6 +1,6 @@
 /** The end of `check`'s text for protocols. It separates what was checked from the rest. */
 import { CALLS_RETURN } from '../../../sim-core/base/calls-return.ts';
-import { capitalise, count, formatList, formatNumber } from '../../../sim-core/base/format.ts';
+import { count, formatList, formatNumber } from '../../../sim-core/base/format.ts';
 import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
 import { printable } from '../../../sim-core/base/quoted.ts';
 import { describeLine, toLineNumber } from '../../../sim-core/base/source-line.ts';
@@ -168,6 +168,10 @@ function listNotes(byProtocol: readonly (readonly PlacedRow[])[]): string[] {
   ];
 }
 
+const NOTHING_RAN =
+  'No handler, script or command ran, so nothing was checked. Seeds and searches give no ' +
+  'commands. Start the work in onStart or in a script.';
+
 const SEARCH_HARDER = `To search harder, raise --effort. The default is ${DEFAULT_EFFORT}.`;
 
 function formatStrict(rows: readonly PlacedRow[], { ink, width }: Terminal): string {
@@ -188,6 +192,8 @@ function formatStrict(rows: readonly PlacedRow[], { ink, width }: Terminal): str
 function formatFailure(row: PlacedRow, limits: Limits, { width }: Terminal) {
   const { place, origin, claim, example, observation, expect, search } = row;
   const heading = `${claim}, in ${place}`;
+  if (!example && row.exercised === false && expect === 'holds')
+    return `${heading}\n${formatBlock([[NOTHING_RAN]], width)}`;
   if (!example || (expect !== 'holds' && example.code !== 'claim-error')) {
     const wanted = observation ? 'It should be possible' : 'The variant should break it';
     const missed = search?.guided ? ' The searches were incomplete, and may have missed it.' : '';

@@ -4,19 +4,13 @@
  */
 import { count, countLarge, formatList } from '../../../sim-core/base/format.ts';
 import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
-import { formatTime, type Micros } from '../../../sim-core/base/time.ts';
 import { JOB_SCHEMAS } from '../../../sim-core/jobs/schemas.ts';
 import { forbidsErrors } from '../../../sim-core/lesson/bug.ts';
 import { isLiveId } from '../../../sim-core/lesson/live.ts';
 import type { Scenario } from '../../../sim-core/lesson/scenario.ts';
 import { describeParameters } from '../../../sim-core/reports/search.ts';
-import { runExample } from '../../../sim-core/run/example.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { getParameters, getTexts } from '../../../sim-core/run/run.ts';
-import { findSteps } from '../../../sim-core/run/steps.ts';
-import { hasDefaultEnd } from '../../../sim-core/run/live/accidents.ts';
-import { findUnhandledMessage } from '../../../sim-core/run/live/flaws.ts';
-import { getLaterEnd, lookAhead } from '../../../sim-core/run/live/look-ahead.ts';
 import { parseWith } from '../../../sim-core/spec/field-schemas.ts';
 import { PROTOCOL_ID, SEARCHED_TODAY } from '../../../sim-core/spec/protocol-link.ts';
 import { withoutEdits, type RunSpec } from '../../../sim-core/spec/spec.ts';
@@ -64,12 +58,8 @@ function searchRun(
   options: SearchOptions,
 ): SearchOutcome {
   const request = toRequest(context.run, claims, options);
-  const { evidence, warnings: doubts } = gatherEvidence(request);
-  const unhandled = findUnhandledMessage(request.scenario, request.spec, listSeeds(request));
-  const warnings = unhandled === null ? doubts : [unhandled, ...doubts];
-  const found = evidence
-    .map((one) => addOpenedRun(context.run, request, one))
-    .map((one) => waitLonger(context.run, request, one));
+  const { evidence, warnings } = gatherEvidence(request);
+  const found = evidence.map((one) => addOpenedRun(context.run, request, one));
   const wanted = found.filter(({ claim }) => claims.includes(claim));
   // An error comes first, because it may be the only cause of a violation.
   const errors = found.filter(({ claim }) => claim === NO_ERRORS);
@@ -139,36 +129,6 @@ function addOpenedRun(run: TestRun, { spec }: SearchRequest, evidence: Evidence)
   return verdict.outcome === 'violated' ? { ...evidence, failing: spec } : evidence;
 }
 
-/** The default end of a protocol's run is no deadline, so missing it violates nothing. */
-function waitLonger(run: TestRun, request: SearchRequest, evidence: Evidence): Evidence {
-  const { scenario, spec } = request;
-  const { claim, failing } = evidence;
-  if (!failing || findSteps(failing) || !hasDefaultEnd(spec)) return evidence;
-  if (runExample(scenario, failing, claim).code !== 'still-busy') return evidence;
-  const longer = extendSpec(run, spec);
-  let isDecided = true;
-  for (const seed of listSeeds(request)) {
-    const { outcome, code } = run.copy({ ...longer, seed }).findVerdict(claim);
-    if (outcome === 'violated' && code !== 'still-busy')
-      return { ...evidence, failing: { ...longer, seed } };
-    isDecided &&= outcome === 'holds';
-  }
-  if (isDecided) return { ...evidence, failing: null };
-  throw new Error(
-    `The claim “${claim}” is not decided, because a run has not ended after ` +
-      `${formatTime(longer.ends)}. Set the protocol’s deadline with sim.duration.`,
-  );
-}
-
-function listSeeds({ spec, seeds }: SearchRequest): number[] {
-  return [spec.seed, ...Array.from({ length: seeds }, (_, index) => index + 1)];
-}
-
-function extendSpec(run: TestRun, spec: RunSpec): RunSpec & { readonly ends: Micros } {
-  const { cluster } = run.prepared;
-  return { ...spec, ends: getLaterEnd(cluster, cluster.ends ?? 0) };
-}
-
 function checkEvidence(
   run: TestRun,
   request: SearchRequest,
@@ -197,23 +157,12 @@ function checkEvidence(
 /** Says why no seed has exercised the claim, or returns null. */
 function findIdleness(run: TestRun, request: SearchRequest, evidence: Evidence): string | null {
   if (!evidence.isExercised) return 'Its premise never occurs.';
-  // A proof also covers what happens after the default end.
-  const isOpenEnded = evidence.proof.isProved && hasDefaultEnd(request.spec);
-  const spec = isOpenEnded ? extendSpec(run, request.spec) : request.spec;
   let idle: string | null = null;
   for (let seed = 1; seed <= request.seeds; seed++) {
-    idle = findIdleClaim(run.copy({ ...spec, seed }), [evidence.claim], false);
+    idle = findIdleClaim(run.copy({ ...request.spec, seed }), [evidence.claim], false);
     if (idle === null) return null;
   }
-  if (isOpenEnded && isExercisedLater(run, request.spec, evidence.claim)) return null;
   return `${idle} The search gives no commands.`;
-}
-
-/** Tries one run that goes on beyond its pending timers, which may take much longer. */
-function isExercisedLater(run: TestRun, spec: RunSpec, claim: string): boolean {
-  const { cluster } = run.prepared;
-  const { ends } = lookAhead(cluster, spec, cluster.ends ?? 0);
-  return findIdleClaim(run.copy({ ...spec, ends }), [claim], false) === null;
 }
 
 function describePass({ claim, proof }: Evidence, { seeds }: SearchRequest): string {

@@ -43,11 +43,7 @@ export function connect(
     const distinct = new Map(evaluation.reads.map((one) => [one.join('.'), one]));
     return { ...evaluation, reads: [...distinct.values()] };
   };
-  return (text) => {
-    const json = JSON.stringify(reply(JSON.parse(text)) ?? null);
-    const undone = built.ok && built.value.build.takeUndoneChange?.();
-    return undone ? `${json}\n${undone}` : json;
-  };
+  return (text) => JSON.stringify(reply(JSON.parse(text)) ?? null);
 }
 
 function createSource({ declaration }: Build, read: Reader): ClaimSource {

@@ -4,7 +4,6 @@
  */
 import * as z from 'zod/mini';
 import { assert } from '../../base/assert.ts';
-import { printable } from '../../base/quoted.ts';
 import { ok, toProblem, type Result } from '../../base/result.ts';
 import type { ClaimDeclaration, Declaration } from '../program/declaration.ts';
 import type { Build, ClaimSource, Evaluation, Program, Setup } from '../program/program.ts';
@@ -27,20 +26,11 @@ import {
 } from './schemas.ts';
 
 export function createIsolatedProgram(sandbox: Sandbox): Result<Program> {
-  let undone: string | null = null;
-  const takeUndoneChange = (): string | null => {
-    const sentence = undone;
-    undone = null;
-    return sentence;
-  };
   const connect = (setup: Setup): Ask => {
     const preparation = JSON.stringify({ type: 'prepare', setup } satisfies GuestRequest);
     return (request, parse, read) => {
       const reply = sandbox(preparation, JSON.stringify(request), read);
-      if (!reply.ok) return reply;
-      const [json = '', change] = reply.value.split('\n', 2);
-      if (change) undone ??= printable(change.slice(0, 500));
-      return parse(json);
+      return reply.ok ? parse(reply.value) : reply;
     };
   };
   const describe = (ask: Ask): Result<Description> => ask({ type: 'describe' }, parseDescription);
@@ -52,7 +42,7 @@ export function createIsolatedProgram(sandbox: Sandbox): Result<Program> {
       const ask = connect(setup);
       const described = describe(ask);
       if (!described.ok) return described;
-      return ok({ ...createBuild(ask, described.value.declaration), takeUndoneChange });
+      return ok(createBuild(ask, described.value.declaration));
     },
   });
 }

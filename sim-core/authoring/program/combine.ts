@@ -69,15 +69,17 @@ function listForeignRoles(
 ): ForeignRole[] {
   return declaration.roles
     .filter(({ name }) => isSupplied(name))
-    .map(({ name, nodes, script, serves, messages }) => {
-      return { name, nodes, types: script || serves ? ['*'] : messages.map((one) => one.name) };
+    .map(({ name, nodes, script, serves, messages, waitsFor = script || serves ? ['*'] : [] }) => {
+      return { name, nodes, types: [...messages.map((one) => one.name), ...waitsFor] };
     });
 }
 
 const FORGED_OPERATION = 'Only the assignment’s clients may record operations. Remove me.invoke.';
 
 function combineBuilds(given: Build, own: Build, tested: readonly string[]): Build {
-  const { lesson: _, question: __, steps: ___, ...declaration } = given.declaration;
+  const { lesson: _, question: __, steps: ___, ...untaught } = given.declaration;
+  // An assignment keeps its deadline, even the default one.
+  const { isOpenEnded: _open, expectsWaits: _waits, ...declaration } = untaught;
   const ownRoles = own.declaration.roles.filter(({ name }) => tested.includes(name));
   const ownNodes = new Set(ownRoles.flatMap(({ nodes }) => nodes));
   const clients = new Set(listTestedClients(declaration, tested).flatMap(({ nodes }) => nodes));

@@ -28,6 +28,10 @@ export interface Declaration {
   readonly clocks: readonly ClockDeclaration[];
   readonly byzantine: ByzantineDeclaration | null;
   readonly duration: Micros;
+  /** Present without `sim.duration`. A busy run may then outlast `duration`. */
+  readonly isOpenEnded?: true;
+  /** Present if the variant declares that it gets stuck, so that a deadlock is no error. */
+  readonly expectsWaits?: true;
   readonly claims: readonly ClaimDeclaration[];
   /** Omitted if the protocol has none. */
   readonly constraints?: readonly Named[];
@@ -78,6 +82,8 @@ export interface RoleDeclaration extends Located {
   readonly serves?: readonly string[];
   readonly timers: readonly HandlerDeclaration[];
   readonly script: ScriptDeclaration | null;
+  /** Every type that its code can wait for. Omitted if it cannot wait, or if that is unknown. */
+  readonly waitsFor?: readonly string[];
   readonly hasOnStart?: true;
   /** The line of `onRestart`, if the role has that handler. */
   readonly restartLine?: number;

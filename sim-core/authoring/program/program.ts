@@ -55,8 +55,8 @@ export interface Build {
   callMachine(request: MachineRequest): MachineReply;
   /** @param claim an index into the declaration's claims, then its constraints and outcomes */
   evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
-  /** Describes the first change to state outside the nodes that was undone since the last call. */
-  takeUndoneChange?(): string | null;
+  /** Returns the first step since the last call that depends on data that a package has kept. */
+  takeUndoneChange?(): Problem | null;
 }
 
 /** The input types for a node's start and restart. No message type begins with `$`. */

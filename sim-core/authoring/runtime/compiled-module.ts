@@ -36,10 +36,19 @@ export function toModule(main: Compiled): ProtocolModule {
   return {
     file,
     hasOldRules: main.hasOldRules ?? false,
+    texts: listTexts(main),
     hidesState: linked?.layout.hidesState ?? false,
     load: () =>
       runModules(main, linked, (name) => importModule(stripNpm(name), file)).exports['default'],
   };
+}
+
+/** The text of the packages is large, and matters only if it has a wait. */
+function listTexts(main: Compiled): string[] {
+  const { units = [], layout } = main.linked ?? {};
+  const own = 1 + (layout?.files.length ?? 0);
+  const texts = [main, ...units].map(String);
+  return texts.filter((text, index) => index < own || /\.(?:receive|gather)\b/.test(text));
 }
 
 const ACTIONS =

@@ -30,6 +30,8 @@ export interface ProtocolModule {
   readonly hidesState?: boolean;
   /** True to replay a run from a release up to 0.4.0. */
   readonly hasOldRules?: boolean;
+  /** The text of all its code, if Lightcone has compiled it. */
+  readonly texts?: readonly string[];
   /** Runs the file's top level and returns its default export. It is called once per build. */
   load(): unknown;
 }
@@ -65,9 +67,7 @@ function instantiate(module: ProtocolModule, setup: Setup): Result<Instance> {
     const { declared, hidden, slots } = watchDeclarations(() => {
       const protocol = collectClasses(table, () => loadProtocol(module));
       found.file = protocol.file;
-      found.described = collectClasses(table, () =>
-        describeProtocol(protocol, setup, module.hasOldRules ?? false),
-      );
+      found.described = collectClasses(table, () => describeProtocol(protocol, setup, module));
     });
     assert(found.described !== undefined, 'a protocol that does not throw is described');
     const own = declared.filter(({ line }) => !isInPackage(line));

@@ -32,7 +32,7 @@ export function declareCommand(
     throw new UsageError(`A command can have at most ${MAX_ARGUMENTS} arguments.`);
   }
   const call = (me: unknown, words: unknown) => handler(me, readArguments(args, words));
-  role.commands.set(name, { name, args, call, line: findLine(definition.file) });
+  role.commands.set(name, { name, args, call, handler, line: findLine(definition.file) });
 }
 
 /** The console splits a line at spaces. */

@@ -173,7 +173,7 @@ export function checkEnvironment(definition: Definition, declaration: Declaratio
   for (const [index, fault] of faults.entries()) {
     const problem = findProblem(definition, fault) ?? findConflict(fault, faults);
     if (problem) throw new UsageError(problem, fault.line);
-    if ((latestEnds[index] ?? 0) < duration) continue;
+    if (declaration.isOpenEnded || (latestEnds[index] ?? 0) < duration) continue;
     const ends = `the run ends at ${formatTime(duration)}`;
     const noun = fault.jump ? 'clock jump' : fault.type;
     throw new UsageError(

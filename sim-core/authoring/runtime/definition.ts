@@ -11,9 +11,15 @@ import { suggestName, UsageError } from '../program/errors.ts';
 import type { ClaimSource, ForeignRole } from '../program/program.ts';
 import { show, toList } from './arguments.ts';
 import type { MachineDefinition } from './machine-definition.ts';
+import { canWaitFor, type Waits } from './waits.ts';
 
 export interface UserFunction extends Located {
   readonly call: (...args: unknown[]) => unknown;
+}
+
+interface CommandDefinition extends UserFunction, CommandDeclaration {
+  /** The user's own function, which `call` wraps. */
+  readonly handler: UserFunction['call'];
 }
 
 /** `state` has its fields in the order in which they were written. */
@@ -23,7 +29,9 @@ export interface RoleDefinition extends Omit<
 > {
   readonly messages: Map<string, UserFunction>;
   readonly timers: Map<string, UserFunction>;
-  readonly commands: Map<string, UserFunction & CommandDeclaration>;
+  readonly commands: Map<string, CommandDefinition>;
+  /** Present if the role's code can wait. The old rules do not read the code. */
+  waits?: Waits;
   serves?: readonly string[];
   /** True if the state is an instance, or has a field whose key is escaped. */
   readonly hasTags: boolean;
@@ -117,6 +125,12 @@ export function canReceive(
 ): boolean {
   if (messages.has(type) || hooks.has('script') || commands.size > 0 || serves) return true;
   return matchesType([...messages.keys()], type);
+}
+
+/** Like `canReceive`, but false if the role's text shows that it never waits for the type. */
+export function canTake(role: RoleDefinition, type: string, isReply: boolean): boolean {
+  if (!role.waits) return canReceive(role, type);
+  return role.messages.has(type) || canWaitFor(role.waits, type, isReply);
 }
 
 /** As in XState, `*` or a pattern that ends in `.*` matches every type with its prefix. */

@@ -1,4 +1,5 @@
 /** Calls a protocol's `describe` with a `sim` that collects its declarations. */
+import { CALLS_RETURN } from '../../base/calls-return.ts';
 import type { DownLimit } from '../../base/down-limits.ts';
 import { MODELS_BY_CLAIM, PUBLIC_MODELS } from '../../checkers/protocol-models.ts';
 import type { Protocol } from '../api/protocol.ts';
@@ -10,6 +11,7 @@ import { UsageError } from '../program/errors.ts';
 import { MAX_STORY_STEPS } from '../program/lesson.ts';
 import { SLEEP_TIMER, WAIT_TIMER, type Setup } from '../program/program.ts';
 import { toOptions, toRange } from './arguments.ts';
+import type { ProtocolModule } from './create-program.ts';
 import { declareAssignment } from './declare-assignment.ts';
 import { checkLies, declareByzantine } from './declare-byzantine.ts';
 import { checkBudgets, toBreaks, toBudgets, toClaim } from './declare-checks.ts';
@@ -24,6 +26,7 @@ import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
 import { API_OBJECTS } from './snapshot.ts';
 import { happensBefore, precedes } from './read-history.ts';
 import { readInFlight, readTime } from './read-system.ts';
+import { findWaits } from './waits.ts';
 
 export interface Described {
   readonly definition: Definition;
@@ -34,7 +37,7 @@ export interface Described {
 export function describeProtocol(
   { describe, file }: Protocol,
   setup: Setup,
-  hasOldRules: boolean,
+  { hasOldRules = false, texts }: Pick<ProtocolModule, 'hasOldRules' | 'texts'>,
 ): Described {
   const definition: Definition = {
     file,
@@ -62,6 +65,11 @@ export function describeProtocol(
   if (definition.roles.length === 0) {
     throw new UsageError('The protocol has no nodes. Declare a role with sim.role.');
   }
+  const code = { texts: texts ?? [String(describe)], isComplete: texts !== undefined };
+  for (const role of hasOldRules ? [] : definition.roles) {
+    const waits = findWaits(role, definition.roles, code);
+    if (waits) role.waits = waits;
+  }
   const { downLimits: unresolved, ...declared } = draft;
   const downLimits = unresolved.map((resolve) => resolve());
   const constraints = definition.constraints.map(({ id, title, line }) => ({ id, title, line }));
@@ -71,6 +79,8 @@ export function describeProtocol(
     ...(downLimits.length > 0 && { downLimits }),
     ...(constraints.length > 0 && { constraints }),
     duration: draft.duration ?? getDefaultDuration({ faults: draft.faults, downLimits }),
+    ...(draft.duration === null && !hasOldRules && { isOpenEnded: true }),
+    ...(expectsWaits(definition, draft, setup) && { expectsWaits: true }),
     roles: definition.roles.map(toRoleDeclaration),
     claims: definition.claims.map(({ condition: _, explain: __, ...claim }) => claim),
   };
@@ -81,6 +91,13 @@ export function describeProtocol(
   const problem = findConsistencyProblem(declaration);
   if (problem !== null) throw new UsageError(problem);
   return { definition, declaration };
+}
+
+/** True if the variant breaks a claim about the end, or the claim that operations return. */
+function expectsWaits({ claims }: Definition, { variants }: Draft, { variant }: Setup): boolean {
+  const { breaks = [] } = variants.find(({ id }) => id === (variant ?? id)) ?? {};
+  const names = claims.flatMap(({ id, title, kind }) => (kind === 'atEnd' ? [id, title] : []));
+  return breaks.some(({ claim }) => claim === CALLS_RETURN || names.includes(claim));
 }
 
 type Derived = 'roles' | 'claims' | 'constraints' | 'duration' | 'downLimits';
@@ -279,11 +296,11 @@ function createVariantDeclarers(
   };
 }
 
-/** Matches `while (…)` and `for (;…)`. Only the warning about deadlocks depends on it. */
+/** Matches `while (…)` and `for (;…)`. Only the test for deadlocks depends on it. */
 const OPEN_LOOP = /\bwhile\s*\(|\bfor\s*\(\s*;/;
 
 function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
-  const { messages, timers, hooks, commands, isEndless, hasTags: _, ...role } = definition;
+  const { messages, timers, hooks, commands, isEndless, waits, hasTags: _, ...role } = definition;
   const script = hooks.get('script');
   for (const name of script || commands.size > 0 || role.serves ? [SLEEP_TIMER, WAIT_TIMER] : []) {
     const handler = timers.get(name);
@@ -307,6 +324,7 @@ function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
           ...(OPEN_LOOP.test(String(script.call)) && { hasLoop: true }),
         }
       : null,
+    ...(waits && !waits.isComputed && !waits.hasComputedReplies && { waitsFor: waits.types }),
     ...(hooks.has('onStart') && { hasOnStart: true }),
     ...(hooks.has('onRestart') && { restartLine: hooks.get('onRestart')?.line ?? 0 }),
     ...(commands.size > 0 && {

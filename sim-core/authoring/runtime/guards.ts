@@ -120,7 +120,7 @@ export const guards = {
     guards.outer?.declared.push({ name, line, isConstant, read });
   },
 
-  /** Adds other state, such as a private field. A change to it is undone after the call. */
+  /** Adds other state, such as a private field. Only the old rules let code change it. */
   keep(line: number, name: string, isConstant: boolean, read: () => unknown): void {
     if (guards.outer === null) return;
     const { hidden, counts } = guards.outer;
@@ -159,7 +159,7 @@ export function watchDeclarations(code: () => void): OuterState {
 }
 
 export interface Change extends Variable {
-  /** False for a change that version 1 of the API accepts, because its digest does not show it. */
+  /** False for a change that the old rules accept, because its digest does not show it. */
   readonly isError: boolean;
 }
 

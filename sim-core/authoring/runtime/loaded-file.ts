@@ -42,7 +42,7 @@ export class LoadedFile {
   private readonly hasPackages: boolean;
   private readonly reload: () => Result<Instance>;
   private isStale = false;
-  private undone: string | null = null;
+  private undone: Problem | null = null;
   /** Once a call has changed a package, this copy keeps such changes, as plain TypeScript does. */
   private remembering: Instance | null = null;
   private callsToCompare = 0;
@@ -51,10 +51,10 @@ export class LoadedFile {
     [this.instance, this.hasPackages, this.reload] = [instance, hasPackages, reload];
   }
 
-  takeUndoneChange(): string | null {
-    const sentence = this.undone;
+  takeUndoneChange(): Problem | null {
+    const problem = this.undone;
     [this.undone, this.remembering, this.callsToCompare] = [null, null, COMPARED_CALLS];
-    return sentence;
+    return problem;
   }
 
   call<Reply>(call: Call<Reply>): CheckedReply<Reply> {
@@ -74,10 +74,8 @@ export class LoadedFile {
     if (this.isStale) this.remembering = null;
     else if (instance.packages) this.restorePackages(instance.packages, call, result.reply);
     if (changed === null) return result;
-    const problem = describeChange(changed, call.kind);
-    if (changed.isError) return { ...result, problem };
-    this.undone ??= problem.error;
-    return result;
+    if (!changed.isError && instance.definition.hasOldRules) return result;
+    return { ...result, problem: describeChange(changed, call.kind) };
   }
 
   private restorePackages<Reply>(packages: PackageState, call: Call<Reply>, reply: Reply): void {
@@ -87,7 +85,7 @@ export class LoadedFile {
     const other = (this.remembering ??= this.load());
     classes.table = other.table;
     if (JSON.stringify(call.run(other)) !== JSON.stringify(reply))
-      this.undone ??= withLine(call.findLine(other), PACKAGE_MEMORY, 'api-misuse').error;
+      this.undone ??= withLine(call.findLine(other), PACKAGE_MEMORY, 'api-misuse');
     if (--this.callsToCompare === 0) this.remembering = null;
   }
 
@@ -98,9 +96,7 @@ export class LoadedFile {
 }
 
 function describeChange(change: Change, changer: keyof typeof ADVICE): Problem {
-  const { name, line, isError, advice = ADVICE[changer] } = change;
+  const { name, line, advice = ADVICE[changer] } = change;
   const problem = `“${name}” is declared outside the nodes, and ${changer} changes it.`;
-  const undoing = 'Unlike plain TypeScript, Lightcone undoes that change after each step.';
-  const sentences = [problem, ...(isError ? [] : [undoing]), advice];
-  return withLine(line, sentences.join(' '), 'api-misuse');
+  return withLine(line, `${problem} ${advice}`, 'api-misuse');
 }

@@ -9,7 +9,7 @@ import type { VectorClock } from '../program/program.ts';
 import type { Activation, MessageData } from './activation.ts';
 import { toEventType } from './arguments.ts';
 import { chooseBody, copyBody } from './byzantine.ts';
-import { canReceive, matchesType, resolveNodes } from './definition.ts';
+import { canTake, matchesType, resolveNodes } from './definition.ts';
 import { unpackBody } from './faithful/keeper.ts';
 
 export interface Outgoing {
@@ -29,17 +29,19 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
   for (const name of resolveNodes(definition, who)) {
     const role = definition.roleByNode.get(name);
     const foreign = role && definition.foreignRoles.get(role.name)?.types;
-    // A machine's binding lists the replies to its calls.
-    const isForActor = role?.machine && isReply && request.startsWith(`${name}#`);
-    if (!role || !(isForActor || (foreign ? matchesType(foreign, type) : canReceive(role, type)))) {
-      const known = foreign ?? [...(role?.messages.keys() ?? [])];
+    // The call lists its replies, and discards a late one.
+    const isForCall = (role?.machine || !definition.hasOldRules) && request.startsWith(`${name}#`);
+    const isTaken = foreign ? matchesType(foreign, type) : role && canTake(role, type, !!isReply);
+    if (!role || !(isTaken || (isReply && isForCall))) {
+      const known = foreign ?? [...(role?.messages.keys() ?? []), ...(role?.waits?.types ?? [])];
       const ofChildren = role?.machine ? known.filter((one) => one.endsWith(`/${type}`)) : [];
       const hint = suggestName(type, ofChildren.length > 0 ? ofChildren : known);
       const isLate = activation.site.role.machine && role && !role.machine && !isReply;
       const advice = isLate
         ? ' To answer a call later, keep event.callId and send it as callId.'
         : '';
-      throw new UsageError(`${name} has no handler for “${type}”. ${hint}${advice}`);
+      const waits = role?.waits && !foreign ? ', and never waits for it' : '';
+      throw new UsageError(`${name} has no handler for “${type}”${waits}. ${hint}${advice}`);
     }
     if (role.machine || !role.messages.has(type)) toEventType(message.type, 'A message type');
     const sent = activation.ghost?.isTraitor ? chooseBody(activation, name, type, truth) : truth;

@@ -57,7 +57,9 @@ describe('the mailbox', () => {
   });
 
   it('says so when it discards a message after the script has ended', () => {
-    expect(runScript('', sendAll('x'))).toEqual(['discards x from B1: its script has ended']);
+    expect(runScript(`if (me.index > 0) me.receive('x');`, sendAll('x'))).toEqual([
+      'discards x from B1: its script has ended',
+    ]);
   });
 });
 
@@ -199,7 +201,7 @@ describe('repeat', () => {
 
   it('keeps the mailbox between rounds', () => {
     const notes = loadBody(`
-      const a = sim.role('a');
+      const a = sim.role('a', { mayWaitForever: true });
       a.onStart((me) => [1, 2, 3].forEach((n) => me.send(a, 'job', { n })));
       a.repeat((me) => { me.note(me.receive('job').body.n); me.sleep(50); });
       sim.network({ link: 'fifo' });`).listNotes();

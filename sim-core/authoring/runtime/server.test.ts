@@ -71,7 +71,8 @@ describe('overlapping requests', () => {
   it('may have the same sender', () => {
     const others = `db.onStart((me) => [7, 8].forEach((n) => me.send(api, 'job', { n })));
       api.serve('job', (me, { n }) => { me.sleep(20 - n); me.note(n); });`;
-    expect(load('', others).listNotes()).toEqual(['8', '7']);
+    const notes = load(`me.reply('ok', { n: id });`, others).listNotes();
+    expect(notes).toEqual(['U1 got 0', 'U2 got 1', '8', '7']);
   });
 
   it('can call their own node', () => {

@@ -2,7 +2,12 @@
 import { canonical } from '../../base/json.ts';
 import { err, ok, ProblemError, type Result } from '../../base/result.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
-import { withoutRestClaims, type Parameters, type Scenario } from '../../lesson/scenario.ts';
+import {
+  withoutRestClaims,
+  type Cluster,
+  type Parameters,
+  type Scenario,
+} from '../../lesson/scenario.ts';
 import { buildCluster, getFixedParameters, getParameters } from '../../run/run.ts';
 import { findSteps } from '../../run/steps.ts';
 import { mayMatch } from '../../spec/protocol-code.ts';
@@ -10,16 +15,17 @@ import type { RunSpec } from '../../spec/spec.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import type { Build, Program, Setup } from '../program/program.ts';
+import type { Tokens } from '../program/tokens.ts';
 import { createClaims } from './claims.ts';
 import { createCluster, type LineTracer } from './cluster.ts';
-import { watchDeadlocks } from './deadlock.ts';
 import { findUnusedHandlers } from './handler-usage.ts';
 import { readInputs } from './inputs.ts';
 import { createFamily, createLesson, type BuiltVariant } from './lesson.ts';
 import { createModel } from './model.ts';
+import { watchOperations } from './operations-return.ts';
 import { listsKeys } from './faithful/lists-keys.ts';
 import { findSourceLines } from './source-lines.ts';
-import { readTokens, type Tokens } from './source-tokens.ts';
+import { readTokens } from './source-tokens.ts';
 import { findStall } from './stalls.ts';
 import { cacheKeys, createQuestion } from './teaching/question.ts';
 import type { BuildSource, KeyFinder } from './teaching/question.ts';
@@ -28,7 +34,7 @@ import { chooseSeed } from './teaching/sample.ts';
 import { addTexts, findDeclaredLesson, listAsked } from './teaching/texts.ts';
 import { checkTiming } from './timing/check-timing.ts';
 import { checkLongTimers } from './timing/long-timers.ts';
-import { findUndoneChanges } from './undone-changes.ts';
+import { findUndoneChange } from './undone-changes.ts';
 import { findWarnings } from './warnings.ts';
 
 const ONLY_IN_MODEL = 'This happens when the parameters have their “explore” values.';
@@ -164,9 +170,8 @@ function assemble(
     },
     findWarnings: (variant, seeds) => findWarnings(unwrap(find(variant, {})), seeds),
     findUnusedHandlers: (variant, ...runs) => findUnusedHandlers(getBuild(variant, {}), ...runs),
-    findUndoneChanges: (variant, seeds) => findUndoneChanges(unwrap(find(variant, {})), seeds),
-    findStall: (variant, seeds) =>
-      findStall(unwrap(find(variant, {})), seeds, listBroken(scenario, variant)),
+    findUndoneChange: (variant, seeds) => findUndoneChange(unwrap(find(variant, {})), seeds),
+    findStall: (variant, seeds) => findStall(unwrap(find(variant, {})), seeds),
     ...(program.withoutTotal && { withoutTotal: program.withoutTotal }),
     findSourceLines: (spec) =>
       findSourceLines((tracer) => buildCluster(withTracer(tracer), spec), spec),
@@ -177,36 +182,28 @@ function assemble(
       return checkTiming(getDeclaration(spec), toCluster, { spec, claim });
     },
   };
-  const watched = withDeadlockClaim(scenario, (...setup) => unwrap(find(...setup)));
-  return { ...scenario, watchDeadlocks: () => watched };
+  const watched = withOperationsClaim(scenario, (...setup) => unwrap(find(...setup)));
+  return { ...scenario, watchOperations: () => watched };
 }
 
-function withDeadlockClaim(
+function withOperationsClaim(
   scenario: Scenario,
   getBuild: (variant: string, parameters: Setup['parameters']) => Build,
 ): Scenario {
   let mayInvoke: boolean | undefined;
-  const getOptions = (variant: string) => ({
-    broken: listBroken(scenario, variant),
-    mayInvoke: (mayInvoke ??= mayMatch(scenario.lesson.code ?? null, [/\binvoke\b/])),
-  });
+  const watch = <Watched extends Cluster>(cluster: Watched, build: Build): Watched => {
+    mayInvoke ??= mayMatch(scenario.lesson.code ?? null, [/\binvoke\b/]);
+    return mayInvoke ? watchOperations(cluster, build) : cluster;
+  };
   return {
     ...scenario,
-    build(variant, parameters, texts) {
-      const cluster = scenario.build(variant, parameters, texts);
-      return watchDeadlocks(cluster, getBuild(variant, parameters), getOptions(variant));
-    },
+    build: (variant, parameters, texts) =>
+      watch(scenario.build(variant, parameters, texts), getBuild(variant, parameters)),
     smallest(variant) {
       const model = scenario.smallest?.(variant) ?? null;
-      return model && watchDeadlocks(model, getBuild(variant, 'explore'), getOptions(variant));
+      return model && watch(model, getBuild(variant, 'explore'));
     },
   };
-}
-
-function listBroken({ lesson }: Scenario, variant: string): string[] {
-  return Object.entries(lesson.variants.find(({ id }) => id === variant)?.expect ?? {})
-    .filter(([, one]) => one.is !== 'holds' && !one.isObservation)
-    .map(([claim]) => claim);
 }
 
 /** The liveness search asks whether a claim is ever met, so it also takes those with a deadline. */

@@ -1,5 +1,6 @@
 /** Runs that come to rest without a fault. Only the protocol can explain what waits in them. */
-import { holds, type Claim, type RunEnd } from '../../checkers/claim.ts';
+import type { RunEnd } from '../../checkers/claim.ts';
+import type { Predicate } from '../../checkers/predicate.ts';
 import type { EventKind, NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
 import { isTraitor } from '../program/program.ts';
 
@@ -45,20 +46,16 @@ export class RestWatcher {
   }
 }
 
-/** Returns the fields with which a search tests the nodes in such runs. They add no states. */
-export function searchAtRest(
+/** Returns the predicate with which a search tests the nodes in such runs. It adds no states. */
+export function testAtRest(
   nodeCount: number,
   isViolated: (nodes: readonly NodeView[]) => boolean,
-): Pick<Claim, 'memory' | 'predicate'> {
+): Predicate {
   const test = (system: SystemView): boolean => {
     const nodes = listNodes(system, nodeCount);
     return !isHealthy(nodes) || !isViolated(nodes);
   };
-  const monitor = () => ({ see() {}, state: () => null, verdict: () => holds('', 1) });
-  return {
-    memory: { eventKinds: [], isAboutTheEnd: true, monitor },
-    predicate: { when: 'at rest', createTest: () => test },
-  };
+  return { when: 'at rest', createTest: () => test };
 }
 
 function listNodes(system: SystemView, length: number): NodeView[] {

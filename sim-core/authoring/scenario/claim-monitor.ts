@@ -78,8 +78,8 @@ export class ClaimMonitor implements Monitor {
       const judgement = this.takeJudgement();
       if (judgement && cut) return unknown('The run stopped too early to decide.');
       if (!judgement) return holds(`${name} is true ${isOpen ? 'now' : 'when the run ends'}.`, 1);
-      const { duration } = claim.build.declaration;
-      if (!(isBusy ?? system.getTime() === duration)) return judgement;
+      const { duration, isOpenEnded } = claim.build.declaration;
+      if (!(isBusy ?? (!isOpenEnded && system.getTime() === duration))) return judgement;
       const busy = isBusy
         ? `The run was ended at ${formatTime(system.getTime() ?? 0)}, when it still had work to do.`
         : `The run was cut off after ${formatTime(duration)}, which sim.duration sets.`;

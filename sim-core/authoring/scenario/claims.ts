@@ -16,6 +16,8 @@ import type { UserClaim } from './ask-claim.ts';
 import { ClaimMonitor } from './claim-monitor.ts';
 import { createPredicate } from './claim-predicate.ts';
 import { createConsistencyClaims } from './consistency-claims.ts';
+import { watchDeadlocks } from './deadlock.ts';
+import { watchIdleness } from './idle.ts';
 import { HISTORY_EVENTS, HistoryRecorder, type HistoryDetail } from './history.ts';
 import { describeLine } from '../../base/source-line.ts';
 import { createOperationsReturn } from './operations-return.ts';
@@ -43,12 +45,13 @@ export function createClaims(build: Build, messageReaders = new Set<string>()): 
     ...(declared ? [createLinearizable(declared)] : []),
     ...createConsistencyClaims(build.declaration),
   ];
-  return [
-    noErrors,
+  const all = [
+    watchDeadlocks(noErrors, build),
     ...own,
     ...aboutHistory,
     ...(aboutHistory.length > 0 ? [createOperationsReturn(allNodes.length)] : []),
   ];
+  return watchIdleness(all, build.declaration);
 }
 
 function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {

@@ -1,10 +1,14 @@
 /** The cluster of a build, for seeded runs. */
+import { getFields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
 import { MAX_RUN_TIME, ms } from '../../base/time.ts';
+import type { Claim } from '../../checkers/claim.ts';
 import { defineNode, type CrashPoints, type NodeSpec } from '../../kernel/part.ts';
-import type { Cluster } from '../../lesson/scenario.ts';
+import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
+import { getScript } from '../../trace/user-script.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { isOutage } from '../program/fault-rounds.ts';
-import type { Build, StepReply } from '../program/program.ts';
+import { RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts';
 import { createClaims } from './claims.ts';
 import { hasDeclaredClocks } from './declared-clocks.ts';
 import { drawFaults } from './draw-faults.ts';
@@ -16,6 +20,9 @@ import { createPart, createRoleMachine, type NodeStep } from './part.ts';
 /** A flood of messages is cut off here, long before it fills the memory. */
 const BOUNDS = { events: 100_000, bytes: 20_000_000, time: MAX_RUN_TIME };
 
+/** A script fails at 1,000 waits (`runtime/script.ts`), which a longer run must not cause. */
+const LONG_JOURNAL = 700;
+
 const MIN_PACE = ms(1);
 
 /** Receives the reply to each step, with its source lines. */
@@ -25,6 +32,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
   const { declaration } = build;
   const { faults, clocks, duration, syncLatency } = declaration;
   const { low, high } = getLinkSettings(declaration, '', '').latency ?? DEFAULT_LATENCY;
+  const claims = createClaims(build);
   return {
     nodes: createNodes(build, tracer),
     network: createNetwork(declaration),
@@ -40,14 +48,34 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     ...(clocks.some(({ type, range }) => type === 'skew' && range.low < range.high) && {
       hasSkew: true,
     }),
-    claims: createClaims(build),
+    claims,
     guide: { words: WORDS },
     bounds: BOUNDS,
+    ...(!declaration.hasOldRules && { takeUndoneChange: () => build.takeUndoneChange?.() ?? null }),
     ends: duration,
+    ...(declaration.isOpenEnded && { openEnd: createOpenEnd(build, claims) }),
     // A typical message then takes half a second.
     live: { pace: Math.max(low + high, MIN_PACE), settles: duration },
     ...(syncLatency && { disks: syncLatency }),
   };
+}
+
+function createOpenEnd(build: Build, claims: readonly Claim[]): OpenEnd {
+  const { declaration } = build;
+  const ids = declaration.claims.flatMap(({ id, kind }) => (kind === 'atEnd' ? id : []));
+  return {
+    claims: claims.filter(({ name }) => ids.includes(name)),
+    isFull: ({ fields }) => hasLongJournal(fields[RUNTIME_FIELD] ?? null),
+    createCluster: () => createCluster(build, null),
+    key: declaration,
+  };
+}
+
+function hasLongJournal(runtime: Json): boolean {
+  const requests = Object.values(getFields(getFields(runtime)['requests'] ?? null));
+  return [getScript(runtime), ...requests.map(getFields)].some(
+    ({ journal }) => Array.isArray(journal) && journal.length >= LONG_JOURNAL,
+  );
 }
 
 function createNodes(build: Build, tracer: LineTracer | null): NodeSpec[] {

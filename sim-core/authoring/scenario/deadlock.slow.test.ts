@@ -1,11 +1,19 @@
-/** The warning about scripts that wait forever. */
+/** Scripts that wait forever: a failure at rest, and a warning beside a heartbeat. */
 import { expect, it } from 'vitest';
-import { loadBody, replayLink } from '../../testing/user-protocol.ts';
+import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
 
 function findWarning(body, variant?, states?) {
   const rows = loadBody(body, variant).check(5, states);
   expect(rows.filter(({ ok, claim }) => !ok || claim.includes('deadlock'))).toEqual([]);
   return rows[0].warnings?.find((one) => one.includes('deadlock'));
+}
+
+/** Returns what `check` says about a deadlock. */
+function findDeadlock(body, variant?) {
+  const [row, ...others] = loadBody(body, variant).check(5);
+  expect(others.filter(({ ok }) => !ok)).toEqual([]);
+  expect([row.ok, row.warnings]).toEqual([row.example?.code !== 'deadlock', undefined]);
+  return row.example && `${row.sentence} ${row.example.sentence} ${row.example.link}`;
 }
 
 const FROM_THE_START = `
@@ -23,14 +31,14 @@ it('names each served request that waits, unless its role may wait forever', () 
     a.onStart((me) => me.send(b, 'm'));
     b.serve('m', (me, _, { from }) => { if (from === 'A1') me.receive('x');
       else me.waitUntil(() => false); });`;
-  expect(findWarning(toBody('{}'))).toContain(
+  expect(findDeadlock(toBody('{}'))).toContain(
     'b is serving m from A1 (waiting in line 3 for x) and m from A2 (waiting in line 4 for its',
   );
-  expect(findWarning(toBody('{ mayWaitForever: true }'))).toBeUndefined();
+  expect(findDeadlock(toBody('{ mayWaitForever: true }'))).toBeUndefined();
 });
 
 it('names the nodes, the line and what they wait for', () => {
-  expect(findWarning(FROM_THE_START)).toContain('A1 and A2 are waiting in line 3 for m.');
+  expect(findDeadlock(FROM_THE_START)).toContain('A1 and A2 are waiting in line 3 for m.');
 });
 
 it.each([
@@ -61,16 +69,28 @@ it.each([
     'an unmet “until”',
     `b.run(() => {}); a.repeat((me) => { me.receive('m'); }, { until: (state) => state.n > 0 });`,
   ],
-])('warns of a deadlock with %s', (_, body) => {
-  expect(findWarning(PAIR + body)).toContain('first with seed 1');
+])('fails a deadlock with %s', (_, body) => {
+  expect(findDeadlock(PAIR + body)).toContain('first with seed 1');
 });
 
 it('links to a deadlock that only the search finds', () => {
-  const warning = findWarning(`${PAIR} a.run((me) => { ${CALL}; });
-    b.on('m', (me) => { if (!me.chance(0.00001)) me.reply('r'); });`);
-  expect(warning).toContain('The search found a deadlock without a fault in 1 step.');
-  expect(warning).not.toContain('_deadlock');
-  expect(replayLink(warning.split(' ').at(-1)).ended).toBe('quiet');
+  const body = `${PAIR} a.run((me) => { ${CALL}; });
+    b.on('m', (me) => { if (!me.chance(0.00001)) me.reply('r'); });`;
+  const found = findDeadlock(body);
+  expect(found).toContain('No violation in 5 runs');
+  expect(getVerdict(replayLink(found.split(' ').at(-1)), 'no-errors').code).toBe('deadlock');
+  const { examples } = loadBody(body).runJob('explore', { options: {} });
+  expect(getVerdict(replayLink(toLink(examples[0].spec)), 'no-errors').code).toBe('deadlock');
+  const [guided] = loadBody(body).runJob('guided', { effort: 1 }).examples;
+  expect(getVerdict(replayLink(toLink(guided.spec)), 'no-errors').code).toBe('deadlock');
+});
+
+it('shrinks a deadlock, and keeps the verdict of an old link', () => {
+  const stuck = loadBody(`${PAIR} a.run((me) => { ${CALL}; ${CALL}; }); b.run((me) => ${SERVES});`);
+  const { report } = stuck.runJob('shrink', { from: 'run', claim: 'no-errors' });
+  expect(getVerdict(replayLink(toLink(report.spec)), 'no-errors').code).toBe('deadlock');
+  const old = replayLink(toLink(stuck.spec).replace('code=2.', 'code=1.'));
+  expect(getVerdict(old, 'no-errors').outcome).toBe('holds');
 });
 
 const HANDLERS = `a.onStart((me) => me.send(b, 'm')); a.on('r', () => {});`;
@@ -91,16 +111,16 @@ it.each([
     'a fault',
     `a.run((me) => { ${CALL}; }); b.run((me) => ${SERVES}); sim.network({ lossRate: 0.5 });`,
   ],
-])('does not warn of %s', (_, body) => {
-  expect(findWarning(PAIR + body)).toBeUndefined();
+])('accepts %s', (_, body) => {
+  expect(findDeadlock(PAIR + body)).toBeUndefined();
 });
 
-it('does not warn if the author allows the wait, or plants it', () => {
+it('accepts a wait that the author allows, or plants', () => {
   expect(
-    findWarning(FROM_THE_START.replace('count', 'mayWaitForever: true, count')),
+    findDeadlock(FROM_THE_START.replace('count', 'mayWaitForever: true, count')),
   ).toBeUndefined();
   const planted = `sim.atEnd('done', () => false); sim.variant('bug', { breaks: 'done' });`;
-  expect(findWarning(FROM_THE_START + planted, 'bug')).toBeUndefined();
+  expect(findDeadlock(FROM_THE_START + planted, 'bug')).toBeUndefined();
 });
 
 const HEARTBEAT = `const h = sim.role('h'), beat = (me) => { me.setTimer('t', 100); };
@@ -112,6 +132,7 @@ it.each([
   ['for a reply', `${PAIR} a.run((me) => { ${CALL}; }); b.repeat((me) => { me.receive('m'); });`],
 ])('warns of scripts that wait %s beside a heartbeat', (_, body) => {
   expect(findWarning(body + HEARTBEAT)).toContain('no script moves in its second half');
+  expect(loadBody(body + HEARTBEAT).check(5)[0].search.outcome).toBe('not judged');
 });
 
 it.each([
@@ -126,9 +147,9 @@ it.each([
 it.each([
   `sim.atEnd('done', () => false); a.run((me) => { ${CALL}; });`,
   `sim.linearizable('register'); a.run((me) => { me.invoke('read', {}); ${CALL}; });`,
-])('does not repeat the failure of a claim: %s', (body) => {
+])('does not also warn if a claim fails: %s', (body) => {
   const rows = loadBody(`${PAIR} b.on('m', () => {}); ${body}`).check(5);
-  expect(rows.find(({ ok }) => !ok).example.sentence).toContain('waiting for r');
+  expect(rows.findLast(({ ok }) => !ok).example.sentence).toContain('waiting for r');
   expect(String(rows[0].warnings)).not.toContain('deadlock');
 });
 

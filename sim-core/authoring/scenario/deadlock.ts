@@ -5,90 +5,74 @@
  * ended, and no command or role without a script can start any work. A served request that waits is
  * always blocked.
  */
-import { CALLS_RETURN } from '../../base/calls-return.ts';
 import { getFields, isObject } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
-import { holds, violated, type Claim } from '../../checkers/claim.ts';
-import { DEADLOCK, type Cluster } from '../../lesson/scenario.ts';
+import { violated, type Claim, type Monitor } from '../../checkers/claim.ts';
 import type { NodeView } from '../../trace/event.ts';
 import { describeScript, getScript, listRequests } from '../../trace/user-script.ts';
 import type { RoleDeclaration, ScriptDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
 import { PROBE, RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts';
-import { RestWatcher, searchAtRest } from './at-rest.ts';
-import { createOperationsReturn, toStuckClaim } from './operations-return.ts';
+import { RestWatcher, testAtRest } from './at-rest.ts';
 
 const MAX_SENTENCES = 6;
 
-/**
- * Adds the claims that only `check` has, unless the variant declares that it gets stuck: one for
- * scripts, and one for operations that no claim about the history covers. Links have neither.
- * @param mayInvoke false if the code is known to have no operations
- */
-export function watchDeadlocks<Watched extends Cluster>(
-  cluster: Watched,
-  build: Build,
-  { broken, mayInvoke }: { readonly broken: readonly string[]; readonly mayInvoke: boolean },
-): Watched {
-  if (expectsWaits(build, broken)) return cluster;
-  const { length } = cluster.nodes;
-  const claims = [...cluster.claims];
-  if (mayInvoke && claims.every(({ name }) => name !== CALLS_RETURN))
-    claims.push(toStuckClaim(createOperationsReturn(length), length));
-  if (build.declaration.roles.some(({ script, serves }) => script || serves))
-    claims.push(createClaim(build, length));
-  return claims.length === cluster.claims.length ? cluster : { ...cluster, claims };
-}
+export const MAY_WAIT_FOREVER = 'If that is intended, give the role { mayWaitForever: true }.';
 
-/** @param broken the claims that the variant declares to be false */
-export function expectsWaits(
-  { declaration: { claims } }: Build,
-  broken: readonly string[],
-): boolean {
-  return broken.some(
-    (name) =>
-      name === CALLS_RETURN || claims.some(({ id, kind }) => id === name && kind === 'atEnd'),
-  );
+/** Returns the claim `no-errors`, which a deadlock then violates too. */
+export function watchDeadlocks(noErrors: Claim, build: Build): Claim {
+  const { roles, hasOldRules, expectsWaits } = build.declaration;
+  const mayBlock = roles.some((role) => (role.script || role.serves) && !role.mayWaitForever);
+  if (hasOldRules || expectsWaits || !mayBlock) return noErrors;
+  const nodeCount = roles.flatMap(({ nodes }) => nodes).length;
+  const hasClients = roles.some(canStartWork);
+  const isDeadlocked = (nodes: readonly NodeView[]) =>
+    findDeadlock(build, nodes, hasClients).length > 0;
+  return {
+    ...noErrors,
+    sentence: `${noErrors.sentence} No run without a fault ends in a deadlock.`,
+    predicate: testAtRest(nodeCount, isDeadlocked),
+    monitor: () => createMonitor(noErrors.monitor(), build, nodeCount),
+  };
 }
 
 /**
- * Returns what the scripts wait for, or null if they are not deadlocked.
+ * Returns the deadlocked nodes, the blocked ones first.
  * @param hasWork true if the run has shown that handlers may start work
  */
-export function describeDeadlock(
+export function listDeadlocked(
   build: Build,
   nodes: readonly NodeView[],
   hasWork: boolean,
-): string | null {
+): NodeView[] {
   const { roles } = build.declaration;
   const hasClients = roles.some((role) => (hasWork ? canStartWork(role) : role.commands));
-  const waiting = findDeadlock(build, nodes, hasClients);
-  return waiting.length === 0 ? null : describeWaits(build, waiting);
+  return findDeadlock(build, nodes, hasClients);
 }
 
-function createClaim(build: Build, nodeCount: number): Claim {
-  const hasClients = build.declaration.roles.some(canStartWork);
+function createMonitor(errors: Monitor, build: Build, nodeCount: number): Monitor {
+  const watcher = new RestWatcher(nodeCount);
+  const lastSteps = new Map<string, number>();
+  let hasWork = false;
   return {
-    name: DEADLOCK,
-    kind: 'eventually',
-    sentence: 'No run ends in a deadlock.',
-    source: 'Lightcone',
-    ...searchAtRest(nodeCount, (nodes) => findDeadlock(build, nodes, hasClients).length > 0),
-    monitor() {
-      const watcher = new RestWatcher(nodeCount);
-      let hasWork = false;
-      return {
-        seeSystem: (_, system) => watcher.seeSystem(system),
-        see(event) {
-          watcher.see(event);
-          hasWork ||= event.kind === 'send' || event.kind === 'timerFired';
-        },
-        verdict(run) {
-          const nodes = watcher.restsWithoutFault(run) ? watcher.nodes : [];
-          const waits = describeDeadlock(build, nodes, hasWork);
-          return waits === null ? holds('', 1) : violated(waits, []);
-        },
-      };
+    ...errors,
+    seeSystem: (_, system) => watcher.seeSystem(system),
+    see(event) {
+      errors.see(event);
+      watcher.see(event);
+      hasWork ||= event.kind === 'send' || event.kind === 'timerFired';
+      if (event.kind === 'step') lastSteps.set(event.node, event.index);
+    },
+    verdict(run) {
+      const judgement = errors.verdict(run);
+      if (judgement.outcome !== 'holds' || !watcher.restsWithoutFault(run)) return judgement;
+      const waiting = listDeadlocked(build, watcher.nodes, hasWork);
+      if (waiting.length === 0) return judgement;
+      const steps = waiting.flatMap(({ name }) => lastSteps.get(name) ?? []);
+      // Only the whole run shows that nothing else happens.
+      const witness = [...new Set([...steps, run.events - 1])].sort((a, b) => a - b);
+      const sentence = `The run ends in a deadlock. ${describeWaits(build, waiting)}`;
+      return { ...violated(`${sentence} ${MAY_WAIT_FOREVER}`, witness), code: 'deadlock' };
     },
   };
 }
@@ -158,7 +142,7 @@ function probe(
 }
 
 /** "A1 and A2 are waiting in line 5 for m." */
-function describeWaits(build: Build, waiting: readonly NodeView[]): string {
+export function describeWaits(build: Build, waiting: readonly NodeView[]): string {
   const waits = waiting.map((view) => {
     const { name: node, fields: context } = view;
     const findPlace = (key: string) => inLine(probe(build, view, true, key).lines?.[0] ?? 0);

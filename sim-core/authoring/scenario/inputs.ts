@@ -1,75 +1,21 @@
-/**
- * What a protocol's code can do with an input. A role with a script, a command or `serve` accepts
- * every message, because it may wait for it later, so only the source shows that nothing will.
- */
-import { findNearest, nearest } from '../../base/nearest.ts';
+/** What a protocol's code can do with an input, as far as its source shows. */
 import type { Inputs } from '../../lesson/scenario.ts';
-import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
-import { omitOtherRoles } from './role-tokens.ts';
-import { readList, readTexts, toText, type Tokens } from './source-tokens.ts';
+import type { Declaration } from '../program/declaration.ts';
+import { readList, readTexts, type Tokens } from '../program/tokens.ts';
 
 export function readInputs({ roles }: Declaration, tokens: Tokens): Inputs {
   const handlers = readHandlers(tokens);
-  const known = new Map<string, Waits>();
-  const getWaits = ({ name }: RoleDeclaration): Waits => {
-    const waits = known.get(name) ?? readWaits(omitOtherRoles(tokens, name));
-    known.set(name, waits);
-    return waits;
-  };
   const hasConditions = tokens.includes('waitUntil');
-  const findRole = (node: string): RoleDeclaration | undefined =>
-    roles.find(({ nodes, machine }) => machine === null && nodes.includes(node));
   return {
-    describeUnhandled(node, type) {
-      const role = findRole(node);
-      const handled = role?.messages.map(({ name }) => name) ?? [];
-      if (!role || handled.includes(type)) return null;
-      const waits = getWaits(role);
-      if (waits.types.includes(type)) return null;
-      if (waits.isComputed && !isLoneMisspelling(tokens, type, handled)) return null;
-      const near = nearest(type, [...handled, ...waits.types]) ?? findNearest(type, handled)[0];
-      const hint = near === undefined ? 'Add one.' : `Did you mean “${near}”? If not, add one.`;
-      return `${node} has no handler for “${type}”, and no script that waits for it. ${hint}`;
-    },
     canAffect(node, type, fields) {
       const bodies = handlers?.get(type);
-      const role = findRole(node);
+      const role = roles.find(({ nodes, machine }) => machine === null && nodes.includes(node));
       if (!role || !bodies) return true;
-      const waits = getWaits(role);
       const canWait = role.script !== null || role.commands || role.serves;
-      if (canWait && (waits.isComputed || waits.types.includes(type))) return true;
+      if (canWait && (role.waitsFor?.includes(type) ?? true)) return true;
       return bodies.some((body) => canAffect(body, canWait && hasConditions ? null : fields));
     },
   };
-}
-
-interface Waits {
-  /** The types that a script of the role waits for. */
-  readonly types: readonly string[];
-  /** True if a script may wait for other types too. */
-  readonly isComputed: boolean;
-}
-
-function readWaits(tokens: Tokens): Waits {
-  const lists = tokens.flatMap((token, index) => {
-    const [before, after] = [tokens[index - 1], tokens[index + 1]];
-    if (token === 'receive' || token === 'gather') {
-      if (after !== '(') return before === '.' ? [null] : [];
-      return [readTexts(readList(tokens, index + 2)[token === 'gather' ? 1 : 0])];
-    }
-    if (token === 'reply' && before === '.' && after === '=') return [null];
-    if ((toText(token) ?? token) !== 'reply' || (before !== '{' && before !== ',')) return [];
-    if (after !== ':') return token === 'reply' && (after === ',' || after === '}') ? [null] : [];
-    // An object is the type of a message that is called “reply”.
-    return tokens[index + 2] === '{' ? [] : [readTexts(readList(tokens, index + 2)[0])];
-  });
-  return { types: lists.flatMap((list) => list ?? []), isComputed: lists.includes(null) };
-}
-
-/** True if the source has the type only where it is sent, and a handler has nearly that name. */
-function isLoneMisspelling(tokens: Tokens, type: string, handled: readonly string[]): boolean {
-  const uses = tokens.filter((token) => (toText(token) ?? token) === type);
-  return uses.length === 1 && nearest(type, handled) !== null;
 }
 
 /** Returns the functions for each message and timer, or null if the code computes a name. */

@@ -8,10 +8,12 @@ import { getFields } from '../../base/fields.ts';
 import { count } from '../../base/format.ts';
 import { holds, unknown, violated, type Claim, type Monitor } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
+import type { Cluster } from '../../lesson/scenario.ts';
 import { isLeftOpen, type NodeView, type TraceEvent } from '../../trace/event.ts';
-import { RUNTIME_FIELD } from '../program/program.ts';
-import { RestWatcher, searchAtRest } from './at-rest.ts';
+import { RUNTIME_FIELD, type Build } from '../program/program.ts';
+import { RestWatcher, testAtRest } from './at-rest.ts';
 import { describeWaitingScripts } from './explain-result.ts';
+import { watchIdleness } from './idle.ts';
 
 export function createOperationsReturn(nodeCount: number): Claim {
   return {
@@ -26,9 +28,11 @@ export function createOperationsReturn(nodeCount: number): Claim {
 
 /** Returns the claim for a search, in which only a stuck operation violates it. */
 export function toStuckClaim(claim: Claim, nodeCount: number): Claim {
+  const forgetful = () => ({ see() {}, state: () => null, verdict: () => holds('', 1) });
   return {
     ...claim,
-    ...searchAtRest(nodeCount, (nodes) => nodes.some(hasOpenOperation)),
+    memory: { eventKinds: [], isAboutTheEnd: true, monitor: forgetful },
+    predicate: testAtRest(nodeCount, (nodes) => nodes.some(hasOpenOperation)),
     monitor() {
       const monitor = claim.monitor();
       return {
@@ -40,6 +44,15 @@ export function toStuckClaim(claim: Claim, nodeCount: number): Claim {
       };
     },
   };
+}
+
+/** Adds the claim for `check`, if no claim about the history has brought it. Links lack it. */
+export function watchOperations<Watched extends Cluster>(cluster: Watched, build: Build): Watched {
+  const { claims, nodes } = cluster;
+  if (build.declaration.expectsWaits || claims.some(({ name }) => name === CALLS_RETURN))
+    return cluster;
+  const claim = toStuckClaim(createOperationsReturn(nodes.length), nodes.length);
+  return { ...cluster, claims: [...claims, ...watchIdleness([claim], build.declaration)] };
 }
 
 function hasOpenOperation({ fields }: NodeView): boolean {

@@ -3,33 +3,29 @@
  * A run without a fault has stalled if an operation, or every script, waits for its second half.
  */
 import { CALLS_RETURN } from '../../base/calls-return.ts';
+import { NO_ERRORS } from '../../base/no-errors.ts';
 import { holds, type Claim, type Monitor } from '../../checkers/claim.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
-import { DEADLOCK, type Stall } from '../../lesson/scenario.ts';
+import type { Stall } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { isLeftOpen, type TraceEvent } from '../../trace/event.ts';
 import { listMailbox } from '../../trace/user-script.ts';
 import { RUNTIME_FIELD, START, type Build, type StepRequest } from '../program/program.ts';
 import { RestWatcher } from './at-rest.ts';
 import { createCluster } from './cluster.ts';
-import { describeDeadlock, expectsWaits } from './deadlock.ts';
+import { describeWaits, listDeadlocked, MAY_WAIT_FOREVER } from './deadlock.ts';
 import { describeWaitingScripts } from './explain-result.ts';
 
-/** @param broken the claims that the variant declares to be false */
-export function findStall(
-  build: Build,
-  seeds: readonly number[],
-  broken: readonly string[],
-): Stall | null {
+export function findStall(build: Build, seeds: readonly number[]): Stall | null {
   const plain = createCluster(build, null);
   const hasCalls = plain.claims.some(({ name }) => name === CALLS_RETURN);
   const hasScripts = build.declaration.roles.some(({ script, serves }) => script || serves);
-  if (!(hasCalls || hasScripts) || expectsWaits(build, broken)) return null;
+  if (!(hasCalls || hasScripts) || build.declaration.expectsWaits) return null;
   const options = { stepper: standardStepper(), skipFingerprint: true };
   for (const seed of seeds) {
     const watcher = new StallWatcher(build, plain.nodes.length);
     const claim: Claim = {
-      name: DEADLOCK,
+      name: NO_ERRORS,
       kind: 'eventually',
       sentence: 'No run stalls.',
       source: 'Lightcone',
@@ -47,7 +43,7 @@ export function findStall(
   return null;
 }
 
-const IF_SLOW = 'If it needs more time, raise sim.duration.';
+const IF_SLOW = 'If it needs more time, set a longer sim.duration.';
 
 /** Follows one run. */
 class StallWatcher implements Monitor {
@@ -106,10 +102,12 @@ class StallWatcher implements Monitor {
     const { movedAt, rest } = this;
     const mayMove = this.isLate(movedAt ?? 0) || [...this.isTimed.values()].includes(true);
     if (mayMove || !rest.isFaultFree) return null;
-    const waits = describeDeadlock(this.build, rest.nodes, movedAt !== null);
+    const waiting = listDeadlocked(this.build, rest.nodes, movedAt !== null);
+    if (waiting.length === 0) return null;
     const start = `There may be a deadlock without a fault with seed ${seed}`;
     const warning = `${start}: the run stays busy, but no script moves in its second half.`;
-    return waits === null ? null : { claim: DEADLOCK, warning: `${warning} ${waits}` };
+    const waits = describeWaits(this.build, waiting);
+    return { claim: NO_ERRORS, warning: `${warning} ${waits} ${MAY_WAIT_FOREVER}` };
   }
 
   private isLate(time: number): boolean {

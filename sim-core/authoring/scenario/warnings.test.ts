@@ -23,7 +23,11 @@ it('gives no warning if the runs exercise everything', () => {
 
 it.each([
   [`Sending: 'value'`, `Sending: 'read'`, 'In 20 runs, the crash in line 2 never occurred.'],
-  ['sleep(100)', 'sleep(5000)', 'the “sleep” timer of client was set but never fired.'],
+  [
+    'sleep(100);\n  });',
+    'sleep(5000); }); sim.duration(2000);',
+    'the “sleep” timer of client was set but never fired.',
+  ],
   ['me.reply(', 'me.send(client, ', '“read” never ended with me.ok.'],
 ])('warns if %s becomes %s', (right, wrong, warning) => {
   expect(findWarnings(BODY.replace(right, wrong))).toEqual([expect.stringContaining(warning)]);

@@ -69,7 +69,7 @@ class Usage {
   }
 
   listUnused(): ProtocolWarning[] {
-    const { faults, duration } = this.declaration;
+    const { faults, duration, isOpenEnded } = this.declaration;
     const crashes = faults
       .filter(({ at, chance }) => at === null && chance.num > 0)
       .filter(({ nodes }) => !nodes.some((node) => this.crashedMidStep.has(node)))
@@ -78,7 +78,9 @@ class Usage {
           afterSending === null ? 'has a step with two outputs' : `sends “${afterSending}”`;
         return `the crash in ${describeLine(line)} never occurred. Check that its node ${need}.`;
       });
-    const tooShort = `A run ends after ${formatTime(duration)}, unless sim.duration allows more.`;
+    const tooShort = isOpenEnded
+      ? 'A crash erases it, or the runs are too busy to reach it.'
+      : `A run ends after ${formatTime(duration)}, unless sim.duration allows more.`;
     const useReply = 'If it uses me.call, check that the receiver uses me.reply and not me.send.';
     const advise = (name: string) =>
       this.refused.has(name) ? 'Check the condition under which it calls me.fail.' : useReply;

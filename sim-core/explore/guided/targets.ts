@@ -2,7 +2,7 @@
 import { CALLS_RETURN } from '../../base/calls-return.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
 import { isObservation } from '../../lesson/observation.ts';
-import { DEADLOCK, type Scenario } from '../../lesson/scenario.ts';
+import type { Scenario } from '../../lesson/scenario.ts';
 import type { SearchReport } from '../../reports/search.ts';
 import { getModel } from '../search-protocol.ts';
 import { isModelCheckable } from '../states/findings.ts';
@@ -25,7 +25,7 @@ export function listTargets(
   const claims = getModel(scenario, variant)
     .claims.filter((claim) => wanted !== undefined || isModelCheckable(claim))
     .map(({ name }) => name)
-    .filter((name) => name !== DEADLOCK && (wanted?.includes(name) ?? true));
+    .filter((name) => wanted?.includes(name) ?? true);
   const observed = claims.filter((name) => isObservation(scenario.lesson, variant, name));
   // A search reports an open operation only if no fault explains it.
   const shouldHold = (name: string): boolean =>

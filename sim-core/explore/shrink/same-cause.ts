@@ -7,6 +7,8 @@ import { isClaimError } from '../../lesson/bug.ts';
 
 export function hasSameCause(original: VerdictDetails, other: VerdictDetails): boolean {
   if (original.code === 'stuck') return other.code === 'stuck';
+  if (original.code === 'deadlock' || other.code === 'deadlock')
+    return original.code === other.code;
   return isClaimError(original) === isClaimError(other);
 }
 

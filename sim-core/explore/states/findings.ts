@@ -155,7 +155,7 @@ export class Findings {
       const isConditional = claim.predicate?.when === 'at rest';
       return {
         claim: name,
-        hasSeenEvent,
+        hasSeenEvent: hasSeenEvent && !claim.isIdleInSearch,
         hasMetPremise: hasMetPremise || this.exercised.has(index),
         needsTime: index < 0,
         needsRest: !isConditional && (kind === 'eventually' || isAboutTheEnd),

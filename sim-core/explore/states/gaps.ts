@@ -86,8 +86,9 @@ export function addGap(
 ): ClaimStatus {
   const claim = config.claims.find(({ name }) => name === plain.claim);
   if (!config.derived || !claim) return plain;
-  // Only a claim about a history has a premise. Any state exercises the others.
-  const exercise = !claim.historyModel && { hasSeenEvent: true, hasMetPremise: true };
+  // Only a claim about a history has a premise. Any code that runs exercises the others.
+  const isExercised = !claim.historyModel && !claim.isIdleInSearch;
+  const exercise = isExercised && { hasSeenEvent: true, hasMetPremise: true };
   const judge = (steps: readonly Step[]) => judgeInTime(config, claim, steps, extent.seed);
   const findPossible = (found: FoundRun) =>
     extent.hasReadings ? checkReadings(config, claim, extent.seed, found) : {};

@@ -14,8 +14,13 @@ export function holdsOnlySoFar({ kind, outcome }: Verdict, { open }: RunSpec): b
  * the run ended too soon, or the claim holds in a run whose protocol failed.
  */
 export function isDecided({ outcome, code }: Outcome, all: readonly Outcome[]): boolean {
-  if (outcome === 'holds') return !all.some((other) => other.code === 'handler-error');
-  return outcome === 'violated' && (code === undefined || code === 'handler-error');
+  if (outcome === 'holds') return !all.some(isFailure);
+  return outcome === 'violated' && (code === undefined || isFailure({ outcome, code }));
+}
+
+/** True for a verdict that says that the protocol's code has failed, or is deadlocked. */
+export function isFailure({ code }: Outcome): boolean {
+  return code === 'handler-error' || code === 'deadlock';
 }
 
 /** Returns the matcher with which the claim's name reads forwards. */

@@ -4,6 +4,7 @@
  */
 import type { Micros } from '../../base/time.ts';
 import type { Verdict } from '../../checkers/claim.ts';
+import { isBound } from '../../kernel/run-world.ts';
 import { isLiveId } from '../../lesson/live.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { withoutEdits, type RunSpec } from '../../spec/spec.ts';
@@ -16,6 +17,11 @@ import { runCluster } from '../run.ts';
 export function findOrdinaryEnd(cluster: Cluster, live: RunSpec): Micros | null {
   const { ends: now = 0, open: _, ...spec } = live;
   if (isLiveId(spec.scenario)) return null;
+  if (cluster.openEnd) {
+    const going = { ...cluster, ends: Math.max(now, cluster.ends ?? 0) };
+    const { ends, ended } = runCluster(going, spec, { skipFingerprint: true });
+    return isBound(ended) ? null : Math.max(now, ends);
+  }
   const { ends, ended, verdicts } = runCluster(cluster, spec, { skipFingerprint: true });
   if (ended === 'quiet') return Math.max(now, ends);
   if (ends < now || (ended !== 'planned' && ended !== 'repeats')) return null;

@@ -32,5 +32,6 @@ export function planEnd(opened: PreparedRun, present: RunSpec, now: Micros): Run
   }
   const hasOwnEnd = !isSystem && opened.spec.ends === undefined;
   if (hasOwnEnd && runCluster(cluster, spec).ends >= now) return spec;
-  return { ...spec, ends: settle(cluster.live?.settles ?? DEFAULT_SETTINGS.settles) };
+  const own = cluster.openEnd && findOrdinaryEnd(cluster, { ...spec, ends: now });
+  return { ...spec, ends: own ?? settle(cluster.live?.settles ?? DEFAULT_SETTINGS.settles) };
 }

@@ -41,15 +41,11 @@ export function writeSavedTest(run: SavedRun, accidents: Accidents = NO_ACCIDENT
   const subject = spec.code === undefined ? spec.scenario : 'my protocol';
   const verb = violated?.kind === 'never' ? 'shows' : 'violates';
   // A course may have hidden the verdicts.
-  const { flaw, deadlock } = accidents;
-  const fine = verdicts.length > 0 && !flaw ? 'violates no claim' : 'repeats its run';
-  const clean = deadlock ? 'ends in a deadlock' : fine;
-  const result = violated ? `${verb} ${violated.claim}` : clean;
+  const fine = verdicts.length > 0 ? 'violates no claim' : 'repeats its run';
+  const result = violated ? `${verb} ${violated.claim}` : fine;
   const body = [
     ...writeCalls(run),
     '',
-    ...(deadlock ? writeComment(deadlock) : []),
-    ...(flaw ? writeComment(`${flaw} Until that is fixed, toHold refuses this run.`) : []),
     ...verdicts.flatMap((verdict) => writeAssertion(verdict, run, accidents)),
     '// Remove this line to accept other runs with the same verdicts.',
     `expect(scenario.fingerprint).toBe(${toSource(fingerprint)});`,
@@ -63,16 +59,6 @@ export function writeSavedTest(run: SavedRun, accidents: Accidents = NO_ACCIDENT
     '});',
     '',
   ].join('\n');
-}
-
-/** The text may come from untrusted code, so no line break of its own survives. */
-function writeComment(text: string): string[] {
-  const lines = ['//'];
-  for (const word of text.split(/\s+/)) {
-    const last = lines.pop() ?? '';
-    lines.push(...(last.length + word.length < WIDTH ? [`${last} ${word}`] : [last, `// ${word}`]));
-  }
-  return lines;
 }
 
 function writeSource({ scenario, code }: RunSpec): string[] {
@@ -199,11 +185,11 @@ function writeCall(method: string, ...args: readonly string[]): string {
 function writeAssertion(
   verdict: SavedRun['verdicts'][number],
   { verdicts, spec }: SavedRun,
-  { idle, failingLater, flaw }: Accidents,
+  { idle, failingLater }: Accidents,
 ): string[] {
   const { kind, outcome, code, isObservation = false } = verdict;
   const claim = toSource(verdict.claim);
-  if (!isDecided(verdict, verdicts) || (flaw && outcome === 'holds')) {
+  if (!isDecided(verdict, verdicts)) {
     const expected = toSource(code ? { code } : { outcome });
     return [`expect(scenario.verdict(${claim})).toMatchObject(${expected});`];
   }

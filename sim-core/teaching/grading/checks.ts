@@ -188,7 +188,8 @@ export class Checks {
  * safety claims come before those about the history, because they have the better sentences.
  */
 function findCause({ claims }: Lesson, violated: readonly Verdict[]): Verdict | undefined {
-  const rank = ({ claim }: Verdict): number => {
+  const rank = ({ claim, code }: Verdict): number => {
+    if (code === 'deadlock') return 4;
     const { kind, historyModel } = claims.find(({ name }) => name === claim) ?? {};
     return claim === NO_ERRORS ? 0 : kind === 'eventually' ? 3 : historyModel ? 2 : 1;
   };

@@ -33,8 +33,6 @@ const problemSchema = objectOf<Problem>({
 const accidentsSchema = objectOf<Accidents>({
   idle: listOf(text),
   failingLater: listOf(text),
-  flaw: z.exactOptional(text),
-  deadlock: z.exactOptional(text),
 });
 
 /** An internal error becomes an input error, because the protocol's code may have caused it. */

@@ -1,5 +1,5 @@
 /** Key orders cost time and states, so they are kept only for code that can see them. */
-import type { Tokens } from '../source-tokens.ts';
+import type { Tokens } from '../../program/tokens.ts';
 
 const UNORDERED = new Set(['assign', 'create', 'freeze', 'fromEntries', 'hasOwn', 'is']);
 

@@ -78,8 +78,9 @@ function assessRules(
   if (taken === null) return null;
   if ('cycle' in taken) return { fits: false, timing: describeConflict(taken.cycle) };
   let { times } = taken;
-  const [needed, { duration }] = [getItem(times, timeline.end), declaration];
-  if (needed > duration) return { fits: false, timing: describeOverrun(needed, duration) };
+  const [needed, { duration, isOpenEnded }] = [getItem(times, timeline.end), declaration];
+  if (needed > duration && !isOpenEnded)
+    return { fits: false, timing: describeOverrun(needed, duration) };
   const getDeadline = ({ from, within }: Omission): Micros => getItem(taken.times, from) + within;
   for (const omission of omissions.toSorted((a, b) => getDeadline(a) - getDeadline(b))) {
     all.push(...omission.rules);

@@ -61,6 +61,7 @@ export function tellCleanEnd({ verdicts }: RunResult, guide: Guide, shown: Capti
 
 export function describeVerdict(verdict: Verdict, isViolation: boolean, guide: Guide): string {
   const { claim, kind, code } = verdict;
+  if (code === 'deadlock') return 'The run ends in a deadlock';
   if (code === 'handler-error') return 'The protocol’s code failed';
   if (code === 'claim-error') return `The code of “${claim}” failed`;
   const happened = getOwn(guide.happened ?? {}, claim);

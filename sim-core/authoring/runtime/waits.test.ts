@@ -1,0 +1,86 @@
+/** A message that nothing in its role can take, in a file and in an imported protocol. */
+import { expect, it } from 'vitest';
+import { getVerdict, loadBody, TestProtocol, unwrap } from '../../testing/user-protocol.ts';
+import { protocol } from '../api/protocol.ts';
+import { createScenario } from '../scenario/create-scenario.ts';
+import { createProgram } from './create-program.ts';
+
+const ROLES =
+  `const bank = sim.role('bank', { mayWaitForever: true }), ` + `client = sim.role('client');`;
+const sends = (type) => `client.onStart((me) => me.send(bank, '${type}'));`;
+
+/** Returns the verdict of the compiled file, and that of the same code as an object. */
+function judge(body, outside = '') {
+  const describe = new Function(`${outside}; return (sim) => { ${ROLES} ${body} }`)();
+  const program = unwrap(createProgram({ file: '', load: () => protocol('Test', describe) }));
+  const imported = new TestProtocol(unwrap(createScenario(program, null)));
+  return [loadBody(`${outside}; ${ROLES}\n${body}`), imported].map((one) =>
+    getVerdict(one.run(), 'no-errors'),
+  );
+}
+
+it.each([
+  `bank.serve('deposit', (me) => me.sleep(1));`,
+  `bank.run((me) => { me.receive('deposit'); });`,
+  `bank.repeat(function (node) { node.gather(1, ['close', "deposit"]); });`,
+  `bank.on('deposit', () => {}); bank.command('audit', (me) => me.sleep(1));`,
+  `bank.on('deposit', () => {}); bank.run(() => {});`,
+  `const wait = (n, node) => node.receive('deposit'); bank.run((me) => wait(1, me));`,
+  `function wait(me) { return me.receive('deposit'); } bank.run((me) => { wait(me); });`,
+])('refuses a misspelt type, with its line: %s', (code) => {
+  const [file, imported] = judge(sends('depsit') + code);
+  expect(file).toMatchObject({ outcome: 'violated', code: 'handler-error', line: 2 });
+  for (const { sentence } of [file, imported])
+    expect(sentence).toContain('for “depsit”, and never waits for it. Did you mean “deposit”?');
+  for (const { outcome } of judge(sends('deposit') + code)) expect(outcome).toBe('holds');
+});
+
+it('refuses a lone misspelling beside a computed wait, if it can read all the code', () => {
+  const code = `bank.on('deposit', () => {}); bank.run((me) => { me.receive(type); });`;
+  const verdicts = judge(sends('depsit') + code, `const type = 'close'`);
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['violated', 'holds']);
+});
+
+it('refuses a type that only another role waits for', () => {
+  const code = `const nap = (me) => me.sleep(1); bank.run((me) => nap(me));
+    sim.role('other', { mayWaitForever: true }).run((me) => { me.receive('m'); });`;
+  for (const { outcome } of judge(sends('m') + code)) expect(outcome).toBe('violated');
+});
+
+it.each([
+  ['a later wait', `bank.run((me) => { me.sleep(99); me.receive('m1'); });`],
+  ['a branch that is not taken', `bank.run((me) => { if (me.index > 0) me.receive('m1'); });`],
+  ['a script that has ended', `bank.run((me) => { me.receive('m1', { timeout: 0 }); });`],
+  ['a command', `bank.command('take', (me) => { me.receive('m1'); });`],
+  ['a computed type', `bank.on('m2', () => {}); bank.run((me) => { me.receive('m' + 1); });`],
+  [
+    'a template',
+    "bank.on('m2', () => {}); bank.run((me) => { const t = `m${1}`; me.receive(t); });",
+  ],
+  ['a parameter', `const wait = (me, t) => me.receive(t); bank.run((me) => wait(me, 'm1'));`],
+  ['an alias', `bank.run((me) => { const self = me; self.receive('m1'); });`],
+  ['brackets', `bank.run((me) => { me['receive']('m1'); });`],
+  ['a bound function', `bank.run(((t, me) => me.receive(t)).bind(null, 'm1'));`],
+  ['a rest parameter', `bank.run((...all) => { all[0].receive('m1'); });`],
+  ['a function outside', `bank.run((me) => far(me));`],
+  ['a helper’s helper', `const near = (node) => far(node); bank.run((me) => near(me));`],
+  ['a shadowed helper', `const f = (me) => me.sleep(1); ((f) => bank.run((me) => f(me)))(far);`],
+  [
+    'another role’s function',
+    `const f = (me) => { me.receive('m1'); };
+    sim.role('other', { mayWaitForever: true }).run(f); bank.run((me) => f(me));`,
+  ],
+])('accepts a message for %s', (_, code) => {
+  const verdicts = judge(sends('m1') + code, `const far = (node) => node.receive('m1')`);
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['holds', 'holds']);
+});
+
+it.each([
+  `me.call(bank, 'm', {}, { reply: 'other', timeout: 0 });`,
+  `me.call(bank, 'm', {}, { reply: 'ok' }); me.send(bank, 'm');`,
+  `me.call(bank, 'm', {}, options); me.send(bank, 'm');`,
+])('accepts a reply that is late, or that only a call takes: %s', (code) => {
+  const verdicts = judge(`const options = { reply: 'ok' };
+    bank.on('m', (me) => me.reply('ok')); client.run((me) => { ${code} });`);
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['holds', 'holds']);
+});

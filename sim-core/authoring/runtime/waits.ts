@@ -1,0 +1,159 @@
+/**
+ * The types of message that a role can wait for. A mailbox keeps any message for a later wait, so
+ * only the code's text shows that nothing will ever take one.
+ *
+ * A function that keeps `me` to itself has all its waits in its own text. If it passes `me` on, any
+ * wait in the protocol may be the role's, except those in the functions of other roles. Whatever
+ * the text does not show counts as possible.
+ */
+import { nearest } from '../../base/nearest.ts';
+import { isInputType } from '../../kernel/stepper.ts';
+import { readList, readTexts, tokenize, toText, type Tokens } from '../program/tokens.ts';
+import type { RoleDefinition } from './definition.ts';
+import { staysInText } from './node-parameter.ts';
+
+export interface Waits {
+  /** The types that the text names in a wait, or as the reply to a call. */
+  readonly types: readonly string[];
+  /** True if `receive` or `gather` may also wait for other types. */
+  readonly isComputed: boolean;
+  /** True if a call may also list other replies. */
+  readonly hasComputedReplies: boolean;
+  /** The types that even a computed wait does not mean. */
+  readonly misspelt: readonly string[];
+}
+
+/** The code that a protocol's functions can call. */
+export interface CodeTexts {
+  readonly texts: readonly string[];
+  /** False for an imported protocol, of which only `describe` can be read. */
+  readonly isComplete: boolean;
+}
+
+const UNKNOWN: Waits = { types: [], isComputed: true, hasComputedReplies: true, misspelt: [] };
+
+/** Returns null for a role that cannot wait. */
+export function findWaits(
+  role: RoleDefinition,
+  roles: readonly RoleDefinition[],
+  code: CodeTexts,
+): Waits | null {
+  const own = listWaitingCode(role);
+  if (own.length === 0) return null;
+  const parsed = own.map(getTokens);
+  const passing = parsed.filter((tokens) => !staysInText(tokens, tokens));
+  const others = roles.flatMap(listWaitingCode).filter((text) => !own.includes(text));
+  const shared = passing.length === 0 ? [] : code.texts.filter((text) => MAY_WAIT.test(text));
+  const isSeen = (tokens: Tokens): boolean => staysInText(tokens, code.texts.flatMap(getTokens));
+  if (!code.isComplete && !passing.every(isSeen)) return UNKNOWN;
+  const reachable = shared.map((text) => getTokens(others.reduce(omitScript, text)));
+  const waits = readWaits([...parsed, ...reachable].flat());
+  if (!waits.isComputed || !code.isComplete) return { ...waits, misspelt: [] };
+  return { ...waits, misspelt: listMisspelt(code.texts.flatMap(getTokens), role) };
+}
+
+export function canWaitFor(waits: Waits, type: string, isReply: boolean): boolean {
+  if (waits.types.includes(type) || (isReply && waits.hasComputedReplies)) return true;
+  return waits.isComputed && !waits.misspelt.includes(type);
+}
+
+const MAY_WAIT = /\b(?:receive|gather|call|callMany|reply)\b/;
+
+function listWaitingCode({ hooks, commands, serves = [], messages, machine }: RoleDefinition) {
+  if (machine) return [];
+  return [
+    hooks.get('script')?.call,
+    ...serves.map((type) => messages.get(type)?.call),
+    ...[...commands.values()].map(({ handler }) => handler),
+  ].flatMap((code) => (code ? Function.prototype.toString.call(code) : []));
+}
+
+/** Every variant and every setting of the parameters has the same texts. */
+const known = new Map<string, Tokens>();
+const MAX_KNOWN = 200;
+
+function getTokens(text: string): Tokens {
+  if (known.size >= MAX_KNOWN) known.clear();
+  const tokens = known.get(text) ?? tokenize(text);
+  known.set(text, tokens);
+  return tokens;
+}
+
+/** A function that is not written within such a call stays, because any role may call it. */
+const DECLARES_SCRIPT = /\.(?:(?:run|repeat)\(|(?:serve|command)\([^()]*,)\s*$/;
+
+function omitScript(text: string, script: string): string {
+  const start = text.indexOf(script);
+  if (start < 0 || !DECLARES_SCRIPT.test(text.slice(Math.max(0, start - 200), start))) return text;
+  return text.slice(0, start) + text.slice(start + script.length);
+}
+
+function readWaits(tokens: Tokens): Omit<Waits, 'misspelt'> {
+  const received = tokens.flatMap((_, index) => readReceived(tokens, index));
+  const replies = tokens.flatMap((_, index) => readReplies(tokens, index));
+  return {
+    types: [...new Set([...received, ...replies].flatMap((types) => types ?? []))].filter(isType),
+    isComputed: received.includes(null),
+    hasComputedReplies: replies.includes(null),
+  };
+}
+
+/** A wait for any other text is an error when it runs. */
+function isType(text: string): boolean {
+  return /^[^\p{Cc}\p{Cs}]{1,120}$/u.test(text) && isInputType(text);
+}
+
+/** Returns one list for a wait at this token, or null in its place if the list is computed. */
+function readReceived(tokens: Tokens, index: number): (string[] | null)[] {
+  const [before, token = '', after] = [tokens[index - 1], tokens[index], tokens[index + 1]];
+  // A division that was taken for a regular expression can hide a wait in one token.
+  if (/\.(?:receive|gather)\(/.test(token)) return [null];
+  const name = toText(token) ?? token;
+  if (name !== 'receive' && name !== 'gather') return [];
+  if (name !== token) return before === '[' && after === ']' ? [null] : [];
+  if (before !== '.') return [];
+  if (after !== '(') return [null];
+  return [readTexts(readList(tokens, index + 2)[name === 'gather' ? 1 : 0])];
+}
+
+function readReplies(tokens: Tokens, index: number): (string[] | null)[] {
+  const [before, token, after] = [tokens[index - 1], tokens[index], tokens[index + 1]];
+  if ((token !== 'call' && token !== 'callMany') || before !== '.' || after !== '(') return [];
+  const [target, , , options] = readList(tokens, index + 2);
+  // The compiler calls an imported function with `call(void 0, …)`.
+  if (!options || target?.[0] === 'void') return [];
+  const fields = options[0] === '{' ? readList(options, 1) : [];
+  const reply = fields.find(([key]) => key === 'reply');
+  return [fields.some(([first]) => first === '.') ? null : readTexts(reply?.slice(2))];
+}
+
+/** The position of the type among the arguments of a method that sends. */
+const SENDS = new Map(
+  Object.entries({ send: 1, broadcast: 0, reply: 0, replyTo: 1, call: 1, callMany: 1 }),
+);
+
+/**
+ * Lists the types that the code names only once, to send them, and that resemble a handler's type.
+ * A type that starts or ends with another text of the code may have been built from it.
+ */
+function listMisspelt(tokens: Tokens, { messages }: RoleDefinition): string[] {
+  const words = tokens.flatMap((token) => toText(token) ?? token.match(/[\p{L}\d_]+/gu) ?? []);
+  const texts = tokens
+    .filter((token) => /^['"`]|^\}./.test(token))
+    .flatMap((token) => token.match(/\p{L}+/gu) ?? []);
+  const sent = tokens.flatMap((token, index) => {
+    const position = tokens[index + 1] === '(' ? SENDS.get(token) : undefined;
+    return position === undefined ? [] : (readTexts(readList(tokens, index + 2)[position]) ?? []);
+  });
+  return sent.filter(
+    (type) =>
+      words.indexOf(type) === words.lastIndexOf(type) &&
+      nearest(type, [...messages.keys()]) !== null &&
+      !texts.some((text) => text !== type && isAffix(text, type)),
+  );
+}
+
+function isAffix(text: string, type: string): boolean {
+  const [part, whole] = [text.toLowerCase(), type.toLowerCase()];
+  return whole.startsWith(part) || whole.endsWith(part);
+}

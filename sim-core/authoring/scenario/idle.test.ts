@@ -1,0 +1,35 @@
+/** Claims of a protocol in which no code runs. */
+import { expect, it } from 'vitest';
+import { isExercised } from '../../checkers/claim.ts';
+import { run } from '../../run/run.ts';
+import { loadBody } from '../../testing/user-protocol.ts';
+
+const IDLE = `const bank = sim.role('bank', { state: { n: 0 } }), client = sim.role('client');
+  bank.on('deposit', (me) => void (me.state.n += 5));
+  client.command('deposit', (me) => me.send(bank, 'deposit'));
+  sim.always('at most ten', () => bank.state.n <= 10); sim.atEnd('even', () => bank.state.n < 9);`;
+
+it('is not exercised in a run, a search or a check', () => {
+  const idle = loadBody(IDLE);
+  expect(idle.run().verdicts.map(isExercised)).toEqual([false, false, false]);
+  for (const finding of idle.runJob('explore', { options: {} }).report.findings)
+    expect(finding).toHaveProperty('vacuity');
+  for (const row of idle.check())
+    expect(row).toMatchObject({ ok: false, exercised: false, search: { exercised: false } });
+});
+
+it.each([
+  `client.onStart((me) => me.send(bank, 'deposit'));`,
+  `client.run(() => {});`,
+  `bank.onRestart((me) => void me.state.n++); sim.crash(bank, { at: 5, for: 5 });`,
+])('is exercised by %s', (code) => {
+  for (const row of loadBody(IDLE + code).check())
+    expect([row.ok, row.exercised, row.search.exercised]).toEqual([true, undefined, undefined]);
+});
+
+it('is exercised by a command', () => {
+  const { scenario, spec } = loadBody(IDLE);
+  const command = { do: 'command', at: 1, node: 'client', name: 'deposit', args: [] };
+  const { verdicts } = run(scenario, { ...spec, interventions: [command] });
+  expect(verdicts.map(isExercised)).toEqual([true, true, true]);
+});

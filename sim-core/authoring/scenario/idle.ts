@@ -1,0 +1,58 @@
+/**
+ * Idle protocols: no code runs until a user gives a command or a node restarts. A claim about such
+ * a run holds only because nothing happens, so it is not exercised.
+ */
+import { holds, type Claim, type Monitor } from '../../checkers/claim.ts';
+import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
+import type { StateDeclaration } from '../program/machine.ts';
+
+const NOTHING_RAN = 'No handler, script or command ran.';
+
+/** Returns the claims themselves if some code runs at the start. */
+export function watchIdleness(claims: Claim[], declaration: Declaration): Claim[] {
+  const { roles, faults, budgets, hasOldRules } = declaration;
+  if (hasOldRules || roles.some(runsAtStart)) return claims;
+  const restarting = roles.flatMap((role) => (role.restartLine === undefined ? [] : role.nodes));
+  const mayRestart = faults.some(
+    ({ type, nodes, lasts }) =>
+      type === 'crash' && lasts !== null && nodes.some((node) => restarting.includes(node)),
+  );
+  return claims.map((claim) => ({
+    ...claim,
+    ...((!mayRestart || budgets.maxCrashes === 0) && { isIdleInSearch: true }),
+    monitor: () => watchMonitor(claim.monitor(), restarting),
+  }));
+}
+
+function runsAtStart({ script, hasOnStart, machine }: RoleDeclaration): boolean {
+  return script !== null || hasOnStart === true || (machine !== null && actsOnEntry(machine.root));
+}
+
+function actsOnEntry(state: StateDeclaration): boolean {
+  const { entry, always, invoke, after, initial, type, states } = state;
+  const work = [...entry, ...always, ...invoke, ...Object.keys(after), ...(initial?.actions ?? [])];
+  const target = initial?.target[0] ?? '';
+  const first = type === 'parallel' ? undefined : states[target.split('.').at(-1) ?? ''];
+  return work.length > 0 || (first ? [first] : Object.values(states)).some(actsOnEntry);
+}
+
+/** @param restarting the nodes that have an `onRestart` */
+function watchMonitor(monitor: Monitor, restarting: readonly string[]): Monitor {
+  const { seeSystem, state, listReads, findUnchangedSubjects } = monitor;
+  let hasRun = false;
+  return {
+    ...(seeSystem && { seeSystem: seeSystem.bind(monitor) }),
+    ...(state && { state: state.bind(monitor) }),
+    ...(listReads && { listReads: listReads.bind(monitor) }),
+    ...(findUnchangedSubjects && { findUnchangedSubjects: findUnchangedSubjects.bind(monitor) }),
+    see(event) {
+      const { kind, node } = event;
+      hasRun ||= kind === 'command' || (kind === 'restart' && restarting.includes(node));
+      monitor.see(event);
+    },
+    verdict(run) {
+      const judgement = monitor.verdict(run);
+      return hasRun || judgement.outcome !== 'holds' ? judgement : holds(NOTHING_RAN, 0);
+    },
+  };
+}

@@ -1,0 +1,245 @@
+/**
+ * The end of a run that has no deadline. The kernel asks at each planned end whether to go on. The
+ * run goes on while it has slow work (`slow-work.ts`), and for a second after its last fault. It
+ * then ends if its claims about the end stay true, and if it is not about to come to rest.
+ *
+ * Otherwise a copy of the run looks ahead, so that the run itself stays short. The copy applies the
+ * model checker's rules of recovery (`explore/recovery/`). A claim that it leaves false is violated
+ * only if the values that the claim reads are steady, and if neither a long timer nor a long pause
+ * makes it true.
+ */
+import { canonical } from '../../base/json.ts';
+import { DAY, later, ms, type Micros } from '../../base/time.ts';
+import type { Claim, Monitor } from '../../checkers/claim.ts';
+import { viewNode } from '../../kernel/view-world.ts';
+import type { World } from '../../kernel/world.ts';
+import type { OpenEnd } from '../../lesson/scenario.ts';
+import { SlowWork } from './slow-work.ts';
+
+/** What becomes of a claim that is false when the run ends. */
+export type Outlook = 'recovers' | 'stays false' | 'undecided';
+
+export interface Ending {
+  /** Infinity if the run comes to rest. */
+  readonly at: Micros;
+  /** By claim. The default is `undecided`. */
+  readonly outlooks: ReadonlyMap<string, Outlook>;
+  /** What kept the run busy, if it was expected to come to rest. */
+  readonly routine: string | null;
+}
+
+/** What other runs of the protocol have shown. */
+export interface Precedents {
+  /** The events of a run without faults, or null if that run does not come to rest. */
+  countEventsToRest(): number | null;
+  /** True if the first seed with this routine does not come to rest, as with endless retries. */
+  isEndless(routine: string): boolean;
+  /** The outlook after a long run, in the first seed that leaves the claim false. */
+  findOutlook(claim: string): Outlook | undefined;
+}
+
+export interface EndClaim {
+  readonly claim: Claim;
+  readonly monitor: Monitor;
+}
+
+/** A run goes on for this long after its last fault. */
+const SETTLING = ms(1000);
+
+/** Claims stay true if they are true twice, at least half of this time apart. */
+const WINDOW = ms(500);
+
+/**
+ * A look ahead lasts from `least` to `short` events, or on to the last two limits, which are
+ * just below a run's bounds. A run waits for a timer only within `waiting`.
+ */
+const LIMITS = { least: 300, short: 1000, waiting: 20_000, events: 90_000, bytes: 18_000_000 };
+
+/** While it looks ahead, a run is examined whenever it has grown by this factor. */
+const GROWTH = 1.05;
+
+/** No deadline that a node compares with its clock is expected to be further off than this. */
+const A_MONTH = 30 * DAY;
+
+export class EndPlanner {
+  readonly work: SlowWork;
+  /** The first time at which the kernel should ask. */
+  readonly first: Micros;
+  private previous = { at: 0, events: 0 };
+  private trueSince: Micros | null = null;
+  private falseClaims: readonly string[] = [];
+  /** The first time at which exactly these claims were false. */
+  private readonly firstTimes = new Map<string, Micros>();
+  /** By claim: what it read last, and the number of events at its last change and truth. */
+  private readonly courses = new Map<string, { reads: string; changed: number; held: number }>();
+  /** The number of events at which the look ahead began, or began again after slow work. */
+  private start: number | null = null;
+  private examinesAt = 0;
+  /** The end of the real run, once the copy has skipped time. */
+  private skippedAt: Micros | null = null;
+  /** The outlooks before the long pause. */
+  private beforePause: Map<string, Outlook> | null = null;
+  private routine: string | null = null;
+
+  /** @param planned no run that is still busy ends earlier */
+  constructor(
+    private readonly planned: Micros,
+    private readonly claims: readonly EndClaim[],
+    private readonly context: Pick<OpenEnd, 'isFull'> & Precedents,
+    private readonly looksAhead: boolean,
+  ) {
+    this.first = Math.max(0, planned - WINDOW);
+    this.work = new SlowWork(planned - SETTLING);
+  }
+
+  /** Returns the next time at which to ask, the ending, or null if only a look ahead can tell. */
+  plan(world: World, asked: Micros): Micros | Ending | null {
+    const now = Math.max(asked, world.now);
+    if (world.events < this.examinesAt) return world.queue.earliest() ?? now;
+    const isSpent = this.isSpent(world);
+    if (isSpent && now < this.planned) return this.planned;
+    const slow = isSpent ? null : this.waitForWork(world, now);
+    if (slow !== null) return slow;
+    const calm = isSpent ? now : Math.max(this.planned, this.work.disturbedAt + SETTLING);
+    if (now < calm - WINDOW) return calm - WINDOW;
+    this.examine(world, now, now >= calm);
+    if (now < calm) return calm;
+    if (isSpent) return this.conclude(world, now);
+    if (this.falseClaims.length > 0) return this.looksAhead ? this.followFalse(world, now) : null;
+    if (this.claims.length > 0 && now - (this.trueSince ?? now) < WINDOW / 2) return now + WINDOW;
+    return this.waitForRest(world, now);
+  }
+
+  /** Returns the ending of a copy that has come to rest, or that a bound has cut off. */
+  finish(world: World, isAtRest: boolean): Ending {
+    if (this.skippedAt === null && isAtRest)
+      return { at: Infinity, outlooks: new Map(), routine: this.routine };
+    if (isAtRest) this.examine(world, world.now, true);
+    return this.conclude(world, Math.max(this.planned, this.previous.at));
+  }
+
+  private isSpent(world: World): boolean {
+    const { events, bytes, nodes } = world;
+    if (events >= LIMITS.events || bytes >= LIMITS.bytes) return true;
+    return this.work.hasRunaway(world) || nodes.some((node) => this.context.isFull(viewNode(node)));
+  }
+
+  /** Returns the next time at which to ask, if slow work is within reach at the present pace. */
+  private waitForWork(world: World, now: Micros): Micros | null {
+    const { previous } = this;
+    const pace = (world.events - previous.events) / Math.max(1, now - previous.at);
+    this.previous = { at: now, events: world.events };
+    const due = this.work.listDue(world, now).find(({ at, isFault }) => {
+      return world.events + pace * (at - now) < (isFault ? LIMITS.events : LIMITS.waiting);
+    });
+    if (!due) return null;
+    this.start = null;
+    // The work may be cancelled meanwhile, and the pace may change.
+    const soon = now + Math.max(WINDOW, Math.floor((now - this.planned) / 4));
+    return Math.max(Math.min(due.at, soon), world.queue.earliest() ?? now);
+  }
+
+  private examine(world: World, now: Micros, mayEnd: boolean): void {
+    const { events } = world;
+    this.falseClaims = this.claims.flatMap(({ claim: { name }, monitor }) => {
+      const { outcome, code } = monitor.verdict({ events, cut: false });
+      const isFalse = outcome === 'violated' && code !== 'claim-error';
+      const course = this.courses.get(name) ?? { reads: '', changed: events, held: -1 };
+      const reads = isFalse && this.looksAhead ? describeReads(world, monitor) : '';
+      const changed = reads === course.reads ? course.changed : events;
+      this.courses.set(name, { reads, changed, held: isFalse ? course.held : events });
+      return isFalse ? name : [];
+    });
+    const { disturbedAt } = this.work;
+    if ((this.trueSince ?? now) < disturbedAt) this.trueSince = null;
+    if (this.falseClaims.length === 0) this.trueSince ??= now;
+    const key = this.falseClaims.join();
+    const hasStayed = key !== '' || now - (this.trueSince ?? now) >= WINDOW / 2;
+    const isNew = (this.firstTimes.get(key) ?? -1) < disturbedAt;
+    if (mayEnd && isNew && (hasStayed || this.claims.length === 0)) this.firstTimes.set(key, now);
+  }
+
+  private waitForRest(world: World, now: Micros): Micros | Ending | null {
+    const toRest = this.skippedAt === null ? this.context.countEventsToRest() : null;
+    if (toRest === null) return this.conclude(world, now);
+    this.routine ??= this.work.describeRoutine(world);
+    if (this.context.isEndless(this.routine)) return this.conclude(world, now);
+    if (!this.looksAhead) return null;
+    const isOver = this.countAhead(world) >= Math.max(LIMITS.short, 2 * toRest);
+    return isOver ? this.conclude(world, now) : this.goOn(world, now);
+  }
+
+  private followFalse(world: World, now: Micros): Micros | Ending {
+    const ahead = this.countAhead(world);
+    // A script's steps grow with its journal, so a short run gets a shorter look ahead.
+    if (ahead < Math.min(LIMITS.short, Math.max(LIMITS.least, world.events - ahead)))
+      return this.goOn(world, now);
+    if (this.beforePause) return this.conclude(world, now);
+    const [due] = this.work.listDue(world, now);
+    if (due) return this.skip(world, now, due.at);
+    const known = this.falseClaims.map((name) => this.context.findOutlook(name));
+    const isKnown = known.every((one) => one === 'stays false' || one === 'undecided');
+    if (isKnown) {
+      const ending = this.conclude(world, now);
+      const doubtful = this.falseClaims.filter((_, index) => known[index] === 'undecided');
+      const lasting = doubtful.filter((name) => ending.outlooks.get(name) === 'stays false');
+      for (const name of lasting) ending.outlooks.delete(name);
+      return ending;
+    }
+    const used = Math.max(world.events / LIMITS.events, world.bytes / LIMITS.bytes);
+    if (used * GROWTH * GROWTH < 1) return this.goOn(world, now);
+    this.beforePause = this.conclude(world, now).outlooks;
+    return this.skip(world, now, now + A_MONTH);
+  }
+
+  /** Postpones everything that is due before a time, so that it begins at that time. */
+  private skip(world: World, now: Micros, until: Micros): Micros {
+    this.skippedAt ??= this.findEnd(now);
+    this.start = null;
+    const entries = world.queue.pending();
+    world.queue.clear();
+    for (const entry of entries) {
+      if (entry.at < until) entry.at = later(entry.at, until - now);
+      world.queue.add(entry);
+    }
+    return until;
+  }
+
+  private countAhead({ events }: World): number {
+    return events - (this.start ??= events);
+  }
+
+  private goOn(world: World, now: Micros): Micros {
+    this.examinesAt = world.events + (GROWTH - 1) * this.countAhead(world);
+    return world.queue.earliest() ?? now;
+  }
+
+  private findEnd(now: Micros): Micros {
+    const first = this.looksAhead ? this.firstTimes.get(this.falseClaims.join()) : undefined;
+    return this.skippedAt ?? first ?? now;
+  }
+
+  /** Judges each claim by the second half of the look ahead. */
+  private conclude({ events }: World, now: Micros): Ending & { outlooks: Map<string, Outlook> } {
+    const middle = ((this.start ?? events) + events) / 2;
+    const outlooks = new Map<string, Outlook>();
+    for (const [name, { changed, held }] of this.courses) {
+      const before = this.beforePause?.get(name);
+      const isSteady = this.looksAhead && changed < middle;
+      const own = held >= middle ? 'recovers' : isSteady ? 'stays false' : 'undecided';
+      // No real run has such a pause, so it proves no recovery.
+      const isDoubted = before === 'stays false' && own === 'recovers';
+      outlooks.set(name, isDoubted ? 'undecided' : (before ?? own));
+    }
+    return { at: this.findEnd(now), outlooks, routine: this.routine };
+  }
+}
+
+function describeReads({ byName }: World, monitor: Monitor): string {
+  const values = (monitor.listReads?.() ?? []).map(({ node, field }) => {
+    const state = byName.get(node);
+    const view = state && viewNode(state);
+    return [node, field, (field === '' ? view?.value : view?.fields[field]) ?? null];
+  });
+  return canonical(values);
+}

@@ -1,0 +1,181 @@
+/** The end of a run without `sim.duration`. */
+import { expect, it } from 'vitest';
+import { ms } from '../../base/time.ts';
+import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
+import { findOrdinaryEnd } from '../live/ordinary-end.ts';
+import { buildCluster, run } from '../run.ts';
+
+const NODE = `const s = sim.role('s', { state: { done: false, n: 0 } });`;
+const DONE = `sim.atEnd('done', () => s.state.done);`;
+const NEVER = `sim.always('never', () => !s.state.done);`;
+const HEARTBEAT = `const h = sim.role('h', { count: 2, state: { n: 0 } });
+  const beat = (me) => { me.state.n++; me.broadcast('beat'); me.setTimer('beat', 100); };
+  h.onStart(beat); h.onTimer('beat', beat); h.on('beat', () => {});`;
+
+const after = (time) => `${NODE} s.onStart((me) => me.setTimer('t', ${time}));
+  s.onTimer('t', (me) => void (me.state.done = true));`;
+
+/** The timer fires `count` times. */
+const ticks = (count, time) => `${NODE} s.onStart((me) => me.setTimer('t', 100));
+  s.onTimer('t', (me) => { if (++me.state.n < ${count}) me.setTimer('t', ${time});
+    else me.state.done = true; });`;
+
+function runBody(body, claim) {
+  const result = loadBody(body).run();
+  expect(result.verdicts.filter((one) => one.outcome !== 'holds' && one.claim !== claim)).toEqual(
+    [],
+  );
+  return { ...getVerdict(result, claim), ends: result.ends / 1000, ended: result.ended };
+}
+
+it.each([
+  ['a timer of 3 s', after(3000), 3000],
+  ['a timer of an hour', after(3_600_000), 3_600_000],
+  ['a timer of a year', after(365 * 86_400_000), 365 * 86_400_000],
+  ['many equal steps', ticks(500, 100), 50_000],
+  ['a backoff', ticks(10, '100 * (1 << me.state.n)'), 102_300],
+  [
+    'sleeps',
+    `${NODE} s.run((me) => { for (let i = 0; i < 40; i++) me.sleep(200);
+     me.state.done = true; });`,
+    8000,
+  ],
+  [
+    'a slow message',
+    `${NODE} s.onStart((me) => me.send(s, 'm')); sim.network({ latency: 9000 });
+     s.on('m', (me) => void (me.state.done = true));`,
+    9000,
+  ],
+])('goes on until it rests, with %s', (_, body, ends) => {
+  expect(runBody(body + DONE, 'done')).toMatchObject({ outcome: 'holds', ended: 'quiet', ends });
+  expect(runBody(body + NEVER, 'never')).toMatchObject({ outcome: 'violated', ends });
+});
+
+it('keeps a deadline that the protocol or an old link has', () => {
+  const busy = { outcome: 'violated', code: 'still-busy' };
+  expect(runBody(`${after(3000)} ${DONE} sim.duration(2000);`, 'done')).toMatchObject(busy);
+  const old = replayLink(toLink(loadBody(after(3000) + DONE).spec).replace('code=2.', 'code=1.'));
+  expect([old.ends, getVerdict(old, 'done')]).toMatchObject([ms(2000), busy]);
+});
+
+it('counts retries that only a fault causes', () => {
+  const body = `${NODE} const d = sim.role('d'); d.on('m', (me) => me.reply('r'));
+    s.run((me) => { me.sleep(5); for (let i = 0; i < 30; i++)
+      if (me.call(d, 'm', {}, { reply: 'r', timeout: 200 })) return;
+      me.state.done = true; });
+    sim.crash(d, { at: 0 });`;
+  expect(runBody(body + NEVER, 'never')).toMatchObject({ outcome: 'violated', ends: 6005 });
+});
+
+it.each([
+  ['', 2000],
+  [`sim.crash('H1', { at: 5000, for: 100 });`, 6100],
+  [`sim.atEnd('quiet', () => sim.inFlight.length === 0);`, 2700],
+])('ends a heartbeat soon after the last fault: %s', (more, latest) => {
+  const { ends, ended } = runBody(HEARTBEAT + more, 'no-errors');
+  expect(ended).toBe('planned');
+  expect(ends).toBeLessThanOrEqual(latest);
+});
+
+it('tells endless retries from those that give up by the clock', () => {
+  const retry = (deadline) => `${NODE} const d = sim.role('d'); d.on('m', (me) => me.reply('r'));
+    s.repeat((me) => { const reply = me.call(d, 'm', {}, { reply: 'r', timeout: 100 });
+      me.state.n = reply ? 1 : 0; me.state.done = me.now() > ${deadline}; },
+      { until: ({ n, done }) => done || n > 0 });
+    sim.crash(d, { at: 0 }); ${NEVER}`;
+  expect(runBody(retry(9000), 'never')).toMatchObject({ outcome: 'violated', ends: 9100 });
+  expect(runBody(retry(Infinity), 'never')).toMatchObject({ outcome: 'holds', ends: 2000 });
+});
+
+it('waits for a restart that a late step has triggered', () => {
+  const body = `${NODE} s.onStart((me) => me.setTimer('t', 1990)); s.on('m', () => {});
+    s.onTimer('t', (me) => me.send(s, 'm')); s.onRestart((me) => void (me.state.done = true));
+    sim.crash(s, { afterSending: 'm', for: 4000 });`;
+  expect(runBody(body + HEARTBEAT + NEVER, 'never')).toMatchObject({ outcome: 'violated' });
+});
+
+it.each([
+  ['a timer', after(30_000), 30_000],
+  ['a backoff', ticks(8, '100 * (1 << me.state.n)'), 25_500],
+  [
+    'a lease that is no longer renewed',
+    `${after(5000)} s.on('renew', (me) => me.setTimer('t', 5000));
+     sim.role('r').run((me) => {
+       for (let i = 0; i < 9; i++) { me.sleep(100); me.send(s, 'renew'); } });`,
+    5900,
+  ],
+])('waits for %s beside a heartbeat', (_, body, due) => {
+  const { outcome, ends } = runBody(body + HEARTBEAT + DONE, 'done');
+  expect([outcome, ends >= due && ends < due + 1100]).toEqual(['holds', true]);
+  expect(runBody(body + HEARTBEAT + NEVER, 'never').outcome).toBe('violated');
+});
+
+it('does not wait for a timeout that a heartbeat keeps restarting', () => {
+  const body = `${after(60_000)} s.on('renew', (me) => me.setTimer('t', 60_000));
+    sim.role('r').repeat((me) => { me.sleep(100); me.send(s, 'renew'); });`;
+  expect(runBody(body + NEVER, 'never')).toMatchObject({ outcome: 'holds', ends: 2000 });
+});
+
+it('goes on until the claims are true, and stay true', () => {
+  const slow = runBody(`${HEARTBEAT} sim.atEnd('done', () => h.states[0].n > 300);`, 'done');
+  expect([slow.outcome, slow.ends < 33_000]).toEqual(['holds', true]);
+  const brief = `${ticks(19, 100)} ${HEARTBEAT}
+    sim.atEnd('done', () => s.state.done && sim.now < 2100);`;
+  expect(runBody(brief, 'done').outcome).toBe('violated');
+});
+
+it.each([
+  ['stays false', NODE + HEARTBEAT + DONE, { outcome: 'violated', ends: 2000 }],
+  ['waits for a timer beyond reach', after(86_400_000) + HEARTBEAT + DONE, { outcome: 'holds' }],
+  [
+    'stays false after that timer',
+    `${after(86_400_000)} ${HEARTBEAT}
+    sim.atEnd('done', () => s.state.n > 0);`,
+    { outcome: 'violated', ends: 2000 },
+  ],
+  [
+    'reads a growing value',
+    `${HEARTBEAT} sim.atEnd('done', () => h.states[0].n > 1e6);`,
+    { outcome: 'unknown', code: 'ended-early' },
+  ],
+  [
+    'waits for a far deadline on a clock',
+    `${NODE} ${DONE}
+    s.repeat((me) => { me.sleep(100); me.state.done = me.now() > 86_400_000; });`,
+    { outcome: 'unknown' },
+  ],
+  [
+    'waits for an endless backoff',
+    ticks(1e9, '100 * (1 << me.state.n)') + DONE,
+    { outcome: 'violated' },
+  ],
+  [
+    'waits for an endless loop',
+    `${NODE} ${DONE} s.run((me) => { for (;;) me.sleep(50); });`,
+    { outcome: 'violated', ends: 2000 },
+  ],
+])('decides a claim that %s by the rules of recovery', (_, body, expected) => {
+  const verdict = runBody(body, 'done');
+  expect(verdict).toMatchObject(expected);
+  expect(verdict.code).not.toBe('still-busy');
+});
+
+it('reaches a user’s edit after its usual end, in an ordinary and in a live run', () => {
+  const { scenario, spec } = loadBody(`${NODE} ${HEARTBEAT} ${DONE}
+    s.command('go', (me) => { me.sleep(4000); me.state.done = true; });`);
+  const go = { do: 'command', at: ms(9000), node: 's', name: 'go', args: [] };
+  const edited = { ...spec, interventions: [go] };
+  const result = run(scenario, edited);
+  expect([getVerdict(result, 'done').outcome, result.ends]).toEqual(['holds', ms(14_000)]);
+  const live = { ...edited, ends: ms(9001), open: true };
+  expect(findOrdinaryEnd(buildCluster(scenario, spec), live)).toBe(result.ends);
+});
+
+it('passes the check of a slow timer', () => {
+  for (const body of [after(3000), after(3000) + HEARTBEAT, after(3_600_000) + HEARTBEAT])
+    expect(
+      loadBody(body + DONE)
+        .check(5)
+        .filter(({ ok }) => !ok),
+    ).toEqual([]);
+});

@@ -1,0 +1,190 @@
+/** A run without a deadline (`end-planner.ts`): its hook for the kernel, and its verdicts. */
+import { formatRoundedTime, MAX_RUN_TIME, type Micros } from '../../base/time.ts';
+import { holds, unknown, type Claim, type Verdict } from '../../checkers/claim.ts';
+import type { Recorder } from '../../kernel/recorder.ts';
+import { runWorld } from '../../kernel/run-world.ts';
+import type { World, WorldSpec } from '../../kernel/world.ts';
+import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
+import type { RunSpec } from '../../spec/spec.ts';
+import { EndPlanner } from './end-planner.ts';
+import type { EndClaim, Ending, Precedents } from './end-planner.ts';
+
+/** Creates the world of a run that has only these recorders. */
+export type WorldFactory = (recorders: readonly Recorder[]) => WorldSpec;
+
+/** Returns the factory for a seeded run of another cluster. */
+export type SeedFactory = (
+  cluster: Cluster,
+  spec: Pick<RunSpec, 'seed' | 'interventions'>,
+) => WorldFactory;
+
+/** A system is restless if its run without faults is still busy after twice this many events. */
+const PROBE_EVENTS = 5000;
+
+/** The search for a precedent stops after this many events. A long run counts as a third. */
+const PRECEDENT_EVENTS = 30_000;
+
+const MAX_COPY_EVENTS = 100_000;
+
+export class OpenRun {
+  /** The cluster's claims. Those about the end share their monitors with the planner. */
+  readonly claims: readonly Claim[];
+  readonly recorder: Recorder;
+  private readonly planner: EndPlanner;
+  private readonly precedents: Precedents;
+  private ending: Ending | null = null;
+
+  constructor(
+    private readonly cluster: Cluster & { readonly openEnd: OpenEnd },
+    private readonly createWorld: WorldFactory,
+    createSeed: SeedFactory,
+  ) {
+    const { openEnd, claims } = cluster;
+    const watched = createEndClaims(openEnd);
+    this.precedents = getPrecedents(openEnd, createSeed);
+    this.planner = createPlanner(cluster, watched, this.precedents, false);
+    this.claims = claims.map((claim) => {
+      const { monitor } = watched.find((one) => one.claim === claim) ?? {};
+      return monitor ? { ...claim, monitor: () => monitor } : claim;
+    });
+    // A run ends at the same time whichever claims are asked for.
+    const others = watched.filter(({ claim }) => !claims.includes(claim));
+    this.recorder = toRecorder(this.planner, others);
+  }
+
+  /** The fields that replace those of the run's world. */
+  get end(): Pick<WorldSpec, 'ends' | 'postponeEnd'> {
+    return { ends: this.planner.first, postponeEnd: (world, now) => this.postpone(world, now) };
+  }
+
+  /** Decides a claim that is false at the end of a run that is still busy. */
+  judge(verdict: Verdict, ends: Micros): Verdict {
+    const { claim, kind, outcome, code, sentence } = verdict;
+    const isAboutEnd = this.cluster.openEnd.claims.some(({ name }) => name === claim);
+    if (!isAboutEnd || outcome !== 'violated' || code !== undefined) return verdict;
+    const outlook = this.ending?.outlooks.get(claim) ?? 'undecided';
+    if (outlook === 'stays false') return { ...verdict, sentence: `${sentence} ${STAYS_FALSE}` };
+    const start = `The claim is still false at ${formatRoundedTime(ends)}`;
+    if (outlook === 'recovers')
+      return { claim, kind, ...holds(`${start}, but becomes true later.`, 1) };
+    return { claim, kind, ...unknown(`${start}. ${UNDECIDED}`), code: 'ended-early' };
+  }
+
+  private postpone(world: World, now: Micros): Micros {
+    const next =
+      this.ending ??
+      this.planner.plan(world, now) ??
+      lookAhead(this.cluster, this.createWorld, this.precedents).ending;
+    if (typeof next === 'number') return next;
+    this.ending = next;
+    return Math.min(next.at, MAX_RUN_TIME);
+  }
+}
+
+const STAYS_FALSE = 'The run never comes to rest, and the claim stays false if it goes on.';
+
+const UNDECIDED =
+  'The run never comes to rest, and Lightcone cannot tell whether the claim becomes true later. ' +
+  'To set a deadline, use sim.duration.';
+
+type OpenCluster = ConstructorParameters<typeof OpenRun>[0];
+
+function createEndClaims({ claims }: OpenEnd): EndClaim[] {
+  return claims.map((claim) => ({ claim, monitor: claim.monitor() }));
+}
+
+function createPlanner(
+  { ends = 0, openEnd: { isFull } }: OpenCluster,
+  claims: readonly EndClaim[],
+  precedents: Precedents,
+  looksAhead: boolean,
+): EndPlanner {
+  return new EndPlanner(ends, claims, { ...precedents, isFull }, looksAhead);
+}
+
+function toRecorder({ work }: EndPlanner, claims: readonly EndClaim[]): Recorder {
+  if (claims.length === 0) return { ignoresPayloadText: true, event: (event) => work.see(event) };
+  return {
+    event(event) {
+      work.see(event);
+      for (const { monitor } of claims) monitor.see(event);
+    },
+    changed(event, system) {
+      for (const { monitor } of claims) monitor.seeSystem?.(event, system);
+    },
+  };
+}
+
+/** Runs a copy from the start, until its planner has decided. */
+function lookAhead(
+  cluster: OpenCluster,
+  createWorld: WorldFactory,
+  precedents: Precedents,
+): { readonly ending: Ending; readonly events: number } {
+  const claims = createEndClaims(cluster.openEnd);
+  const planner = createPlanner(cluster, claims, precedents, true);
+  const spec = createWorld([toRecorder(planner, claims)]);
+  const found: { ending?: Ending; world?: World } = {};
+  const { ended, events } = runWorld({
+    ...spec,
+    bounds: { ...spec.bounds, events: MAX_COPY_EVENTS },
+    ends: planner.first,
+    postponeEnd(world, now) {
+      const next = planner.plan(world, now);
+      found.world = world;
+      if (typeof next === 'number') return next;
+      if (next) found.ending = next;
+      return now;
+    },
+  });
+  const ending = found.ending ?? (found.world && planner.finish(found.world, ended === 'quiet'));
+  return { ending: ending ?? { at: Infinity, outlooks: new Map(), routine: null }, events };
+}
+
+/** They depend only on the protocol, so no verdict depends on the order of the runs. */
+const known = new WeakMap<object, Precedents>();
+
+function getPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Precedents {
+  const precedents = known.get(openEnd.key) ?? createPrecedents(openEnd, createSeed);
+  known.set(openEnd.key, precedents);
+  return precedents;
+}
+
+function createPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Precedents {
+  const endings: Ending[] = [];
+  let toRest: number | null | undefined;
+  let spent = 0;
+  const countEventsToRest = (): number | null => {
+    if (toRest !== undefined) return toRest;
+    const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
+    const createWorld = createSeed(cluster, { seed: 1, interventions: [{ do: 'noFaults' }] });
+    const patient = { ...readPrecedents(() => undefined), countEventsToRest: () => PROBE_EVENTS };
+    const { ending, events } = lookAhead(cluster, createWorld, patient);
+    return (toRest = ending.at === Infinity ? events : null);
+  };
+  const earlier = { ...readPrecedents((matches) => endings.find(matches)), countEventsToRest };
+  const find: EndingFinder = (matches) => {
+    while (!endings.some(matches) && spent < PRECEDENT_EVENTS) {
+      const cluster = { ...openEnd.createCluster(), openEnd };
+      const createWorld = createSeed(cluster, { seed: endings.length + 1, interventions: [] });
+      const { ending, events } = lookAhead(cluster, createWorld, earlier);
+      endings.push(ending);
+      spent += Math.min(Math.max(events, PRECEDENT_EVENTS / 100), PRECEDENT_EVENTS / 3);
+    }
+    return endings.find(matches);
+  };
+  return { ...readPrecedents(find), countEventsToRest };
+}
+
+/** Returns the ending of the first seed that matches. */
+type EndingFinder = (matches: (ending: Ending) => boolean) => Ending | undefined;
+
+function readPrecedents(find: EndingFinder): Omit<Precedents, 'countEventsToRest'> {
+  return {
+    isEndless: (routine) => (find((one) => one.routine === routine)?.at ?? Infinity) < Infinity,
+    findOutlook: (claim) =>
+      find(({ outlooks }) => (outlooks.get(claim) ?? 'recovers') !== 'recovers')?.outlooks.get(
+        claim,
+      ),
+  };
+}

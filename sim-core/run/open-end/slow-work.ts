@@ -1,0 +1,145 @@
+/**
+ * Slow work: what a busy run still has ahead of it, apart from its routine. A timer is routine once
+ * it has shown itself to be a heartbeat, which fires at the same intervals, or a timeout that other
+ * steps keep restarting. A timer that is set once, or that backs off, is slow work.
+ */
+import { getFields } from '../../base/fields.ts';
+import { HOUR, MAX_DELAY, type Micros } from '../../base/time.ts';
+import type { PendingAction } from '../../kernel/perform.ts';
+import { armedTimers } from '../../kernel/timers.ts';
+import type { World } from '../../kernel/world.ts';
+import type { EventKind, TraceEvent } from '../../trace/event.ts';
+
+/** The earlier settings of one node's timer, under any key. */
+interface TimerHistory {
+  fired: number;
+  cancelled: number;
+  /** The longest time for which it ran until it fired, and until it was cancelled. */
+  longest: Micros;
+  longestCancelled: Micros;
+}
+
+interface Setting {
+  readonly history: TimerHistory;
+  readonly at: Micros;
+  readonly length: Micros;
+}
+
+/** What has happened this often is routine. */
+const ROUTINE = 2;
+
+/** A timer that is this much longer than before is something new. */
+const GROWTH = 1.3;
+
+/** A backoff that has grown beyond this would soon be refused as too long. */
+const RUNAWAY = MAX_DELAY / 100;
+
+const DISTURBANCES: ReadonlySet<EventKind> = new Set([
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'partition',
+  'heal',
+  'clog',
+  'unclog',
+  'weather',
+  'clock',
+  'command',
+]);
+
+export class SlowWork {
+  /** The time of the last fault, repair or command, or of the last slow timer. */
+  disturbedAt: Micros = 0;
+  private readonly timers = new Map<string, Map<string, TimerHistory>>();
+  /** The running timers, by the event that set them. */
+  private readonly settings = new Map<number, Setting>();
+  /** The types that each role has sent lately. */
+  private readonly sent = new Map<string, Set<string>>();
+  private readonly arrivals = new Map<string, number>();
+
+  /** @param since an earlier timer has had its time to take effect */
+  constructor(private readonly since: Micros) {}
+
+  see({ kind, index, cause, at, node, part, type, data }: TraceEvent): void {
+    if (kind === 'timerSet') {
+      const length = Number(getFields(data)['length']);
+      this.settings.set(index, { history: this.getHistory(node, type), at, length });
+    } else if (kind === 'timerFired' || kind === 'timerCancelled') {
+      this.endSetting(cause, at, kind === 'timerFired');
+    } else if (kind === 'send') {
+      if (at > this.since) this.sent.set(part, (this.sent.get(part) ?? new Set()).add(type));
+    } else if (kind === 'deliver' || kind === 'lose') {
+      this.arrivals.set(type, (this.arrivals.get(type) ?? 0) + 1);
+    } else if (DISTURBANCES.has(kind)) this.disturbedAt = at;
+  }
+
+  /** Lists the times at which slow work is due, the earliest first. */
+  listDue({ queue }: World, now: Micros): { readonly at: Micros; readonly isFault: boolean }[] {
+    return queue.pending().flatMap(({ at, action }) => {
+      const isFault = action.happens === 'fault' || action.happens === 'intervention';
+      return isFault || this.isSlow(action, now) ? { at, isFault } : [];
+    });
+  }
+
+  /** Describes what keeps the run busy, in terms that other seeds can share. */
+  describeRoutine({ nodes, partitions }: World): string {
+    const roles = nodes.flatMap(({ parts }) =>
+      parts.map((part) => {
+        const timers = armedTimers(part).map(({ name }) => name);
+        return [part.name, part.snapshot ? [...new Set(timers)].sort() : 'down'].join(' ');
+      }),
+    );
+    const sent = [...this.sent].flatMap(([role, types]) => [...types].map((one) => [role, one]));
+    return [partitions.length, ...new Set(roles.sort()), ...sent.map(String).sort()].join('\n');
+  }
+
+  /** True if a timer backs off without a limit. */
+  hasRunaway({ queue }: World): boolean {
+    return queue.pending().some(({ action }) => {
+      const setting = action.happens === 'timer' && this.settings.get(action.set);
+      return setting && setting.length > RUNAWAY && isBackoff(setting);
+    });
+  }
+
+  private isSlow(action: PendingAction, now: Micros): boolean {
+    if (action.happens === 'deliver') return (this.arrivals.get(action.type) ?? 0) < ROUTINE;
+    const setting = action.happens === 'timer' && this.settings.get(action.set);
+    return setting ? !isRoutine(setting, now) : false;
+  }
+
+  private endSetting(event: number, now: Micros, hasFired: boolean): void {
+    const setting = this.settings.get(event);
+    if (!setting) return;
+    this.settings.delete(event);
+    const { history, at, length } = setting;
+    if (hasFired) {
+      if (now > this.since && history.fired === 0) this.disturbedAt = now;
+      if (now > this.since && isBackoff(setting) && length < HOUR) this.disturbedAt = now;
+      history.fired++;
+      history.longest = Math.max(history.longest, length);
+    } else {
+      history.cancelled++;
+      history.longestCancelled = Math.max(history.longestCancelled, now - at);
+    }
+  }
+
+  private getHistory(node: string, timer: string): TimerHistory {
+    let ofNode = this.timers.get(node);
+    if (!ofNode) this.timers.set(node, (ofNode = new Map()));
+    let history = ofNode.get(timer);
+    if (!history)
+      ofNode.set(timer, (history = { fired: 0, cancelled: 0, longest: 0, longestCancelled: 0 }));
+    return history;
+  }
+}
+
+function isRoutine(setting: Setting, now: Micros): boolean {
+  const { history, at, length } = setting;
+  if (history.cancelled >= ROUTINE && now - at <= GROWTH * history.longestCancelled) return true;
+  return history.fired >= ROUTINE && (!isBackoff(setting) || length >= HOUR);
+}
+
+function isBackoff({ history, length }: Setting): boolean {
+  return history.fired >= ROUTINE && length > GROWTH * history.longest;
+}
