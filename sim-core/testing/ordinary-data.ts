@@ -37,7 +37,7 @@ export const ORDINARY_DATA: Readonly<Record<string, string>> = {
     '',
     '{ zxid: 0n, seen: new Set([10n, 9n, -Infinity]) }',
     'state.zxid = (1n << 32n) | 1n',
-    `state.zxid >> 32n === 1n && [...state.seen].join() === '-Infinity,9,10'`,
+    `state.zxid >> 32n === 1n && [...state.seen].join() === '10,9,-Infinity'`,
   ),
   infinity: keep(
     '',
@@ -57,8 +57,8 @@ export const ORDINARY_DATA: Readonly<Record<string, string>> = {
     '{ x: null }',
     `state.x = { $set: [2, 1], $map: 1, $class: 'a', $literal: '1n', $$set: 0 };
       body = { $set: { a: 1 }, type: 2, $type: 3, $past: 4, ['__proto__']: 5, constructor: 6 }`,
-    `JSON.stringify([state.x, body]) === '[{"$$set":0,"$class":"a","$literal":"1n","$map":1,' +
-      '"$set":[2,1]},{"$past":4,"$set":{"a":1},"$type":3,"__proto__":5,"constructor":6,"type":2}]'`,
+    `JSON.stringify([state.x, body]) === '[{"$set":[2,1],"$map":1,"$class":"a","$literal":"1n",' +
+      '"$$set":0},{"$set":{"a":1},"type":2,"$type":3,"$past":4,"__proto__":5,"constructor":6}]'`,
   ),
   'any field of the state': keep(
     '',

@@ -27,7 +27,7 @@ it('gives subclasses of collections the runs and verdicts of plain ones, as rele
         me.send(a, 'm', { x: me.state.x });
         me.invoke(write, { value: List.of(1) }); me.ok();
       });
-      a.on('m', (me, { x }) => { me.invoke(read); me.ok([[...x.get(1)][0][0] - 2]); });`).run();
+      a.on('m', (me, { x }) => { me.invoke(read); me.ok([[...x.get(1)][0][0] - 9]); });`).run();
     return [fingerprint, verdicts.filter(({ outcome }) => outcome !== 'holds')];
   };
   const [fingerprint] = observe('const List = Array, Table = Map;');

@@ -153,15 +153,6 @@ describe('a wait', () => {
     expect(runScript(script, COUNTS)).toEqual(['before,handler,handler,after']);
   });
 
-  it('refuses a write through a reference that a handler has outdated', () => {
-    const protocol = load(`const { items } = me.state; me.sleep(5); items.push('lost');`, COUNTS);
-    for (const result of [protocol.run(), protocol.replayCounterexample('no-errors')]) {
-      expect(getVerdict(result, 'no-errors').sentence).toMatch(
-        /Line 5: .*old reference to me.state.items/,
-      );
-    }
-  });
-
   it('runs a finally block once, and no catch block', () => {
     const script = `
       try { me.sleep(5); me.sleep(5); } catch { me.state.n += 10; me.note('caught'); }

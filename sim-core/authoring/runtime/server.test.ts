@@ -124,7 +124,6 @@ describe('a message', () => {
 
 describe('a mistake', () => {
   it.each([
-    [`const { items } = me.state; me.sleep(5); items.push(id);`, 'old reference to me.state.items'],
     [`me.sleep(1); me.state.other = 1;`, 'Line 4: The role’s state does not declare'],
     [`me.invoke('book'); me.sleep(5); me.ok();`, 'Call me.invoke in the client.'],
     [`me.call(db, 'get', {}, { reply: 'row' });`, 'but the call lists only “row”'],
@@ -132,11 +131,11 @@ describe('a mistake', () => {
     expect(getError(handler)).toContain(error);
   });
 
-  it('of keeping a reference that another request changes gets a warning', () => {
+  it('of relying on a list that another request changes is found', () => {
     const handler = `const { items } = me.state, n = items.push(id);
       me.sleep(5); if (items.length > n) me.state.n = 1; me.reply('ok');`;
-    const [row] = load(handler, `sim.always('alone', () => api.state.n === 0);`).check(1, 1);
-    expect(row.warnings.join()).toContain('depends on a reference into api.items');
+    const protocol = load(handler, `sim.always('alone', () => api.state.n === 0);`);
+    expect(protocol.find('alone').outcome).toBe('violated');
   });
 
   it('of waiting in `on` points to serve', () => {

@@ -2,7 +2,7 @@
 import { getFields, type Fields } from '../../../base/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { CLASS, escapeKey } from '../../../base/packed.ts';
-import { ignoreReads } from '../../program/call-id-reads.ts';
+import { ignoreReads, keepIds } from '../../program/call-id-reads.ts';
 import { pack, unpack } from '../../program/data.ts';
 import { EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
 import { readField, writeField } from '../../program/instances.ts';
@@ -118,8 +118,15 @@ export class Keeper {
 
   /** Ends a script's wait, and makes the changes of other code in the script's own objects. */
   applyChanges(role: RoleDefinition, state: object, all: Fields, holder: string): void {
-    const { [EXACT_FIELD]: exact = null, ...changes } = all;
-    if (exact !== null) this.hold(role, state, holder);
+    const { [EXACT_FIELD]: exact = null, ...changes }: Record<string, Json> = all;
+    if (exact !== null) {
+      this.hold(role, state, holder);
+      // A held object has an exact value, so any other is new, even if it equals the old one.
+      for (const [field, value] of Object.entries(readFields(role, state))) {
+        const isNew = mayNeedExact(value) && !(field in changes || field in getFields(exact));
+        if (isNew) changes[field] = keepIds(() => pack(value, field));
+      }
+    }
     for (const field in changes) writeField(state, field, unpack(changes[field] ?? null));
     if (exact !== null) {
       this.getHeap().read(state, getFields(exact), holder);

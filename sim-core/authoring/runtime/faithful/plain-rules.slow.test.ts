@@ -1,0 +1,231 @@
+/** Orders, references and `undefined` behave as in plain TypeScript, in runs and in searches. */
+import { describe, expect, it } from 'vitest';
+import { getVerdict, loadBody } from '../../../testing/user-protocol.ts';
+
+/** Returns what the seeds of `check`, its search and `explore` say about the claim `plain`. */
+function judge(body: string) {
+  const protocol = loadBody(body);
+  const rows = protocol.check();
+  expect(rows.flatMap((row) => row.warnings ?? [])).toEqual([]);
+  expect(rows[0]).toMatchObject({ claim: 'no-errors', violated: 0 });
+  const row = rows.find(({ claim }) => claim === 'plain');
+  const { report } = protocol.runJob('explore', { options: { symmetry: true } });
+  const explored = report.findings.find(({ claim }) => claim === 'plain');
+  if (explored.outcome === 'violated') {
+    const replay = protocol.replayCounterexample('plain', explored);
+    expect(getVerdict(replay, 'plain').outcome).toBe('violated');
+  }
+  return [row.violated > 0 ? 'violated' : 'holds', row.search.outcome, explored.outcome];
+}
+
+const HOLDS = ['holds', 'holds', 'holds'];
+const VIOLATED = ['violated', 'violated', 'violated'];
+
+const REORDER = `
+  const client = sim.role('client');
+  const server = sim.role('server', { state: { buffer: new Map(), applied: [] } });
+  client.onStart((me) => [1, 2].forEach((seq) => me.send(server, 'write', { seq })));
+  server.on('write', (me, { seq }) => {
+    if (me.state.buffer.set(seq, 'data').size === 2) me.send(server, 'flush', {});
+  });
+  server.on('flush', (me) => void (me.state.applied = [...me.state.buffer.keys()]));
+  sim.always('plain', () => server.state.applied.every((seq, i) => seq === i + 1));`;
+
+const ROLLBACK = `
+  const db = sim.role('db', { state: { row: { balance: 10 }, backup: null } });
+  db.onStart((me) => { me.state.backup = me.state.row; me.send(db, 'write'); });
+  db.on('write', (me) => { me.state.row.balance = 0; me.send(db, 'abort'); });
+  db.on('abort', (me) => void (me.state.row = me.state.backup));
+  sim.atEnd('plain', () => db.state.row.balance === 10);`;
+
+const toQueue = (first: number) => `
+  const worker = sim.role('worker', { state: { jobs: new Set(), ran: [] } });
+  worker.onStart((me) => { me.state.jobs.add(2).add(1); me.send(worker, 'run'); });
+  worker.on('run', (me) => void me.state.ran.push([...me.state.jobs][0]));
+  sim.always('plain', () => worker.state.ran.every((job) => job === ${first}));`;
+
+/** Only the claim sees the order, and only one order of the votes breaks it. */
+const VOTES = `
+  const a = sim.role('a', { state: { seen: new Set() } });
+  const b = sim.role('b', { count: 3 });
+  b.onStart((me) => me.send(a, 'vote', { n: me.index }));
+  a.on('vote', (me, { n }) => void me.state.seen.add(n));
+  sim.always('plain', () => [...a.state.seen].join() !== '2,0,1');`;
+
+/** The sorted states of two rounds differ only in their call ids. */
+const ROTATION = `
+  const server = sim.role('server');
+  const client = sim.role('client', { state: { ring: new Set([1, 2, 3]) } });
+  server.on('get', (me) => me.reply('ok'));
+  client.repeat((me) => {
+    me.call(server, 'get', {}, { reply: 'ok' });
+    const { ring } = me.state;
+    for (const one of [...ring].slice(0, 1)) { ring.delete(one); ring.add(one); }
+  });
+  sim.always('plain', () => [...client.state.ring][0] !== 3);`;
+
+const CHOICE = `
+  const a = sim.role('a', { state: { copies: [{ n: 0 }, { n: 0 }] } });
+  a.onStart((me) => void me.choose(me.state.copies).n++);
+  sim.always('plain', () => a.state.copies[1].n === 0);`;
+
+describe('a bug that sorted copies would hide', () => {
+  it.each([
+    ['the order of a map', REORDER, REORDER.replace('keys()]', 'keys()].sort()')],
+    [
+      'a backup that is the row',
+      ROLLBACK,
+      ROLLBACK.replace('= me.state.row;', '= { ...me.state.row };'),
+    ],
+    ['a set as a queue', toQueue(1), toQueue(2)],
+    ['an order that a claim reads', VOTES, VOTES.replace('seen].join', 'seen].sort().join')],
+    ['an order in a later round', ROTATION, ROTATION.replace('!== 3', '!== 4')],
+    [
+      'a choice among equal objects',
+      CHOICE,
+      CHOICE.replace('copies[1].n === 0', 'copies[1].n < 2'),
+    ],
+  ])('is found, and its twin is proved: %s', (_, broken, correct) => {
+    expect(judge(broken)).toEqual(VIOLATED);
+    expect(judge(correct)).toEqual(HOLDS);
+  });
+});
+
+/** A node that takes two steps, in lines 3 and 4. Line 4 returns what plain TypeScript gives. */
+const twoSteps = (outer: string, state: string, first: string, second: string) => `
+  ${outer}
+  const a = sim.role('a', { state: { ok: true, ${state} } });
+  a.onStart((me) => { const s = me.state; let body = {}; ${first}; me.send(a, 'next', body); });
+  a.on('next', (me, body) => { const s = me.state; s.ok = (() => { ${second} })(); });
+  sim.always('plain', () => a.state.ok);`;
+
+/** A script whose wait overlaps a handler. */
+const script = (state: string, handler: string, code: string) => `
+  const a = sim.role('a', { state: { ok: false, ${state} }, mayWaitForever: true });
+  a.on('m', (me) => { const s = me.state; ${handler}; });
+  a.run((me) => { const s = me.state; me.send(a, 'm'); ${code}; s.ok = true; });
+  sim.atEnd('plain', () => a.state.ok);`;
+
+const history = (code: string, claim: string) => `
+  sim.role('a').onStart((me) => { ${code}; });
+  sim.atEnd('plain', ({ marks: [mark], operations: [operation] }) => ${claim});`;
+
+/** The second write may be lost. */
+const DISK = `
+  const a = sim.role('a', { state: { set: new Set(), found: '' }, durable: ['set'] });
+  a.onStart((me) => { me.state.set.add(3).add(2); me.sync(); me.send(a, 'more'); });
+  a.on('more', (me) => void me.state.set.add(1));
+  a.onRestart((me) => void (me.state.found = [...me.state.set].join('')));
+  sim.disk({ syncLatency: 2 });
+  sim.crash(a, { at: [1, 12], for: 5 });
+  sim.always('plain', () => '321'.startsWith(a.state.found) && '321'.startsWith([...a.state.set].join('')));`;
+
+const NONE = 'const NONE = Object.freeze({ id: 0 });';
+const QUEUE = `class Queue { #all = new Set(); add = (n) => this.#all.add(n); first() { return [...this.#all][0]; } }`;
+const TABLE = 'class Table extends Map { key = { bytes: Uint8Array.of(1), list: Array(2) }; }';
+
+it.each([
+  ['a sentinel', twoSteps(NONE, 'x: NONE', '', 'return s.x === NONE')],
+  ['a key', twoSteps(NONE, 'x: new Map()', 's.x.set(NONE, 1)', 'return s.x.has(NONE)')],
+  [
+    'a shared initial state',
+    twoSteps('const initial = { x: [] };', '...initial', '', 'return s.x.push(1) === 1'),
+  ],
+  ['keys', twoSteps('', 'x: { b: 1 }', 's.x.a = 1', `for (const k in s.x) return k === 'b'`)],
+  ['JSON', twoSteps('', 'x: { b: 1, a: 1 }', '', `return JSON.stringify(s.x)[2] === 'b'`)],
+  [
+    'the keys of the state',
+    twoSteps('', 'b: 0, a: 0', 'delete s.b; s.b = 0', `return Object.keys(s).join() === 'ok,a,b'`),
+  ],
+  ['a deleted field of the state', twoSteps('', 'x: 0', 'delete s.x', `return !('x' in s)`)],
+  [
+    'the order of a body',
+    twoSteps('', '', 'body = { b: 1, a: 1 }', `return Object.keys(body)[0] === 'b'`),
+  ],
+  ['the copy of a body', twoSteps('', 'x: []', 'body = { x: s.x }', 'return body.x !== s.x')],
+  [
+    'an undefined field in a body',
+    twoSteps('', '', 'body = { x: undefined }', `return !{ x: 1, ...body }.x`),
+  ],
+  [
+    'one object twice',
+    twoSteps('', 'x: Array(2).fill([])', '', 's.x[0].push(1); return s.x[1].length === 1'),
+  ],
+  ['an undefined field', twoSteps('', 'x: {}', 's.x.y = undefined', `return 'y' in s.x`)],
+  ['a null prototype', twoSteps('', 'x: Object.create(null)', '', `return !('toString' in s.x)`)],
+  ['-0', twoSteps('', 'x: 0', 's.x = -0', 'return 1 / s.x < 0')],
+  [
+    'a frozen object',
+    twoSteps('', 'x: null', 's.x = Object.freeze({})', 'return Object.isFrozen(s.x)'),
+  ],
+  [
+    'a clone',
+    twoSteps('', '', '', 'const [x, y] = structuredClone(Array(2).fill({})); return x === y'),
+  ],
+  [
+    'the clone of a function',
+    twoSteps('', '', '', 'try { return !structuredClone([() => 1]); } catch { return true; }'),
+  ],
+  [
+    'a private field',
+    twoSteps(QUEUE, 'x: new Queue()', 's.x.add(2); s.x.add(1)', 'return s.x.first() === 2'),
+  ],
+  [
+    'a subclass',
+    twoSteps(TABLE, 'x: new Table()', 's.x.set(s.x.key, 1n)', 'return s.x.get(s.x.key) === 1n'),
+  ],
+  ['a disk', DISK],
+  [
+    'a reference across a wait',
+    script('x: new Set()', 's.x.add(1)', 'const { x } = s; me.waitUntil(() => x.size === 1)'),
+  ],
+  [
+    'an object that a handler has removed',
+    script(
+      'x: []',
+      's.x.pop().done = true',
+      'const job = { done: false }; s.x.push(job); me.waitUntil(() => job.done)',
+    ),
+  ],
+  [
+    'an object that a handler has replaced',
+    script('x: []', 's.x.push(1); s.x = []', 'const { x } = s; me.waitUntil(() => x.length > 0)'),
+  ],
+  ['a mark', history(`me.mark('m', new Set([2, 1]))`, '[...mark.data][0] === 2')],
+  [
+    'an operation',
+    history(
+      `me.invoke('o', { b: 1, a: 1 }); me.ok(new Set([2, 1]))`,
+      `Object.keys(operation.args)[0] === 'b' && [...operation.value][0] === 2`,
+    ),
+  ],
+])('correct code is proved: %s', (_, body) => {
+  expect(judge(body)).toEqual(HOLDS);
+});
+
+describe('a difference that remains', () => {
+  it.each([
+    ['s.x = { get n() { return 1; } }', 'hidden or computed field “n”'],
+    ['s.x = { [Symbol.iterator]: 1 }', 'has the key Symbol'],
+    ['s.x = Object.create({ __proto__: null, n: 1 })', 'inherits fields'],
+    ['s.x = Object.assign([], { n: 1 })', 'extra field “n”'],
+    ['s.x = Object.assign(new Set(), { n: 1 })', 'extra field “n”'],
+    ['s.x = new (class extends Set {})()', 'a class that a handler declares'],
+    ['const all = new Uint8Array(2); s.x = [all, all.subarray(1)]', 'one buffer'],
+    ['s.x = {}; s.x.self = s.x', 'contains itself'],
+  ])('is an error with its line: %s', (code, problem) => {
+    const { sentence } = getVerdict(loadBody(twoSteps('', 'x: null', code, '')).run(), 'no-errors');
+    expect(sentence).toContain('Line 3: ');
+    expect(sentence).toContain(problem);
+  });
+
+  it('in an initial state stops the file from loading', () => {
+    const body = twoSteps('', 'x: { get n() { return 1; } }', '', '');
+    expect(() => loadBody(body)).toThrow(/^Line 2: .*computed field “n”/);
+  });
+
+  it('may be a change to a constant, which all nodes would share', () => {
+    const body = twoSteps('const NONE = [];', 'x: []', 's.x = NONE', 's.x.push(1); return true');
+    expect(getVerdict(loadBody(body).run(), 'no-errors').sentence).toContain('“NONE” is declared');
+  });
+});
