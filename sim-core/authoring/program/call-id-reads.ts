@@ -45,12 +45,17 @@ export function getPackedCallId(target: object): unknown {
   return isKeeping ? peekCallId(target) : Reflect.get(target, CALL_ID);
 }
 
+let isIgnoring = false;
+
 /** Does work of the runtime that visits every field. */
 export function ignoreReads<Value>(work: () => Value): Value {
-  const before = [...callers];
-  const value = work();
-  for (const caller of callers) if (!before.includes(caller)) callers.delete(caller);
-  return value;
+  const before = isIgnoring;
+  isIgnoring = true;
+  try {
+    return work();
+  } finally {
+    isIgnoring = before;
+  }
 }
 
 /** Runs a request, and adds the callers whose ids it has read to its reply. */
@@ -71,7 +76,7 @@ function createAccessor(id: string): PropertyDescriptor {
 
 function noteRead(id: string): void {
   const end = id.lastIndexOf('#');
-  if (end > 0) callers.add(id.slice(0, end));
+  if (end > 0 && !isIgnoring) callers.add(id.slice(0, end));
 }
 
 function set(this: object, value: unknown): void {

@@ -15,7 +15,7 @@ import { createFieldGuard } from './field-guard.ts';
 import { guards } from './guards.ts';
 import { arrangeFields, widenRole } from './machine-context.ts';
 import { getContextGuard, toMachineState } from './machine-state.ts';
-import { current, unpackBody } from './faithful/keeper.ts';
+import { current, getExact, unpackBody } from './faithful/keeper.ts';
 
 /** Thrown if a claim reads a time during model checking. */
 const TIME_IS_UNKNOWN = new UsageError('The model checker has no time.');
@@ -110,9 +110,11 @@ function unpackFields(role: RoleDefinition, fields: Fields): Record<string, unkn
     return Object(unpack({ ...role.state, ...Object.fromEntries(own) }));
   }
   const state: Record<string, unknown> = {};
+  const exact = getExact(fields);
   for (const field in role.state) {
     const value = fields[field];
-    state[field] = unpack(value === undefined ? (role.state[field] ?? null) : value);
+    if (current.keeper && field in exact) state[field] = null;
+    else state[field] = unpack(value === undefined ? (role.state[field] ?? null) : value);
   }
   return state;
 }

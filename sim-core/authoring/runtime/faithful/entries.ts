@@ -47,11 +47,15 @@ export function packEmpty(object: object): Json {
 export function listEntries(object: object): Entry[] {
   const layout = findLayout(object);
   if (layout) return listInstanceEntries(object, layout);
-  if (object instanceof Set) return Array.from(object, (member) => [member, null]);
   if (object instanceof Map) return [...object];
-  if (!Array.isArray(object)) return Object.entries(object);
-  const entries = object.flatMap((item: unknown, index): Entry[] => [[index, item]]);
-  return entries.length === object.length ? entries : [...entries, ['length', object.length]];
+  if (!(object instanceof Set || Array.isArray(object))) return Object.entries(object);
+  const entries: Entry[] = [];
+  if (object instanceof Set) object.forEach((member) => entries.push([member, null]));
+  else {
+    object.forEach((item: unknown, index) => entries.push([index, item]));
+    if (entries.length < object.length) entries.push(['length', object.length]);
+  }
+  return entries;
 }
 
 function listInstanceEntries(instance: object, layout: Layout): Entry[] {
@@ -68,6 +72,20 @@ export function hasEntries(object: object, entries: readonly Entry[]): boolean {
   const isSame = ([key, value]: Entry, index: number): boolean =>
     Object.is(key, entries[index]?.[0]) && Object.is(value, entries[index]?.[1]);
   return own.length === entries.length && own.every(isSame);
+}
+
+/** Adds an entry to a new object that has no class. */
+export function addEntry(object: object, key: unknown, value: unknown): void {
+  if (object instanceof Set) object.add(key);
+  else if (object instanceof Map) object.set(key, value);
+  else if (Array.isArray(object))
+    Reflect.set(object, typeof key === 'number' ? key : 'length', value);
+  else addField(object, escapeKey(String(key)), value);
+}
+
+function addField(object: object, key: string, value: unknown): void {
+  if (key === CALL_ID && typeof value === 'string') watchCallId(object, value);
+  else writeField(object, key, value);
 }
 
 export function setEntries(object: object, entries: readonly Entry[]): void {
@@ -111,10 +129,7 @@ function setFields(object: object, before: readonly Entry[], entries: readonly E
   const keys = before.map(([key]) => key);
   for (const key of listMisplaced(keys, entries))
     Reflect.deleteProperty(object, formatKey(String(key)));
-  for (const [key, value] of entries) {
-    if (key === CALL_ID && typeof value === 'string') watchCallId(object, value);
-    else writeField(object, String(key), value);
-  }
+  for (const [key, value] of entries) addField(object, String(key), value);
 }
 
 /** Spares the keys that are already in order, because a script may be in a loop over them. */

@@ -9,9 +9,15 @@ import { getFields, isObject, type Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
 import { pack, unpack } from '../../program/data.ts';
-import { HELD, isExactObject, KEYS, type Status } from '../../program/fidelity.ts';
+import {
+  HELD,
+  isExactObject,
+  KEYS,
+  type ExactObject,
+  type Status,
+} from '../../program/fidelity.ts';
 import { writeField } from '../../program/instances.ts';
-import { hasEntries, isCollection, isReference, packEmpty } from './entries.ts';
+import { addEntry, hasClass, hasEntries, isCollection, isReference, packEmpty } from './entries.ts';
 import { listEntries, setEntries, type Entry } from './entries.ts';
 import { Survey, type SurveyOptions } from './survey.ts';
 
@@ -51,16 +57,18 @@ export class Heap {
    * @param holder the script whose held objects are changed in place
    */
   read(state: object, exact: Fields, holder?: string): void {
-    const { [HELD]: held = null, [KEYS]: _, ...fields } = exact;
-    const lists = getFields(held);
+    const lists = getFields(exact[HELD] ?? null);
     const own = holder === undefined ? [] : toList(lists[holder]);
     if (holder !== undefined) {
       const objects = this.held.get(holder) ?? [];
       for (const table of [this.byId, this.decoded, this.held]) table.clear();
       objects.forEach((object, index) => this.byId.set(getId(own[index] ?? 0), object));
     }
-    for (const field in fields) writeField(state, field, this.decode(fields[field] ?? null));
-    if (held === null) return;
+    for (const field in exact) {
+      if (field !== HELD && field !== KEYS)
+        writeField(state, field, this.decode(exact[field] ?? null));
+    }
+    if (!(HELD in exact)) return;
     // A script may have an object whose only full form is in another script's list.
     const reached = new Set(this.byId.values());
     const items = Object.values(lists).flatMap(toList);
@@ -123,6 +131,7 @@ export class Heap {
   }
 
   decode(exact: Json): unknown {
+    if (!isReference(exact)) return exact;
     if (isObject(exact) && 'negativeZero' in exact) return -0;
     if (isObject(exact)) return 'value' in exact ? unpack(exact['value'] ?? null) : undefined;
     if (!isExactObject(exact)) return exact;
@@ -131,6 +140,7 @@ export class Heap {
     const number = typeof status === 'number' ? status : 0;
     const known = number === 0 ? this.byId.get(id) : constants?.objects[Math.abs(number) - 1];
     const object: object = known ?? (empty === null ? Object.create(null) : unpack(empty));
+    if (id === 0 && status === 0 && !hasClass(object)) return this.fill(object, exact);
     if (id !== 0) this.byId.set(id, object);
     if (this.decoded.has(object)) return object;
     this.decoded.add(object);
@@ -141,6 +151,13 @@ export class Heap {
     else if ((number < 0 || borrowsAll) && !this.borrowed.has(object))
       this.borrowed.set(object, listEntries(object));
     close(object, status);
+    return object;
+  }
+
+  /** The usual case: a new object that nothing else refers to. */
+  private fill(object: object, exact: ExactObject): object {
+    for (let index = 3; index < exact.length; index += 2)
+      addEntry(object, this.decode(exact[index] ?? null), this.decode(exact[index + 1] ?? null));
     return object;
   }
 

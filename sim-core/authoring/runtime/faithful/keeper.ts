@@ -1,8 +1,8 @@
 /** Keeps what packing loses, during one step or one evaluation of a claim. */
-import { getFields, type Fields } from '../../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../../base/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { CLASS, escapeKey } from '../../../base/packed.ts';
-import { ignoreReads, keepIds } from '../../program/call-id-reads.ts';
+import { CALL_ID, ignoreReads, keepIds, peekCallId } from '../../program/call-id-reads.ts';
 import { pack, unpack } from '../../program/data.ts';
 import { EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
 import { readField, writeField } from '../../program/instances.ts';
@@ -10,6 +10,7 @@ import { SAVED_FIELD } from '../../program/machine.ts';
 import { GHOST_FIELD } from '../../program/program.ts';
 import type { RoleDefinition } from '../definition.ts';
 import { isReference, setEntries } from './entries.ts';
+import { isFlat } from './survey.ts';
 import { Heap, type HeapOptions } from './heap.ts';
 
 /** Null under the old rules, and outside steps and claims. */
@@ -74,18 +75,16 @@ export class Keeper {
   /** Completes the fields that have been packed from this state. */
   keep(role: RoleDefinition, state: object, packed: Fields): Fields {
     const fields = readFields(role, state);
-    const isPlain = this.heap === null && !Object.values(fields).some(mayNeedExact);
+    const isPlain = this.heap === null && isEmpty(fields);
     const exact = isPlain ? {} : ignoreReads(() => this.getHeap().write(fields));
     const keys = role.machine || role.hasTags ? null : this.findKeys(role, state);
     if (keys !== null) exact[KEYS] = keys;
-    const before = packed[EXACT_FIELD];
-    const isSame = JSON.stringify(exact) === JSON.stringify(before);
-    return isSame ? packed : { ...packed, [EXACT_FIELD]: exact };
+    return isSame(exact, packed[EXACT_FIELD]) ? packed : { ...packed, [EXACT_FIELD]: exact };
   }
 
   /** Returns the exact value of a copy, if it needs one. */
   keepBody(body: unknown): Json | undefined {
-    if (!mayNeedExact(body)) return undefined;
+    if (isFlat(body, this.options.listsKeys)) return undefined;
     const heap = new Heap({ ...this.options, constants: null });
     return ignoreReads(() => heap.write({ body }))['body'];
   }
@@ -112,7 +111,7 @@ export class Keeper {
   hold(role: RoleDefinition, state: object, holder: string): void {
     if (role.messages.size + role.timers.size + role.commands.size === 0) return;
     const fields = readFields(role, state);
-    if (this.heap === null && !Object.values(fields).some(isReference)) return;
+    if (this.heap === null && isEmpty(fields)) return;
     ignoreReads(() => this.getHeap().hold(holder, fields));
   }
 
@@ -123,7 +122,7 @@ export class Keeper {
       this.hold(role, state, holder);
       // A held object has an exact value, so any other is new, even if it equals the old one.
       for (const [field, value] of Object.entries(readFields(role, state))) {
-        const isNew = mayNeedExact(value) && !(field in changes || field in getFields(exact));
+        const isNew = !(field in changes || field in getFields(exact));
         if (isNew) changes[field] = keepIds(() => pack(value, field));
       }
     }
@@ -145,9 +144,10 @@ export class Keeper {
 
   private findKeys(role: RoleDefinition, state: object): string[] | null {
     const keys = Object.keys(state);
-    const declared = Object.keys(role.state);
-    if (keys.length !== declared.length) return keys;
-    return this.options.listsKeys && keys.some((key, at) => key !== declared[at]) ? keys : null;
+    let index = 0;
+    for (const field in role.state)
+      if (keys[index++] !== field && this.options.listsKeys) return keys;
+    return index === keys.length ? null : keys;
   }
 }
 
@@ -173,20 +173,31 @@ function orderKeys(state: object, keys: Json | undefined): void {
   );
 }
 
-function mayNeedExact(value: unknown): boolean {
-  return isReference(value) || Object.is(value, -0);
-}
-
+/** Returns the fields that may need an exact value. */
 function readFields(role: RoleDefinition, state: object): Record<string, unknown> {
   const fields: Record<string, unknown> = {};
-  for (const field in role.state) if (field !== CLASS) fields[field] = readField(state, field);
+  for (const field in role.state) {
+    if (field === CLASS || (field === CALL_ID && typeof peekCallId(state) === 'string')) continue;
+    const value = readField(state, field);
+    if (isReference(value) || Object.is(value, -0)) fields[field] = value;
+  }
   return fields;
+}
+
+function isSame(a: Json | undefined, b: Json | undefined): boolean {
+  if (!isReference(a) || !isReference(b)) return a === b;
+  if (!isObject(a) && !isObject(b))
+    return a.length === b.length && a.every((one, at) => isSame(one, b[at]));
+  if (!isObject(a) || !isObject(b)) return false;
+  const keys = Object.keys(a);
+  return keys.length === Object.keys(b).length && keys.every((key) => isSame(a[key], b[key]));
 }
 
 export function getExact(fields: Fields): Fields {
   return getFields(fields[EXACT_FIELD] ?? null);
 }
 
-export function isEmpty(fields: Fields): boolean {
-  return Object.keys(fields).length === 0;
+export function isEmpty(fields: object): boolean {
+  for (const _ in fields) return false;
+  return true;
 }

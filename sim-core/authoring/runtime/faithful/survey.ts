@@ -2,10 +2,10 @@
 import type { Status } from '../../program/fidelity.ts';
 import { CALL_ID } from '../../program/call-id-reads.ts';
 import { UsageError } from '../../program/errors.ts';
-import { hasClass, isCollection, isReference, listEntries, type Entry } from './entries.ts';
+import { hasClass, isCollection, isReference, listEntries } from './entries.ts';
 
 export interface SurveyOptions {
-  /** False if the code cannot see the order of an object's keys. */
+  /** False if the code can neither see the order of a plain object's keys, nor hide a field. */
   readonly listsKeys: boolean;
   /** True for a key that symmetry reduction may rename. It then has no place in a sorted order. */
   readonly isName: (key: string) => boolean;
@@ -37,20 +37,14 @@ export class Survey {
     const status = this.getStatus(value);
     const isConstant = typeof status === 'number' && status !== 0;
     if (status !== 0) this.needed.add(field);
-    if (this.options.findConstant && !isConstant) this.refuseHidden(value, field);
-    if (Array.isArray(value) && !hasClass(value)) {
+    const prototype: object | null = Object.getPrototypeOf(value);
+    const isPlain = prototype === Object.prototype;
+    const mayHide = !isConstant && (this.options.listsKeys || !isPlain);
+    if (mayHide && this.options.findConstant) this.refuseHidden(value, field);
+    if (isPlain) this.visitFields(value, field);
+    else if (Array.isArray(value) && !hasClass(value))
       for (const item of value) this.visit(item, field);
-      return;
-    }
-    const entries = listEntries(value);
-    const hasOrder = entries.length > 1 && (this.options.listsKeys || isCollection(value));
-    const isBare = Object.getPrototypeOf(value) === null;
-    if (isBare || (hasOrder && !this.isSorted(entries))) this.needed.add(field);
-    for (const [key, item] of entries) {
-      if (item === undefined) this.needed.add(field);
-      this.visit(key, field);
-      this.visit(item, field);
-    }
+    else this.visitEntries(value, field, prototype === null);
   }
 
   getStatus(object: object): Status {
@@ -62,14 +56,35 @@ export class Survey {
     return Object.isSealed(object) ? 'sealed' : 'closed';
   }
 
-  /** May be false for sorted keys that are neither all numbers nor all strings. */
-  private isSorted(entries: readonly Entry[]): boolean {
-    return entries.every(([b], index) => {
-      const a = entries[index - 1]?.[0];
-      if (typeof b === 'number') return index === 0 || (typeof a === 'number' && a < b);
-      if (typeof b !== 'string' || this.options.isName(b)) return false;
-      return index === 0 || (typeof a === 'string' && a < b);
+  private visitFields(object: object, field: string): void {
+    const { listsKeys } = this.options;
+    let last: string | undefined;
+    for (const key in object) {
+      const item: unknown = Reflect.get(object, key);
+      const hasOrder = listsKeys && last !== undefined && !this.isSorted(last, key);
+      if (hasOrder || item === undefined) this.needed.add(field);
+      this.visit(item, field);
+      last = key;
+    }
+  }
+
+  private visitEntries(object: object, field: string, isBare: boolean): void {
+    const entries = listEntries(object);
+    const seesOrder = this.options.listsKeys || isCollection(object);
+    if (isBare) this.needed.add(field);
+    entries.forEach(([key, item], index) => {
+      const hasOrder = seesOrder && index > 0 && !this.isSorted(entries[index - 1]?.[0], key);
+      if (hasOrder || item === undefined) this.needed.add(field);
+      this.visit(key, field);
+      this.visit(item, field);
     });
+  }
+
+  /** May be false for sorted keys that are neither both numbers nor both strings. */
+  private isSorted(a: unknown, b: unknown): boolean {
+    if (typeof a === 'number' && typeof b === 'number') return a < b;
+    const { isName } = this.options;
+    return typeof a === 'string' && typeof b === 'string' && a < b && !isName(a) && !isName(b);
   }
 
   private refuseHidden(object: object, field: string): void {
@@ -79,6 +94,19 @@ export class Survey {
     const problem = sharesBuffer ? SHARED_BUFFER : hasClass(object) ? null : findHidden(object);
     if (problem !== null) throw new UsageError(`The field “${field}” has ${problem}`);
   }
+}
+
+/** True for a primitive other than -0, or a plain object of such fields whose order is unseen. */
+export function isFlat(value: unknown, listsKeys: boolean): boolean {
+  if (!isReference(value)) return !Object.is(value, -0);
+  if (Object.getPrototypeOf(value) !== Object.prototype) return false;
+  let count = 0;
+  for (const key in value) {
+    const item: unknown = key === CALL_ID ? undefined : Reflect.get(value, key);
+    if (item === undefined || isReference(item) || Object.is(item, -0)) return false;
+    count++;
+  }
+  return !listsKeys || count < 2;
 }
 
 const SHARED_BUFFER = 'two typed arrays with one buffer, which a state cannot keep. Use slice().';
