@@ -41,6 +41,7 @@ const send = (fields) => ({
   type: 'send',
   params: [{ to: 'B/B', type: 'x', payload: {}, request: '', ...fields }],
 });
+const exact = (body, $exact) => send({ payload: { ...body, $exact } });
 const BEGIN = { type: 'begin', params: { operation: 'read', key: '', args: {} } };
 
 test('the code finds nothing of the host', async () => {
@@ -81,6 +82,20 @@ describe('only the hostile node fails, in a run and in the search', () => {
     ['a kernel effect', forge({ type: 'open', params: { part: 'A', key: 'k' } }), /effects.0/],
     ['an unknown address', forge(send({ to: 'C/C' })), /params.0.to/],
     ['answers in a payload', forge(send({ payload: { $answers: {} } })), /payload/],
+    ['a hidden body', forge(exact({ n: 1 }, [{}, 0, 0, 'n', 2])), /exact value/],
+    ['a hidden field', forge(exact({ n: [] }, [{}, 0, 0, 'n', [[], 0, 0, 'x', 1]])), /exact value/],
+    ['a constant in a body', forge(exact({}, [{}, 1, 0])), /exact value/],
+    [
+      'two objects with one id',
+      forge(exact({ a: [1], b: [2] }, [{}, 0, 0, 'a', [[], 0, 1, 0, 1], 'b', [[], 0, 1, 0, 2]])),
+      /exact value/,
+    ],
+    ['a hidden state', tamper('effects', 'reply.changes = { $exact: { n: 7 } };'), /exact value/],
+    [
+      'a hidden disk',
+      tamper('effects', 'reply.changes = { $ghost: { disk: { x: 7 } } };'),
+      /exact value/,
+    ],
     ['XState’s start as a message', forge(send({ type: 'xstate.init' })), /params.0.type/],
     ['another fact', forge({ type: 'fact', params: [{ fact: 'committed' }] }), /fact/],
     ['an unknown timer', forge({ type: 'clearTimer', params: { name: 't' } }), /name/],

@@ -3,10 +3,13 @@ import { isObject } from './fields.ts';
 import type { Json } from './json.ts';
 
 /**
- * A context has its exact values by field, and so do the ghost and a disk for the durable fields.
+ * A context has its exact values by field, and so does a disk for the durable fields.
  * A payload has that of its body, and an operation or a mark has that of its data.
  */
 export const EXACT_FIELD = '$exact';
+
+/** In a node's ghost: the latest exact values of its durable fields. */
+export const DISK = 'disk';
 
 /** Returns the value itself if it has no exact value at any depth. */
 export function dropExact<Value extends Json>(value: Value): Value {

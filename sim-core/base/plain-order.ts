@@ -31,8 +31,12 @@ export function toPlainOrder(value: Json): Json {
 
 /** Orders a value by an exact value that may be out of date. Returns null if that is so. */
 export function tryPlainOrder(packed: Json, exact: Json): Json {
-  const value = decode(exact, packed);
-  return canonical(sortMembers(value)) === canonical(sortMembers(packed)) ? value : null;
+  return describes(exact, packed) ? decode(exact, packed) : null;
+}
+
+/** True if packing the exact value gives the packed one. `map` is first applied to both. */
+export function describes(exact: Json, packed: Json, map = (value: Json) => value): boolean {
+  return canonical(sortMembers(map(decode(exact, packed)))) === canonical(sortMembers(map(packed)));
 }
 
 function orderList(list: readonly Json[]): Json {

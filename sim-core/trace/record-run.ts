@@ -2,7 +2,7 @@
  * The trace recorder of a simulated run. It stores a user's states and messages in plain
  * TypeScript's order (`base/plain-order.ts`), so that no reader of a trace sees `$exact`.
  */
-import { dropExact, EXACT_FIELD } from '../base/exact.ts';
+import { DISK, dropExact, EXACT_FIELD } from '../base/exact.ts';
 import { getFields, getOwn, isObject } from '../base/fields.ts';
 import { toPlainOrder, tryPlainOrder } from '../base/plain-order.ts';
 import type { PartReading } from '../kernel/recorder.ts';
@@ -44,7 +44,7 @@ function orderPart(part: PartReading): PartReading {
   const context = getFields(toPlainOrder(part.context));
   if (!isObject(part.durable)) return { ...part, context };
   const ghost = getFields(part.context[GHOST] ?? part.durable[GHOST] ?? null);
-  const exact = getFields(ghost[EXACT_FIELD] ?? null);
+  const exact = getFields(ghost[DISK] ?? null);
   const fields = Object.entries(getFields(toPlainOrder(part.durable))).map(([field, written]) => {
     const latest = getOwn(exact, field);
     return [field, latest === undefined ? written : (tryPlainOrder(written, latest) ?? written)];

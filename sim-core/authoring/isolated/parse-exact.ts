@@ -3,13 +3,12 @@
  * values, so one that differed could carry data past the diagram and an assignment's rules.
  */
 import { getFields, isObject, type Fields } from '../../base/fields.ts';
-import { canonical, type Json } from '../../base/json.ts';
-import { compareNames } from '../../base/names.ts';
-import { CLASS, dropSubclasses, escapeKey, isOwnKey } from '../../base/packed.ts';
-import { ITEMS, LITERAL, MAP, SET } from '../../base/packed.ts';
+import type { Json } from '../../base/json.ts';
+import { CLASS, dropSubclasses, isOwnKey, ITEMS, MAP, SET } from '../../base/packed.ts';
+import { describes } from '../../base/plain-order.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { RoleDeclaration } from '../program/declaration.ts';
-import { EXACT_FIELD, isExactObject, type ExactObject } from '../program/fidelity.ts';
+import { DISK, EXACT_FIELD, isExactObject } from '../program/fidelity.ts';
 import { toBody } from '../program/payload.ts';
 import { GHOST_FIELD, type StepReply } from '../program/program.ts';
 
@@ -18,25 +17,29 @@ export function findExactProblem(
   { changes, effects }: StepReply,
   { context }: { readonly context: Fields },
 ): string | null {
-  const state = { ...(role.machine ? {} : role.state), ...context, ...changes };
+  const state: Fields = { ...(role.machine ? {} : role.state), ...context, ...changes };
   const ghost = getFields(changes?.[GHOST_FIELD] ?? null);
   const isValid =
-    (changes === null || hasTrueFields(state, state, null)) &&
-    hasTrueFields(ghost, state, role.durable) &&
+    (changes === null || hasTrueFields(state[EXACT_FIELD], state, null)) &&
+    hasTrueFields(ghost[DISK], state, role.durable) &&
     effects.every((effect) => isTrueEffect(effect, role));
   return isValid ? null : 'an exact value differs from its packed value';
 }
 
 /** @param durable the only fields that may have a value, or null for a context */
-function hasTrueFields(owner: Fields, state: Fields, durable: readonly string[] | null): boolean {
-  const given = owner[EXACT_FIELD];
+function hasTrueFields(
+  given: Json | undefined,
+  state: Fields,
+  durable: readonly string[] | null,
+): boolean {
   if (given === undefined) return true;
   if (!isObject(given)) return false;
-  const reader = new ExactReader(durable === null);
+  const texts = new Map<number, string>();
   return Object.entries(given).every(([field, exact]) => {
     if (durable && !durable.includes(field)) return false;
     const packed = state[field];
-    return !isOwnKey(field) || packed === undefined || isSame(reader.read(exact), packed);
+    if (!isOwnKey(field) || packed === undefined) return true;
+    return isWellFormed(exact, texts, durable === null) && describes(exact, packed);
   });
 }
 
@@ -46,7 +49,7 @@ function isTrueEffect({ type, params }: Effect, { durable }: RoleDeclaration): b
     case 'reply':
       return [params].flat().every(({ payload = {} }) => isCopy(payload, toBody(payload)));
     case 'persist':
-      return !params || hasTrueFields(params, params, durable);
+      return !params || hasTrueFields(params[EXACT_FIELD], params, durable);
     case 'begin':
       return isCopy(params, { ...params.args, key: params.key }, toOperand);
     case 'end':
@@ -66,103 +69,51 @@ function toOperand(args: Json): Json {
 function isCopy(
   owner: { readonly $exact?: Json },
   packed: Json,
-  map = (one: Json) => one,
+  map?: (one: Json) => Json,
 ): boolean {
-  if (owner.$exact === undefined) return true;
-  const read = new ExactReader(false).read(owner.$exact);
-  return read !== undefined && isSame(map(read), map(packed));
+  const { $exact } = owner;
+  return (
+    $exact === undefined ||
+    (isWellFormed($exact, new Map(), false) && describes($exact, packed, map))
+  );
 }
 
-function isSame(read: Json | undefined, packed: Json): boolean {
-  return read !== undefined && canonical(normalize(read)) === canonical(normalize(packed));
+/**
+ * False for a part that only the runtime would see.
+ * @param texts the text of each id so far
+ * @param isState false for a copy, which has no constants
+ */
+function isWellFormed(exact: Json, texts: Map<number, string>, isState: boolean): boolean {
+  if (!isExactObject(exact)) return true;
+  const [empty, status, id, ...items] = exact;
+  const text = id === 0 ? '' : JSON.stringify(exact);
+  const isSame = (texts.get(id) ?? text) === text;
+  texts.set(id, text);
+  const keys = items.filter((_, index) => index % 2 === 0);
+  return (
+    isSame &&
+    Number.isInteger(id) &&
+    (isState || status === 0) &&
+    items.length % 2 === 0 &&
+    hasValidKeys(empty, keys, items.at(-1)) &&
+    items.every((item) => isWellFormed(item, texts, isState))
+  );
 }
 
-/** Sorts the members of collections, and omits what an instance's exact value does not list. */
-function normalize(value: Json): Json {
-  if (typeof value !== 'object' || value === null) return value;
-  if (!isObject(value)) return value.map(normalize);
-  if (value[LITERAL] === 'empty') return UNDEFINED;
-  const entries = Object.entries(value).flatMap(([key, part]): [string, Json][] => {
-    if (!Array.isArray(part) || ![SET, MAP, ITEMS].includes(key)) return [[key, normalize(part)]];
-    const items = part.map((item) => canonical(normalize(item)));
-    if (items.length === 0 && CLASS in value) return [];
-    return [[key, key === ITEMS ? part.map(normalize) : items.sort(compareNames)]];
-  });
-  return Object.fromEntries(entries);
-}
-
-const UNDEFINED = { [LITERAL]: 'undefined' };
-const MAX_LENGTH = 100_000;
-
-/** Turns exact values that share their ids into packed ones, apart from the order. */
-class ExactReader {
-  private readonly texts = new Map<number, string>();
-  private readonly isState: boolean;
-  private isValid = true;
-
-  constructor(isState: boolean) {
-    this.isState = isState;
+function hasValidKeys(empty: Json, keys: readonly Json[], last: Json | undefined): boolean {
+  if (Array.isArray(empty)) {
+    const length = keys.at(-1) === 'length' ? Number(last) : keys.length;
+    const indexes = keys.at(-1) === 'length' ? keys.slice(0, -1) : keys;
+    const isIndex = (key: Json): boolean =>
+      Number.isInteger(key) && Number(key) >= 0 && Number(key) < length;
+    return empty.length === 0 && indexes.every(isIndex);
   }
-
-  /** Returns undefined if the value is malformed. */
-  read(exact: Json): Json | undefined {
-    const packed = this.toPacked(exact);
-    return this.isValid ? packed : undefined;
-  }
-
-  private toPacked(exact: Json): Json {
-    if (isObject(exact)) return 'negativeZero' in exact ? 0 : (exact['value'] ?? UNDEFINED);
-    if (!isExactObject(exact)) return exact;
-    const [, status, id] = exact;
-    const text = id === 0 ? '' : JSON.stringify(exact);
-    this.isValid &&= exact.length % 2 === 1 && Number.isInteger(id);
-    this.isValid &&= (this.isState || status === 0) && (this.texts.get(id) ?? text) === text;
-    this.texts.set(id, text);
-    return this.toObject(exact);
-  }
-
-  private toObject([empty, , , ...items]: ExactObject): Json {
-    const parts = items.map((item) => this.toPacked(item));
-    const entries = parts.flatMap((key, at): [Json, Json][] =>
-      at % 2 === 0 ? [[key, parts[at + 1] ?? null]] : [],
-    );
-    if (Array.isArray(empty)) return this.toList(entries);
-    const kind = getFields(empty);
-    const id = kind[CLASS];
-    if (id !== undefined) return toInstance(id, entries);
-    if (SET in kind) return { [SET]: entries.map(([member]) => member) };
-    if (MAP in kind) return { [MAP]: entries };
-    const fields = entries.filter(([, item]) => item !== UNDEFINED);
-    return Object.fromEntries(fields.map(([key, item]) => [escapeKey(String(key)), item]));
-  }
-
-  private toList(entries: readonly [Json, Json][]): Json {
-    const list: Json[] = [];
-    for (const [key, item] of entries) {
-      const length = key === 'length' ? item : typeof key === 'number' && key + 1;
-      if (
-        typeof length === 'number' &&
-        Number.isInteger(length) &&
-        length >= list.length &&
-        length <= MAX_LENGTH
-      ) {
-        while (list.length < length) list.push(UNDEFINED);
-        if (key !== 'length') list[length - 1] = item;
-      } else this.isValid = false;
-    }
-    return list;
-  }
-}
-
-function toInstance(id: Json, entries: readonly [Json, Json][]): Json {
-  const list = (tag: string): Json[] =>
-    entries.filter(([key]) => key === tag).map(([, one]) => one);
-  const flat = list(MAP);
-  return {
-    ...Object.fromEntries(entries),
-    [CLASS]: id,
-    [SET]: list(SET),
-    [MAP]: flat.flatMap((key, at) => (at % 2 === 0 ? [[key, flat[at + 1] ?? null]] : [])),
-    [ITEMS]: list(ITEMS),
-  };
+  const { [CLASS]: id, [SET]: members, [MAP]: entries, ...others } = getFields(empty);
+  if (ITEMS in others) return id !== undefined;
+  const isEmpty =
+    Object.keys(others).length === 0 && [members ?? [], entries ?? []].flat().length === 0;
+  return (
+    isEmpty &&
+    (members !== undefined || entries !== undefined || keys.every((key) => typeof key === 'string'))
+  );
 }

@@ -8,7 +8,7 @@ import { getFields } from '../../base/fields.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Declaration, RoleDeclaration } from './declaration.ts';
-import { EXACT_FIELD } from './fidelity.ts';
+import { DISK } from './fidelity.ts';
 import { PAST_FIELD } from './payload.ts';
 import { failStep, GHOST_FIELD } from './program.ts';
 import type { Build, Program, StepReply, StepRequest } from './program.ts';
@@ -61,7 +61,7 @@ function findProblem(
   // exact values of the durable fields, which the sandbox's parser has validated.
   const hasPast = PAST_FIELD in input || 'past' in getFields(context[GHOST_FIELD] ?? null);
   const isKnown = (key: string): boolean =>
-    key === 'calls' || key === EXACT_FIELD || (key === 'past' && hasPast);
+    key === 'calls' || key === DISK || (key === 'past' && hasPast);
   if (!Object.keys(changes?.[GHOST_FIELD] ?? {}).every(isKnown)) used.push('marks');
   const forbidden = forbids.find((feature) => used.includes(feature));
   if (forbidden) return describeForbidden([forbidden]);

@@ -8,6 +8,7 @@
  *   newer. It is newer if the sender has forgotten it in a crash.
  */
 import { getInt, getItem } from '../../base/checked.ts';
+import { dropExact } from '../../base/exact.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { PairTable } from '../states/pair-table.ts';
 import { getValue, type Row } from '../states/rows.ts';
@@ -97,7 +98,9 @@ export class Features {
   private addMessage(message: number, row: Row): void {
     const { from, view } = this.space.stage.messages.get(message);
     if (!this.summaries.has(message)) {
-      this.summaries.set(message, [this.summarise([[view.type], view.payload], view.to, true)]);
+      this.summaries.set(message, [
+        this.summarise([[view.type], dropExact(view.payload)], view.to, true),
+      ]);
     }
     const summary = getItem(this.summaries.get(message), 0);
     const sender = getValue(row, from);

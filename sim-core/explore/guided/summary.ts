@@ -2,6 +2,7 @@
  * Summaries of the fields of nodes and messages. A summary leaves out which node a name refers to,
  * and lists the numbers apart, so that `features.ts` can replace them with their ranks.
  */
+import { dropExact } from '../../base/exact.ts';
 import { getFields, isObject } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { MAP, SET } from '../../base/packed.ts';
@@ -25,7 +26,7 @@ export type Roles = ReadonlyMap<string, string>;
 
 /** Lists a node's fields. The names with a `$` are those by which a claim reads the rest. */
 export function listFields({ status, value, fields }: NodeView, roles: Roles): Field[] {
-  const { $runtime = null, $ghost = null, ...own } = fields;
+  const { $runtime = null, $ghost = null, ...own } = dropExact(fields);
   return [
     [['$up'], status],
     // A role that is no machine has the value `{}`, and must not repeat `$up` while it is down.

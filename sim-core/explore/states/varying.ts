@@ -1,6 +1,8 @@
 /**
  * Diagnosis of a search that does not finish: finds the field or claim memory with the most values.
  */
+import { EXACT_FIELD } from '../../base/exact.ts';
+import { getFields, getOwn } from '../../base/fields.ts';
 import { hashText } from '../../base/hash.ts';
 import { canonical } from '../../base/json.ts';
 import { readState } from '../../kernel/stepper.ts';
@@ -33,7 +35,9 @@ export function findMostVarying(search: SearchedStates): SearchReport['varying']
     for (const { fields: part } of stage.nodes.get(value).saved.parts) {
       if (!part.snapshot || done.has(part.snapshot)) continue;
       done.add(part.snapshot);
-      for (const [name, fieldValue] of Object.entries(readState(part.snapshot).context)) {
+      const { [EXACT_FIELD]: exact = null, ...context } = readState(part.snapshot).context;
+      for (const [name, packed] of Object.entries(context)) {
+        const fieldValue = getOwn(getFields(exact), name) ?? packed;
         const field = `${part.spec.name}.${name}`;
         const hash = hashes.get(fieldValue) ?? hashText(toText(canonical(fieldValue)));
         hashes.set(fieldValue, hash);

@@ -4,7 +4,7 @@ import { canonical, type Json } from '../../../base/json.ts';
 import { CLASS, escapeKey } from '../../../base/packed.ts';
 import { CALL_ID, ignoreReads, keepIds, peekCallId } from '../../program/call-id-reads.ts';
 import { pack, unpack } from '../../program/data.ts';
-import { EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
+import { DISK, EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
 import { readField, writeField } from '../../program/instances.ts';
 import { SAVED_FIELD } from '../../program/machine.ts';
 import { GHOST_FIELD } from '../../program/program.ts';
@@ -54,9 +54,14 @@ export class Keeper {
     const fits = ([field, exact]: [string, Json]): boolean =>
       canonical(pack(unpackBody(null, exact), field)) ===
       canonical((field in fields ? fields : initial)[field]);
-    const ghost = Object.entries(getExact(getFields(fields[GHOST_FIELD] ?? null)));
-    const disk = ghost.every(fits) && ghost.length > 0 ? ghost : Object.entries(getExact(fields));
-    return Object.fromEntries([...unchanged, ...disk.filter(fits)]);
+    const latest = getFields(getFields(fields[GHOST_FIELD] ?? null)[DISK] ?? null);
+    const image = getExact(fields);
+    const isLatest =
+      Object.keys(image).every((one) => one in latest) && Object.entries(latest).every(fits);
+    return Object.fromEntries([
+      ...unchanged,
+      ...Object.entries(isLatest ? latest : image).filter(fits),
+    ]);
   }
 
   /** Completes a state that has been unpacked from these fields. */
@@ -91,7 +96,7 @@ export class Keeper {
 
   /** Returns the exact value of what one actor of a machine passes to another, if it needs one. */
   keepValue(value: unknown, name: string): Json | undefined {
-    if (!mayNeedExact(value)) return undefined;
+    if (!isReference(value) && !Object.is(value, -0)) return undefined;
     return ignoreReads(() => this.getHeap().write({ [name]: value }))[name];
   }
 

@@ -120,6 +120,17 @@ const DISK = `
   sim.crash(a, { at: [1, 12], for: 5 });
   sim.always('plain', () => '321'.startsWith(a.state.found) && '321'.startsWith([...a.state.set].join('')));`;
 
+/** The second step has nothing to write. */
+const REORDERED_DISK = `
+  const a = sim.role('a', { state: { set: new Set() }, durable: ['set'] });
+  const b = sim.role('b', { state: { isMoved: false } });
+  a.onStart((me) => { me.state.set.add(2).add(1); me.send(a, 'move'); });
+  a.on('move', (me) => { me.state.set.delete(2); me.state.set.add(2); me.send(b, 'moved'); });
+  a.onRestart(() => {});
+  b.on('moved', (me) => void (me.state.isMoved = true));
+  sim.crash(a, { at: 50, for: 5 });
+  sim.always('plain', () => !b.state.isMoved || [...a.state.set].join() === '1,2');`;
+
 const NONE = 'const NONE = Object.freeze({ id: 0 });';
 const QUEUE = `class Queue { #all = new Set(); add = (n) => this.#all.add(n); first() { return [...this.#all][0]; } }`;
 const TABLE = 'class Table extends Map { key = { bytes: Uint8Array.of(1), list: Array(2) }; }';
@@ -175,6 +186,7 @@ it.each([
     twoSteps(TABLE, 'x: new Table()', 's.x.set(s.x.key, 1n)', 'return s.x.get(s.x.key) === 1n'),
   ],
   ['a disk', DISK],
+  ['a new order on a disk', REORDERED_DISK],
   [
     'a reference across a wait',
     script('x: new Set()', 's.x.add(1)', 'const { x } = s; me.waitUntil(() => x.size === 1)'),
@@ -228,4 +240,17 @@ describe('a difference that remains', () => {
     const body = twoSteps('const NONE = [];', 'x: []', 's.x = NONE', 's.x.push(1); return true');
     expect(getVerdict(loadBody(body).run(), 'no-errors').sentence).toContain('“NONE” is declared');
   });
+});
+
+it('a poller with an order on its disk has finitely many exact states', () => {
+  const { reach } = loadBody(`
+    const server = sim.role('server');
+    const client = sim.role('client', { state: { set: new Set([2, 1]) }, durable: ['set'] });
+    server.on('get', (me) => me.reply('ok'));
+    client.repeat((me) => {
+      me.call(server, 'get', {}, { reply: 'ok' });
+      me.state.set = new Set([...me.state.set].reverse());
+    });
+    sim.always('plain', () => [...client.state.set][0] > 0);`).search({ mostBytes: 2_000_000 });
+  expect(reach).toBe('all');
 });

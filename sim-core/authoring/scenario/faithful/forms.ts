@@ -6,7 +6,7 @@ import { getFields, type Fields } from '../../../base/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import type { MessageView, NodeView } from '../../../kernel/system-view.ts';
 import type { Declaration } from '../../program/declaration.ts';
-import { EXACT_FIELD } from '../../program/fidelity.ts';
+import { DISK, EXACT_FIELD } from '../../program/fidelity.ts';
 import { toBody } from '../../program/payload.ts';
 import { GHOST_FIELD } from '../../program/program.ts';
 
@@ -65,10 +65,9 @@ export class FormTable {
     return forms;
   }
 
-  /** @param owner the ghost or the image that has the exact values */
-  addDisk(node: string, fields: Fields, owner: Fields): void {
+  addDisk(node: string, fields: Fields, exact: Json | undefined): void {
     const role = this.declaration.roles.find(({ nodes }) => nodes.includes(node));
-    if (role?.durable.length) this.getDisks(node, fields).add(owner[EXACT_FIELD] ?? null);
+    if (role?.durable.length) this.getDisks(node, fields).add(exact ?? null);
   }
 
   /** Returns the forms of a node's fields, as a claim reads them. */
@@ -101,7 +100,10 @@ export function withExact<Data extends object>(data: Data, exact: Json): Data {
 
 export function withDisk(context: Fields, disk: Json): Fields {
   if (disk === null) return context;
-  return { ...context, [GHOST_FIELD]: withExact(getFields(context[GHOST_FIELD] ?? null), disk) };
+  return {
+    ...context,
+    [GHOST_FIELD]: { ...getFields(context[GHOST_FIELD] ?? null), [DISK]: disk },
+  };
 }
 
 function getForms<Form extends Json>(table: Map<string, Forms<Form>>, key: string): Forms<Form> {

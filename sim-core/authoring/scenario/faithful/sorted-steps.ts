@@ -7,7 +7,7 @@
 import { getFields, type Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
 import { parseAddress } from '../../../base/names.ts';
-import { EXACT_FIELD } from '../../program/fidelity.ts';
+import { DISK, EXACT_FIELD } from '../../program/fidelity.ts';
 import { GHOST_FIELD, RESTART, START } from '../../program/program.ts';
 import type { Build, StepReply, StepRequest } from '../../program/program.ts';
 import { describeReply, listMessages, sortReply } from './describe-reply.ts';
@@ -121,10 +121,10 @@ export class SortedSteps {
     if (effects.some(({ type }) => type === 'request' || type === 'exit')) return;
     const after = { ...form, ...changes };
     this.table.getContexts(node, { ...context, ...edge.reply.changes }).add(after);
-    this.table.addDisk(node, after, getFields(after[GHOST_FIELD] ?? null));
+    this.table.addDisk(node, after, getFields(after[GHOST_FIELD] ?? null)[DISK]);
     for (const effect of effects) {
       if (effect.type === 'persist' && effect.params)
-        this.table.addDisk(node, effect.params, effect.params);
+        this.table.addDisk(node, effect.params, effect.params[EXACT_FIELD]);
       for (const { to = '', type = '', payload = {} } of listMessages(effect)) {
         const message = { from: node, to: parseAddress(to).node, type, payload };
         this.table.getBodies(message).add(payload[EXACT_FIELD] ?? null);
