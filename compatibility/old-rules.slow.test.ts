@@ -39,7 +39,9 @@ describe('an old link', () => {
   test.each([
     ['rollback', [VIOLATED]],
     ['oldest-first', ['By today’s rules, “the oldest job runs first” holds.']],
-    ['getter', [expect.stringMatching(/^Today’s rules refuse it\. .*“total”/)]],
+    ['refund', [expect.stringMatching(/^Today’s rules refuse it\. .*“paid.entry”/)]],
+    ['deadlock', [expect.stringMatching(/“no errors” is violated\. .*deadlock/i)]],
+    ['slow', ['By today’s rules, “the work is done” holds.']],
     ['first-job', undefined],
   ])('says which verdicts today’s rules change: %s', async (name, expected) => {
     expect((await makeRun(LINKS[name].link, { trust: true })).corrections).toEqual(expected);

@@ -7,7 +7,7 @@ import { openChoices } from './page-actions.ts';
 
 const LINKS = JSON.parse(
   readFileSync('compatibility/testdata/old-rules-f0c7a47/links.json', 'utf8'),
-) as Record<'rollback' | 'backup' | 'getter' | 'first-job', { readonly link: string }>;
+) as Record<'rollback' | 'backup' | 'refund' | 'first-job', { readonly link: string }>;
 const ROLLBACK = LINKS.rollback.link;
 const FINGERPRINT = '7ddff5f5d4d43eb9';
 const VIOLATED = 'By today’s rules, “an abort undoes the write” is violated.';
@@ -59,12 +59,12 @@ test('an edit and Explore follow today’s rules, and say so', async ({ page }) 
 });
 
 test('code that is now refused keeps its run, and opens with its error', async ({ page }) => {
-  await confirm(page, LINKS.getter.link);
+  await confirm(page, LINKS.refund.link);
   await expect(page.getByText('Today’s rules refuse it.')).toBeVisible();
   await press(page, 'Explore');
-  await expect(page.getByRole('alert')).toContainText(/“total”.*previous run is still shown/);
+  await expect(page.getByRole('alert')).toContainText(/“paid.entry”.*previous run is still shown/);
   await offer(page).click();
-  await expect(page.getByRole('log', { name: 'Errors' })).toContainText('“total”');
+  await expect(page.getByRole('log', { name: 'Errors' })).toContainText('“paid.entry”');
 });
 
 test('an embed and a live run say it too, unless nothing differs', async ({ page }) => {

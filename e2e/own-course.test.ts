@@ -171,7 +171,7 @@ async function saveFile(page: Page, name: string): Promise<string> {
 
 /** Returns the code or the course in a link. */
 function unpack(url: string): string {
-  const [, packed = ''] = /(?:code|packed)=1\.([\w-]+)/.exec(url) ?? [];
+  const [, packed = ''] = /(?:code=2|packed=1)\.([\w-]+)/.exec(url) ?? [];
   return inflateRawSync(Buffer.from(packed, 'base64url')).toString();
 }
 

@@ -2,6 +2,8 @@
  * Runs of code with an old mark (`hasOldRules`). Such a run is replayed by the rules of its
  * release. This file tells the user where today's rules give another verdict.
  */
+import { NO_ERRORS } from '../base/no-errors.ts';
+import { shorten } from '../base/packed.ts';
 import type { Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import type { Lesson } from '../lesson/lesson.ts';
@@ -21,6 +23,7 @@ export interface JudgedRun {
   readonly guide?: Guide | undefined;
 }
 
+const MAX_CAUSE_LENGTH = 240;
 const OLD_RULES = 'This run follows the rules of an earlier release.';
 
 /**
@@ -67,7 +70,10 @@ function listChanges(old: JudgedRun, today: JudgedRun): Change[] {
     if (before ? readTone(old, before) === tone : tone !== 'violated') return [];
     const title = today.guide?.claims?.[claim] ?? claim;
     const outcome = code === 'pending' ? 'is still pending' : OUTCOMES[tone];
-    return [{ claim, tone, sentence: `By today’s rules, “${title}” ${outcome}.` }];
+    // The user has not written this claim, so its name explains nothing.
+    const cause = claim === NO_ERRORS && tone === 'violated' ? ` ${verdict.sentence}` : '';
+    const sentence = `By today’s rules, “${title}” ${outcome}.${shorten(cause, MAX_CAUSE_LENGTH)}`;
+    return [{ claim, tone, sentence }];
   });
   return changes.sort((a, b) => Number(b.tone === 'violated') - Number(a.tone === 'violated'));
 }
