@@ -43,9 +43,13 @@ test('a link’s code reaches the caller’s realm only with trust', async () =>
 
 test('a machine leaves the caller’s built-in objects as they were', async () => {
   const builtIns = [...listBuiltIns()].filter((one) => Object(one) === one && one !== globalThis);
-  // RegExp has accessors for its last match, so the values of accessors are not compared.
+  const listMembers = (object) =>
+    Reflect.ownKeys(object).flatMap((key) => [
+      key,
+      ...Object.values(Object.getOwnPropertyDescriptor(object, key)),
+    ]);
   const describeAll = () =>
-    builtIns.map((one) => [Object.getPrototypeOf(one), Object.getOwnPropertyDescriptors(one)]);
+    builtIns.flatMap((one) => [Object.getPrototypeOf(one), ...listMembers(one)]);
   const before = describeAll();
   const machine = createMachine({
     context: ({ self }) => ({ id: self.id }),
@@ -61,7 +65,9 @@ test('a machine leaves the caller’s built-in objects as they were', async () =
   expect(verdicts.map(({ outcome }) => outcome)).toEqual(['violated', 'violated']);
   await check(loaded, { seeds: 2, states: 100, effort: 0 });
   expect(['id', 'send', 'getSnapshot'].filter((name) => name in String.prototype)).toEqual([]);
-  expect(describeAll()).toEqual(before);
+  const after = describeAll();
+  expect(after.length).toBe(before.length);
+  expect(after.findIndex((one, index) => !Object.is(one, before[index]))).toBe(-1);
 });
 
 describe('an imported protocol', () => {
