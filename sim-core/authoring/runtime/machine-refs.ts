@@ -2,7 +2,7 @@
  * References to actors. A machine gets a name wherever XState has a reference, because a name is
  * data: `order` is a node, and `order/payment` is an actor that it invokes. Released protocols
  * compare `self` with strings, so it must stay a primitive. Only `String.prototype` can give a
- * primitive an `id`. The page and a user's tests share that object, so it has the accessors only
+ * primitive an `id`. The page and a user's tests share that object, so it inherits the accessors only
  * while a function of a machine runs.
  */
 import type { NodeIdentity } from '../api/node.ts';
@@ -42,16 +42,19 @@ const ACCESSORS = [
   ),
 ];
 
-/** Runs a function of a machine. A member that the host has added to strings itself stays. */
+/** One change of a prototype costs far less than adding and deleting each accessor. */
+const REFERENCE: object = Object.create(Object.prototype, Object.fromEntries(ACCESSORS));
+
+/** Runs a function of a machine. */
 export function withReferences<Value>(given: References, code: () => Value): Value {
-  const added = ACCESSORS.filter(([member]) => !Object.hasOwn(String.prototype, member));
-  for (const [member, accessor] of added) Object.defineProperty(String.prototype, member, accessor);
+  const inherited: object = Object.getPrototypeOf(String.prototype);
+  Object.setPrototypeOf(String.prototype, REFERENCE);
   references = given;
   try {
     return code();
   } finally {
     references = null;
-    for (const [member] of added.reverse()) Reflect.deleteProperty(String.prototype, member);
+    Object.setPrototypeOf(String.prototype, inherited);
   }
 }
 

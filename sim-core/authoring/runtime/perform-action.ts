@@ -64,10 +64,7 @@ export class Performer {
   hasStoredNothing = false;
   hasAssigned = false;
   readonly self: string;
-  private readonly system = {
-    get: (name: string) => this.findInSystem(name),
-    getAll: () => Object.fromEntries(this.site.request.system ?? []),
-  };
+  private readonly system: object;
 
   constructor(
     private readonly site: CallSite,
@@ -75,6 +72,9 @@ export class Performer {
     public context: object,
     readonly event: object,
   ) {
+    const get = (name: string) => this.findInSystem(name);
+    const getAll = () => Object.fromEntries(site.request.system ?? []);
+    this.system = site.source.hasOldRules ? { get } : { get, getAll };
     this.self = site.request.self ?? site.request.actor ?? site.request.node;
   }
 
@@ -250,7 +250,8 @@ export class Performer {
 
   private raise(invoked: Invoked): void {
     const event = this.getEvent(invoked);
-    const type = event['type'] === ROUTE ? ROUTE : toEventType(event['type']);
+    const isRoute = event['type'] === ROUTE && !this.site.source.hasOldRules;
+    const type = isRoute ? ROUTE : toEventType(event['type']);
     const delay = this.toDelay(invoked);
     if (delay === null) return void this.raised.push(this.packEvent(type, event));
     if (this.hasPlainTimers && Object.keys(event).length <= 1) {

@@ -19,7 +19,7 @@ import { Actor, type ActorLogic } from './actor.ts';
 import { Caller, omitActors } from './caller.ts';
 import type { Args, ChartCalls, Statechart } from './chart.ts';
 import { DelayedEvents } from './delayed.ts';
-import { Directory } from './directory.ts';
+import { Directory, ENDLESS_EVENTS } from './directory.ts';
 import { cancelDelayed, takeMacrostep, type Environment } from './macrostep.ts';
 import { addRestored, readSaved, restoreState, storeActors, type Invocations } from './saved.ts';
 import type { MachineStep } from './step.ts';
@@ -147,7 +147,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
 
   handle(actor: Actor, event: Input): void {
     if (++this.events > MAX_EVENTS)
-      this.step.fail('The actors send each other events without end.');
+      this.step.fail(ENDLESS_EVENTS);
     const { chart } = actor;
     if (chart === null) return void this.runBound(actor, event);
     if (this.charts.declared.readsSnapshots) this.caller.expose(actor);

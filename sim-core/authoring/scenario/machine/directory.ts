@@ -12,6 +12,8 @@ const TOO_DEEP =
   'The child machines are nested over 20 levels deep. Do they invoke each other without end?';
 const TOO_MANY = 'One step has over 10,000 actors. Invoke fewer, or make some of them roles.';
 
+export const ENDLESS_EVENTS = 'The actors send each other events without end.';
+
 export class Directory {
   /** Oldest first. */
   readonly actors: Actor[] = [];
@@ -31,7 +33,7 @@ export class Directory {
   add(actor: Actor): void {
     if (actor.name.split('/').length > MAX_DEPTH + (this.hasOldRules ? 0 : 1))
       this.step.fail(this.hasOldRules ? 'The machines invoke each other without end.' : TOO_DEEP);
-    if (this.actors.push(actor) > MAX_ACTORS) this.step.fail(TOO_MANY);
+    if (this.actors.push(actor) > MAX_ACTORS) this.step.fail(this.hasOldRules ? ENDLESS_EVENTS : TOO_MANY);
     this.byName.set(actor.name, actor);
     this.byReference.set(actor.reference, actor);
   }
