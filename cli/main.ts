@@ -5,6 +5,7 @@
 import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import { nearest, suggest } from '../sim-core/base/nearest.ts';
+import { realm } from '../sim-core/base/realm.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { inputError, type CommandResult } from './command-result.ts';
@@ -16,6 +17,8 @@ import { openTerminal, type Terminal } from './terminal.ts';
 
 /** Exit code for an internal error. No command uses it for a result. */
 const INTERNAL_ERROR = 70;
+
+realm.isShared = false;
 
 try {
   const args = process.argv.slice(2);

@@ -2,6 +2,7 @@
 import { parentPort } from 'node:worker_threads';
 import { assert } from '../../sim-core/base/assert.ts';
 import { finish } from '../../sim-core/base/computation.ts';
+import { realm } from '../../sim-core/base/realm.ts';
 import { reopenJob, type OpenJob } from '../../sim-core/jobs/execute.ts';
 import { runTask, type TaskResult } from '../../sim-core/jobs/job.ts';
 import type { JobRequest } from '../../sim-core/jobs/schemas.ts';
@@ -24,6 +25,7 @@ export function serveTasks(
   load: (lesson: string, origin: ProtocolOrigin | null) => Promise<readonly Scenario[]>,
   guard = (work: () => Promise<TaskResult>) => work(),
 ): void {
+  realm.isShared = false;
   const post = (reply: ThreadReply): void => parentPort?.postMessage(reply);
   parentPort?.on('message', ({ request, origin, task }: TaskMessage) => {
     void guard(async () => {

@@ -3,6 +3,7 @@
  * tamper with everything here, so the host trusts no reply (`isolated-program.ts`).
  */
 import { assert } from '../../base/assert.ts';
+import { realm } from '../../base/realm.ts';
 import { err, ok, toProblem, type Result } from '../../base/result.ts';
 import type { Build, ClaimSource } from '../program/program.ts';
 import { toModule } from '../runtime/compiled-module.ts';
@@ -18,6 +19,7 @@ export function connect(
   main: (...args: unknown[]) => void,
   read: Reader,
 ): (text: string) => string {
+  realm.isShared = false;
   let built: Result<{ title: string; build: Build }> = err('');
   const reply = (request: GuestRequest): unknown => {
     if (request.type === 'prepare') {

@@ -2,9 +2,10 @@
  * References to actors. A machine gets a name wherever XState has a reference, because a name is
  * data: `order` is a node, and `order/payment` is an actor that it invokes. Released protocols
  * compare `self` with strings, so it must stay a primitive. Only `String.prototype` can give a
- * primitive an `id`. The page and a user's tests share that object, so it inherits the accessors only
- * while a function of a machine runs.
+ * primitive an `id`. If the realm has other code, such as a user's tests, that object inherits the
+ * accessors only while a function of a machine runs.
  */
+import { realm } from '../../base/realm.ts';
 import type { NodeIdentity } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
 import { SUCCESSOR } from '../program/machine.ts';
@@ -48,13 +49,13 @@ const REFERENCE: object = Object.create(Object.prototype, Object.fromEntries(ACC
 /** Runs a function of a machine. */
 export function withReferences<Value>(given: References, code: () => Value): Value {
   const inherited: object = Object.getPrototypeOf(String.prototype);
-  Object.setPrototypeOf(String.prototype, REFERENCE);
+  if (inherited !== REFERENCE) Object.setPrototypeOf(String.prototype, REFERENCE);
   references = given;
   try {
     return code();
   } finally {
     references = null;
-    Object.setPrototypeOf(String.prototype, inherited);
+    if (realm.isShared) Object.setPrototypeOf(String.prototype, inherited);
   }
 }
 

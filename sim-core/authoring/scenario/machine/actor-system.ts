@@ -146,8 +146,7 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
   }
 
   handle(actor: Actor, event: Input): void {
-    if (++this.events > MAX_EVENTS)
-      this.step.fail(ENDLESS_EVENTS);
+    if (++this.events > MAX_EVENTS) this.step.fail(ENDLESS_EVENTS);
     const { chart } = actor;
     if (chart === null) return void this.runBound(actor, event);
     if (this.charts.declared.readsSnapshots) this.caller.expose(actor);
@@ -180,8 +179,9 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
     this.delayed.cancel(actor);
     const timer = invoke?.timer;
     // A busy parent stops late, so its successor may already have set the same timer again.
-    const latest = this.directory.findByName(name);
-    const isReplaced = latest?.status === 'running' && latest.invoke?.timer === timer;
+    const isReplaced = this.directory
+      .listByName(name)
+      .some((one) => one.status === 'running' && one.invoke?.timer === timer);
     if (timer && !outcome && !isReplaced)
       this.step.emit({ type: 'clearTimer', params: { name: timer, key: name, fires: timer } });
   }

@@ -17,8 +17,8 @@ export const ENDLESS_EVENTS = 'The actors send each other events without end.';
 export class Directory {
   /** Oldest first. */
   readonly actors: Actor[] = [];
-  /** The latest of each, because an actor that is stopping may share its name with a new one. */
-  private readonly byName = new Map<string, Actor>();
+  /** An actor that is stopping may share its name with a new one, which comes last. */
+  private readonly byName = new Map<string, Actor[]>();
   private readonly byReference = new Map<string, Actor>();
   /** In the order of their registration. */
   private readonly bySystemId = new Map<string, Actor>();
@@ -33,13 +33,18 @@ export class Directory {
   add(actor: Actor): void {
     if (actor.name.split('/').length > MAX_DEPTH + (this.hasOldRules ? 0 : 1))
       this.step.fail(this.hasOldRules ? 'The machines invoke each other without end.' : TOO_DEEP);
-    if (this.actors.push(actor) > MAX_ACTORS) this.step.fail(this.hasOldRules ? ENDLESS_EVENTS : TOO_MANY);
-    this.byName.set(actor.name, actor);
+    if (this.actors.push(actor) > MAX_ACTORS)
+      this.step.fail(this.hasOldRules ? ENDLESS_EVENTS : TOO_MANY);
+    this.byName.set(actor.name, [...this.listByName(actor.name), actor]);
     this.byReference.set(actor.reference, actor);
   }
 
   findByName(name: string): Actor | undefined {
-    return this.byName.get(name);
+    return this.listByName(name).at(-1);
+  }
+
+  listByName(name: string): readonly Actor[] {
+    return this.byName.get(name) ?? [];
   }
 
   /** An actor's own name and those of its ancestors keep their meaning while it stops. */
