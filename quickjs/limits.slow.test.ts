@@ -90,10 +90,10 @@ describe('only the hostile node fails, in a run and in the search', () => {
       forge(exact({ a: [1], b: [2] }, [{}, 0, 0, 'a', [[], 0, 1, 0, 1], 'b', [[], 0, 1, 0, 2]])),
       /exact value/,
     ],
-    ['a hidden state', tamper('effects', 'reply.changes = { $exact: { n: 7 } };'), /exact value/],
+    ['a hidden state', tamper('effects', 'reply.effects = []; reply.changes = { $exact: { n: 7 } };'), /exact value/],
     [
       'a hidden disk',
-      tamper('effects', 'reply.changes = { $ghost: { disk: { x: 7 } } };'),
+      tamper('effects', 'reply.effects = []; reply.changes = { $ghost: { disk: { x: 7 } } };'),
       /exact value/,
     ],
     ['XState’s start as a message', forge(send({ type: 'xstate.init' })), /params.0.type/],

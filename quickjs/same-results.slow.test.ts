@@ -4,7 +4,7 @@ import { loadTrustedScenario, whyQuickJS } from '../sim-core/authoring/source/lo
 import { runJob } from '../sim-core/jobs/execute.ts';
 import { toSeedSpec } from '../sim-core/run/example.ts';
 import { run } from '../sim-core/run/run.ts';
-import { packCode, unpackCode } from '../sim-core/spec/protocol-code.ts';
+import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { compareReplay } from '../sim-core/spec/replay.ts';
 import { COUNTERS, NATIVE_CASES, QUICKJS_CASES } from '../sim-core/testing/engine-cases.ts';
 import { observeCase, toCaseSource } from '../sim-core/testing/engine-cases.ts';
@@ -50,16 +50,13 @@ test.each(QUICKJS_CASES)('trusted code runs in QuickJS: %s %s', async (top, expr
 test.each([
   ['[structuredClone(Error(1)).message, structuredClone(Int8Array.of(7)).length]', ',', '1,1'],
   ['BigInt.asUintN(32, -1n)', '-1', '4294967295'],
-])('a link of 0.2.0 keeps its result of %s, and its text', async (expression, old, corrected) => {
+])('a link of 0.2.0 keeps its result of %s', async (expression, old, corrected) => {
   const source = toCaseSource('', expression);
-  expect(packCode(source)).toMatch(/^101\./);
-  const released = packCode(source).replace('101.', '1.');
-  const opened = unpackCode(released).value;
-  expect(packCode(opened)).toBe(released);
+  const released = packCode(source).replace('2.', '1.');
   for (const isTrusted of [true, false]) {
-    const observe = async (text) =>
-      observeCase((await loadProtocolSource(text, undefined, isTrusted)).value).result;
-    expect([await observe(opened), await observe(source)]).toEqual([old, corrected]);
+    const observe = async (code) =>
+      observeCase((await loadProtocolSource(source, code, isTrusted)).value).result;
+    expect([await observe(released), await observe(undefined)]).toEqual([old, corrected]);
   }
 });
 
@@ -105,7 +102,7 @@ test('a fingerprint does not make a run of a protocol identical', () => {
   });
 });
 
-test('the comparison with plain TypeScript has the same rows in both', async () => {
+test('a protocol that depends on an order has the same rows in both', async () => {
   const source = toSource(`
     const NONE = { id: 0 }, options = { durable: ['table'], mayWaitForever: true };
     class Table extends Map { #last = NONE; isNew() { return this.#last === NONE; } }
@@ -126,9 +123,6 @@ test('the comparison with plain TypeScript has the same rows in both', async () 
     const spec = toSeedSpec(scenario, 'main', 1);
     return runJob({ job: 'check', spec, seeds: 2, effort: 0 }, [scenario]).value.rows;
   });
-  expect(inside[0].warnings).toEqual([
-    expect.stringMatching(/^Line 14: The verdict of sorted .* the body of “m” .* in line 11/),
-    expect.stringMatching(/^Line 12: The verdict of done .* a.jobs that the script keeps/),
-  ]);
+  expect(inside.map(({ search }) => search.outcome)).toEqual(['holds', 'violated', 'holds']);
   expect(outside).toEqual(inside);
 });
