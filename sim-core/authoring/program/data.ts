@@ -1,14 +1,8 @@
 /**
  * Packing. A user's code changes ordinary values, and the engine keeps JSON (`base/packed.ts`).
- * Packing sorts keys and members, so that two states which the model checker merges also behave the
- * same. Released runs depend on what a copy loses, which is:
- *
- * - the order of keys and members, also inside an instance;
- * - identity: two references to one object become two objects;
- * - a field of a plain object that is `undefined`, unless the object is a node's whole state;
- * - a plain object's symbols, accessors and null prototype, and other fields of a plain collection;
- * - the class of a collection, if a handler declares that class;
- * - the sign of zero, the stack of an error, and `Object.freeze`.
+ * Packing sorts keys and members, and copies shared objects, so that equal data has one form. An
+ * exact value (`fidelity.ts`) keeps what that loses. Runs with the old rules have none, so they
+ * depend on the sorted order.
  */
 import { isObject, type Fields } from '../../base/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';

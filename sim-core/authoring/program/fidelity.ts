@@ -1,7 +1,7 @@
 /**
- * Exact values. Packing (`data.ts`) loses the order of sets, maps and keys, the identity of objects,
- * fields that are `undefined`, a null prototype, `Object.freeze` and the sign of -0. A value that
- * has any of these gets an exact value beside the packed one, and the user's code sees that.
+ * Exact values. Packing (`data.ts`) loses the order of sets, maps and keys, the identity of
+ * objects, fields that are `undefined`, a null prototype, `Object.freeze` and the sign of -0. A
+ * value that has any of these gets an exact value beside the packed one, which the code then sees.
  *
  * An object is written in full wherever it occurs, so each field can be read without the others:
  *

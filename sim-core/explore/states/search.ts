@@ -1,7 +1,7 @@
 /**
  * The model checker's search (`breadth-first.ts`), with sorting as a reduction:
  *
- *     exact states  --a step has an order-->  sorted states  --the order may matter-->  exact states
+ *     exact  --a step has an order-->  sorted  --the order may matter-->  exact
  *
  * Each change starts the search again, and expands as many states as before. The result therefore
  * depends only on that number, and not on how a caller divides the work.

@@ -16,7 +16,10 @@ const toLibrary = (listsKeys) => `
     if (isObject(x) && !all.has(x)) { all.add(x); for (const one of parts(x)) reach(one, all); }
     return all;
   };
-  const pick = (s, n) => { const all = [...reach([s.a, s.b, s.c])].slice(1); return all[n % all.length]; };
+  const pick = (s, n) => {
+    const all = [...reach([s.a, s.b, s.c])].slice(1);
+    return all[n % all.length];
+  };
   const put = (to, key, value) => {
     if (!isObject(to) || reach(value).has(to) || show(value).length > 150) return;
     try {
@@ -94,6 +97,8 @@ function runInLightcone({ steps, receive }, library) {
     const waits = own.map(({ at, code }, i) => `me.sleep(${at - (own[i - 1]?.at ?? 0)}); ${code}`);
     return `(me) => { ${start} const l = []; ${waits.join('\n')} }`;
   };
+  const toTimer = ({ at, code }) =>
+    `n.onTimer('t${at}', (me) => { ${start} const l = []; ${code} });`;
   const timers = steps.filter(({ task }) => task === 4);
   return loadBody(`${library}
     const n = sim.role('n', { state: ${INITIAL} });
@@ -104,7 +109,7 @@ function runInLightcone({ steps, receive }, library) {
     });
     n.run(${toScript(0)});
     ${[1, 2, 3].map((task) => `n.serve('task${task}', ${toScript(task)});`).join('\n')}
-    ${timers.map(({ at, code }) => `n.onTimer('t${at}', (me) => { ${start} const l = []; ${code} });`).join('\n')}
+    ${timers.map(toTimer).join('\n')}
     n.on('body', (me, body) => { ${start} ${receive} });`).listNotes();
 }
 

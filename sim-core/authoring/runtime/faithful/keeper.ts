@@ -10,7 +10,7 @@ import { SAVED_FIELD } from '../../program/machine.ts';
 import { GHOST_FIELD } from '../../program/program.ts';
 import type { RoleDefinition } from '../definition.ts';
 import { isReference, setEntries } from './entries.ts';
-import { isFlat } from './survey.ts';
+import { isFlat, refuseHiddenState } from './survey.ts';
 import { Heap, type HeapOptions } from './heap.ts';
 
 /** Null under the old rules, and outside steps and claims. */
@@ -41,6 +41,7 @@ export class Keeper {
   findInitial(role: RoleDefinition, node: string, fields: Fields): Fields {
     const initial = role.machine?.declaration.contexts[node] ?? role.state;
     const given = INITIAL_STATES.get(initial);
+    if (given && !role.machine) refuseHiddenState(given);
     const heap = new Heap({ ...this.options, borrowsAll: true });
     const written = given ? ignoreReads(() => heap.write(readFields(role, given))) : {};
     const isRestored = (field: string): boolean =>
@@ -82,6 +83,7 @@ export class Keeper {
     const fields = readFields(role, state);
     const isPlain = this.heap === null && isEmpty(fields);
     const exact = isPlain ? {} : ignoreReads(() => this.getHeap().write(fields));
+    if (this.options.listsKeys && !role.machine) refuseHiddenState(state);
     const keys = role.machine || role.hasTags ? null : this.findKeys(role, state);
     if (keys !== null) exact[KEYS] = keys;
     return isSame(exact, packed[EXACT_FIELD]) ? packed : { ...packed, [EXACT_FIELD]: exact };
@@ -156,7 +158,7 @@ export class Keeper {
   }
 }
 
-/** Returns the exact values that a disk has of the durable fields. Like a message, it has copies. */
+/** Returns the exact values of the durable fields. Like a message, a disk has copies. */
 export function toDisk({ durable }: RoleDefinition, fields: Fields): Fields {
   const exact = getExact(fields);
   const kept = durable.filter((field) => Object.hasOwn(exact, field));

@@ -118,7 +118,8 @@ const DISK = `
   a.onRestart((me) => void (me.state.found = [...me.state.set].join('')));
   sim.disk({ syncLatency: 2 });
   sim.crash(a, { at: [1, 12], for: 5 });
-  sim.always('plain', () => '321'.startsWith(a.state.found) && '321'.startsWith([...a.state.set].join('')));`;
+  sim.always('plain', () =>
+    '321'.startsWith(a.state.found) && '321'.startsWith([...a.state.set].join('')));`;
 
 /** The second step has nothing to write. */
 const REORDERED_DISK = `
@@ -132,7 +133,8 @@ const REORDERED_DISK = `
   sim.always('plain', () => !b.state.isMoved || [...a.state.set].join() === '1,2');`;
 
 const NONE = 'const NONE = Object.freeze({ id: 0 });';
-const QUEUE = `class Queue { #all = new Set(); add = (n) => this.#all.add(n); first() { return [...this.#all][0]; } }`;
+const QUEUE = `class Queue { #all = new Set(); add = (n) => this.#all.add(n);
+  first() { return [...this.#all][0]; } }`;
 const TABLE = 'class Table extends Map { key = { bytes: Uint8Array.of(1), list: Array(2) }; }';
 
 it.each([
@@ -218,7 +220,7 @@ it.each([
 describe('a difference that remains', () => {
   it.each([
     ['s.x = { get n() { return 1; } }', 'hidden or computed field “n”'],
-    ['s.x = { [Symbol.iterator]: 1 }', 'has the key Symbol'],
+    ['s.x = { [Symbol.iterator]: 1 }', 'with the key Symbol'],
     ['s.x = Object.create({ __proto__: null, n: 1 })', 'inherits fields'],
     ['s.x = Object.assign([], { n: 1 })', 'extra field “n”'],
     ['s.x = Object.assign(new Set(), { n: 1 })', 'extra field “n”'],
@@ -231,9 +233,12 @@ describe('a difference that remains', () => {
     expect(sentence).toContain(problem);
   });
 
-  it('in an initial state stops the file from loading', () => {
-    const body = twoSteps('', 'x: { get n() { return 1; } }', '', '');
-    expect(() => loadBody(body)).toThrow(/^Line 2: .*computed field “n”/);
+  it.each([
+    ['', 'x: { get n() { return 1; } }'],
+    ['const x = { get n() { return 1; } };', 'x'],
+    ['', 'x: 1, get n() { return this.x; }'],
+  ])('in an initial state stops the file from loading: %s %s', (outer, state) => {
+    expect(() => loadBody(twoSteps(outer, state, '', ''))).toThrow(/^Line 2: .*computed field “n”/);
   });
 
   it('may be a change to a constant, which all nodes would share', () => {

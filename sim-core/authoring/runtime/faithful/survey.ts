@@ -34,12 +34,10 @@ export class Survey {
       return void this.needed.add(owner).add(field);
     }
     this.owners.set(value, field);
-    const status = this.getStatus(value);
-    const isConstant = typeof status === 'number' && status !== 0;
-    if (status !== 0) this.needed.add(field);
+    if (this.getStatus(value) !== 0) this.needed.add(field);
     const prototype: object | null = Object.getPrototypeOf(value);
     const isPlain = prototype === Object.prototype;
-    const mayHide = !isConstant && (this.options.listsKeys || !isPlain);
+    const mayHide = this.options.listsKeys || !isPlain;
     if (mayHide && this.options.findConstant) this.refuseHidden(value, field);
     if (isPlain) this.visitFields(value, field);
     else if (Array.isArray(value) && !hasClass(value))
@@ -109,6 +107,12 @@ export function isFlat(value: unknown, listsKeys: boolean): boolean {
   return !listsKeys || count < 2;
 }
 
+/** The whole state is never surveyed, because each field has its own exact value. */
+export function refuseHiddenState(state: object): void {
+  const problem = hasClass(state) ? null : findHidden(state);
+  if (problem !== null) throw new UsageError(`The state is ${problem}`);
+}
+
 const SHARED_BUFFER = 'two typed arrays with one buffer, which a state cannot keep. Use slice().';
 const USE_CLASS = 'which a state cannot keep. Declare a class outside the handlers.';
 
@@ -125,7 +129,7 @@ function findHidden(object: object): string | null {
   const inherits = prototype !== Object.prototype && Object.keys(prototype ?? {}).length > 0;
   if (inherits) return `an object that inherits fields, ${USE_CLASS}`;
   for (const key of Reflect.ownKeys(object)) {
-    if (typeof key === 'symbol') return `the key ${String(key)}. Use a string.`;
+    if (typeof key === 'symbol') return `an object with the key ${String(key)}. Use a string.`;
     const field = Object.getOwnPropertyDescriptor(object, key) ?? {};
     if (key !== CALL_ID && !(field.enumerable && 'value' in field))
       return `an object with the hidden or computed field “${key}”, ${USE_CLASS}`;

@@ -1,4 +1,4 @@
-/** The claims of a search with sorted states. Each result must hold for all forms of what it read. */
+/** The claims of a search with sorted states. All forms of what a claim read must agree. */
 import { getFields, type Fields } from '../../../base/fields.ts';
 import { canonical } from '../../../base/json.ts';
 import type { Micros } from '../../../base/time.ts';

@@ -46,7 +46,8 @@ function writeProtocol(seed) {
     hub.onStart((me) => me.send(hub, 'flush'));
     hub.on('vote', (me, _, { from }) => { const s = me.state; ${choose(ON_VOTE)}; });
     hub.on('flush', (me) => { const s = me.state; ${choose(ON_FLUSH)}; });
-    hub.on('copy', (me, { seen }) => void (me.state.out = ${choose(['seen.size', '[...seen][1] ?? 0'])}));
+    hub.on('copy', (me, { seen }) =>
+      void (me.state.out = ${choose(['seen.size', '[...seen][1] ?? 0'])}));
     ${choose(['', '', 'sim.crash(hub, { at: [1, 9], for: 5 });'])}
     sim.${choose(['always', 'atEnd'])}('claim', () => ${choose(CLAIMS)});`;
 }
