@@ -75,7 +75,7 @@ export class TimedSearch {
     while (this.claims.length > 0 && !this.isExhausted) {
       const lead = this.pickLead();
       const kind = dice.below(8);
-      if (!lead || kind < 2) yield* this.start();
+      if (!lead || kind < 2) yield* this.takeFreshRun();
       else if (kind < 5) this.vary(lead.played, new Map(), lead.event);
       else if (kind < 7) this.vary(lead.played, this.mutate(lead.played));
       else yield* this.approach(this.vary(lead.played, this.mutate(lead.played)));
@@ -83,7 +83,7 @@ export class TimedSearch {
     }
   }
 
-  private *start(): Generator<void> {
+  private *takeFreshRun(): Generator<void> {
     const { dice, config } = this;
     let sample = this.play([], drawStyle(dice));
     const fault = drawBudgetedFault(config, dice, sample.played, sample.behaviour.deliveries);

@@ -22,7 +22,7 @@ const DAY = 24 * 60 * MINUTE;
 const SPEED = 1000;
 
 const STOPPED: Distortion = () => 0;
-const CRAWLING: Distortion = (_, count) => ms(count);
+const CRAWLING: Distortion = (_, count) => ms(2 * (count + 1));
 const RACING: Distortion = (reading, count) => DAY + SPEED * reading + count * MINUTE;
 const BACKWARDS: Distortion = (reading, count) => DAY - SPEED * reading - count * MINUTE;
 

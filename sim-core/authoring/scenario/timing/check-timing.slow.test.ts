@@ -132,7 +132,8 @@ describe('a step that a counterexample leaves out', () => {
 
   it('gets no blame if the violation does not depend on it', () => {
     expect(checkTiming(body(90, ''))?.sentence).toBe(
-      'A run within the declared times confirms this, with 4 steps at 1 ms, 31 ms, 61 ms and 90 ms.',
+      'A run within the declared times confirms this, ' +
+        'with 4 steps at 1 ms, 31 ms, 61 ms and 90 ms.',
     );
     expect(getResult(body(90, 'sim.crash(b, { at: 20, for: 5 })'))).toBe('possible');
   });

@@ -44,7 +44,7 @@ interface Attempt {
   readonly timeline: Timeline;
 }
 
-/** Returns null if that is not known, as for steps that are too many or that no timed run confirms. */
+/** Returns null if there are too many steps, or if they fit and no timed run confirms them. */
 export function checkTiming(
   declaration: Declaration,
   build: (tracer: LineTracer) => Cluster,
