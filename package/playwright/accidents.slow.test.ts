@@ -112,13 +112,20 @@ describe('toHold() of a protocol that waits', () => {
     openStrict(toProtocol(`const a = sim.role('a'), b = sim.role('b'); ${code}`));
 
   test.each([
-    ['at rest', `a.run((me) => { ${OPERATION} }); ${DEAF}`, 'a’s w'],
+    ['at rest', `a.onStart((me) => me.invoke('w'));`, 'a’s w'],
     ['beside a periodic timer', `a.run((me) => { ${OPERATION} }); ${DEAF} ${TICKS}`, 'a’s w'],
-    ['outside an operation', `a.run((me) => { ${CALL} }); ${DEAF}`, 'deadlock'],
   ])('warns %s', async (_, code, reason) => {
     const scenario = await open(code);
     expect(() => expect(scenario).toHold()).toThrow(new RegExp(`^Warning.*${reason}`));
     expect(scenario).toHold('no errors');
+  });
+
+  test('fails a deadlock, whichever claim is named', async () => {
+    const scenario = await open(
+      `a.run((me) => { ${CALL} }); ${DEAF} sim.always('true', () => true);`,
+    );
+    expect(scenario).not.toHold();
+    expect(() => expect(scenario).toHold('true')).toThrow('ends in a deadlock');
   });
 
   test.each([
@@ -216,11 +223,10 @@ describe('the end of a run', () => {
 
   test('hides no violation, unless the protocol or the test has chosen it', async () => {
     const scenario = await openStrict(createCounter(''));
-    expect(() => expect(scenario).toHold('few')).toThrow(/cut off at 2000 ms.*sim.duration/);
+    expect(scenario).toViolate('few');
     expect(scenario).toHold('not negative');
     expect(await openStrict(createCounter('sim.duration(2000);'))).toHold('few');
-    await scenario.finish('1ms');
-    expect(scenario).toHold('few');
+    expect(await openStrict(createCounter(''), { ends: '2s' })).toHold('few');
   });
 
   test('hides no error that a handler is about to have', async () => {

@@ -32,12 +32,12 @@ describe('a message that nothing takes', () => {
   ])('is an error beside %s', async (taker) => {
     const typo = createBank(taker, send('deposit') + send('depsit'));
     const scenario = await openStrict(typo);
-    const problem = /^Warning.*“depsit”.*Did you mean “deposit”/;
+    const problem = /“depsit”.*Did you mean “deposit”/;
     expect(() => expect(scenario).toHold()).toThrow(problem);
     expect(() => expect(scenario).toHold('small', { allowUnexercised: true })).toThrow(problem);
     expect(() => expect(scenario).toHold('small', { soFar: true })).toThrow(problem);
     expect(() => expect(scenario).toAlwaysHold('small', FEW)).toThrow(problem);
-    expect(await saveAndReplay(typo)).toMatch(/repeats its run[^]*\/\/ .*“depsit”/);
+    expect(await saveAndReplay(typo)).toContain("toViolate('no-errors')");
     const twin = await openStrict(createBank(taker, send('deposit')));
     expect(twin).toHold();
     expect(twin).toAlwaysHold('small', FEW);
@@ -95,7 +95,7 @@ describe('a message that nothing takes', () => {
   });
 });
 
-describe('a timer that is pending at the default end', () => {
+describe('a long timer', () => {
   const createLease = (length, value, more = '') =>
     toProtocol(`
       const a = sim.role('a', { state: { n: 0 } });
@@ -112,8 +112,8 @@ describe('a timer that is pending at the default end', () => {
   ])('hides no violation, %s', async (_, more) => {
     const wrong = createLease(30_000, -1, more);
     const scenario = await openStrict(wrong);
-    expect(() => expect(scenario).toHold('positive')).toThrow(/cut off.*“positive” changes/);
-    expect(await saveAndReplay(wrong)).toContain("toHold('positive', { soFar: true })");
+    expect(scenario).toViolate('positive');
+    expect(await saveAndReplay(wrong)).toContain("toViolate('positive')");
     expect(await openStrict(createLease(30_000, 2, more))).toHold('positive');
     expect(await openStrict(createLease(30_000, -1, `${more} sim.duration(2000);`))).toHold();
   });
@@ -121,14 +121,14 @@ describe('a timer that is pending at the default end', () => {
   test('hides no violation of a claim about the end', async () => {
     const claim = "sim.atEnd('held', () => a.state.n > 0);";
     const scenario = await openStrict(createLease(30_000, 0, claim));
-    expect(() => expect(scenario).toHold('held')).toThrow('“held” changes');
+    expect(scenario).toViolate('held');
     expect(await openStrict(createLease(30_000, 2, claim))).toHold('held');
   });
 
   test('is an error if it is out of reach, unless a crash cancels it', async () => {
     const far = createLease(3_000_000, -1, ticks(10));
     const scenario = await openStrict(far);
-    expect(() => expect(scenario).toHold('positive')).toThrow(/“lease” is too far.*sim.duration/);
+    expect(() => expect(scenario).toHold('positive')).toThrow(/not decided.*too far ahead/);
     await saveAndReplay(far);
     const crash = `${ticks(10)} sim.crash(a, { at: 100 });`;
     expect(await openStrict(createLease(3_000_000, -1, crash))).toHold('positive');
@@ -177,11 +177,11 @@ describe('a run that is not the one that its code means', () => {
   });
 });
 
-test('a test that is saved from a deadlock says so', async () => {
+test('a deadlock fails a test, and a saved test says so', async () => {
   const create = (script) => toProtocol(`sim.role('a', { count: 2 }).run((me) => { ${script} });`);
   const [wait, greet] = ["me.receive('hello');", "me.broadcast('hello');"];
-  const stuck = await saveAndReplay(create(wait + greet));
-  expect(stuck).toContain("test('my protocol ends in a deadlock'");
-  expect(stuck).toMatch(/\/\/ The run ends in a deadlock.*waiting/);
+  const scenario = await openStrict(create(wait + greet));
+  expect(() => expect(scenario).toHold()).toThrow('ends in a deadlock');
+  expect(await saveAndReplay(create(wait + greet))).toContain("toViolate('no-errors')");
   expect(await saveAndReplay(create(greet + wait))).toContain('violates no claim');
 });

@@ -58,13 +58,9 @@ const FEW = `sim.always('few', () => a.state.n < 3);`;
 const IDLE = `const b = sim.role('b', { state: { n: 0 } });`;
 
 describe.each([
-  ['a violation after the end', FEW, "toHold('few', { soFar: true })"],
+  ['a late violation', FEW, "toViolate('few')"],
   ['a violation after its own end', `${FEW} sim.duration(2000);`, "toHold('few');"],
-  [
-    'an event after the end',
-    `sim.possible('many', () => a.state.n > 3);`,
-    "not.toHappen('many', { soFar: true })",
-  ],
+  ['an event after the end', `sim.possible('many', () => a.state.n > 3);`, "not.toHappen('many')"],
   [
     'an idle node',
     `${IDLE} sim.always('zero', () => b.state.n === 0);`,

@@ -147,7 +147,7 @@ describe('a protocol', () => {
 
   test('a timer that only the model checker fires matters only without a proof', async () => {
     const late = "client.onStart((me) => { me.send(server, 'add'); me.setTimer('t', 9000); });";
-    const handler = "client.onTimer('t', (me) => me.send(server, 'add'));";
+    const handler = "client.onTimer('t', (me) => me.send(server, 'add')); sim.duration(2000);";
     const scenario = await openStrict(withServer('me.state.n++;', undefined, late + handler));
     expect(scenario).toAlwaysHold('small', FEW);
     const seedsOnly = { ...UNPROVED, states: 0 };
@@ -166,8 +166,7 @@ describe('a protocol', () => {
   test('only a deadline that the protocol sets makes a slow run a violation', async () => {
     expect(await openStrict(slow(3000, '// sim.duration(2000);\n'))).toAlwaysHold(FEW);
     expect(await openStrict(slow(3000, 'sim.duration(2000);'))).not.toAlwaysHold('added', FEW);
-    const slower = await openStrict(slow(60_000));
-    expect(() => expect(slower).not.toAlwaysHold('added', FEW)).toThrow(/not decided.*duration/);
+    expect(await openStrict(slow(60_000))).toAlwaysHold(FEW);
     expect(await openStrict(slow(60_000, 'sim.duration(61_000);'))).toAlwaysHold(FEW);
   });
 

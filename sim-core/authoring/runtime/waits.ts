@@ -118,6 +118,8 @@ function readReceived(tokens: Tokens, index: number): (string[] | null)[] {
 
 function readReplies(tokens: Tokens, index: number): (string[] | null)[] {
   const [before, token, after] = [tokens[index - 1], tokens[index], tokens[index + 1]];
+  if (token === 'reply' && after === '=')
+    return [readTexts(tokens.slice(index + 2, index + 3)) ?? []];
   if ((token !== 'call' && token !== 'callMany') || before !== '.' || after !== '(') return [];
   const [target, , , options] = readList(tokens, index + 2);
   // The compiler calls an imported function with `call(void 0, …)`.

@@ -1,7 +1,8 @@
 /**
  * The end of a run that has no deadline. The kernel asks at each planned end whether to go on. The
  * run goes on while it has slow work (`slow-work.ts`), and for a second after its last fault. It
- * then ends if its claims about the end stay true, and if it is not about to come to rest.
+ * then ends if its claims about the end stay true, and if a run without faults shows neither a
+ * later rest nor a later violation.
  *
  * Otherwise a copy of the run looks ahead, so that the run itself stays short. The copy applies the
  * model checker's rules of recovery (`explore/recovery/`). A claim that it leaves false is violated
@@ -9,12 +10,12 @@
  * makes it true.
  */
 import { canonical } from '../../base/json.ts';
-import { DAY, later, ms, type Micros } from '../../base/time.ts';
+import { DAY, ms, type Micros } from '../../base/time.ts';
 import type { Claim, Monitor } from '../../checkers/claim.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { OpenEnd } from '../../lesson/scenario.ts';
-import { SlowWork } from './slow-work.ts';
+import { skipTime, SlowWork } from './slow-work.ts';
 
 /** What becomes of a claim that is false when the run ends. */
 export type Outlook = 'recovers' | 'stays false' | 'undecided';
@@ -28,10 +29,17 @@ export interface Ending {
   readonly routine: string | null;
 }
 
+/** The result of one long run without faults. */
+export interface Probe {
+  /** Null if the run does not come to rest. */
+  readonly eventsToRest: number | null;
+  /** The time by which it has violated each safety claim that it violates at all. */
+  readonly violatesBy: Micros;
+}
+
 /** What other runs of the protocol have shown. */
 export interface Precedents {
-  /** The events of a run without faults, or null if that run does not come to rest. */
-  countEventsToRest(): number | null;
+  probe(): Probe;
   /** True if the first seed with this routine does not come to rest, as with endless retries. */
   isEndless(routine: string): boolean;
   /** The outlook after a long run, in the first seed that leaves the claim false. */
@@ -44,7 +52,7 @@ export interface EndClaim {
 }
 
 /** A run goes on for this long after its last fault. */
-const SETTLING = ms(1000);
+export const SETTLING = ms(1000);
 
 /** Claims stay true if they are true twice, at least half of this time apart. */
 const WINDOW = ms(500);
@@ -105,6 +113,9 @@ export class EndPlanner {
     this.examine(world, now, now >= calm);
     if (now < calm) return calm;
     if (isSpent) return this.conclude(world, now);
+    const { eventsToRest, violatesBy } = this.context.probe();
+    if (eventsToRest === null && violatesBy > this.planned && now < violatesBy + SETTLING)
+      return Math.min(now + Math.max(WINDOW, Math.floor(now / 4)), violatesBy + SETTLING);
     if (this.falseClaims.length > 0) return this.looksAhead ? this.followFalse(world, now) : null;
     if (this.claims.length > 0 && now - (this.trueSince ?? now) < WINDOW / 2) return now + WINDOW;
     return this.waitForRest(world, now);
@@ -116,6 +127,11 @@ export class EndPlanner {
       return { at: Infinity, outlooks: new Map(), routine: this.routine };
     if (isAtRest) this.examine(world, world.now, true);
     return this.conclude(world, Math.max(this.planned, this.previous.at));
+  }
+
+  /** True if the run ends before slow work, which it cannot reach. */
+  leavesWork(world: World, now: Micros): boolean {
+    return !this.isSpent(world) && this.work.listDue(world, now).length > 0;
   }
 
   private isSpent(world: World): boolean {
@@ -160,7 +176,7 @@ export class EndPlanner {
   }
 
   private waitForRest(world: World, now: Micros): Micros | Ending | null {
-    const toRest = this.skippedAt === null ? this.context.countEventsToRest() : null;
+    const toRest = this.skippedAt === null ? this.context.probe().eventsToRest : null;
     if (toRest === null) return this.conclude(world, now);
     this.routine ??= this.work.describeRoutine(world);
     if (this.context.isEndless(this.routine)) return this.conclude(world, now);
@@ -192,16 +208,10 @@ export class EndPlanner {
     return this.skip(world, now, now + A_MONTH);
   }
 
-  /** Postpones everything that is due before a time, so that it begins at that time. */
   private skip(world: World, now: Micros, until: Micros): Micros {
     this.skippedAt ??= this.findEnd(now);
     this.start = null;
-    const entries = world.queue.pending();
-    world.queue.clear();
-    for (const entry of entries) {
-      if (entry.at < until) entry.at = later(entry.at, until - now);
-      world.queue.add(entry);
-    }
+    skipTime(world, now, until);
     return until;
   }
 

@@ -110,6 +110,21 @@ it.each([
   expect(runBody(body + HEARTBEAT + NEVER, 'never').outcome).toBe('violated');
 });
 
+it('reaches a violation that its heartbeat itself causes', () => {
+  const { outcome, ends } = runBody(
+    `${HEARTBEAT} sim.always('few', () => h.states[0].n < 99);`,
+    'few',
+  );
+  expect([outcome, ends]).toEqual(['violated', 10_800]);
+});
+
+it('doubts a claim that a timer beyond its reach would break, and no other', () => {
+  const far = after(86_400_000) + HEARTBEAT;
+  expect(runBody(far + NEVER, 'never')).toMatchObject({ outcome: 'unknown', ends: 2000 });
+  const safe = `sim.always('never', () => s.state.n === 0);`;
+  expect(runBody(far + safe, 'never')).toMatchObject({ outcome: 'holds', ends: 2000 });
+});
+
 it('does not wait for a timeout that a heartbeat keeps restarting', () => {
   const body = `${after(60_000)} s.on('renew', (me) => me.setTimer('t', 60_000));
     sim.role('r').repeat((me) => { me.sleep(100); me.send(s, 'renew'); });`;

@@ -1,16 +1,14 @@
 /** A run without a deadline (`end-planner.ts`): its hook for the kernel, and its verdicts. */
 import { formatRoundedTime, MAX_RUN_TIME, type Micros } from '../../base/time.ts';
-import { holds, unknown, type Claim, type Verdict } from '../../checkers/claim.ts';
+import { createMonitors, holds, unknown, type Claim, type Verdict } from '../../checkers/claim.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import type { World, WorldSpec } from '../../kernel/world.ts';
 import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { EndPlanner } from './end-planner.ts';
-import type { EndClaim, Ending, Precedents } from './end-planner.ts';
-
-/** Creates the world of a run that has only these recorders. */
-export type WorldFactory = (recorders: readonly Recorder[]) => WorldSpec;
+import type { EndClaim, Ending, Precedents, Probe } from './end-planner.ts';
+import { listThreatened, type WorldFactory } from './far-work.ts';
 
 /** Returns the factory for a seeded run of another cluster. */
 export type SeedFactory = (
@@ -33,6 +31,7 @@ export class OpenRun {
   private readonly planner: EndPlanner;
   private readonly precedents: Precedents;
   private ending: Ending | null = null;
+  private threatened: readonly string[] = [];
 
   constructor(
     private readonly cluster: Cluster & { readonly openEnd: OpenEnd },
@@ -57,9 +56,13 @@ export class OpenRun {
     return { ends: this.planner.first, postponeEnd: (world, now) => this.postpone(world, now) };
   }
 
-  /** Decides a claim that is false at the end of a run that is still busy. */
+  /** Corrects a verdict of a run that is still busy, by what would happen later. */
   judge(verdict: Verdict, ends: Micros): Verdict {
     const { claim, kind, outcome, code, sentence } = verdict;
+    if (outcome === 'holds' && this.threatened.includes(claim)) {
+      const start = `The claim holds until ${formatRoundedTime(ends)}.`;
+      return { claim, kind, ...unknown(`${start} ${THREATENED}`), code: 'ended-early' };
+    }
     const isAboutEnd = this.cluster.openEnd.claims.some(({ name }) => name === claim);
     if (!isAboutEnd || outcome !== 'violated' || code !== undefined) return verdict;
     const outlook = this.ending?.outlooks.get(claim) ?? 'undecided';
@@ -77,11 +80,17 @@ export class OpenRun {
       lookAhead(this.cluster, this.createWorld, this.precedents).ending;
     if (typeof next === 'number') return next;
     this.ending = next;
+    if (next.at <= now && this.planner.leavesWork(world, now))
+      this.threatened = listThreatened(this.cluster.claims, this.createWorld, now);
     return Math.min(next.at, MAX_RUN_TIME);
   }
 }
 
 const STAYS_FALSE = 'The run never comes to rest, and the claim stays false if it goes on.';
+
+const THREATENED =
+  'It may be violated after a timer that is too far ahead for such a busy run. Shorten that ' +
+  'timer, or set sim.duration.';
 
 const UNDECIDED =
   'The run never comes to rest, and Lightcone cannot tell whether the claim becomes true later. ' +
@@ -152,17 +161,10 @@ function getPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Precedents {
 
 function createPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Precedents {
   const endings: Ending[] = [];
-  let toRest: number | null | undefined;
+  let probed: Probe | undefined;
   let spent = 0;
-  const countEventsToRest = (): number | null => {
-    if (toRest !== undefined) return toRest;
-    const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
-    const createWorld = createSeed(cluster, { seed: 1, interventions: [{ do: 'noFaults' }] });
-    const patient = { ...readPrecedents(() => undefined), countEventsToRest: () => PROBE_EVENTS };
-    const { ending, events } = lookAhead(cluster, createWorld, patient);
-    return (toRest = ending.at === Infinity ? events : null);
-  };
-  const earlier = { ...readPrecedents((matches) => endings.find(matches)), countEventsToRest };
+  const probe = (): Probe => (probed ??= runProbe(openEnd, createSeed));
+  const earlier = { ...readPrecedents((matches) => endings.find(matches)), probe };
   const find: EndingFinder = (matches) => {
     while (!endings.some(matches) && spent < PRECEDENT_EVENTS) {
       const cluster = { ...openEnd.createCluster(), openEnd };
@@ -173,13 +175,41 @@ function createPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Precedents
     }
     return endings.find(matches);
   };
-  return { ...readPrecedents(find), countEventsToRest };
+  return { ...readPrecedents(find), probe };
+}
+
+function runProbe(openEnd: OpenEnd, createSeed: SeedFactory): Probe {
+  const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
+  const monitors = createMonitors(cluster.claims.filter(isAboutStates));
+  const times: Micros[] = [];
+  const clock: Recorder = { event: ({ index, at }) => void (times[index] = at) };
+  const createWorld = createSeed(cluster, { seed: 1, interventions: [{ do: 'noFaults' }] });
+  const { ending, events } = lookAhead(
+    cluster,
+    (recorders) => createWorld([...recorders, monitors.recorder, clock]),
+    {
+      ...readPrecedents(() => undefined),
+      probe: () => ({ eventsToRest: PROBE_EVENTS, violatesBy: 0 }),
+    },
+  );
+  const violations = monitors
+    .verdicts({ events, cut: true })
+    .flatMap(({ outcome, witness }) => (outcome === 'violated' ? witness.slice(-1) : []));
+  return {
+    eventsToRest: ending.at === Infinity ? events : null,
+    violatesBy: Math.max(0, ...violations.map((index) => times[index] ?? 0)),
+  };
+}
+
+/** A claim about the history may need a long search, so a long run leaves it out. */
+function isAboutStates({ kind, historyModel }: Claim): boolean {
+  return kind === 'always' && !historyModel;
 }
 
 /** Returns the ending of the first seed that matches. */
 type EndingFinder = (matches: (ending: Ending) => boolean) => Ending | undefined;
 
-function readPrecedents(find: EndingFinder): Omit<Precedents, 'countEventsToRest'> {
+function readPrecedents(find: EndingFinder): Omit<Precedents, 'probe'> {
   return {
     isEndless: (routine) => (find((one) => one.routine === routine)?.at ?? Infinity) < Infinity,
     findOutlook: (claim) =>

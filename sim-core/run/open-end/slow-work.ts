@@ -4,7 +4,7 @@
  * steps keep restarting. A timer that is set once, or that backs off, is slow work.
  */
 import { getFields } from '../../base/fields.ts';
-import { HOUR, MAX_DELAY, type Micros } from '../../base/time.ts';
+import { HOUR, later, MAX_DELAY, type Micros } from '../../base/time.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
 import { armedTimers } from '../../kernel/timers.ts';
 import type { World } from '../../kernel/world.ts';
@@ -131,6 +131,16 @@ export class SlowWork {
     if (!history)
       ofNode.set(timer, (history = { fired: 0, cancelled: 0, longest: 0, longestCancelled: 0 }));
     return history;
+  }
+}
+
+/** Postpones everything that is due before a time, as if the system were paused until then. */
+export function skipTime({ queue }: World, now: Micros, until: Micros): void {
+  const entries = queue.pending();
+  queue.clear();
+  for (const entry of entries) {
+    if (entry.at < until) entry.at = later(entry.at, until - now);
+    queue.add(entry);
   }
 }
 
