@@ -160,15 +160,16 @@ describe('a claim that nothing exercised', () => {
   const pay = (scenario) => scenario.command('guest', 'pay');
 
   test.each([
-    ['nothing happens', '', () => {}],
-    ['only another node works', 'guest.repeat((me) => me.sleep(100));', () => {}],
-    ['the node only restarts', '', (one) => one.perform('crash till; restart till')],
-  ])('is refused if %s', async (_, more, act) => {
+    ['nothing happens', '', () => {}, 'No handler'],
+    ['only another node works', 'guest.repeat((me) => me.sleep(100));', () => {}, 'at till'],
+    ['the node only restarts', '', (one) => one.perform('crash till; restart till'), 'No handler'],
+  ])('is refused if %s', async (_, more, act, reason) => {
+    const problem = new RegExp(`never exercised.*${reason}.*allowUnexercised`);
     const scenario = await openStrict(createTill(more), { until: 0 });
     await act(scenario);
     await scenario.finish();
     for (const check of CHECKS) {
-      expect(() => check(scenario)).toThrow(/never exercised.*at till.*allowUnexercised/);
+      expect(() => check(scenario)).toThrow(problem);
       check(scenario, { allowUnexercised: true });
     }
   });
@@ -199,7 +200,9 @@ describe('a claim that nothing exercised', () => {
 
   test('differs from a claim about crashes in a run with a crash', async () => {
     const claim = "sim.always('one is up', () => till.nodes[0].isUp || guest.nodes[0].isUp);";
-    const scenario = await openStrict(createTill(claim), { until: 0 });
+    const scenario = await openStrict(createTill(`${claim} guest.onStart(() => {});`), {
+      until: 0,
+    });
     expect(() => expect(scenario).toHold('one is up')).toThrow('never exercised');
     await scenario.crash('till');
     expect(scenario).toHold('one is up');
