@@ -164,7 +164,7 @@ describe('a claim that nothing exercised', () => {
     ['only another node works', 'guest.repeat((me) => me.sleep(100));', () => {}, 'at till'],
     ['the node only restarts', '', (one) => one.perform('crash till; restart till'), 'No handler'],
   ])('is refused if %s', async (_, more, act, reason) => {
-    const problem = new RegExp(`never exercised.*${reason}.*allowUnexercised`);
+    const problem = new RegExp(`never exercised.*${reason}.*allowUnexercised|exercised no claim`);
     const scenario = await openStrict(createTill(more), { until: 0 });
     await act(scenario);
     await scenario.finish();

@@ -161,19 +161,11 @@ describe('a run that is not the one that its code means', () => {
     expect(scenario).toHold({ allowUnexercised: true });
   });
 
-  test.each([
-    [
-      'In plain TypeScript',
-      createRollback('me.state.row'),
-      createRollback('{ n: me.state.row.n }'),
-    ],
-  ])('is refused with “%s”', async (problem, wrong, right) => {
-    const scenario = await openStrict(wrong);
-    expect(() => expect(scenario).toHold()).toThrow(problem);
-    await saveAndReplay(wrong);
-    const options = { allowUnexercised: true };
-    expect(() => expect(scenario).toHold(options)).toThrow(problem);
-    expect(await openStrict(right)).toHold(options);
+  test('shares a reference as plain TypeScript does', async () => {
+    expect(await openStrict(createRollback('me.state.row'))).toViolate('saved');
+    expect(await openStrict(createRollback('{ n: me.state.row.n }'))).toHold({
+      allowUnexercised: true,
+    });
   });
 });
 

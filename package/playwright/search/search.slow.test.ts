@@ -133,11 +133,14 @@ describe('a protocol', () => {
     ['a claim that throws', withServer('me.state.n++;', 'server.state.x.y'), 'claim “small” fails'],
     ['a claim that nothing exercises', withServer('me.state.n = 9;', undefined, IDLE), 'exercised'],
     ['a deadlock', withServer('me.state.n++;', undefined, STUCK), 'deadlock'],
-    ['a verdict that plain TypeScript does not give', ALIAS, 'In plain TypeScript'],
   ])('%s is an error, also with “not” and without a proof', async (_, protocol, problem) => {
     const scenario = await openStrict(protocol);
     expect(() => expect(scenario).toAlwaysHold('small', UNPROVED)).toThrow(problem);
     expect(() => expect(scenario).not.toAlwaysHold('small', UNPROVED)).toThrow(problem);
+  });
+
+  test('a shared reference is a violation, as in plain TypeScript', async () => {
+    expect(await openStrict(ALIAS)).not.toAlwaysHold('small', FEW);
   });
 
   test('allowUnexercised accepts a protocol that does nothing', async () => {
