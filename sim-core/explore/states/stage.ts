@@ -263,7 +263,7 @@ function listAllFlights(world: World): Flight[] {
 }
 
 /** True for a step that read a clock or a random number. A search tries every choice. */
-export function hasReading({ kind, data }: TraceEvent): boolean {
+function hasReading({ kind, data }: TraceEvent): boolean {
   const isReading = (field: string): boolean => field !== 'choices' && field !== 'enumerates';
   return kind === 'step' && Object.keys(getFields(data)).some(isReading);
 }
