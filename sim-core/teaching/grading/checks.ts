@@ -7,6 +7,7 @@ import type { Computation } from '../../base/computation.ts';
 import { formatNumber } from '../../base/format.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { Verdict } from '../../checkers/claim.ts';
+import type { GuidedTask } from '../../explore/guided/plan.ts';
 import { searchGuided } from '../../explore/guided/search.ts';
 import { listTargets } from '../../explore/guided/targets.ts';
 import {
@@ -125,7 +126,7 @@ export class Checks {
   }
 
   /** A guided search of the large workload. Its number selects its style. */
-  *searchLarge(search: number, work: number): Computation<Violation | null> {
+  *searchLarge(task: GuidedTask): Computation<Violation | null> {
     const [{ scenario, budget }, variant] = [this.subject, this.variant];
     if (budget.isSpent) return null;
     const wanted = scenario.lesson.claims
@@ -139,9 +140,10 @@ export class Checks {
     };
     const { seed } = scenario.lesson;
     const options = { ...listTargets(scenario, variant, wanted), seed, searchSeed: 1, isOver };
-    const searching = searchGuided(this.subject.getLargeModel(), options, { search, work });
+    const searching = searchGuided(this.subject.getLargeModel(), options, task);
     let next = searching.next();
-    for (; !next.done; next = searching.next()) yield { text: () => `Guided search ${search}` };
+    for (; !next.done; next = searching.next())
+      yield { text: () => `Guided search ${task.search}` };
     if (budget.isExhausted) return null;
     this.guidedSteps += next.value.steps;
     const found = next.value.violations.filter(({ claim }) => this.isFailure(claim));

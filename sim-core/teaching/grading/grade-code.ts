@@ -41,6 +41,7 @@ const FEW_SEEDS = 30;
 const MAX_SEEDS = 1000;
 const MAX_STATES = 100_000;
 const WORK_PER_SEARCH = 100_000;
+const TIMED_WORK = 300_000;
 
 /** A simulated minute, in microseconds. */
 const EXTRA_DURATION = 60_000_000;
@@ -163,6 +164,11 @@ function* checkDeeply(
 ): Computation<Violation | null> {
   if (states === 0) return null;
   const { search, variant } = checks;
+  if (search?.readsClock) {
+    budget.grant(3 * SECOND);
+    const violation = yield* checks.searchLarge({ search: 1, work: 0, timedWork: TIMED_WORK });
+    if (violation) return violation;
+  }
   const small = getModel(scenario, variant).derived?.parameters ?? {};
   const usual = Object.fromEntries(scenario.lesson.parameters.map((one) => [one.name, one.usual]));
   const isCovered = search?.reach === 'all' && !search.isCutOff;
@@ -170,7 +176,7 @@ function* checkDeeply(
   // The first search has no faults, and the second has many.
   for (const number of [1, 2]) {
     budget.grant(0.4 * SECOND);
-    const violation = yield* checks.searchLarge(number, WORK_PER_SEARCH);
+    const violation = yield* checks.searchLarge({ search: number, work: WORK_PER_SEARCH });
     if (violation) return violation;
   }
   return null;
