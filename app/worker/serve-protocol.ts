@@ -2,11 +2,14 @@
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { addToday } from '../../quickjs/load-today.ts';
 import { assert } from '../../sim-core/base/assert.ts';
+import { realm } from '../../sim-core/base/realm.ts';
 import { toProblem, type Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/lesson/scenario.ts';
 import { unpackCode } from '../../sim-core/spec/protocol-code.ts';
 import type { SandboxCode, WorkerResponse } from './messages.ts';
 import { createWork, serve } from './serve.ts';
+
+realm.isShared = false;
 
 // The port comes from `public/sandbox.html`.
 addEventListener('message', ({ ports: [port] }) => port && awaitCode(port), { once: true });

@@ -26,7 +26,7 @@ export function createUserMachine(
     const fields = { ...initial, ...input?.restored };
     return { ...readSaved(fields)?.context, ...fields };
   };
-  const host: Host = { system: null };
+  const host: Host = { system: null, hasOldRules: declared.hasOldRules };
   const machine = createChart(host, declared, {
     id: site.role.name,
     context: ({ input }: { readonly input?: PartInput }) => restore(input),

@@ -1,10 +1,10 @@
 /** An XState machine with the states of a declared statechart, whose functions ask the program. */
-import { createMachine, enqueueActions, type AnyStateMachine } from 'xstate';
+import { createMachine, enqueueActions, type AnyStateMachine, type AnyStateNode } from 'xstate';
 import { assert } from '../../../base/assert.ts';
 import { formatKey } from '../../../base/packed.ts';
 import type { Fields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
-import { readState, type Input, type MachineState } from '../../../kernel/stepper.ts';
+import { listStates, readState, type Input, type MachineState } from '../../../kernel/stepper.ts';
 import type { ChartDeclaration, FunctionDeclaration } from '../../program/machine.ts';
 import type { InvokeDeclaration, MachineResult } from '../../program/machine.ts';
 import type { StateDeclaration, TransitionDeclaration } from '../../program/machine.ts';
@@ -34,6 +34,7 @@ export interface ChartCalls {
 /** Holds the actors of the current step. */
 export interface Host {
   system: ChartCalls | null;
+  readonly hasOldRules: boolean;
 }
 
 export function createChart(
@@ -51,7 +52,15 @@ export function createChart(
   const toDelay = (index: number) => (args: Args) =>
     getCalls(host).prepareTimer(index, args) ? 0 : undefined;
   // XState's types cannot describe a machine whose states are known only at run time.
-  return createMachine(config as never, { delays: mapValues(delays, toDelay) } as never);
+  const machine = createMachine(config as never, { delays: mapValues(delays, toDelay) } as never);
+  if (!host.hasOldRules) for (const state of listStates(machine.root)) startActorsLast(state);
+  return machine;
+}
+
+/** XState appends the actions of `after` to a state's entry, and starts its actors after them. */
+function startActorsLast({ entry }: AnyStateNode): void {
+  const rank = (action: unknown): number => Number(Object(action).handler?.does === 'invoke');
+  entry.sort((a, b) => rank(a) - rank(b));
 }
 
 /** A machine with XState's own methods, which the role's machine then replaces. */

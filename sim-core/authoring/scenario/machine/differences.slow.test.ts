@@ -41,6 +41,14 @@ const CASES = {
     '[false, true]',
     '[true, false]',
   ],
+  'an after is set before its state invokes': [
+    (time) => `initial: 'z', states: { z: { after: { 1: 'a' } }, b: {},
+      a: { after: { 9: { actions: ${set()} } },
+      invoke: ${child(`{ entry: x.sendParent({ type: 'a' }, { delay: ${time} }) }`)},
+      on: { a: 'b' } } }`,
+    '9',
+    '8',
+  ],
   'an input can change the context': [
     (read) => `invoke: ${child('{}', `input: ({ context }) => context.items.${read}`)},
       after: { 1: { actions: ${set('context.items.length === 0')} } }`,
@@ -144,7 +152,8 @@ const CASES = {
       'a child’s input and context': (item) =>
         `invoke: ${child(
           `{ context: ({ input }) => input,
-            after: { 9: { actions: x.sendParent(({ context }) => ({ type: 'a', ...context })) } } }`,
+            after: { 9: { actions:
+              x.sendParent(({ context }) => ({ type: 'a', ...context })) } } }`,
           `input: ({ context }) => ({ item: ${item} })`,
         )}`,
       'a child’s output': (item) =>
