@@ -53,8 +53,10 @@ test.each([
   [`'a.c'`, /ends: m.value = \{a: "b"\}/],
   [`{ a: 'd' }`, /no state “a.d”/],
 ])('a claim can ask whether the state matches %s', (pattern, sentence) => {
-  const config = `{ initial: 'a', states: { a: { initial: 'b', states: { b: {}, c: {} } } } }`;
-  const protocol = loadMachine(config, '', `sim.atEnd('a', () => m.state.matches(${pattern}));`);
+  const config = `{ initial: 'z', states: { z: { on: { go: 'a' } },
+    a: { initial: 'b', states: { b: {}, c: {} } } } }`;
+  const rest = `${send('go')} sim.atEnd('a', () => m.state.matches(${pattern}));`;
+  const protocol = loadMachine(config, '', rest);
   expect(getVerdict(protocol.run(), 'a').sentence).toMatch(sentence);
 });
 
