@@ -258,12 +258,7 @@ test.each([
     "Outcome, n: 0 }, durable: ['n', ",
     /durable fields/,
   ],
-  [
-    'sends another type',
-    '// Your code',
-    "_me.send(coordinator, 'decision', {}); //",
-    /may send only/,
-  ],
+  ['sends another type', '// Your code', "_me.send(_me.name, 'decision', {}); //", /may send only/],
 ])('a participant that %s fails', async (_, from, to, reason) => {
   const source = edit(readStarter('two-phase-commit'), from, to);
   expect((await grade('two-phase-commit', source, { ...BRIEF, seeds: 20 })).sentence).toMatch(

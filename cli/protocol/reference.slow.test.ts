@@ -57,6 +57,7 @@ const VIOLATED = {
   'terms.ts': { main: [] },
   'corridor.ts': { main: [] },
   'hour.ts': { main: [] },
+  'orders.ts': { main: [] },
   'deadlock.ts': { main: ['no-errors'], patient: [] },
   'mistake.ts': { main: [], wrong: ['no-errors'] },
   'job.ts': { main: ['it-runs-anyway'] },
@@ -79,7 +80,6 @@ const NOTES = {
   'faults.ts': ['S2 answers'],
   'clocks.ts': ['ahead wakes at 70', 'jumpy wakes at 60', 'slow wakes at 125'],
   'data.ts': ['a is entry 1, b is entry 2, and the id is 1'],
-  'sorted.ts': ['set a,b, array b,a'],
 };
 
 /** What the other examples show. Each function gets the example's source. */

@@ -3,6 +3,8 @@
  * seeds (in batches or on several cores), then `addTallies`, then `checkRows`.
  */
 import { unreachable } from '../base/assert.ts';
+import { CALLS_RETURN } from '../base/calls-return.ts';
+import { NO_ERRORS } from '../base/no-errors.ts';
 import type { Expectation, Lesson } from '../lesson/lesson.ts';
 import type { CheckRow } from '../lesson/check-row.ts';
 import type { Outcomes } from '../reports/sample.ts';
@@ -29,7 +31,9 @@ export function checkRows(lesson: Lesson, variant: string, tally: Tally): CheckR
     return isGoal && isOptional ? { ...row, sentence: describeGoal(outcomes, tally.runs) } : row;
   });
   const isTested = rows.some(({ tested }) => tested > 0);
-  return isTested ? rows : rows.map((row) => ({ ...row, ok: false }));
+  // A protocol that only takes commands, and has no claim of its own, is not meant to show any.
+  const isBare = rows.every(({ claim }) => claim === NO_ERRORS || claim === CALLS_RETURN);
+  return isTested || isBare ? rows : rows.map((row) => ({ ...row, ok: false }));
 }
 
 /** Compares one expectation with the outcomes of `runs` runs. */

@@ -310,6 +310,7 @@ function openRun(cluster: Cluster, spec: RunSpec, options: RunOptions): OpenRun 
     { ...cluster, openEnd },
     (recorders) => createWorldSpec(cluster, spec, same, recorders),
     createSeedWorld,
+    options.skipFingerprint === true && spec.interventions.length > 0,
   );
 }
 

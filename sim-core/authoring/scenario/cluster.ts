@@ -66,6 +66,8 @@ function createOpenEnd(build: Build, claims: readonly Claim[]): OpenEnd {
   return {
     claims: claims.filter(({ name }) => ids.includes(name)),
     isFull: ({ fields }) => hasLongJournal(fields[RUNTIME_FIELD] ?? null),
+    // A machine's step takes many calls, which are slow in a sandbox.
+    maxEventsToRest: declaration.roles.some(({ machine }) => machine) ? 2000 : 10_000,
     createCluster: () => createCluster(build, null),
     key: declaration,
   };

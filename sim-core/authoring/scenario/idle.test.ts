@@ -27,6 +27,11 @@ it.each([
     expect([row.ok, row.exercised, row.search.exercised]).toEqual([true, undefined, undefined]);
 });
 
+it('fails no check without a claim of its own', () => {
+  const [row] = loadBody(`sim.role('a').command('go', () => {});`).check();
+  expect(row).toMatchObject({ ok: true, unchecked: 'not exercised' });
+});
+
 it('is exercised by a command', () => {
   const { scenario, spec } = loadBody(IDLE);
   const command = { do: 'command', at: 1, node: 'client', name: 'deposit', args: [] };

@@ -6,8 +6,8 @@
  *
  * Otherwise a copy of the run looks ahead, so that the run itself stays short. The copy applies the
  * model checker's rules of recovery (`explore/recovery/`). A claim that it leaves false is violated
- * only if the values that the claim reads are steady, and if neither a long timer nor a long pause
- * makes it true.
+ * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads only steady values,
+ * if neither a long timer nor a long pause makes it true.
  */
 import { canonical } from '../../base/json.ts';
 import { DAY, ms, type Micros } from '../../base/time.ts';
@@ -15,6 +15,7 @@ import type { Claim, Monitor } from '../../checkers/claim.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { OpenEnd } from '../../lesson/scenario.ts';
+import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
 
 /** What becomes of a claim that is false when the run ends. */
@@ -71,6 +72,8 @@ const A_MONTH = 30 * DAY;
 
 export class EndPlanner {
   readonly work: SlowWork;
+  /** Only a copy that looks ahead feeds this. */
+  readonly repetition = new Repetition();
   /** The first time at which the kernel should ask. */
   readonly first: Micros;
   private previous = { at: 0, events: 0 };
@@ -181,7 +184,9 @@ export class EndPlanner {
     this.routine ??= this.work.describeRoutine(world);
     if (this.context.isEndless(this.routine)) return this.conclude(world, now);
     if (!this.looksAhead) return null;
-    const isOver = this.countAhead(world) >= Math.max(LIMITS.short, 2 * toRest);
+    const ahead = this.countAhead(world);
+    const isLoop = ahead >= LIMITS.least && this.repetition.hasLasted(world, LIMITS.least);
+    const isOver = isLoop || ahead >= Math.max(LIMITS.short, 2 * toRest);
     return isOver ? this.conclude(world, now) : this.goOn(world, now);
   }
 
@@ -193,6 +198,7 @@ export class EndPlanner {
     if (this.beforePause) return this.conclude(world, now);
     const [due] = this.work.listDue(world, now);
     if (due) return this.skip(world, now, due.at);
+    if (this.repetition.hasLasted(world, LIMITS.short)) return this.conclude(world, now);
     const known = this.falseClaims.map((name) => this.context.findOutlook(name));
     const isKnown = known.every((one) => one === 'stays false' || one === 'undecided');
     if (isKnown) {

@@ -110,6 +110,19 @@ it.each([
   expect(runBody(body + HEARTBEAT + NEVER, 'never').outcome).toBe('violated');
 });
 
+it.each([
+  ['a rare choice', `s.repeat((me) => { me.sleep(10); me.state.done ||= me.chance(0.0003); });`],
+  ['a clock', `s.repeat((me) => { me.sleep(10); me.state.done = me.now() > 20_000; });`],
+  [
+    'a count in a message',
+    `s.onStart((me) => me.send(s, 'm', { n: 0 }));
+    s.on('m', (me, { n }) => { me.state.done = n > 2000; me.send(s, 'm', { n: n + 1 }); });`,
+  ],
+])('does not take %s for an exact loop', (_, body) => {
+  const { outcome, ends } = runBody(NODE + body + DONE, 'done');
+  expect([outcome, ends > 3000]).toEqual(['holds', true]);
+});
+
 it('reaches a violation that its heartbeat itself causes', () => {
   const { outcome, ends } = runBody(
     `${HEARTBEAT} sim.always('few', () => h.states[0].n < 99);`,

@@ -7,7 +7,7 @@ import type { World, WorldSpec } from '../../kernel/world.ts';
 import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { EndPlanner } from './end-planner.ts';
-import type { EndClaim, Ending, Precedents, Probe } from './end-planner.ts';
+import type { EndClaim, Ending, Outlook, Precedents, Probe } from './end-planner.ts';
 import { listThreatened, type WorldFactory } from './far-work.ts';
 
 /** Returns the factory for a seeded run of another cluster. */
@@ -15,9 +15,6 @@ export type SeedFactory = (
   cluster: Cluster,
   spec: Pick<RunSpec, 'seed' | 'interventions'>,
 ) => WorldFactory;
-
-/** A system is restless if its run without faults is still busy after twice this many events. */
-const PROBE_EVENTS = 5000;
 
 /** The search for a precedent stops after this many events. A long run counts as a third. */
 const PRECEDENT_EVENTS = 30_000;
@@ -30,17 +27,23 @@ export class OpenRun {
   readonly recorder: Recorder;
   private readonly planner: EndPlanner;
   private readonly precedents: Precedents;
+  private readonly trials: Map<string, Outlook>;
   private ending: Ending | null = null;
   private threatened: readonly string[] = [];
 
+  /** @param isTrial true for one of the many edited runs that a search tries */
   constructor(
     private readonly cluster: Cluster & { readonly openEnd: OpenEnd },
     private readonly createWorld: WorldFactory,
     createSeed: SeedFactory,
+    private readonly isTrial: boolean,
   ) {
     const { openEnd, claims } = cluster;
     const watched = createEndClaims(openEnd);
-    this.precedents = getPrecedents(openEnd, createSeed);
+    const { trials, ...seeds } = getPrecedents(openEnd, createSeed);
+    const findOutlook = (claim: string) => trials.get(claim) ?? seeds.findOutlook(claim);
+    this.precedents = isTrial ? { ...seeds, findOutlook } : seeds;
+    this.trials = trials;
     this.planner = createPlanner(cluster, watched, this.precedents, false);
     this.claims = claims.map((claim) => {
       const { monitor } = watched.find((one) => one.claim === claim) ?? {};
@@ -80,6 +83,9 @@ export class OpenRun {
       lookAhead(this.cluster, this.createWorld, this.precedents).ending;
     if (typeof next === 'number') return next;
     this.ending = next;
+    for (const [claim, outlook] of this.isTrial ? next.outlooks : [])
+      if (outlook !== 'recovers' && this.trials.get(claim) !== 'stays false')
+        this.trials.set(claim, outlook);
     if (next.at <= now && this.planner.leavesWork(world, now))
       this.threatened = listThreatened(this.cluster.claims, this.createWorld, now);
     return Math.min(next.at, MAX_RUN_TIME);
@@ -132,11 +138,13 @@ function lookAhead(
 ): { readonly ending: Ending; readonly events: number } {
   const claims = createEndClaims(cluster.openEnd);
   const planner = createPlanner(cluster, claims, precedents, true);
-  const spec = createWorld([toRecorder(planner, claims)]);
+  const { repetition } = planner;
+  const spec = createWorld([toRecorder(planner, claims), { event: (one) => repetition.see(one) }]);
   const found: { ending?: Ending; world?: World } = {};
   const { ended, events } = runWorld({
     ...spec,
     bounds: { ...spec.bounds, events: MAX_COPY_EVENTS },
+    stepper: repetition.watch(spec.stepper),
     ends: planner.first,
     postponeEnd(world, now) {
       const next = planner.plan(world, now);
@@ -150,11 +158,20 @@ function lookAhead(
   return { ending: ending ?? { at: Infinity, outlooks: new Map(), routine: null }, events };
 }
 
-/** They depend only on the protocol, so no verdict depends on the order of the runs. */
-const known = new WeakMap<object, Precedents>();
+/**
+ * The seeds' precedents depend only on the protocol, so no run's verdict depends on earlier runs.
+ * Only a trial may also rely on the long run of an earlier trial. A search repeats the trial that
+ * it reports as an ordinary run.
+ */
+type Memory = Precedents & { readonly trials: Map<string, Outlook> };
 
-function getPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Precedents {
-  const precedents = known.get(openEnd.key) ?? createPrecedents(openEnd, createSeed);
+const known = new WeakMap<object, Memory>();
+
+function getPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Memory {
+  const precedents = known.get(openEnd.key) ?? {
+    ...createPrecedents(openEnd, createSeed),
+    trials: new Map(),
+  };
   known.set(openEnd.key, precedents);
   return precedents;
 }
@@ -189,7 +206,8 @@ function runProbe(openEnd: OpenEnd, createSeed: SeedFactory): Probe {
     (recorders) => createWorld([...recorders, monitors.recorder, clock]),
     {
       ...readPrecedents(() => undefined),
-      probe: () => ({ eventsToRest: PROBE_EVENTS, violatesBy: 0 }),
+      // A look ahead gives a run twice the events that it is expected to need.
+      probe: () => ({ eventsToRest: openEnd.maxEventsToRest / 2, violatesBy: 0 }),
     },
   );
   const violations = monitors
