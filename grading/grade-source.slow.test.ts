@@ -258,7 +258,18 @@ test.each([
     "Outcome, n: 0 }, durable: ['n', ",
     /durable fields/,
   ],
-  ['sends another type', '// Your code', "_me.send(_me.name, 'decision', {}); //", /may send only/],
+  [
+    'sends another type',
+    '// Your code',
+    "_me.replyTo({ from: 'coordinator', callId: 'coordinator#1' }, 'decision', {}); //",
+    /may send only/,
+  ],
+  [
+    'sends what nothing takes',
+    '// Your code',
+    "_me.send(coordinator, 'aks', {}); //",
+    /no handler for “aks”. Did you mean “ask”/,
+  ],
 ])('a participant that %s fails', async (_, from, to, reason) => {
   const source = edit(readStarter('two-phase-commit'), from, to);
   expect((await grade('two-phase-commit', source, { ...BRIEF, seeds: 20 })).sentence).toMatch(

@@ -168,7 +168,7 @@ describe('a mistake in a declaration is an error when the file loads', () => {
     ],
     [`sim.crash(client, { at: 1 }); sim.crash(client, { at: 5 })`, 'The crash in line 5 may come'],
     [`sim.crash(client, { at: 90 }); sim.duration(50)`, 'This crash may not fit'],
-    [`sim.crash(client, { at: 3e6, for: 3e6 })`, 'This crash may not fit'],
+    [`sim.crash(client, { at: 3e6, for: 3e6 }); sim.duration(4e6)`, 'This crash may not fit'],
     [`sim.crash(client, { midStep: true }); sim.pause(client, { at: 1, for: 1 })`, 'A node that'],
     [`sim.pause(client, { at: 1, for: 0 })`, 'A pause for 0 ms has no effect.'],
     [`sim.partition([client, servers], { at: 1 })`, 'This partition may leave no node'],

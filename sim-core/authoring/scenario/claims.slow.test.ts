@@ -124,7 +124,7 @@ describe('a claim about the history', () => {
     const server = sim.role('server', { state: { value: 0 } });
     server.on('put', (me) => { me.state.value = 1; me.reply('done'); });
     server.on('get', (me) => me.reply('done', me.state));
-    server.on('done', () => {});
+    writer.on('done', () => {});
     writer.run((me) => { me.invoke('write', { key: 'k', value: 1 }); ${write}; });
     reader.run((me) => {
       me.sleep(1);
@@ -195,7 +195,7 @@ it.each([
   ['sim.inFlight', 'A message'],
 ])('reports a misspelt field of %s', (list, subject) => {
   const protocol = loadBody(`
-    const a = sim.role('a');
+    const a = sim.role('a'); a.on('hello', () => {});
     a.run((me) => { me.mark('here'); me.invoke('read'); me.send(a, 'hello'); });
     sim.always('claim', (history) => !${list}.some((one) => one.bad));`);
   expect(getVerdict(protocol.run(), 'claim').sentence).toContain(

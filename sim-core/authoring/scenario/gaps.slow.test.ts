@@ -55,7 +55,8 @@ describe('a claim about the end of a run', () => {
     const protocol = loadBody(`
       const a = sim.role('a', { state: { done: false } });
       a.run((me) => { me.sleep(3000); me.state.done = true; });
-      sim.atEnd('done', () => a.state.done);`);
+      sim.atEnd('done', () => a.state.done);
+      sim.duration(2000);`);
     expect(getVerdict(protocol.run(), 'done').sentence).toBe(
       '“done” is false when the run ends: a.done = false. a is still sleeping. ' +
         'The run was cut off after 2000 ms, which sim.duration sets.',

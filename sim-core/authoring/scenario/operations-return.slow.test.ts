@@ -76,7 +76,8 @@ it('can be the bug of a variant', () => {
 });
 
 it.each([0, 1000])('shrinks without a fault, with %i states', (states) => {
-  const protocol = loadBody(toBody('me.chance(0.1)', 'sim.network({ lossRate: 0.5 });'));
+  const body = toBody('me.chance(0.1)', 'sim.network({ lossRate: 0.5 });');
+  const protocol = loadBody(body.replace(`role('c')`, `role('c', { mayWaitForever: true })`));
   const { seed: _, ...spec } = protocol.spec;
   const { report } = protocol.runJob('shrink', { spec, from: 'any', states, seeds: 3 });
   expect(report.steps.filter(isPerturbed)).toEqual([]);
