@@ -90,7 +90,11 @@ describe('only the hostile node fails, in a run and in the search', () => {
       forge(exact({ a: [1], b: [2] }, [{}, 0, 0, 'a', [[], 0, 1, 0, 1], 'b', [[], 0, 1, 0, 2]])),
       /exact value/,
     ],
-    ['a hidden state', tamper('effects', 'reply.effects = []; reply.changes = { $exact: { n: 7 } };'), /exact value/],
+    [
+      'a hidden state',
+      tamper('effects', 'reply.effects = []; reply.changes = { $exact: { n: 7 } };'),
+      /exact value/,
+    ],
     [
       'a hidden disk',
       tamper('effects', 'reply.effects = []; reply.changes = { $ghost: { disk: { x: 7 } } };'),

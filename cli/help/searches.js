@@ -66,7 +66,6 @@ export const CHECK = {
     - \`unchecked\`: \`skipped\`, \`incomplete\`, \`not judged\` or \`not exercised\`.
     - \`example\`: a violation's sentence, link and \`timing\`.
     - \`disagreement\`: why only the seeds or only a search found it.
-    - \`differs\`: plain TypeScript gives this claim another verdict, as a warning explains.
     - \`answers\`: each \`outcome\` of a lesson's question, with \`isPossible\`, and \`seed\` and
       \`link\` or \`coverage\`.
     - \`observation\`, \`warnings\`, \`failsStrict\` (the reasons) and \`file\` (among several).`,
