@@ -27,5 +27,5 @@ test('an operation whose reply depends on a random range may never return', asyn
 test('without an operation, the wait for that reply is a deadlock', async () => {
   const rows = await checkInBothEngines(`${SERVER}
     c.run((me) => void me.call(s, 'm', {}, { reply: 'r' }));`);
-  expect(rows[0].warnings.join()).toContain('c is waiting in line 3 for r.');
+  expect(rows[0].example.sentence).toContain('c is waiting in line 3 for r.');
 });

@@ -32,20 +32,15 @@ const PROVED = [
   ...['free-duplicate', 'own-timers', 'second-file', 'npm-import', 'class-in-state'],
   ...['bigint-state', 'infinity', 'undefined-field', 'mongo-update', 'namespace', 'console-assert'],
   ...['engines/set-union', 'engines/namespace', 'engines/console-assert'],
-];
-
-/** Each has its exit code without `--strict`. */
-const WARNED = [
-  ['wrong-holds-order', 0, /warning +Line 11: .* order of server.buffer/],
-  ['wrong-holds-alias', 0, /warning +Line \d+: .* server.log and server.snapshot/],
-  ['sentinel', 1, /warning +Line \d+: .* no run that was tried violates it/],
-  ['stale-ref-deep', 1, /warning +Line 6: .* no run that was tried violates it/],
-  ['deadlock', 0, /warning +There is a deadlock .* A1 and A2 are waiting in line 5 for m/],
-  ['engines/private-field', 0, /warning +Line 2: “#n” is declared outside the nodes/],
-  ['engines/exported-counter', 0, /warning +Line 2: “n” is declared outside the nodes/],
+  ...['sentinel', 'stale-ref-deep'],
 ];
 
 const FAILED = [
+  ['wrong-holds-order', 1, /✕ .*Violated/],
+  ['wrong-holds-alias', 1, /✕ .*Violated/],
+  ['deadlock', 1, /✕ +no-errors .*ends in a deadlock. A1 and A2 are waiting in line 5 for m/s],
+  ['engines/private-field', 1, /Line 2: “#n” is declared outside the nodes/],
+  ['engines/exported-counter', 1, /Line 2: “n” is declared outside the nodes/],
   ['never-returns', 1, /✕ +every-operation-returns .*\n +search +Violated in 1 step/],
   ['random-small', 1, /✕ +not-all .*\n +search +Violated.*\n.*\n.*a rare choice or random draw\./],
   ['claim-throws-some', 1, /✕ +fine .*The claim has an error.*line 6.*oops/is],
@@ -59,12 +54,6 @@ const FAILED = [
 test.each(PROVED)('%s is proved without a warning', async (name) => {
   const text = expect.stringMatching(/All \d expectations are met/);
   expect(await check(name, '--strict')).toEqual({ exit: 0, text });
-});
-
-test.each(WARNED)('%s gets a warning, and fails with --strict', async (name, exit, pattern) => {
-  expect(await check(name)).toEqual({ exit, text: expect.stringMatching(pattern) });
-  const text = expect.stringMatching(/because of --strict:.*warning: /s);
-  expect(await check(name, '--strict')).toEqual({ exit: 1, text });
 });
 
 test('the summary says that a proof holds only within a constraint', async () => {
@@ -97,7 +86,6 @@ test.each([
     /Violated|found a run/,
   ],
   ['engines/text-encoder', /Violated at the start/, /0 steps|timing|Raise --states/],
-  ['sentinel', /not met .*, but plain TypeScript gives.*\n {2}Plain TypeScript gives/s, /All \d/],
 ])('%s is worded as what it is', async (name, wanted, unwanted) => {
   const { text } = await check(name);
   expect(text).toMatch(wanted);
@@ -106,11 +94,12 @@ test.each([
 
 test('one-at-a-time holds with sim.maxDown', () => {
   const source = readFileSync(toPath('one-at-a-time'), 'utf8');
-  const rows = loadSource(source.replace('sim.always', 'sim.maxDown(1); $&')).check();
+  const limited = source.replace('sim.always', 'sim.maxDown(1); a.onRestart(() => {}); $&');
+  const rows = loadSource(limited).check();
   expect(rows.filter(({ ok, unchecked }) => !ok || unchecked)).toEqual([]);
 });
 
 test('every protocol has a case', () => {
-  const names = [...PROVED, ...[...WARNED, ...FAILED].map(([name]) => name), 'lib/quorum'];
+  const names = [...PROVED, ...FAILED.map(([name]) => name), 'lib/quorum'];
   expect(names.sort()).toEqual(NAMES.toSorted());
 });
