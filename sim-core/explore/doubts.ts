@@ -16,7 +16,7 @@ const STOPPED =
 const STALLED = 'The search checks only runs that come to rest, and a busy run has stalled.';
 
 /** @param findWhy returns why a claim is not proved, or null if it is */
-export function withdrawFindings(
+function withdrawFindings(
   search: SearchReport,
   findWhy: (claim: string) => string | null,
 ): SearchReport {
