@@ -90,7 +90,12 @@ test.each([
   ],
   [
     undefined,
-    [add('idle.ts', "bank.onTimer('x', () => {}); bank.onStart((me) => me.setTimer('x', 1e4))")],
+    [
+      add(
+        'idle.ts',
+        "bank.onTimer('x', () => {}); bank.onStart((me) => me.setTimer('x', 1e4)); sim.duration(2000)",
+      ),
+    ],
     'warning: ',
   ],
 ])('--strict fails a check that passes: %s', async (unchecked, args, reason) => {
@@ -115,7 +120,7 @@ test('a long link gives way to the command that prints it', async () => {
   const { out } = await check(file, '--strict');
   expect(out).not.toContain('#/');
   const commands = [...out.matchAll(/kB\. To print it: node lightcone check \S+ (.*) --seeds 10/g)];
-  expect(commands).toHaveLength(2);
+  expect(commands).toHaveLength(3);
   const rows = JSON.parse((await check(file, ...commands[0][1].split(' '))).out);
   expect(rows.find(({ ok }) => !ok).example.link.length).toBeGreaterThan(10_000);
 });
