@@ -255,9 +255,12 @@ export interface Cluster {
   readonly live?: LiveOptions;
 }
 
+/** A claim that has no verdict of its own. If it stays false, a busy run has a deadlock. */
+export const NOT_STUCK = '$not-stuck';
+
 /** What decides the end of a protocol's run without a deadline (`run/open-end/`). */
 export interface OpenEnd {
-  /** The claims about the end. */
+  /** The claims about the end, and perhaps `NOT_STUCK`. */
   readonly claims: readonly Claim[];
   /** True if the node could not go on much longer, because of a limit of the simulator. */
   readonly isFull: (node: NodeView) => boolean;

@@ -9,6 +9,7 @@ import { getScript } from '../../trace/user-script.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { isOutage } from '../program/fault-rounds.ts';
 import { RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts';
+import { createStuckClaim } from './busy-deadlock.ts';
 import { createClaims } from './claims.ts';
 import { hasDeclaredClocks } from './declared-clocks.ts';
 import { drawFaults } from './draw-faults.ts';
@@ -63,8 +64,9 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
 function createOpenEnd(build: Build, claims: readonly Claim[]): OpenEnd {
   const { declaration } = build;
   const ids = declaration.claims.flatMap(({ id, kind }) => (kind === 'atEnd' ? id : []));
+  const stuck = createStuckClaim(build);
   return {
-    claims: claims.filter(({ name }) => ids.includes(name)),
+    claims: [...claims.filter(({ name }) => ids.includes(name)), ...(stuck ? [stuck] : [])],
     isFull: ({ fields }) => hasLongJournal(fields[RUNTIME_FIELD] ?? null),
     // A machine's step takes many calls, which are slow in a sandbox.
     maxEventsToRest: declaration.roles.some(({ machine }) => machine) ? 2000 : 10_000,

@@ -1,4 +1,4 @@
-/** Scripts that wait forever: a failure at rest, and a warning beside a heartbeat. */
+/** Scripts that wait forever: a failure, or a warning if a deadline cuts a busy run off. */
 import { expect, it } from 'vitest';
 import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
 
@@ -133,6 +133,28 @@ it.each([
 ])('warns of scripts that wait %s beside a heartbeat', (_, body) => {
   expect(findWarning(body + HEARTBEAT)).toContain('no script moves in its second half');
   expect(loadBody(body + HEARTBEAT).check(5)[0].search.outcome).toBe('not judged');
+});
+
+const ENDLESS = HEARTBEAT.replace('sim.duration(500);', '');
+const BEATING_SCRIPT = `sim.role('h').repeat((me) => me.sleep(100));`;
+
+it.each([ENDLESS, BEATING_SCRIPT])('fails beside a heartbeat without a deadline: %s', (beat) => {
+  const { sentence, code } = getVerdict(loadBody(FROM_THE_START + beat).run(), 'no-errors');
+  expect([code, sentence]).toEqual(['deadlock', expect.stringContaining('waiting in line')]);
+  expect(loadBody(FROM_THE_START + beat).check(5)[0]).toMatchObject({ ok: false, violated: 5 });
+});
+
+it.each([
+  ['an idle server', `a.run((me) => { ${CALL}; }); b.repeat((me) => ${SERVES});`],
+  ['a long sleep', `a.run((me) => { me.sleep(9000); ${CALL}; }); b.run((me) => ${SERVES});`],
+  [
+    'a wait for the hundredth beat',
+    `const c = sim.role('c', { state: { n: 0 } }), tick = (me) => me.setTimer('t', 100);
+     c.onStart(tick); c.onTimer('t', (me) => { me.state.n++; tick(me); });
+     c.run((me) => { me.waitUntil(() => me.state.n >= 100); });`,
+  ],
+])('passes %s beside a heartbeat without a deadline', (_, body) => {
+  expect(findWarning(PAIR + body + ENDLESS, 'main', 0)).toBeUndefined();
 });
 
 it.each([

@@ -10,7 +10,7 @@ import { count, formatList } from '../../base/format.ts';
 import { violated, type Claim, type Monitor } from '../../checkers/claim.ts';
 import type { NodeView } from '../../trace/event.ts';
 import { describeScript, getScript, listRequests } from '../../trace/user-script.ts';
-import type { RoleDeclaration, ScriptDeclaration } from '../program/declaration.ts';
+import type { Declaration, RoleDeclaration, ScriptDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
 import { PROBE, RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts';
 import { RestWatcher, testAtRest } from './at-rest.ts';
@@ -19,11 +19,15 @@ const MAX_SENTENCES = 6;
 
 export const MAY_WAIT_FOREVER = 'If that is intended, give the role { mayWaitForever: true }.';
 
+export function mayDeadlock({ roles, hasOldRules, expectsWaits }: Declaration): boolean {
+  const mayBlock = roles.some((role) => (role.script || role.serves) && !role.mayWaitForever);
+  return mayBlock && !hasOldRules && !expectsWaits;
+}
+
 /** Returns the claim `no-errors`, which a deadlock then violates too. */
 export function watchDeadlocks(noErrors: Claim, build: Build): Claim {
-  const { roles, hasOldRules, expectsWaits } = build.declaration;
-  const mayBlock = roles.some((role) => (role.script || role.serves) && !role.mayWaitForever);
-  if (hasOldRules || expectsWaits || !mayBlock) return noErrors;
+  if (!mayDeadlock(build.declaration)) return noErrors;
+  const { roles } = build.declaration;
   const nodeCount = roles.flatMap(({ nodes }) => nodes).length;
   const hasClients = roles.some(canStartWork);
   const isDeadlocked = (nodes: readonly NodeView[]) =>
@@ -89,22 +93,41 @@ function findDeadlock(
   nodes: readonly NodeView[],
   hasHandlerClients: boolean,
 ): NodeView[] {
+  const { waiting, hasEnded } = listScripts(build, nodes);
+  const blocked = listBlocked(build, nodes);
+  if (blocked.length === 0 && (hasEnded || hasHandlerClients)) return [];
+  return [...new Set([...blocked, ...waiting.map(({ node }) => node)])];
+}
+
+/** Returns the nodes whose script or served request is blocked, among those that pass the test. */
+export function listBlocked(
+  build: Build,
+  nodes: readonly NodeView[],
+  isCandidate: (node: NodeView) => boolean = () => true,
+): NodeView[] {
   const { roles } = build.declaration;
+  const { waiting, hasEnded } = listScripts(build, nodes);
+  const blocked = waiting.filter(
+    ({ node, script }) => isCandidate(node) && !isIdle(build, node, script, hasEnded),
+  );
+  const serving = nodes
+    .filter(isCandidate)
+    .filter(
+      ({ name, fields }) =>
+        listRequests(fields[RUNTIME_FIELD]).length > 0 &&
+        !roles.some((one) => one.mayWaitForever && one.nodes.includes(name)),
+    );
+  return [...new Set([...serving, ...blocked.map(({ node }) => node)])];
+}
+
+function listScripts({ declaration: { roles } }: Build, nodes: readonly NodeView[]) {
   const scripts = nodes.flatMap((node) => {
     const { script, mayWaitForever } = roles.find((one) => one.nodes.includes(node.name)) ?? {};
     const state = getScript(node.fields[RUNTIME_FIELD] ?? null);
     return script ? [{ node, script, isOver: mayWaitForever ?? !('waiting' in state) }] : [];
   });
   const waiting = scripts.filter(({ isOver }) => !isOver);
-  const hasEnded = waiting.length < scripts.length;
-  const blocked = waiting.filter(({ node, script }) => !isIdle(build, node, script, hasEnded));
-  const serving = nodes.filter(
-    ({ name, fields }) =>
-      listRequests(fields[RUNTIME_FIELD]).length > 0 &&
-      !roles.some((one) => one.mayWaitForever && one.nodes.includes(name)),
-  );
-  if (blocked.length + serving.length === 0 && (hasEnded || hasHandlerClients)) return [];
-  return [...new Set([...serving, ...[...blocked, ...waiting].map(({ node }) => node)])];
+  return { waiting, hasEnded: waiting.length < scripts.length };
 }
 
 /** True for the first wait of an endless `repeat` or loop. */

@@ -21,6 +21,8 @@ export function findStall(build: Build, seeds: readonly number[]): Stall | null 
   const hasCalls = plain.claims.some(({ name }) => name === CALLS_RETURN);
   const hasScripts = build.declaration.roles.some(({ script, serves }) => script || serves);
   if (!(hasCalls || hasScripts) || build.declaration.expectsWaits) return null;
+  // Without one, the run itself decides (`busy-deadlock.ts`).
+  const hasDeadline = !build.declaration.isOpenEnded;
   const options = { stepper: standardStepper(), skipFingerprint: true };
   for (const seed of seeds) {
     const watcher = new StallWatcher(build, plain.nodes.length);
@@ -37,7 +39,8 @@ export function findStall(build: Build, seeds: readonly number[]): Stall | null 
     if (ended === 'quiet') continue;
     // A run that hits a bound is slow, and has a verdict of its own.
     if (ended !== 'planned') return null;
-    const stall = (hasCalls && watcher.findOpenOperation(seed)) || watcher.findDeadlock(seed);
+    const stall =
+      (hasCalls && watcher.findOpenOperation(seed)) || (hasDeadline && watcher.findDeadlock(seed));
     if (stall) return stall;
   }
   return null;

@@ -1,10 +1,12 @@
 /** A run without a deadline (`end-planner.ts`): its hook for the kernel, and its verdicts. */
+import { NO_ERRORS } from '../../base/no-errors.ts';
 import { formatRoundedTime, MAX_RUN_TIME, type Micros } from '../../base/time.ts';
-import { createMonitors, holds, unknown, type Claim, type Verdict } from '../../checkers/claim.ts';
+import { createMonitors, holds, unknown } from '../../checkers/claim.ts';
+import type { Claim, Monitor, Verdict } from '../../checkers/claim.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import type { World, WorldSpec } from '../../kernel/world.ts';
-import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
+import { NOT_STUCK, type Cluster, type OpenEnd } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { EndPlanner } from './end-planner.ts';
 import type { EndClaim, Ending, Outlook, Precedents, Probe } from './end-planner.ts';
@@ -28,6 +30,7 @@ export class OpenRun {
   private readonly planner: EndPlanner;
   private readonly precedents: Precedents;
   private readonly trials: Map<string, Outlook>;
+  private readonly stuck: Monitor | undefined;
   private ending: Ending | null = null;
   private threatened: readonly string[] = [];
 
@@ -44,6 +47,7 @@ export class OpenRun {
     const findOutlook = (claim: string) => trials.get(claim) ?? seeds.findOutlook(claim);
     this.precedents = isTrial ? { ...seeds, findOutlook } : seeds;
     this.trials = trials;
+    this.stuck = watched.find(({ claim }) => claim.name === NOT_STUCK)?.monitor;
     this.planner = createPlanner(cluster, watched, this.precedents, false);
     this.claims = claims.map((claim) => {
       const { monitor } = watched.find((one) => one.claim === claim) ?? {};
@@ -66,6 +70,7 @@ export class OpenRun {
       const start = `The claim holds until ${formatRoundedTime(ends)}.`;
       return { claim, kind, ...unknown(`${start} ${THREATENED}`), code: 'ended-early' };
     }
+    if (claim === NO_ERRORS && outcome === 'holds') return this.judgeDeadlock(verdict);
     const isAboutEnd = this.cluster.openEnd.claims.some(({ name }) => name === claim);
     if (!isAboutEnd || outcome !== 'violated' || code !== undefined) return verdict;
     const outlook = this.ending?.outlooks.get(claim) ?? 'undecided';
@@ -74,6 +79,15 @@ export class OpenRun {
     if (outlook === 'recovers')
       return { claim, kind, ...holds(`${start}, but becomes true later.`, 1) };
     return { claim, kind, ...unknown(`${start}. ${UNDECIDED}`), code: 'ended-early' };
+  }
+
+  private judgeDeadlock(verdict: Verdict): Verdict {
+    const outlook = this.ending?.outlooks.get(NOT_STUCK) ?? 'undecided';
+    const found = outlook !== 'recovers' && this.stuck?.verdict({ events: 0, cut: false });
+    if (!found || found.outcome !== 'violated') return verdict;
+    const { claim, kind } = verdict;
+    if (outlook === 'stays false') return { claim, kind, ...found, code: 'deadlock' };
+    return { claim, kind, ...unknown(MAY_BE_STUCK), code: 'ended-early' };
   }
 
   private postpone(world: World, now: Micros): Micros {
@@ -93,6 +107,10 @@ export class OpenRun {
 }
 
 const STAYS_FALSE = 'The run never comes to rest, and the claim stays false if it goes on.';
+
+const MAY_BE_STUCK =
+  'The run never comes to rest, and Lightcone cannot tell whether a waiting script ever goes on. ' +
+  'To set a deadline, use sim.duration.';
 
 const THREATENED =
   'It may be violated after a timer that is too far ahead for such a busy run. Shorten that ' +

@@ -1,0 +1,90 @@
+/**
+ * Deadlocks behind a heartbeat. Such a run never rests, so "no script is stuck" is judged like a
+ * claim about its end (`run/open-end/`). A script is stuck if the run has no fault, and the script
+ * has been blocked without a timeout for the second half of the run.
+ */
+import { getFields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import { compareNames } from '../../base/names.ts';
+import type { Micros } from '../../base/time.ts';
+import { holds, violated, type Claim, type Monitor } from '../../checkers/claim.ts';
+import { NOT_STUCK } from '../../lesson/scenario.ts';
+import type { NodeView } from '../../trace/event.ts';
+import { getScript, listRequests } from '../../trace/user-script.ts';
+import { RUNTIME_FIELD, SLEEP_TIMER, WAIT_TIMER, type Build } from '../program/program.ts';
+import { RestWatcher } from './at-rest.ts';
+import { describeWaits, listBlocked, MAY_WAIT_FOREVER, mayDeadlock } from './deadlock.ts';
+
+/** Returns null for a protocol that cannot deadlock. */
+export function createStuckClaim(build: Build): Claim | null {
+  if (!mayDeadlock(build.declaration)) return null;
+  return {
+    name: NOT_STUCK,
+    kind: 'eventually',
+    sentence: 'No script is stuck.',
+    source: 'Lightcone',
+    monitor: () => createMonitor(build),
+  };
+}
+
+interface Progress {
+  readonly index: number;
+  /** The wait of the script, and that of each served request. */
+  waits: readonly Json[];
+  movedAt: Micros;
+  lastStep: number;
+  /** The keys of the sleeps and timeouts that are set. */
+  readonly timers: Set<string>;
+}
+
+function createMonitor(build: Build): Monitor {
+  const { roles } = build.declaration;
+  const names = roles.flatMap(({ nodes }) => nodes).sort(compareNames);
+  const watcher = new RestWatcher(names.length);
+  const nodes = new Map<string, Progress>();
+  for (const node of roles.flatMap((role) => (role.script || role.serves ? role.nodes : []))) {
+    const index = names.indexOf(node);
+    nodes.set(node, { index, waits: [], movedAt: 0, lastStep: 0, timers: new Set() });
+  }
+  let now = 0;
+  let stepped: Progress | undefined;
+  const isStill = ({ name }: NodeView): boolean => {
+    const progress = nodes.get(name);
+    return progress?.timers.size === 0 && progress.movedAt < now / 2;
+  };
+  return {
+    see(event) {
+      const { kind, type, node, peerPart: key } = event;
+      watcher.see(event);
+      now = event.at;
+      const progress = nodes.get(node);
+      if (kind === 'step') stepped = progress;
+      if (!kind.startsWith('timer') || (type !== SLEEP_TIMER && type !== WAIT_TIMER)) return;
+      if (kind === 'timerSet') progress?.timers.add(key);
+      else progress?.timers.delete(key);
+    },
+    seeSystem(event, system) {
+      watcher.seeSystem(system);
+      if (!stepped) return;
+      const before = stepped.waits;
+      const waits = listWaits(system.getNode(stepped.index));
+      const isSame = waits.length === before.length && waits.every((one, at) => one === before[at]);
+      if (!isSame) Object.assign(stepped, { waits, movedAt: now, lastStep: event });
+      stepped = undefined;
+    },
+    verdict() {
+      const stuck = watcher.isFaultFree ? listBlocked(build, watcher.nodes, isStill) : [];
+      if (stuck.length === 0) return holds('', 1);
+      const witness = stuck.map(({ name }) => nodes.get(name)?.lastStep ?? 0).sort((a, b) => a - b);
+      const start = 'The run stays busy, but it has a deadlock.';
+      return violated(`${start} ${describeWaits(build, stuck)} ${MAY_WAIT_FOREVER}`, witness);
+    },
+  };
+}
+
+/** A message that only joins the mailbox leaves these objects as they are. */
+function listWaits({ fields }: NodeView): Json[] {
+  const runtime = fields[RUNTIME_FIELD] ?? null;
+  const scripts = [getScript(runtime), ...listRequests(runtime).map(([, one]) => one)];
+  return scripts.map((script) => getFields(script)['waiting'] ?? null);
+}
