@@ -1,6 +1,7 @@
 /** Conversion of the library's inputs into scenarios. Each call gets a fresh scenario. */
 import { loadProtocolSource } from '../quickjs/load-source.ts';
 import { addToday } from '../quickjs/load-today.ts';
+import { borrowRealm } from '../sim-core/base/realm.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { unpackCode } from '../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../sim-core/spec/protocol-link.ts';
@@ -17,8 +18,12 @@ export async function withProtocol<Value>(
   work: (scenario: Scenario) => Value,
 ): Promise<Value> {
   try {
-    if ('describe' in protocol) return (await import('./imported.ts')).withImported(protocol, work);
-    return work(await loadSource(protocol.source));
+    if ('describe' in protocol) {
+      const { withImported } = await import('./imported.ts');
+      return borrowRealm(() => withImported(protocol, work));
+    }
+    const scenario = await loadSource(protocol.source);
+    return borrowRealm(() => work(scenario));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const { file } = protocol;
