@@ -95,11 +95,7 @@ describe('only the hostile node fails, in a run and in the search', () => {
       tamper('effects', 'reply.effects = []; reply.changes = { $exact: { n: 7 } };'),
       /exact value/,
     ],
-    [
-      'a hidden disk',
-      tamper('effects', 'reply.effects = []; reply.changes = { $ghost: { disk: { x: 7 } } };'),
-      /exact value/,
-    ],
+    ['a hidden disk', forge({ type: 'persist', params: { $exact: { x: 7 } } }), /exact value/],
     ['XState’s start as a message', forge(send({ type: 'xstate.init' })), /params.0.type/],
     ['another fact', forge({ type: 'fact', params: [{ fact: 'committed' }] }), /fact/],
     ['an unknown timer', forge({ type: 'clearTimer', params: { name: 't' } }), /name/],

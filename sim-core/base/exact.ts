@@ -8,9 +8,6 @@ import type { Json } from './json.ts';
  */
 export const EXACT_FIELD = '$exact';
 
-/** In a node's ghost: the latest exact values of its durable fields. */
-export const DISK = 'disk';
-
 /** Returns the value itself if it has no exact value at any depth. */
 export function dropExact<Value extends Json>(value: Value): Value {
   if (typeof value !== 'object' || value === null) return value;

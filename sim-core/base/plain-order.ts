@@ -29,9 +29,26 @@ export function toPlainOrder(value: Json): Json {
   return result;
 }
 
-/** Orders a value by an exact value that may be out of date. Returns null if that is so. */
-export function tryPlainOrder(packed: Json, exact: Json): Json {
-  return describes(exact, packed) ? decode(exact, packed) : null;
+/** True if one of these fields has another order or other `undefined` fields than before. */
+export function isReordered(before: Fields, after: Fields, fields: readonly string[]): boolean {
+  const [old, now] = [
+    getFields(before[EXACT_FIELD] ?? null),
+    getFields(after[EXACT_FIELD] ?? null),
+  ];
+  const describe = (exact: Json | undefined, packed: Json = null): string =>
+    canonical(listKeys(exact === undefined ? packed : decode(exact, packed)));
+  return fields.some((field) => {
+    const [a, b] = [getOwn(old, field), getOwn(now, field)];
+    return a !== b && describe(a, before[field]) !== describe(b, after[field]);
+  });
+}
+
+/** Adds each object's keys as a list, so that a canonical text has their order. */
+function listKeys(value: Json): Json {
+  if (typeof value !== 'object' || value === null) return value;
+  if (!isObject(value)) return value.map(listKeys);
+  const fields = Object.entries(value).map(([key, one]) => [key, listKeys(one)]);
+  return [Object.keys(value).filter(isOwnKey), Object.fromEntries(fields)];
 }
 
 /** True if packing the exact value gives the packed one. `map` is first applied to both. */

@@ -2,9 +2,9 @@
  * The trace recorder of a simulated run. It stores a user's states and messages in plain
  * TypeScript's order (`base/plain-order.ts`), so that no reader of a trace sees `$exact`.
  */
-import { DISK, dropExact, EXACT_FIELD } from '../base/exact.ts';
-import { getFields, getOwn, isObject } from '../base/fields.ts';
-import { toPlainOrder, tryPlainOrder } from '../base/plain-order.ts';
+import { dropExact, EXACT_FIELD } from '../base/exact.ts';
+import { getFields, isObject } from '../base/fields.ts';
+import { toPlainOrder } from '../base/plain-order.ts';
 import type { PartReading } from '../kernel/recorder.ts';
 import type { NodeInfo } from './columns.ts';
 import { recordTrace, type TraceRecorder } from './record.ts';
@@ -29,25 +29,12 @@ export function recordRun(nodes: readonly NodeInfo[]): TraceRecorder {
   };
 }
 
-const GHOST = '$ghost';
-
 function mayHaveExact({ context, durable }: PartReading): boolean {
-  if (EXACT_FIELD in context || '$runtime' in context || GHOST in context) return true;
-  return isObject(durable) && (EXACT_FIELD in durable || GHOST in durable);
+  if (EXACT_FIELD in context || '$runtime' in context) return true;
+  return isObject(durable) && EXACT_FIELD in durable;
 }
 
-/**
- * A step that only reorders a durable field writes nothing, so the ghost has the latest order. A
- * crash moves the ghost to the disk.
- */
 function orderPart(part: PartReading): PartReading {
   const context = getFields(toPlainOrder(part.context));
-  if (!isObject(part.durable)) return { ...part, context };
-  const ghost = getFields(part.context[GHOST] ?? part.durable[GHOST] ?? null);
-  const exact = getFields(ghost[DISK] ?? null);
-  const fields = Object.entries(getFields(toPlainOrder(part.durable))).map(([field, written]) => {
-    const latest = getOwn(exact, field);
-    return [field, latest === undefined ? written : (tryPlainOrder(written, latest) ?? written)];
-  });
-  return { ...part, context, durable: Object.fromEntries(fields) };
+  return { ...part, context, durable: toPlainOrder(part.durable) };
 }

@@ -8,9 +8,9 @@ import { CLASS, dropSubclasses, isOwnKey, ITEMS, MAP, SET } from '../../base/pac
 import { describes } from '../../base/plain-order.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { RoleDeclaration } from '../program/declaration.ts';
-import { DISK, EXACT_FIELD, isExactObject } from '../program/fidelity.ts';
+import { EXACT_FIELD, isExactObject } from '../program/fidelity.ts';
 import { toBody } from '../program/payload.ts';
-import { GHOST_FIELD, type StepReply } from '../program/program.ts';
+import type { StepReply } from '../program/program.ts';
 
 export function findExactProblem(
   role: RoleDeclaration,
@@ -18,10 +18,8 @@ export function findExactProblem(
   { context }: { readonly context: Fields },
 ): string | null {
   const state: Fields = { ...(role.machine ? {} : role.state), ...context, ...changes };
-  const ghost = getFields(changes?.[GHOST_FIELD] ?? null);
   const isValid =
     (changes === null || hasTrueFields(state[EXACT_FIELD], state, null)) &&
-    hasTrueFields(ghost[DISK], state, role.durable) &&
     effects.every((effect) => isTrueEffect(effect, role));
   return isValid ? null : 'an exact value differs from its packed value';
 }

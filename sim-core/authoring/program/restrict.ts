@@ -8,7 +8,6 @@ import { getFields } from '../../base/fields.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Effect } from '../../kernel/effects.ts';
 import type { Declaration, RoleDeclaration } from './declaration.ts';
-import { DISK } from './fidelity.ts';
 import { PAST_FIELD } from './payload.ts';
 import { failStep, GHOST_FIELD } from './program.ts';
 import type { Build, Program, StepReply, StepRequest } from './program.ts';
@@ -57,11 +56,9 @@ function findProblem(
   const used = effects.map(findFeature);
   if (messages.some(({ to }) => to === undefined || nodes.includes(to.replace(/[/#].*/s, ''))))
     used.push('peers');
-  // This field survives a crash. It has the count of calls, the marks of other nodes, and the
-  // exact values of the durable fields, which the sandbox's parser has validated.
+  // This field survives a crash. It has the runtime's count of calls, and the marks of other nodes.
   const hasPast = PAST_FIELD in input || 'past' in getFields(context[GHOST_FIELD] ?? null);
-  const isKnown = (key: string): boolean =>
-    key === 'calls' || key === DISK || (key === 'past' && hasPast);
+  const isKnown = (key: string): boolean => key === 'calls' || (key === 'past' && hasPast);
   if (!Object.keys(changes?.[GHOST_FIELD] ?? {}).every(isKnown)) used.push('marks');
   const forbidden = forbids.find((feature) => used.includes(feature));
   if (forbidden) return describeForbidden([forbidden]);

@@ -39,8 +39,6 @@ export type Ghost = {
   /** The number of calls so far. A late reply can never match a newer call. */
   readonly calls?: number;
   readonly past?: VectorClock;
-  /** See `base/exact.ts`. */
-  readonly disk?: Fields;
   /** Present once a node that `sim.byzantine` names has started. */
   readonly isTraitor?: boolean;
 };

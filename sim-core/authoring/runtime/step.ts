@@ -4,6 +4,7 @@
  */
 import type { Fields } from '../../base/fields.ts';
 import { formatList } from '../../base/format.ts';
+import { isReordered } from '../../base/plain-order.ts';
 import type { CommandInput } from '../../kernel/command-spec.ts';
 import type { Answers, Effect } from '../../kernel/effects.ts';
 import type { Input } from '../../kernel/stepper.ts';
@@ -223,7 +224,8 @@ function addWrite({ site, state, synced, effects, lines, line }: Activation, bef
   const differs = (field: string): boolean =>
     state[field] !== written[field] &&
     JSON.stringify(state[field]) !== JSON.stringify(written[field]);
-  if (!site.role.durable.some(differs)) return;
+  const { durable } = site.role;
+  if (!durable.some(differs) && !isReordered(written, state, durable)) return;
   const index = synced ? effects.length : 0;
   const write: Effect = { type: 'persist' };
   effects.splice(index, 0, write);

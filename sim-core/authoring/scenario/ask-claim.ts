@@ -2,6 +2,7 @@
 import { assert } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { CLASS, isOwnKey } from '../../base/packed.ts';
+import { isReordered } from '../../base/plain-order.ts';
 import { readMachine } from '../program/machine.ts';
 import type { NodeView, SystemView } from '../../trace/event.ts';
 import type { ClaimDeclaration, RoleDeclaration } from '../program/declaration.ts';
@@ -74,7 +75,11 @@ export function isReported({ kind }: UserClaim, evaluation: Evaluation): boolean
 export function isRelevantChange(claim: UserClaim, before: NodeView, after: NodeView): boolean {
   if (before.status === 'not started' || !claim.nodes.includes(after.name)) return false;
   // A step that changes nothing leaves no trace in a search, so it does not count in a run either.
-  return describeState(claim, before) !== describeState(claim, after);
+  if (describeState(claim, before) !== describeState(claim, after)) return true;
+  const areUp = before.status === 'up' && after.status === 'up';
+  return (
+    areUp && isReordered(before.fields, after.fields, Object.keys(after.fields).filter(isOwnKey))
+  );
 }
 
 /** Returns the state's fields among a claim's reads of a node, or null if it depends on all. */

@@ -2,12 +2,12 @@
 import { getFields, isObject, type Fields } from '../../../base/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import { CLASS, escapeKey } from '../../../base/packed.ts';
+import { describes } from '../../../base/plain-order.ts';
 import { CALL_ID, ignoreReads, keepIds, peekCallId } from '../../program/call-id-reads.ts';
 import { pack, unpack } from '../../program/data.ts';
-import { DISK, EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
+import { EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
 import { readField, writeField } from '../../program/instances.ts';
 import { SAVED_FIELD } from '../../program/machine.ts';
-import { GHOST_FIELD } from '../../program/program.ts';
 import type { RoleDefinition } from '../definition.ts';
 import { isReference, setEntries } from './entries.ts';
 import { isFlat, refuseHiddenState } from './survey.ts';
@@ -18,6 +18,9 @@ export const current = { keeper: null as Keeper | null };
 
 /** The initial states as the user wrote them, by their packed fields. */
 export const INITIAL_STATES = new WeakMap<Fields, object>();
+
+/** The roles with an initial exact value in a durable field, which each write must replace. */
+const DURABLE_AT_START = new WeakSet<RoleDefinition>();
 
 const COPY: HeapOptions = { constants: null, listsKeys: true, isName: () => false };
 
@@ -44,6 +47,7 @@ export class Keeper {
     if (given && !role.machine) refuseHiddenState(given);
     const heap = new Heap({ ...this.options, borrowsAll: true });
     const written = given ? ignoreReads(() => heap.write(readFields(role, given))) : {};
+    if (role.durable.some((field) => field in written)) DURABLE_AT_START.add(role);
     const isRestored = (field: string): boolean =>
       role.durable.includes(field) && canonical(fields[field]) !== canonical(initial[field]);
     const unchanged = Object.entries(written).filter(
@@ -51,17 +55,14 @@ export class Keeper {
     );
     const saved = getFields(fields[SAVED_FIELD] ?? null)['exact'] ?? null;
     if (role.machine) return { ...Object.fromEntries(unchanged), ...getFields(saved) };
-    // A crash may have lost the write that the ghost describes.
-    const fits = ([field, exact]: [string, Json]): boolean =>
-      canonical(pack(unpackBody(null, exact), field)) ===
-      canonical((field in fields ? fields : initial)[field]);
-    const latest = getFields(getFields(fields[GHOST_FIELD] ?? null)[DISK] ?? null);
-    const image = getExact(fields);
-    const isLatest =
-      Object.keys(image).every((one) => one in latest) && Object.entries(latest).every(fits);
+    if (!(EXACT_FIELD in fields)) return Object.fromEntries(unchanged);
+    // A torn write may have changed a field without its exact value.
+    const disk = Object.entries(getExact(fields)).filter(([field, exact]) =>
+      describes(exact, fields[field] ?? null),
+    );
     return Object.fromEntries([
-      ...unchanged,
-      ...Object.entries(isLatest ? latest : image).filter(fits),
+      ...unchanged.filter(([one]) => !role.durable.includes(one)),
+      ...disk,
     ]);
   }
 
@@ -158,18 +159,13 @@ export class Keeper {
   }
 }
 
-/** Returns the exact values of the durable fields. Like a message, a disk has copies. */
-export function toDisk({ durable }: RoleDefinition, fields: Fields): Fields {
-  const exact = getExact(fields);
-  const kept = durable.filter((field) => Object.hasOwn(exact, field));
-  return Object.fromEntries(kept.map((field) => [field, toDiskCopy(exact[field] ?? null)]));
-}
-
-/** Returns what a write of this state puts on the disk. */
+/** Returns what a write of this state puts on the disk. Like a message, a disk has copies. */
 export function toImage(role: RoleDefinition, state: Fields): Fields {
   const image = Object.fromEntries(role.durable.map((field) => [field, state[field] ?? null]));
-  const disk = toDisk(role, state);
-  return isEmpty(disk) ? image : { ...image, [EXACT_FIELD]: disk };
+  const exact = Object.entries(getExact(state)).filter(([field]) => role.durable.includes(field));
+  if (exact.length === 0 && !DURABLE_AT_START.has(role)) return image;
+  const copies = exact.map(([field, one]) => [field, toDiskCopy(one)]);
+  return { ...image, [EXACT_FIELD]: Object.fromEntries(copies) };
 }
 
 function orderKeys(state: object, keys: Json | undefined): void {

@@ -69,8 +69,31 @@ const CHOICE = `
   a.onStart((me) => void me.choose(me.state.copies).n++);
   sim.always('plain', () => a.state.copies[1].n === 0);`;
 
+const PEEK = `
+  const a = sim.role('a', { state: { recent: new Set([1, 2]) } });
+  a.onStart((me) => me.send(a, 'peek'));
+  a.on('peek', (me) => { me.state.recent.delete(1); me.state.recent.add(1); });
+  sim.everyStep('plain', a, (before, after) => [...before.recent][0] === [...after.recent][0]);`;
+
+const toEarlyAck = (steps: string) => `
+  const client = sim.role('client');
+  const a = sim.role('a', { state: { set: new Set([1, 2]), first: 2 }, durable: ['set'] });
+  client.onStart((me) => me.send(a, 'touch'));
+  client.on('ack', (me) => me.send(a, 'read'));
+  a.on('touch', (me) => { me.state.set.delete(1); me.state.set.add(1); ${steps} });
+  a.on('read', (me) => void (me.state.first = [...me.state.set][0]));
+  sim.disk({ syncLatency: 3 });
+  sim.crash(a, { afterSending: 'ack', for: 1 });
+  sim.always('plain', () => a.state.first === 2);`;
+
 describe('a bug that sorted copies would hide', () => {
   it.each([
+    ['a step that changes only an order', PEEK, PEEK.replace(/\(1\)/g, '(2)')],
+    [
+      'an order that is not on the disk yet',
+      toEarlyAck(`me.reply('ack'); me.sync()`),
+      toEarlyAck(`me.reply('ack')`),
+    ],
     ['the order of a map', REORDER, REORDER.replace('keys()]', 'keys()].sort()')],
     [
       'a backup that is the row',
@@ -121,7 +144,7 @@ const DISK = `
   sim.always('plain', () =>
     '321'.startsWith(a.state.found) && '321'.startsWith([...a.state.set].join('')));`;
 
-/** The second step has nothing to write. */
+/** The second step changes only the order. */
 const REORDERED_DISK = `
   const a = sim.role('a', { state: { set: new Set() }, durable: ['set'] });
   const b = sim.role('b', { state: { isMoved: false } });

@@ -1,19 +1,18 @@
 /** Runs steps and claims while a `Keeper` is current, unless the protocol has the old rules. */
-import { getFields, type Fields } from '../../../base/fields.ts';
-import { canonical } from '../../../base/json.ts';
+import type { Fields } from '../../../base/fields.ts';
 import type { Effect } from '../../../kernel/effects.ts';
 import type { NodeView } from '../../../kernel/system-view.ts';
 import { describeError, UsageError } from '../../program/errors.ts';
-import { DISK, EXACT_FIELD } from '../../program/fidelity.ts';
+import { EXACT_FIELD } from '../../program/fidelity.ts';
 import type { MachineReply } from '../../program/machine.ts';
-import { GHOST_FIELD, RESTART } from '../../program/program.ts';
+import { RESTART } from '../../program/program.ts';
 import type { ClaimSource, Evaluation, StepReply, StepRequest } from '../../program/program.ts';
 import type { Site } from '../activation.ts';
 import type { Definition, RoleDefinition } from '../definition.ts';
 import { hasFields, type Variable } from '../snapshot.ts';
 import { isCollection, listEntries } from './entries.ts';
 import type { Constants, HeapOptions } from './heap.ts';
-import { current, isEmpty, Keeper, toDisk, toImage } from './keeper.ts';
+import { current, Keeper, toImage } from './keeper.ts';
 
 type Request = Pick<StepRequest, 'context' | 'input'>;
 
@@ -40,8 +39,7 @@ export function stepWithFidelity<Asked extends Request, Reply extends StepReply 
   if (changes === null || role.machine || role.durable.length === 0) return { ...reply, changes };
   const after = { ...context, ...changes };
   const effects = reply.effects.map((effect) => addToWrite(role, after, effect));
-  const writes = effects.some(({ type }) => type === 'persist');
-  return { ...reply, changes: addToGhost(role, after, changes, writes), effects };
+  return { ...reply, changes, effects };
 }
 
 /** Throws if an initial state has something that no exact value can hold. */
@@ -58,21 +56,7 @@ export function checkInitialStates(definition: Definition, variables: readonly V
   }
 }
 
-/** A step that only reorders a durable field writes nothing, so the ghost has the latest order. */
-function addToGhost(role: RoleDefinition, after: Fields, changes: Fields, writes: boolean): Fields {
-  if (!writes && !(EXACT_FIELD in changes)) return changes;
-  const { [DISK]: before = {}, ...ghost } = getFields(after[GHOST_FIELD] ?? null);
-  // Until the next write, the disk has an order for a field that may be sorted by now.
-  const sorted = Object.keys(writes ? {} : getFields(before)).map((field) => [
-    field,
-    { value: after[field] },
-  ]);
-  const disk: Fields = { ...Object.fromEntries(sorted), ...toDisk(role, after) };
-  if (canonical(disk) === canonical(before)) return changes;
-  return { ...changes, [GHOST_FIELD]: isEmpty(disk) ? ghost : { ...ghost, [DISK]: disk } };
-}
-
-/** A crash may lose the next write, so each write has its own exact values. */
+/** By default, the kernel would write the durable fields without their exact values. */
 function addToWrite(role: RoleDefinition, after: Fields, effect: Effect): Effect {
   if (effect.type !== 'persist' || effect.params) return effect;
   const params = toImage(role, after);

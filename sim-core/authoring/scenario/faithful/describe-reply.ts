@@ -1,5 +1,5 @@
 /** The part of a step's reply that a verdict can depend on. */
-import { DISK, dropExact } from '../../../base/exact.ts';
+import { dropExact } from '../../../base/exact.ts';
 import { getFields, type Fields } from '../../../base/fields.ts';
 import { canonical, type LooseJson } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
@@ -14,7 +14,7 @@ export function sortReply(reply: StepReply): StepReply {
     // Effects are plain data. Their interfaces just lack an index signature.
     return dropExact(effect as Effect & Fields);
   });
-  const changes = reply.changes && dropDisk(dropExact(reply.changes));
+  const changes = reply.changes && dropExact(reply.changes);
   return {
     ...reply,
     changes: changes && Object.keys(changes).length > 0 ? changes : null,
@@ -42,14 +42,6 @@ export function describeReply(context: Fields, reply: StepReply, mayCrash: boole
   if (!mayCrash) effects.sort((a, b) => compareNames(getRecipient(a), getRecipient(b)));
   const described = effects.map((effect) => describeEffect(effect, state));
   return canonical([state, getFields(ghost), work, Object.fromEntries(waits), described]);
-}
-
-function dropDisk(changes: Fields): Fields {
-  if (!(GHOST_FIELD in changes)) return changes;
-  const { [GHOST_FIELD]: given = null, ...others } = changes;
-  const { [DISK]: _, ...ghost } = getFields(given);
-  // A ghost never loses its other fields, so one without any is unchanged.
-  return Object.keys(ghost).length > 0 ? { ...others, [GHOST_FIELD]: ghost } : others;
 }
 
 export function listMessages({ type, params }: Effect): readonly Partial<Outgoing>[] {

@@ -2,13 +2,12 @@
  * The forms of sorted values. A sorted state of a node, or a sorted message, stands for several
  * exact *forms*, such as the orders of a set.
  */
-import { getFields, type Fields } from '../../../base/fields.ts';
+import type { Fields } from '../../../base/fields.ts';
 import { canonical, type Json } from '../../../base/json.ts';
 import type { MessageView, NodeView } from '../../../kernel/system-view.ts';
 import type { Declaration } from '../../program/declaration.ts';
-import { DISK, EXACT_FIELD } from '../../program/fidelity.ts';
+import { EXACT_FIELD } from '../../program/fidelity.ts';
 import { toBody } from '../../program/payload.ts';
-import { GHOST_FIELD } from '../../program/program.ts';
 
 /** Distinct values, in the order of their discovery. */
 export class Forms<Form extends Json> {
@@ -65,15 +64,10 @@ export class FormTable {
     return forms;
   }
 
-  addDisk(node: string, fields: Fields, exact: Json | undefined): void {
-    const role = this.declaration.roles.find(({ nodes }) => nodes.includes(node));
-    if (role?.durable.length) this.getDisks(node, fields).add(exact ?? null);
-  }
-
   /** Returns the forms of a node's fields, as a claim reads them. */
   listViews({ name, fields, status }: NodeView): readonly Fields[] {
     if (status === 'up') return this.getContexts(name, fields).all;
-    return this.getDisks(name, fields).all.map((disk) => withDisk(fields, disk));
+    return this.getDisks(name, fields).all.map((disk) => withExact(fields, disk));
   }
 
   /**
@@ -96,14 +90,6 @@ export class FormTable {
 
 export function withExact<Data extends object>(data: Data, exact: Json): Data {
   return exact === null ? data : { ...data, [EXACT_FIELD]: exact };
-}
-
-export function withDisk(context: Fields, disk: Json): Fields {
-  if (disk === null) return context;
-  return {
-    ...context,
-    [GHOST_FIELD]: { ...getFields(context[GHOST_FIELD] ?? null), [DISK]: disk },
-  };
 }
 
 function getForms<Form extends Json>(table: Map<string, Forms<Form>>, key: string): Forms<Form> {

@@ -4,14 +4,17 @@
  * with all other forms, which gives the forms of its results, until no new form appears. The cost
  * grows with the states of single nodes, and not with their combinations.
  */
-import { getFields, type Fields } from '../../../base/fields.ts';
-import type { Json } from '../../../base/json.ts';
+import { dropExact } from '../../../base/exact.ts';
+import type { Fields } from '../../../base/fields.ts';
+import { canonical, type Json } from '../../../base/json.ts';
 import { parseAddress } from '../../../base/names.ts';
-import { DISK, EXACT_FIELD } from '../../program/fidelity.ts';
-import { GHOST_FIELD, RESTART, START } from '../../program/program.ts';
+import { isOwnKey } from '../../../base/packed.ts';
+import { isReordered } from '../../../base/plain-order.ts';
+import { EXACT_FIELD } from '../../program/fidelity.ts';
+import { RESTART, START } from '../../program/program.ts';
 import type { Build, StepReply, StepRequest } from '../../program/program.ts';
 import { describeReply, listMessages, sortReply } from './describe-reply.ts';
-import { Forms, withDisk, withExact, type FormTable } from './forms.ts';
+import { Forms, withExact, type FormTable } from './forms.ts';
 
 interface Edge {
   readonly request: StepRequest;
@@ -30,6 +33,8 @@ NO_INPUT.add(null);
 export class SortedSteps {
   /** The number of repeated steps. */
   calls = 0;
+  /** True once a step has changed only an order, on a node that an `everyStep` claim watches. */
+  private hidesChange = false;
   private readonly build: Build;
   private readonly table: FormTable;
   private readonly mayCrash: (node: string) => boolean;
@@ -86,7 +91,23 @@ export class SortedSteps {
         if (this.calls > maxCalls) return 'unfinished';
       }
     }
-    return 'same';
+    return this.hidesChange ? 'different' : 'same';
+  }
+
+  /** A sorted search sees no change in such a step, and so tests no claim about it. */
+  private isUnseenChange(
+    { request: { node, input } }: Edge,
+    before: Fields,
+    after: Fields,
+  ): boolean {
+    const { claims } = this.build.declaration;
+    const isWatched = claims.some(
+      ({ kind, nodes }) => kind === 'everyStep' && nodes.includes(node),
+    );
+    if (!isWatched || input.type === START || input.type === RESTART) return false;
+    const fields = Object.keys(after).filter(isOwnKey);
+    const isEqual = fields.every((field) => canonical(before[field]) === canonical(after[field]));
+    return isEqual && isReordered(before, after, fields);
   }
 
   /** Returns false if a form behaves differently. */
@@ -112,7 +133,7 @@ export class SortedSteps {
   private run(request: StepRequest, form: Fields, exact: Json): StepReply {
     const { input } = request;
     if (input.from === undefined)
-      return this.build.step({ ...request, context: withDisk(form, exact) });
+      return this.build.step({ ...request, context: withExact(form, exact) });
     return this.build.step({ ...request, context: form, input: withExact(input, exact) });
   }
 
@@ -120,11 +141,11 @@ export class SortedSteps {
     const { node, context } = edge.request;
     if (effects.some(({ type }) => type === 'request' || type === 'exit')) return;
     const after = { ...form, ...changes };
+    this.hidesChange ||= this.isUnseenChange(edge, form, after);
     this.table.getContexts(node, { ...context, ...edge.reply.changes }).add(after);
-    this.table.addDisk(node, after, getFields(after[GHOST_FIELD] ?? null)[DISK]);
     for (const effect of effects) {
-      if (effect.type === 'persist' && effect.params)
-        this.table.addDisk(node, effect.params, effect.params[EXACT_FIELD]);
+      const image = effect.type === 'persist' ? (effect.params ?? dropExact(after)) : null;
+      if (image) this.table.getDisks(node, image).add(image[EXACT_FIELD] ?? null);
       for (const { to = '', type = '', payload = {} } of listMessages(effect)) {
         const message = { from: node, to: parseAddress(to).node, type, payload };
         this.table.getBodies(message).add(payload[EXACT_FIELD] ?? null);
