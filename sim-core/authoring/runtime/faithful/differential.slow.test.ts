@@ -46,6 +46,13 @@ const toLibrary = (listsKeys) => `
     const kind = [Box, Map, Set, Array].findIndex((type) => x instanceof type);
     return kind + '(' + parts(x).map((one) => show(one, seen)) + ')';
   };
+  const touch = (x) => {
+    for (const one of x instanceof Set ? [...x].slice(-1) : []) x.delete(one), x.add(one);
+  };
+  const walk = (x) => {
+    const members = x instanceof Set || x instanceof Map ? x.keys() : null;
+    return members && (() => members.next().value);
+  };
   const hasBox = (x) => [...reach(x)].some((one) => one instanceof Box);`;
 
 const INITIAL = `(() => { const set = new Set(['b', 'a']);
@@ -55,7 +62,7 @@ const VALUES =
   `1 2 'b' 'a' undefined -0 null [] {} ({b:1,a:2}) new(Set)([3,1]) new(Map)() new(Box)()
   Object.freeze({b:[]}) l[0] l[1] l[0] l[1]`.split(/\s+/);
 
-/** Statements on the state `s` and on the local variables `l`. */
+/** Statements on the state `s` and on the local variables `l` and `cursor`. */
 function writeStatements(below) {
   const choose = (list) => list[below(list.length)];
   const object = () => choose([`pick(s, ${below(30)})`, `pick(s, ${below(30)})`, `l[${below(2)}]`]);
@@ -70,6 +77,10 @@ function writeStatements(below) {
     () => `l[${below(2)}] = ${value()}`,
     () => `l[${below(2)}] = pick(s, ${below(30)})`,
     () => `s.${key()} = ${choose([object(), `[${value()}, s.${key()}]`])}`,
+    () => `touch(${object()})`,
+    () => `cursor.next = walk(${object()}) ?? cursor.next`,
+    () => `note(show(cursor.next?.()))`,
+    () => `note(show(cursor.next?.()))`,
     () => `if (!hasBox(l[0])) l[1] = structuredClone(l[0])`,
     () => `if (!hasBox(l)) send({ b: l[0], a: l[1] })`,
   ];
@@ -86,7 +97,10 @@ function createTasks(seed) {
     code: writeStatements(below),
   }));
   const receive = writeStatements(below).replaceAll('send(', 'void (');
-  return { steps, receive: `const l = [body.a, body.b]; note(show(body)); ${receive}` };
+  return {
+    steps,
+    receive: `const l = [body.a, body.b], cursor = {}; note(show(body)); ${receive}`,
+  };
 }
 
 function runInLightcone({ steps, receive }, library) {
@@ -95,10 +109,10 @@ function runInLightcone({ steps, receive }, library) {
   const toScript = (task) => {
     const own = steps.filter((step) => step.task === task);
     const waits = own.map(({ at, code }, i) => `me.sleep(${at - (own[i - 1]?.at ?? 0)}); ${code}`);
-    return `(me) => { ${start} const l = []; ${waits.join('\n')} }`;
+    return `(me) => { ${start} const l = [], cursor = {}; ${waits.join('\n')} }`;
   };
   const toTimer = ({ at, code }) =>
-    `n.onTimer('t${at}', (me) => { ${start} const l = []; ${code} });`;
+    `n.onTimer('t${at}', (me) => { ${start} const l = [], cursor = {}; ${code} });`;
   const timers = steps.filter(({ task }) => task === 4);
   return loadBody(`${library}
     const n = sim.role('n', { state: ${INITIAL} });
@@ -115,11 +129,12 @@ function runInLightcone({ steps, receive }, library) {
 
 function runAsPlainCode({ steps, receive }, library) {
   const blocks = steps.map(
-    ({ task, code }) => `{ const l = ${task === 4 ? '[]' : `locals[${task}]`}; ${code} }
+    ({ task, code }) => `{ const [l, cursor] = ${task === 4 ? '[[], {}]' : `locals[${task}]`};
+      ${code} }
       for (const body of inFlight.splice(0)) { ${receive} }`,
   );
   return new Function(`'use strict'; ${library}
-    const s = ${INITIAL}, locals = [[], [], [], []], notes = [], inFlight = [];
+    const s = ${INITIAL}, locals = [0, 1, 2, 3].map(() => [[], {}]), notes = [], inFlight = [];
     const send = (body) => inFlight.push(structuredClone(body));
     const note = (text) => notes.push(text.slice(0, 400));
     ${blocks.join('\n')}

@@ -19,6 +19,7 @@ import {
 import { writeField } from '../../program/instances.ts';
 import { addEntry, hasClass, hasEntries, isCollection, isReference, packEmpty } from './entries.ts';
 import { listEntries, setEntries, type Entry } from './entries.ts';
+import { addAgain, StayingMembers } from './members.ts';
 import { Survey, type SurveyOptions } from './survey.ts';
 
 /** The objects that variables outside the handlers refer to. */
@@ -43,6 +44,8 @@ export class Heap {
   private readonly decoded = new Set<object>();
   /** The objects of each waiting script. */
   private readonly held = new Map<string, readonly object[]>();
+  /** By script and position in its list. */
+  private readonly staying = new Map<string, readonly (StayingMembers | null)[]>();
   /** The objects that only other scripts can reach. */
   private foreign = new Set<object>();
   /** Each node has its own initial state, so a change to one of these constants is undone. */
@@ -72,16 +75,27 @@ export class Heap {
     // A script may have an object whose only full form is in another script's list.
     const reached = new Set(this.byId.values());
     const items = Object.values(lists).flatMap(toList);
-    for (const item of items) this.decode(item);
+    for (const item of items) this.decode(getFields(item)['object'] ?? item);
     const find = (item: Json): object => this.byId.get(getId(item)) ?? {};
     for (const object of this.listReachable(own.map(find))) reached.add(object);
     this.foreign = new Set([...this.decoded].filter((object) => !reached.has(object)));
-    for (const name in lists) this.held.set(name, toList(lists[name]).map(find));
+    for (const item of own) {
+      const [object, count] = [find(item), getStaying(item)];
+      if (count !== undefined && isCollection(object)) addAgain(object, count);
+    }
+    const follow = (item: Json): StayingMembers | null => {
+      const object = find(item);
+      return isCollection(object) ? new StayingMembers(object, getStaying(item)) : null;
+    };
+    for (const name in lists) {
+      this.held.set(name, toList(lists[name]).map(find));
+      this.staying.set(name, toList(lists[name]).map(follow));
+    }
   }
 
   /** Lists the objects that this script shares with other code, in an order that it can repeat. */
   hold(holder: string, state: State): void {
-    this.held.delete(holder);
+    this.release(holder);
     const others = this.listHolders().flatMap((name) => this.held.get(name) ?? []);
     const known = others.filter((object) => !this.foreign.has(object));
     this.held.set(holder, [...this.listReachable([...Object.values(state), ...known])]);
@@ -89,6 +103,7 @@ export class Heap {
 
   release(holder: string): void {
     this.held.delete(holder);
+    this.staying.delete(holder);
   }
 
   /** Lets the heap read exact values that another `write` has numbered. */
@@ -120,12 +135,19 @@ export class Heap {
       return items;
     };
     for (const field in state) if (survey.needed.has(field)) exact[field] = encode(state[field]);
-    const encodeHeld = (object: object): Json => {
-      // This throws if the object is no longer data.
-      if (!ids.has(object)) pack(object, 'A former part of me.state');
-      return ids.get(object) ?? encode(object, true);
-    };
-    const lists = this.listHolders().map((name) => [name, this.held.get(name)?.map(encodeHeld)]);
+    const encodeHeld =
+      (name: string) =>
+      (object: object, index: number): Json => {
+        // This throws if the object is no longer data.
+        if (!ids.has(object)) pack(object, 'A former part of me.state');
+        const item = ids.get(object) ?? encode(object, true);
+        const staying = this.staying.get(name)?.[index]?.count() ?? null;
+        return staying === null ? item : { object: item, staying };
+      };
+    const lists = this.listHolders().map((name) => [
+      name,
+      this.held.get(name)?.map(encodeHeld(name)),
+    ]);
     if (lists.length > 0) exact[HELD] = Object.fromEntries(lists);
     return exact;
   }
@@ -200,8 +222,16 @@ function toList(list: Json | undefined): readonly Json[] {
   return Array.isArray(list) ? list : [];
 }
 
-/** A held object is its id if it has been written already. */
+function getStaying(item: Json): number | undefined {
+  return isObject(item) ? Number(item['staying']) : undefined;
+}
+
+/**
+ * A held object is its id if it has been written already. A collection with new members is
+ * `{ object, staying }` (`members.ts`).
+ */
 function getId(item: Json): number {
+  if (isObject(item)) return getId(item['object'] ?? 0);
   return isExactObject(item) ? item[2] : Number(item);
 }
 

@@ -228,6 +228,15 @@ it.each([
     'an object that a handler has replaced',
     script('x: []', 's.x.push(1); s.x = []', 'const { x } = s; me.waitUntil(() => x.length > 0)'),
   ],
+  [
+    'a loop over a set that a handler touches',
+    script(
+      'x: new Set([1]), n: 0',
+      's.x.delete(1); s.x.add(1); s.n++',
+      `let visits = 0; for (const _ of s.x) { visits++; me.waitUntil(() => s.n); }
+       if (visits < 2) return`,
+    ),
+  ],
   ['a mark', history(`me.mark('m', new Set([2, 1]))`, '[...mark.data][0] === 2')],
   [
     'an operation',
