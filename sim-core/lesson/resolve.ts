@@ -117,6 +117,10 @@ function validateValue(parameter: Parameter, value: number | string): string | n
 
 function describeUnknownParameter(name: string, lesson: LessonCard): string {
   const names = lesson.parameters.map((known) => known.name);
-  const hint = suggest(name, names) || 'This lesson has no parameters.';
-  return `${lesson.id} has no parameter ${quoted(name)}. ${hint}`;
+  const isProtocol = lesson.id === PROTOCOL_ID;
+  const none = isProtocol
+    ? "It has no parameters. Declare one with sim.parameter('name', 2, { min: 1, max: 5 })."
+    : 'This lesson has no parameters.';
+  const subject = isProtocol ? 'The protocol' : lesson.id;
+  return `${subject} has no parameter ${quoted(name)}. ${suggest(name, names) || none}`;
 }

@@ -91,6 +91,8 @@ test('a classic takes the value, and a model without parameters refuses it', asy
   expect(parameters).toMatchObject({ participants: 3 });
   const { error } = await run('explore store/counter --param think=1');
   expect(error).toContain('has no parameters');
+  const own = await run('explore twice.ts --param users=3');
+  expect(own.error).toMatch(/The protocol has no parameter .*Declare one with sim.parameter/s);
 });
 
 test('the library takes parameters', async () => {

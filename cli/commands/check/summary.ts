@@ -170,7 +170,8 @@ function listNotes(byProtocol: readonly (readonly PlacedRow[])[]): string[] {
 
 const NOTHING_RAN =
   'No handler, script or command ran, so nothing was checked. Seeds and searches give no ' +
-  'commands. Start the work in onStart or in a script.';
+  'commands. Start the work in onStart or in a script. A machine waits for events, so add a ' +
+  "role that sends them: sim.role('user').onStart((me) => me.send(machine, 'EVENT')).";
 
 const SEARCH_HARDER = `To search harder, raise --effort. The default is ${DEFAULT_EFFORT}.`;
 

@@ -8,7 +8,7 @@ const KNOWN_WORDS = new Set(
     'break case const continue default else false for if in instanceof let new null of return',
     'switch throw true typeof undefined var void while',
     // The compiler's guards use these.
-    'try finally $guards $host',
+    'try finally $guards $host $caught',
     'Array BigInt Boolean Error Infinity JSON Map Math NaN Number Object Set String',
   ].flatMap((line) => line.split(' ')),
 );
@@ -19,7 +19,7 @@ const KEY = /(?<=[{,]\s*)[\p{L}\d_$]+\s*:/gu;
 const DECLARED = /(?<=\b(?:const|let|var) )[\w$]+/g;
 
 export function isClosedFunction(source: string): boolean {
-  const code = source.replace(STRING_OR_COMMENT, ' ');
+  const code = source.replace(STRING_OR_COMMENT, ' ').replaceAll('catch($caught)', ' ');
   // The head has the name and the parameters, which may not have defaults.
   const [, head, body] = /^(?!class\b)([^=)]*)(?:\)|=>)([^]*)$/.exec(code) ?? [];
   if (head === undefined || body === undefined) return false;

@@ -39,6 +39,10 @@ export function blameMachine(error: unknown): unknown {
   return error;
 }
 
+export function isBlamed(error: Error): boolean {
+  return MACHINE_ERRORS.has(error);
+}
+
 function adviseOnGlobal(error: unknown, message: string): string {
   if (HOST_GLOBAL.test(message)) return ` A protocol has no browser. Set ${SUBSTITUTE}`;
   const isMissing = /^ReferenceError: \S+ is not defined/.test(message);

@@ -3,11 +3,16 @@ import * as xstate from 'xstate';
 import { quoted } from '../../base/quoted.ts';
 import { stripNpm, XSTATE_MODULES } from '../../base/machine-file.ts';
 import { protocol } from '../api/protocol.ts';
-import { findLine, listLines, SCRIPT_LINES, UsageError } from '../program/errors.ts';
+import { findLine, listLines, SCRIPT_LINES } from '../program/errors.ts';
 import type { ProtocolModule } from './create-program.ts';
 import { REPLACED_GLOBALS } from './globals.ts';
 import { guards } from './guards.ts';
-import { MACHINE_CREATORS, UncarriedError, wrapActors } from './machine-imports.ts';
+import {
+  MACHINE_CREATORS,
+  NodeModuleError,
+  UncarriedError,
+  wrapActors,
+} from './machine-imports.ts';
 import { ACTION_LINES } from './machine-actions.ts';
 import { runModules, type FileFunction, type Linked } from './modules.ts';
 import { describeUncarried } from './packages.ts';
@@ -17,6 +22,9 @@ export const SOURCE_FILE = 'lightcone-protocol.js';
 
 /** The name by which compiled code calls the guards. */
 export const GUARDS = '$guards';
+
+/** The variable of the `catch` with which compiled code reports an error. */
+export const CAUGHT = '$caught';
 
 /** Compiled source is the text of a function expression with these parameters. */
 export const PARAMETERS: readonly string[] = [
@@ -99,5 +107,5 @@ function createCryptoModule(name: string): object {
 
 function refuseNodeModule(name: string): never {
   const reason = 'It must also run in a browser, and give the same run each time.';
-  throw new UsageError(`A protocol cannot import Node’s module ${quoted(name)}. ${reason}`);
+  throw new NodeModuleError(`A protocol cannot import Node’s module ${quoted(name)}. ${reason}`);
 }

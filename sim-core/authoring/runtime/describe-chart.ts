@@ -101,6 +101,11 @@ function describeState(scope: Scope, state: AnyStateNode): StateDeclaration {
     ];
   };
   const describeDelay = ([key, transitions]: [string, unknown]) => {
+    const bare = Array.isArray(transitions) && transitions.find((one) => typeof one === 'string');
+    if (bare && !source.hasOldRules) {
+      const problem = `XState ignores the target “${bare}” in the list of an “after”.`;
+      throw new UsageError(`${problem} Write { target: '${bare}' }.`);
+    }
     return [addTimer(scope, toDelay(key), ''), describeAll(transitions, 'after')];
   };
   const describeActorEvents = (invoke: Options) =>

@@ -3,6 +3,7 @@ import type { History } from '../api/history.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { MAX_SENTENCE_LENGTH, type ClaimSource, type Evaluation } from '../program/program.ts';
 import { show, toOneLine } from './arguments.ts';
+import { caught } from './caught-refusals.ts';
 import type { ClaimDefinition, Definition, Reading } from './definition.ts';
 import { guards } from './guards.ts';
 import { findPosition, readHistory } from './read-history.ts';
@@ -14,9 +15,12 @@ export function evaluateClaim(
   source: ClaimSource,
   explains: boolean,
 ): Evaluation {
+  caught.refusal = null;
   guards.needsTime = false;
   const evaluation = runCondition(definition, claim, source, explains);
-  return guards.needsTime ? { type: 'needs time' } : evaluation;
+  if (guards.needsTime) return { type: 'needs time' };
+  if (caught.refusal === null) return evaluation;
+  return { type: 'error', ...describeError(caught.refusal, definition.file, claim.line) };
 }
 
 function runCondition(

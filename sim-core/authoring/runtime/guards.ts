@@ -6,6 +6,7 @@ import { classes } from '../program/classes.ts';
 import { UsageError } from '../program/errors.ts';
 import { noteSubstitute, substitutes } from '../program/substitutes.ts';
 import { readGlobal } from './browser-globals.ts';
+import { noteCaughtInLoad, noteCaughtInStep } from './caught-refusals.ts';
 import { oldClones } from './clone.ts';
 import { deferFailures, JSX, PENDING } from './machine-imports.ts';
 import { isPackageObject } from './package-objects.ts';
@@ -102,6 +103,14 @@ export const guards = {
   readGlobal(name: string, member: string): unknown {
     const phase = guards.machine?.isLoading ? 'loading' : 'step';
     return readGlobal(name, member, guards.machine && phase);
+  },
+
+  /** Returns an error that the code is about to catch. */
+  noteCaught(error: unknown, isPackage: boolean): unknown {
+    if (guards.outer !== null) noteCaughtInLoad(error);
+    // Code that goes on after it was stopped has no effect.
+    else if (guards.iterations !== Infinity) noteCaughtInStep(error, isPackage);
+    return error;
   },
 
   overflow(): never {

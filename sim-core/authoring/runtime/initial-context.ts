@@ -9,7 +9,8 @@ import { refuseSpawn } from './machine-actions.ts';
 import { packContext } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
 import { withReferences } from './machine-refs.ts';
-import { isNothing, needsField, watchInput } from './missing-fields.ts';
+import { isNothing, needsField, watchInputs, writeFields } from './missing-fields.ts';
+import { listNested, mayReadInside, needsNestedField } from './nested-fields.ts';
 
 interface InitialContexts {
   /** By node. */
@@ -49,16 +50,27 @@ function callContext(
   create: (args: never) => unknown,
 ): unknown {
   const input = inputs.get(self);
-  const missing: string[] = [];
+  const code = String(create);
+  const nested = hasOldRules ? [] : [...listNested(Object(input), '').paths];
+  const watched = nested.filter(([, path]) => mayReadInside(code, path));
+  const missing = { own: new Array<string>(), inside: new Array<string>() };
+  const reports = new Map<unknown, (field: string) => void>([
+    [input, (field) => missing.own.push(field)],
+  ]);
+  for (const [object, path] of watched)
+    reports.set(object, (field) => missing.inside.push(`${path}.${field}`));
   const call = (): unknown =>
     Reflect.apply(create, undefined, [{ input, self, spawn: refuseSpawn }]);
   const created = withReferences({ nodes: inputs, node: self, findSnapshot: () => null }, () =>
-    watchInput(input, (field) => missing.push(field), call),
+    watchInputs(reports, call),
   );
   const hasNothing = Object.values(created ?? {}).some(isNothing);
-  const needed = missing.filter((field) => needsField(String(create), field, hasNothing));
+  const needed = [
+    ...missing.own.filter((field) => needsField(code, field, hasNothing)),
+    ...new Set(missing.inside.filter((path) => needsNestedField(code, path))),
+  ];
   if (needed.length === 0 || hasOldRules) return created;
-  const fields = needed.map((field) => `${field}: …`).join(', ');
+  const fields = needed.map((path) => writeFields(path).slice(2, -2)).join(', ');
   throw new UsageError(
     `The machine reads ${formatList(needed.map((field) => `input.${field}`))}, which its input ` +
       `lacks. Give sim.machine the option input: { ${fields} }. ` +

@@ -11,6 +11,7 @@ import { GHOST_FIELD } from '../program/program.ts';
 import { checkSubstitutes, substitutes } from '../program/substitutes.ts';
 import { Activation, type Ghost, type Site } from './activation.ts';
 import { runBoundActor } from './bound-actor.ts';
+import { caught, throwCaught } from './caught-refusals.ts';
 import { NondeterminismError } from './globals.ts';
 import { guards, type MachineSources } from './guards.ts';
 import { renewContext } from './initial-context.ts';
@@ -23,6 +24,7 @@ import { toXStateType } from './machine-names.ts';
 import { withReferences } from './machine-refs.ts';
 import { receiveMessage } from './messages.ts';
 import { needsField, refuseMissing, watchMissingFields } from './missing-fields.ts';
+import { needsNestedField } from './nested-fields.ts';
 import { addNote } from './node.ts';
 import { Performer } from './perform-action.ts';
 import { unpackState } from './read-system.ts';
@@ -36,6 +38,7 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
   const call = new MachineCall(site, machine, request, called);
   const { activation } = call;
   guards.iterations = 0;
+  caught.refusal = null;
   guards.log = (text) => addNote(activation, text);
   guards.machine = createSources(activation, request, called.kind === 'context');
   substitutes.used = machine.hasOldRules ? null : [];
@@ -43,10 +46,12 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
   const references = { nodes: site.definition.roleByNode, node: site.node, findSnapshot };
   try {
     const reply = withReferences(references, () => call.run());
+    throwCaught();
     checkSubstitutes(site.definition.file, machine.ignore);
     if (activation.stopped === null) return reply;
-  } catch (error) {
+  } catch (thrown) {
     if (activation.stopped === null) {
+      const error = caught.refusal ?? thrown;
       blameMachine(error);
       if (error instanceof NondeterminismError) error.message = `${error.problem} ${NO_ME}`;
       return (
@@ -226,12 +231,15 @@ class MachineCall {
 
   private checkMissingFields(): void {
     const { courier, called, performer, source, request } = this;
-    if (courier.missing.length === 0 || source.hasOldRules) return;
-    const path = courier.missing.find(
-      (one) =>
-        !source.ignore.includes(`event.${one}`) &&
-        needsField(readCode(called), one.replace(/^\w+\./, ''), performer.hasStoredNothing),
-    );
+    const { missing, missingInside } = courier;
+    if (missing.length + missingInside.length === 0 || source.hasOldRules) return;
+    const code = readCode(called);
+    const path = [
+      ...missing.filter((one) =>
+        needsField(code, one.replace(/^\w+\./, ''), performer.hasStoredNothing),
+      ),
+      ...missingInside.filter((one) => needsNestedField(code, one)),
+    ].find((one) => !source.ignore.includes(`event.${one}`));
     if (path !== undefined) throw refuseMissing(path, request, source.ignore);
   }
 
@@ -269,7 +277,7 @@ class MachineCall {
         return courier.pack(performer.map(called.code), 'input');
       case 'unused input':
         performer.map(called.code);
-        courier.missing.length = 0;
+        courier.missing.length = courier.missingInside.length = 0;
         return courier.pack(undefined, 'input');
       case 'actor':
         return runBoundActor(called.binding, {

@@ -15,6 +15,7 @@ import { createFieldGuard } from './field-guard.ts';
 import { unpackContext } from './machine-context.ts';
 import { Sharing } from './machine-sharing.ts';
 import { isPlainObject, watchMissingFields } from './missing-fields.ts';
+import { watchNestedFields } from './nested-fields.ts';
 
 const guardSnapshot = createFieldGuard('A snapshot', {
   computed: {
@@ -35,6 +36,8 @@ export class Courier {
   readonly sharing: Sharing;
   /** The paths that the code has read, and that an event from outside the node lacks. */
   readonly missing: string[] = [];
+  /** The same for the objects inside such an event. */
+  readonly missingInside: string[] = [];
   private readonly external = new Set<unknown>();
 
   constructor(
@@ -89,6 +92,8 @@ export class Courier {
 
   private watch(value: unknown, path: string): unknown {
     if (!isPlainObject(value)) return value;
+    if (!this.activation.site.definition.hasOldRules)
+      watchNestedFields(value, path, (one) => this.missingInside.push(one));
     const watched = watchMissingFields(value, (field) => this.missing.push(path + field));
     this.external.add(watched);
     return watched;

@@ -16,6 +16,9 @@ export class UncarriedError extends UsageError {}
 /** The import of a module that the bundler could not find or carry. */
 export class FailedImportError extends UsageError {}
 
+/** The import of one of Node's own modules. */
+export class NodeModuleError extends UsageError {}
+
 /** Returns XState's exports for creating an actor, which only the user's own code calls. */
 export function wrapActors(isLoading: () => boolean): object {
   const create = (logic: AnyActorLogic, options?: object): object =>

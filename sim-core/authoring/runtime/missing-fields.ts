@@ -27,15 +27,28 @@ export function watchMissingFields(object: object, report: Report): object {
 }
 
 /** Reports the missing fields that the code reads. A context may keep the input itself. */
-export function watchInput<Value>(input: unknown, report: Report, code: () => Value): Value {
-  if (!isPlainObject(input)) return code();
-  const prototype: object | null = Object.getPrototypeOf(input);
-  Reflect.setPrototypeOf(input, watchMissingFields(Object.create(prototype), report));
+export function watchInputs<Value>(
+  reports: ReadonlyMap<unknown, Report>,
+  code: () => Value,
+): Value {
+  const watched: object[] = [];
+  for (const [object, report] of reports) {
+    if (!isPlainObject(object)) continue;
+    watched.push(object);
+    Reflect.setPrototypeOf(object, watchMissingFields({}, report));
+  }
   try {
     return code();
   } finally {
-    Reflect.setPrototypeOf(input, prototype);
+    for (const object of watched) Reflect.setPrototypeOf(object, Object.prototype);
   }
+}
+
+/** Returns `{ order: { amount: … } }` for `order.amount`. */
+export function writeFields(path: string): string {
+  const wrap = (value: string, key: string): string =>
+    key.endsWith('[]') ? wrap(`[${value}]`, key.slice(0, -2)) : `{ ${key}: ${value} }`;
+  return path.split('.').reduceRight(wrap, '…');
 }
 
 /** @param path such as `amount` or `output.id` */
@@ -44,16 +57,16 @@ export function refuseMissing(
   { event, input }: MachineRequest,
   ignore: readonly unknown[],
 ): UsageError {
-  const [part, field] = path.split('.');
-  const data = `{ ${field ?? part}: … }`;
+  const [part = '', ...inner] = path.split('.');
+  const isOfActor = inner.length > 0 && event.type.startsWith('xstate.');
+  const data = writeFields(isOfActor ? inner.join('.') : path);
   const isCommand = input.from === undefined && 'args' in input;
   const ofEvent = isCommand
     ? `Give sim.machine the option events: { '${event.type}': ${data} }.`
     : `Add ${data} to its body.`;
-  const problem =
-    field === undefined
-      ? `“${event.type}” lacks. ${ofEvent}`
-      : `the actor’s ${part} lacks. Add ${data} to it.`;
+  const problem = isOfActor
+    ? `the actor’s ${part} lacks. Add ${data} to it.`
+    : `“${event.type}” lacks. ${ofEvent}`;
   const line = writeIgnore([...ignore, `event.${path}`]);
   return new UsageError(
     `The machine reads event.${path}, which ${problem} If the field is optional, add ${line}.`,
@@ -73,7 +86,7 @@ export function isNothing(value: unknown): boolean {
  * function that it calls has read the field and the result is stored as undefined or NaN.
  */
 export function needsField(code: string, field: string, hasStoredNothing: boolean): boolean {
-  const name = field.replace(/[^\p{L}\p{N}_]/gu, '\\$&').replaceAll('\\-', '-');
+  const name = escapeName(field);
   const text = code.replaceAll(/\$guards\.checkValue|[()\s]+/g, ' ').replaceAll(/ +/g, ' ');
   const operand = String.raw`(?:[\w$]+(?:\??\.|\[['"]))*${name}(?:['"]\])?`;
   const uses = new RegExp(String.raw`(?<![\w$.'"])${operand}(?![\w$])`, 'g');
@@ -81,6 +94,11 @@ export function needsField(code: string, field: string, hasStoredNothing: boolea
   const isTested = ({ index, 0: use }: RegExpExecArray): boolean =>
     isTest(text.slice(Math.max(0, index - 10), index), text.slice(index + use.length));
   return found.length === 0 ? hasStoredNothing : !found.some(isTested);
+}
+
+/** Returns a pattern that matches the name. */
+export function escapeName(name: string): string {
+  return name.replace(/[^\p{L}\p{N}_]/gu, '\\$&').replaceAll('\\-', '-');
 }
 
 function isTest(before: string, after: string): boolean {

@@ -15,6 +15,7 @@ import { failStep, GHOST_FIELD, PROBE, RESTART, RUNTIME_FIELD, START } from '../
 import type { StepReply, StepRequest } from '../program/program.ts';
 import { Activation, type Ghost, type Site } from './activation.ts';
 import { chooseLoyalty } from './byzantine.ts';
+import { caught, throwCaught } from './caught-refusals.ts';
 import type { UserFunction } from './definition.ts';
 import { guards } from './guards.ts';
 import { receiveMessage, unpackMessage } from './messages.ts';
@@ -46,6 +47,7 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
   activation.operation = runtime.operation ?? null;
   if (site.role.serves) activation.server = new Server(activation, runtime);
   guards.iterations = 0;
+  caught.refusal = null;
   guards.log = (text) => addNote(activation, text);
   try {
     const { script = null, queue } = runtime;
@@ -58,6 +60,7 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
       progress = startQueued(activation, { ...progress, script: tested });
     }
     if (activation.stopped === null) {
+      throwCaught();
       const reply = finishStep(activation, context, runtime, progress);
       const seesLoops = input.type === PROBE && classes.table.isCompiled;
       return seesLoops ? { ...reply, isAtLoopStart: guards.isAtLoopStart } : reply;
@@ -65,7 +68,7 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
   } catch (error) {
     if (activation.stopped === null) {
       const line = activation.line || site.role.hooks.get('script')?.line;
-      return failStep(describeError(error, site.definition.file, line));
+      return failStep(describeError(caught.refusal ?? error, site.definition.file, line));
     }
   } finally {
     guards.log = null;

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { isExercised } from '../../checkers/claim.ts';
 import { run } from '../../run/run.ts';
+import { loadMachine } from '../../testing/user-machine.ts';
 import { loadBody } from '../../testing/user-protocol.ts';
 
 const IDLE = `const bank = sim.role('bank', { state: { n: 0 } }), client = sim.role('client');
@@ -37,4 +38,19 @@ it('is exercised by a command', () => {
   const command = { do: 'command', at: 1, node: 'client', name: 'deposit', args: [] };
   const { verdicts } = run(scenario, { ...spec, interventions: [command] });
   expect(verdicts.map(isExercised)).toEqual([true, true, true]);
+});
+
+it.each([
+  [`{ a: { initial: 'z', states: { z: { type: 'final' } }, onDone: 'b' }, b: {} }`, true],
+  [`{ a: { initial: 'y', states: { y: {}, z: { type: 'final' } }, onDone: 'b' }, b: {} }`, false],
+  [`{ a: { type: 'final' } }`, true],
+  [`{ a: { type: 'history', target: 'b' }, b: { entry: x.log('b') } }`, true],
+  [`{ a: { initial: 'x.y', states: { 'x.y': { entry: x.log('b') }, y: {} } } }`, true],
+])('a machine with the states %s acts at its start: %s', (states, acts) => {
+  const machine = loadMachine(
+    `{ initial: 'a', states: ${states} }`,
+    '',
+    `sim.atEnd('c', () => true);`,
+  );
+  expect(machine.run().verdicts.every(isExercised)).toBe(acts);
 });

@@ -2,6 +2,7 @@
  * Idle protocols: no code runs until a user gives a command or a node restarts. A claim about such
  * a run holds only because nothing happens, so it is not exercised.
  */
+import { getOwn } from '../../base/fields.ts';
 import { holds, type Claim, type Monitor } from '../../checkers/claim.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import type { StateDeclaration } from '../program/machine.ts';
@@ -25,15 +26,17 @@ export function watchIdleness(claims: Claim[], declaration: Declaration): Claim[
 }
 
 function runsAtStart({ script, hasOnStart, machine }: RoleDeclaration): boolean {
-  return script !== null || hasOnStart === true || (machine !== null && actsOnEntry(machine.root));
+  if (machine === null) return script !== null || hasOnStart === true;
+  return machine.context !== null || actsOnEntry(machine.root);
 }
 
+/** True if in doubt. A final state raises an event, and a history state leads to another state. */
 function actsOnEntry(state: StateDeclaration): boolean {
   const { entry, always, invoke, after, initial, type, states } = state;
   const work = [...entry, ...always, ...invoke, ...Object.keys(after), ...(initial?.actions ?? [])];
-  const target = initial?.target[0] ?? '';
-  const first = type === 'parallel' ? undefined : states[target.split('.').at(-1) ?? ''];
-  return work.length > 0 || (first ? [first] : Object.values(states)).some(actsOnEntry);
+  if (work.length > 0 || type === 'final' || type === 'history') return true;
+  const first = type === 'parallel' ? undefined : getOwn(states, initial?.target[0] ?? '');
+  return (first ? [first] : Object.values(states)).some(actsOnEntry);
 }
 
 /** @param restarting the nodes that have an `onRestart` */

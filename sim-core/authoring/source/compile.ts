@@ -3,10 +3,10 @@
  * the places for guards: a counter in each loop, and a watch on each variable. Every line keeps its
  * number, so a stack trace needs no source map.
  */
-import type { AnyNode, Function as FunctionNode } from 'acorn';
+import type { AnyNode, Function as FunctionNode, TryStatement } from 'acorn';
 import { usesMachine } from '../../base/machine-file.ts';
 import { UsageError } from '../program/errors.ts';
-import { GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
+import { CAUGHT, GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
 import { addEngineGuards } from './engine-guards.ts';
 import { instrumentClasses } from './instrument-classes.ts';
 import { adaptNode, guardValue, isInProtocol, provideGlobal } from './machine-files.ts';
@@ -30,6 +30,7 @@ export function compileFile(source: string, options: FileOptions): string {
     hasMachine,
     isOwn: false,
     isInTry: false,
+    isInFunction: false,
     top,
     lines,
     code,
@@ -49,8 +50,10 @@ interface FileState extends FileOptions {
   readonly hasMachine: boolean;
   /** True within the call of `protocol`, except in an actor's function. */
   readonly isOwn: boolean;
-  /** True within a `try`, where the code has its own fallback for a missing global. */
+  /** True within a `try` that may test for a global, and has its own fallback. */
   readonly isInTry: boolean;
+  /** False at the top level, and in a function that is called where it is written there. */
+  readonly isInFunction: boolean;
   /** The declarators of the top level. */
   readonly top: ReadonlySet<AnyNode | null>;
   readonly lines: readonly string[];
@@ -77,10 +80,17 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   const [opening, closing] = instrumentClasses(node, parent);
   insertions.push(...opening);
   const isOwn = file.hasMachine && isInProtocol(node, file.isOwn);
-  const isInTry = file.isInTry || (node.type === 'TryStatement' && Boolean(node.handler));
-  const isSame = isOwn === file.isOwn && isInTry === file.isInTry;
-  const inner = isSame ? file : { ...file, isOwn, isInTry };
+  const isInFunction = file.isInFunction || runsLater(node, parent);
+  const mayTest = Boolean(file.oldRules) || !isInFunction;
+  const isTry = node.type === 'TryStatement';
+  const isInTry = mayTest && (file.isInTry || (isTry && Boolean(node.handler)));
+  const reports = isTry && !mayTest ? reportCaught(node, isPackage === true) : [];
+  for (const [start] of reports) insertions.push(start);
+  const isSame =
+    isOwn === file.isOwn && isInTry === file.isInTry && isInFunction === file.isInFunction;
+  const inner = isSame ? file : { ...file, isOwn, isInTry, isInFunction };
   for (const child of listChildren(node)) instrument(child, node, inner);
+  for (const [, end] of reports) insertions.push(end);
   insertions.push(...closing);
   for (const [, end] of wraps.toReversed()) insertions.push(end);
   if (after) insertions.push(after);
@@ -90,6 +100,22 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   const names = isWatched ? listDeclared(node) : [];
   const isConstant = node.type !== 'VariableDeclaration' || node.kind === 'const';
   if (names.length > 0) insertions.push([node.end, `;${writeWatches(names, isConstant, line)};`]);
+}
+
+function runsLater(node: AnyNode, parent: AnyNode | null): boolean {
+  if (node.type === 'ClassBody') return true;
+  return 'params' in node && !(parent?.type === 'CallExpression' && parent.callee === node);
+}
+
+/** Reports each error that a `catch` or a `finally` may swallow (`runtime/caught-refusals.ts`). */
+function reportCaught(node: TryStatement, isPackage: boolean): [Insertion, Insertion][] {
+  const { block, handler, finalizer } = node;
+  const report = `catch(${CAUGHT}){throw ${GUARDS}.noteCaught(${CAUGHT},${isPackage})}`;
+  const blocks = handler && finalizer ? [block, handler.body] : [block];
+  return blocks.map(({ start, end }) => [
+    [start, '{try'],
+    [end, `${report}}`],
+  ]);
 }
 
 /** Lists the edits that let an application's code load, from the outermost. */

@@ -4,7 +4,7 @@
  */
 import type { AnyNode } from 'acorn';
 import { STANDARD_GLOBALS } from '../engines/scope.ts';
-import { GUARDS } from '../runtime/compiled-module.ts';
+import { CAUGHT, GUARDS } from '../runtime/compiled-module.ts';
 import { REPLACED_GLOBALS } from '../runtime/globals.ts';
 import { mayCompareCopies } from './comparators.ts';
 import type { CompiledFile, CompiledSource } from './link.ts';
@@ -248,6 +248,7 @@ function isConsumed(parent: AnyNode | undefined): boolean {
 /** The text and the stack of a built-in error differ, but its class does not. */
 function readsError({ param, body }: AnyNode & { type: 'CatchClause' }): boolean {
   if (param?.type !== 'Identifier') return Boolean(param);
+  if (param.name === CAUGHT) return false;
   let reads = false;
   walk(body, (node, path) => {
     const parent = path.at(-1);

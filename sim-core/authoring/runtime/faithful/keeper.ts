@@ -103,6 +103,11 @@ export class Keeper {
     return ignoreReads(() => this.getHeap().write({ [name]: value }))[name];
   }
 
+  /** True for an object of the file, which `restoreValue` does not copy. */
+  isConstant(object: object): boolean {
+    return this.options.constants?.numbers.has(object) ?? false;
+  }
+
   restoreValue(exact: Json): unknown {
     this.getHeap().forgetIds();
     return this.getHeap().decode(exact);

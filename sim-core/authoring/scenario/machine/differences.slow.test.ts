@@ -292,6 +292,15 @@ describe('a refusal', () => {
   });
 });
 
+const listAfter = (last) => `{ initial: 'a', states: { a: { after: { 9: [${last}] } }, z: {} } }`;
+const GIVES_UP = `sim.atEnd('a', () => m.state.matches('z'));`;
+
+test('a bare target in the list of an after is refused', () => {
+  expect(() => loadMachine(listAfter(`'z'`))).toThrow(`Write { target: 'z' }.`);
+  const twin = loadMachine(listAfter(`{ target: 'z' }`), '', GIVES_UP);
+  expect(getVerdict(twin.run(), 'a').outcome).toBe('holds');
+});
+
 describe('under the old rules', () => {
   function loadOld(config, rest = CLAIM) {
     const source = writeMachine(config, '', rest);
@@ -310,6 +319,10 @@ describe('under the old rules', () => {
   ])('it is false that %s', (name) => {
     const [write, detail] = CASES[name];
     expect(getVerdict(loadOld(withContext(write(detail))).run(), 'a').outcome).toBe('violated');
+  });
+
+  test('a bare target in the list of an after is taken', () => {
+    expect(getVerdict(loadOld(listAfter(`'z'`), GIVES_UP).run(), 'a').outcome).toBe('holds');
   });
 
   test('a plain action is a note, and a missing field is undefined', () => {
