@@ -69,6 +69,17 @@ const CHOICE = `
   a.onStart((me) => void me.choose(me.state.copies).n++);
   sim.always('plain', () => a.state.copies[1].n === 0);`;
 
+/** No state of `a` shows the order. */
+const toRelay = (list: string) => `
+  const a = sim.role('a', { state: { seen: new Set() } });
+  const b = sim.role('b', { count: 2 });
+  const c = sim.role('c', { state: { first: 0 } });
+  b.onStart((me) => me.send(a, 'vote', { n: me.index }));
+  a.on('vote', (me, { n }) => void (me.state.seen.add(n).size === 2 && me.send(a, 'tell')));
+  a.on('tell', (me) => { const { seen } = me.state; me.send(c, 'first', { n: ${list}[0] }); });
+  c.on('first', (me, { n }) => void (me.state.first = n));
+  sim.always('plain', () => c.state.first === 0);`;
+
 const PEEK = `
   const a = sim.role('a', { state: { recent: new Set([1, 2]) } });
   a.onStart((me) => me.send(a, 'peek'));
@@ -88,6 +99,7 @@ const toEarlyAck = (steps: string) => `
 
 describe('a bug that sorted copies would hide', () => {
   it.each([
+    ['a message that depends on an order', toRelay('[...seen]'), toRelay('[...seen].sort()')],
     ['a step that changes only an order', PEEK, PEEK.replace(/\(1\)/g, '(2)')],
     [
       'an order that is not on the disk yet',
@@ -235,6 +247,14 @@ it.each([
       's.x.delete(1); s.x.add(1); s.n++',
       `let visits = 0; for (const _ of s.x) { visits++; me.waitUntil(() => s.n); }
        if (visits < 2) return`,
+    ),
+  ],
+  [
+    'an equal object in the place of a held one',
+    script(
+      'x: [], y: null',
+      's.y = s.x; s.x = []',
+      'me.waitUntil(() => s.y); if (s.x === s.y) return',
     ),
   ],
   ['a mark', history(`me.mark('m', new Set([2, 1]))`, '[...mark.data][0] === 2')],
