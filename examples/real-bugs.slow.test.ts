@@ -79,11 +79,10 @@ it('the fixes of outbox-gap.ts and tcc.ts are searched completely', () => {
   });
 });
 
-// With a stopped clock, the search first meets this bug in an order that no timed run confirms.
 it('the guided search finds the bug of mongodb-optimes.ts', () => {
   const protocol = load('../hidden-bugs/mongodb-optimes.ts', 'v0');
   const [claim] = protocol.scenario.lesson.claims.slice(1).map(({ name }) => name);
-  const options = { claims: [claim], effort: 0.3, searchSeed: 3 };
+  const options = { claims: [claim], effort: 0.1, searchSeed: 3 };
   const [{ spec }] = protocol.runJob('guided', options).examples;
   expect(spec.interventions[0].steps.filter(({ at }) => at)).toEqual([]);
   expect(getVerdict(replayLink(toLink(spec)), claim).outcome).toBe('violated');

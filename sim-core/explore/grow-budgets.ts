@@ -7,7 +7,7 @@ import { CALLS_RETURN } from '../base/calls-return.ts';
 import { mapInterim, type Computation } from '../base/computation.ts';
 import { sum } from '../base/lists.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
-import { NO_FAULTS, type Budgets } from '../lesson/budgets.ts';
+import { MAX_GROWN_BUDGET, NO_FAULTS, type Budgets } from '../lesson/budgets.ts';
 import { isObservationInSearch } from '../lesson/observation.ts';
 import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import type { Finding, Growth, SearchOptions, SearchReport } from '../reports/search.ts';
@@ -34,8 +34,6 @@ export function searchGrowing(
   const growing = { ...model, derived: { ...model.derived, growsBudgets: true as const } };
   return new GrowingSearch({ ...subject, model: growing }, options, limits, growth).run();
 }
-
-const MAX_BUDGET = 3;
 
 /** The share of the remaining states that all larger searches may find together. */
 const SHARE_OF_EFFORT = 0.5;
@@ -114,7 +112,7 @@ class GrowingSearch {
       .flatMap((claim) => derived?.listDefaultLimits(claim, usedUp) ?? [])
       .map((name) => (name in budgets.timeouts ? name : name.split('/').slice(-2).join('/')));
     return [...new Set(names)].filter(
-      (name) => !this.growth.fixed.includes(name) && getBudget(budgets, name) < MAX_BUDGET,
+      (name) => !this.growth.fixed.includes(name) && getBudget(budgets, name) < MAX_GROWN_BUDGET,
     );
   }
 

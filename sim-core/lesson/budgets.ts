@@ -48,3 +48,6 @@ export function getMaxTimeouts({ timeouts }: Budgets, node: string, timer: strin
 export const FAULT_BUDGETS = ['crashes', 'losses', 'duplicates', 'partitions'] as const;
 
 export type FaultBudget = (typeof FAULT_BUDGETS)[number];
+
+/** A default budget grows up to this size. */
+export const MAX_GROWN_BUDGET = 3;

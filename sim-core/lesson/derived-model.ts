@@ -48,6 +48,8 @@ export interface DerivedModel {
   readonly timed: Cluster;
   /** Returns a timed run that confirms a counterexample's steps, or null if none is found. */
   confirm(claim: Claim, spec: RunSpec): TimedRun | null;
+  /** Lists timed runs that the model leaves out, because a long timer fires too early in them. */
+  listOvertakingRuns(): readonly TimedRun[];
 }
 
 /**

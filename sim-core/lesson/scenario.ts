@@ -229,8 +229,6 @@ export interface Cluster {
   readonly forSeed?: (seed: number) => Required<Pick<Cluster, 'nodes' | 'disks'>>;
   /** For a user's protocol: true if these steps set the clocks as a seeded run could. */
   readonly hasDeclaredClocks?: (steps: readonly Step[]) => boolean;
-  /** For a user's protocol: present if the seeds give its clocks different offsets. */
-  readonly hasSkew?: true;
   readonly claims: readonly Claim[];
   /** One entry for each measure that the lesson names. */
   readonly measures?: readonly Measure[];

@@ -46,9 +46,6 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     ...(clocks.length > 0 && {
       hasDeclaredClocks: (steps) => hasDeclaredClocks(declaration, steps),
     }),
-    ...(clocks.some(({ type, range }) => type === 'skew' && range.low < range.high) && {
-      hasSkew: true,
-    }),
     claims,
     guide: { words: WORDS },
     bounds: BOUNDS,

@@ -14,12 +14,11 @@ import { createConstraints } from './constraints.ts';
 import { addSorting } from './faithful/sorting.ts';
 import { findGap, listDefaultLimits, type SearchedClaim } from './gaps.ts';
 import { HandlerUsage } from './handler-usage.ts';
-import { getLinkSettings } from './network.ts';
+import { getLinkSettings, hasRate, RATES } from './network.ts';
 import { toStuckClaim } from './operations-return.ts';
 import { listTimers } from './part.ts';
 import { findTimedRun } from './timing/check-timing.ts';
-
-const RATES = { losses: 'lossRate', duplicates: 'duplicationRate' } as const;
+import { listOvertakingRuns } from './timing/long-timers.ts';
 
 /** The search tries every permutation of the symmetric nodes, and allows no more than this many. */
 const MAX_PERMUTATIONS = 720;
@@ -52,6 +51,7 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
     ...(sorting && { sorting }),
     timed: createCluster(usage.watch(plain), tracer),
     confirm: (claim, spec) => findTimedRun(plain, claim, spec),
+    listOvertakingRuns: () => listOvertakingRuns(plain),
     listUnusedHandlers: () => usage.listUnused(),
     hasRate: (fault) => hasRate(declaration, fault),
     canOccur: (fault, from, to) =>
@@ -98,10 +98,6 @@ function watchCallIds(build: Build, callers: Set<string>): Build {
     callMachine: (request) => see(build.callMachine(request)),
     evaluate: (...args) => see(build.evaluate(...args)),
   };
-}
-
-function hasRate({ network }: Declaration, fault: keyof typeof RATES): boolean {
-  return network.some((link) => (link[RATES[fault]]?.num ?? 0) > 0);
 }
 
 function deriveBudgets(declaration: Declaration, crashes: readonly FaultDeclaration[]): Budgets {

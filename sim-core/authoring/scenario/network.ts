@@ -40,3 +40,9 @@ function toRules(settings: LinkSettings, filter: LinkFilter): Rule[] {
       : []),
   ];
 }
+
+export const RATES = { losses: 'lossRate', duplicates: 'duplicationRate' } as const;
+
+export function hasRate({ network }: Declaration, fault: keyof typeof RATES): boolean {
+  return network.some((link) => (link[RATES[fault]]?.num ?? 0) > 0);
+}

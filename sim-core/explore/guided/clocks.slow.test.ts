@@ -36,3 +36,22 @@ it('a lease expires, and the counterexample is a timed run', () => {
   expect(search(toLease(true))).toEqual([]);
   expect(search(toLease(false, 150))).toEqual([]);
 });
+
+const lastWriterWins = (skew) => `
+  const [a, b] = [sim.role('a'), sim.role('b')];
+  const store = sim.role('store', { state: { writer: '', time: -999 } });
+  for (const [role, delay] of [[a, 10], [b, 100]]) {
+    role.onStart((me) => me.setTimer('go', delay));
+    role.onTimer('go', (me) => me.send(store, 'put', { writer: me.name, time: me.now() }));
+    sim.skew(role, [-${skew}, ${skew}]);
+  }
+  store.on('put', (me, put) => void (put.time > me.state.time && Object.assign(me.state, put)));
+  sim.atEnd('safe', () => store.state.writer === 'b');`;
+
+it('a skew reorders only the timestamps that are close enough', () => {
+  const check = (skew) =>
+    loadBody(lastWriterWins(skew)).runJob('check', { seeds: 1, states: 500, effort: 0.02 }).rows;
+  expect(check(5).at(-1)).toMatchObject({ ok: true, violated: 0 });
+  expect(check(5).at(-1).search.outcome).not.toBe('violated');
+  expect(check(60).at(-1).ok).toBe(false);
+});

@@ -5,6 +5,7 @@ import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
+import { findOvertakingViolation } from '../timed/overtaking.ts';
 import { checkReadings } from '../timed/readings.ts';
 import type { ClaimStatus, FoundRun } from './findings.ts';
 import type { Reach } from '../../reports/search.ts';
@@ -112,6 +113,9 @@ export function addGap(
   // A budget is not the cause if the search does not even finish within it.
   const isEarly = found?.isPartial && !found.hasNoDepth && extent.reach === 'under way';
   if (isEarly) return { ...status, gap: UNFINISHED };
+  const isProof = extent.reach === 'all' && found?.isDeclared !== false;
+  const timed = isProof && findOvertakingViolation(config, claim.name);
+  if (timed) return { ...status, violation: { moves: [], ...timed } };
   return found ? { ...status, gap: found } : status;
 }
 

@@ -14,7 +14,8 @@ import type { Claim, Verdict } from '../../checkers/claim.ts';
 import { nameDraw } from '../../kernel/chosen-draws.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
-import type { MinimalModel } from '../../lesson/scenario.ts';
+import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
+import type { TimedRun } from '../../lesson/timed-run.ts';
 import { toTimedSteps, type TimedSteps } from '../../run/timed/example.ts';
 import { MAX_DRAW, playTimed, type DrawChooser, type PlayedRun } from '../../run/timed/play.ts';
 import type { Intervention } from '../../spec/spec.ts';
@@ -81,6 +82,12 @@ export class TimedSearch {
       else yield* this.approach(this.vary(lead.played, this.mutate(lead.played)));
       yield;
     }
+  }
+
+  /** Takes a known run, which may then be a lead. */
+  takeRun(run: TimedRun): void {
+    const { base, draws } = playTimed(this.getCluster([]), run, { stepper: this.stepper });
+    this.play(base.interventions, this.keepDraws({ draws }));
   }
 
   private *takeFreshRun(): Generator<void> {
@@ -155,7 +162,11 @@ export class TimedSearch {
   }
 
   /** @param isCalm true if a new draw repeats the last one of its kind, so that runs compare */
-  private keepDraws({ draws }: PlayedRun, until = Infinity, isCalm = false): DrawChooser {
+  private keepDraws(
+    { draws }: Pick<PlayedRun, 'draws'>,
+    until = Infinity,
+    isCalm = false,
+  ): DrawChooser {
     const kept = draws.filter(({ event }) => event <= until);
     const values = new Map(kept.map(({ name, draw }) => [name, draw[3]]));
     const latest = new Map(isCalm ? kept.map(({ draw }) => [draw[0], draw[3]]) : []);
@@ -165,10 +176,9 @@ export class TimedSearch {
   }
 
   private play(interventions: readonly Intervention[], choose: DrawChooser): Sample {
-    const { claims, stepper, config } = this;
-    const { timed } = config.derived;
-    const cluster = { ...timed, claims, bounds: { ...timed.bounds, events: MAX_EVENTS } };
-    const nodes = timed.nodes.map(({ name }) => name);
+    const { claims, stepper } = this;
+    const cluster = this.getCluster(claims);
+    const nodes = cluster.nodes.map(({ name }) => name);
     const behaviour = new Behaviour(nodes, this.hashes);
     const options = { choose, stepper, recorder: behaviour };
     const played = playTimed(cluster, { seed: 1, interventions }, options);
@@ -179,6 +189,11 @@ export class TimedSearch {
     this.record(played, behaviour);
     claims.forEach((claim, index) => this.judge(claim, verdicts[index], played));
     return { played, behaviour };
+  }
+
+  private getCluster(claims: readonly Claim[]): Cluster {
+    const { timed } = this.config.derived;
+    return { ...timed, claims, bounds: { ...timed.bounds, events: MAX_EVENTS } };
   }
 
   private record(played: PlayedRun, { features }: Behaviour): void {

@@ -2,7 +2,6 @@
  * Dependence of a counterexample on its clock readings. A list of steps lets messages and timers be
  * late, so its readings may be ones that no timed run has. That is harmless if the nodes do the
  * same with a clock that stands still, races ahead or runs backwards, as when they only log a time.
- * With a declared skew, two nodes' timestamps have no fixed order, so the steps may rely on theirs.
  */
 import { getFields } from '../../base/fields.ts';
 import { ms, type Micros } from '../../base/time.ts';
@@ -22,7 +21,6 @@ const DAY = 24 * 60 * MINUTE;
 const SPEED = 1000;
 
 const STOPPED: Distortion = () => 0;
-const CRAWLING: Distortion = (_, count) => ms(2 * (count + 1));
 const RACING: Distortion = (reading, count) => DAY + SPEED * reading + count * MINUTE;
 const BACKWARDS: Distortion = (reading, count) => DAY - SPEED * reading - count * MINUTE;
 
@@ -34,8 +32,7 @@ export function dependsOnClock(cluster: Cluster, spec: RunSpec): boolean {
   const own = observe(cluster, spec, standardStepper());
   if (!own.readsClock) return false;
   if (cluster.hasDeclaredClocks?.(findSteps(spec)?.steps ?? []) === false) return true;
-  const distortions = cluster.hasSkew ? [CRAWLING, RACING] : [STOPPED, RACING, BACKWARDS];
-  return distortions.some(
+  return [STOPPED, RACING, BACKWARDS].some(
     (one) => observe(cluster, spec, distortClocks(one)).outline !== own.outline,
   );
 }

@@ -62,3 +62,100 @@ it('replays a run of a protocol that it refuses', () => {
   const { spec } = loadBody(withLongTimer(expireByTimers(90), 'expire'));
   expect(getVerdict(replayLink(toLink(spec)), 'no-errors').outcome).toBe('holds');
 });
+
+const deduplicate = (ttl, faults) => `
+  const client = sim.role('client');
+  const server = sim.role('server', { state: { isSeen: false, charges: 0 } });
+  server.on('pay', (me) => {
+    if (!me.state.isSeen) me.setTimer('long', ${ttl});
+    if (!me.state.isSeen) me.state.charges++;
+    me.state.isSeen = true;
+    me.reply('ok');
+  });
+  server.onTimer('long', (me) => void (me.state.isSeen = false));
+  client.run((me) => {
+    for (let i = 0; i < 4; i++) if (me.call(server, 'pay', {}, { reply: 'ok', timeout: 50 })) return;
+  });
+  ${faults};
+  sim.always('safe', () => server.state.charges <= 1);`;
+
+const LOSS_RATE = 'sim.network({ lossRate: 0.01 })';
+const TWO_LOSSES = 'sim.explore({ maxLosses: 2, maxTimeouts: 3 })';
+
+const lease = (ttl, hold) => `
+  const server = sim.role('server', { state: { isTaken: false } });
+  const clients = sim.role('client', { count: 2, state: { holds: false, ticks: 0 } });
+  server.on('ask', (me) => {
+    if (me.state.isTaken) return;
+    me.state.isTaken = true;
+    me.setTimer('long', ${ttl});
+    me.reply('yes');
+  });
+  server.onTimer('long', (me) => void (me.state.isTaken = false));
+  clients.onStart((me) => me.setTimer('go', [0, 1500]));
+  clients.onTimer('go', (me) => me.send(server, 'ask'));
+  ${hold}
+  sim.always('safe', () => clients.states.filter((one) => one.holds).length <= 1);`;
+
+const FOUR_TICKS = `
+  clients.on('yes', (me) => { me.state.holds = true; me.setTimer('tick', 25); });
+  clients.onTimer('tick', (me) => {
+    if (++me.state.ticks < 4) me.setTimer('tick', 25);
+    else me.state.holds = false;
+  });
+  sim.explore({ maxTimeouts: { tick: 4 } });`;
+
+const LONG_STOP = `
+  clients.on('yes', (me) => { me.state.holds = true; me.setTimer('stop', 100); });
+  clients.onTimer('stop', (me) => void (me.state.holds = false));
+  sim.explore({ longTimers: ['long', 'stop'] });`;
+
+const detectFailure = (timeout) => `
+  const a = sim.role('a');
+  const b = sim.role('b', { state: { suspects: false } });
+  const beat = (me) => { me.send(b, 'beat'); me.setTimer('beat', 50); };
+  a.onStart(beat);
+  a.onTimer('beat', beat);
+  b.on('beat', (me) => me.setTimer('long', ${timeout}));
+  b.onTimer('long', (me) => void (me.state.suspects = true));
+  sim.explore({ maxLosses: 2 });
+  sim.always('safe', () => !b.state.suspects);`;
+
+/** Returns the error, or the finding of a model check without seeds or a guided search. */
+function explore(body) {
+  const protocol = loadBody(body);
+  const result = protocol.scenario.checkLongTimers('main');
+  return result.ok ? protocol.search().findings.at(-1).outcome : 'error';
+}
+
+it.each([
+  ['error', deduplicate(120, LOSS_RATE)],
+  ['holds', deduplicate(200, `${LOSS_RATE}; sim.explore({ maxLosses: 3, maxTimeouts: 4 })`)],
+  ['error', deduplicate(70, TWO_LOSSES)],
+  ['holds', deduplicate(140, TWO_LOSSES)],
+  ['error', lease(90, FOUR_TICKS)],
+  ['holds', lease(200, FOUR_TICKS)],
+])('compares a long timer with retries and ticks that end, case %#: %s', (outcome, body) => {
+  expect(explore(withLongTimer(body, 'long'))).toBe(outcome);
+});
+
+it('proves nothing that a run with two long timers violates', () => {
+  expect(explore(lease(90, LONG_STOP))).toBe('violated');
+});
+
+it('accepts a long timer that ends an endless retry', () => {
+  const body = `
+    const a = sim.role('a');
+    a.onStart((me) => { me.setTimer('long', 500); me.setTimer('retry', 30); });
+    a.onTimer('retry', (me) => me.setTimer('retry', 30));
+    a.onTimer('long', (me) => me.cancelTimer('retry'));`;
+  const { scenario } = loadBody(withLongTimer(body, 'long'));
+  expect(scenario.checkLongTimers('main')).toEqual({ ok: true, value: false });
+});
+
+it('lists the runs in which losses let a long timer overtake an endless heartbeat', () => {
+  const overtakes = (timeout) =>
+    loadBody(withLongTimer(detectFailure(timeout), 'long')).scenario.checkLongTimers('main');
+  expect(overtakes(120)).toEqual({ ok: true, value: false });
+  expect(overtakes(200)).toEqual({ ok: true, value: true });
+});

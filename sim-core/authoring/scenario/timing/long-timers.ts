@@ -3,63 +3,58 @@
  * runs at the ends of their ranges show whether a long timer fires while something else is due.
  *
  * That contradicts the assumption if the other wait stems from the same start of a node, or is
- * itself as long as the timer. Any timer can meet an unrelated short wait or a repeating timer by
- * chance, so those are no error, and `check` searches timed runs for them.
+ * itself as long as the timer. Any timer can meet an unrelated short wait or an endless timer by
+ * chance, so those are no error, and a proof must then pass a search of timed runs.
  */
-import { getItem } from '../../../base/checked.ts';
-import { getFields } from '../../../base/fields.ts';
-import { exactly, type Range } from '../../../base/integers.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { keyedRng } from '../../../base/rng.ts';
 import { locateLine } from '../../../base/source-line.ts';
 import { formatTime, type Micros } from '../../../base/time.ts';
 import { formatTimer } from '../../../base/timer-names.ts';
-import { getMessageKey } from '../../../run/event-choice.ts';
-import { MAX_DRAW, playTimed, type DrawChooser } from '../../../run/timed/play.ts';
+import { standardStepper, type Stepper } from '../../../kernel/stepper.ts';
+import type { Cluster } from '../../../lesson/scenario.ts';
+import type { TimedRun } from '../../../lesson/timed-run.ts';
+import { MAX_DRAW, playTimed, toTimedRun, type DrawChooser } from '../../../run/timed/play.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { inLine } from '../../program/errors.ts';
 import type { Build } from '../../program/program.ts';
 import { createCluster } from '../cluster.ts';
 import { drawFaults } from '../draw-faults.ts';
-import { findLatency, type Declared } from './rules.ts';
-import { TimerSettings, type TimerSetting } from './timer-settings.ts';
+import { listMessageFaults } from './message-faults.ts';
+import { Waits, type Overtaking } from './overtakings.ts';
+import { TimerSettings } from './timer-settings.ts';
 import { describeWait } from './wording.ts';
-
-/** A message, a timer or a write that is not done yet. */
-interface Pending extends Declared {
-  readonly event: TraceEvent;
-  /** The latest time at which it is due. */
-  readonly due: Micros;
-}
-
-/** A long timer that fires before another wait is over. */
-interface Overtaking {
-  readonly long: Pending;
-  readonly other: Pending;
-  readonly isContradiction: boolean;
-}
 
 const RUNS = 32;
 const MAX_EVENTS = { run: 2000, all: 16_000 };
 
-const results = new WeakMap<Build, Result<boolean>>();
+/** These seeds make all other waits long, and all messages fast. */
+const PLAIN_SEEDS = [1, 2];
+
+const samples = new WeakMap<Build, Sample>();
 
 /** Returns true if the timed runs keep the assumption, and false if they break it by chance. */
 export function checkLongTimers(build: Build): Result<boolean> {
   const { budgets } = build.declaration;
-  if (budgets.longTimers.length === 0) return ok(true);
-  const result = results.get(build) ?? judge(listOvertakings(build), budgets.line);
-  results.set(build, result);
-  return result;
+  return budgets.longTimers.length === 0 ? ok(true) : judge(getSample(build), budgets.line);
 }
 
-function judge(overtakings: readonly Overtaking[], line: number): Result<boolean> {
+/** Lists timed runs in which a long timer fires while another wait is not over. */
+export function listOvertakingRuns(build: Build): readonly TimedRun[] {
+  return build.declaration.budgets.longTimers.length === 0 ? [] : getSample(build).runs;
+}
+
+function getSample(build: Build): Sample {
+  const sample = samples.get(build) ?? new Sample(build);
+  samples.set(build, sample);
+  return sample;
+}
+
+function judge({ contradictions, runs }: Sample, line: number): Result<boolean> {
   const getNeeded = ({ long, other }: Overtaking): Micros => other.due - long.event.at;
-  const [worst] = overtakings
-    .filter(({ isContradiction }) => isContradiction)
-    .sort((a, b) => getNeeded(b) - getNeeded(a));
-  if (!worst) return ok(overtakings.length === 0);
+  const [worst] = contradictions.toSorted((a, b) => getNeeded(b) - getNeeded(a));
+  if (!worst) return ok(runs.length === 0);
   const name = `“${formatTimer(worst.long.type ?? '')}”`;
   return err(
     `longTimers${inLine(line)} says that ${name} fires only when nothing else can happen, but ` +
@@ -70,26 +65,71 @@ function judge(overtakings: readonly Overtaking[], line: number): Result<boolean
 }
 
 /** The runs have no pause, partition or clock jump. `gaps.ts` reports those. */
-function listOvertakings(build: Build): Overtaking[] {
-  const { declaration } = build;
-  const timers = new TimerSettings();
-  const faults = declaration.faults.filter(({ type }) => type === 'crash');
-  const whole = createCluster(build, timers.tracer);
-  const cluster: typeof whole = {
-    ...whole,
-    claims: [],
-    bounds: { ...whole.bounds, events: MAX_EVENTS.run },
-    drawFaults: (choices) => drawFaults({ ...declaration, faults }, choices),
-  };
-  const found: Overtaking[] = [];
-  for (let seed = 1, total = 0; seed <= RUNS && total < MAX_EVENTS.all; seed++) {
-    const { events, settings, recorder } = timers.record();
-    const choose = createChooser(declaration, seed);
-    playTimed(cluster, { seed, interventions: [] }, { choose, recorder });
-    found.push(...new Waits(declaration, events, settings).listOvertakings());
-    total += events.length;
+class Sample {
+  readonly contradictions: Overtaking[] = [];
+  /** The runs that have an overtaking. */
+  readonly runs: TimedRun[] = [];
+  private readonly declaration: Declaration;
+  private readonly cluster: Cluster;
+  private readonly timers = new TimerSettings();
+  private readonly stepper = standardStepper();
+  private events = 0;
+
+  constructor(build: Build) {
+    const { declaration } = build;
+    const faults = declaration.faults.filter(({ type }) => type === 'crash');
+    const whole = createCluster(build, this.timers.tracer);
+    this.declaration = declaration;
+    this.cluster = {
+      ...whole,
+      claims: [],
+      bounds: { ...whole.bounds, events: MAX_EVENTS.run },
+      drawFaults: (choices) => drawFaults({ ...declaration, faults }, choices),
+    };
+    const deliveries: TraceEvent[] = [];
+    for (let seed = 1; seed <= RUNS && this.events < MAX_EVENTS.all; seed++) {
+      const events = this.take({ seed, interventions: [] });
+      deliveries.push(...events.filter(({ kind }) => kind === 'deliver'));
+    }
+    const limit = this.events + MAX_EVENTS.all;
+    for (const interventions of listMessageFaults(declaration, deliveries)) {
+      for (const seed of PLAIN_SEEDS) if (this.events < limit) this.take({ seed, interventions });
+    }
   }
-  return found;
+
+  private take(run: TimedRun): readonly TraceEvent[] {
+    const { played, events, waits } = this.play(run, false);
+    if (waits.overtakings.length > 0) this.runs.push(toTimedRun(played));
+    const related = waits.overtakings.filter(({ isRelated }) => isRelated);
+    // Random losses may exceed any budget, and so make any retry last longer than the timer.
+    const isUnlimited = events.some(({ kind, why }) => kind === 'lose' && why === 'loss');
+    let endless: string[] | undefined;
+    const isEndless = (timer: string): boolean =>
+      isUnlimited || (endless ??= this.play(run, true).waits.listUnfinished()).includes(timer);
+    this.contradictions.push(...related.filter(({ repeated }) => !repeated.some(isEndless)));
+    return events;
+  }
+
+  /** @param ignoresLongTimers true to see which timers go on unless a long one stops them */
+  private play(run: TimedRun, ignoresLongTimers: boolean) {
+    const { declaration } = this;
+    const { events, settings, recorder } = this.timers.record();
+    const isIgnored = (): boolean => {
+      const last = events.findLast(({ kind }) => kind === 'timerFired' || kind === 'step');
+      return last?.kind === 'timerFired' && declaration.budgets.longTimers.includes(last.type);
+    };
+    const stepper: Stepper = {
+      start: (...args) => this.stepper.start(...args),
+      step: (machine, state, input) =>
+        ignoresLongTimers && isIgnored()
+          ? { state, effects: [] }
+          : this.stepper.step(machine, state, input),
+    };
+    const choose = createChooser(declaration, run.seed);
+    const played = playTimed(this.cluster, run, { choose, recorder, stepper });
+    this.events += events.length;
+    return { played, events, waits: new Waits(declaration, events, settings) };
+  }
 }
 
 /** Long timers are as short as they can be. The first run makes all other waits long. */
@@ -106,72 +146,4 @@ function createChooser({ budgets, link }: Declaration, seed: number): DrawChoose
     if (seed === 2 && domain === 'latency') return 0;
     return seed > 2 && isLow(domain === 'timer' ? 2 : 3) ? 0 : MAX_DRAW;
   };
-}
-
-/** The waits of one run. */
-class Waits {
-  private readonly open = new Map<string | number, Pending>();
-
-  constructor(
-    private readonly declaration: Declaration,
-    private readonly events: readonly TraceEvent[],
-    private readonly settings: ReadonlyMap<number, TimerSetting>,
-  ) {}
-
-  listOvertakings(): Overtaking[] {
-    return this.events.flatMap((event) => {
-      const long = event.kind === 'timerFired' && this.open.get(event.cause);
-      this.see(event);
-      if (!long || !this.isLong(long)) return [];
-      return [...this.open.values()]
-        .filter((other) => !this.isLong(other))
-        .map((other) => ({ long, other, isContradiction: this.contradicts(long, other) }));
-    });
-  }
-
-  private isLong({ kind, type = '' }: Pending): boolean {
-    return kind === 'timer' && this.declaration.budgets.longTimers.includes(type);
-  }
-
-  private contradicts(long: Pending, other: Pending): boolean {
-    const [own, others] = [this.listCauses(long.event), this.listCauses(other.event)];
-    const timers = others
-      .filter(({ kind }) => kind === 'timerSet')
-      .map(({ node, type, index }) => `${node} ${type} ${this.settings.get(index)?.line}`);
-    if (new Set(timers).size < timers.length) return false;
-    const length = other.kind === 'timer' ? other.range.low : other.range.high;
-    return own.at(-1) === others.at(-1) || length >= long.range.low;
-  }
-
-  /** Lists the event, the event that triggered it, and so on, back to a start or a fault. */
-  private listCauses(event: TraceEvent): TraceEvent[] {
-    const causes = [event];
-    for (let { cause } = event; cause >= 0; { cause } = getItem(this.events, cause))
-      causes.push(getItem(this.events, cause));
-    return causes;
-  }
-
-  private see(event: TraceEvent): void {
-    const { declaration, open } = this;
-    const { kind, node, peer, type, index, at, cause } = event;
-    const add = (key: string | number, declared: Declared, length = declared.range.high): void =>
-      void open.set(key, { ...declared, event, due: at + length });
-    if (kind === 'send') {
-      const ends = { node: peer, peer: node };
-      const latency = findLatency(declaration, node, peer);
-      add(getMessageKey({ ...event, ...ends }), { kind: 'message', ...ends, type, ...latency });
-    } else if (kind === 'timerSet') {
-      const length = Number(getFields(event.data)['length']);
-      const setting = this.settings.get(index) ?? { range: exactly(length), line: 0 };
-      add(index, { kind: 'timer', node, type, ...setting }, length);
-    } else if (kind === 'persist') {
-      const range: Range = declaration.syncLatency ?? exactly(0);
-      if (range.high > 0) add(index, { kind: 'write', node, range, line: 0 });
-    } else if (kind === 'deliver' || kind === 'lose') open.delete(getMessageKey(event));
-    else if (kind === 'timerFired' || kind === 'timerCancelled' || kind === 'synced')
-      open.delete(cause);
-    else if (kind === 'crash')
-      for (const [key, one] of open)
-        if (one.node === node && one.kind !== 'message') open.delete(key);
-  }
 }
