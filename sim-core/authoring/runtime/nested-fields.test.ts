@@ -46,7 +46,8 @@ test('an object of the event stays the one that the context has stored', () => {
 });
 
 test('a computed event keeps the identity of a constant and of the context’s objects', () => {
-  const config = `{ context: () => ({ it: { n: 1 } }), on: { go: { actions: x.log(({ context, event }) =>
+  const config = `{ context: () => ({ it: { n: 1 } }),
+    on: { go: { actions: x.log(({ context, event }) =>
     String(event.a === PLAN && event.b === PLAN.inner && event.c === context.it)) } } }`;
   const events = 'events: { go: ({ context }) => ({ a: PLAN, b: PLAN.inner, c: context.it }) }';
   const source = `const PLAN = { inner: {} }; ${writeMachine(config, events, send('go'))}`;
