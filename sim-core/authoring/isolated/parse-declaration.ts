@@ -103,6 +103,7 @@ const ROLE = object<Declared.RoleDeclaration>({
     object<Declared.ScriptDeclaration>({
       line,
       rounds: z.optional(z.enum(['endless', 'until'])),
+      isSilent: z.optional(z.literal(true)),
       hasLoop: z.optional(z.literal(true)),
     }),
   ),

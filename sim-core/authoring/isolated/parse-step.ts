@@ -46,7 +46,14 @@ export function createStepParser(declaration: Declaration, role: RoleDeclaration
     changes: z.nullable(fieldsAmong(fields)),
     effects: list(createEffectSchema(declaration, role), MAX_EFFECTS),
     lines: z.optional(list(LINE, MAX_EFFECTS + 1)),
-    isAtLoopStart: z.optional(z.boolean()),
+    wait: z.optional(
+      z.object({
+        isAtLoopStart: z.boolean(),
+        isMidway: z.boolean(),
+        hasSent: z.boolean(),
+        seesLoops: z.boolean(),
+      }),
+    ),
     readsCallsOf: CALLERS,
   });
   return (text, request) => {

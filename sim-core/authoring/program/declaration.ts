@@ -100,6 +100,8 @@ export interface ScriptDeclaration extends Located {
   readonly rounds?: 'endless' | 'until';
   /** Present if the function has a loop that may be endless. */
   readonly hasLoop?: true;
+  /** True if its text shows that it sends nothing. */
+  readonly isSilent?: true;
 }
 
 export interface HandlerDeclaration extends Located {

@@ -100,8 +100,20 @@ export interface StepReply extends CallIdReads {
   readonly effects: readonly Effect[];
   /** The line of the handler or wait that took the input, and then one line per effect, or 0. */
   readonly lines?: readonly number[];
-  /** For a probe of compiled code: true if the wait is the first of an endless loop's body. */
-  readonly isAtLoopStart?: boolean;
+  /** For a probe with `explains`. */
+  readonly wait?: WaitReport;
+}
+
+/** Why a script waits (`runtime/wait-watcher.ts`). */
+export interface WaitReport {
+  /** True if the wait begins a round or an iteration that may be a server's. */
+  readonly isAtLoopStart: boolean;
+  /** True if it has asked a node for leave to go on, and then owes it another message. */
+  readonly isMidway: boolean;
+  /** True if this round has sent a message that is not a reply. */
+  readonly hasSent: boolean;
+  /** False for an imported module, which has no guards in its loops. */
+  readonly seesLoops: boolean;
 }
 
 /** A step that fails has no other effect, and its process exits. */

@@ -140,6 +140,7 @@ export class Activation {
       if (journal) journal.position = journal.entries.push(value);
       return value;
     }
+    if (guards.watcher?.isAhead) return compute();
     if (!journal || journal.position >= journal.entries.length) throw createDivergence();
     // The same call stored this entry, because a script is deterministic.
     return journal.entries[journal.position++] as Value;

@@ -26,7 +26,7 @@ import type { Definition, RoleDefinition, UserFunction } from './definition.ts';
 import { API_OBJECTS } from './snapshot.ts';
 import { happensBefore, precedes } from './read-history.ts';
 import { readInFlight, readTime } from './read-system.ts';
-import { findWaits } from './waits.ts';
+import { findWaits, isSilent } from './waits.ts';
 
 export interface Described {
   readonly definition: Definition;
@@ -322,6 +322,7 @@ function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
           line: script.line,
           ...(hooks.has('until') && { rounds: isEndless ? 'endless' : 'until' }),
           ...(OPEN_LOOP.test(String(script.call)) && { hasLoop: true }),
+          ...(isSilent(String(script.call)) && { isSilent: true }),
         }
       : null,
     ...(waits && !waits.isComputed && !waits.hasComputedReplies && { waitsFor: waits.types }),

@@ -13,6 +13,7 @@ import { isPackageObject } from './package-objects.ts';
 import type { PackageState, Slot } from './package-state.ts';
 import { hasFields, Snapshot, type Variable } from './snapshot.ts';
 import { attempt, checkValue } from './stand-ins.ts';
+import type { WaitWatcher } from './wait-watcher.ts';
 
 /** The number of loop iterations that one step, one claim or one `describe` may take. */
 const MAX_ITERATIONS = 1_000_000;
@@ -52,8 +53,8 @@ export const guards = {
   jsx: JSX,
   iterations: 0,
   depth: 0,
-  /** True if a script has got nothing since it began an iteration of an endless loop. */
-  isAtLoopStart: false,
+  /** Present while a probe asks why a script waits. */
+  watcher: null as WaitWatcher | null,
   /** True if the current claim asked for an unknown time, even if it caught the error. */
   needsTime: false,
   /** Collects variables while code runs outside all handlers. Otherwise null. */
@@ -71,8 +72,7 @@ export const guards = {
     return object;
   },
 
-  countIteration(line: number, isEndless = false): void {
-    if (isEndless) guards.isAtLoopStart = true;
+  countIteration(line: number): void {
     if (++guards.iterations <= MAX_ITERATIONS) return;
     const advice = 'To wait, set a timer, or use me.receive or me.sleep in a script.';
     throw new UsageError(`This loop did not end after 1,000,000 iterations. ${advice}`, line);

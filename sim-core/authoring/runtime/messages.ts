@@ -35,7 +35,9 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
     if (!role || !(isTaken || (isReply && isForCall))) {
       const known = foreign ?? [...(role?.messages.keys() ?? []), ...(role?.waits?.types ?? [])];
       const ofChildren = role?.machine ? known.filter((one) => one.endsWith(`/${type}`)) : [];
-      const hint = suggestName(type, ofChildren.length > 0 ? ofChildren : known);
+      const names = ofChildren.length > 0 ? ofChildren : known;
+      const isDeaf = names.length === 0 && !definition.hasOldRules;
+      const hint = isDeaf ? 'Add a handler, or check the recipient.' : suggestName(type, names);
       const isLate = activation.site.role.machine && role && !role.machine && !isReply;
       const advice = isLate
         ? ' To answer a call later, keep event.callId and send it as callId.'

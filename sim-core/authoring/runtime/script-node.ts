@@ -8,6 +8,7 @@ import type { Activation, MessageData } from './activation.ts';
 import { toFunction, toInteger, toList, toEventType, toOptions, toRange } from './arguments.ts';
 import type { Options } from './arguments.ts';
 import { resolveNodes } from './definition.ts';
+import { guards } from './guards.ts';
 import { sendMessage, startCall, unpackMessage } from './messages.ts';
 import { HandlerNode } from './node.ts';
 
@@ -24,20 +25,35 @@ export interface Wait {
   readonly timer: { readonly name: string; readonly range: Range } | null;
 }
 
-/** Returns the messages of a wait that has ended. Otherwise stops the script. */
-export type Waiter = (wait: Wait) => readonly MessageData[];
+/** Returns the messages of a wait that has ended. Otherwise stops the script, except in a probe. */
+export type Waiter = (wait: Wait) => readonly MessageData[] | null;
 
 export class ScriptNode
   extends HandlerNode
   implements Record<keyof ScriptContext<never, never>, unknown>
 {
   readonly #activation: Activation;
-  readonly #wait: Waiter;
+  readonly #waiter: Waiter;
 
   constructor(activation: Activation, state: Fields, wait: Waiter) {
     super(activation, state);
     this.#activation = activation;
-    this.#wait = wait;
+    this.#waiter = wait;
+  }
+
+  override send(to: unknown, type: unknown, body?: unknown): void {
+    super.send(to, type, body);
+    guards.watcher?.seeSend(to, type);
+  }
+
+  override reply(type: unknown, body?: unknown): void {
+    super.reply(type, body);
+    guards.watcher?.seeReply();
+  }
+
+  override replyTo(request: unknown, type: unknown, body?: unknown): void {
+    super.replyTo(request, type, body);
+    guards.watcher?.seeReply();
   }
 
   override receive(type: unknown, options?: unknown): unknown {
@@ -81,6 +97,10 @@ export class ScriptNode
     if (rest > 0) this.sleep(rest / 1000);
   }
 
+  #wait(wait: Wait): unknown[] {
+    return this.#waiter(wait)?.map(unpackMessage) ?? guards.watcher?.runAhead(wait) ?? [];
+  }
+
   #toCondition(given: unknown, what: string): (...args: unknown[]) => unknown {
     return this.#activation.guardCondition(toFunction(given, what));
   }
@@ -88,9 +108,7 @@ export class ScriptNode
   #gather(count: number, type: unknown, options: Options): unknown[] {
     const where =
       options['where'] === undefined ? undefined : this.#toCondition(options['where'], '“where”');
-    return this.#wait({ types: toTypes(type), count, where, timer: toTimeout(options) }).map(
-      unpackMessage,
-    );
+    return this.#wait({ types: toTypes(type), count, where, timer: toTimeout(options) });
   }
 
   #call(nodes: readonly string[], type: unknown, body: unknown, options: Options): unknown[] {
@@ -101,8 +119,9 @@ export class ScriptNode
     const { mayAct } = this.#activation;
     const callId = mayAct ? startCall(this.#activation) : '';
     if (mayAct) sendMessage(this.#activation, nodes, { type, body, callId });
+    guards.watcher?.seeSend(nodes, type);
     const wait = { types: toTypes(options['reply']), count, callId, timer: toTimeout(options) };
-    return this.#wait(wait).map(unpackMessage);
+    return this.#wait(wait);
   }
 }
 

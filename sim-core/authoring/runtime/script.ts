@@ -156,7 +156,6 @@ class Round {
     activation.journal = this.journal;
     activation.isLive = this.wake === null;
     activation.replyTarget = request?.message ?? null;
-    guards.isAtLoopStart = false;
     try {
       if (command) role.commands.get(command.name)?.call(this.me, command.args);
       else if (request) {
@@ -176,10 +175,11 @@ class Round {
     return this.result;
   }
 
-  private wait(wait: Wait): readonly MessageData[] {
+  private wait(wait: Wait): readonly MessageData[] | null {
     const { activation, journal } = this;
     if (activation.mayAct) return this.finish(this.begin(wait));
-    if (journal.position === journal.entries.length) return this.finish(this.resume(wait));
+    if (journal.position === journal.entries.length)
+      return guards.watcher ? this.catchUp() : this.finish(this.resume(wait));
     // This wait wrote the entry, because a script is deterministic.
     const entry = journal.entries[journal.position++] as WaitEntry;
     this.applyChanges(entry.changes ?? {});
@@ -215,14 +215,25 @@ class Round {
     });
   }
 
+  /** Lets a probe run ahead of the wait, from the node's current state. */
+  private catchUp(): null {
+    if (!guards.watcher?.isAhead) this.takeChanges();
+    return null;
+  }
+
+  /** Applies what handlers have changed during the wait. */
+  private takeChanges(): Fields {
+    const { state, site } = this.activation;
+    current.keeper?.hold(site.role, this.me.state, this.timerKey);
+    const changes = findChanges(this.activation.packState(this.me.state, state), state);
+    this.applyChanges(changes);
+    return changes;
+  }
+
   /** Continues the wait at which the script stopped. */
   private resume(wait: Wait): WaitEntry {
     const { activation, wake, saved } = this;
-    const { state, site } = activation;
-    current.keeper?.hold(site.role, this.me.state, this.timerKey);
-    const own = activation.packState(this.me.state, state);
-    const changes = findChanges(own, state);
-    this.applyChanges(changes);
+    const changes = this.takeChanges();
     let { received } = saved.waiting;
     const isMessage = typeof wake === 'object' && wake !== null;
     if (activation.lines) activation.line ||= findLine(activation.site.definition.file);
@@ -255,7 +266,7 @@ class Round {
     if (messages.length === 0) return messages;
     if (!this.saved.request)
       this.activation.replyTarget = messages.length === 1 ? (messages[0] ?? null) : null;
-    guards.isAtLoopStart = false;
+    guards.watcher?.seeMessage();
     return messages;
   }
 

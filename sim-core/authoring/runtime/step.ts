@@ -12,7 +12,7 @@ import { classes } from '../program/classes.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import { isReplyToCall } from '../program/payload.ts';
 import { failStep, GHOST_FIELD, PROBE, RESTART, RUNTIME_FIELD, START } from '../program/program.ts';
-import type { StepReply, StepRequest } from '../program/program.ts';
+import type { StepReply, StepRequest, WaitReport } from '../program/program.ts';
 import { Activation, type Ghost, type Site } from './activation.ts';
 import { chooseLoyalty } from './byzantine.ts';
 import { caught, throwCaught } from './caught-refusals.ts';
@@ -23,6 +23,7 @@ import { addNote, runHandler } from './node.ts';
 import { findChanges, resumeScript, startCommand, startScript } from './script.ts';
 import type { CommandCall, ScriptState } from './script.ts';
 import { Server, type ServerState } from './server.ts';
+import { WaitWatcher } from './wait-watcher.ts';
 
 /** The part of a node's memory that is not in `me.state`. */
 type Runtime = ServerState & {
@@ -48,6 +49,8 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
   if (site.role.serves) activation.server = new Server(activation, runtime);
   guards.iterations = 0;
   caught.refusal = null;
+  if (input.type === PROBE && input['explains'] && runtime.script)
+    return { changes: null, effects: [], wait: explainWait(activation, runtime.script) };
   guards.log = (text) => addNote(activation, text);
   try {
     const { script = null, queue } = runtime;
@@ -61,9 +64,7 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
     }
     if (activation.stopped === null) {
       throwCaught();
-      const reply = finishStep(activation, context, runtime, progress);
-      const seesLoops = input.type === PROBE && classes.table.isCompiled;
-      return seesLoops ? { ...reply, isAtLoopStart: guards.isAtLoopStart } : reply;
+      return finishStep(activation, context, runtime, progress);
     }
   } catch (error) {
     if (activation.stopped === null) {
@@ -78,6 +79,19 @@ export function takeStep(site: Site, { context, input, tracesLines }: StepReques
     changes: null,
     effects: stopped === 'waiting' ? [] : [{ type: 'request', params: stopped }],
   };
+}
+
+function explainWait(activation: Activation, script: ScriptState): WaitReport {
+  const watcher = new WaitWatcher(activation);
+  Object.assign(guards, { watcher, log: () => {} });
+  try {
+    resumeScript(activation, script, 'changed');
+  } catch {
+    // A script that runs ahead may fail on a made-up message, or reach its end.
+  } finally {
+    Object.assign(guards, { watcher: null, log: null });
+  }
+  return { ...watcher.report, seesLoops: classes.table.isCompiled };
 }
 
 /** A message or a timer may have the same type. */

@@ -8,6 +8,7 @@
  */
 import { nearest } from '../../base/nearest.ts';
 import { isInputType } from '../../kernel/stepper.ts';
+import { maySend, omitParameters } from '../program/loops.ts';
 import { readList, readTexts, tokenize, toText, type Tokens } from '../program/tokens.ts';
 import type { RoleDefinition } from './definition.ts';
 import { staysInText } from './node-parameter.ts';
@@ -55,6 +56,11 @@ export function findWaits(
 export function canWaitFor(waits: Waits, type: string, isReply: boolean): boolean {
   if (waits.types.includes(type) || (isReply && waits.hasComputedReplies)) return true;
   return waits.isComputed && !waits.misspelt.includes(type);
+}
+
+export function isSilent(script: string): boolean {
+  const tokens = getTokens(script);
+  return !maySend(omitParameters(tokens)) && staysInText(tokens, tokens);
 }
 
 const MAY_WAIT = /\b(?:receive|gather|call|callMany|reply)\b/;

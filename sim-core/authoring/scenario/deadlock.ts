@@ -1,9 +1,9 @@
 /**
  * Deadlocks: runs that come to rest without a fault while scripts still wait. A server also waits
  * forever, so a script that waits for its next request is *idle*, and any other is *blocked*. One
- * blocked script is a deadlock. Idle scripts are one only if there is no client: no script has
- * ended, and no command or role without a script can start any work. A served request that waits is
- * always blocked.
+ * blocked script is a deadlock. Idle scripts are one only if there is no client: no script that
+ * can send has ended, and no command or role without a script can start any work. A served request
+ * that waits is always blocked.
  */
 import { getFields, isObject } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
@@ -12,7 +12,7 @@ import type { NodeView } from '../../trace/event.ts';
 import { describeScript, getScript, listRequests } from '../../trace/user-script.ts';
 import type { Declaration, RoleDeclaration, ScriptDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
-import { PROBE, RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts';
+import { PROBE, RUNTIME_FIELD, type Build, type WaitReport } from '../program/program.ts';
 import { RestWatcher, testAtRest } from './at-rest.ts';
 
 const MAX_SENTENCES = 6;
@@ -95,8 +95,21 @@ function findDeadlock(
 ): NodeView[] {
   const { waiting, hasEnded } = listScripts(build, nodes);
   const blocked = listBlocked(build, nodes);
-  if (blocked.length === 0 && (hasEnded || hasHandlerClients)) return [];
+  if (blocked.length === 0 && (hasHandlerClients || (hasEnded && mayHaveSent(build, nodes))))
+    return [];
   return [...new Set([...blocked, ...waiting.map(({ node }) => node)])];
+}
+
+/** False if no script can have been a client, because none has sent anything. */
+function mayHaveSent(build: Build, nodes: readonly NodeView[]): boolean {
+  const { waiting } = listScripts(build, nodes);
+  const mayHaveStarted = build.declaration.roles.some((role) => {
+    const { script, hasOnStart, mayWaitForever } = role;
+    if (!script) return false;
+    const hasEnded = role.nodes.some((name) => waiting.every(({ node }) => node.name !== name));
+    return Boolean(hasOnStart || mayWaitForever) || (hasEnded && !script.isSilent);
+  });
+  return mayHaveStarted || waiting.some(({ node }) => explainWait(build, node)?.hasSent);
 }
 
 /** Returns the nodes whose script or served request is blocked, among those that pass the test. */
@@ -130,7 +143,7 @@ function listScripts({ declaration: { roles } }: Build, nodes: readonly NodeView
   return { waiting, hasEnded: waiting.length < scripts.length };
 }
 
-/** True for the first wait of an endless `repeat` or loop. */
+/** True for a server that waits for its next request, or a worker for its next job. */
 function isIdle(
   build: Build,
   node: NodeView,
@@ -143,32 +156,34 @@ function isIdle(
   // A worker may ask for its next job with a call.
   if (Object.keys(getFields(received)).length > 0 || (callId !== undefined && !hasEnded))
     return false;
-  const journal = Array.isArray(state['journal']) ? state['journal'] : [];
-  const earlier = journal.filter(isObject).filter((entry) => Object.keys(entry).length > 0);
-  if (script.rounds === 'endless' && earlier.length === 0) return true;
-  const { isAtLoopStart } = probe(build, node, false);
-  if (isAtLoopStart !== undefined) return isAtLoopStart;
+  const wait = explainWait(build, node);
+  if (!wait || wait.isMidway) return false;
+  if (wait.isAtLoopStart || wait.seesLoops) return wait.isAtLoopStart;
   // An imported module has no guards in its loops, so its text and its journal must do.
-  const hasServed = earlier
+  const journal = Array.isArray(state['journal']) ? state['journal'] : [];
+  const hasServed = journal
+    .filter(isObject)
     .flatMap((entry) => Object.values(getFields(entry['received'] ?? null)))
     .some((message) => Array.isArray(types) && types.includes(getFields(message)['type']));
   return callId === undefined && (script.hasLoop === true || hasServed);
 }
 
-function probe(
-  build: Build,
-  { name, fields }: NodeView,
-  tracesLines: boolean,
-  key = '',
-): StepReply {
-  return build.step({ node: name, context: fields, input: { type: PROBE, key }, tracesLines });
+function explainWait(build: Build, { name, fields }: NodeView): WaitReport | undefined {
+  // A script that runs ahead may draw a number or read a clock.
+  const input = { type: PROBE, explains: true, $answers: { random: 0, clock: 0, trueTime: 0 } };
+  return build.step({ node: name, context: fields, input, tracesLines: false }).wait;
+}
+
+function findLine(build: Build, { name, fields }: NodeView, key: string): number {
+  const input = { type: PROBE, key };
+  return build.step({ node: name, context: fields, input, tracesLines: true }).lines?.[0] ?? 0;
 }
 
 /** "A1 and A2 are waiting in line 5 for m." */
 export function describeWaits(build: Build, waiting: readonly NodeView[]): string {
   const waits = waiting.map((view) => {
     const { name: node, fields: context } = view;
-    const findPlace = (key: string) => inLine(probe(build, view, true, key).lines?.[0] ?? 0);
+    const findPlace = (key: string) => inLine(findLine(build, view, key));
     return { node, text: describeScript(context[RUNTIME_FIELD], findPlace) };
   });
   const texts = [...new Set(waits.map(({ text }) => text))];

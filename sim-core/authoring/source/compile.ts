@@ -9,11 +9,12 @@ import { UsageError } from '../program/errors.ts';
 import { CAUGHT, GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
 import { addEngineGuards } from './engine-guards.ts';
 import { instrumentClasses } from './instrument-classes.ts';
+import { guardLoop } from './loop-guards.ts';
 import { adaptNode, guardValue, isInProtocol, provideGlobal } from './machine-files.ts';
 import { replaceMeta, takesHandler } from './machine-files.ts';
 import { keepOutcomeOrder } from './outcome-order.ts';
 import { describeAsync, parseSource, type FileOptions } from './parse.ts';
-import { insert, isNode, listChildren, listNames, type Insertion } from './tree.ts';
+import { insert, listChildren, listNames, type Insertion } from './tree.ts';
 
 /** Returns a function expression (`runtime/compiled-module.ts`), or throws a `UsageError`. */
 export function compileFile(source: string, options: FileOptions): string {
@@ -62,8 +63,6 @@ interface FileState extends FileOptions {
   readonly insertions: Insertion[];
 }
 
-const LOOPS = /^(?:For|ForIn|ForOf|While|DoWhile)Statement$/;
-
 function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): void {
   const { insertions, isPackage } = file;
   const line = file.toLine(node.loc?.start.line ?? 0);
@@ -71,9 +70,8 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   if (replaced) return void insertions.push(...replaced);
   const wraps = file.hasMachine || file.isImported ? listWraps(node, parent, file) : [];
   for (const [start] of wraps) insertions.push(start);
-  const body = LOOPS.test(node.type) && 'body' in node && isNode(node.body) ? node.body : null;
-  const args = isEndless(node) ? `${line},true` : line;
-  if (body) insertions.push([body.start, `{${GUARDS}.countIteration(${args});`]);
+  const [loopStart, loopEnd] = guardLoop(node, line, file);
+  insertions.push(...loopStart);
   const [before, after] = 'params' in node && !isPackage ? watchParameters(node, line) : [];
   if (before) insertions.push(before);
   if (!isPackage) insertions.push(...keepOutcomeOrder(node));
@@ -94,7 +92,7 @@ function instrument(node: AnyNode, parent: AnyNode | null, file: FileState): voi
   insertions.push(...closing);
   for (const [, end] of wraps.toReversed()) insertions.push(end);
   if (after) insertions.push(after);
-  if (body) insertions.push([body.end, '}']);
+  insertions.push(...loopEnd);
   const isStatement = parent?.type === 'Program' || parent?.type === 'BlockStatement';
   const isWatched = isPackage ? parent?.type === 'Program' && isCounter(node) : isStatement;
   const names = isWatched ? listDeclared(node) : [];
@@ -153,10 +151,6 @@ const TOP_LEVEL_AWAIT = 'A file cannot use “await” at its top level. Put it 
 /** Keeps the line breaks. */
 function replaceCode(code: string, at: { start: number; end: number }, text: string): Insertion {
   return [at.start, text + code.slice(at.start, at.end).replace(/[^\n]/g, ''), at.end];
-}
-
-function isEndless(loop: AnyNode): boolean {
-  return 'test' in loop && (!loop.test || (loop.test.type === 'Literal' && !!loop.test.value));
 }
 
 function isCounter(node: AnyNode): boolean {

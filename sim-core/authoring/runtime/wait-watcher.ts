@@ -1,0 +1,124 @@
+/**
+ * Tells a server that waits for its next request from a script that waits for an answer. A probe
+ * repeats the script up to its wait, and this follows its loops and messages. If the script has
+ * just asked for something, it then runs ahead on made-up messages, without any effect.
+ */
+import { classifyLoop, omitParameters, type LoopKind } from '../program/loops.ts';
+import type { WaitReport } from '../program/program.ts';
+import { tokenize } from '../program/tokens.ts';
+import type { Activation } from './activation.ts';
+import { resolveNodes } from './definition.ts';
+import type { Wait } from './script-node.ts';
+
+/** The current iteration of a loop, or the round of a `repeat`. */
+interface Iteration {
+  readonly kind: LoopKind;
+  /** True if the script had an unanswered message when the loop began. */
+  readonly followsRequest: boolean;
+  /** The numbers of waits that had got a message, and of sent messages, when it began. */
+  readonly received: number;
+  readonly sent: number;
+}
+
+interface Sent {
+  readonly to: string;
+  readonly type: unknown;
+}
+
+const ROUND = -1;
+const MAX_WAITS_AHEAD = 20;
+
+export class WaitWatcher {
+  private readonly activation: Activation;
+  /** By the position of the loop in its file. */
+  private readonly loops = new Map<number, Iteration>();
+  private readonly sent: Sent[] = [];
+  private received = 0;
+  /** The number of messages that the script had sent when it last got one. */
+  private answered = 0;
+  private waitsAhead = 0;
+  /** What the script would do after its wait. */
+  private readonly next = { reads: false, replies: false, followsUp: false };
+
+  constructor(activation: Activation) {
+    this.activation = activation;
+    const { hooks, isEndless } = activation.site.role;
+    if (!hooks.has('until')) return;
+    const read = (hook: 'until' | 'script') => omitParameters(tokenize(`${hooks.get(hook)?.call}`));
+    this.beginIteration(ROUND, isEndless ? 'endless' : classifyLoop(read('until'), read('script')));
+  }
+
+  get isAhead(): boolean {
+    return this.waitsAhead > 0;
+  }
+
+  get report(): Omit<WaitReport, 'seesLoops'> {
+    const isAtLoopStart = [...this.loops.values()].some((one) => this.isServing(one));
+    const { reads, replies, followsUp } = this.next;
+    return {
+      isAtLoopStart,
+      isMidway: followsUp && !reads && !replies,
+      hasSent: this.sent.length > 0,
+    };
+  }
+
+  beginIteration(loop: number, kind: LoopKind): void {
+    const before = this.loops.get(loop);
+    if (this.isAhead) return before && this.activation.stop('waiting');
+    const [received, sent] = [this.received, this.sent.length];
+    const followsRequest = before?.followsRequest ?? sent > this.answered;
+    this.loops.set(loop, { kind, followsRequest, received, sent });
+  }
+
+  endLoop(loop: number): void {
+    if (!this.isAhead) this.loops.delete(loop);
+  }
+
+  seeMessage(): void {
+    if (this.isAhead) return;
+    this.received++;
+    this.answered = this.sent.length;
+  }
+
+  seeReply(): void {
+    this.next.replies ||= this.isAhead;
+  }
+
+  seeSend(who: unknown, type: unknown): void {
+    const nodes = resolveNodes(this.activation.site.definition, who);
+    if (!this.isAhead) return void this.sent.push(...nodes.map((to) => ({ to, type })));
+    for (const node of nodes) {
+      const request = this.requests.findLast(({ to }) => to === node);
+      if (request?.type === type) this.activation.stop('waiting');
+      this.next.followsUp ||= request !== undefined;
+    }
+  }
+
+  /** Returns made-up messages for the script's own wait or a later one, or stops the script. */
+  runAhead({ types: [type], count }: Wait): unknown[] {
+    const request = this.requests.at(-1);
+    if (!request || this.waitsAhead === MAX_WAITS_AHEAD) this.activation.stop('waiting');
+    const isOwn = this.waitsAhead++ === 0;
+    // Only a worker or a server cares what it gets, or waits for a condition.
+    this.next.reads ||= isOwn && type === undefined;
+    const get = (message: object, key: string | symbol): unknown => {
+      this.next.reads ||= isOwn;
+      return Reflect.get(message, key);
+    };
+    const message = new Proxy({ type, from: request.to, body: {} }, { get });
+    return Array.from({ length: count }, () => message);
+  }
+
+  /** What the script has sent in this iteration, since it last got a message. */
+  private get requests(): Sent[] {
+    const starts = [...this.loops.values()].map(({ sent }) => sent);
+    return this.sent.slice(Math.max(this.answered, ...starts));
+  }
+
+  private isServing({ kind, followsRequest, received, sent }: Iteration): boolean {
+    if (received < this.received || kind === 'counted') return false;
+    if (kind === 'endless') return true;
+    if (kind === 'open' && followsRequest) return false;
+    return sent === this.sent.length || this.next.replies;
+  }
+}

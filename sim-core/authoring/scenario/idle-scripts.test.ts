@@ -1,0 +1,79 @@
+/** A server or a worker that has nothing to do, and a script that waits for an answer. */
+import { expect, it } from 'vitest';
+import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+
+const ROLES = `const a = sim.role('a', { state: { n: 0, stop: false } }), b = sim.role('b');`;
+const judge = (body) => {
+  const { code, outcome } = getVerdict(loadBody(ROLES + body).run(), 'no-errors');
+  return code ?? outcome;
+};
+
+const CLIENT = `b.run((me) => me.send(a, 'm')); b.on('r', () => {}); b.on('hello', () => {});`;
+const SERVES = `me.receive('m'); me.reply('r');`;
+const HELLO = `me.send(b, 'hello');`;
+const run = (code) => `a.run((me) => { ${code} });`;
+
+it.each([
+  run(`let isUp = true; while (isUp) { ${SERVES} }`),
+  run(`do { ${SERVES} } while (!me.state.stop);`),
+  run(`for (let n = 0; !me.state.stop; n++) { ${SERVES} }`),
+  run(`while (me.state.n < 9) { ${SERVES} }`),
+  run(`while (!me.state.stop) me.receive('m');`),
+  run(`while (me.receive(['m', 'stop']).type !== 'stop') me.reply('r');`),
+  run(`${HELLO} while (!me.state.stop) { ${SERVES} }`),
+  run(`while (!me.state.stop) { ${HELLO} ${SERVES} }`),
+  run(`outer: while (!me.state.stop) { while (me.state.n > 0) continue outer; ${SERVES} }`),
+  `a.repeat((me) => { ${SERVES} }, { until: (state) => state.stop });`,
+  `a.repeat((me) => { me.receive('m'); }, { until: (state) => Boolean(state.stop) });`,
+  `a.repeat((me) => { while (!me.state.stop) { ${SERVES} } });`,
+  `a.repeat((me) => { ${HELLO} ${SERVES} me.send(b, 'r'); });`,
+])('accepts a server: %s', (server) => {
+  expect(judge(CLIENT + server)).toBe('holds');
+});
+
+it.each([
+  run(`${HELLO} while (me.state.n < 2) { ${SERVES} me.state.n++; }`),
+  run(`${HELLO} while (!me.state.stop) { me.receive('m'); me.state.stop = ++me.state.n > 1; }`),
+  run(`while (!me.state.stop) { ${HELLO} me.receive('m'); }`),
+  run(`while (me.state.n < 2) { me.receive('m'); me.state.n++; }`),
+  run(`while (!me.state.stop) { ${SERVES} me.state.stop = true; } me.receive('m');`),
+  run(`while (!me.state.stop) { ${SERVES} me.receive('done'); }`),
+  `a.repeat((me) => { ${HELLO} me.receive('m'); }, { until: (state) => state.stop });`,
+])('fails a script that waits for an answer: %s', (script) => {
+  expect(judge(CLIENT + script)).toBe('deadlock');
+});
+
+const toLock = (release) => `const lock = sim.role('lock', { state: { isHeld: true } });
+  lock.onStart((me) => { me.state.isHeld = false; });
+  lock.on('acquire', (me) => { if (!me.state.isHeld) me.reply('grant'); me.state.isHeld = true; });
+  lock.on('release', (me) => { ${release} }); sim.network({ link: 'fifo' });
+  b.run((me) => me.send(a, 'm')); a.on('m', () => {});
+  const leave = (me) => { me.sleep(me.random(1, 5)); me.send(lock, 'release'); };`;
+const ACQUIRE = `me.call(lock, 'acquire', {}, { reply: 'grant' });`;
+
+it.each([
+  `a.repeat((me) => { me.send(lock, 'acquire'); me.receive('grant'); leave(me); });`,
+  `a.repeat((me) => { ${ACQUIRE} leave(me); });`,
+  run(`for (;;) { ${ACQUIRE} leave(me); }`),
+])('fails a lock that is never released: %s', (client) => {
+  expect(judge(toLock('') + client)).toBe('deadlock');
+  expect(judge(toLock('me.state.isHeld = false;') + client)).toBe('holds');
+});
+
+it.each([
+  `me.call(b, 'next', {}, { reply: 'job' }); me.state.n++;`,
+  `me.send(b, 'next'); me.receive('job'); me.state.n++;`,
+  `const { body } = me.call(b, 'next', {}, { reply: 'job' }); me.send(b, 'done', body);`,
+])('accepts a worker whose queue is drained: %s', (round) => {
+  const queue = `const c = sim.role('c'); c.run((me) => me.send(b, 'done')); b.on('done', () => {});
+    b.on('next', (me) => { if (me.now() < 50) me.reply('job', { id: 1 }); });`;
+  expect(judge(`${queue} a.repeat((me) => { ${round} });`)).toBe('holds');
+});
+
+it('does not take a script that sends nothing for a client', () => {
+  const peers = `const n = sim.role('n', { count: 2, state: { isNew: true } });
+    n.repeat((me) => { me.receive('m'); if (me.state.isNew) me.broadcast('m');
+      me.state.isNew = false; });`;
+  expect(judge(`${peers} b.run((me) => me.note('up'));`)).toBe('deadlock');
+  expect(judge(`${peers} b.run((me) => me.send(n, 'm'));`)).toBe('holds');
+});
