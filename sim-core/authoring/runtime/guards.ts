@@ -147,11 +147,19 @@ interface OuterState {
   readonly counts: Map<number, number>;
   /** The variables of packages, in the host. */
   readonly slots: Slot[];
+  /** The arguments of waits that are constants (`source/fixed-waits.ts`). */
+  readonly waitTypes: [id: string, read: () => unknown][];
 }
 
 /** Runs code outside all handlers, and returns the state that it creates. */
 export function watchDeclarations(code: () => void): OuterState {
-  const state: OuterState = { declared: [], hidden: [], counts: new Map(), slots: [] };
+  const state: OuterState = {
+    declared: [],
+    hidden: [],
+    counts: new Map(),
+    slots: [],
+    waitTypes: [],
+  };
   Object.assign(guards, { outer: state, iterations: 0, depth: 0 });
   // An error of createMachine is more than V8's ten frames away from the user's line.
   const stackTraceLimit: unknown = Reflect.get(Error, 'stackTraceLimit');

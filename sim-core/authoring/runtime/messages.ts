@@ -31,8 +31,14 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
     const foreign = role && definition.foreignRoles.get(role.name)?.types;
     // The call lists its replies, and discards a late one.
     const isForCall = (role?.machine || !definition.hasOldRules) && request.startsWith(`${name}#`);
-    const isTaken = foreign ? matchesType(foreign, type) : role && canTake(role, type, !!isReply);
+    const isTaken = foreign
+      ? matchesType(foreign, type)
+      : role && canTake(role, type, isReply || isForCall);
     if (!role || !(isTaken || (isReply && isForCall))) {
+      if (!foreign && role?.waits?.replies.includes(type) && !activation.site.role.machine) {
+        const problem = `${name} waits for “${type}” only as the reply to a call.`;
+        throw new UsageError(`${problem} Use me.reply or me.replyTo, not me.send.`);
+      }
       const known = foreign ?? [...(role?.messages.keys() ?? []), ...(role?.waits?.types ?? [])];
       const ofChildren = role?.machine ? known.filter((one) => one.endsWith(`/${type}`)) : [];
       const names = ofChildren.length > 0 ? ofChildren : known;

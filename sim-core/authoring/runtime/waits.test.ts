@@ -36,8 +36,8 @@ it.each([
 });
 
 it('refuses a lone misspelling beside a computed wait, if it can read all the code', () => {
-  const code = `bank.on('deposit', () => {}); bank.run((me) => { me.receive(type); });`;
-  const verdicts = judge(sends('depsit') + code, `const type = 'close'`);
+  const code = `bank.on('deposit', () => {}); bank.run((me) => { me.receive(type()); });`;
+  const verdicts = judge(sends('depsit') + code, `const type = () => 'close'`);
   expect(verdicts.map(({ outcome }) => outcome)).toEqual(['violated', 'holds']);
 });
 
@@ -58,6 +58,10 @@ it.each([
     "bank.on('m2', () => {}); bank.run((me) => { const t = `m${1}`; me.receive(t); });",
   ],
   ['a parameter', `const wait = (me, t) => me.receive(t); bank.run((me) => wait(me, 'm1'));`],
+  ['a shadowed constant', `const t = 'x'; bank.run((me) => { const t = 'm1'; me.receive(t); });`],
+  ['a constant’s namesake', `const t = 'x'; bank.run((me) => ['m1'].map((t) => me.receive(t)));`],
+  ['a list that grows', `const l = ['x']; bank.run((me) => { me.receive(l); }); l.push('m1');`],
+  ['a computed key', `const l = ['m1']; bank.run((me) => { me.receive(l[me.index]); });`],
   ['an alias', `bank.run((me) => { const self = me; self.receive('m1'); });`],
   ['brackets', `bank.run((me) => { me['receive']('m1'); });`],
   ['a bound function', `bank.run(((t, me) => me.receive(t)).bind(null, 'm1'));`],
@@ -83,4 +87,29 @@ it.each([
   const verdicts = judge(`const options = { reply: 'ok' };
     bank.on('m', (me) => me.reply('ok')); client.run((me) => { ${code} });`);
   expect(verdicts.map(({ outcome }) => outcome)).toEqual(['holds', 'holds']);
+});
+
+it.each([
+  [`const PUT = 'put';`, 'PUT'],
+  [`enum Kind { Put = 'put', Get = 'get', Drop = 'drop' }`, '[Kind.Put, Kind.Get]'],
+  [`const KINDS = ['put', 'get'];`, 'KINDS'],
+  [`const T = { put: 'put', drop: 'drop' } as const, MORE = ['get'];`, `[T['put'],\n...MORE]`],
+])('reads the constants in a wait: %s', (constants, types) => {
+  const code = `${constants} ${ROLES} bank.repeat((me) => { me.receive(${types}); });`;
+  const check = (type) => getVerdict(loadBody(code + sends(type)).run(), 'no-errors');
+  expect(check('drop').sentence).toContain('for “drop”, and never waits for it.');
+  expect(check('put').outcome).toBe('holds');
+});
+
+it('refuses a plain message in answer to a call', () => {
+  const toBody = (answer) => `bank.on('m', (me) => ${answer});
+    client.run((me) => { me.call(bank, 'm', {}, { reply: 'ok', timeout: 500 }); });`;
+  for (const { sentence } of judge(toBody(`me.send(client, 'ok')`)))
+    expect(sentence).toContain('client waits for “ok” only as the reply to a call. Use me.reply');
+  for (const { outcome } of judge(toBody(`me.reply('ok')`))) expect(outcome).toBe('holds');
+});
+
+it('advises a handler if the role takes no message at all', () => {
+  for (const { sentence } of judge(`${sends('m')} bank.run(() => {});`))
+    expect(sentence).toContain('never waits for it. Add a handler, or check the recipient.');
 });

@@ -11,11 +11,14 @@ import { isInputType } from '../../kernel/stepper.ts';
 import { maySend, omitParameters } from '../program/loops.ts';
 import { readList, readTexts, tokenize, toText, type Tokens } from '../program/tokens.ts';
 import type { RoleDefinition } from './definition.ts';
+import { guards } from './guards.ts';
 import { staysInText } from './node-parameter.ts';
 
 export interface Waits {
   /** The types that the text names in a wait, or as the reply to a call. */
   readonly types: readonly string[];
+  /** Those of them that only a call lists, which takes nothing but a reply. */
+  readonly replies: readonly string[];
   /** True if `receive` or `gather` may also wait for other types. */
   readonly isComputed: boolean;
   /** True if a call may also list other replies. */
@@ -31,7 +34,13 @@ export interface CodeTexts {
   readonly isComplete: boolean;
 }
 
-const UNKNOWN: Waits = { types: [], isComputed: true, hasComputedReplies: true, misspelt: [] };
+const UNKNOWN: Waits = {
+  types: [],
+  replies: [],
+  isComputed: true,
+  hasComputedReplies: true,
+  misspelt: [],
+};
 
 /** Returns null for a role that cannot wait. */
 export function findWaits(
@@ -54,7 +63,8 @@ export function findWaits(
 }
 
 export function canWaitFor(waits: Waits, type: string, isReply: boolean): boolean {
-  if (waits.types.includes(type) || (isReply && waits.hasComputedReplies)) return true;
+  if (isReply && (waits.replies.includes(type) || waits.hasComputedReplies)) return true;
+  if (waits.types.includes(type) && !waits.replies.includes(type)) return true;
   return waits.isComputed && !waits.misspelt.includes(type);
 }
 
@@ -97,8 +107,12 @@ function omitScript(text: string, script: string): string {
 function readWaits(tokens: Tokens): Omit<Waits, 'misspelt'> {
   const received = tokens.flatMap((_, index) => readReceived(tokens, index));
   const replies = tokens.flatMap((_, index) => readReplies(tokens, index));
+  const list = (lists: (string[] | null)[]) =>
+    [...new Set(lists.flatMap((types) => types ?? []))].filter(isType);
+  const taken = list(received);
   return {
-    types: [...new Set([...received, ...replies].flatMap((types) => types ?? []))].filter(isType),
+    types: list([...received, ...replies]),
+    replies: list(replies).filter((type) => !taken.includes(type)),
     isComputed: received.includes(null),
     hasComputedReplies: replies.includes(null),
   };
@@ -119,7 +133,21 @@ function readReceived(tokens: Tokens, index: number): (string[] | null)[] {
   if (name !== token) return before === '[' && after === ']' ? [null] : [];
   if (before !== '.') return [];
   if (after !== '(') return [null];
-  return [readTexts(readList(tokens, index + 2)[name === 'gather' ? 1 : 0])];
+  const types = readList(tokens, index + 2)[name === 'gather' ? 1 : 0];
+  return [readTexts(types) ?? readConstant(types)];
+}
+
+/** Returns the value of an argument that the compiler has numbered, or null. */
+function readConstant([bracket, id = '']: Tokens = []): string[] | null {
+  const readers = guards.outer?.waitTypes.filter(([one]) => one === toText(id)) ?? [];
+  if (bracket !== '(' || readers.length === 0) return null;
+  try {
+    const types = readers.flatMap(([, read]) => read());
+    return types.every((type) => typeof type === 'string') ? types : null;
+  } catch {
+    // The wait may be in a variant that does not define the constant.
+    return null;
+  }
 }
 
 function readReplies(tokens: Tokens, index: number): (string[] | null)[] {

@@ -97,7 +97,7 @@ const HANDLERS = `a.onStart((me) => me.send(b, 'm')); a.on('r', () => {});`;
 
 it.each([
   ['an idle server', `a.run((me) => { ${CALL}; }); b.repeat((me) => ${SERVES});`],
-  ['a server’s loop', `a.run((me) => me.send(b, 'm')); b.run((me) => { for (;;) ${SERVES} });`],
+  ['a server’s loop', `a.run((me) => { ${CALL}; }); b.run((me) => { for (;;) ${SERVES} });`],
   [
     'a loop after a first wait',
     `a.run((me) => me.send(b, 'go')); b.run((me) => { me.receive('go'); for (;;) ${SERVES} });`,

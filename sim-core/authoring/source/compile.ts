@@ -8,6 +8,7 @@ import { usesMachine } from '../../base/machine-file.ts';
 import { UsageError } from '../program/errors.ts';
 import { CAUGHT, GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
 import { addEngineGuards } from './engine-guards.ts';
+import { markFixedWaits } from './fixed-waits.ts';
 import { instrumentClasses } from './instrument-classes.ts';
 import { guardLoop } from './loop-guards.ts';
 import { adaptNode, guardValue, isInProtocol, provideGlobal } from './machine-files.ts';
@@ -26,6 +27,7 @@ export function compileFile(source: string, options: FileOptions): string {
       one.type === 'VariableDeclaration' ? one.declarations : [],
     ),
   );
+  const [insertions, waitEnds] = markFixedWaits(tree, code, options);
   const file: FileState = {
     ...options,
     hasMachine,
@@ -35,11 +37,11 @@ export function compileFile(source: string, options: FileOptions): string {
     top,
     lines,
     code,
-    insertions: [],
+    insertions,
   };
   instrument(tree, null, file);
   // The block lets the file declare its own `console` or `fetch`.
-  const block = `{${insert(code, file.insertions)}\n}`;
+  const block = `{${insert(code, [...insertions, ...waitEnds])}\n}`;
   const old = `{const structuredClone=${GUARDS}.oldClones['${options.oldRules}'];${block}}`;
   const start = hasMachine ? `require=${GUARDS}.startMachineFile(require);` : '';
   const body = `'use strict';${start}${options.oldRules ? old : block}`;
