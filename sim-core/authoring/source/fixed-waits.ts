@@ -54,7 +54,7 @@ export function markFixedWaits(
 
 function listBindings(node: AnyNode, path: Path, code: string): Binding[] {
   const owner = path.findLast((one) => 'params' in one);
-  const hide = (names: string[], scope = owner) =>
+  const hide = (names: string[], scope: AnyNode | undefined = owner) =>
     names.map((name) => ({ name, owner: scope, block: undefined }));
   if (node.type === 'CatchClause') return hide(listNames(node.param ?? null));
   if (node.type === 'VariableDeclaration') {
