@@ -168,6 +168,18 @@ describe('a recovery is no violation', () => {
     expect(search.why).toMatch(/cannot tell a slow recovery/);
   });
 
+  it.each([
+    ['me.state.done = ++me.state.age >= 24', true],
+    ['me.state.age = 1', false],
+  ])('if it may come after many rounds of a rare timer: %s', (sweep, ok) => {
+    const row = check(`const s = sim.role('s', { state: { age: 0, done: false } });
+      s.onStart((me) => { me.setTimer('beat', 100); me.setTimer('sweep', 600_000); });
+      s.onTimer('beat', (me) => me.setTimer('beat', 100));
+      s.onTimer('sweep', (me) => { ${sweep}; me.setTimer('sweep', 600_000); });
+      sim.atEnd('last', () => s.state.done);`);
+    expect([row.ok, row.search.outcome === 'violated']).toEqual([ok, !ok]);
+  });
+
   it('but an incomplete search proves nothing, and states no depth', () => {
     const { unchecked, search } = check(toReplica(repeat('me.state.ticks++; me.state.value = 2')));
     expect(unchecked).toBe('incomplete');

@@ -5,18 +5,20 @@
 import { canonical } from '../../base/json.ts';
 import { createMonitors, type Monitors } from '../../checkers/claim.ts';
 import type { Step } from '../../kernel/interventions.ts';
+import { combineRecorders } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import { armedTimers } from '../../kernel/timers.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
+import { RareTimers } from '../open-end/rare-timers.ts';
 import { createWorldSpec } from './judge-lasso.ts';
 import type { LassoCluster } from './repeat-loop.ts';
 
 export interface LongRun {
   /**
    * If the claim is still false, the run's second half may suggest a recovery: a field that the
-   * claim reads `changes`, or the run `waits` for one timer. An `invalid` run cannot take its
-   * steps, or ends with an error in the claim's code.
+   * claim reads `changes`, or the run `waits` for one timer, or for more rounds of a rare one. An
+   * `invalid` run cannot take its steps, or ends with an error in the claim's code.
    */
   readonly result: 'recovers' | 'stays false' | 'changes' | 'waits' | 'invalid';
   readonly events: number;
@@ -37,8 +39,9 @@ export function runLong(
 ): LongRun {
   const monitors = createMonitors(cluster.claims);
   const watcher = new Watcher(monitors, length);
+  const recorder = combineRecorders([monitors.recorder, watcher.rareTimers.recorder]);
   const { events, followed, ended } = runWorld({
-    ...createWorldSpec(cluster, seed, monitors),
+    ...createWorldSpec(cluster, seed, { ...monitors, recorder }),
     interventions: [{ do: 'steps', steps, goesOn: true }],
     afterStep: (world) => watcher.see(world),
   });
@@ -54,6 +57,7 @@ export function runLong(
 class Watcher {
   isSteady = true;
   isWaiting = false;
+  readonly rareTimers = new RareTimers();
   private first: number | null = null;
   private due = 0;
   /** The values that the claim has read in the middle of the run. */
@@ -78,6 +82,7 @@ class Watcher {
     if (done < length) return true;
     const timers = nodes.flatMap(({ parts }) => parts.flatMap(armedTimers));
     this.isWaiting = timers.some(({ set }) => set < events - length / 2);
+    this.isWaiting ||= this.rareTimers.isProgressing(world);
     return false;
   }
 }

@@ -2,12 +2,13 @@
  * The end of a run that has no deadline. The kernel asks at each planned end whether to go on. The
  * run goes on while it has slow work (`slow-work.ts`), and for a second after its last fault. It
  * then ends if its claims about the end stay true, and if a run without faults shows neither a
- * later rest nor a later violation.
+ * later rest nor a later violation. It first follows what a fault has started (`aftermath.ts`).
  *
  * Otherwise a copy of the run looks ahead, so that the run itself stays short. The copy applies the
  * model checker's rules of recovery (`explore/recovery/`). A claim that it leaves false is violated
  * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads only steady values,
- * if neither a long timer nor a long pause makes it true.
+ * if neither a long timer nor a long pause makes it true, and no rare timer is making progress
+ * (`rare-timers.ts`).
  */
 import { canonical } from '../../base/json.ts';
 import { DAY, ms, type Micros } from '../../base/time.ts';
@@ -15,6 +16,8 @@ import type { Claim, Monitor } from '../../checkers/claim.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { OpenEnd } from '../../lesson/scenario.ts';
+import { Sample, type Habits } from './aftermath.ts';
+import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
 
@@ -26,22 +29,26 @@ export interface Ending {
   readonly at: Micros;
   /** By claim. The default is `undecided`. */
   readonly outlooks: ReadonlyMap<string, Outlook>;
-  /** What kept the run busy, if it was expected to come to rest. */
+  /** What kept the run busy, if it was expected to come to rest or to return to its habits. */
   readonly routine: string | null;
+  /** True if following that routine showed neither its end nor anything new. */
+  readonly isEndless: boolean;
 }
 
 /** The result of one long run without faults. */
 export interface Probe {
   /** Null if the run does not come to rest. */
   readonly eventsToRest: number | null;
-  /** The time by which it has violated each safety claim that it violates at all. */
+  /** The time by which it has violated each claim that it violates at all. */
   readonly violatesBy: Micros;
+  /** Null while the probe itself runs. */
+  readonly habits: Habits | null;
 }
 
 /** What other runs of the protocol have shown. */
 export interface Precedents {
   probe(): Probe;
-  /** True if the first seed with this routine does not come to rest, as with endless retries. */
+  /** True if the first seed with this routine never leaves it, as with endless retries. */
   isEndless(routine: string): boolean;
   /** The outlook after a long run, in the first seed that leaves the claim false. */
   findOutlook(claim: string): Outlook | undefined;
@@ -64,6 +71,12 @@ const WINDOW = ms(500);
  */
 const LIMITS = { least: 300, short: 1000, waiting: 20_000, events: 90_000, bytes: 18_000_000 };
 
+/** A run follows what a fault has started for this many events. */
+const AFTERMATH_EVENTS = 2000;
+
+/** How many rounds of rare timers a look ahead skips to, and how many events each one gets. */
+const ROUNDS = { progressing: 200, idle: 30, events: 50 };
+
 /** While it looks ahead, a run is examined whenever it has grown by this factor. */
 const GROWTH = 1.05;
 
@@ -72,8 +85,9 @@ const A_MONTH = 30 * DAY;
 
 export class EndPlanner {
   readonly work: SlowWork;
-  /** Only a copy that looks ahead feeds this. */
+  /** Only a copy that looks ahead feeds these two. */
   readonly repetition = new Repetition();
+  readonly rareTimers = new RareTimers();
   /** The first time at which the kernel should ask. */
   readonly first: Micros;
   private previous = { at: 0, events: 0 };
@@ -88,9 +102,18 @@ export class EndPlanner {
   private examinesAt = 0;
   /** The end of the real run, once the copy has skipped time. */
   private skippedAt: Micros | null = null;
+  /** The sum of the skipped times. */
+  private skipped: Micros = 0;
   /** The outlooks before the long pause. */
   private beforePause: Map<string, Outlook> | null = null;
   private routine: string | null = null;
+  private isEndless = false;
+  private sample: Sample | null = null;
+  /** Where the run began to follow what a fault has started, and what that was. */
+  private aftermath: { events: number; unusual: readonly string[]; hasNews: boolean } | null = null;
+  /** Only the probe collects these. */
+  private readonly activities = new Set<string>();
+  private rounds = 0;
 
   /** @param planned no run that is still busy ends earlier */
   constructor(
@@ -114,20 +137,27 @@ export class EndPlanner {
     const calm = isSpent ? now : Math.max(this.planned, this.work.disturbedAt + SETTLING);
     if (now < calm - WINDOW) return calm - WINDOW;
     this.examine(world, now, now >= calm);
+    if (now < calm || !this.sample) this.sample = new Sample(world, this.work);
     if (now < calm) return calm;
     if (isSpent) return this.conclude(world, now);
-    const { eventsToRest, violatesBy } = this.context.probe();
+    const { eventsToRest, violatesBy, habits } = this.context.probe();
+    if (!habits) this.learnHabits(world);
     if (eventsToRest === null && violatesBy > this.planned && now < violatesBy + SETTLING)
       return Math.min(now + Math.max(WINDOW, Math.floor(now / 4)), violatesBy + SETTLING);
     if (this.falseClaims.length > 0) return this.looksAhead ? this.followFalse(world, now) : null;
     if (this.claims.length > 0 && now - (this.trueSince ?? now) < WINDOW / 2) return now + WINDOW;
-    return this.waitForRest(world, now);
+    const next = eventsToRest === null && habits ? this.followAftermath(world, now, habits) : null;
+    return next ?? this.waitForRest(world, now);
+  }
+
+  get habits(): Habits {
+    return { activities: this.activities, views: this.sample?.views ?? [] };
   }
 
   /** Returns the ending of a copy that has come to rest, or that a bound has cut off. */
   finish(world: World, isAtRest: boolean): Ending {
     if (this.skippedAt === null && isAtRest)
-      return { at: Infinity, outlooks: new Map(), routine: this.routine };
+      return { at: Infinity, outlooks: new Map(), routine: this.routine, isEndless: false };
     if (isAtRest) this.examine(world, world.now, true);
     return this.conclude(world, Math.max(this.planned, this.previous.at));
   }
@@ -146,7 +176,8 @@ export class EndPlanner {
   /** Returns the next time at which to ask, if slow work is within reach at the present pace. */
   private waitForWork(world: World, now: Micros): Micros | null {
     const { previous } = this;
-    const pace = (world.events - previous.events) / Math.max(1, now - previous.at);
+    const since = this.skipped > 0 ? { at: this.skipped, events: 0 } : previous;
+    const pace = (world.events - since.events) / Math.max(1, now - since.at);
     this.previous = { at: now, events: world.events };
     const due = this.work.listDue(world, now).find(({ at, isFault }) => {
       return world.events + pace * (at - now) < (isFault ? LIMITS.events : LIMITS.waiting);
@@ -154,7 +185,7 @@ export class EndPlanner {
     if (!due) return null;
     this.start = null;
     // The work may be cancelled meanwhile, and the pace may change.
-    const soon = now + Math.max(WINDOW, Math.floor((now - this.planned) / 4));
+    const soon = now + Math.max(WINDOW, Math.floor((now - this.skipped - this.planned) / 4));
     return Math.max(Math.min(due.at, soon), world.queue.earliest() ?? now);
   }
 
@@ -178,10 +209,41 @@ export class EndPlanner {
     if (mayEnd && isNew && (hasStayed || this.claims.length === 0)) this.firstTimes.set(key, now);
   }
 
+  private learnHabits(world: World): void {
+    const { sample, work } = this;
+    for (const one of sample?.listActivities(world) ?? []) this.activities.add(one);
+    this.sample = new Sample(world, work);
+  }
+
+  /** Returns the next time at which to ask, if something that a fault has started goes on. */
+  private followAftermath(world: World, now: Micros, habits: Habits): Micros | null {
+    const { sample, work } = this;
+    if (!sample || !(work.hasFault || work.hasLoss) || this.skippedAt !== null) return null;
+    const unusual = sample.listUnusual(world, habits);
+    if (world.events >= (this.aftermath?.events ?? Infinity) + AFTERMATH_EVENTS) {
+      this.isEndless = unusual.length > 0 && !this.aftermath?.hasNews;
+      return null;
+    }
+    let next = sample.findUnseenRound(world, now, habits);
+    if (unusual.length > 0) {
+      if (this.routine === null) {
+        this.routine = unusual.join('\n');
+        if (this.context.isEndless(this.routine)) return null;
+      }
+      const first = (this.aftermath ??= { events: world.events, unusual, hasNews: false });
+      first.hasNews ||= unusual.some((one) => !first.unusual.includes(one));
+      this.sample = new Sample(world, work);
+      next = Math.max(now + WINDOW, world.queue.earliest() ?? now);
+    }
+    if (next !== undefined) this.firstTimes.clear();
+    return next ?? null;
+  }
+
   private waitForRest(world: World, now: Micros): Micros | Ending | null {
     const toRest = this.skippedAt === null ? this.context.probe().eventsToRest : null;
     if (toRest === null) return this.conclude(world, now);
     this.routine ??= this.work.describeRoutine(world);
+    this.isEndless = true;
     if (this.context.isEndless(this.routine)) return this.conclude(world, now);
     if (!this.looksAhead) return null;
     const ahead = this.countAhead(world);
@@ -195,10 +257,12 @@ export class EndPlanner {
     // A script's steps grow with its journal, so a short run gets a shorter look ahead.
     if (ahead < Math.min(LIMITS.short, Math.max(LIMITS.least, world.events - ahead)))
       return this.goOn(world, now);
-    if (this.beforePause) return this.conclude(world, now);
+    if (this.beforePause) return this.skipToRound(world, now) ?? this.conclude(world, now);
     const [due] = this.work.listDue(world, now);
     if (due) return this.skip(world, now, due.at);
     if (this.repetition.hasLasted(world, LIMITS.short)) return this.conclude(world, now);
+    const round = this.skipToRound(world, now);
+    if (round !== null) return round;
     const known = this.falseClaims.map((name) => this.context.findOutlook(name));
     const isKnown = known.every((one) => one === 'stays false' || one === 'undecided');
     if (isKnown) {
@@ -211,14 +275,33 @@ export class EndPlanner {
     const used = Math.max(world.events / LIMITS.events, world.bytes / LIMITS.bytes);
     if (used * GROWTH * GROWTH < 1) return this.goOn(world, now);
     this.beforePause = this.conclude(world, now).outlooks;
+    this.rounds = 0;
     return this.skip(world, now, now + A_MONTH);
   }
 
+  /** Skips to a rare timer. Returns the next time at which to ask, or null if there is none. */
+  private skipToRound(world: World, now: Micros): Micros | null {
+    const limit = this.rareTimers.isProgressing(world) ? ROUNDS.progressing : ROUNDS.idle;
+    if (this.rounds >= limit) return null;
+    const round = this.rareTimers.list(world).find(({ set }) => !this.work.isRestarted(set, now));
+    if (!round) return null;
+    this.rounds++;
+    this.examinesAt = world.events + ROUNDS.events;
+    // A pause would cut short the round that is under way.
+    if (world.events - round.set >= ROUNDS.events) this.pause(world, now, round.at);
+    return Math.max(now + 1, world.queue.earliest() ?? now);
+  }
+
   private skip(world: World, now: Micros, until: Micros): Micros {
-    this.skippedAt ??= this.findEnd(now);
     this.start = null;
-    skipTime(world, now, until);
+    this.pause(world, now, until);
     return until;
+  }
+
+  private pause(world: World, now: Micros, until: Micros): void {
+    this.skippedAt ??= this.findEnd(now);
+    this.skipped += until - now;
+    skipTime(world, now, until);
   }
 
   private countAhead({ events }: World): number {
@@ -236,18 +319,20 @@ export class EndPlanner {
   }
 
   /** Judges each claim by the second half of the look ahead. */
-  private conclude({ events }: World, now: Micros): Ending & { outlooks: Map<string, Outlook> } {
+  private conclude(world: World, now: Micros): Ending & { outlooks: Map<string, Outlook> } {
+    const { events } = world;
+    const maySettle = this.looksAhead && !this.rareTimers.isProgressing(world);
     const middle = ((this.start ?? events) + events) / 2;
     const outlooks = new Map<string, Outlook>();
     for (const [name, { changed, held }] of this.courses) {
       const before = this.beforePause?.get(name);
-      const isSteady = this.looksAhead && changed < middle;
+      const isSteady = maySettle && changed < middle;
       const own = held >= middle ? 'recovers' : isSteady ? 'stays false' : 'undecided';
       // No real run has such a pause, so it proves no recovery.
       const isDoubted = before === 'stays false' && own === 'recovers';
       outlooks.set(name, isDoubted ? 'undecided' : (before ?? own));
     }
-    return { at: this.findEnd(now), outlooks, routine: this.routine };
+    return { at: this.findEnd(now), outlooks, routine: this.routine, isEndless: this.isEndless };
   }
 }
 

@@ -188,6 +188,64 @@ it.each([
   expect(verdict.code).not.toBe('still-busy');
 });
 
+/** A timer that fires every ten minutes, beside a heartbeat. */
+const rarely = (body) => `${NODE} ${HEARTBEAT} ${DONE}
+  const store = sim.role('store', { state: { n: 0 } });
+  store.on('add', (me) => { if (++me.state.n === 7) me.reply('full'); });
+  s.on('full', (me) => void (me.state.done = true));
+  s.onStart((me) => me.setTimer('t', 600_000));
+  s.onTimer('t', (me) => { ${body}; me.setTimer('t', 600_000); });`;
+
+it.each([
+  ['counts to 24', 'me.state.done = ++me.state.n >= 24', 'holds'],
+  ['makes another node count', `me.send(store, 'add')`, 'holds'],
+  ['counts too far', 'me.state.done = ++me.state.n >= 5000', 'unknown'],
+  ['waits for a far deadline', 'me.state.done = me.now() > 7 * 86_400_000', 'unknown'],
+  ['stops counting too early', 'me.state.n = Math.min(me.state.n + 1, 5)', 'violated'],
+  ['only toggles a field', 'me.state.n = 1 - me.state.n', 'violated'],
+])('follows a rare timer that %s', (_, body, outcome) => {
+  expect(runBody(rarely(body), 'done')).toMatchObject({ outcome, ends: 2000 });
+});
+
+it('does not take the first rounds of a rare timer for an exact loop', () => {
+  const body = rarely('me.state.done = ++me.state.n >= 5').replace('me.state.n++;', '');
+  expect(runBody(body, 'done').outcome).toBe('holds');
+});
+
+it.each([
+  [10, true, { outcome: 'violated' }],
+  [10, false, { outcome: 'holds' }],
+  [Infinity, true, { outcome: 'holds', ends: 2000 }],
+])('follows %d retries beside a heartbeat (reports success: %s)', (tries, isWrong, expected) => {
+  const body = `${NODE} const d = sim.role('d'); d.on('m', (me) => me.reply('r'));
+    s.run((me) => { me.sleep(5); for (let i = 0; i < ${tries}; i++)
+      if (me.call(d, 'm', {}, { reply: 'r', timeout: 500 })) return;
+      me.state.done = ${isWrong}; });
+    sim.crash(d, { at: 0 });`;
+  expect(runBody(body + HEARTBEAT + NEVER, 'never')).toMatchObject(expected);
+});
+
+it.each([
+  [true, 'violated'],
+  [false, 'holds'],
+])('follows a count that a restart begins in a heartbeat (ends badly: %s)', (isWrong, outcome) => {
+  const body = `${NODE} ${NEVER} s.onStart((me) => me.setTimer('t', 1000));
+    s.onRestart((me) => { me.state.n = 5; me.setTimer('t', 1000); });
+    s.onTimer('t', (me) => { me.setTimer('t', 1000);
+      if (me.state.n > 0 && --me.state.n === 0) me.state.done = ${isWrong}; });
+    sim.crash(s, { at: 100, for: 50 });`;
+  const verdict = runBody(body, 'never');
+  expect([verdict.outcome, verdict.ends < 8000]).toEqual([outcome, true]);
+});
+
+it.each([
+  ['for good', '< 50', 'violated'],
+  ['for a moment', '!== 50', 'holds'],
+])('sees a claim about the end that later becomes false %s', (_, test, outcome) => {
+  const body = `${NODE} s.repeat((me) => { me.sleep(100); me.state.done = ++me.state.n ${test}; });`;
+  expect(runBody(body + DONE, 'done').outcome).toBe(outcome);
+});
+
 it('reaches a user’s edit after its usual end, in an ordinary and in a live run', () => {
   const { scenario, spec } = loadBody(`${NODE} ${HEARTBEAT} ${DONE}
     s.command('go', (me) => { me.sleep(4000); me.state.done = true; });`);

@@ -8,9 +8,12 @@ import { runWorld } from '../../kernel/run-world.ts';
 import type { World, WorldSpec } from '../../kernel/world.ts';
 import { NOT_STUCK, type Cluster, type OpenEnd } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
+import type { Habits } from './aftermath.ts';
 import { EndPlanner } from './end-planner.ts';
 import type { EndClaim, Ending, Outlook, Precedents, Probe } from './end-planner.ts';
 import { listThreatened, type WorldFactory } from './far-work.ts';
+import { Relapses } from './relapses.ts';
+import type { SlowWork } from './slow-work.ts';
 
 /** Returns the factory for a seeded run of another cluster. */
 export type SeedFactory = (
@@ -137,9 +140,13 @@ function createPlanner(
 
 function toRecorder({ work }: EndPlanner, claims: readonly EndClaim[]): Recorder {
   if (claims.length === 0) return { ignoresPayloadText: true, event: (event) => work.see(event) };
+  return feedClaims(claims, work);
+}
+
+function feedClaims(claims: readonly EndClaim[], work?: SlowWork): Recorder {
   return {
     event(event) {
-      work.see(event);
+      work?.see(event);
       for (const { monitor } of claims) monitor.see(event);
     },
     changed(event, system) {
@@ -153,11 +160,15 @@ function lookAhead(
   cluster: OpenCluster,
   createWorld: WorldFactory,
   precedents: Precedents,
-): { readonly ending: Ending; readonly events: number } {
+): { readonly ending: Ending; readonly events: number; readonly habits: Habits } {
   const claims = createEndClaims(cluster.openEnd);
   const planner = createPlanner(cluster, claims, precedents, true);
-  const { repetition } = planner;
-  const spec = createWorld([toRecorder(planner, claims), { event: (one) => repetition.see(one) }]);
+  const { repetition, rareTimers } = planner;
+  const spec = createWorld([
+    toRecorder(planner, claims),
+    { event: (one) => repetition.see(one) },
+    ...(claims.length > 0 ? [rareTimers.recorder] : []),
+  ]);
   const found: { ending?: Ending; world?: World } = {};
   const { ended, events } = runWorld({
     ...spec,
@@ -173,7 +184,8 @@ function lookAhead(
     },
   });
   const ending = found.ending ?? (found.world && planner.finish(found.world, ended === 'quiet'));
-  return { ending: ending ?? { at: Infinity, outlooks: new Map(), routine: null }, events };
+  const atRest: Ending = { at: Infinity, outlooks: new Map(), routine: null, isEndless: false };
+  return { ending: ending ?? atRest, events, habits: planner.habits };
 }
 
 /**
@@ -215,17 +227,20 @@ function createPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Precedents
 
 function runProbe(openEnd: OpenEnd, createSeed: SeedFactory): Probe {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
+  const endClaims = createEndClaims(openEnd);
+  const relapses = new Relapses(endClaims);
+  const watchers = endClaims.length > 0 ? [feedClaims(endClaims), relapses.recorder] : [];
   const monitors = createMonitors(cluster.claims.filter(isAboutStates));
   const times: Micros[] = [];
   const clock: Recorder = { event: ({ index, at }) => void (times[index] = at) };
   const createWorld = createSeed(cluster, { seed: 1, interventions: [{ do: 'noFaults' }] });
-  const { ending, events } = lookAhead(
+  const { ending, events, habits } = lookAhead(
     cluster,
-    (recorders) => createWorld([...recorders, monitors.recorder, clock]),
+    (recorders) => createWorld([...recorders, monitors.recorder, clock, ...watchers]),
     {
       ...readPrecedents(() => undefined),
       // A look ahead gives a run twice the events that it is expected to need.
-      probe: () => ({ eventsToRest: openEnd.maxEventsToRest / 2, violatesBy: 0 }),
+      probe: () => ({ eventsToRest: openEnd.maxEventsToRest / 2, violatesBy: 0, habits: null }),
     },
   );
   const violations = monitors
@@ -233,7 +248,12 @@ function runProbe(openEnd: OpenEnd, createSeed: SeedFactory): Probe {
     .flatMap(({ outcome, witness }) => (outcome === 'violated' ? witness.slice(-1) : []));
   return {
     eventsToRest: ending.at === Infinity ? events : null,
-    violatesBy: Math.max(0, ...violations.map((index) => times[index] ?? 0)),
+    violatesBy: Math.max(
+      0,
+      ...violations.map((index) => times[index] ?? 0),
+      ...relapses.listTimes(events),
+    ),
+    habits,
   };
 }
 
@@ -247,7 +267,7 @@ type EndingFinder = (matches: (ending: Ending) => boolean) => Ending | undefined
 
 function readPrecedents(find: EndingFinder): Omit<Precedents, 'probe'> {
   return {
-    isEndless: (routine) => (find((one) => one.routine === routine)?.at ?? Infinity) < Infinity,
+    isEndless: (routine) => find((one) => one.routine === routine)?.isEndless ?? false,
     findOutlook: (claim) =>
       find(({ outlooks }) => (outlooks.get(claim) ?? 'recovers') !== 'recovers')?.outlooks.get(
         claim,

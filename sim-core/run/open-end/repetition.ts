@@ -13,15 +13,23 @@ const MAX_DISTINCT = 1000;
 /** Each call has a new id, such as `A#7`. */
 const CALL_NUMBER = /#\d+"/g;
 
+/** Returns a text that is the same in each round of a loop. */
+export function describeData(data: unknown): string {
+  return JSON.stringify(data ?? null).replace(CALL_NUMBER, '"');
+}
+
 export class Repetition {
   private readonly steps = new Set<string>();
   private events = 0;
   /** The number of events at the last new step, or the last random loss. */
   private newAt = 0;
+  private isStepNew = false;
 
   see({ index, kind, why }: TraceEvent): void {
     this.events = index;
     if (kind === 'lose' && why === 'loss') this.newAt = index;
+    // The next round of a timer that a new step sets may be new as well.
+    if (kind === 'timerSet' && this.isStepNew) this.newAt = index;
   }
 
   watch(stepper: Stepper): Stepper {
@@ -29,13 +37,14 @@ export class Repetition {
       start: (machine, input) => stepper.start(machine, input),
       step: (machine, state, input) => {
         const result = stepper.step(machine, state, input);
-        if ('$answers' in input || this.steps.size >= MAX_DISTINCT) this.newAt = this.events;
-        else {
+        this.isStepNew = '$answers' in input || this.steps.size >= MAX_DISTINCT;
+        if (!this.isStepNew) {
           const { value, context } = readState(result.state);
-          const step = JSON.stringify([input, value, { ...context, $ghost: null }]);
+          const step = describeData([input, value, { ...context, $ghost: null }]);
           const { size } = this.steps;
-          if (this.steps.add(step.replace(CALL_NUMBER, '"')).size > size) this.newAt = this.events;
+          this.isStepNew = this.steps.add(step).size > size;
         }
+        if (this.isStepNew) this.newAt = this.events;
         return result;
       },
     };

@@ -12,12 +12,26 @@ import type { EventKind, TraceEvent } from '../../trace/event.ts';
 
 /** The earlier settings of one node's timer, under any key. */
 interface TimerHistory {
+  /** The timer's name and role. */
+  readonly activity: string;
   fired: number;
+  /** How often it has fired since it was last cancelled, and the event of the last time. */
+  streak: number;
+  lastFired: number;
   cancelled: number;
   /** The longest time for which it ran until it fired, and until it was cancelled. */
   longest: Micros;
   longestCancelled: Micros;
 }
+
+const UNUSED = {
+  fired: 0,
+  streak: 0,
+  lastFired: -1,
+  cancelled: 0,
+  longest: 0,
+  longestCancelled: 0,
+};
 
 interface Setting {
   readonly history: TimerHistory;
@@ -51,6 +65,9 @@ const DISTURBANCES: ReadonlySet<EventKind> = new Set([
 export class SlowWork {
   /** The time of the last fault, repair or command, or of the last slow timer. */
   disturbedAt: Micros = 0;
+  /** True after a fault or a command. A lost message is none. */
+  hasFault = false;
+  hasLoss = false;
   private readonly timers = new Map<string, Map<string, TimerHistory>>();
   /** The running timers, by the event that set them. */
   private readonly settings = new Map<number, Setting>();
@@ -64,14 +81,39 @@ export class SlowWork {
   see({ kind, index, cause, at, node, part, type, data }: TraceEvent): void {
     if (kind === 'timerSet') {
       const length = Number(getFields(data)['length']);
-      this.settings.set(index, { history: this.getHistory(node, type), at, length });
+      this.settings.set(index, { history: this.getHistory(node, part, type), at, length });
     } else if (kind === 'timerFired' || kind === 'timerCancelled') {
-      this.endSetting(cause, at, kind === 'timerFired');
+      this.endSetting(cause, index, at, kind === 'timerFired');
     } else if (kind === 'send') {
       if (at > this.since) this.sent.set(part, (this.sent.get(part) ?? new Set()).add(type));
     } else if (kind === 'deliver' || kind === 'lose') {
       this.arrivals.set(type, (this.arrivals.get(type) ?? 0) + 1);
-    } else if (DISTURBANCES.has(kind)) this.disturbedAt = at;
+      this.hasLoss ||= kind === 'lose';
+    } else if (DISTURBANCES.has(kind)) {
+      this.disturbedAt = at;
+      this.hasFault = true;
+    }
+  }
+
+  /** Lists the timers that have fired since an event. */
+  listFired(since: number): string[] {
+    return this.listHistories().flatMap((one) => (one.lastFired >= since ? one.activity : []));
+  }
+
+  /** Lists the timers that fire time after time, and are set or have fired since an event. */
+  listRepeating({ queue }: World, since: number): string[] {
+    const running = queue.pending().map(({ action }) => {
+      return action.happens === 'timer' && this.settings.get(action.set)?.history;
+    });
+    return this.listHistories()
+      .filter((one) => one.streak >= ROUTINE && (one.lastFired >= since || running.includes(one)))
+      .map(({ activity }) => activity);
+  }
+
+  /** True if other steps keep restarting the timer that this event has set. */
+  isRestarted(event: number, now: Micros): boolean {
+    const setting = this.settings.get(event);
+    return setting !== undefined && isRestarted(setting, now);
   }
 
   /** Lists the times at which slow work is due, the earliest first. */
@@ -108,7 +150,11 @@ export class SlowWork {
     return setting ? !isRoutine(setting, now) : false;
   }
 
-  private endSetting(event: number, now: Micros, hasFired: boolean): void {
+  private listHistories(): TimerHistory[] {
+    return [...this.timers.values()].flatMap((ofNode) => [...ofNode.values()]);
+  }
+
+  private endSetting(event: number, index: number, now: Micros, hasFired: boolean): void {
     const setting = this.settings.get(event);
     if (!setting) return;
     this.settings.delete(event);
@@ -117,19 +163,21 @@ export class SlowWork {
       if (now > this.since && history.fired === 0) this.disturbedAt = now;
       if (now > this.since && isBackoff(setting) && length < HOUR) this.disturbedAt = now;
       history.fired++;
+      history.streak++;
+      history.lastFired = index;
       history.longest = Math.max(history.longest, length);
     } else {
       history.cancelled++;
+      history.streak = 0;
       history.longestCancelled = Math.max(history.longestCancelled, now - at);
     }
   }
 
-  private getHistory(node: string, timer: string): TimerHistory {
+  private getHistory(node: string, role: string, timer: string): TimerHistory {
     let ofNode = this.timers.get(node);
     if (!ofNode) this.timers.set(node, (ofNode = new Map()));
     let history = ofNode.get(timer);
-    if (!history)
-      ofNode.set(timer, (history = { fired: 0, cancelled: 0, longest: 0, longestCancelled: 0 }));
+    if (!history) ofNode.set(timer, (history = { ...UNUSED, activity: `timer ${role} ${timer}` }));
     return history;
   }
 }
@@ -145,9 +193,13 @@ export function skipTime({ queue }: World, now: Micros, until: Micros): void {
 }
 
 function isRoutine(setting: Setting, now: Micros): boolean {
-  const { history, at, length } = setting;
-  if (history.cancelled >= ROUTINE && now - at <= GROWTH * history.longestCancelled) return true;
+  const { history, length } = setting;
+  if (isRestarted(setting, now)) return true;
   return history.fired >= ROUTINE && (!isBackoff(setting) || length >= HOUR);
+}
+
+function isRestarted({ history, at }: Setting, now: Micros): boolean {
+  return history.cancelled >= ROUTINE && now - at <= GROWTH * history.longestCancelled;
 }
 
 function isBackoff({ history, length }: Setting): boolean {

@@ -1,0 +1,38 @@
+/** Claims about the end that are true for a while, and then become false for good. */
+import type { Micros } from '../../base/time.ts';
+import type { Recorder } from '../../kernel/recorder.ts';
+import type { EndClaim } from './end-planner.ts';
+
+/** The claims are evaluated whenever the run has grown by this factor. */
+const GROWTH = 1.05;
+
+export class Relapses {
+  /** It must come after the recorder that feeds the claims. */
+  readonly recorder: Recorder = {
+    eventKinds: [],
+    event: () => {},
+    changed: (event, system) => this.examine(event, system.getTime()),
+  };
+  /** For each claim that has been true: since when it is false, or null. */
+  private readonly falls = new Map<EndClaim, { events: number; at: Micros } | null>();
+  private due = 0;
+
+  constructor(private readonly claims: readonly EndClaim[]) {}
+
+  /** Returns when the claims fell that are false in the whole second half of these events. */
+  listTimes(events: number): Micros[] {
+    return [...this.falls.values()].flatMap((fall) =>
+      fall && fall.events < events / 2 ? fall.at : [],
+    );
+  }
+
+  private examine(events: number, at: Micros): void {
+    if (events < this.due) return;
+    this.due = events * GROWTH;
+    for (const one of this.claims) {
+      const { outcome } = one.monitor.verdict({ events, cut: false });
+      if (outcome !== 'violated') this.falls.set(one, null);
+      else if (this.falls.get(one) === null) this.falls.set(one, { events, at });
+    }
+  }
+}
