@@ -41,7 +41,8 @@ export function runLong(
   const watcher = new Watcher(monitors, length);
   const recorder = combineRecorders([monitors.recorder, watcher.rareTimers.recorder]);
   const { events, followed, ended } = runWorld({
-    ...createWorldSpec(cluster, seed, { ...monitors, recorder }),
+    ...createWorldSpec(cluster, seed, monitors),
+    recorder,
     interventions: [{ do: 'steps', steps, goesOn: true }],
     afterStep: (world) => watcher.see(world),
   });

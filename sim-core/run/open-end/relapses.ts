@@ -11,7 +11,7 @@ export class Relapses {
   readonly recorder: Recorder = {
     eventKinds: [],
     event: () => {},
-    changed: (event, system) => this.examine(event, system.getTime()),
+    changed: (event, system) => this.examine(event, system.getTime() ?? 0),
   };
   /** For each claim that has been true: since when it is false, or null. */
   private readonly falls = new Map<EndClaim, { events: number; at: Micros } | null>();
