@@ -93,7 +93,8 @@ test.each([
     [
       add(
         'idle.ts',
-        "bank.onTimer('x', () => {}); bank.onStart((me) => me.setTimer('x', 1e4)); sim.duration(2000)",
+        `bank.onTimer('x', () => {}); bank.onStart((me) => me.setTimer('x', 1e4));
+        sim.duration(2000)`,
       ),
     ],
     'warning: ',
