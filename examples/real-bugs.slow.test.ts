@@ -80,7 +80,7 @@ it('the fixes of outbox-gap.ts and tcc.ts are searched completely', () => {
 });
 
 it('the guided search finds the bug of mongodb-optimes.ts', () => {
-  const protocol = load('../hidden-bugs/mongodb-optimes.ts', 'v0');
+  const protocol = load('../hidden-bugs/mongodb-optimes.ts', 'v0-in-one-second');
   const [claim] = protocol.scenario.lesson.claims.slice(1).map(({ name }) => name);
   const options = { claims: [claim], effort: 0.1, searchSeed: 3 };
   const [{ spec }] = protocol.runJob('guided', options).examples;
