@@ -56,7 +56,7 @@ export interface Steps {
 export type Draw = readonly [domain: string, key: string, counter: number, value: number];
 
 /** Replaces some draws of the seed. Every delay and fault therefore stays in its declared range. */
-export interface Draws {
+interface Draws {
   readonly do: 'draws';
   readonly draws: readonly Draw[];
   /** Each small random range is drawn as a choice, as in a search. */

@@ -9,7 +9,7 @@ import { deflate, inflate } from './deflate.ts';
 import { CODE_VERSION, hasOldRules, MAX_BUNDLE_LENGTH } from './protocol-link.ts';
 import { findSizeError, FIRST_RULES, MAX_BUNDLE_BYTES, splitSource } from './protocol-source.ts';
 
-export { hasOldRules, upgradeCode } from './protocol-link.ts';
+export { hasOldRules } from './protocol-link.ts';
 
 export const PACKED_CODE = /^\d{1,4}\.[\w-]{1,350000}$/;
 

@@ -5,7 +5,7 @@
 import { utf8Length } from '../base/utf8.ts';
 
 /** Maximum size of a protocol's own file, in bytes of UTF-8. */
-export const MAX_SOURCE_BYTES = 100_000;
+const MAX_SOURCE_BYTES = 100_000;
 
 /** Maximum size of the file together with the code that it carries. */
 export const MAX_BUNDLE_BYTES = 2_000_000;

@@ -49,7 +49,7 @@ export type Settings = { readonly [name: string]: number | string };
 /**
  * Types used in specs and scripts, re-exported for code that does not import the kernel or network.
  */
-export type { Draw, Draws } from '../kernel/interventions.ts';
+export type { Draw } from '../kernel/interventions.ts';
 export type { Intervention, Step, Steps, TimedAction, TimerName } from '../kernel/interventions.ts';
 export type { Command, Fault, FaultOfType } from '../network/faults.ts';
 export type { MessageIntervention, MessageName } from '../network/interventions.ts';

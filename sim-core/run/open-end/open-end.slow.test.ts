@@ -242,7 +242,8 @@ it.each([
   ['for good', '< 50', 'violated'],
   ['for a moment', '!== 50', 'holds'],
 ])('sees a claim about the end that later becomes false %s', (_, test, outcome) => {
-  const body = `${NODE} s.repeat((me) => { me.sleep(100); me.state.done = ++me.state.n ${test}; });`;
+  const body = `${NODE}
+    s.repeat((me) => { me.sleep(100); me.state.done = ++me.state.n ${test}; });`;
   expect(runBody(body + DONE, 'done').outcome).toBe(outcome);
 });
 

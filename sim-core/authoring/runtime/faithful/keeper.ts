@@ -205,7 +205,7 @@ export function getExact(fields: Fields): Fields {
   return getFields(fields[EXACT_FIELD] ?? null);
 }
 
-export function isEmpty(fields: object): boolean {
+function isEmpty(fields: object): boolean {
   for (const _ in fields) return false;
   return true;
 }

@@ -74,7 +74,8 @@ const deduplicate = (ttl, faults) => `
   });
   server.onTimer('long', (me) => void (me.state.isSeen = false));
   client.run((me) => {
-    for (let i = 0; i < 4; i++) if (me.call(server, 'pay', {}, { reply: 'ok', timeout: 50 })) return;
+    for (let i = 0; i < 4; i++)
+      if (me.call(server, 'pay', {}, { reply: 'ok', timeout: 50 })) return;
   });
   ${faults};
   sim.always('safe', () => server.state.charges <= 1);`;

@@ -13,7 +13,7 @@ const SHORT_SERIES = [1, 2, 3];
 
 const MAX_SERIES = 50;
 
-/** Lists series of faults, each on the messages of one type on one link. The earliest come first. */
+/** Lists series of faults, each on one type of message on one link. The earliest come first. */
 export function listMessageFaults(
   declaration: Declaration,
   deliveries: readonly TraceEvent[],
