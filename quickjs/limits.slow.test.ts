@@ -55,7 +55,9 @@ test('the code finds nothing of the host', async () => {
 
 test('nothing survives a step', async () => {
   const { value } = await load({ handler: 'globalThis.shared = 2; Map.prototype.set = null;' });
-  expect([...listViolations(value), ...listViolations(value)]).toEqual([]);
+  // B's claim holds, so B has not seen the change.
+  const error = expect.stringContaining('“globalThis” is declared outside the nodes');
+  expect([...listViolations(value), ...listViolations(value)]).toEqual([error, error]);
 });
 
 test('an endless loop has its line', async () => {

@@ -275,7 +275,7 @@ test('a link does not depend on where the project or its packages are', () => {
     bundle(`import { n } from 'p';`, 'n', files, inside),
   );
   expect(far).toBe(near);
-  expect(packCode(near)).toMatch(/^101\./);
+  expect(packCode(near)).toMatch(/^2\./);
   expect(unpackCode(packCode(near)).value).toBe(near);
 });
 

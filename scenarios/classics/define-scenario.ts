@@ -1,5 +1,6 @@
-/** The scenario of a classic. It runs the protocol exactly as the playground runs a user's file. */
+/** The scenario of a classic. It runs as a user's file does, but always has a deadline. */
 import type { Protocol } from '../../sim-core/authoring/api/protocol.ts';
+import type { Program } from '../../sim-core/authoring/program/program.ts';
 import { createProgram } from '../../sim-core/authoring/runtime/create-program.ts';
 import { assembleScenario } from '../../sim-core/authoring/scenario/assemble-scenario.ts';
 import { assert } from '../../sim-core/base/assert.ts';
@@ -69,7 +70,20 @@ function deferQuestion(get: () => Question, sampled: SampledOutcomes): Question 
 export function toScenario(protocol: Protocol): Scenario {
   // A bundle's line numbers mean nothing to a reader, so the module has no file.
   const program = createProgram({ file: '', load: () => protocol });
-  const scenario = program.ok ? assembleScenario(program.value, null) : program;
+  const scenario = program.ok ? assembleScenario(withDeadline(program.value), null) : program;
   assert(scenario.ok, `“${protocol.title}” is valid. ${scenario.ok ? '' : scenario.error}`);
   return scenario.value;
+}
+
+/** Released links end at the default duration, whatever their seeds and edits leave to do. */
+function withDeadline(program: Program): Program {
+  return {
+    ...program,
+    build(setup) {
+      const build = program.build(setup);
+      if (!build.ok) return build;
+      const { isOpenEnded: _, ...declaration } = build.value.declaration;
+      return ok({ ...build.value, declaration });
+    },
+  };
 }

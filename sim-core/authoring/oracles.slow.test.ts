@@ -265,12 +265,12 @@ it('a script behaves like a plain loop over its inbox', () => {
   const waits = fc.array(fc.uniqueArray(type, { minLength: 1 }), { maxLength: 8 });
   const property = fc.property(fc.array(type, { maxLength: 8 }), waits, (sent, wanted) => {
     const notes = loadBody(`
-      const a = sim.role('a');
+      const a = sim.role('a', { mayWaitForever: true });
       a.onStart((me) => ${canonical(sent)}.forEach((type, n) => me.send(a, type, { n })));
       a.run((me) => {
         me.note(${canonical(wanted)}.map((types) =>
           me.receive(types, { timeout: 20 })?.body.n ?? -1));
-        me.receive('never');
+        me.receive(['x', 'y', 'z'], { where: () => false });
       });
       sim.network({ link: 'fifo' });`).listNotes();
     const inbox: (string | null)[] = [...sent];

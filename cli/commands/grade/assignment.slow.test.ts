@@ -64,7 +64,7 @@ test.each([
     JSON.stringify = (one) => write(one?.effects ? { ...one, effects: [end] } : one); ${SOLUTION}`,
     'no-errors',
   ],
-  ['never replies', SOLUTION.replace("me.reply('done');", ''), 'every-operation-returns'],
+  ['never replies', SOLUTION.replace("me.reply('done');", ''), 'no-errors'],
 ])('a submission that %s fails', async (_, source, claim) => {
   const { students } = JSON.parse((await gradeClass({ 'a.ts': source }, '--json')).out);
   expect(students).toMatchObject([{ right: 0, marks: ['wrong'], failure: { claim } }]);

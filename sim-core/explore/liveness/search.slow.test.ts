@@ -150,10 +150,11 @@ describe('counters', () => {
     expect(describeFinding(finding, report)).toContain('checked for 2,500 rounds');
   });
 
-  it('neither is a loop that reads a clock', () => {
-    const { verdict } = check(`${PAIR} a.onStart((me) => me.setTimer('t', 5));
+  it('a loop that a clock ends is no livelock', () => {
+    const { finding } = check(`${PAIR} a.onStart((me) => me.setTimer('t', 5));
       a.onTimer('t', (me) => (me.now() > 1e7 ? me.send(b, 'finish') : me.setTimer('t', 5)));`);
-    expect(verdict?.lasso?.label).toBe('step 1 repeats with higher values of the clock');
+    expect(finding.outcome).not.toBe('livelock');
+    expect(JSON.stringify(finding)).toContain('clock readings');
   });
 
   it('a loop that ends at a deadline is no livelock', () => {

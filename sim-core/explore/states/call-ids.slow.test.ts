@@ -1,5 +1,6 @@
 /** Keys without call ids merge only states that behave alike, and make pollers finite. */
 import { describe, expect, it } from 'vitest';
+import { dropExact } from '../../base/exact.ts';
 import { searchBothWays } from '../../testing/reference-search.ts';
 import { loadBody } from '../../testing/user-protocol.ts';
 import { describeScript } from '../../trace/user-script.ts';
@@ -188,7 +189,11 @@ function listSituations(model, options, depth) {
   const situations = new Map();
   rows.forEach(({ values, length }, n) => {
     const nodes = [...values.subarray(0, space.surroundings)].map((value) => {
-      const { $ghost: _, $runtime, ...fields } = space.stage.nodes.get(value).view.fields;
+      const {
+        $ghost: _,
+        $runtime,
+        ...fields
+      } = dropExact(space.stage.nodes.get(value).view.fields);
       return [fields, describeScript($runtime)];
     });
     const messages = [...values.subarray(space.messages, length)]

@@ -6,7 +6,7 @@ export interface CallId {
   /** The place of the number in the text. */
   readonly from: number;
   readonly to: number;
-  /** True if the string is the value of a field `callId`. */
+  /** True if the string is the value of a field `callId`, also in an exact value. */
   readonly isLabelled: boolean;
 }
 
@@ -22,7 +22,7 @@ export function listIds(text: string): CallId[] {
       number: Number(match[1]),
       from: match.index + 1,
       to: NUMBER.lastIndex,
-      isLabelled: text.endsWith('"callId":', quote),
+      isLabelled: text.endsWith('"callId":', quote) || text.endsWith('"callId",', quote),
     });
   }
   return ids;
