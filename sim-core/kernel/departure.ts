@@ -1,4 +1,6 @@
 /** Message departure: numbers a message, records its send, and schedules its arrival. */
+import { dropExact, EXACT_FIELD } from '../base/exact.ts';
+import { canonical } from '../base/json.ts';
 import { later, type Instant } from '../base/time.ts';
 import { utf8Length } from '../base/utf8.ts';
 import { drawOffset, drawTravelTime, transmissionTime } from '../network/delivery-outcome.ts';
@@ -75,15 +77,16 @@ export function depart(world: World, flight: Flight): void {
 
 /**
  * Returns the time at which transmission ends. A link transmits one message at a time. A message's
- * size is its canonical payload plus its type.
+ * size is its canonical payload, without an exact value, plus its type.
  */
-function transmit(world: World, { link, text, type }: Flight): Instant {
+function transmit(world: World, { link, text, payload, type }: Flight): Instant {
   const { bytesPerSecond } = link.behaviour;
   if (bytesPerSecond === null) return world.now;
   const begins = link.freeAt > world.now ? link.freeAt : world.now;
+  const sent = EXACT_FIELD in payload ? canonical(dropExact(payload)) : text;
   link.freeAt = later(
     begins,
-    transmissionTime(utf8Length(text) + utf8Length(type), bytesPerSecond),
+    transmissionTime(utf8Length(sent) + utf8Length(type), bytesPerSecond),
   );
   return link.freeAt;
 }

@@ -4,6 +4,7 @@
  * and, if requested, the trace. If no recorder needs an event, hot paths count it (`countEvent`)
  * instead of building it. The run is the same either way.
  */
+import { EXACT_FIELD } from '../base/exact.ts';
 import { canonical, type Json } from '../base/json.ts';
 import { LEFT_OPEN, type EventKind, type TraceEvent } from './event.ts';
 import { needsEvents, type Recorder } from './recorder.ts';
@@ -114,7 +115,9 @@ export function estimateBytes(data: Json): number {
     for (const item of data) bytes += 1 + estimateBytes(item);
     return bytes;
   }
-  for (const field in data) bytes += field.length + 4 + estimateBytes(data[field] ?? null);
+  // An exact value only repeats the data beside it.
+  for (const field in data)
+    if (field !== EXACT_FIELD) bytes += field.length + 4 + estimateBytes(data[field] ?? null);
   return bytes;
 }
 

@@ -5,8 +5,9 @@
 import { dropExact, EXACT_FIELD } from '../base/exact.ts';
 import { getFields, isObject } from '../base/fields.ts';
 import { toPlainOrder } from '../base/plain-order.ts';
-import type { PartReading } from '../kernel/recorder.ts';
+import type { NodeReading, PartReading } from '../kernel/recorder.ts';
 import type { NodeInfo } from './columns.ts';
+import type { TraceEvent } from './event.ts';
 import { recordTrace, type TraceRecorder } from './record.ts';
 
 /** A history keeps the sorted values, which its checker compares. */
@@ -16,17 +17,20 @@ export function recordRun(nodes: readonly NodeInfo[]): TraceRecorder {
   const recorder = recordTrace(nodes);
   return {
     ...recorder,
-    event(event) {
-      if (!event.text.includes(EXACT_FIELD)) return recorder.event(event);
-      const data = HISTORY.includes(event.kind) ? dropExact(event.data) : toPlainOrder(event.data);
-      recorder.event(data === event.data ? event : { ...event, data, text: JSON.stringify(data) });
-    },
-    settled(step, node) {
-      const { parts } = node;
-      const ordered = parts.some(mayHaveExact) ? { ...node, parts: parts.map(orderPart) } : node;
-      recorder.settled?.(step, ordered);
-    },
+    event: (event) => recorder.event(toShownEvent(event)),
+    settled: (step, node) => recorder.settled?.(step, toShownNode(node)),
   };
+}
+
+/** Returns the event as a trace has it. */
+export function toShownEvent(event: TraceEvent): TraceEvent {
+  if (!event.text.includes(EXACT_FIELD)) return event;
+  const data = HISTORY.includes(event.kind) ? dropExact(event.data) : toPlainOrder(event.data);
+  return data === event.data ? event : { ...event, data, text: JSON.stringify(data) };
+}
+
+export function toShownNode(node: NodeReading): NodeReading {
+  return node.parts.some(mayHaveExact) ? { ...node, parts: node.parts.map(orderPart) } : node;
 }
 
 function mayHaveExact({ context, durable }: PartReading): boolean {

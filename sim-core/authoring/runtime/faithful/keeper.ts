@@ -75,7 +75,7 @@ export class Keeper {
     if (isEmpty(exact)) return;
     this.heap = heaps?.get(exact) ?? new Heap({ ...this.options, borrowsAll: heaps !== null });
     heaps?.set(exact, this.heap);
-    this.heap.read(state, exact);
+    ignoreReads(() => this.getHeap().read(state, exact));
     orderKeys(state, exact[KEYS]);
   }
 
@@ -117,7 +117,7 @@ export class Keeper {
   restoreOther(context: object, fields: Fields): void {
     if (this.heaps) return this.restore(context, fields);
     this.getHeap().forgetIds();
-    this.getHeap().read(context, getExact(fields));
+    ignoreReads(() => this.getHeap().read(context, getExact(fields)));
   }
 
   /** Call this where a script begins or continues a wait, before its state is packed. */
@@ -141,7 +141,7 @@ export class Keeper {
     }
     for (const field in changes) writeField(state, field, unpack(changes[field] ?? null));
     if (exact !== null) {
-      this.getHeap().read(state, getFields(exact), holder);
+      ignoreReads(() => this.getHeap().read(state, getFields(exact), holder));
       if (!role.hasTags) orderKeys(state, getFields(exact)[KEYS] ?? Object.keys(role.state));
     }
     this.heap?.release(holder);

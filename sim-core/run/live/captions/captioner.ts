@@ -16,6 +16,7 @@ import { isFaultEvent } from '../../../trace/faults/event-kinds.ts';
 import type { Guide } from '../../../trace/guide.ts';
 import type { TraceData } from '../../../trace/columns.ts';
 import { openTrace, type Trace } from '../../../trace/trace.ts';
+import { toShownEvent, toShownNode } from '../../../trace/record-run.ts';
 import type { PreparedRun } from '../../prepare.ts';
 import { runCluster, type RunResult } from '../../run.ts';
 import type { Caption, CaptionText, Narration } from './caption.ts';
@@ -45,9 +46,9 @@ export class Captioner implements Telling {
   readonly recorder: Recorder = {
     event: (event, entered) => {
       this.hasEnteredState ||= entered !== undefined && entered.length > 0;
-      this.see(event, entered);
+      this.see(toShownEvent(event), entered);
     },
-    settled: (_, { name, parts }) => this.scene.parts.set(name, parts),
+    settled: (_, node) => this.scene.parts.set(node.name, toShownNode(node).parts),
   };
   private readonly script: ScriptNarrator | undefined;
   private readonly intro: CaptionText;
