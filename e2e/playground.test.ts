@@ -284,7 +284,7 @@ test('damaged or newer code gets its error', async ({ page }) => {
   await open(page, '#/playground/protocol?code=1.AAAA');
   await expect(page.getByRole('alert')).toContainText('damaged');
   await open(page, '#/playground/protocol?code=99.AAAA');
-  await expect(page.getByRole('alert')).toContainText('needs version 99');
+  await expect(page.getByRole('alert')).toContainText('has format 99');
 });
 
 freshTest(

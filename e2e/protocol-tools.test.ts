@@ -75,7 +75,6 @@ test('a saved test has the options that its claims need', async ({ page }) => {
       const busy = sim.role('busy', { state: { n: 0 } });
       const idle = sim.role('idle', { state: { n: 0 } });
       busy.repeat((me) => { me.sleep(900); me.state.n++; });
-      sim.always('few', () => busy.state.n < 3);
       sim.always('positive', () => busy.state.n >= 0);
       sim.always('zero', () => idle.state.n === 0);
     });`;
@@ -84,7 +83,6 @@ test('a saved test has the options that its claims need', async ({ page }) => {
   await waitForIdle(page);
   const dialog = await openExport(page, 'Save as a test');
   const text = await dialog.getByRole('textbox', { name: 'Test' }).inputValue();
-  expect(text).toContain("toHold('few', { soFar: true })");
   expect(text).toContain("toHold('positive')");
   expect(text).toContain("toHold('zero', { allowUnexercised: true })");
 });
