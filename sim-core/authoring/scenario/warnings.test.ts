@@ -6,6 +6,7 @@ const BODY = `
   const [client, server] = [sim.role('client'), sim.role('server')];
   sim.crash(server, { afterSending: 'value', for: 5 });
   server.on('read', (me) => me.reply('value'));
+  client.on('value', () => {});
   client.run((me) => {
     me.invoke('read');
     if (me.call(server, 'read', {}, { reply: 'value', timeout: 50 })) me.ok();
