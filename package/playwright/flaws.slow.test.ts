@@ -52,12 +52,16 @@ describe('a message that nothing takes', () => {
     "if (!/^https?:\\/\\//.test('a')) me.receive('audit')",
     "const half = me.state.n! / 2; me.receive('audit'); me.note(`${half / 2}`)",
     "const types = ['audit']; me.receive(types)",
-    "me.call(bank, 'deposit', {}, { reply: 'audit' })",
-    "const reply = 'audit'; me.call(bank, 'deposit', {}, { reply })",
-    "const options = {}; options.reply = 'audit'; me.call(bank, 'deposit', {}, options)",
   ])('differs from one that a rare branch takes with %s', async (wait) => {
     const taker = `${SERVES} bank.run((me) => { if (me.state.n > 0) { ${wait}; } });`;
     expect(await openStrict(createBank(taker, send('deposit') + send('audit')))).toHold();
+  });
+
+  test('may be one that only a call waits for', async () => {
+    const call = "me.call(bank, 'deposit', {}, { reply: 'audit' })";
+    const taker = `${SERVES} bank.run((me) => { if (me.state.n > 0) ${call}; });`;
+    const scenario = await openStrict(createBank(taker, send('deposit') + send('audit')));
+    expect(() => expect(scenario).toHold()).toThrow('only as the reply to a call');
   });
 
   test.each([

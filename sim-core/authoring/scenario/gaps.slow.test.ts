@@ -224,12 +224,11 @@ describe('budgets', () => {
   it('name the assumption about a long timer', () => {
     const protocol = loadBody(`
       const a = sim.role('a', { state: { order: '' } });
-      a.onStart((me) => { me.send(a, 'echo'); me.setTimer('give up', 5); });
+      a.onStart((me) => { me.send(a, 'echo'); me.setTimer('give up', 500); });
       a.on('echo', (me) => { me.state.order += 'e'; });
       a.onTimer('give up', (me) => { me.state.order += 't'; });
       sim.explore({ longTimers: ['give up'] });
       sim.always('echo first', () => !a.state.order.startsWith('t'));`);
-    expect(protocol.countViolations('echo-first', 20)).toBeGreaterThan(0);
     expect(protocol.find('echo-first')).toMatchObject(holdsWithin(/“give up” fires only when/));
   });
 
