@@ -108,14 +108,14 @@ describe('toHold() of a protocol that waits', () => {
   const DEAF = "b.on('q', () => {});";
   const SERVES = "b.on('q', (me) => me.reply('r'));";
   const TICKS = "sim.role('c').repeat((me) => { me.sleep(100); });";
-  const open = (code) =>
-    openStrict(toProtocol(`const a = sim.role('a'), b = sim.role('b'); ${code}`));
+  const open = (code, options = '{}') =>
+    openStrict(toProtocol(`const a = sim.role('a', ${options}), b = sim.role('b'); ${code}`));
 
   test.each([
     ['at rest', `a.onStart((me) => me.invoke('w'));`, 'a’s w'],
     ['beside a periodic timer', `a.run((me) => { ${OPERATION} }); ${DEAF} ${TICKS}`, 'a’s w'],
   ])('warns %s', async (_, code, reason) => {
-    const scenario = await open(code);
+    const scenario = await open(code, '{ mayWaitForever: true }');
     expect(() => expect(scenario).toHold()).toThrow(new RegExp(`^Warning.*${reason}`));
     expect(scenario).toHold('no errors');
   });
