@@ -89,8 +89,8 @@ describe('a violation that needs an impossible reading', () => {
 
   it('is no result of shrinking', () => {
     const { scenario, spec } = loadBody(countFromRequest(500));
-    const { seed: _, ...any } = spec;
-    const result = runJob({ job: 'shrink', from: 'any', spec: any, effort: 0.1 }, [scenario]);
+    const { seed: _, ...unseeded } = spec;
+    const result = runJob({ job: 'shrink', from: 'any', spec: unseeded, effort: 0.1 }, [scenario]);
     expect(result.value.report).toBeNull();
   });
 
