@@ -3,7 +3,7 @@
  * one.
  */
 import { CARDS } from '../../scenarios/cards.ts';
-import { ok, type Result } from '../../sim-core/base/result.ts';
+import type { Result } from '../../sim-core/base/result.ts';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { Link, LinkView, ParsedLink } from '../../sim-core/spec/link.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
@@ -57,6 +57,7 @@ import { onReset } from '../ui/page/state.ts';
 import { OVERVIEW, readStep } from '../model/run/opening-step.ts';
 import { canChooseStep } from './opening.ts';
 import { recordingLinks } from './recording/import-state.ts';
+import { upgradeLink } from './upgrade-link.ts';
 import { repairLink } from '../../sim-core/spec/repair-link.ts';
 
 /** Navigates to a URL fragment. Resolves when the result or an error is shown. */
@@ -92,7 +93,8 @@ export async function follow(hash: string): Promise<void> {
     explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
   const given = tryParseLink(link) ?? (await parseAfterLoading(link, visit));
   if (!given) return;
-  const parsed = place === 'explore' ? upgradeLink(link, given) : given;
+  const parsed = place === 'explore' ? upgradeLink(given) : given;
+  if (parsed !== given) awaited = { hash: link, notices: [SEARCHED_TODAY] };
   const open = (lessons: readonly LessonCard[], signal = visit) =>
     place === 'lab' && parsed.ok && opensLiveScreen(parsed.value)
       ? followLiveLink(link, parsed.value, lessons, signal)
@@ -114,17 +116,6 @@ export async function follow(hash: string): Promise<void> {
   } catch (error) {
     reportRunFailure(error);
   }
-}
-
-/** Explore searches by today's rules, so it shows their run too. */
-function upgradeLink(hash: string, parsed: Result<ParsedLink>): Result<ParsedLink> {
-  if (!parsed.ok || !hasOldRules(parsed.value.spec.code)) return parsed;
-  const { fingerprint: _, spec, ...link } = parsed.value;
-  awaited = { hash, notices: [SEARCHED_TODAY] };
-  // The link's search had no growing budgets, and its result and stop point depend on that.
-  const isSearch = link.explore?.['check.run'] === 'states';
-  const kept = isSearch && { explore: { ...link.explore, 'check.budgets': 'fixed' } };
-  return ok({ ...link, ...kept, spec: upgradeSpec(spec) });
 }
 
 /** A lesson's question comes first, because the live screen would show its answer. */
