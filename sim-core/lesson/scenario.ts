@@ -4,11 +4,12 @@ import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import { ok, type Problem, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
-import type { Claim } from '../checkers/claim.ts';
+import type { Claim, Verdict } from '../checkers/claim.ts';
 import type { Measure } from '../checkers/measure.ts';
 import type { NodeSpec } from '../kernel/part.ts';
+import type { Recorder } from '../kernel/recorder.ts';
 import type { FaultDrawer, ScriptedFault } from '../kernel/script.ts';
-import type { Bounds } from '../kernel/world.ts';
+import type { Bounds, WorldSpec } from '../kernel/world.ts';
 import type { Network } from '../network/rules.ts';
 import type { NodeView, TraceEvent } from '../trace/event.ts';
 import type { Guide } from '../trace/guide.ts';
@@ -268,6 +269,22 @@ export interface OpenEnd {
   readonly createCluster: () => Cluster;
   /** The same object for all clusters of one build. */
   readonly key: object;
+  /** Supplied by the protocol, so that a worker that shows a lesson never loads this code. */
+  readonly start: (
+    cluster: Cluster & { readonly openEnd: OpenEnd },
+    createWorld: (recorders: readonly Recorder[]) => WorldSpec,
+    isTrial: boolean,
+  ) => OpenEndedRun;
+}
+
+export interface OpenEndedRun {
+  /** The cluster's claims. Those about the end share their monitors with the planner. */
+  readonly claims: readonly Claim[];
+  readonly recorder: Recorder;
+  /** The fields that replace those of the run's world. */
+  readonly end: Pick<WorldSpec, 'ends' | 'postponeEnd'>;
+  /** Corrects a verdict of a run that is still busy, by what would happen later. */
+  judge(verdict: Verdict, ends: Micros): Verdict;
 }
 
 /** Something that a protocol declares and no seed exercises, or code that a machine skips. */

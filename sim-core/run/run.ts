@@ -29,14 +29,13 @@ import { recordFingerprint } from '../trace/fingerprint.ts';
 import { nodeInfo } from '../trace/record.ts';
 import { recordRun } from '../trace/record-run.ts';
 import type { Cluster, Parameters, Scenario, MinimalModel, Texts } from '../lesson/scenario.ts';
-import { getLivenessModel, withoutRestClaims } from '../lesson/scenario.ts';
+import { getLivenessModel, withoutRestClaims, type OpenEndedRun } from '../lesson/scenario.ts';
 import { hasOldRules } from '../spec/protocol-link.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { excuseAbsentNodes } from './absent-nodes.ts';
 import { excuseEarlyEnd } from './early-end.ts';
 import { addLassoVerdicts } from './lasso/judge-lasso.ts';
 import { markPending } from './live/pending.ts';
-import { OpenRun, type SeedFactory } from './open-end/open-run.ts';
 import { applyNoFaults } from './own-faults.ts';
 import { findSteps, withSteps } from './steps.ts';
 import { failOnUndoneChange } from './undone-change.ts';
@@ -301,21 +300,17 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
 }
 
 /** Returns null unless the run follows the clock, and nobody has chosen its end. */
-function openRun(cluster: Cluster, spec: RunSpec, options: RunOptions): OpenRun | null {
+function openRun(cluster: Cluster, spec: RunSpec, options: RunOptions): OpenEndedRun | null {
   const { openEnd } = cluster;
   const steps = findSteps(spec);
   if (!openEnd || options.order || spec.open || (steps && !steps.goesOn)) return null;
   const { afterStep: _, ...same } = options;
-  return new OpenRun(
+  return openEnd.start(
     { ...cluster, openEnd },
     (recorders) => createWorldSpec(cluster, spec, same, recorders),
-    createSeedWorld,
     options.skipFingerprint === true && spec.interventions.length > 0,
   );
 }
-
-const createSeedWorld: SeedFactory = (cluster, spec) => (recorders) =>
-  createWorldSpec(cluster, { scenario: '', variant: '', parameters: {}, ...spec }, {}, recorders);
 
 /** The diagram has no room for more values. */
 const MAX_READS = 100;

@@ -5,6 +5,7 @@ import { MAX_RUN_TIME, ms } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import { defineNode, type CrashPoints, type NodeSpec } from '../../kernel/part.ts';
 import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
+import { OpenRun } from '../../run/open-end/open-run.ts';
 import { getScript } from '../../trace/user-script.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { isOutage } from '../program/fault-rounds.ts';
@@ -69,6 +70,7 @@ function createOpenEnd(build: Build, claims: readonly Claim[]): OpenEnd {
     maxEventsToRest: declaration.roles.some(({ machine }) => machine) ? 2000 : 10_000,
     createCluster: () => createCluster(build, null),
     key: declaration,
+    start: (cluster, createWorld, isTrial) => new OpenRun(cluster, createWorld, isTrial),
   };
 }
 

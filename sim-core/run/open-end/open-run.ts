@@ -6,8 +6,9 @@ import type { Claim, Monitor, Verdict } from '../../checkers/claim.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import type { World, WorldSpec } from '../../kernel/world.ts';
-import { NOT_STUCK, type Cluster, type OpenEnd } from '../../lesson/scenario.ts';
+import { NOT_STUCK, type Cluster, type OpenEnd, type OpenEndedRun } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
+import { createWorldSpec } from '../run.ts';
 import type { Habits } from './aftermath.ts';
 import { EndPlanner } from './end-planner.ts';
 import type { EndClaim, Ending, Outlook, Precedents, Probe } from './end-planner.ts';
@@ -15,19 +16,12 @@ import { listThreatened, type WorldFactory } from './far-work.ts';
 import { Relapses } from './relapses.ts';
 import type { SlowWork } from './slow-work.ts';
 
-/** Returns the factory for a seeded run of another cluster. */
-export type SeedFactory = (
-  cluster: Cluster,
-  spec: Pick<RunSpec, 'seed' | 'interventions'>,
-) => WorldFactory;
-
 /** The search for a precedent stops after this many events. A long run counts as a third. */
 const PRECEDENT_EVENTS = 30_000;
 
 const MAX_COPY_EVENTS = 100_000;
 
-export class OpenRun {
-  /** The cluster's claims. Those about the end share their monitors with the planner. */
+export class OpenRun implements OpenEndedRun {
   readonly claims: readonly Claim[];
   readonly recorder: Recorder;
   private readonly planner: EndPlanner;
@@ -41,12 +35,11 @@ export class OpenRun {
   constructor(
     private readonly cluster: Cluster & { readonly openEnd: OpenEnd },
     private readonly createWorld: WorldFactory,
-    createSeed: SeedFactory,
     private readonly isTrial: boolean,
   ) {
     const { openEnd, claims } = cluster;
     const watched = createEndClaims(openEnd);
-    const { trials, ...seeds } = getPrecedents(openEnd, createSeed);
+    const { trials, ...seeds } = getPrecedents(openEnd);
     const findOutlook = (claim: string) => trials.get(claim) ?? seeds.findOutlook(claim);
     this.precedents = isTrial ? { ...seeds, findOutlook } : seeds;
     this.trials = trials;
@@ -61,12 +54,10 @@ export class OpenRun {
     this.recorder = toRecorder(this.planner, others);
   }
 
-  /** The fields that replace those of the run's world. */
   get end(): Pick<WorldSpec, 'ends' | 'postponeEnd'> {
     return { ends: this.planner.first, postponeEnd: (world, now) => this.postpone(world, now) };
   }
 
-  /** Corrects a verdict of a run that is still busy, by what would happen later. */
   judge(verdict: Verdict, ends: Micros): Verdict {
     const { claim, kind, outcome, code, sentence } = verdict;
     if (outcome === 'holds' && this.threatened.includes(claim)) {
@@ -197,20 +188,20 @@ type Memory = Precedents & { readonly trials: Map<string, Outlook> };
 
 const known = new WeakMap<object, Memory>();
 
-function getPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Memory {
+function getPrecedents(openEnd: OpenEnd): Memory {
   const precedents = known.get(openEnd.key) ?? {
-    ...createPrecedents(openEnd, createSeed),
+    ...createPrecedents(openEnd),
     trials: new Map(),
   };
   known.set(openEnd.key, precedents);
   return precedents;
 }
 
-function createPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Precedents {
+function createPrecedents(openEnd: OpenEnd): Precedents {
   const endings: Ending[] = [];
   let probed: Probe | undefined;
   let spent = 0;
-  const probe = (): Probe => (probed ??= runProbe(openEnd, createSeed));
+  const probe = (): Probe => (probed ??= runProbe(openEnd));
   const earlier = { ...readPrecedents((matches) => endings.find(matches)), probe };
   const find: EndingFinder = (matches) => {
     while (!endings.some(matches) && spent < PRECEDENT_EVENTS) {
@@ -225,7 +216,13 @@ function createPrecedents(openEnd: OpenEnd, createSeed: SeedFactory): Precedents
   return { ...readPrecedents(find), probe };
 }
 
-function runProbe(openEnd: OpenEnd, createSeed: SeedFactory): Probe {
+/** Returns the factory for a seeded run of another cluster. */
+function createSeed(cluster: Cluster, own: Pick<RunSpec, 'seed' | 'interventions'>): WorldFactory {
+  const spec = { scenario: '', variant: '', parameters: {}, ...own };
+  return (recorders) => createWorldSpec(cluster, spec, {}, recorders);
+}
+
+function runProbe(openEnd: OpenEnd): Probe {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
   const endClaims = createEndClaims(openEnd);
   const relapses = new Relapses(endClaims);
