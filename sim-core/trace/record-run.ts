@@ -4,6 +4,7 @@
  */
 import { dropExact, EXACT_FIELD } from '../base/exact.ts';
 import { getFields, isObject } from '../base/fields.ts';
+import { canonical } from '../base/json.ts';
 import { toPlainOrder } from '../base/plain-order.ts';
 import type { NodeReading, PartReading } from '../kernel/recorder.ts';
 import type { NodeInfo } from './columns.ts';
@@ -25,8 +26,10 @@ export function recordRun(nodes: readonly NodeInfo[]): TraceRecorder {
 /** Returns the event as a trace has it. */
 export function toShownEvent(event: TraceEvent): TraceEvent {
   if (!event.text.includes(EXACT_FIELD)) return event;
-  const data = HISTORY.includes(event.kind) ? dropExact(event.data) : toPlainOrder(event.data);
-  return data === event.data ? event : { ...event, data, text: JSON.stringify(data) };
+  const isSorted = HISTORY.includes(event.kind);
+  const data = isSorted ? dropExact(event.data) : toPlainOrder(event.data);
+  if (data === event.data) return event;
+  return { ...event, data, text: isSorted ? canonical(data) : JSON.stringify(data) };
 }
 
 export function toShownNode(node: NodeReading): NodeReading {
