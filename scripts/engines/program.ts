@@ -37,7 +37,8 @@ const api: EngineProgram = {
     return JSON.stringify(events);
   },
   differences() {
-    const cases = [...NATIVE_CASES, ...COUNTERS.map(([, top, next]) => [top, next, '1'] as const)];
+    const counters = COUNTERS.map(([, top, next]) => [top, next, 'error in line 2'] as const);
+    const cases = [...NATIVE_CASES, ...counters];
     const differences = cases.flatMap(([top, expression, reference]) => {
       const expected = hostReportsLines()
         ? reference

@@ -62,7 +62,7 @@ export const NATIVE_CASES: readonly EngineCase[] = [
   ['', '[1]\n.map((n) => n).nothing.more', 'error in line 6'],
 ];
 
-/** Each would count on if its state outlived a step. The name is the one in the warning. */
+/** Each would count on if its state outlived a step. The name is the one in the error. */
 export const COUNTERS: readonly (readonly [name: string, declarations: string, next: string])[] = [
   ['#n', 'class Ids { #n = 0; next() { return ++this.#n; } } const ids = new Ids();', 'ids.next()'],
   ['#n', 'const { next } = class C { static #n = 0; static next = () => ++C.#n };', 'next()'],

@@ -242,10 +242,10 @@ function f() { try { const b = JSON.parse('{'); } catch { return 3; } } export c
 const encode = () => encodeURIComponent('\\ud800');
 function f() { try { encode(); return 0; } catch { return 3; } } export const n = f();
 
-const isUrl = () => { const url = new URL('nowhere'); };
-function f() { try { isUrl(); return 0; } catch { return 3; } } export const n = f();
+const isPattern = () => { const pattern = new RegExp('('); };
+function f() { try { isPattern(); return 0; } catch { return 3; } } export const n = f();
 
-function f() { try { const url = new URL(process.env.NO_URL); } catch { return 3; } }
+function f() { try { const name = process.env.NO_NAME.trim(); } catch { return 3; } }
 export const n = f();
 
 const TEXT = '{', load = () => JSON.parse(TEXT + ',');
