@@ -136,12 +136,12 @@ function describeChildren(children: Fields): Json {
 
 function describeField(claim: UserClaim, run: RunSoFar, node: string, field: string): Detail {
   const role = claim.build.declaration.roles.find(({ nodes }) => nodes.includes(node));
-  const read = (view: NodeView): Json => {
+  const read = (view: NodeView, isShown = true): Json => {
     if (field === '$up') return view.status !== 'down';
     if (field === '$traitor') return isTraitor(view);
     if (field === '$children' && role?.machine)
       return describeChildren(readMachine(role.machine, view).children);
-    const own = getFields(toPlainOrder(view.fields));
+    const own = isShown ? getFields(toPlainOrder(view.fields)) : view.fields;
     const { value, fields } = role?.machine
       ? readMachine(role.machine, { ...view, fields: own })
       : { value: view.value, fields: { ...role?.state, ...own } };
@@ -158,10 +158,14 @@ function describeField(claim: UserClaim, run: RunSoFar, node: string, field: str
     };
   }
   const changes = run.changes[claim.allNodes.indexOf(node)] ?? [];
-  const values = changes.map(({ view }) => read(view));
-  const value = values.at(-1) ?? null;
-  const text = canonical(value);
-  const lastOther = values.findLastIndex((one) => one !== value && canonical(one) !== text);
+  const last = changes.at(-1);
+  const value = last ? read(last.view) : null;
+  const packed = last ? read(last.view, false) : null;
+  const text = canonical(packed);
+  const lastOther = changes.findLastIndex(({ view }) => {
+    const one = read(view, false);
+    return one !== packed && canonical(one) !== text;
+  });
   const event = lastOther < 0 ? -1 : (changes[lastOther + 1]?.event ?? -1);
   if (field === '$up') return { text: `${node} is ${value ? 'up' : 'down'}`, event };
   if (field === '$traitor') return { text: `${node} is ${value ? 'a traitor' : 'loyal'}`, event };
