@@ -72,8 +72,10 @@ export function arrangeFields<Context extends object>(context: Context, packed: 
  */
 export function describeKeys(context: object, role: RoleDefinition, declared: Fields): Json {
   const keys = Object.keys(context);
-  const added = Object.keys(role.state).filter((key) => !Object.hasOwn(declared, key));
-  const usual = [...Object.keys(declared), ...added.sort()].map(formatKey);
-  const isUsual = keys.length === usual.length && keys.every((key, index) => key === usual[index]);
-  return isUsual ? null : keys;
+  const added: string[] = [];
+  let index = 0;
+  for (const key in declared) if (keys[index++] !== formatKey(key)) return keys;
+  for (const key in role.state) if (!Object.hasOwn(declared, key)) added.push(key);
+  for (const key of added.sort()) if (keys[index++] !== formatKey(key)) return keys;
+  return index === keys.length ? null : keys;
 }

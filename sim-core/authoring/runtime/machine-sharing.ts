@@ -6,7 +6,7 @@
 import { getFields, isObject, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
-import { ignoreReads, keepIds } from '../program/call-id-reads.ts';
+import { CALL_ID, ignoreReads, keepIds } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
@@ -107,9 +107,11 @@ export class Sharing {
     const firstNew = this.nextLabel;
     const seen = new Set<object>();
     const held = [own, ofEvent, ...this.parcels.map(({ value }) => listObjects(value))];
-    for (const object of held.flat()) {
-      if (!seen.has(object)) seen.add(object);
-      else if (!this.labels.has(object)) this.setLabel(object, this.nextLabel++);
+    for (const objects of held) {
+      for (const object of objects) {
+        if (!seen.has(object)) seen.add(object);
+        else if (!this.labels.has(object)) this.setLabel(object, this.nextLabel++);
+      }
     }
     const isStale = (one: object): boolean =>
       changed.includes(one) || (this.labels.get(one) ?? -1) >= firstNew;
@@ -135,6 +137,7 @@ export class Sharing {
   }
 
   private listLinks(objects: readonly object[]): Link[] {
+    if (this.labels.size === 0) return [];
     return objects.flatMap((object, index): Link[] => {
       const label = this.labels.get(object);
       return label === undefined ? [] : [[index, label]];
@@ -149,15 +152,28 @@ export class Sharing {
 
 /** Lists a value's objects, in an order that packing keeps. */
 function listObjects(value: unknown): object[] {
-  const found = new Set<object>(isReference(value) ? [value] : []);
+  if (!isReference(value)) return [];
+  if (isLeaf(value)) return [value];
+  const found = new Set<object>([value]);
   // The loop also reaches the objects that it adds.
   for (const object of found) {
+    if (isLeaf(object)) continue;
     const inner = readEntries(object).filter((entry) => entry.some(isReference));
     if (!Array.isArray(object) && !isCollection(object))
       inner.sort(([a], [b]) => compareNames(String(a), String(b)));
     for (const entry of inner) for (const one of entry) if (isReference(one)) found.add(one);
   }
   return [...found];
+}
+
+/** True for a plain object or array without inner objects, as most are. */
+function isLeaf(object: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(object);
+  if (Array.isArray(object)) return prototype === Array.prototype && !object.some(isReference);
+  if (prototype !== Object.prototype) return false;
+  for (const key in object)
+    if (key === CALL_ID || isReference(Reflect.get(object, key))) return false;
+  return true;
 }
 
 function replaceEntries(object: object, entries: readonly Entry[]): void {
