@@ -4,6 +4,7 @@
  */
 import type { SourceMessages } from '../../sim-core/authoring/source/message-sites.ts';
 import { assert } from '../../sim-core/base/assert.ts';
+import { borrowRealm } from '../../sim-core/base/realm.ts';
 import { formatTime, type Micros } from '../../sim-core/base/time.ts';
 import type { ClaimKind, Verdict } from '../../sim-core/checkers/claim.ts';
 import { describeNotApplied } from '../../sim-core/lesson/describe-fault.ts';
@@ -67,7 +68,7 @@ export class TestRun {
   startAt(ends: Micros | undefined): void {
     const { spec, scenario } = this.prepared;
     const start = ends === undefined ? spec : { ...spec, ends, open: true as const };
-    this.player = unwrap(LivePlayer.start([scenario], start));
+    this.player = unwrap(borrowRealm(() => LivePlayer.start([scenario], start)));
     this.areAllApplied = spec.interventions.length === 0;
     if (ends !== undefined) this.checkReached(ends);
   }
@@ -75,7 +76,7 @@ export class TestRun {
   act(actions: readonly (LiveAction | string)[]): void {
     const player = this.resume();
     for (const name of actions.flatMap(listNamedNodes)) checkNode(name, player.view.status);
-    unwrap(player.act(...actions));
+    unwrap(borrowRealm(() => player.act(...actions)));
     this.player = player;
   }
 
@@ -84,7 +85,7 @@ export class TestRun {
     if (time < now)
       throw new InputError(`The run is already at ${formatTime(now)}, after ${formatTime(time)}.`);
     const player = this.resume();
-    unwrap(player.advance(time - now));
+    unwrap(borrowRealm(() => player.advance(time - now)));
     this.player = player;
     this.checkReached(time);
   }

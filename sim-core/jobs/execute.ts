@@ -1,6 +1,7 @@
 /** Opening of any job, and the inline executor, which runs its tasks in the calling thread. */
 import type * as z from 'zod/mini';
 import { finish, type Computation, type ProgressListener } from '../base/computation.ts';
+import { borrowRealm } from '../base/realm.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { isLiveId } from '../lesson/live.ts';
@@ -146,7 +147,8 @@ export function runJob<Name extends JobName>(
   onProgress?: ProgressListener<JobResult<Name>>,
 ): Result<JobResult<Name>> {
   const job = openJob<Name>(request, scenarios);
-  return job.ok ? job.value.conclude(finish(runTasks(job.value), onProgress)) : job;
+  if (!job.ok) return job;
+  return borrowRealm(() => job.value.conclude(finish(runTasks(job.value), onProgress)));
 }
 
 /** Only a search relies on a protocol's `longTimers`, so any run of it still replays. */

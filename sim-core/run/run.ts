@@ -4,6 +4,7 @@
  */
 import { assert } from '../base/assert.ts';
 import type { Choices } from '../base/choices.ts';
+import { borrowRealm } from '../base/realm.ts';
 import { keyedRng } from '../base/rng.ts';
 import { formatRoundedTime, formatTime, type Instant } from '../base/time.ts';
 import { createGauges, type Measurement } from '../checkers/measure.ts';
@@ -177,7 +178,7 @@ function isText(setting: Setting): setting is Setting<string> {
 
 export function runCluster(built: Cluster, spec: RunSpec, options: RunOptions = {}): RunResult {
   const cluster = applyEnd(built, spec);
-  const take = (): RunResult => simulate(cluster, spec, options);
+  const take = (): RunResult => borrowRealm(() => simulate(cluster, spec, options));
   const result = options.skipFingerprint ? take() : failOnUndoneChange(cluster, take);
   // A link with code keeps its verdicts, which have the code `still-busy` if it ends early.
   if (spec.code !== undefined || options.rng || spec.open) return result;

@@ -1,5 +1,6 @@
 /** Test harness for protocols that are written in the authoring API. */
 import { loadTrustedScenario } from '../authoring/source/load-trusted.ts';
+import { borrowRealm } from '../base/realm.ts';
 import type { Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import type { Finding, SearchOptions, SearchReport } from '../reports/search.ts';
@@ -112,7 +113,8 @@ export class TestProtocol {
   }
 
   search(options: SearchOptions = {}): SearchReport {
-    return searchAll(this.model, { symmetry: true, mostBytes: 50_000_000, ...options });
+    const all = { symmetry: true, mostBytes: 50_000_000, ...options };
+    return borrowRealm(() => searchAll(this.model, all));
   }
 
   find(claim: string, options: SearchOptions = {}): Finding {

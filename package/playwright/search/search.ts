@@ -2,6 +2,7 @@
  * The search behind `toAlwaysHold` and `toAlwaysAvoid`. It returns a counterexample or a pass, and
  * throws if it has the evidence for neither.
  */
+import { borrowRealm } from '../../../sim-core/base/realm.ts';
 import { count, countLarge, formatList } from '../../../sim-core/base/format.ts';
 import { NO_ERRORS } from '../../../sim-core/base/no-errors.ts';
 import { JOB_SCHEMAS } from '../../../sim-core/jobs/schemas.ts';
@@ -58,7 +59,7 @@ function searchRun(
   options: SearchOptions,
 ): SearchOutcome {
   const request = toRequest(context.run, claims, options);
-  const { evidence, warnings } = gatherEvidence(request);
+  const { evidence, warnings } = borrowRealm(() => gatherEvidence(request));
   const found = evidence.map((one) => addOpenedRun(context.run, request, one));
   const wanted = found.filter(({ claim }) => claims.includes(claim));
   // An error comes first, because it may be the only cause of a violation.

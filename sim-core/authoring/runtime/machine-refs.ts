@@ -2,7 +2,7 @@
  * References to actors. A machine gets a name wherever XState has a reference, because a name is
  * data: `order` is a node, and `order/payment` is an actor that it invokes. Released protocols
  * compare `self` with strings, so it must stay a primitive. Only `String.prototype` can give a
- * primitive an `id`. If the realm has other code, such as a user's tests, that object inherits the
+ * primitive an `id`. If the realm has other code, such as a user's tests, that object has the
  * accessors only while a function of a machine runs.
  */
 import { realm } from '../../base/realm.ts';
@@ -43,20 +43,29 @@ const ACCESSORS = [
   ),
 ];
 
-/** One change of a prototype costs far less than adding and deleting each accessor. */
-const REFERENCE: object = Object.create(Object.prototype, Object.fromEntries(ACCESSORS));
-
 /** Runs a function of a machine. */
 export function withReferences<Value>(given: References, code: () => Value): Value {
-  const inherited: object = Object.getPrototypeOf(String.prototype);
-  if (inherited !== REFERENCE) Object.setPrototypeOf(String.prototype, REFERENCE);
+  realm.undo ??= addAccessors();
   references = given;
   try {
     return code();
   } finally {
     references = null;
-    if (realm.isShared) Object.setPrototypeOf(String.prototype, inherited);
+    if (realm.isShared) realm.undo();
   }
+}
+
+/**
+ * Returns the function that removes them. One change of what `String.prototype` inherits would be
+ * simpler, but V8 then turns off its fast paths for arrays, for the rest of the process.
+ */
+function addAccessors(): () => void {
+  const added = ACCESSORS.filter(([member]) => !Object.hasOwn(String.prototype, member));
+  for (const [member, accessor] of added) Object.defineProperty(String.prototype, member, accessor);
+  return () => {
+    for (const [member] of added.toReversed()) Reflect.deleteProperty(String.prototype, member);
+    realm.undo = null;
+  };
 }
 
 export function getParent(actor: string): string {
