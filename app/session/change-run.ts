@@ -23,7 +23,8 @@ import {
 } from './undo/history.ts';
 import { player } from './player.ts';
 import { presenting, presentView } from './presenting.ts';
-import { notifyNavigated, request, showNewRun } from './visit.ts';
+import { showNewRun } from './show-run.ts';
+import { notifyNavigated, request } from './visit.ts';
 
 /** The fields that can differ between two runs of one lesson. */
 export type SpecChange = Partial<Omit<RunSpec, 'scenario'>>;

@@ -19,16 +19,13 @@ import { compareReplay, type Replay } from '../../sim-core/spec/replay.ts';
 import { resolveLink } from '../../sim-core/lesson/resolve.ts';
 import { followGallery, isGallery } from './gallery-filter.ts';
 import { parseExploreHash, parsePageRoute } from './routes.ts';
-import { prefersReducedMotion } from '../ui/page/motion.ts';
 import { reportPageError, dismissPageError } from '../ui/failures/page-error.ts';
-import { pause, player, type Player } from './player.ts';
+import { pause, player } from './player.ts';
 import { fixTheme, theme } from '../ui/controls/theme.ts';
 import { arriveByLink } from './arrive.ts';
-import { arriveAtQuestion, arriveAtStep, readEntryAnswer, skipsQuestions } from './asking.ts';
+import { readEntryAnswer, skipsQuestions } from './asking.ts';
 import { toPageProblem } from './page-problem.ts';
-import { present, presenting, readSlide } from './presenting.ts';
-import { toComparedSpec } from './compared-spec.ts';
-import { updateComparison } from './pair-view.ts';
+import { present, presenting } from './presenting.ts';
 import {
   requestCorrection,
   requestIntroduction,
@@ -39,7 +36,6 @@ import { applyCourseHiding, noteFollowedLink } from './course.ts';
 import {
   addNotices,
   beginRun,
-  collectNotices,
   reportRunFailure,
   current,
   enterGallery,
@@ -49,14 +45,13 @@ import {
   type RunRequest,
 } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
-import { openRun, type OpenRun, hasSpec } from '../model/run/open-run.ts';
-import type { ExampleRun, QuestionState } from '../model/run/question-state.ts';
+import { openRun, hasSpec } from '../model/run/open-run.ts';
+import type { ExampleRun } from '../model/run/question-state.ts';
 import { isStudentsLink, LAB_STAGE, needsQuestion, readStage } from '../model/run/stage.ts';
 import { loadLinkParser, tryParseLink } from '../model/run/link-parser.ts';
 import { onReset } from '../ui/page/state.ts';
-import { OVERVIEW, readStep } from '../model/run/opening-step.ts';
-import { canChooseStep } from './opening.ts';
 import { recordingLinks } from './recording/import-state.ts';
+import { showLinkedRun, showNewRun, type LinkedRun, type RunRoute } from './show-run.ts';
 import { upgradeLink } from './upgrade-link.ts';
 import { repairLink } from '../../sim-core/spec/repair-link.ts';
 
@@ -190,9 +185,6 @@ onReset(() => (awaited = null));
 
 const QUESTIONS_ARE_OFF = 'Questions are off in this tab. “Predict it first” turns them back on.';
 
-/** The routes that show a run. */
-type RunRoute = 'lab' | 'explore';
-
 async function followLink(
   hash: string,
   parsed: Result<ParsedLink>,
@@ -239,12 +231,6 @@ async function followLink(
   };
   await request(latest, onRun, { hash, asks });
   await loadingStage;
-}
-
-interface LinkedRun {
-  readonly whole: OpenRun;
-  readonly asking: QuestionState | null;
-  readonly notice: string | undefined;
 }
 
 const NO_STAGES = 'The link names a stage of a lesson, but this run has no question.';
@@ -391,64 +377,4 @@ export function cancelRequests(): void {
   requested = null;
   correctionRequest?.stop();
   correctionRequest = null;
-}
-
-function showLinkedRun({ whole, asking, notice }: LinkedRun, link: Link, place: RunRoute): void {
-  const isStill = prefersReducedMotion() || place === 'explore';
-  const isFree = place === 'lab' && canChooseStep(link.view, asking);
-  const { against, step: named = OVERVIEW } = link.view;
-  const step = readStep(asking?.example?.whole ?? whole, isFree && !against ? undefined : named);
-  const view = step === null ? link.view : { ...link.view, step };
-  const {
-    run,
-    player: arrived,
-    notices,
-  } = !asking
-    ? { run: whole, ...arriveByLink(whole, view, isStill) }
-    : asking.isRevealed
-      ? arriveAtStep(asking, step)
-      : arriveAtQuestion(asking, isStill);
-  const replay = compareReplay(link, whole.fingerprint);
-  current.setState({ comparedSpec: against ? toComparedSpec(against) : null });
-  setRun(run, arrived, place, asking);
-  void updateComparison(isFree);
-  current.setState({
-    replay: replay.same === null ? null : replay,
-    notices: [...(notice ? [notice] : []), ...notices, ...collectNotices(run)],
-    history: NO_HISTORY,
-    linkView: view,
-    exploreFields: link.explore ?? {},
-    embed: link.view.embed === true,
-    forStudents: place === 'lab' && isStudentsLink(link),
-    challenge: link.view.challenge ?? null,
-  });
-  theme.setState(fixTheme(link.view.embed ? link.view.theme : undefined));
-  if (link.view.present) present(true, asking ? undefined : readSlide(link.view, run.spec));
-}
-
-export function showNewRun(run: OpenRun, arrived: Player, place: RunRoute = 'lab'): void {
-  setRun(run, arrived, place, null);
-  void updateComparison();
-}
-
-/** Updates the player first, so that the new run is not drawn with the old run's event numbers. */
-function setRun(
-  run: OpenRun,
-  arrived: Player,
-  place: RunRoute,
-  asking: QuestionState | null,
-): void {
-  player.setState(arrived);
-  current.setState({
-    run,
-    place,
-    exploreFields: {},
-    pending: null,
-    problem: null,
-    replay: null,
-    notices: collectNotices(run),
-    previousRun: null,
-    before: null,
-    asking,
-  });
 }
