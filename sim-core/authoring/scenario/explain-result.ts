@@ -2,6 +2,7 @@
  * The verdict of a user's claim. Its sentence quotes the fields that the condition read, and its
  * witness is the steps that last changed them.
  */
+import { EXACT_FIELD } from '../../base/exact.ts';
 import { getFields, getOwn, type Fields } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
 import { canonical, type Json } from '../../base/json.ts';
@@ -136,12 +137,12 @@ function describeChildren(children: Fields): Json {
 
 function describeField(claim: UserClaim, run: RunSoFar, node: string, field: string): Detail {
   const role = claim.build.declaration.roles.find(({ nodes }) => nodes.includes(node));
-  const read = (view: NodeView, isShown = true): Json => {
+  const read = (view: NodeView): Json => {
     if (field === '$up') return view.status !== 'down';
     if (field === '$traitor') return isTraitor(view);
     if (field === '$children' && role?.machine)
       return describeChildren(readMachine(role.machine, view).children);
-    const own = isShown ? getFields(toPlainOrder(view.fields)) : view.fields;
+    const own = getFields(toPlainOrder(view.fields));
     const { value, fields } = role?.machine
       ? readMachine(role.machine, { ...view, fields: own })
       : { value: view.value, fields: { ...role?.state, ...own } };
@@ -158,18 +159,23 @@ function describeField(claim: UserClaim, run: RunSoFar, node: string, field: str
     };
   }
   const changes = run.changes[claim.allNodes.indexOf(node)] ?? [];
-  const last = changes.at(-1);
-  const value = last ? read(last.view) : null;
-  const packed = last ? read(last.view, false) : null;
-  const text = canonical(packed);
+  const last = changes.at(-1)?.view;
+  const value = last ? read(last) : null;
+  const text = canonical(value);
   const lastOther = changes.findLastIndex(({ view }) => {
-    const one = read(view, false);
-    return one !== packed && canonical(one) !== text;
+    return !hasSameField(view, last, field) && canonical(read(view)) !== text;
   });
   const event = lastOther < 0 ? -1 : (changes[lastOther + 1]?.event ?? -1);
   if (field === '$up') return { text: `${node} is ${value ? 'up' : 'down'}`, event };
   if (field === '$traitor') return { text: `${node} is ${value ? 'a traitor' : 'loyal'}`, event };
   return { text: `${name} = ${formatBriefly(value)}`, event };
+}
+
+/** A quick test for a long run, most of whose steps leave the field alone. */
+function hasSameField({ fields }: NodeView, other: NodeView | undefined, field: string): boolean {
+  const [own, theirs] = [fields[field], other?.fields[field]];
+  if (own === undefined || own !== theirs) return false;
+  return typeof own !== 'object' || fields[EXACT_FIELD] === other?.fields[EXACT_FIELD];
 }
 
 function describeMark({ history }: RunSoFar, name: string, node: string, index: number): Detail {
