@@ -78,6 +78,31 @@ describe('a bug beyond the defaults', () => {
   });
 });
 
+describe('a larger search whose counterexample ignores the declared times', () => {
+  const retry = (more = '') => `
+    const client = sim.role('client', { state: { isDone: false } });
+    const server = sim.role('server');
+    server.on('put', (me) => me.reply('ok'));
+    client.run((me) => {
+      for (let i = 0; i < 3 && !me.state.isDone; i++)
+        me.state.isDone = !!me.call(server, 'put', {}, { reply: 'ok', timeout: 50 });
+    });
+    sim.network({ lossRate: 0.0001 });
+    sim.atEnd('done', () => client.state.isDone); ${more}`;
+
+  it('gives way to a real violation with more losses', () => {
+    const { search, example } = check(retry(), 'done');
+    expect(search).toMatchObject({ outcome: 'violated', foundWithin: { losses: 3 } });
+    expect(example.timing.isPossible).toBe(true);
+    expect(getVerdict(replayLink(example.link), 'done').outcome).toBe('violated');
+  });
+
+  it('keeps it if a declared budget excludes the real one', () => {
+    const { example } = check(retry('sim.explore({ maxLosses: 2 });'), 'done');
+    expect(example.timing.isPossible).toBe(false);
+  });
+});
+
 describe('the result', () => {
   it('is a strict proof within the largest budget', () => {
     expect(check(sent(4), 'fresh')).toMatchObject({

@@ -14,6 +14,7 @@ import type { Finding, Growth, SearchOptions, SearchReport } from '../reports/se
 import { advanceSearch, type SearchLimits, type SearchSnapshot } from './advance-search.ts';
 import { isModelCheckable } from './states/findings.ts';
 import { searchStates } from './states/search.ts';
+import { preferPossible } from './timed/prefer-possible.ts';
 
 export interface SearchedVariant extends Pick<Scenario, 'lesson'> {
   readonly variant: string;
@@ -82,7 +83,13 @@ class GrowingSearch {
       from = this.largest;
       yield* this.growFrom(from);
     }
-    return { report: this.toResult(first.report), expanded: this.expanded };
+    const report = this.toResult(first.report);
+    const search = { budgets: own, fixed: this.growth.fixed, seed: report.seed };
+    const findings = report.findings.map((one) => {
+      const isEarlier = listViolations(first.report).some(({ claim }) => claim === one.claim);
+      return isEarlier ? one : preferPossible(this.subject.model, one, search);
+    });
+    return { report: { ...report, findings }, expanded: this.expanded };
   }
 
   /** Raises all kinds at once. If that may be too much, it first raises each of them alone. */

@@ -9,12 +9,13 @@
  * - `symmetric` is a guess. A group that proves to be asymmetric is dropped without a warning.
  */
 import { formatList } from '../base/format.ts';
+import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Claim } from '../checkers/claim.ts';
 import type { StateTest } from '../checkers/predicate.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import type { Budgets } from './budgets.ts';
-import type { Cluster } from './scenario.ts';
+import type { Cluster, MinimalModel } from './scenario.ts';
 import type { TimedRun } from './timed-run.ts';
 
 export interface DerivedModel {
@@ -36,6 +37,8 @@ export interface DerivedModel {
   readonly growsBudgets?: true;
   /** True if the protocol declares a rate for this fault on any link. */
   hasRate(fault: 'losses' | 'duplicates'): boolean;
+  /** True if the protocol declares a rate for this fault, and no budget. */
+  hasOnlyRate(fault: 'losses' | 'duplicates'): boolean;
   /** True if the fault can occur on this link. */
   canOccur(fault: 'losses' | 'duplicates', from: NodeId, to: NodeId): boolean;
   /** True for a timer (`part/timer` or `node/part/timer`) whose budget is not declared. */
@@ -50,6 +53,20 @@ export interface DerivedModel {
   confirm(claim: Claim, spec: RunSpec): TimedRun | null;
   /** Lists timed runs that the model leaves out, because a long timer fires too early in them. */
   listOvertakingRuns(): readonly TimedRun[];
+  readonly times: DeclaredTimes;
+  /** Returns the same model, with none of the state that searches leave in this one. */
+  createCopy(): MinimalModel;
+}
+
+/** The ranges that a protocol declares, in true time. `high` may be Infinity. */
+export interface DeclaredTimes {
+  readonly write: Range;
+  ofMessage(from: NodeId, to: NodeId): Range;
+  /** @param duration on the node's clock */
+  ofTimer(node: NodeId, duration: Range): Range;
+  /** Returns the time of the node's only crash, or null if it may crash at other times. */
+  ofCrash(node: NodeId): Range | null;
+  ofDowntime(node: NodeId): Range;
 }
 
 /**

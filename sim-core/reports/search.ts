@@ -135,7 +135,7 @@ const findingSchema = z.discriminatedUnion('outcome', [
     continuation: z.exactOptional(continuationSchema),
     /** The budgets of the search that found the run, if they are not those of the result. */
     foundWithin: z.exactOptional(budgetsSchema),
-    /** Present if the violation depends on a clock. A shorter run may exist. */
+    /** Present if the run was found or confirmed with its times. A shorter run may exist. */
     timed: z.exactOptional(timedSchema),
     /** A cross-check found this violation and the search did not, so a shorter run may exist. */
     missedBySearch: mark,

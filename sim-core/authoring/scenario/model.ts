@@ -18,6 +18,7 @@ import { getLinkSettings, hasRate, RATES } from './network.ts';
 import { toStuckClaim } from './operations-return.ts';
 import { listTimers } from './part.ts';
 import { findTimedRun } from './timing/check-timing.ts';
+import { getDeclaredTimes } from './timing/declared-times.ts';
 import { listOvertakingRuns } from './timing/long-timers.ts';
 
 /** The search tries every permutation of the symmetric nodes, and allows no more than this many. */
@@ -52,8 +53,13 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
     timed: createCluster(usage.watch(plain), tracer),
     confirm: (claim, spec) => findTimedRun(plain, claim, spec),
     listOvertakingRuns: () => listOvertakingRuns(plain),
+    times: getDeclaredTimes(declaration, budgets.crashes),
+    createCopy: () => createModel(plain, tracer),
     listUnusedHandlers: () => usage.listUnused(),
     hasRate: (fault) => hasRate(declaration, fault),
+    hasOnlyRate: (fault) =>
+      hasRate(declaration, fault) &&
+      declaration.budgets[fault === 'losses' ? 'maxLosses' : 'maxDuplicates'] === null,
     canOccur: (fault, from, to) =>
       hasRate(declaration, fault)
         ? (getLinkSettings(declaration, from, to)[RATES[fault]]?.num ?? 0) > 0

@@ -159,8 +159,10 @@ export class BreadthFirstSearch {
 
   listStatuses(): ClaimStatus[] {
     const { config, budgets, reach, space, options, findings, recovery } = this;
-    const extent = { budgets, ...space.limitsMet, reach, seed: options.seed ?? 0 };
-    return findings.known.map((status) => {
+    const { known } = findings;
+    const openClaims = known.filter(({ violation }) => !violation).map(({ claim }) => claim);
+    const extent = { budgets, ...space.limitsMet, reach, seed: options.seed ?? 0, openClaims };
+    return known.map((status) => {
       const index = findings.judged.findIndex(({ name }) => name === status.claim);
       return addGap(config, recovery?.complete(status, index) ?? status, extent);
     });

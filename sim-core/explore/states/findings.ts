@@ -5,7 +5,7 @@ import type { PredicateResult } from '../../checkers/predicate.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
 import type { TimedExample } from '../../lesson/timed-run.ts';
-import { CONSTRAINED, CUT_OFF, CYCLE } from './gaps.ts';
+import { CONSTRAINED, CUT_OFF, CYCLE } from './end-gaps.ts';
 import { hasCycle, type StateGraph } from './livelock.ts';
 import type { Exercise } from './memories.ts';
 import { Predicates } from './predicates.ts';

@@ -5,57 +5,10 @@ import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
-import { findOvertakingViolation } from '../timed/overtaking.ts';
+import { findOvertakingViolation, type Proof } from '../timed/overtaking.ts';
 import { checkReadings } from '../timed/readings.ts';
 import type { ClaimStatus, FoundRun } from './findings.ts';
 import type { Reach } from '../../reports/search.ts';
-
-export const CUT_OFF: Gap = {
-  why:
-    'The claim is false in a state where only a timer’s budget stops the run. ' +
-    'The run may never make it true.',
-  isDeclared: false,
-  isCutOff: true,
-};
-
-export const CONSTRAINED: Gap = {
-  ...CUT_OFF,
-  why:
-    'The claim is false in a state where only a constraint stops the run. ' +
-    'The run may never make it true.',
-};
-
-export const CYCLE: Gap = {
-  why:
-    'The claim is false on a cycle of states, so a run may never settle with it true. ' +
-    'The liveness search decides whether such a cycle is fair.',
-  isDeclared: false,
-};
-
-const UNJUDGED = { isDeclared: false, hasNoDepth: true } as const;
-
-export const NO_END: Gap = {
-  ...UNJUDGED,
-  why: 'This claim depends on how a run ends, and the system never comes to rest.',
-};
-
-export const READS_TIME_AT_END: Gap = {
-  ...UNJUDGED,
-  why: 'The claim reads a time, which model checking ignores.',
-};
-
-export const UNDECIDED: Gap = {
-  ...UNJUDGED,
-  why:
-    'The claim stays false for long in a run without faults, and the search cannot tell a slow ' +
-    'recovery from lasting damage. Make the recovery shorter, with a parameter’s “explore” value.',
-};
-
-export const UNPROVED: Gap = {
-  ...UNJUDGED,
-  why: 'No lasting damage was found. Only a complete search shows that every state can recover.',
-  isPartial: true,
-};
 
 const UNFINISHED: Gap = {
   why: 'No violation was found, but the search has not finished.',
@@ -73,9 +26,15 @@ const IMPOSSIBLE_READINGS =
   'A node reads a clock, and the search ignores time. No run within the declared times confirms ' +
   'what it found.';
 
+const EARLY_LONG_TIMER: Gap = {
+  why:
+    'Without longTimers, the declared times seem to allow a violation, but no timed run confirms ' +
+    'it. It may need two events at the same instant. Give the long timers a larger margin.',
+  isDeclared: false,
+};
+
 /** The search that the statuses come from. */
-export interface SearchExtent extends LimitsMet {
-  readonly seed: number;
+export interface SearchExtent extends LimitsMet, Proof {
   readonly reach: Reach;
 }
 
@@ -114,7 +73,8 @@ export function addGap(
   const isEarly = found?.isPartial && !found.hasNoDepth && extent.reach === 'under way';
   if (isEarly) return { ...status, gap: UNFINISHED };
   const isProof = extent.reach === 'all' && found?.isDeclared !== false;
-  const timed = isProof && findOvertakingViolation(config, claim.name);
+  const timed = isProof && findOvertakingViolation(config, claim.name, extent);
+  if (timed === 'unconfirmed') return { ...status, gap: EARLY_LONG_TIMER };
   if (timed) return { ...status, violation: { moves: [], ...timed } };
   return found ? { ...status, gap: found } : status;
 }

@@ -66,6 +66,8 @@ export interface LocalStep {
   readonly sent: readonly number[];
   /** The timers that the step has set, as the `text` of their moves. */
   readonly timers: readonly string[];
+  /** The range of each of those timers. A node's state leaves it out. */
+  readonly durations: readonly Range[];
   readonly readsClock: boolean;
   /** Value number of the events that claims observe (`memories.ts`). */
   readonly told: number;
@@ -165,7 +167,8 @@ export class Moves {
     const moves = entries.flatMap(({ action }, entry): Move[] => {
       const priority = this.getPriority(action);
       if (priority === null || (action.happens === 'threadCall' && action !== firstCall)) return [];
-      if (action.happens === 'timer' && awaitsEarlierTimer(action)) return [];
+      const keepsOrder = action.happens === 'timer' && !this.limits.ignoresTimerOrder;
+      if (keepsOrder && awaitsEarlierTimer(action)) return [];
       const account = this.accountOf(action);
       return [
         {
@@ -200,7 +203,7 @@ export class Moves {
 }
 
 /** No time passes in a search, so a timer's deadline is its duration. */
-function getDuration({ range, due }: TimerSlot): Range {
+export function getDuration({ range, due }: TimerSlot): Range {
   return range ?? { low: due, high: due };
 }
 

@@ -12,7 +12,7 @@
 import type { Gap } from '../../lesson/derived-model.ts';
 import type { Recovery } from '../recovery/recovery.ts';
 import type { ClaimStatus, Findings } from './findings.ts';
-import { CYCLE, NO_END, READS_TIME_AT_END, UNDECIDED, UNPROVED } from './gaps.ts';
+import { CYCLE, NO_END, READS_TIME_AT_END, UNDECIDED, UNPROVED } from './end-gaps.ts';
 import type { StateGraph } from './livelock.ts';
 import type { Move } from './moves.ts';
 import type { StatePredicate } from './predicates.ts';

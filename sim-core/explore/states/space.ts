@@ -43,7 +43,7 @@ export interface MoveList {
 
 /** A step that may read or change any piece. It holds all pieces of the next state. */
 export interface GlobalStep
-  extends Pieces, Pick<LocalStep, 'isTakenBack' | 'timers' | 'readsClock' | 'told' | 'decided'> {
+  extends Pieces, Omit<LocalStep, 'isLocal' | 'node' | 'surroundings' | 'sent'> {
   readonly isLocal: false;
 }
 

@@ -186,8 +186,8 @@ export class SplitSteps {
       told = this.memories.concatEvents(told, share.told);
       isTakenBack ||= share.isTakenBack;
     }
-    const { timers, readsClock, decided } = first;
-    const own = { timers, readsClock, decided };
+    const { timers, durations, readsClock, decided } = first;
+    const own = { timers, durations, readsClock, decided };
     if (isTakenBack) told = this.memories.internEvents([]);
     return { isLocal: false, isTakenBack, nodes, surroundings, messages, told, ...own };
   }
@@ -269,6 +269,7 @@ export class SplitSteps {
       surroundings,
       sent,
       timers,
+      durations: result.durations,
       readsClock: result.readsClock,
       told: this.memories.internEvents(isTakenBack ? [] : events),
       decided,

@@ -8,6 +8,7 @@
 import { assert } from '../../base/assert.ts';
 import { getItem } from '../../base/checked.ts';
 import { getFields } from '../../base/fields.ts';
+import type { Range } from '../../base/integers.ts';
 import { DRAWN } from '../../kernel/effects.ts';
 import { exceededBound } from '../../kernel/emit.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
@@ -25,7 +26,7 @@ import { standardStepper } from '../../kernel/stepper.ts';
 import { BOUNDS, type LinkInputType, type NodeState, type World } from '../../kernel/world.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
 import { findAlternatives, type DecisionResult } from './alternatives.ts';
-import { identifyAction, type Move, type Moves } from './moves.ts';
+import { getDuration, identifyAction, type Move, type Moves } from './moves.ts';
 import { PieceStore } from './pieces.ts';
 import {
   affectsBehaviour,
@@ -59,6 +60,7 @@ export interface StepResult extends Pieces {
   readonly sent: readonly number[];
   /** The timers that the step has set, as the `text` of their moves. */
   readonly timers: readonly string[];
+  readonly durations: readonly Range[];
   readonly readsClock: boolean;
   /** The link inputs that other nodes have yet to receive, in order. */
   readonly postponed: readonly LinkInput[];
@@ -249,10 +251,10 @@ export class Stage extends PieceStore {
       const own = mergeEntries(loaded.entries, (action) => getOwner(action) === node);
       return this.readNode(world, node, own);
     });
-    const timers = fresh.flatMap(({ action }) =>
-      action.happens === 'timer' ? identifyAction(action) : [],
-    );
-    return { nodes, surroundings, messages, sent, timers, readsClock, events, postponed, decided };
+    const slots = fresh.flatMap(({ action }) => (action.happens === 'timer' ? action : []));
+    const [timers, durations] = [slots.map(identifyAction), slots.map(getDuration)];
+    const own = { sent, timers, durations, readsClock, events, postponed, decided };
+    return { nodes, surroundings, messages, ...own };
   }
 }
 

@@ -18,8 +18,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { MinimizeTask } from '../minimize.ts';
 import { TimedShrinker } from './shrink.ts';
 
-export const KEEPS_TIMES =
-  'There may be a shorter run. The violation depends on a clock, so every step keeps its time.';
+export const KEEPS_TIMES = 'There may be a shorter run. Every step of this one keeps its time.';
 
 const SHRINKING_EVENTS = 100_000;
 const RUNS_PER_ADVANCE = 20;

@@ -9,6 +9,7 @@ import { withSteps } from '../../run/steps.ts';
 import { dependsOnClock } from '../../run/timed/clock-dependence.ts';
 import { toTimedSteps, type TimedSteps } from '../../run/timed/example.ts';
 import { toBareSpec } from '../../run/timed/play.ts';
+import type { RunSpec } from '../../spec/spec.ts';
 
 export interface FoundCounterexample {
   readonly steps: readonly Step[];
@@ -32,10 +33,7 @@ export function checkReadings(
   const known = results.get(steps);
   if (known !== undefined) return known;
   const { derived } = config;
-  const { loop, goesOn } = continuation ?? {};
-  const ending = { ...(loop !== undefined && { loop }), ...(goesOn && { goesOn }) };
-  const bare = toBareSpec({ seed, interventions: [] });
-  const spec = withSteps(bare, steps, { smallest: true, ...ending });
+  const spec = toFoundSpec(seed, found);
   let result: PossibleSteps | null = { steps };
   if (derived && dependsOnClock({ ...config, claims: [claim] }, spec)) {
     const run = derived.confirm(claim, spec);
@@ -44,4 +42,11 @@ export function checkReadings(
   }
   results.set(steps, result);
   return result;
+}
+
+/** Returns the run of these steps in the model's cluster. */
+export function toFoundSpec(seed: number, { steps, continuation }: FoundCounterexample): RunSpec {
+  const { loop, goesOn } = continuation ?? {};
+  const ending = { ...(loop !== undefined && { loop }), ...(goesOn && { goesOn }) };
+  return withSteps(toBareSpec({ seed, interventions: [] }), steps, { smallest: true, ...ending });
 }

@@ -1,0 +1,128 @@
+/** The waits of the model checker's states, and the times at which they can be due. */
+import { exactly, type Range } from '../../base/integers.ts';
+import type { DeclaredTimes } from '../../lesson/derived-model.ts';
+import { PRIORITY, type Move } from '../states/moves.ts';
+import { getValue, type Row } from '../states/rows.ts';
+import type { StateSpace, Step } from '../states/space.ts';
+import { NOW, Zone, type Source } from './zone.ts';
+
+export interface Schedule {
+  /** The names of the waits. The oldest copy of a message comes first. */
+  readonly waits: readonly string[];
+  readonly zone: Zone;
+}
+
+interface Wait {
+  readonly name: string;
+  readonly node: string;
+  /** Its length if it begins in this state. */
+  readonly range: Range;
+  /** True for the time of a declared crash, which may pass without one. */
+  readonly isOptional?: boolean;
+}
+
+type SetTimers = Pick<Step, 'timers' | 'durations'>;
+
+export class Schedules {
+  private readonly ofNodes = new Map<number, readonly Wait[]>();
+  private readonly ofMessages = new Map<number, readonly Wait[]>();
+
+  constructor(
+    private readonly space: StateSpace,
+    private readonly times: DeclaredTimes,
+  ) {}
+
+  begin(row: Row): Schedule {
+    return this.advance(null, row, this.space.stage.first);
+  }
+
+  /** Returns the rest of the schedule at the time of this move, or null if it cannot come next. */
+  take({ waits, zone }: Schedule, move: Move, piece: number): Schedule | null {
+    const name = 'fate' in move.does ? String(piece) : nameWait(move);
+    const index = waits.indexOf(name);
+    if (index < 0) {
+      const isMissed = isCrash(move) && this.times.ofCrash(this.getNodeName(piece)) !== null;
+      return isMissed ? null : { waits, zone };
+    }
+    const due = zone.whenDue(index + 1);
+    return due && { waits: waits.with(index, ''), zone: due };
+  }
+
+  /** Returns the schedule of the state that a step leads to. */
+  advance(before: Schedule | null, row: Row, { timers, durations }: SetTimers): Schedule {
+    const { zone = Zone.EMPTY } = before ?? {};
+    const old = (before?.waits ?? []).map((name) => (timers.includes(name) ? '' : name));
+    const [waits, sources, deadlines]: [string[], Source[], number[]] = [[], [], []];
+    for (const { name, range, isOptional, node } of this.listWaits(row)) {
+      const index = old.indexOf(name);
+      if (isOptional && before && (index < 0 || zone.getBound(index + 1, NOW) < 0)) continue;
+      const duration = durations[timers.indexOf(name)];
+      const length = duration ? this.times.ofTimer(node, duration) : range;
+      sources.push(index < 0 ? { variable: NOW, ...length } : { variable: index + 1, ...NO_DELAY });
+      if (index >= 0) old[index] = '';
+      waits.push(name);
+      if (!isOptional) deadlines.push(waits.length);
+    }
+    return { waits, zone: zone.advance(sources, deadlines) };
+  }
+
+  private listWaits(row: Row): Wait[] {
+    const { surroundings, messages } = this.space;
+    const waits: Wait[] = [];
+    for (let position = 0; position < row.length; position++) {
+      const piece = getValue(row, position);
+      if (position < surroundings) waits.push(...this.listOfNode(piece));
+      if (position >= messages) waits.push(...this.listOfMessage(piece));
+    }
+    return waits;
+  }
+
+  private listOfMessage(piece: number): readonly Wait[] {
+    const known = this.ofMessages.get(piece);
+    if (known) return known;
+    const { view, saved } = this.space.stage.messages.get(piece);
+    const range = this.times.ofMessage(view.from, view.to);
+    const waits = saved.held ? [] : [{ name: String(piece), node: view.to, range }];
+    this.ofMessages.set(piece, waits);
+    return waits;
+  }
+
+  /** A move without a wait can occur at any time. */
+  private listOfNode(piece: number): readonly Wait[] {
+    const known = this.ofNodes.get(piece);
+    if (known) return known;
+    const node = this.getNodeName(piece);
+    const waits = this.space.stage.nodes.get(piece).moves.flatMap((move): Wait[] => {
+      const range = this.findRange(move, node);
+      return range ? [{ name: nameWait(move), node, range, isOptional: isCrash(move) }] : [];
+    });
+    this.ofNodes.set(piece, waits);
+    return waits;
+  }
+
+  private findRange(move: Move, node: string): Range | null {
+    const { times } = this;
+    if (move.duration) return times.ofTimer(node, move.duration);
+    if ('fault' in move.does) return isCrash(move) ? times.ofCrash(node) : times.ofDowntime(node);
+    if (isWrite(move)) return times.write;
+    return move.priority === PRIORITY.eager ? NO_DELAY : null;
+  }
+
+  private getNodeName(piece: number): string {
+    return this.space.stage.nodes.get(piece).view.name;
+  }
+}
+
+const NO_DELAY = exactly(0);
+
+function isCrash({ does }: Move): boolean {
+  return 'fault' in does && does.fault.type === 'crash';
+}
+
+function isWrite({ text }: Move): boolean {
+  return text.startsWith('["synced"');
+}
+
+function nameWait({ does, node, text }: Move): string {
+  return 'fault' in does ? `${does.fault.type} ${node}` : text;
+}
