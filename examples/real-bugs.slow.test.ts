@@ -79,12 +79,13 @@ it('the fixes of outbox-gap.ts and tcc.ts are searched completely', () => {
   });
 });
 
+// Within the declared times, a crash must hit the new primary just before a partition heals.
 it('the guided search finds the bug of mongodb-optimes.ts', () => {
-  const protocol = load('../hidden-bugs/mongodb-optimes.ts', 'v0-in-one-second');
+  const protocol = load('../hidden-bugs/mongodb-optimes.ts', 'v0');
   const [claim] = protocol.scenario.lesson.claims.slice(1).map(({ name }) => name);
-  const options = { claims: [claim], effort: 0.1, searchSeed: 3 };
+  const options = { claims: [claim], effort: 0.1, searchSeed: 2 };
   const [{ spec }] = protocol.runJob('guided', options).examples;
-  expect(spec.interventions[0].steps.filter(({ at }) => at)).toEqual([]);
+  expect(protocol.scenario.checkTiming(spec, claim).isPossible).toBe(true);
   expect(getVerdict(replayLink(toLink(spec)), claim).outcome).toBe('violated');
 });
 

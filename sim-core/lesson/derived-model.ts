@@ -61,12 +61,26 @@ export interface DerivedModel {
 /** The ranges that a protocol declares, in true time. `high` may be Infinity. */
 export interface DeclaredTimes {
   readonly write: Range;
+  readonly faults: readonly FaultWindow[];
   ofMessage(from: NodeId, to: NodeId): Range;
   /** @param duration on the node's clock */
   ofTimer(node: NodeId, duration: Range): Range;
   /** Returns the time of the node's only crash, or null if it may crash at other times. */
   ofCrash(node: NodeId): Range | null;
   ofDowntime(node: NodeId): Range;
+}
+
+/** The first round of a declared fault that begins at a time. */
+export interface FaultWindow {
+  /** The position of its declaration. */
+  readonly index: number;
+  readonly at: Range;
+  readonly lasts: Range | null;
+  readonly nodes: readonly NodeId[];
+  /** True if it hits only some of its nodes. */
+  readonly picksNodes: boolean;
+  /** The names in the keys of its draws. */
+  readonly subjects: readonly string[];
 }
 
 /**

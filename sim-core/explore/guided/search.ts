@@ -42,6 +42,9 @@ export interface GuidedOptions extends Targets {
 const MAX_BYTES = 160 * MEGABYTE;
 const WORK_PER_YIELD = 1000;
 
+/** The work for runs with aimed faults, as a share of that for the other timed runs. */
+const AIMED_SHARE = 0.5;
+
 /** Yields the share of the budget that it has spent. */
 export function* searchGuided(
   config: MinimalModel,
@@ -59,6 +62,7 @@ class GuidedSearch {
   private readonly found: GuidedViolation[] = [];
   private readonly done = { work: 0, steps: 0, depth: 0 };
   private timedWork: number;
+  private readsClock = false;
   private isFinal = false;
   private isOver = false;
 
@@ -92,7 +96,8 @@ class GuidedSearch {
           yield this.describe(getSpent);
         }
         explorer.takeRun();
-        if (walk.space.stage.hasReadClock) this.timedWork ||= task.work * TIMED_SHARE;
+        this.readsClock ||= walk.space.stage.hasReadClock;
+        if (this.readsClock) this.timedWork ||= task.work * TIMED_SHARE;
         isFull = explorer.bytes > mostBytes;
         this.isOver = options.isOver?.(getSpent()) ?? false;
       } while (!isFull && !explorer.isExhausted && this.canGoOn(getSpent(), task.work));
@@ -102,21 +107,35 @@ class GuidedSearch {
 
   /** Every second search has the parameters of the seeded runs, for which the times are meant. */
   *takeTimedRuns(): Computation<void, number> {
-    const { config, options, task, timedWork } = this;
+    const { config, task, timedWork } = this;
     if (!this.canGoOn(0, timedWork)) return;
     const model = (task.search % 2 === 0 && config.forSeeds?.()) || config;
+    yield* this.searchInTime(model, timedWork, (search) => search.takeRuns());
+    // Without a clock, the walk has tried such faults much faster.
+    if (!this.readsClock || !this.canGoOn(0, timedWork)) return;
+    const work = AIMED_SHARE * timedWork;
+    yield* this.searchInTime(config.forSeeds?.() ?? config, work, (one) => one.takeAimedRuns());
+  }
+
+  private *searchInTime(
+    model: MinimalModel,
+    work: number,
+    takeRuns: (search: TimedSearch) => Generator<void>,
+  ): Computation<void, number> {
+    const { options, task, done } = this;
     const { derived } = model;
     if (!derived) return;
     const claims = this.listOpen(model).filter(({ predicate }) => predicate?.when !== 'at rest');
     const search = new TimedSearch({ ...model, derived }, claims, this.dice, (claim, found) =>
       this.add({ claim, ...found }),
     );
-    const runs = search.takeRuns();
-    for (let due = 0; this.canGoOn(search.work, timedWork) && !runs.next().done;) {
-      this.isOver = options.isOver?.(this.done.work + search.work) ?? false;
+    const runs = takeRuns(search);
+    const before = Math.max(task.work, done.work);
+    for (let due = 0; this.canGoOn(search.work, work) && !runs.next().done;) {
+      this.isOver = options.isOver?.(done.work + search.work) ?? false;
       if (search.work < due) continue;
       due = search.work + WORK_PER_YIELD;
-      yield this.describe(() => task.work + search.work);
+      yield this.describe(() => before + search.work);
     }
     this.count(search.work, search.steps, search.depth);
   }

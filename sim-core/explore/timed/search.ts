@@ -12,7 +12,9 @@
  */
 import type { Claim, Verdict } from '../../checkers/claim.ts';
 import { nameDraw } from '../../kernel/chosen-draws.ts';
+import type { TraceEvent } from '../../kernel/event.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
+import type { World } from '../../kernel/world.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
 import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
 import type { TimedRun } from '../../lesson/timed-run.ts';
@@ -20,10 +22,11 @@ import { toTimedSteps, type TimedSteps } from '../../run/timed/example.ts';
 import { MAX_DRAW, playTimed, type DrawChooser, type PlayedRun } from '../../run/timed/play.ts';
 import type { Intervention } from '../../spec/spec.ts';
 import type { Dice } from '../guided/dice.ts';
+import { canAim, FaultPlan } from './aimed-faults.ts';
 import { Behaviour } from './behaviour.ts';
 import { drawBudgetedFault } from './budgeted-faults.ts';
 import { TimedShrinker } from './shrink.ts';
-import { drawStyle, drawUniformly, getDrawKind } from './styles.ts';
+import { drawStyle, drawUniformly, getDrawKind, repeatDraws } from './styles.ts';
 
 interface Sample {
   readonly played: PlayedRun;
@@ -84,6 +87,12 @@ export class TimedSearch {
     }
   }
 
+  /** Like `takeRuns`, but each run is a new one with aimed faults (`aimed-faults.ts`). */
+  *takeAimedRuns(): Generator<void> {
+    const { faults } = this.config.derived.times;
+    while (this.claims.length > 0 && canAim(faults)) yield this.takeAimedRun();
+  }
+
   /** Takes a known run, which may then be a lead. */
   takeRun(run: TimedRun): void {
     const { base, draws } = playTimed(this.getCluster([]), run, { stepper: this.stepper });
@@ -97,6 +106,28 @@ export class TimedSearch {
     this.isExhausted = fault === null && sample.played.draws.length === 0;
     if (fault && dice.isOneIn(2)) sample = this.play(fault, this.keepDraws(sample.played));
     if (dice.isOneIn(2)) yield* this.approach(sample);
+  }
+
+  /** Plays the run up to each fault, to see which node is the busiest by then. */
+  private takeAimedRun(): void {
+    const { config, dice, stepper } = this;
+    const plan = new FaultPlan(config.derived.times.faults, dice);
+    const kept = repeatDraws(drawStyle(dice));
+    const choose: DrawChooser = (...draw) => plan.draws.get(nameDraw(...draw)) ?? kept(...draw);
+    for (const fault of plan.unaimed) {
+      const sends: TraceEvent[] = [];
+      const event = (one: TraceEvent) => void (one.kind === 'send' && sends.push({ ...one }));
+      const recorder = { ignoresPayloadText: true, event };
+      const options = {
+        choose,
+        stepper,
+        recorder,
+        afterStep: ({ now }: World) => now < fault.start,
+      };
+      this.count(playTimed(this.getCluster([]), { seed: 1, interventions: [] }, options));
+      plan.aim(fault, sends);
+    }
+    this.play([], choose);
   }
 
   /** The less used of a few leads. */
@@ -182,13 +213,17 @@ export class TimedSearch {
     const behaviour = new Behaviour(nodes, this.hashes);
     const options = { choose, stepper, recorder: behaviour };
     const played = playTimed(cluster, { seed: 1, interventions }, options);
-    const { happened, verdicts } = played.result;
-    this.steps += happened;
-    this.depth = Math.max(this.depth, happened);
-    this.work += WORK.run + WORK.step * happened;
+    const { verdicts } = played.result;
+    this.count(played);
     this.record(played, behaviour);
     claims.forEach((claim, index) => this.judge(claim, verdicts[index], played));
     return { played, behaviour };
+  }
+
+  private count({ result: { happened } }: PlayedRun): void {
+    this.steps += happened;
+    this.depth = Math.max(this.depth, happened);
+    this.work += WORK.run + WORK.step * happened;
   }
 
   private getCluster(claims: readonly Claim[]): Cluster {

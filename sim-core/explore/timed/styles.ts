@@ -2,6 +2,7 @@
  * Styles of timed runs. A bug of timing usually needs several delays at the same end of their
  * ranges, which uniform draws almost never give. A style treats all draws of one kind alike.
  */
+import { nameDraw } from '../../kernel/chosen-draws.ts';
 import { MAX_DRAW, type DrawChooser } from '../../run/timed/play.ts';
 import type { Dice } from '../guided/dice.ts';
 
@@ -37,6 +38,16 @@ export function drawStyle(dice: Dice): DrawChooser {
     if (bias === 'low' || (bias === 'sometimes low' && dice.isOneIn(4))) return 0;
     if (bias === 'high') return MAX_DRAW;
     return bias === 'ends' ? dice.pick([0, MAX_DRAW]) : drawUniformly(dice);
+  };
+}
+
+/** Returns a chooser that gives each draw the same value in every run. */
+export function repeatDraws(choose: DrawChooser): DrawChooser {
+  const made = new Map<string, number | undefined>();
+  return (...draw) => {
+    const name = nameDraw(...draw);
+    if (!made.has(name)) made.set(name, choose(...draw));
+    return made.get(name);
   };
 }
 

@@ -1,4 +1,5 @@
 /** Timed runs whose random draws the caller chooses, and their conversion to run specs. */
+import type { Range } from '../../base/integers.ts';
 import { keyedRng } from '../../base/rng.ts';
 import type { Claim, Verdict } from '../../checkers/claim.ts';
 import { nameDraw, readDraws } from '../../kernel/chosen-draws.ts';
@@ -10,6 +11,13 @@ import { runCluster, type RunOptions, type RunResult } from '../run.ts';
 
 /** Gives the highest value of a range, and misses every chance. 0 does the opposite. */
 export const MAX_DRAW = 0xffff_ffff;
+
+/** Returns the draw that gives this value of a range, or the nearest one. */
+export function toDraw(value: number, { low, high }: Range): number {
+  if (value <= low) return 0;
+  if (value >= high) return MAX_DRAW;
+  return Math.floor(((value - low + 0.5) / (high - low + 1)) * (MAX_DRAW + 1));
+}
 
 /** Returns undefined to keep the run's own draw. */
 export type DrawChooser = (domain: string, key: string, counter: number) => number | undefined;

@@ -11,9 +11,9 @@ import { DRAWN, type Request } from '../../../kernel/effects.ts';
 import { standardStepper, type Stepper, type StepResult } from '../../../kernel/stepper.ts';
 import type { Cluster } from '../../../lesson/scenario.ts';
 import type { TimedRun } from '../../../lesson/timed-run.ts';
-import { findLastEvent, MAX_DRAW, playTimed, toTimedRun } from '../../../run/timed/play.ts';
+import { findLastEvent, MAX_DRAW, playTimed, toDraw, toTimedRun } from '../../../run/timed/play.ts';
 import type { Intervention } from '../../../spec/spec.ts';
-import { toDraw, type Schedule } from './schedule.ts';
+import type { Schedule } from './schedule.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The run that a timed run has to repeat. */

@@ -17,6 +17,11 @@ export function getDeclaredTimes(declaration: Declaration, budget: number): Decl
     crashes.filter(({ nodes }) => nodes.includes(node));
   return {
     write: declaration.syncLatency ?? exactly(0),
+    faults: declaration.faults.flatMap(({ type, at, lasts, nodes, count }, index) => {
+      const subjects = type === 'partition' ? [''] : nodes;
+      const picksNodes = count < nodes.length;
+      return at && nodes.length > 0 ? { index, at, lasts, nodes, picksNodes, subjects } : [];
+    }),
     ofMessage: (from, to) => findLatency(declaration, from, to).range,
     ofTimer: (node, duration) => toTrueTime(declaration, node, duration),
     ofCrash(node) {

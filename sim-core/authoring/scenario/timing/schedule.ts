@@ -5,7 +5,7 @@ import type { Micros } from '../../../base/time.ts';
 import { nameDraw } from '../../../kernel/chosen-draws.ts';
 import { messageRngKey } from '../../../network/delivery-outcome.ts';
 import { crash, restart } from '../../../network/faults.ts';
-import { MAX_DRAW } from '../../../run/timed/play.ts';
+import { MAX_DRAW, toDraw } from '../../../run/timed/play.ts';
 import type { Intervention } from '../../../spec/spec.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Declaration, FaultDeclaration } from '../../program/declaration.ts';
@@ -32,13 +32,6 @@ export function listRounds({ faults }: Declaration): FaultRound[] {
       return { ...fault, index, round, at: window };
     });
   });
-}
-
-/** Returns the draw that gives this value of a range, or the nearest one. */
-export function toDraw(value: number, { low, high }: Range): number {
-  if (value <= low) return 0;
-  if (value >= high) return MAX_DRAW;
-  return Math.floor(((value - low + 0.5) / (high - low + 1)) * (MAX_DRAW + 1));
 }
 
 export class Schedule {
