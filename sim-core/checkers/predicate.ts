@@ -13,8 +13,20 @@ export type Predicate =
       createTest(): StateTest;
       /** Lists the fields of nodes that the test reads in this state. */
       listReads?(system: SystemView, memory: Json): readonly string[];
+      /**
+       * For a claim about deadlocks: returns the waits of a node that only other steps can end.
+       * @param timers the labels of the node's timers
+       */
+      findBlocked?(node: NodeView, timers: readonly string[]): BlockedWaits | null;
     }
   | { readonly when: 'every step'; readonly test: ChangeTest };
+
+export interface BlockedWaits {
+  /** Changes when one of the waits makes progress. */
+  readonly key: string;
+  /** The types of message that they wait for. */
+  readonly types: readonly string[];
+}
 
 /** @param memory the `state()` of the claim's monitor, as the same object for equal states */
 export type StateTest = (system: SystemView, memory: Json) => PredicateResult;

@@ -20,3 +20,15 @@ it('claims no proof if a node stops on an error that the variant does not declar
   expect(getRow(loadBody(body)).search.why).toContain('A node stops on an error');
   expect(getRow(loadBody(body, 'bug')).search.outcome).toBe('holds');
 });
+
+it.each(['always', 'atEnd'])('claims no proof of an %s claim that a seed violates', (kind) => {
+  const explore = (limit) =>
+    loadBody(`const a = sim.role('a', { state: { n: 0 } }), tick = (me) => me.setTimer('t', 100);
+      a.onStart(tick); a.onTimer('t', (me) => { me.state.n = Math.min(me.state.n + 1, 10);
+        tick(me); });
+      sim.${kind}('small', () => a.state.n < ${limit});`)
+      .runJob('explore', { options: {}, growth: { states: 1000, fixed: [] } })
+      .report.findings.find(({ claim }) => claim === 'small');
+  expect(explore(11).outcome).toBe('holds');
+  expect(explore(10).why).toContain('Seed 1 violates the claim');
+});

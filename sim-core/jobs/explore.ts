@@ -3,7 +3,7 @@ import { mapInterim } from '../base/computation.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { err, ok } from '../base/result.ts';
-import { applyDoubts, listFirstSeeds } from '../explore/doubts.ts';
+import { applyDoubts, findViolatingSeeds, listFirstSeeds } from '../explore/doubts.ts';
 import { findLivenessTarget } from '../explore/liveness/target.ts';
 import { advanceSearch, type SearchSnapshot } from '../explore/advance-search.ts';
 import { searchGrowing } from '../explore/grow-budgets.ts';
@@ -75,7 +75,8 @@ export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, request) 
       if (report.reach !== 'all' || canSplit) return [{ report: audited, expanded }];
       const undone = scenario.findUndoneChange?.(spec.variant, Infinity)?.sentence;
       const stall = scenario.findStall?.(spec.variant, listFirstSeeds(Infinity)) ?? null;
-      return [{ report: applyDoubts(audited, { undone, stall }), expanded }];
+      const seeds = findViolatingSeeds(scenario, spec.variant, config, audited);
+      return [{ report: applyDoubts(audited, { undone, stall, seeds }), expanded }];
     },
     merge: (parts) => parts.flat(),
     conclude(part) {

@@ -1,4 +1,7 @@
 /** Test harness for protocols that are written in the authoring API. */
+import { protocol } from '../authoring/api/protocol.ts';
+import { createProgram } from '../authoring/runtime/create-program.ts';
+import { createScenario } from '../authoring/scenario/create-scenario.ts';
 import { loadTrustedScenario } from '../authoring/source/load-trusted.ts';
 import { borrowRealm } from '../base/realm.ts';
 import type { Result } from '../base/result.ts';
@@ -30,6 +33,16 @@ export function toSource(body: string): string {
 
 export function loadBody(body: string, variant?: string): TestProtocol {
   return loadSource(toSource(body), variant);
+}
+
+/**
+ * Loads JavaScript as a test imports it, without the compiler.
+ * @param outside the code of the module around `describe`
+ */
+export function importBody(body: string, outside = ''): TestProtocol {
+  const describe = new Function(`${outside}; return (sim) => { ${body} }`)();
+  const program = unwrap(createProgram({ file: null, load: () => protocol('Test', describe) }));
+  return new TestProtocol(unwrap(createScenario(program, null)));
 }
 
 export function loadSource(source: string, variant?: string): TestProtocol {

@@ -132,9 +132,10 @@ function describeExhaustive(row: CheckRow, search: ClaimSearch, rows: readonly C
   if (!isComplete && search.hasNoDepth) return `Stopped early. ${absent} in the runs that ended.`;
   if (!isComplete) return `Stopped early. ${absent} in runs of up to ${count(depth, 'step')}.`;
   const bounds = same ? `The bounds are the same as for ${same}.` : (limit ?? '');
-  if (search.canRecover && !isGuided)
+  const isRefuted = isGuided || row.violated > 0;
+  if (search.canRecover && !isRefuted)
     return `${capitalise(CAN_RECOVER)}. ${RECOVERY} ${bounds}`.trimEnd();
-  return `${absent} ${isGuided ? 'within the budgets' : 'in any state'}. ${bounds}`.trimEnd();
+  return `${absent} ${isRefuted ? 'within the budgets' : 'in any state'}. ${bounds}`.trimEnd();
 }
 
 function getNote({ search }: CheckRow): string | undefined {

@@ -108,7 +108,7 @@ export interface StepReply extends CallIdReads {
 export interface WaitReport {
   /** True if the wait begins a round or an iteration that may be a server's. */
   readonly isAtLoopStart: boolean;
-  /** True if it has asked a node for leave to go on, and then owes it another message. */
+  /** True if it would send the node that it has asked another message, and then ask again. */
   readonly isMidway: boolean;
   /** True if this round has sent a message that is not a reply. */
   readonly hasSent: boolean;

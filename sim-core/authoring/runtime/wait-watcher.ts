@@ -23,6 +23,8 @@ interface Iteration {
 interface Sent {
   readonly to: string;
   readonly type: unknown;
+  /** True if the script had not yet got any message. */
+  readonly isOpening: boolean;
 }
 
 const ROUND = -1;
@@ -37,8 +39,10 @@ export class WaitWatcher {
   /** The number of messages that the script had sent when it last got one. */
   private answered = 0;
   private waitsAhead = 0;
+  /** The waits ahead that are no sleep. */
+  private inputsAhead = 0;
   /** What the script would do after its wait. */
-  private readonly next = { reads: false, replies: false, followsUp: false };
+  private readonly next = { replies: false, followsUp: false, asksAgain: false };
 
   constructor(activation: Activation) {
     this.activation = activation;
@@ -54,10 +58,10 @@ export class WaitWatcher {
 
   get report(): Omit<WaitReport, 'seesLoops'> {
     const isAtLoopStart = [...this.loops.values()].some((one) => this.isServing(one));
-    const { reads, replies, followsUp } = this.next;
+    const { replies, followsUp, asksAgain } = this.next;
     return {
       isAtLoopStart,
-      isMidway: followsUp && !reads && !replies,
+      isMidway: followsUp && asksAgain && !replies,
       hasSent: this.sent.length > 0,
     };
   }
@@ -81,32 +85,30 @@ export class WaitWatcher {
   }
 
   seeReply(): void {
-    this.next.replies ||= this.isAhead;
+    this.next.replies ||= this.inputsAhead === 1;
   }
 
   seeSend(who: unknown, type: unknown): void {
     const nodes = resolveNodes(this.activation.site.definition, who);
-    if (!this.isAhead) return void this.sent.push(...nodes.map((to) => ({ to, type })));
+    const isOpening = this.received === 0;
+    if (!this.isAhead) return void this.sent.push(...nodes.map((to) => ({ to, type, isOpening })));
     for (const node of nodes) {
       const request = this.requests.findLast(({ to }) => to === node);
-      if (request?.type === type) this.activation.stop('waiting');
+      if (request?.type === type) {
+        this.next.asksAgain = this.sent.some((one) => one.isOpening && one.type === type);
+        this.activation.stop('waiting');
+      }
       this.next.followsUp ||= request !== undefined;
     }
   }
 
   /** Returns made-up messages for the script's own wait or a later one, or stops the script. */
-  runAhead({ types: [type], count }: Wait): unknown[] {
+  runAhead({ types: [type], count, condition }: Wait): unknown[] {
     const request = this.requests.at(-1);
     if (!request || this.waitsAhead === MAX_WAITS_AHEAD) this.activation.stop('waiting');
-    const isOwn = this.waitsAhead++ === 0;
-    // Only a worker or a server cares what it gets, or waits for a condition.
-    this.next.reads ||= isOwn && type === undefined;
-    const get = (message: object, key: string | symbol): unknown => {
-      this.next.reads ||= isOwn;
-      return Reflect.get(message, key);
-    };
-    const message = new Proxy({ type, from: request.to, body: {} }, { get });
-    return Array.from({ length: count }, () => message);
+    this.waitsAhead++;
+    if (type !== undefined || condition) this.inputsAhead++;
+    return Array.from({ length: count }, () => ({ type, from: request.to, body: {} }));
   }
 
   /** What the script has sent in this iteration, since it last got a message. */
@@ -117,7 +119,6 @@ export class WaitWatcher {
 
   private isServing({ kind, followsRequest, received, sent }: Iteration): boolean {
     if (received < this.received || kind === 'counted') return false;
-    if (kind === 'endless') return true;
     if (kind === 'open' && followsRequest) return false;
     return sent === this.sent.length || this.next.replies;
   }

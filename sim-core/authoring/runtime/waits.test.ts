@@ -1,9 +1,6 @@
 /** A message that nothing in its role can take, in a file and in an imported protocol. */
 import { expect, it } from 'vitest';
-import { getVerdict, loadBody, TestProtocol, unwrap } from '../../testing/user-protocol.ts';
-import { protocol } from '../api/protocol.ts';
-import { createScenario } from '../scenario/create-scenario.ts';
-import { createProgram } from './create-program.ts';
+import { getVerdict, importBody, loadBody } from '../../testing/user-protocol.ts';
 
 const ROLES =
   `const bank = sim.role('bank', { mayWaitForever: true }), ` + `client = sim.role('client');`;
@@ -11,9 +8,7 @@ const sends = (type) => `client.onStart((me) => me.send(bank, '${type}'));`;
 
 /** Returns the verdict of the compiled file, and that of the same code as an object. */
 function judge(body, outside = '') {
-  const describe = new Function(`${outside}; return (sim) => { ${ROLES} ${body} }`)();
-  const program = unwrap(createProgram({ file: '', load: () => protocol('Test', describe) }));
-  const imported = new TestProtocol(unwrap(createScenario(program, null)));
+  const imported = importBody(`${ROLES} ${body}`, outside);
   return [loadBody(`${outside}; ${ROLES}\n${body}`), imported].map((one) =>
     getVerdict(one.run(), 'no-errors'),
   );
@@ -99,6 +94,32 @@ it.each([
   const check = (type) => getVerdict(loadBody(code + sends(type)).run(), 'no-errors');
   expect(check('drop').sentence).toContain('for “drop”, and never waits for it.');
   expect(check('put').outcome).toBe('holds');
+});
+
+it.each([
+  [`const PUT = 'put';`, 'PUT'],
+  [`const T = { put: 'put', drop: 'drop' };`, 'T.put'],
+])('reads the constants of describe, also in a reply option: %s', (constants, put) => {
+  const waits = `bank.repeat((me) => { me.receive([${put}]); });`;
+  const calls = (type) => `bank.on('m', (me) => me.reply('${type}')); client.run((me) => {
+    me.call(bank, 'm', {}, { reply: ${put}, timeout: 0 }); me.send(bank, 'm'); });`;
+  for (const toCode of [(type) => waits + sends(type), calls]) {
+    const check = (type) => judge(constants + toCode(type)).map(({ outcome }) => outcome);
+    expect(check('drop')).toEqual(['violated', 'violated']);
+    expect(check('put')).toEqual(['holds', 'holds']);
+  }
+});
+
+it.each([
+  `const T = { a: 'x' }; T.a = 'm1'; bank.run((me) => { me.receive(T.a); });`,
+  `const T = { a: 'x' }; Object.assign(T, { a: 'm1' }); bank.run((me) => { me.receive(T.a); });`,
+  `const T = { a: 'x' }; bank.run((me) => [{ a: 'm1' }].map((T) => me.receive(T.a)));`,
+  `const t = 'x'; bank.run((me) => [{ t: 'm1' }].map(({ t }) => me.receive(t)));`,
+  `const t = 'm' + 1; bank.run((me) => { me.receive(t); });`,
+  `{ const outer = 'x'; } bank.run((me) => { me.receive(outer); });`,
+])('does not misread a constant: %s', (code) => {
+  const verdicts = judge(sends('m1') + code, `const outer = 'm1'`);
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['holds', 'holds']);
 });
 
 it('refuses a plain message in answer to a call', () => {

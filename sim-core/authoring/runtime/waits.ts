@@ -13,6 +13,7 @@ import { readList, readTexts, tokenize, toText, type Tokens } from '../program/t
 import type { RoleDefinition } from './definition.ts';
 import { guards } from './guards.ts';
 import { staysInText } from './node-parameter.ts';
+import { inlineConstants } from './text-constants.ts';
 
 export interface Waits {
   /** The types that the text names in a wait, or as the reply to a call. */
@@ -57,7 +58,12 @@ export function findWaits(
   const isSeen = (tokens: Tokens): boolean => staysInText(tokens, code.texts.flatMap(getTokens));
   if (!code.isComplete && !passing.every(isSeen)) return UNKNOWN;
   const reachable = shared.map((text) => getTokens(others.reduce(omitScript, text)));
-  const waits = readWaits([...parsed, ...reachable].flat());
+  const [describe = ''] = code.texts;
+  const tokens = [...parsed, ...reachable].flat();
+  const isInDescribe = !code.isComplete && own.every((text) => describe.includes(text));
+  const plain = readWaits(tokens);
+  const mayInline = isInDescribe && (plain.isComputed || plain.hasComputedReplies);
+  const waits = mayInline ? readWaits(inlineConstants(tokens, getTokens(describe))) : plain;
   if (!waits.isComputed || !code.isComplete) return { ...waits, misspelt: [] };
   return { ...waits, misspelt: listMisspelt(code.texts.flatMap(getTokens), role) };
 }
@@ -160,7 +166,8 @@ function readReplies(tokens: Tokens, index: number): (string[] | null)[] {
   if (!options || target?.[0] === 'void') return [];
   const fields = options[0] === '{' ? readList(options, 1) : [];
   const reply = fields.find(([key]) => key === 'reply');
-  return [fields.some(([first]) => first === '.') ? null : readTexts(reply?.slice(2))];
+  if (fields.some(([first]) => first === '.')) return [null];
+  return [readTexts(reply?.slice(2)) ?? readConstant(reply?.slice(2))];
 }
 
 /** The position of the type among the arguments of a method that sends. */

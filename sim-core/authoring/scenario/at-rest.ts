@@ -50,7 +50,7 @@ export class RestWatcher {
 export function testAtRest(
   nodeCount: number,
   isViolated: (nodes: readonly NodeView[]) => boolean,
-): Predicate {
+): Predicate & { readonly when: 'at rest' } {
   const test = (system: SystemView): boolean => {
     const nodes = listNodes(system, nodeCount);
     return !isHealthy(nodes) || !isViolated(nodes);

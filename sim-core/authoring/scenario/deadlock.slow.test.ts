@@ -136,12 +136,32 @@ it.each([
 });
 
 const ENDLESS = HEARTBEAT.replace('sim.duration(500);', '');
+const GROWTH = { states: 1000, fixed: [] };
 const BEATING_SCRIPT = `sim.role('h').repeat((me) => me.sleep(100));`;
 
 it.each([ENDLESS, BEATING_SCRIPT])('fails beside a heartbeat without a deadline: %s', (beat) => {
   const { sentence, code } = getVerdict(loadBody(FROM_THE_START + beat).run(), 'no-errors');
   expect([code, sentence]).toEqual(['deadlock', expect.stringContaining('waiting in line')]);
   expect(loadBody(FROM_THE_START + beat).check(5)[0]).toMatchObject({ ok: false, violated: 5 });
+});
+
+it.each([ENDLESS, BEATING_SCRIPT])(
+  'searches for a rare deadlock beside a heartbeat: %s',
+  (beat) => {
+    const load = (drops) =>
+      loadBody(`${PAIR} ${beat} a.run((me) => { ${CALL}; });
+      b.on('m', (me) => { if (!(${drops})) me.reply('r'); });`);
+    const explore = (drops) => load(drops).runJob('explore', { options: {}, growth: GROWTH });
+    const [example] = explore('me.chance(0.00001)').examples;
+    expect(getVerdict(replayLink(toLink(example.spec)), 'no-errors').code).toBe('deadlock');
+    expect(explore('false').report.findings[0].outcome).toBe('holds');
+  },
+);
+
+it('proves that rounds which end in the same wait have no deadlock', () => {
+  const body = `${PAIR} a.repeat((me) => { me.send(b, 'm'); me.receive('r'); });
+    b.repeat((me) => ${SERVES});`;
+  expect(loadBody(body).find('no-errors').outcome).toBe('holds');
 });
 
 it.each([

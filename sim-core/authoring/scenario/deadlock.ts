@@ -8,11 +8,14 @@
 import { getFields, isObject } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
 import { violated, type Claim, type Monitor } from '../../checkers/claim.ts';
+import type { BlockedWaits } from '../../checkers/predicate.ts';
 import type { NodeView } from '../../trace/event.ts';
-import { describeScript, getScript, listRequests } from '../../trace/user-script.ts';
+import { describeProgress, describeScript, getScript } from '../../trace/user-script.ts';
+import { listRequests, listWaits } from '../../trace/user-script.ts';
 import type { Declaration, RoleDeclaration, ScriptDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
-import { PROBE, RUNTIME_FIELD, type Build, type WaitReport } from '../program/program.ts';
+import { PROBE, RUNTIME_FIELD, SLEEP_TIMER, WAIT_TIMER } from '../program/program.ts';
+import type { Build, WaitReport } from '../program/program.ts';
 import { RestWatcher, testAtRest } from './at-rest.ts';
 
 const MAX_SENTENCES = 6;
@@ -35,9 +38,23 @@ export function watchDeadlocks(noErrors: Claim, build: Build): Claim {
   return {
     ...noErrors,
     sentence: `${noErrors.sentence} No run without a fault ends in a deadlock.`,
-    predicate: testAtRest(nodeCount, isDeadlocked),
+    predicate: {
+      ...testAtRest(nodeCount, isDeadlocked),
+      findBlocked: (node, timers) => findBlocked(build, node, timers),
+    },
     monitor: () => createMonitor(noErrors.monitor(), build, nodeCount),
   };
+}
+
+function findBlocked(build: Build, node: NodeView, timers: readonly string[]): BlockedWaits | null {
+  const runtime = node.fields[RUNTIME_FIELD] ?? null;
+  const waits = listWaits(runtime).map(([, wait]) => wait);
+  const isTimed = timers.some((label) =>
+    [SLEEP_TIMER, WAIT_TIMER].some((name) => label.includes(`/${name}@`)),
+  );
+  if (waits.length === 0 || isTimed || listBlocked(build, [node]).length === 0) return null;
+  const types = waits.flatMap(({ types: one }) => (Array.isArray(one) ? one.map(String) : []));
+  return { key: JSON.stringify([describeProgress(runtime), waits]), types };
 }
 
 /**
@@ -119,9 +136,8 @@ export function listBlocked(
   isCandidate: (node: NodeView) => boolean = () => true,
 ): NodeView[] {
   const { roles } = build.declaration;
-  const { waiting, hasEnded } = listScripts(build, nodes);
-  const blocked = waiting.filter(
-    ({ node, script }) => isCandidate(node) && !isIdle(build, node, script, hasEnded),
+  const blocked = listScripts(build, nodes).waiting.filter(
+    ({ node, script }) => isCandidate(node) && !isIdle(build, node, script),
   );
   const serving = nodes
     .filter(isCandidate)
@@ -143,19 +159,12 @@ function listScripts({ declaration: { roles } }: Build, nodes: readonly NodeView
   return { waiting, hasEnded: waiting.length < scripts.length };
 }
 
-/** True for a server that waits for its next request, or a worker for its next job. */
-function isIdle(
-  build: Build,
-  node: NodeView,
-  script: ScriptDeclaration,
-  hasEnded: boolean,
-): boolean {
+/** True for a server that waits for its next request. */
+function isIdle(build: Build, node: NodeView, script: ScriptDeclaration): boolean {
   // This is a `ScriptState` (`runtime/script.ts`).
   const state = getScript(node.fields[RUNTIME_FIELD] ?? null);
   const { types, received = null, callId } = getFields(state['waiting'] ?? null);
-  // A worker may ask for its next job with a call.
-  if (Object.keys(getFields(received)).length > 0 || (callId !== undefined && !hasEnded))
-    return false;
+  if (Object.keys(getFields(received)).length > 0 || callId !== undefined) return false;
   const wait = explainWait(build, node);
   if (!wait || wait.isMidway) return false;
   if (wait.isAtLoopStart || wait.seesLoops) return wait.isAtLoopStart;
@@ -165,7 +174,7 @@ function isIdle(
     .filter(isObject)
     .flatMap((entry) => Object.values(getFields(entry['received'] ?? null)))
     .some((message) => Array.isArray(types) && types.includes(getFields(message)['type']));
-  return callId === undefined && (script.hasLoop === true || hasServed);
+  return script.hasLoop === true || hasServed;
 }
 
 function explainWait(build: Build, { name, fields }: NodeView): WaitReport | undefined {

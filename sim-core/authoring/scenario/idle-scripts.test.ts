@@ -1,10 +1,10 @@
-/** A server or a worker that has nothing to do, and a script that waits for an answer. */
+/** A server that has nothing to do, and a script that waits for an answer. */
 import { expect, it } from 'vitest';
-import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+import { getVerdict, importBody, loadBody } from '../../testing/user-protocol.ts';
 
 const ROLES = `const a = sim.role('a', { state: { n: 0, stop: false } }), b = sim.role('b');`;
-const judge = (body) => {
-  const { code, outcome } = getVerdict(loadBody(ROLES + body).run(), 'no-errors');
+const judge = (body, load = loadBody, roles = ROLES) => {
+  const { code, outcome } = getVerdict(load(roles + body).run(), 'no-errors');
   return code ?? outcome;
 };
 
@@ -27,6 +27,9 @@ it.each([
   `a.repeat((me) => { me.receive('m'); }, { until: (state) => Boolean(state.stop) });`,
   `a.repeat((me) => { while (!me.state.stop) { ${SERVES} } });`,
   `a.repeat((me) => { ${HELLO} ${SERVES} me.send(b, 'r'); });`,
+  `a.repeat((me) => { ${HELLO} me.receive('m'); me.sleep(1); me.reply('r'); });`,
+  run(`${HELLO} for (;;) switch (me.receive('m').type) { case 'm': me.state.n++; break; }`),
+  run(`for (;;) if (me.receive(['m', 'stop']).type === 'stop') return;`),
 ])('accepts a server: %s', (server) => {
   expect(judge(CLIENT + server)).toBe('holds');
 });
@@ -39,6 +42,9 @@ it.each([
   run(`while (!me.state.stop) { ${SERVES} me.state.stop = true; } me.receive('m');`),
   run(`while (!me.state.stop) { ${SERVES} me.receive('done'); }`),
   `a.repeat((me) => { ${HELLO} me.receive('m'); }, { until: (state) => state.stop });`,
+  `a.repeat((me) => { ${HELLO} me.waitUntil(() => me.state.stop); ${SERVES} });`,
+  `a.repeat((me) => { ${HELLO} me.receive('grant'); ${SERVES} });`,
+  run(`${HELLO} while (true) if (me.receive(['m', 'done']).type === 'done') break;`),
 ])('fails a script that waits for an answer: %s', (script) => {
   expect(judge(CLIENT + script)).toBe('deadlock');
 });
@@ -55,19 +61,36 @@ it.each([
   `a.repeat((me) => { me.send(lock, 'acquire'); me.receive('grant'); leave(me); });`,
   `a.repeat((me) => { ${ACQUIRE} leave(me); });`,
   run(`for (;;) { ${ACQUIRE} leave(me); }`),
+  `a.repeat((me) => { const { body } = ${ACQUIRE} me.state.n = body.token ?? 0; leave(me); });`,
+  run(`for (;;) { me.send(lock, 'acquire'); me.state.n = me.receive('grant').body.token ?? 0;
+    leave(me); }`),
 ])('fails a lock that is never released: %s', (client) => {
-  expect(judge(toLock('') + client)).toBe('deadlock');
-  expect(judge(toLock('me.state.isHeld = false;') + client)).toBe('holds');
+  for (const load of [loadBody, importBody]) {
+    expect(judge(toLock('') + client, load)).toBe('deadlock');
+    expect(judge(toLock('me.state.isHeld = false;') + client, load)).toBe('holds');
+  }
 });
 
 it.each([
   `me.call(b, 'next', {}, { reply: 'job' }); me.state.n++;`,
   `me.send(b, 'next'); me.receive('job'); me.state.n++;`,
   `const { body } = me.call(b, 'next', {}, { reply: 'job' }); me.send(b, 'done', body);`,
-])('accepts a worker whose queue is drained: %s', (round) => {
+])('needs mayWaitForever for a worker that asks for its next job: %s', (round) => {
   const queue = `const c = sim.role('c'); c.run((me) => me.send(b, 'done')); b.on('done', () => {});
     b.on('next', (me) => { if (me.now() < 50) me.reply('job', { id: 1 }); });`;
-  expect(judge(`${queue} a.repeat((me) => { ${round} });`)).toBe('holds');
+  const body = `${queue} a.repeat((me) => { ${round} });`;
+  expect(judge(body)).toBe('deadlock');
+  expect(judge(body, loadBody, ROLES.replace('state', 'mayWaitForever: true, state'))).toBe(
+    'holds',
+  );
+});
+
+it.each([
+  `${HELLO} for (;;) { me.receive('m'); me.send(b, 'r'); }`,
+  `${HELLO} for (;;) { me.receive('m'); ${HELLO} }`,
+  `for (;;) { me.receive('m'); me.send(b, 'r'); ${HELLO} }`,
+])('accepts an imported server, whose loops have no guards: %s', (code) => {
+  expect(judge(CLIENT + run(code), importBody)).toBe('holds');
 });
 
 it('does not take a script that sends nothing for a client', () => {

@@ -3,7 +3,7 @@
  * a variable outside the handlers, so its value after `describe` is the one that the wait gets.
  * Each such argument is numbered, and its declaring block tells `runtime/waits.ts` how to read it.
  */
-import type { AnyNode } from 'acorn';
+import type { AnyNode, CallExpression } from 'acorn';
 import { GUARDS } from '../runtime/compiled-module.ts';
 import type { FileOptions } from './parse.ts';
 import { getProperty, listNames, walk, type Insertion, type Path } from './tree.ts';
@@ -23,13 +23,13 @@ export function markFixedWaits(
   { toLine, isPackage, oldRules }: FileOptions,
 ): [Insertion[], Insertion[]] {
   const [first, last]: [Insertion[], Insertion[]] = [[], []];
-  if (isPackage || oldRules || !/\.(?:receive|gather)\b/.test(code)) return [first, last];
+  if (isPackage || oldRules || !/\.(?:receive|gather|call|callMany)\b/.test(code))
+    return [first, last];
   const bindings: Binding[] = [];
   const waits: [types: AnyNode, path: Path][] = [];
   walk(tree, (node, path) => {
     bindings.push(...listBindings(node, path, code));
-    if (node.type !== 'CallExpression') return;
-    const types = node.arguments[['receive', 'gather'].indexOf(getProperty(node.callee))];
+    const types = node.type === 'CallExpression' && findTypes(node);
     if (types && types.type !== 'SpreadElement') waits.push([types, [...path]]);
   });
   for (const [types, path] of waits) {
@@ -50,6 +50,17 @@ export function markFixedWaits(
     last.push([types.end, ')']);
   }
   return [first, last];
+}
+
+/** Returns the argument of a wait that names its types, or the `reply` option of a call. */
+function findTypes({ callee, arguments: given }: CallExpression): AnyNode | undefined {
+  const [method, options] = [getProperty(callee), given[3]];
+  if (!method.startsWith('call')) return given[['receive', 'gather'].indexOf(method)];
+  const fields = options?.type === 'ObjectExpression' ? options.properties : [];
+  return fields
+    .filter((one) => one.type === 'Property')
+    .find(({ key, shorthand }) => !shorthand && key.type === 'Identifier' && key.name === 'reply')
+    ?.value;
 }
 
 function listBindings(node: AnyNode, path: Path, code: string): Binding[] {

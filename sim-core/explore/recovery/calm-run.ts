@@ -14,6 +14,9 @@ import { copyRow, newRow, type Row } from '../states/rows.ts';
 import { toTimedMove } from '../states/running-clock.ts';
 import { createMoveList, getPosition, type StateSpace, type Step } from '../states/space.ts';
 
+/** The length of a calm run. */
+export const MAX_CALM_STEPS = 300;
+
 /** In an impatient run, a timer that has waited for this many steps overtakes the others. */
 export const PATIENCE = 100;
 

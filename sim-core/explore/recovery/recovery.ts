@@ -14,12 +14,9 @@ import type { Predicates, StatePredicate } from '../states/predicates.ts';
 import { newRow, NO_PARENT, StateSet, type Row } from '../states/rows.ts';
 import type { StateSpace } from '../states/space.ts';
 import type { SymmetryCheck } from '../states/symmetry-check.ts';
-import { CalmRun, type CalmStyle, type Origin } from './calm-run.ts';
+import { CalmRun, MAX_CALM_STEPS, type CalmStyle, type Origin } from './calm-run.ts';
 import { Confirmer, type Confirmation, type Suspicion } from './confirm.ts';
 import { recordSteps } from './loops.ts';
-
-/** The length of a calm run. */
-const MAX_CALM_STEPS = 300;
 
 /** A system is restless if none of this many calm runs from its start comes to rest. */
 const RESTLESS_RUNS = 3;

@@ -18,6 +18,7 @@ import { NO_FAULTS, type Budgets } from '../../lesson/budgets.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { getLimits } from '../limits.ts';
 import { Recovery } from '../recovery/recovery.ts';
+import { watchesScripts } from '../recovery/stuck-scripts.ts';
 import { CallIds } from './call-ids.ts';
 import { estimateStates } from './estimate.ts';
 import { toFinding, Findings, isModelCheckable } from './findings.ts';
@@ -178,9 +179,9 @@ export class BreadthFirstSearch {
     const symmetry = (this.symmetry =
       groups.length > 0 ? new Symmetry(space, config, groups) : null);
     this.check = symmetry && new SymmetryCheck(space, symmetry, claims);
-    this.revisited = claims.some(({ predicate }) => predicate?.when === 'at end')
-      ? new Set()
-      : null;
+    const needsCycles = (claim: Claim) =>
+      claim.predicate?.when === 'at end' || watchesScripts(claim);
+    this.revisited = claims.some(needsCycles) ? new Set() : null;
     this.widths = [1];
     this.state = NO_PARENT;
     this.steps = this.depth = 0;
@@ -248,11 +249,13 @@ export class BreadthFirstSearch {
   }
 
   private end(reach: Reach): void {
-    const { space, rows, symmetry, revisited } = this;
+    const { config, space, rows, symmetry, revisited } = this;
     if (reach === 'all' && revisited) {
       const graph = { space, rows, symmetry, toKey: (row: Row) => this.toKey(row) };
       this.findings.findCycles(graph, revisited);
       this.recovery?.prove(graph, revisited, this.check);
+      if (this.callIds && !config.derived?.judgesOnlyRest)
+        this.findings.findStuckScripts({ config, seed: this.options.seed ?? 0, graph }, revisited);
       if (this.restartIfUnsound()) return;
     }
     this.reach = reach;

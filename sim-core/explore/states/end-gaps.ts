@@ -47,3 +47,10 @@ export const UNPROVED: Gap = {
   why: 'No lasting damage was found. Only a complete search shows that every state can recover.',
   isPartial: true,
 };
+
+export const MAY_BE_STUCK: Gap = {
+  why:
+    'A script stays blocked for long in a run that has no fault and does not come to rest. The ' +
+    'search cannot tell a long wait from a deadlock.',
+  isDeclared: false,
+};

@@ -66,3 +66,24 @@ export function hasCycle(
 }
 
 const FINISHED = -1;
+
+/**
+ * Lists the states in which a run loops, or is stopped by a budget or a constraint. The row is
+ * reused.
+ * @param cycles must include a state of each cycle
+ */
+export function* listEnds(
+  { space, rows }: StateGraph,
+  cycles: ReadonlySet<number>,
+): Generator<readonly [state: number, row: Row]> {
+  const [row, scratch] = [newRow(), createMoveList()];
+  for (let n = 0, state = 0; n < rows.count; n++) {
+    if (n > 0) state = rows.after(state);
+    rows.read(state, row);
+    const isEnd =
+      cycles.has(state) ||
+      space.isCutOff(row, scratch) ||
+      space.constraints?.stopsRun(row, scratch);
+    if (isEnd) yield [state, row];
+  }
+}

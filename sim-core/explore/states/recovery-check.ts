@@ -13,11 +13,10 @@ import type { Gap } from '../../lesson/derived-model.ts';
 import type { Recovery } from '../recovery/recovery.ts';
 import type { ClaimStatus, Findings } from './findings.ts';
 import { CYCLE, NO_END, READS_TIME_AT_END, UNDECIDED, UNPROVED } from './end-gaps.ts';
-import type { StateGraph } from './livelock.ts';
+import { listEnds, type StateGraph } from './livelock.ts';
 import type { Move } from './moves.ts';
 import type { StatePredicate } from './predicates.ts';
-import { newRow, type Row } from './rows.ts';
-import { createMoveList } from './space.ts';
+import type { Row } from './rows.ts';
 import type { SymmetryCheck } from './symmetry-check.ts';
 
 /** The work for a sample, in memoized steps: a fixed amount, and a share of the search's own. */
@@ -90,18 +89,10 @@ export class RecoveryCheck {
   }
 
   private proveEnds(predicate: StatePredicate, graph: StateGraph, cycles: ReadonlySet<number>) {
-    const { space, rows, symmetry } = graph;
+    const { symmetry } = graph;
     const { findings, recovery } = this;
-    const [row, scratch] = [newRow(), createMoveList()];
     let isProved = true;
-    for (let n = 0, state = 0; n < rows.count; n++) {
-      if (n > 0) state = rows.after(state);
-      rows.read(state, row);
-      const isEnd =
-        cycles.has(state) ||
-        space.isCutOff(row, scratch) ||
-        space.constraints?.stopsRun(row, scratch);
-      if (!isEnd) continue;
+    for (const [state, row] of listEnds(graph, cycles)) {
       if (symmetry) findings.predicates.testState(predicate, row);
       if (recovery.recovers(predicate, { row })) continue;
       const isRecovered = this.judge(predicate, state, row);
