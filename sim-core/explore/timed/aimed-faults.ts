@@ -11,7 +11,7 @@ import { MAX_DRAW, toDraw } from '../../run/timed/play.ts';
 import type { Dice } from '../guided/dice.ts';
 import { drawUniformly } from './styles.ts';
 
-export interface PlannedFault {
+interface PlannedFault {
   readonly fault: FaultWindow;
   readonly start: Micros;
 }
