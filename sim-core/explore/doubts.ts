@@ -46,7 +46,7 @@ const TEST = { seeds: 100, events: 10_000 };
 
 /**
  * Returns a seed for each proved claim of a protocol that one violates. A search that was asked for
- * fewer faults than its model has says nothing about the seeds.
+ * smaller budgets than its model's says nothing about the seeds.
  */
 export function findViolatingSeeds(
   scenario: Scenario,
@@ -55,7 +55,10 @@ export function findViolatingSeeds(
   { findings, budgets }: SearchReport,
 ): Map<string, number> {
   const found = new Map<string, number>();
-  const hasFewer = FAULT_BUDGETS.some((one) => (budgets[one] ?? 0) < (model.budgets?.[one] ?? 0));
+  const timers = Object.entries(model.budgets?.timeouts ?? {});
+  const hasFewer =
+    FAULT_BUDGETS.some((one) => (budgets[one] ?? 0) < (model.budgets?.[one] ?? 0)) ||
+    timers.some(([timer, max]) => (budgets.timeouts[timer] ?? max) < max);
   const hasProof = findings.some(({ outcome }) => outcome === 'holds');
   if (!model.derived || hasFewer || !hasProof) return found;
   const spec = toSeedSpec(scenario, variant, 1);
