@@ -37,7 +37,12 @@ describe.each(files)('%s', (file) => {
     for (const finding of findings) {
       const { claim, outcome } = finding;
       const expectation = variant.expect[claim];
-      if (expectation.is !== 'holds' && !expectation.isOptional) {
+      const isPlanted = expectation.is !== 'holds' && !expectation.isOptional;
+      if (isPlanted && outcome === 'not judged') {
+        // A bug that depends on a clock needs a run within the declared times.
+        const { violations } = protocol.runJob('guided').report;
+        expect(violations).toMatchObject([{ claim }]);
+      } else if (isPlanted) {
         const replayed = protocol.replayCounterexample(claim, finding);
         expect(getVerdict(replayed, claim).outcome).toBe('violated');
       } else if (variant.ends === 'holds') {

@@ -92,7 +92,7 @@ test('a bounded loop gets the smallest long run that fails, up to its violation'
 test.each(isDue('slow answers') ? [1] : [])(
   'slow code gets a long run of a middle size',
   async () => {
-    const slow = 'for (let i = 0; i < 18_000; i++);';
+    const slow = 'for (let i = 0; i < 27_000; i++);';
     const toSource = (limit) =>
       edit(
         findBounded('writes back 100 times'),

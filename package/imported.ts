@@ -23,7 +23,7 @@ export function withImported<Value>(
   work: (scenario: Scenario) => Value,
 ): Value {
   let replies: unknown[] | null = null;
-  const program = unwrap(createProgram({ file: null, load: () => protocol }));
+  const program = unwrap(createProgram({ file: null, isImported: true, load: () => protocol }));
   const guarded = guardProgram(program, (reply) => replies?.push(reply));
   const scenario = unwrap(createScenario(guarded, null));
   // A fingerprint omits the nodes' states, so the code's own replies are compared.

@@ -126,3 +126,28 @@ test.each([
   expect(tests).toHaveLength(1);
   await tests[0]();
 });
+
+describe('an imported protocol keeps the identity of its constants', () => {
+  const NONE = { votes: [] };
+  const toProtocol = (initial, second) =>
+    protocol('Constants', (sim) => {
+      const node = sim.role('n', { state: { round: initial, isSame: false } });
+      node.onStart((me) => {
+        me.state.round = NONE;
+        me.setTimer('next', 5);
+      });
+      node.onTimer('next', second);
+      sim.atEnd('same', () => node.state.isSame);
+    });
+
+  test.each([[null], [NONE]])('with the initial value %j', async (initial) => {
+    const compare = (me) => void (me.state.isSame = me.state.round === NONE);
+    const rows = await check(toProtocol(initial, compare), { seeds: 2, strict: true });
+    expect(rows.map(({ ok }) => ok)).toEqual([true, true]);
+  });
+
+  test('and refuses a change to one', async () => {
+    const vote = (me) => void (me.state.isSame = me.state.round.votes.push(1) === 1);
+    await expect(check(toProtocol(null, vote))).rejects.toMatchObject({ code: 'not-repeatable' });
+  });
+});

@@ -156,7 +156,7 @@ export const MISTAKES = [
     ABD,
     'does not wait for its write-back',
     WRITE_BACK,
-    "me.send(replica, 'store', latest); me.receive('stored', { timeout: 0 });",
+    "me.send(replica, 'store', latest); if (latest.version < 0) me.receive('stored');",
     GOES_BACK,
   ],
   [ABD, 'waits for one write-back', "'stored', count: 2", "'stored', count: 1", GOES_BACK],

@@ -10,7 +10,7 @@ import { formatKey } from '../../base/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Declaration, RoleDeclaration } from './declaration.ts';
 import { suggestName } from './errors.ts';
-import { EXACT_FIELD, HELD, KEYS, mapObjects } from './fidelity.ts';
+import { CHANGED, EXACT_FIELD, HELD, KEYS, mapObjects } from './fidelity.ts';
 import {
   failStep,
   type Build,
@@ -115,7 +115,7 @@ function asForeign(source: ClaimSource, nodes: ReadonlySet<string>): ClaimSource
     const exact = Object.entries(getFields(view.fields[EXACT_FIELD] ?? null));
     if (!nodes.has(view.name) || exact.length === 0) return view;
     const copies = exact.flatMap(([field, one]) =>
-      field === HELD ? [] : [[field, field === KEYS ? one : copy(one)]],
+      field === HELD || field === CHANGED ? [] : [[field, field === KEYS ? one : copy(one)]],
     );
     return { ...view, fields: { ...view.fields, [EXACT_FIELD]: Object.fromEntries(copies) } };
   };

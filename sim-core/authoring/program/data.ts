@@ -23,6 +23,7 @@ export { formatData, MAP, SET } from '../../base/packed.ts';
  *   value is the same object.
  */
 export function pack(value: unknown, name: string, before?: Json): Json {
+  objectCount = 0;
   try {
     return packValue(value, before, 0);
   } catch (error) {
@@ -95,6 +96,12 @@ const MAX_DEPTH = 64;
 const MAX_PATH = 6;
 /** Stops a list or a string that doubles in each step, long before it fills the memory. */
 const MAX_LENGTH = 100_000;
+/** Objects that share their parts can unfold into an exponentially larger tree. */
+const MAX_OBJECTS = 1_000_000;
+const TOO_LARGE =
+  'is in a value of over 1,000,000 objects, if a shared object counts wherever it occurs. ' +
+  'Refer to shared objects by an id.';
+let objectCount = 0;
 const MAX_BIGINT = 1n << 65_536n;
 const ALLOWED_FUNCTIONS =
   'Make it a method of a class, or declare it outside the handlers with “function”, ' +
@@ -122,6 +129,7 @@ function packValue(value: unknown, before: Json | undefined, depth: number): Jso
   if (typeof value !== 'object') return packOther(value, before);
   if (depth > MAX_DEPTH)
     throw new InvalidData(`contains itself, or is over ${MAX_DEPTH} levels deep.`);
+  if (++objectCount > MAX_OBJECTS) throw new InvalidData(TOO_LARGE);
   const prototype: object | null = Object.getPrototypeOf(value);
   const old = isObject(before) ? before : null;
   if (prototype !== Object.prototype && prototype !== null) {

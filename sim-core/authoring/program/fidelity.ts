@@ -21,6 +21,12 @@ export const HELD = '$held';
 /** Among a context's exact values: the keys of `me.state`, unless they are the declared ones. */
 export const KEYS = '$keys';
 
+/**
+ * Among a context's exact values: the numbers of the constants that the node had from its initial
+ * state, and has changed. It has copies of them since.
+ */
+export const CHANGED = '$changed';
+
 export type ExactObject = readonly [empty: Json, status: Status, id: number, ...items: Json[]];
 
 /**

@@ -30,6 +30,8 @@ export interface ProtocolModule {
   readonly hidesState?: boolean;
   /** True to replay a run from a release up to 0.4.0. */
   readonly hasOldRules?: boolean;
+  /** True if a user's test has imported it, so that its variables are unknown. */
+  readonly isImported?: boolean;
   /** The text of all its code, if Lightcone has compiled it. */
   readonly texts?: readonly string[];
   /** Runs the file's top level and returns its default export. It is called once per build. */
@@ -76,12 +78,14 @@ function instantiate(module: ProtocolModule, setup: Setup): Result<Instance> {
     const packages = slots.length > 0 ? new PackageState([...slots, ...roots]) : null;
     const findChangedVariable = freezeVariables({ declared: own, hidden });
     classes.table = table;
-    checkInitialStates(found.described.definition, own);
+    const unnamed = hidden.flatMap((one) => (isInPackage(one.line) ? [] : { ...one, name: '' }));
+    const variables = [...own, ...unnamed];
+    checkInitialStates(found.described.definition, variables);
     const counters = declared.filter(({ line }) => isInPackage(line));
     return ok({
       ...found.described,
       findChangedVariable,
-      variables: own,
+      variables,
       counters,
       packages,
       table,

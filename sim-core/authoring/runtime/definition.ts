@@ -73,6 +73,7 @@ export interface Definition {
   readonly hasOldRules: boolean;
   /** See `Setup`. */
   readonly listsKeys: boolean;
+  readonly isImported: boolean;
   readonly roles: RoleDefinition[];
   readonly roleByNode: Map<string, RoleDefinition>;
   /** By name. */

@@ -37,11 +37,12 @@ export interface Described {
 export function describeProtocol(
   { describe, file }: Protocol,
   setup: Setup,
-  { hasOldRules = false, texts }: Pick<ProtocolModule, 'hasOldRules' | 'texts'>,
+  { hasOldRules = false, isImported = false, texts }: Omit<ProtocolModule, 'file' | 'load'>,
 ): Described {
   const definition: Definition = {
     file,
     hasOldRules,
+    isImported,
     listsKeys: setup.listsKeys ?? true,
     roles: [],
     roleByNode: new Map(),

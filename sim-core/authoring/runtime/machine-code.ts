@@ -3,6 +3,7 @@ import { isStandIn } from './stand-ins.ts';
 import { getName } from './machine-actions.ts';
 import type { Chart, MachineFunction, MachineSource } from './machine-definition.ts';
 import { guards } from './guards.ts';
+import { escapeName } from './missing-fields.ts';
 
 /** The fields in which XState's actions and guards keep their arguments. */
 const ARGUMENTS = ['collect', 'to', 'event', 'delay', 'sendId', 'value', 'params'];
@@ -11,6 +12,16 @@ const ARGUMENTS = ['collect', 'to', 'event', 'delay', 'sendId', 'value', 'params
 export function readCode(called: MachineFunction): string {
   const functions = listParts(called).filter((one) => typeof one === 'function');
   return functions.map(String).join(';');
+}
+
+/** XState's arguments, which hide any variable of the same name. */
+const PARAMETERS = ['', 'context', 'event', 'input', 'self', 'system', 'params'];
+
+/** True if an action, a guard or another function that runs in a step has this variable. */
+export function namesVariable({ functions }: MachineSource, name: string): boolean {
+  if (PARAMETERS.includes(name)) return false;
+  const use = new RegExp(String.raw`(?<![\w$]|[^.]\.)${escapeName(name)}(?![\w$]|\s*:)`);
+  return functions.some((one) => one.kind !== 'context' && use.test(readCode(one)));
 }
 
 const SHARED_VALUE =

@@ -10,6 +10,7 @@ import type { Json } from '../../../base/json.ts';
 import { compareNames } from '../../../base/names.ts';
 import { pack, unpack } from '../../program/data.ts';
 import {
+  CHANGED,
   HELD,
   isExactObject,
   KEYS,
@@ -17,16 +18,11 @@ import {
   type Status,
 } from '../../program/fidelity.ts';
 import { writeField } from '../../program/instances.ts';
+import type { Constants } from './constants.ts';
 import { addEntry, hasClass, hasEntries, isCollection, isReference, packEmpty } from './entries.ts';
 import { listEntries, setEntries, type Entry } from './entries.ts';
 import { addAgain, StayingMembers } from './members.ts';
 import { Survey, type SurveyOptions } from './survey.ts';
-
-/** The objects that variables outside the handlers refer to. */
-export interface Constants {
-  readonly objects: readonly object[];
-  readonly numbers: ReadonlyMap<object, number>;
-}
 
 export interface HeapOptions extends Omit<SurveyOptions, 'findConstant'> {
   /** Null for the heap of a copy. */
@@ -50,6 +46,8 @@ export class Heap {
   private foreign = new Set<object>();
   /** Each node has its own initial state, so a change to one of these constants is undone. */
   private readonly borrowed = new Map<object, Entry[]>();
+  /** The numbers of those that earlier steps have changed. */
+  private changed: readonly number[] = [];
 
   constructor(options: HeapOptions) {
     this.options = options;
@@ -67,8 +65,9 @@ export class Heap {
       for (const table of [this.byId, this.decoded, this.held]) table.clear();
       objects.forEach((object, index) => this.byId.set(getId(own[index] ?? 0), object));
     }
+    if (CHANGED in exact) this.changed = [...this.changed, ...toList(exact[CHANGED]).map(Number)];
     for (const field in exact) {
-      if (field !== HELD && field !== KEYS)
+      if (field !== HELD && field !== KEYS && field !== CHANGED)
         writeField(state, field, this.decode(exact[field] ?? null));
     }
     if (!(HELD in exact)) return;
@@ -114,6 +113,16 @@ export class Heap {
 
   restoreConstants(): void {
     for (const [object, entries] of this.borrowed) setEntries(object, entries);
+  }
+
+  /** Returns the value of `CHANGED`. */
+  listChanged(): readonly number[] {
+    const { changed, options } = this;
+    if (this.borrowed.size + changed.length === 0) return changed;
+    const own = [...this.borrowed].flatMap(([object, entries]) =>
+      hasEntries(object, entries) ? [] : (options.constants?.find(object) ?? []),
+    );
+    return [...new Set([...changed, ...own])].sort((a, b) => a - b);
   }
 
   /** Returns the exact values of the fields that need one. */
@@ -206,9 +215,12 @@ export class Heap {
   }
 
   private findConstant(object: object): number {
-    const number = this.options.constants?.numbers.get(object) ?? 0;
-    if (number === 0 || !(this.borrowed.has(object) || this.options.borrowsAll)) return number;
-    return this.isUnchanged(object) ? -number : 0;
+    const { constants, borrowsAll } = this.options;
+    const number = constants?.find(object) ?? 0;
+    if (number === 0) return 0;
+    if (this.borrowed.has(object) || borrowsAll) return this.isUnchanged(object) ? -number : 0;
+    if (constants && this.changed.includes(number)) throw constants.refuseReuse(number);
+    return number;
   }
 
   private isUnchanged(value: unknown): boolean {

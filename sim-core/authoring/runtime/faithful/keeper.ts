@@ -5,10 +5,12 @@ import { CLASS, escapeKey } from '../../../base/packed.ts';
 import { describes } from '../../../base/plain-order.ts';
 import { CALL_ID, ignoreReads, keepIds, peekCallId } from '../../program/call-id-reads.ts';
 import { pack, unpack } from '../../program/data.ts';
-import { EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
+import { CHANGED, EXACT_FIELD, KEYS, toDiskCopy } from '../../program/fidelity.ts';
 import { readField, writeField } from '../../program/instances.ts';
 import { SAVED_FIELD } from '../../program/machine.ts';
 import type { RoleDefinition } from '../definition.ts';
+import { namesVariable } from '../machine-code.ts';
+import type { MachineSource } from '../machine-definition.ts';
 import { isReference, setEntries } from './entries.ts';
 import { isFlat, refuseHiddenState } from './survey.ts';
 import { Heap, type HeapOptions } from './heap.ts';
@@ -87,6 +89,9 @@ export class Keeper {
     if (this.options.listsKeys && !role.machine) refuseHiddenState(state);
     const keys = role.machine || role.hasTags ? null : this.findKeys(role, state);
     if (keys !== null) exact[KEYS] = keys;
+    const changed = ignoreReads(() => this.heap?.listChanged()) ?? [];
+    if (changed.length > 0) exact[CHANGED] = changed;
+    if (role.machine) this.checkUnread(role.machine, changed);
     return isSame(exact, packed[EXACT_FIELD]) ? packed : { ...packed, [EXACT_FIELD]: exact };
   }
 
@@ -105,7 +110,7 @@ export class Keeper {
 
   /** True for an object of the file, which `restoreValue` does not copy. */
   isConstant(object: object): boolean {
-    return this.options.constants?.numbers.has(object) ?? false;
+    return (this.options.constants?.find(object) ?? 0) > 0;
   }
 
   restoreValue(exact: Json): unknown {
@@ -149,6 +154,13 @@ export class Keeper {
 
   close(): void {
     for (const heap of this.heaps?.values() ?? [this.heap]) heap?.restoreConstants();
+  }
+
+  /** XState makes no copy of a context, so even a function that only reads would see a change. */
+  private checkUnread(machine: MachineSource, changed: readonly number[]): void {
+    const { constants } = this.options;
+    const read = changed.find((number) => namesVariable(machine, constants?.getName(number) ?? ''));
+    if (constants && read !== undefined) throw constants.refuseReuse(read);
   }
 
   private getHeap(): Heap {

@@ -1,6 +1,6 @@
 /** Orders, references and `undefined` behave as in plain TypeScript, in runs and in searches. */
 import { describe, expect, it } from 'vitest';
-import { getVerdict, loadBody } from '../../../testing/user-protocol.ts';
+import { getVerdict, loadBody, loadSource } from '../../../testing/user-protocol.ts';
 
 /** Returns what the seeds of `check`, its search and `explore` say about the claim `plain`. */
 function judge(body: string) {
@@ -179,6 +179,15 @@ it.each([
     'a shared initial state',
     twoSteps('const initial = { x: [] };', '...initial', '', 'return s.x.push(1) === 1'),
   ],
+  [
+    'an object in a private field',
+    twoSteps(
+      'const ring = new (class { #all = [{}]; get() { return this.#all[0]; } })();',
+      'x: null',
+      's.x = ring.get()',
+      'return s.x === ring.get()',
+    ),
+  ],
   ['keys', twoSteps('', 'x: { b: 1 }', 's.x.a = 1', `for (const k in s.x) return k === 'b'`)],
   ['JSON', twoSteps('', 'x: { b: 1, a: 1 }', '', `return JSON.stringify(s.x)[2] === 'b'`)],
   [
@@ -296,6 +305,35 @@ describe('a difference that remains', () => {
   it('may be a change to a constant, which all nodes would share', () => {
     const body = twoSteps('const NONE = [];', 'x: []', 's.x = NONE', 's.x.push(1); return true');
     expect(getVerdict(loadBody(body).run(), 'no-errors').sentence).toContain('“NONE” is declared');
+  });
+
+  it.each([
+    ['{ ...EMPTY }', /^n fails.* changes “EMPTY” in place, and its code uses that object again/],
+    ['{ votes: [] }', /^No /],
+  ])('may be a reset of a changed initial state to %s', (reset, sentence) => {
+    const [outer, state] = ['const EMPTY = { votes: [] };', 'x: { ...EMPTY }'];
+    const body = twoSteps(outer, state, 's.x.votes.push(1)', `s.x = ${reset}; return true`);
+    expect(getVerdict(loadBody(body).run(), 'no-errors').sentence).toMatch(sentence);
+  });
+
+  it.each([
+    ['structuredClone(initial)', 'violated'],
+    ['({ items: [] })', 'holds'],
+  ])('may be a machine’s reset of a changed context to %s', (reset, outcome) => {
+    const { verdicts } = loadSource(`import { protocol } from 'lightcone';
+      import { assign, createMachine } from 'xstate';
+      const initial = { items: [] };
+      const add = assign(({ context }) => (context.items.push(1), context));
+      const after = { 5: { actions: assign(() => ${reset}) } };
+      const cart = createMachine({ context: initial, entry: add, after });
+      export default protocol('Cart', (sim) => void sim.machine('cart', cart));`).run();
+    expect(verdicts).toMatchObject([{ claim: 'no-errors', outcome }]);
+  });
+
+  it('may be a graph that unfolds into a huge tree', () => {
+    const grow = 'for (let i = 0; i < 40; i++) s.x = [s.x, s.x]';
+    const { sentence } = getVerdict(loadBody(twoSteps('', 'x: []', grow, '')).run(), 'no-errors');
+    expect(sentence).toContain('over 1,000,000 objects');
   });
 });
 

@@ -9,9 +9,9 @@ import { RESTART } from '../../program/program.ts';
 import type { ClaimSource, Evaluation, StepReply, StepRequest } from '../../program/program.ts';
 import type { Site } from '../activation.ts';
 import type { Definition, RoleDefinition } from '../definition.ts';
-import { hasFields, type Variable } from '../snapshot.ts';
-import { isCollection, listEntries } from './entries.ts';
-import type { Constants, HeapOptions } from './heap.ts';
+import type { Variable } from '../snapshot.ts';
+import { Constants } from './constants.ts';
+import type { HeapOptions } from './heap.ts';
 import { current, Keeper, toImage } from './keeper.ts';
 
 type Request = Pick<StepRequest, 'context' | 'input'>;
@@ -22,10 +22,20 @@ export function stepWithFidelity<Asked extends Request, Reply extends StepReply 
   variables: readonly Variable[],
   step: (site: Site, request: Asked) => Reply,
 ): Reply {
-  const { definition, role, node } = site;
+  const { definition } = site;
   if (definition.hasOldRules) return step(site, request);
-  const { context, input } = request;
-  const keeper = new Keeper(getOptions(definition, variables), false);
+  const options = getOptions(definition, variables);
+  const take = (): Reply => keepStep(new Keeper(options, false), site, request, step);
+  return definition.isImported && options.constants ? options.constants.discover(take) : take();
+}
+
+function keepStep<Asked extends Request, Reply extends StepReply | MachineReply>(
+  keeper: Keeper,
+  site: Site,
+  request: Asked,
+  step: (site: Site, request: Asked) => Reply,
+): Reply {
+  const [{ role, node }, { context, input }] = [site, request];
   // An invoked actor has neither the role's initial state nor its disk.
   const isActor = 'actor' in request;
   const isFirst =
@@ -103,25 +113,10 @@ const OPTIONS = new WeakMap<Definition, HeapOptions>();
 
 function getOptions(definition: Definition, variables: readonly Variable[]): HeapOptions {
   const options = OPTIONS.get(definition) ?? {
-    constants: findConstants(variables),
+    constants: new Constants(variables),
     listsKeys: definition.listsKeys,
     isName: (key) => definition.roleByNode.has(key),
   };
   OPTIONS.set(definition, options);
   return options;
-}
-
-/** Numbers the objects that the variables lead to. Every engine finds them in the same order. */
-function findConstants(variables: readonly Variable[]): Constants {
-  const [objects, numbers] = [new Array<object>(), new Map<object, number>()];
-  const add = (value: unknown): void => {
-    if (hasFields(value) && !numbers.has(value)) numbers.set(value, objects.push(value));
-  };
-  for (const { read } of variables) add(read());
-  for (const object of objects) {
-    if (isCollection(object)) for (const entry of listEntries(object)) entry.forEach(add);
-    // A getter is the user's code, so it is not called.
-    for (const key of Object.keys(object)) add(Object.getOwnPropertyDescriptor(object, key)?.value);
-  }
-  return { objects, numbers };
 }
