@@ -308,8 +308,8 @@ describe('a difference that remains', () => {
   });
 
   it.each([
-    ['{ ...EMPTY }', /^n fails.* changes “EMPTY” in place, and its code uses that object again/],
-    ['{ votes: [] }', /^No /],
+    ['{ ...EMPTY }', /^a fails.* changes “EMPTY” in place, and its code uses that object again/],
+    ['{ votes: [] }', /without an error/],
   ])('may be a reset of a changed initial state to %s', (reset, sentence) => {
     const [outer, state] = ['const EMPTY = { votes: [] };', 'x: { ...EMPTY }'];
     const body = twoSteps(outer, state, 's.x.votes.push(1)', `s.x = ${reset}; return true`);
