@@ -19,6 +19,11 @@ it('claims no proof if a node stops on an error that the variant does not declar
     a.onStart((me) => me.broadcast('m')); a.on('m', () => { throw new Error('boom'); });`;
   expect(getRow(loadBody(body)).search.why).toContain('A node stops on an error');
   expect(getRow(loadBody(body, 'bug')).search.outcome).toBe('holds');
+  for (const options of [{}, { claims: ['small'] }]) {
+    const explore = (variant) => loadBody(body, variant).runJob('explore', { options }).report;
+    expect(explore().findings.at(-1).why).toContain('A node stops on an error');
+    expect(explore('bug').findings.at(-1).outcome).toBe('holds');
+  }
 });
 
 it.each(['always', 'atEnd'])('claims no proof of an %s claim that a seed violates', (kind) => {
@@ -30,5 +35,5 @@ it.each(['always', 'atEnd'])('claims no proof of an %s claim that a seed violate
       .runJob('explore', { options: {}, growth: { states: 1000, fixed: [] } })
       .report.findings.find(({ claim }) => claim === 'small');
   expect(explore(11).outcome).toBe('holds');
-  expect(explore(10).why).toContain('Seed 1 violates the claim');
+  expect(explore(10)).toMatchObject({ outcome: 'not judged', violatingSeed: 1 });
 });

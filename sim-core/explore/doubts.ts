@@ -1,11 +1,15 @@
 /** Withdraws the proofs of a search whose runs are not those that the author means. */
 import { CALLS_RETURN } from '../base/calls-return.ts';
+import type { Computation } from '../base/computation.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 import { FAULT_BUDGETS } from '../lesson/budgets.ts';
+import { forbidsErrors } from '../lesson/bug.ts';
 import type { MinimalModel, Scenario, Stall } from '../lesson/scenario.ts';
-import type { Finding, SearchReport } from '../reports/search.ts';
+import type { Finding, SearchOptions, SearchReport } from '../reports/search.ts';
 import { toSeedSpec } from '../run/example.ts';
 import { createSeedRunner } from '../run/run.ts';
+import type { SearchedVariant } from './grow-budgets.ts';
+import { searchStates } from './states/search.ts';
 
 export interface Doubts {
   /** The error of a step that depends on data that a package has kept. */
@@ -21,18 +25,6 @@ const STOPPED =
   'A node stops on an error or a deadlock, so the search misses what it would do next.';
 const STALLED = 'The search checks only runs that come to rest, and a busy run has stalled.';
 const OUTSIDE = 'violates the claim, in a run that the search does not cover.';
-
-/** @param findWhy returns why a claim is not proved, or null if it is */
-function withdrawFindings(
-  search: SearchReport,
-  findWhy: (claim: string) => string | null,
-): SearchReport {
-  const findings = search.findings.map((finding): Finding => {
-    const why = finding.outcome === 'holds' ? findWhy(finding.claim) : null;
-    return why === null ? finding : { claim: finding.claim, outcome: 'not judged', why };
-  });
-  return { ...search, findings };
-}
 
 export const STALL_SEEDS = 10;
 
@@ -74,13 +66,41 @@ export function findViolatingSeeds(
   return found;
 }
 
+/** True if a protocol's proofs rest on a node that has stopped, even if nobody asked for errors. */
+export function* findError(
+  { lesson, variant, model }: SearchedVariant,
+  options: SearchOptions,
+  { findings, budgets }: SearchReport,
+): Computation<boolean, never> {
+  const hasProof = findings.some(
+    ({ claim, outcome }) => outcome === 'holds' && claim !== NO_ERRORS,
+  );
+  if (!model.derived || !hasProof || !forbidsErrors(lesson, variant)) return false;
+  const known = findings.find(({ claim }) => claim === NO_ERRORS);
+  if (known) return known.outcome === 'violated';
+  const search = searchStates(model, { ...options, budgets, claims: [NO_ERRORS] });
+  while (search.advance(STATES_PER_YIELD)) yield {};
+  return search.report().findings.some(({ outcome }) => outcome === 'violated');
+}
+
+const STATES_PER_YIELD = 500;
+
 export function applyDoubts(search: SearchReport, doubts: Doubts): SearchReport {
-  const { undone, hasError, stall, seeds } = doubts;
-  return withdrawFindings(search, (claim) => {
-    if (undone !== undefined) return undone;
-    if (hasError && claim !== NO_ERRORS) return STOPPED;
-    const seed = seeds?.get(claim);
-    if (seed !== undefined) return `Seed ${seed} ${OUTSIDE}`;
-    return stall?.claim === claim ? STALLED : null;
+  const findings = search.findings.map((finding): Finding => {
+    const { claim, outcome } = finding;
+    const doubt = outcome === 'holds' && findDoubt(claim, doubts);
+    return doubt ? { claim, outcome: 'not judged', ...doubt } : finding;
   });
+  return { ...search, findings };
+}
+
+function findDoubt(
+  claim: string,
+  { undone, hasError, stall, seeds }: Doubts,
+): { readonly why: string; readonly violatingSeed?: number } | null {
+  if (undone !== undefined) return { why: undone };
+  if (hasError && claim !== NO_ERRORS) return { why: STOPPED };
+  const seed = seeds?.get(claim);
+  if (seed !== undefined) return { why: `Seed ${seed} ${OUTSIDE}`, violatingSeed: seed };
+  return stall?.claim === claim ? { why: STALLED } : null;
 }

@@ -3,7 +3,7 @@ import { mapInterim } from '../base/computation.ts';
 import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { err, ok } from '../base/result.ts';
-import { applyDoubts, findViolatingSeeds, listFirstSeeds } from '../explore/doubts.ts';
+import { applyDoubts, findError, findViolatingSeeds, listFirstSeeds } from '../explore/doubts.ts';
 import { findLivenessTarget } from '../explore/liveness/target.ts';
 import { advanceSearch, type SearchSnapshot } from '../explore/advance-search.ts';
 import { searchGrowing } from '../explore/grow-budgets.ts';
@@ -76,7 +76,8 @@ export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, request) 
       const undone = scenario.findUndoneChange?.(spec.variant, Infinity)?.sentence;
       const stall = scenario.findStall?.(spec.variant, listFirstSeeds(Infinity)) ?? null;
       const seeds = findViolatingSeeds(scenario, spec.variant, config, audited);
-      return [{ report: applyDoubts(audited, { undone, stall, seeds }), expanded }];
+      const hasError = yield* findError(subject, settings, audited);
+      return [{ report: applyDoubts(audited, { undone, stall, seeds, hasError }), expanded }];
     },
     merge: (parts) => parts.flat(),
     conclude(part) {

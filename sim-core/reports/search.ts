@@ -149,6 +149,8 @@ const findingSchema = z.discriminatedUnion('outcome', [
     outcome: z.literal('not judged'),
     why: text,
     isPartial: mark,
+    /** Present if this seed's run violates the claim, although the search has not. */
+    violatingSeed: z.exactOptional(whole),
     /** Present if the search's depth says nothing about this claim. */
     hasNoDepth: mark,
     error: claimError,

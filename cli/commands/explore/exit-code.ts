@@ -68,8 +68,9 @@ export function concludeProtocol(
       : `The variant ${variant} should break ${claim}, but the claim holds in every state.`;
     return [`${problem} The run may need larger parameters or budgets.`];
   });
-  const isViolation = ({ claim, outcome }: Finding): boolean =>
-    outcome === 'violated' && !isObservationInSearch(lesson, variant, claim);
+  const isViolation = (one: Finding): boolean =>
+    (one.outcome === 'violated' || 'violatingSeed' in one) &&
+    !isObservationInSearch(lesson, variant, one.claim);
   const errors = [...findings.flatMap(describeClaimError), ...warnings];
   if (errors.length > 0 || findings.some(isViolation)) return { out, errors, exit: 1 };
   const own = findings.filter(({ claim }) => options.claims ?? !ADDED_CLAIMS.includes(claim));
