@@ -81,10 +81,16 @@ function buildVariants(
   const builds = new Map<string, Result<Build>>();
   const keys = { listsKeys: listsKeys(readTokens(code)) };
   const tryBuild = (setup: Setup): Result<Build> => {
-    const key = canonical([setup.variant, setup.parameters, setup.fixed ?? null]);
+    const key = toBuildKey(setup);
     if (builds.size >= MAX_CACHED_BUILDS) builds.clear();
     const build = builds.get(key) ?? program.build({ ...setup, ...keys });
     builds.set(key, build);
+    if (build.ok && typeof setup.parameters === 'object') {
+      // A run names every parameter. It can share this build, and what is known about its end.
+      const values = build.value.declaration.parameters.map(({ id, value }) => [id, value]);
+      const named = toBuildKey({ ...setup, parameters: Object.fromEntries(values) });
+      if (!builds.has(named)) builds.set(named, build);
+    }
     return build;
   };
   const { variants } = unwrap(tryBuild({ variant: null, parameters: {} })).declaration;
@@ -103,6 +109,10 @@ function buildVariants(
     return { variant, declaration: build.declaration, claims: createClaims(build) };
   });
   return { built, find };
+}
+
+function toBuildKey({ variant, parameters, fixed }: Setup): string {
+  return canonical([variant, parameters, fixed ?? null]);
 }
 
 /** Returns the lesson with its texts, and the question if the protocol has one. */

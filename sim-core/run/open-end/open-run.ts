@@ -231,9 +231,10 @@ function runProbe(openEnd: OpenEnd): Probe {
   const times: Micros[] = [];
   const clock: Recorder = { event: ({ index, at }) => void (times[index] = at) };
   const createWorld = createSeed(cluster, { seed: 1, interventions: [{ do: 'noFaults' }] });
+  const safety = limitHistory(monitors.recorder, cluster.ends ?? 0);
   const { ending, events, habits } = lookAhead(
     cluster,
-    (recorders) => createWorld([...recorders, monitors.recorder, clock, ...watchers]),
+    (recorders) => createWorld([...recorders, safety, clock, ...watchers]),
     {
       ...readPrecedents(() => undefined),
       // A look ahead gives a run twice the events that it is expected to need.
@@ -251,6 +252,22 @@ function runProbe(openEnd: OpenEnd): Probe {
       ...relapses.listTimes(events),
     ),
     habits,
+  };
+}
+
+/** A claim may compare all pairs of marks at each step, so it sees only this many later ones. */
+const MAX_LATE_MARKS = 200;
+
+function limitHistory(recorder: Recorder, planned: Micros): Recorder {
+  let marks = 0;
+  return {
+    event(event) {
+      if (event.kind === 'fact' && event.type === 'marked' && event.at > planned) marks++;
+      if (marks <= MAX_LATE_MARKS) recorder.event(event);
+    },
+    changed(event, system) {
+      if (marks <= MAX_LATE_MARKS) recorder.changed?.(event, system);
+    },
   };
 }
 
