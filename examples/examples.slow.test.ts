@@ -40,7 +40,7 @@ describe.each(files)('%s', (file) => {
       const isPlanted = expectation.is !== 'holds' && !expectation.isOptional;
       if (isPlanted && outcome === 'not judged') {
         // A bug that depends on a clock needs a run within the declared times.
-        const { violations } = protocol.runJob('guided').report;
+        const { violations } = protocol.runJob('guided', { claims: [claim], effort: 0.1 }).report;
         expect(violations).toMatchObject([{ claim }]);
       } else if (isPlanted) {
         const replayed = protocol.replayCounterexample(claim, finding);
