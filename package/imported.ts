@@ -78,10 +78,27 @@ function guardProgram(program: Program, onReply: (reply: unknown) => void): Prog
 
 function withoutNondeterminism<Value>(code: () => Value): Value {
   const [random, now] = [Math.random, Date.now];
-  [Math.random, Date.now] = [readRandom, readNow];
+  const prepare: unknown = Reflect.get(Error, 'prepareStackTrace');
+  if (typeof prepare !== 'function') return withSources([readRandom, readNow], code);
+  // A test runner formats stack traces with source maps, whose sorting draws random numbers.
+  const prepareStackTrace = (...args: unknown[]): unknown =>
+    withSources([random, now], () => Reflect.apply(prepare, Error, args));
+  Object.assign(Error, { prepareStackTrace });
+  try {
+    return withSources([readRandom, readNow], code);
+  } finally {
+    Object.assign(Error, { prepareStackTrace: prepare });
+  }
+}
+
+type Sources = readonly [random: () => number, now: () => number];
+
+function withSources<Value>(sources: Sources, code: () => Value): Value {
+  const before: Sources = [Math.random, Date.now];
+  [Math.random, Date.now] = sources;
   try {
     return code();
   } finally {
-    [Math.random, Date.now] = [random, now];
+    [Math.random, Date.now] = before;
   }
 }

@@ -96,6 +96,21 @@ describe('an imported protocol', () => {
     expect([Math.random, Date.now]).toEqual(before);
   });
 
+  test('runs although the formatter of stack traces draws a number', async () => {
+    const [prepare, random] = [Error.prepareStackTrace, Math.random];
+    const drawing = (error, frames) => (Math.random(), prepare(error, frames));
+    // The test suite’s own Math.random reads a stack trace.
+    [Error.prepareStackTrace, Math.random] = [drawing, () => 0.5];
+    try {
+      const { verdicts } = await run(define(() => Math.random()));
+      expect(verdicts[0].sentence).toMatch(/Line \d+: Math.random would give/);
+      expect((await run(define(() => 1))).verdicts[0].outcome).toBe('holds');
+      expect(Error.prepareStackTrace).toBe(drawing);
+    } finally {
+      [Error.prepareStackTrace, Math.random] = [prepare, random];
+    }
+  });
+
   test.each([0, 20])('cannot keep outer state that shows after %d calls', async (hidden) => {
     let calls = 0;
     const counting = define(() => Math.max(0, ++calls - hidden));
