@@ -28,7 +28,7 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
     throw new UsageError(`sim.machine takes the result of createMachine, not ${show(machine)}.`);
   const roleName = toName(name, 'A role’s name');
   const nodes = nameNodes(definition, roleName, options);
-  const source = createSource(options, nodes, definition.hasOldRules);
+  const source = createSource(options, nodes, definition);
   const own = addChart(source, machine, roleName);
   const receive = addFunction(source, { kind: 'receive', chart: own, code: null });
   const { contexts, isVarying } = createContexts(source, own);
@@ -80,7 +80,7 @@ const MACHINE_OPTIONS = ['input', 'actors', 'events', 'delays', 'ignore'];
 function createSource(
   options: Options,
   nodes: readonly string[],
-  hasOldRules: boolean,
+  { hasOldRules, texts }: Definition,
 ): MachineSource {
   const toInput = (name: string): unknown => {
     const [{ input }, node] = [options, identifyNode(name, nodes)];
@@ -99,6 +99,7 @@ function createSource(
     actorNames: new Set(),
     systemIds: new Set(),
     skipped: new Set(),
+    text: texts && texts.join(';'),
     hasOldRules,
   };
 }

@@ -71,6 +71,8 @@ export interface Definition {
   readonly file: string;
   /** True if the protocol only replays a run from a release up to 0.4.0. */
   readonly hasOldRules: boolean;
+  /** The text of all its code, if Lightcone has compiled it. */
+  readonly texts: readonly string[] | null;
   /** See `Setup`. */
   readonly listsKeys: boolean;
   readonly isImported: boolean;

@@ -10,6 +10,7 @@ import type { TransitionDeclaration } from '../program/machine.ts';
 import { toEventType, toList, toTitle, type Options } from './arguments.ts';
 import {
   findAction,
+  findParams,
   getName,
   getVerb,
   listEnqueuedDelays,
@@ -253,7 +254,7 @@ function describeTransition(scope: Scope, given: unknown, place: string): Transi
 function describeActions(scope: Scope, actions: unknown, place: string): FunctionDeclaration[] {
   const { source, chart } = scope;
   return toList(actions ?? []).flatMap((code) => {
-    if (source.ignore.includes(getName(code))) return [];
+    if (source.ignore.includes(getName(code))) return describeParams(scope, code);
     const action = findAction(chart, code);
     const name = action === null ? nameAction(code, place) : getName(code);
     if (action === null && source.ignore.includes(name)) return [];
@@ -266,6 +267,13 @@ function describeActions(scope: Scope, actions: unknown, place: string): Functio
     const index = addFunction(source, { kind: 'action', chart, code, place: name || place });
     return [{ index, name, does: getVerb(action) }];
   });
+}
+
+function describeParams({ source, chart }: Scope, ignored: unknown): FunctionDeclaration[] {
+  const [code, name] = [findParams(source, ignored), getName(ignored)];
+  if (code === null) return [];
+  const index = addFunction(source, { kind: 'params', chart, code, name });
+  return [{ index, name, does: 'skip' }];
 }
 
 function addTimer({ source, chart }: Scope, delay: unknown, event: string): string {

@@ -43,6 +43,7 @@ export function describeProtocol(
     file,
     hasOldRules,
     isImported,
+    texts: texts ?? null,
     listsKeys: setup.listsKeys ?? true,
     roles: [],
     roleByNode: new Map(),

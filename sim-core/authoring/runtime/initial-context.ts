@@ -9,7 +9,8 @@ import { refuseSpawn } from './machine-actions.ts';
 import { packContext } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
 import { withReferences } from './machine-refs.ts';
-import { isNothing, needsField, watchInputs, writeFields } from './missing-fields.ts';
+import { isNothing, watchInputs, watchMissingFields, writeFields } from './missing-fields.ts';
+import { NeededFields } from './needed-fields.ts';
 import { listNested, mayReadInside, needsNestedField } from './nested-fields.ts';
 
 interface InitialContexts {
@@ -45,12 +46,14 @@ export function createContexts(source: MachineSource, { machine }: Chart): Initi
 
 /** Throws if the function needs a field that the node's input lacks. */
 function callContext(
-  { inputs, hasOldRules }: MachineSource,
+  source: MachineSource,
   self: string,
   create: (args: never) => unknown,
 ): unknown {
+  const { inputs, hasOldRules } = source;
   const input = inputs.get(self);
   const code = String(create);
+  const needs = new NeededFields(source, code, 'input');
   const nested = hasOldRules ? [] : [...listNested(Object(input), '').paths];
   const watched = nested.filter(([, path]) => mayReadInside(code, path));
   const missing = { own: new Array<string>(), inside: new Array<string>() };
@@ -64,9 +67,10 @@ function callContext(
   const created = withReferences({ nodes: inputs, node: self, findSnapshot: () => null }, () =>
     watchInputs(reports, call),
   );
+  needs.readCopied(watchMissingFields(Object(input), (field) => missing.own.push(field)));
   const hasNothing = Object.values(created ?? {}).some(isNothing);
   const needed = [
-    ...missing.own.filter((field) => needsField(code, field, hasNothing)),
+    ...new Set(missing.own.filter((field) => needs.isNeeded(field, hasNothing))),
     ...new Set(missing.inside.filter((path) => needsNestedField(code, path))),
   ];
   if (needed.length === 0 || hasOldRules) return created;

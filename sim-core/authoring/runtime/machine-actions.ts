@@ -5,7 +5,7 @@ import { UsageError } from '../program/errors.ts';
 import type { FunctionDeclaration } from '../program/machine.ts';
 import { writeIgnore } from '../program/substitutes.ts';
 import { toTitle } from './arguments.ts';
-import type { Chart } from './machine-definition.ts';
+import type { Chart, MachineSource } from './machine-definition.ts';
 
 /** The fields that XState's action creators attach to their results. */
 export interface BuiltInAction {
@@ -46,6 +46,22 @@ export function nameAction(reference: unknown, place: string): string {
   const name = typeof reference === 'function' ? reference.name : getName(reference);
   const isInferred = typeof reference === 'function' && ['entry', 'exit', 'actions'].includes(name);
   return (name === '' || isInferred ? place : name).replace(/[\p{Cc}\p{Cs}]/gu, ' ').slice(0, 120);
+}
+
+/** XState evaluates the `params` of any action. Returns null if there is nothing to evaluate. */
+export function findParams({ ignore, hasOldRules }: MachineSource, reference: unknown): unknown {
+  if (typeof reference !== 'object' || hasOldRules) return null;
+  const params: unknown = Object(reference).params;
+  const isIgnored = ignore.includes(`${getName(reference)}.params`);
+  return typeof params === 'function' && !isIgnored ? params : null;
+}
+
+/** Follows an error in the `params` of an ignored action. */
+export function adviseOnParams(name: string, ignore: readonly unknown[]): string {
+  return (
+    `XState also evaluates the params of “${name}”. If they fail only here, and no claim depends ` +
+    `on them, give sim.machine the option ${writeIgnore([...ignore, `${name}.params`])}.`
+  );
 }
 
 /** Matches `enqueue('name')`, `enqueue({ type: 'name' })` and `enqueue(() => …)`. */

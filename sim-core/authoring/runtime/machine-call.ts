@@ -15,15 +15,15 @@ import { caught, throwCaught } from './caught-refusals.ts';
 import { NondeterminismError } from './globals.ts';
 import { guards, type MachineSources } from './guards.ts';
 import { renewContext } from './initial-context.ts';
-import { refuseSpawn } from './machine-actions.ts';
-import { readCode } from './machine-code.ts';
-import { describeKeys, packContext, widenRole } from './machine-context.ts';
+import { adviseOnParams, refuseSpawn } from './machine-actions.ts';
+import { describeKeys, packContext, protectLiteral, widenRole } from './machine-context.ts';
 import type { MachineDefinition, MachineFunction } from './machine-definition.ts';
 import { Courier, unpackMessage } from './machine-events.ts';
 import { toXStateType } from './machine-names.ts';
 import { withReferences } from './machine-refs.ts';
 import { receiveMessage } from './messages.ts';
-import { needsField, refuseMissing, watchMissingFields } from './missing-fields.ts';
+import { refuseMissing, refuseUnset, watchMissingFields } from './missing-fields.ts';
+import { getNeeds } from './needed-fields.ts';
 import { needsNestedField } from './nested-fields.ts';
 import { addNote } from './node.ts';
 import { Performer } from './perform-action.ts';
@@ -54,9 +54,10 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
       const error = caught.refusal ?? thrown;
       blameMachine(error);
       if (error instanceof NondeterminismError) error.message = `${error.problem} ${NO_ME}`;
-      return (
-        call.escalate(error) ?? describeError(error, site.definition.file, activation.line || line)
-      );
+      const problem = describeError(error, site.definition.file, activation.line || line);
+      const { failedParams } = call.performer;
+      const advice = failedParams ? ` ${adviseOnParams(failedParams, machine.ignore)}` : '';
+      return call.escalate(error) ?? { ...problem, error: problem.error + advice };
     }
   } finally {
     guards.log = guards.machine = substitutes.used = null;
@@ -112,7 +113,7 @@ class MachineCall {
   private readonly courier: Courier;
   /** The context as the call got it. */
   private readonly given: object;
-  private readonly performer: Performer;
+  readonly performer: Performer;
   private readonly site: { -readonly [Field in keyof Site]: Site[Field] };
 
   constructor(
@@ -143,8 +144,11 @@ class MachineCall {
     const { activation, performer, site, source, called } = this;
     const { state, ghost, effects } = activation;
     if (this.hasEvent) this.courier.sharing.watch(performer.event);
-    const result = this.evaluate();
-    this.checkMissingFields();
+    const isChild = this.request.actor !== undefined && !source.hasOldRules;
+    const result =
+      isChild && called.kind !== 'actor'
+        ? protectLiteral(called.chart, this.given, () => this.evaluateChecked())
+        : this.evaluateChecked();
     const { raised, lines, local, context } = performer;
     for (const field in context)
       if (!Object.hasOwn(site.role.state, field))
@@ -229,18 +233,27 @@ class MachineCall {
     };
   }
 
-  private checkMissingFields(): void {
-    const { courier, called, performer, source, request } = this;
-    const { missing, missingInside } = courier;
-    if (missing.length + missingInside.length === 0 || source.hasOldRules) return;
-    const code = readCode(called);
+  /** Evaluates the function, and throws if it needs a field that is missing. */
+  private evaluateChecked(): Json {
+    const { courier, called, performer, source, request, given } = this;
+    const needs = getNeeds(source, called);
+    if (needs === null) return this.evaluate();
+    const unset: string[] = [];
+    const watched = needs.context.mayLack(given)
+      ? watchMissingFields(given, (field) => unset.push(field))
+      : given;
+    performer.context = watched;
+    const result = this.evaluate();
+    if (performer.context === watched) performer.context = given;
+    needs.event.readCopied(performer.event);
     const path = [
-      ...missing.filter((one) =>
-        needsField(code, one.replace(/^\w+\./, ''), performer.hasStoredNothing),
-      ),
-      ...missingInside.filter((one) => needsNestedField(code, one)),
+      ...courier.missing.filter((one) => needs.event.isNeeded(one, performer.hasStoredNothing)),
+      ...courier.missingInside.filter((one) => needsNestedField(needs.event.code, one)),
     ].find((one) => !source.ignore.includes(`event.${one}`));
     if (path !== undefined) throw refuseMissing(path, request, source.ignore);
+    const field = unset.find((one) => needs.context.isNeeded(one));
+    if (field !== undefined) throw refuseUnset(field, source.ignore);
+    return result;
   }
 
   private getEvent(): object {
@@ -277,7 +290,6 @@ class MachineCall {
         return courier.pack(performer.map(called.code), 'input');
       case 'unused input':
         performer.map(called.code);
-        courier.missing.length = courier.missingInside.length = 0;
         return courier.pack(undefined, 'input');
       case 'actor':
         return runBoundActor(called.binding, {
@@ -290,6 +302,9 @@ class MachineCall {
         });
       case 'action':
         performer.perform(called.code, called.place);
+        break;
+      case 'params':
+        performer.runParams(called.name, called.code);
         break;
       case 'delay':
         performer.setTimer(called.code);

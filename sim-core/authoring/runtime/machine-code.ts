@@ -3,7 +3,7 @@ import { isStandIn } from './stand-ins.ts';
 import { getName } from './machine-actions.ts';
 import type { Chart, MachineFunction, MachineSource } from './machine-definition.ts';
 import { guards } from './guards.ts';
-import { escapeName } from './missing-fields.ts';
+import { escapeName } from './field-reads.ts';
 
 /** The fields in which XState's actions and guards keep their arguments. */
 const ARGUMENTS = ['collect', 'to', 'event', 'delay', 'sendId', 'value', 'params'];

@@ -6,9 +6,17 @@ import { unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import { KEYS_FIELD } from '../program/machine.ts';
 import type { RoleDefinition } from './definition.ts';
-import { setEntries, type Entry } from './faithful/entries.ts';
+import {
+  hasEntries,
+  isReference,
+  listEntries,
+  setEntries,
+  type Entry,
+} from './faithful/entries.ts';
 import { current } from './faithful/keeper.ts';
+import { escapeName } from './field-reads.ts';
 import { findAction } from './machine-actions.ts';
+import { readCode } from './machine-code.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
 import { packInitialState } from './state-fields.ts';
 
@@ -44,6 +52,40 @@ export function mayAssign({ functions }: MachineSource, chart: Chart, field: str
       .split(/[^\p{L}\p{N}_$]+/u)
       .includes(field);
   });
+}
+
+/** Like `mayAssign`, but a read does not count, and a change in place does. */
+export function mayWrite({ functions }: MachineSource, chart: Chart, field: string): boolean {
+  const name = escapeName(field);
+  const inPlace = new RegExp(String.raw`\.${name}\)?\s*(?:\?\?|\|\|)?=[^=>]`);
+  const key = new RegExp(String.raw`(?<![\w$.])${name}(?![\w$])`);
+  return functions.some((one) => {
+    if (one.chart !== chart) return false;
+    if (inPlace.test(readCode(one))) return true;
+    const action = one.kind === 'action' ? findAction(chart, one.code) : null;
+    const code = action?.assignment ?? action?.collect ?? {};
+    if (typeof code !== 'function') return Object.hasOwn(Object(code), field);
+    return key.test(String(code).replaceAll(/\bcontext\s*:\s*\{[^{}]*\}/g, ''));
+  });
+}
+
+const SHARED_CONTEXT =
+  'This code changes a child machine’s initial context in place. XState gives that one object to ' +
+  'each invocation, so the change would last. Use assign, or write context: () => ({ … }).';
+
+/** Runs a function of a child machine, whose context may still be that of its configuration. */
+export function protectLiteral<Value>({ machine }: Chart, given: object, code: () => Value): Value {
+  const literal: unknown = machine.config.context;
+  if (!isReference(literal) || typeof literal === 'function') return code();
+  const [before, initial] = [listEntries(given), listEntries(literal)];
+  const isInitial = ([key, value]: Entry, index: number): boolean => {
+    const [field, first] = initial[index] ?? [];
+    return key === field && (Object.is(value, first) || (isReference(value) && isReference(first)));
+  };
+  const result = code();
+  if (!hasEntries(given, before) && before.length === initial.length && before.every(isInitial))
+    throw new UsageError(SHARED_CONTEXT);
+  return result;
 }
 
 /** Unpacks the context of another actor than the one whose function runs. */

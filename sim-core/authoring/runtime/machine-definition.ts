@@ -24,6 +24,8 @@ export interface MachineSource {
   readonly systemIds: Set<string>;
   /** The plain functions among the actions, except those that `ignore` lists. */
   readonly skipped: Set<string>;
+  /** The protocol's code. It is null for a protocol that a test has imported. */
+  readonly text: string | null;
   readonly hasOldRules: boolean;
 }
 
@@ -68,6 +70,8 @@ export type MachineFunction = { readonly chart: Chart } & (
     }
   /** `place` is the name of an inline function at this point of the machine. */
   | { readonly kind: 'action'; readonly code: unknown; readonly place: string }
+  /** The `params` of an action that `ignore` lists. */
+  | { readonly kind: 'params'; readonly code: unknown; readonly name: string }
   | { readonly kind: 'actor'; readonly binding: Binding }
 );
 

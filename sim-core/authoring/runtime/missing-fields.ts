@@ -1,7 +1,4 @@
-/**
- * Fields that a machine reads, but that its input or an event from outside the node lacks. Types
- * are erased, so the function's text tells an optional field from one that the protocol forgot.
- */
+/** Watches an input, an event from outside the node or a context for reads of missing fields. */
 import { CALL_ID } from '../program/call-id-reads.ts';
 import { UsageError } from '../program/errors.ts';
 import type { MachineRequest } from '../program/machine.ts';
@@ -81,31 +78,10 @@ export function isNothing(value: unknown): boolean {
   return value === undefined || Number.isNaN(value);
 }
 
-/**
- * True if the function needs the field: it names the field without a test or a default, or a
- * function that it calls has read the field and the result is stored as undefined or NaN.
- */
-export function needsField(code: string, field: string, hasStoredNothing: boolean): boolean {
-  const name = escapeName(field);
-  const text = code.replaceAll(/\$guards\.checkValue|[()\s]+/g, ' ').replaceAll(/ +/g, ' ');
-  const operand = String.raw`(?:[\w$]+(?:\??\.|\[['"]))*${name}(?:['"]\])?`;
-  const uses = new RegExp(String.raw`(?<![\w$.'"])${operand}(?![\w$])`, 'g');
-  const found = [...text.matchAll(uses)];
-  const isTested = ({ index, 0: use }: RegExpExecArray): boolean =>
-    isTest(text.slice(Math.max(0, index - 10), index), text.slice(index + use.length));
-  return found.length === 0 ? hasStoredNothing : !found.some(isTested);
-}
-
-/** Returns a pattern that matches the name. */
-export function escapeName(name: string): string {
-  return name.replace(/[^\p{L}\p{N}_]/gu, '\\$&').replaceAll('\\-', '-');
-}
-
-function isTest(before: string, after: string): boolean {
-  if (/^ ?(?:\?[?.]|=[^=>]|[=!]==? ?(?:undefined|null|void 0|true|false)\b)/.test(after))
-    return true;
-  if (/(?:!|\b(?:typeof|Boolean|isArray)) ?$/.test(before)) return true;
-  const isOperand = /(?:[-+*/%<]|[^=]>|[=!<>]=) ?$/.test(before);
-  if (isOperand || /^ ?[-+*/%<>=!.[]/.test(after)) return false;
-  return /^ ?(?:\?|&&|\|\|)/.test(after) || /\bif $/.test(before);
+export function refuseUnset(field: string, ignore: readonly unknown[]): UsageError {
+  const line = writeIgnore([...ignore, `context.${field}`]);
+  return new UsageError(
+    `The machine reads context.${field}, which nothing has set. Add it to the initial context ` +
+      `or to the input. If the field is optional, give sim.machine the option ${line}.`,
+  );
 }

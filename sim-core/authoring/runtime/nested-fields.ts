@@ -5,7 +5,8 @@
 import { ignoreReads } from '../program/call-id-reads.ts';
 import { isReference, listEntries } from './faithful/entries.ts';
 import { current } from './faithful/keeper.ts';
-import { escapeName, isPlainObject, needsField, watchMissingFields } from './missing-fields.ts';
+import { escapeName, readsUntested } from './field-reads.ts';
+import { isPlainObject, watchMissingFields } from './missing-fields.ts';
 
 /** @param path such as `order.amount`, or `items[].price` for any item of a list */
 type Report = (path: string) => void;
@@ -69,7 +70,7 @@ export function needsNestedField(code: string, path: string): boolean {
   // A library probes any object for a length.
   const isLookup = field === 'length' || has(String.raw`\b${owner}(?:\?\.)?\[`);
   const isNamed = has(String.raw`(?:(?<!\.)\.|[{,]\s*(?=${name}[\w$\s,:]*\}))${name}(?![\w$])`);
-  return (isDirect || (isNamed && !isLookup)) && needsField(code, field, false);
+  return (isDirect || (isNamed && !isLookup)) && readsUntested(code, holder, field) === true;
 }
 
 /** True if the function names a field of this object, or takes the object apart. */

@@ -11,7 +11,8 @@ import { show, toEventType, toRange, toTitle, type Options } from './arguments.t
 import { formatLogged } from './console.ts';
 import { guards } from './guards.ts';
 import { ACTION_LINES, findAction, getName, nameAction, nameTimer } from './machine-actions.ts';
-import { COMPUTED_DELAY, refusePlain, refuseSpawn, type BuiltInAction } from './machine-actions.ts';
+import { COMPUTED_DELAY, findParams, refusePlain, refuseSpawn } from './machine-actions.ts';
+import type { BuiltInAction } from './machine-actions.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
 import type { Courier } from './machine-events.ts';
 import { toKernelType } from './machine-names.ts';
@@ -63,6 +64,8 @@ export class Performer {
   /** True once an `assign` has stored undefined or NaN. */
   hasStoredNothing = false;
   hasAssigned = false;
+  /** The ignored action whose `params` have not returned. */
+  failedParams: string | null = null;
   readonly self: string;
   private readonly system: object;
 
@@ -96,7 +99,8 @@ export class Performer {
   perform(reference: unknown, place: string): void {
     const { activation, lines } = this;
     const { source, chart } = this.site;
-    if (source.ignore.includes(getName(reference))) return;
+    const name = getName(reference);
+    if (source.ignore.includes(name)) return this.runParams(name, findParams(source, reference));
     const action = findAction(chart, reference);
     const outerLine = activation.line;
     const line = (activation.line = (action && ACTION_LINES.get(action)) ?? outerLine);
@@ -105,6 +109,16 @@ export class Performer {
     else this.performBuiltIn({ action, params: this.evaluate(params) }, place);
     while (lines.length < activation.effects.length) lines.push(line);
     activation.line = outerLine || line;
+  }
+
+  /** Evaluates the `params` of an ignored action, which does not need their fields. */
+  runParams(name: string, code: unknown): void {
+    const { missing, missingInside } = this.site.courier;
+    const lengths = [missing.length, missingInside.length] as const;
+    this.failedParams = name;
+    this.evaluate(code);
+    this.failedParams = null;
+    [missing.length, missingInside.length] = lengths;
   }
 
   act(action: LocalActionBody): void {
