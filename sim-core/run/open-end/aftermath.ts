@@ -1,24 +1,24 @@
 /**
  * What a fault has started beside a heartbeat, such as a loop of retries: timers that keep firing
- * and fields that keep changing, although they do not in the run without faults.
+ * and fields that keep changing, although they do not in the run without faults. Also what
+ * it has stopped (`rhythms.ts`).
  */
 import type { Json } from '../../base/json.ts';
-import { ms, type Micros } from '../../base/time.ts';
+import type { Micros } from '../../base/time.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { NodeState, World } from '../../kernel/world.ts';
 import type { NodeView } from '../../trace/event.ts';
+import { MAX_PERIOD, type Rhythm } from './rhythms.ts';
 import type { SlowWork } from './slow-work.ts';
 
 /** What a run without faults does after its planned end. */
 export interface Habits {
   /** The timers that fire and the fields that change, each with its role. */
   readonly activities: ReadonlySet<string>;
+  readonly rhythms: readonly Rhythm[];
   /** The last state of each node. */
   readonly views: readonly NodeView[];
 }
-
-/** A run does not wait for longer than this to see what a periodic timer does. */
-const MAX_PERIOD = ms(10_000);
 
 /** The states at one moment of a run. */
 export class Sample {

@@ -2,7 +2,8 @@
  * The end of a run that has no deadline. The kernel asks at each planned end whether to go on. The
  * run goes on while it has slow work (`slow-work.ts`), and for a second after its last fault. It
  * then ends if its claims about the end stay true, and if a run without faults shows neither a
- * later rest nor a later violation. It first follows what a fault has started (`aftermath.ts`).
+ * later rest nor a later violation. It first follows what a fault has started or stopped
+ * (`aftermath.ts`).
  *
  * Otherwise a copy of the run looks ahead, so that the run itself stays short. The copy applies the
  * model checker's rules of recovery (`explore/recovery/`). A claim that it leaves false is violated
@@ -71,7 +72,7 @@ const WINDOW = ms(500);
  */
 const LIMITS = { least: 300, short: 1000, waiting: 20_000, events: 90_000, bytes: 18_000_000 };
 
-/** A run follows what a fault has started for this many events. */
+/** A run follows what a fault has started or stopped for this many events. */
 const AFTERMATH_EVENTS = 2000;
 
 /** How many rounds of rare timers a look ahead skips to, and how many events each one gets. */
@@ -151,7 +152,8 @@ export class EndPlanner {
   }
 
   get habits(): Habits {
-    return { activities: this.activities, views: this.sample?.views ?? [] };
+    const rhythms = this.work.rhythms.listLasting();
+    return { activities: this.activities, rhythms, views: this.sample?.views ?? [] };
   }
 
   /** Returns the ending of a copy that has come to rest, or that a bound has cut off. */
@@ -215,19 +217,23 @@ export class EndPlanner {
     this.sample = new Sample(world, work);
   }
 
-  /** Returns the next time at which to ask, if something that a fault has started goes on. */
+  /** Returns the next time at which to ask, if a fault has started or stopped something. */
   private followAftermath(world: World, now: Micros, habits: Habits): Micros | null {
     const { sample, work } = this;
     if (!sample || !(work.hasFault || work.hasLoss) || this.skippedAt !== null) return null;
     const unusual = sample.listUnusual(world, habits);
+    const changes = [
+      ...unusual,
+      ...work.rhythms.listLapsed(world, habits.rhythms, work.faultAt ?? 0),
+    ];
     if (world.events >= (this.aftermath?.events ?? Infinity) + AFTERMATH_EVENTS) {
-      this.isEndless = unusual.length > 0 && !this.aftermath?.hasNews;
+      this.isEndless = changes.length > 0 && !this.aftermath?.hasNews;
       return null;
     }
     let next = sample.findUnseenRound(world, now, habits);
-    if (unusual.length > 0) {
+    if (changes.length > 0) {
       if (this.routine === null) {
-        this.routine = unusual.join('\n');
+        this.routine = changes.join('\n');
         if (this.context.isEndless(this.routine)) return null;
       }
       const first = (this.aftermath ??= { events: world.events, unusual, hasNews: false });

@@ -238,6 +238,39 @@ it.each([
   expect([verdict.outcome, verdict.ends < 8000]).toEqual([outcome, true]);
 });
 
+/** A registry drops a service after six checks without a heartbeat. */
+const registry = (restart, more) => `${NODE} const c = sim.role('c', { count: 2 });
+  const arm = (me) => me.setTimer('t', 1000);
+  c.onStart(arm); c.onRestart(${restart}); s.onStart(arm);
+  c.onTimer('t', (me) => { me.send(s, 'beat'); arm(me); });
+  s.on('beat', (me, _, { from }) => { if (from === 'C1') me.state.n = 0; });
+  s.onTimer('t', (me) => { if (me.state.n < 5) me.state.n++; else me.state.done = true; arm(me); });
+  ${more}`;
+const RESTART = `sim.crash('C1', { at: [500, 1500], for: 100 });`;
+const KEPT = `sim.atEnd('kept', () => !s.state.done);`;
+
+it.each([
+  ['a timer', '() => {}', RESTART + KEPT],
+  ['a message', 'arm', `sim.partition(['C1'], { at: 1500 }); ${KEPT}`],
+  ['a node', 'arm', `sim.crash('C1', { at: 1500 }); ${KEPT}`],
+])('follows a run in which a fault has stopped %s', (_, restart, more) => {
+  expect(loadBody(registry(restart, more)).countViolations('kept', 3)).toBe(3);
+});
+
+it('follows a stopped heartbeat to a violation that changes no other field', () => {
+  const body = registry('() => {}', `${RESTART} sim.always('few', () => s.state.n < 9);`);
+  const counting = body.replace('me.state.n < 5', 'true').replace('n = 0', 'n = -me.now() / 1e6');
+  expect(loadBody(counting).countViolations('few', 3)).toBe(3);
+});
+
+it.each([
+  ['goes on after a restart', RESTART],
+  ['stops without an effect', `sim.crash('C2', { at: 1500 });`],
+])('ends soon if a heartbeat %s', (_, fault) => {
+  const { outcome, ends } = runBody(registry('arm', fault + KEPT), 'kept');
+  expect([outcome, ends < 5000]).toEqual(['holds', true]);
+});
+
 it.each([
   ['for good', '< 50', 'violated'],
   ['for a moment', '!== 50', 'holds'],

@@ -208,7 +208,9 @@ function createPrecedents(openEnd: OpenEnd): Precedents {
       const cluster = { ...openEnd.createCluster(), openEnd };
       const createWorld = createSeed(cluster, { seed: endings.length + 1, interventions: [] });
       const { ending, events } = lookAhead(cluster, createWorld, earlier);
-      endings.push(ending);
+      const isFirst = ending.isEndless && endings.every((one) => one.routine !== ending.routine);
+      const isHarmful = isFirst && violatesLate(cluster, createWorld, earlier);
+      endings.push(isHarmful ? { ...ending, isEndless: false } : ending);
       spent += Math.min(Math.max(events, PRECEDENT_EVENTS / 100), PRECEDENT_EVENTS / 3);
     }
     return endings.find(matches);
@@ -227,31 +229,52 @@ function runProbe(openEnd: OpenEnd): Probe {
   const endClaims = createEndClaims(openEnd);
   const relapses = new Relapses(endClaims);
   const watchers = endClaims.length > 0 ? [feedClaims(endClaims), relapses.recorder] : [];
-  const monitors = createMonitors(cluster.claims.filter(isAboutStates));
-  const times: Micros[] = [];
-  const clock: Recorder = { event: ({ index, at }) => void (times[index] = at) };
+  const safety = watchSafety(cluster);
   const createWorld = createSeed(cluster, { seed: 1, interventions: [{ do: 'noFaults' }] });
-  const safety = limitHistory(monitors.recorder, cluster.ends ?? 0);
   const { ending, events, habits } = lookAhead(
     cluster,
-    (recorders) => createWorld([...recorders, safety, clock, ...watchers]),
+    (recorders) => createWorld([...recorders, ...safety.recorders, ...watchers]),
     {
       ...readPrecedents(() => undefined),
       // A look ahead gives a run twice the events that it is expected to need.
       probe: () => ({ eventsToRest: openEnd.maxEventsToRest / 2, violatesBy: 0, habits: null }),
     },
   );
-  const violations = monitors
-    .verdicts({ events, cut: true })
-    .flatMap(({ outcome, witness }) => (outcome === 'violated' ? witness.slice(-1) : []));
   return {
     eventsToRest: ending.at === Infinity ? events : null,
-    violatesBy: Math.max(
-      0,
-      ...violations.map((index) => times[index] ?? 0),
-      ...relapses.listTimes(events),
-    ),
+    violatesBy: Math.max(0, ...safety.listTimes(events), ...relapses.listTimes(events)),
     habits,
+  };
+}
+
+/** True if a look ahead violates a claim about states after the planned end. */
+function violatesLate(
+  cluster: OpenCluster,
+  createWorld: WorldFactory,
+  precedents: Precedents,
+): boolean {
+  if (!cluster.claims.some(isAboutStates)) return false;
+  const safety = watchSafety(cluster);
+  const createWatched: WorldFactory = (others) => createWorld([...others, ...safety.recorders]);
+  const { events } = lookAhead(cluster, createWatched, precedents);
+  return safety.listTimes(events).some((at) => at > (cluster.ends ?? 0));
+}
+
+/** Finds the times at which a run violates its claims about states. */
+function watchSafety({ claims, ends = 0 }: Cluster): {
+  readonly recorders: readonly Recorder[];
+  listTimes(events: number): Micros[];
+} {
+  const monitors = createMonitors(claims.filter(isAboutStates));
+  const times: Micros[] = [];
+  const clock: Recorder = { event: ({ index, at }) => void (times[index] = at) };
+  return {
+    recorders: [limitHistory(monitors.recorder, ends), clock],
+    listTimes: (events) =>
+      monitors
+        .verdicts({ events, cut: true })
+        .flatMap(({ outcome, witness }) => (outcome === 'violated' ? witness.slice(-1) : []))
+        .map((index) => times[index] ?? 0),
   };
 }
 

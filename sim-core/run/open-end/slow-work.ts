@@ -9,6 +9,7 @@ import type { PendingAction } from '../../kernel/perform.ts';
 import { armedTimers } from '../../kernel/timers.ts';
 import type { World } from '../../kernel/world.ts';
 import type { EventKind, TraceEvent } from '../../trace/event.ts';
+import { Rhythms } from './rhythms.ts';
 
 /** The earlier settings of one node's timer, under any key. */
 interface TimerHistory {
@@ -65,9 +66,10 @@ const DISTURBANCES: ReadonlySet<EventKind> = new Set([
 export class SlowWork {
   /** The time of the last fault, repair or command, or of the last slow timer. */
   disturbedAt: Micros = 0;
-  /** True after a fault or a command. A lost message is none. */
-  hasFault = false;
+  /** The time of the last fault, repair or command. A lost message is none. */
+  faultAt: Micros | null = null;
   hasLoss = false;
+  readonly rhythms = new Rhythms();
   private readonly timers = new Map<string, Map<string, TimerHistory>>();
   /** The running timers, by the event that set them. */
   private readonly settings = new Map<number, Setting>();
@@ -78,7 +80,14 @@ export class SlowWork {
   /** @param since an earlier timer has had its time to take effect */
   constructor(private readonly since: Micros) {}
 
-  see({ kind, index, cause, at, node, part, type, data }: TraceEvent): void {
+  get hasFault(): boolean {
+    return this.faultAt !== null;
+  }
+
+  see(event: TraceEvent): void {
+    const { kind, index, cause, at, node, part, type, data, why } = event;
+    if (kind === 'timerFired' || kind === 'deliver' || (kind === 'lose' && why === 'loss'))
+      this.rhythms.beat(event);
     if (kind === 'timerSet') {
       const length = Number(getFields(data)['length']);
       this.settings.set(index, { history: this.getHistory(node, part, type), at, length });
@@ -90,8 +99,7 @@ export class SlowWork {
       this.arrivals.set(type, (this.arrivals.get(type) ?? 0) + 1);
       this.hasLoss ||= kind === 'lose';
     } else if (DISTURBANCES.has(kind)) {
-      this.disturbedAt = at;
-      this.hasFault = true;
+      this.disturbedAt = this.faultAt = at;
     }
   }
 
