@@ -60,7 +60,7 @@ export class NeededFields {
 }
 
 /** The fields of the context that a function needs, and that no code of its machine sets. */
-export class NeededContext {
+class NeededContext {
   private readonly needs = new Map<string, boolean>();
   private readonly unset: readonly string[];
   private readonly hasHelper: boolean;

@@ -134,3 +134,32 @@ it('advises a handler if the role takes no message at all', () => {
   for (const { sentence } of judge(`${sends('m')} bank.run(() => {});`))
     expect(sentence).toContain('never waits for it. Add a handler, or check the recipient.');
 });
+
+it.each([
+  ['function take(me) { me.receive("write"); }', 'other(me)', 'violated'],
+  ['const take = (me) => { me.receive("write"); };', 'other(me)', 'violated'],
+  ['function take(me) { me.receive("write"); }', 'other(me); take(me)', 'holds'],
+  [
+    'function take(me) { me.receive("write"); } const all = [take];',
+    'other(me); all[0](me)',
+    'holds',
+  ],
+  ['const take = (me) => { me.receive("write"); }, via = take;', 'other(me); via(me)', 'holds'],
+  [
+    'const take = () => {}, keys = { read: 1, wrote: 1 };',
+    'me.receive(Object.keys(keys))',
+    'violated',
+  ],
+  [
+    'const take = () => {}, keys = { read: 1, write: 1 };',
+    'me.receive(Object.keys(keys))',
+    'holds',
+  ],
+])('counts only the waits that a role can reach: %s %s', (helpers, script, outcome) => {
+  const { verdicts } = loadBody(`const options = { mayWaitForever: true };
+    const a = sim.role('a', options), b = sim.role('b', options);
+    ${helpers} function other(me) { me.receive('x'); }
+    a.run((me) => { ${script}; }); b.run((me) => { take(me); });
+    sim.role('c').onStart((me) => me.send(a, 'write'));`).run();
+  expect(verdicts[0].outcome).toBe(outcome);
+});

@@ -3,7 +3,7 @@
  * only the code's text shows that nothing will ever take one.
  *
  * A function that keeps `me` to itself has all its waits in its own text. If it passes `me` on, any
- * wait in the protocol may be the role's, except those in the functions of other roles. Whatever
+ * wait in the protocol may be the role's, except those that only other roles reach. Whatever
  * the text does not show counts as possible.
  */
 import { nearest } from '../../base/nearest.ts';
@@ -13,6 +13,7 @@ import { readList, readTexts, tokenize, toText, type Tokens } from '../program/t
 import type { RoleDefinition } from './definition.ts';
 import { guards } from './guards.ts';
 import { staysInText } from './node-parameter.ts';
+import { omitUnusedHelpers } from './unused-helpers.ts';
 import { inlineConstants } from './text-constants.ts';
 
 export interface Waits {
@@ -57,7 +58,9 @@ export function findWaits(
   const shared = passing.length === 0 ? [] : code.texts.filter((text) => MAY_WAIT.test(text));
   const isSeen = (tokens: Tokens): boolean => staysInText(tokens, code.texts.flatMap(getTokens));
   if (!code.isComplete && !passing.every(isSeen)) return UNKNOWN;
-  const reachable = shared.map((text) => getTokens(others.reduce(omitScript, text)));
+  const reachable = shared.map((text) =>
+    omitUnusedHelpers(getTokens(others.reduce(omitScript, text))),
+  );
   const [describe = ''] = code.texts;
   const tokens = [...parsed, ...reachable].flat();
   const isInDescribe = !code.isComplete && own.every((text) => describe.includes(text));
@@ -176,7 +179,8 @@ const SENDS = new Map(
 );
 
 /**
- * Lists the types that the code names only once, to send them, and that resemble a handler's type.
+ * Lists the types that the code names only once, to send them, and that resemble a handler's type
+ * or the key of an object, such as a table of requests.
  * A type that starts or ends with another text of the code may have been built from it.
  */
 function listMisspelt(tokens: Tokens, { messages }: RoleDefinition): string[] {
@@ -184,6 +188,7 @@ function listMisspelt(tokens: Tokens, { messages }: RoleDefinition): string[] {
   const texts = tokens
     .filter((token) => /^['"`]|^\}./.test(token))
     .flatMap((token) => token.match(/\p{L}+/gu) ?? []);
+  const keys = tokens.filter((_, at) => /^[{,]:$/.test(`${tokens[at - 1]}${tokens[at + 1]}`));
   const sent = tokens.flatMap((token, index) => {
     const position = tokens[index + 1] === '(' ? SENDS.get(token) : undefined;
     return position === undefined ? [] : (readTexts(readList(tokens, index + 2)[position]) ?? []);
@@ -191,7 +196,7 @@ function listMisspelt(tokens: Tokens, { messages }: RoleDefinition): string[] {
   return sent.filter(
     (type) =>
       words.indexOf(type) === words.lastIndexOf(type) &&
-      nearest(type, [...messages.keys()]) !== null &&
+      nearest(type, [...messages.keys(), ...keys]) !== null &&
       !texts.some((text) => text !== type && isAffix(text, type)),
   );
 }
