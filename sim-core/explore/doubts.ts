@@ -4,7 +4,7 @@ import type { Computation } from '../base/computation.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 import { FAULT_BUDGETS } from '../lesson/budgets.ts';
 import { forbidsErrors } from '../lesson/bug.ts';
-import type { MinimalModel, Scenario, Stall } from '../lesson/scenario.ts';
+import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
 import type { Finding, SearchOptions, SearchReport } from '../reports/search.ts';
 import { toSeedSpec } from '../run/example.ts';
 import { createSeedRunner } from '../run/run.ts';
@@ -16,7 +16,8 @@ export interface Doubts {
   readonly undone?: string | undefined;
   /** True if a node has stopped on an error or a deadlock that the variant does not declare. */
   readonly hasError?: boolean;
-  readonly stall?: Stall | null;
+  /** The warning about an operation that stays open in a busy run. */
+  readonly stall?: string | null;
   /** By claim: a seed that violates it. */
   readonly seeds?: ReadonlyMap<string, number>;
 }
@@ -102,5 +103,5 @@ function findDoubt(
   if (hasError && claim !== NO_ERRORS) return { why: STOPPED };
   const seed = seeds?.get(claim);
   if (seed !== undefined) return { why: `Seed ${seed} ${OUTSIDE}`, violatingSeed: seed };
-  return stall?.claim === claim ? { why: STALLED } : null;
+  return stall && claim === CALLS_RETURN ? { why: STALLED } : null;
 }

@@ -1,7 +1,7 @@
 /** The rows and the warning of `check` about work that does not finish. */
 import { CALLS_RETURN } from '../base/calls-return.ts';
 import type { CheckRow } from '../lesson/check-row.ts';
-import type { Scenario, Stall } from '../lesson/scenario.ts';
+import type { Scenario } from '../lesson/scenario.ts';
 
 /**
  * Puts the warning about a stall in the variant's first row. A claim that fails at the end of a run
@@ -10,7 +10,7 @@ import type { Scenario, Stall } from '../lesson/scenario.ts';
 export function reportStuckWork(
   scenario: Scenario,
   rows: readonly CheckRow[],
-  stall: Stall | null,
+  stall: string | null,
 ): CheckRow[] {
   const isAboutEnd = (claim: string): boolean =>
     claim === CALLS_RETURN ||
@@ -18,7 +18,7 @@ export function reportStuckWork(
   const isReported = rows.some(
     ({ claim, ok, expect }) => !ok && expect === 'holds' && isAboutEnd(claim),
   );
-  const warning = isReported ? undefined : stall?.warning;
+  const warning = isReported ? undefined : stall;
   return rows
     .flatMap((row) => keepIfListedOrStuck(scenario, row))
     .map((row, index) =>

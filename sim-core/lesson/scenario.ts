@@ -90,7 +90,7 @@ export interface Scenario {
     seeds: number,
   ) => { readonly seed: number; readonly sentence: string } | null;
   /** For a user's protocol: warns of the first of these seeds whose run is busy but stalls. */
-  readonly findStall?: (variant: string, seeds: readonly number[]) => Stall | null;
+  readonly findStall?: (variant: string, seeds: readonly number[]) => string | null;
   /** For code in a sandbox: does work that does not count towards the sandbox's total. */
   readonly withoutTotal?: <Value>(work: () => Value) => Value;
   /** For a user's protocol: returns it with the claim that no operation is stuck. */
@@ -242,6 +242,8 @@ export interface Cluster {
   readonly takeUndoneChange?: () => Problem | null;
   /** Present if `ends` is no deadline, but only the earliest end of a busy run. */
   readonly openEnd?: OpenEnd | undefined;
+  /** If `ends` is a deadline: what tells a deadlock from a wait that would end after it. */
+  readonly beyondEnd?: OpenEnd | undefined;
   /** Minimum duration. The run continues even if it is idle, and blocked callers keep waiting. */
   readonly lasts?: Micros;
   /** Duration of a disk sync. Defaults to zero. */
@@ -291,11 +293,4 @@ export interface OpenEndedRun {
 export interface ProtocolWarning {
   readonly kind: 'crash' | 'timer' | 'operation';
   readonly sentence: string;
-}
-
-/** An operation that stays open, or scripts that all wait, in a run that never comes to rest. */
-export interface Stall {
-  /** `CALLS_RETURN`, or `NO_ERRORS` for what may be a deadlock. */
-  readonly claim: string;
-  readonly warning: string;
 }

@@ -204,7 +204,7 @@ function applyEnd(cluster: Cluster, spec: RunSpec): Cluster {
   const { ends } = spec;
   if (ends === undefined) return cluster;
   const steps = findSteps(spec);
-  const fixed = { ...cluster, ends, openEnd: undefined };
+  const fixed = { ...cluster, ends, openEnd: undefined, beyondEnd: undefined };
   return steps && !steps.goesOn ? fixed : { ...fixed, lasts: ends };
 }
 
@@ -300,9 +300,9 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
   };
 }
 
-/** Returns null unless the run follows the clock, and nobody has chosen its end. */
+/** Returns null unless the run follows the clock, and its spec has not chosen its end. */
 function openRun(cluster: Cluster, spec: RunSpec, options: RunOptions): OpenEndedRun | null {
-  const { openEnd } = cluster;
+  const openEnd = cluster.openEnd ?? cluster.beyondEnd;
   const steps = findSteps(spec);
   if (!openEnd || options.order || spec.open || (steps && !steps.goesOn)) return null;
   const { afterStep: _, ...same } = options;

@@ -1,19 +1,23 @@
 /**
  * Deadlocks behind a heartbeat. Such a run never rests, so "no script is stuck" is judged like a
  * claim about its end (`run/open-end/`). A script is stuck if the run has no fault, and the script
- * has been blocked without a timeout for the second half of the run.
+ * has been blocked without a timeout for much longer than in any of its earlier waits.
  */
 import { getFields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
-import type { Micros } from '../../base/time.ts';
+import { ms, type Micros } from '../../base/time.ts';
 import { holds, violated, type Claim, type Monitor } from '../../checkers/claim.ts';
 import { NOT_STUCK } from '../../lesson/scenario.ts';
 import type { NodeView } from '../../trace/event.ts';
 import { getScript, listRequests } from '../../trace/user-script.ts';
 import { RUNTIME_FIELD, SLEEP_TIMER, WAIT_TIMER, type Build } from '../program/program.ts';
 import { RestWatcher } from './at-rest.ts';
-import { describeWaits, listBlocked, MAY_WAIT_FOREVER, mayDeadlock } from './deadlock.ts';
+import { describeWaits, listBlocked, listDeadlocked } from './deadlock.ts';
+import { MAY_WAIT_FOREVER, mayDeadlock } from './deadlock.ts';
+
+/** A shorter wait is ordinary work, and not worth a look ahead. */
+const LEAST_WAIT = ms(400);
 
 /** Returns null for a protocol that cannot deadlock. */
 export function createStuckClaim(build: Build): Claim | null {
@@ -32,6 +36,8 @@ interface Progress {
   /** The wait of the script, and that of each served request. */
   waits: readonly Json[];
   movedAt: Micros;
+  /** The longest wait without a timeout that has ended. */
+  longest: Micros;
   lastStep: number;
   /** The keys of the sleeps and timeouts that are set. */
   readonly timers: Set<string>;
@@ -44,13 +50,22 @@ function createMonitor(build: Build): Monitor {
   const nodes = new Map<string, Progress>();
   for (const node of roles.flatMap((role) => (role.script || role.serves ? role.nodes : []))) {
     const index = names.indexOf(node);
-    nodes.set(node, { index, waits: [], movedAt: 0, lastStep: 0, timers: new Set() });
+    nodes.set(node, { index, waits: [], movedAt: 0, longest: 0, lastStep: 0, timers: new Set() });
   }
   let now = 0;
+  let hasMoved = false;
   let stepped: Progress | undefined;
   const isStill = ({ name }: NodeView): boolean => {
     const progress = nodes.get(name);
-    return progress?.timers.size === 0 && progress.movedAt < now / 2;
+    if (progress?.timers.size !== 0) return false;
+    return now - progress.movedAt > Math.min(now / 2, Math.max(LEAST_WAIT, 2 * progress.longest));
+  };
+  const listStuck = (): NodeView[] => {
+    const blocked = listBlocked(build, watcher.nodes, isStill);
+    if (hasMoved || blocked.length > 0) return blocked;
+    // A heartbeat is no client of servers that have never got a request.
+    const idle = listDeadlocked(build, watcher.nodes, false);
+    return idle.every(isStill) ? idle : [];
   };
   return {
     see(event) {
@@ -61,7 +76,7 @@ function createMonitor(build: Build): Monitor {
       if (kind === 'step') stepped = progress;
       if (!kind.startsWith('timer') || (type !== SLEEP_TIMER && type !== WAIT_TIMER)) return;
       if (kind === 'timerSet') progress?.timers.add(key);
-      else progress?.timers.delete(key);
+      else if (progress?.timers.delete(key)) progress.movedAt = now;
     },
     seeSystem(event, system) {
       watcher.seeSystem(system);
@@ -69,11 +84,13 @@ function createMonitor(build: Build): Monitor {
       const before = stepped.waits;
       const waits = listWaits(system.getNode(stepped.index));
       const isSame = waits.length === before.length && waits.every((one, at) => one === before[at]);
-      if (!isSame) Object.assign(stepped, { waits, movedAt: now, lastStep: event });
+      const longest = Math.max(stepped.longest, now - stepped.movedAt);
+      if (!isSame) Object.assign(stepped, { waits, longest, movedAt: now, lastStep: event });
+      hasMoved ||= !isSame && before.length > 0;
       stepped = undefined;
     },
     verdict() {
-      const stuck = watcher.isFaultFree ? listBlocked(build, watcher.nodes, isStill) : [];
+      const stuck = watcher.isFaultFree ? listStuck() : [];
       if (stuck.length === 0) return holds('', 1);
       const witness = stuck.map(({ name }) => nodes.get(name)?.lastStep ?? 0).sort((a, b) => a - b);
       const start = 'The run stays busy, but it has a deadlock.';

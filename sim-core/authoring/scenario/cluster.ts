@@ -12,6 +12,7 @@ import { isOutage } from '../program/fault-rounds.ts';
 import { RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts';
 import { createStuckClaim } from './busy-deadlock.ts';
 import { createClaims } from './claims.ts';
+import { mayDeadlock } from './deadlock.ts';
 import { hasDeclaredClocks } from './declared-clocks.ts';
 import { drawFaults } from './draw-faults.ts';
 import { WORDS } from './lesson.ts';
@@ -52,7 +53,9 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     bounds: BOUNDS,
     ...(!declaration.hasOldRules && { takeUndoneChange: () => build.takeUndoneChange?.() ?? null }),
     ends: duration,
-    ...(declaration.isOpenEnded && { openEnd: createOpenEnd(build, claims) }),
+    ...(declaration.isOpenEnded
+      ? { openEnd: createOpenEnd(build, claims) }
+      : mayDeadlock(declaration) && { beyondEnd: createOpenEnd(build, []) }),
     // A typical message then takes half a second.
     live: { pace: Math.max(low + high, MIN_PACE), settles: duration },
     ...(syncLatency && { disks: syncLatency }),

@@ -1,11 +1,9 @@
-/** Scripts that wait forever: a failure, or a warning if a deadline cuts a busy run off. */
+/** Scripts that wait forever, in runs that come to rest and beside a heartbeat. */
 import { expect, it } from 'vitest';
 import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
 
-function findWarning(body, variant?, states?) {
-  const rows = loadBody(body, variant).check(5, states);
-  expect(rows.filter(({ ok, claim }) => !ok || claim.includes('deadlock'))).toEqual([]);
-  return rows[0].warnings?.find((one) => one.includes('deadlock'));
+function expectPass(body) {
+  expect(loadBody(body).check(5, 0)).toMatchObject([{ ok: true, violated: 0 }]);
 }
 
 /** Returns what `check` says about a deadlock. */
@@ -102,6 +100,16 @@ it.each([
     'a loop after a first wait',
     `a.run((me) => me.send(b, 'go')); b.run((me) => { me.receive('go'); for (;;) ${SERVES} });`,
   ],
+  [
+    'peers that are done, by a claim about the end',
+    `a.onStart((me) => me.send(b, 'm')); b.repeat((me) => ${SERVES});
+     a.repeat((me) => { me.receive('r'); me.state.n++; }); sim.atEnd('n', () => a.state.n > 0);`,
+  ],
+  [
+    'a worker that has said hello to handlers',
+    `a.on('hello', (me) => me.send(b, 'm')); a.on('r', () => {});
+     b.run((me) => { me.send(a, 'hello'); while (true) ${SERVES} });`,
+  ],
   ['clients that are handlers', `${HANDLERS} b.repeat((me) => ${SERVES});`],
   [
     'a loop in a helper',
@@ -130,9 +138,9 @@ it.each([
   ['from the start', FROM_THE_START],
   ['for a token', `${PAIR} a.repeat((me) => ${SERVES}); b.repeat((me) => ${SERVES});`],
   ['for a reply', `${PAIR} a.run((me) => { ${CALL}; }); b.repeat((me) => { me.receive('m'); });`],
-])('warns of scripts that wait %s beside a heartbeat', (_, body) => {
-  expect(findWarning(body + HEARTBEAT)).toContain('no script moves in its second half');
-  expect(loadBody(body + HEARTBEAT).check(5)[0].search.outcome).toBe('not judged');
+])('fails scripts that wait %s beside a heartbeat, until a deadline', (_, body) => {
+  const { verdicts, ends } = loadBody(body + HEARTBEAT).run();
+  expect([verdicts[0].code, ends]).toEqual(['deadlock', 500_000]);
 });
 
 const ENDLESS = HEARTBEAT.replace('sim.duration(500);', '');
@@ -158,6 +166,14 @@ it.each([ENDLESS, BEATING_SCRIPT])(
   },
 );
 
+it('fails a deadlock that begins late in a busy run', () => {
+  const judge = (reply) =>
+    loadBody(`${PAIR} ${ENDLESS} a.run((me) => { me.sleep(1500); ${CALL}; });
+      b.on('m', (me) => { ${reply} });`).run().verdicts[0];
+  expect(judge('').code).toBe('deadlock');
+  expect(judge(`me.reply('r');`).outcome).toBe('holds');
+});
+
 it('proves that rounds which end in the same wait have no deadlock', () => {
   const body = `${PAIR} a.repeat((me) => { me.send(b, 'm'); me.receive('r'); });
     b.repeat((me) => ${SERVES});`;
@@ -174,16 +190,20 @@ it.each([
      c.run((me) => { me.waitUntil(() => me.state.n >= 100); });`,
   ],
 ])('passes %s beside a heartbeat without a deadline', (_, body) => {
-  expect(findWarning(PAIR + body + ENDLESS, 'main', 0)).toBeUndefined();
+  expectPass(PAIR + body + ENDLESS);
 });
 
 it.each([
   ['an idle server', `a.run((me) => { ${CALL}; }); b.repeat((me) => ${SERVES});`],
   ['endless work', `a.repeat((me) => { ${CALL}; }); b.repeat((me) => ${SERVES});`],
   ['a long sleep', `a.run((me) => { me.sleep(9000); ${CALL}; }); b.run((me) => ${SERVES});`],
+  [
+    'a reply that comes after the deadline',
+    `a.run((me) => { ${CALL}; }); b.serve('m', (me) => { me.sleep(9000); me.reply('r'); });`,
+  ],
   ['a crash', `a.run((me) => { ${CALL}; }); b.run((me) => ${SERVES}); sim.crash(b, { at: 0 });`],
-])('does not warn of %s beside a heartbeat', (_, body) => {
-  expect(findWarning(PAIR + body + HEARTBEAT, 'main', 0)).toBeUndefined();
+])('passes %s beside a heartbeat, until a deadline', (_, body) => {
+  expectPass(PAIR + body + HEARTBEAT);
 });
 
 it.each([

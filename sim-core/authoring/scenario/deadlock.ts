@@ -1,9 +1,8 @@
 /**
  * Deadlocks: runs that come to rest without a fault while scripts still wait. A server also waits
  * forever, so a script that waits for its next request is *idle*, and any other is *blocked*. One
- * blocked script is a deadlock. Idle scripts are one only if there is no client: no script that
- * can send has ended, and no command or role without a script can start any work. A served request
- * that waits is always blocked.
+ * blocked script is a deadlock. Idle scripts are one only if nothing shows that they had a client
+ * or may be done. A served request that waits is always blocked.
  */
 import { getFields, isObject } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
@@ -112,9 +111,19 @@ function findDeadlock(
 ): NodeView[] {
   const { waiting, hasEnded } = listScripts(build, nodes);
   const blocked = listBlocked(build, nodes);
-  if (blocked.length === 0 && (hasHandlerClients || (hasEnded && mayHaveSent(build, nodes))))
+  const mayBeDone = hasEnded || mayEndIdle(build.declaration);
+  if (blocked.length === 0 && (hasHandlerClients || (mayBeDone && mayHaveSent(build, nodes))))
     return [];
   return [...new Set([...blocked, ...waiting.map(({ node }) => node)])];
+}
+
+/**
+ * Peers that have finished their work look like peers that have dropped a token. A claim about the
+ * end tells them apart, and a role of handlers may have been their client.
+ */
+function mayEndIdle({ claims, roles }: Declaration): boolean {
+  const hasHandlers = roles.some(({ script, messages }) => !script && messages.length > 0);
+  return hasHandlers || claims.some(({ kind }) => kind === 'atEnd');
 }
 
 /** False if no script can have been a client, because none has sent anything. */

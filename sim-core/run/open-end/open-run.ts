@@ -55,6 +55,7 @@ export class OpenRun implements OpenEndedRun {
   }
 
   get end(): Pick<WorldSpec, 'ends' | 'postponeEnd'> {
+    if (this.cluster.beyondEnd) return { ends: this.cluster.ends, postponeEnd: undefined };
     return { ends: this.planner.first, postponeEnd: (world, now) => this.postpone(world, now) };
   }
 
@@ -76,11 +77,16 @@ export class OpenRun implements OpenEndedRun {
   }
 
   private judgeDeadlock(verdict: Verdict): Verdict {
-    const outlook = this.ending?.outlooks.get(NOT_STUCK) ?? 'undecided';
-    const found = outlook !== 'recovers' && this.stuck?.verdict({ events: 0, cut: false });
-    if (!found || found.outcome !== 'violated') return verdict;
+    const found = this.stuck?.verdict({ events: 0, cut: false });
+    if (found?.outcome !== 'violated') return verdict;
+    // A run with a deadline has not looked ahead yet.
+    const { at, outlooks } =
+      this.ending ?? lookAhead(this.cluster, this.createWorld, this.precedents).ending;
+    const outlook = outlooks.get(NOT_STUCK) ?? 'undecided';
+    if (outlook === 'recovers' || at === Infinity) return verdict;
     const { claim, kind } = verdict;
     if (outlook === 'stays false') return { claim, kind, ...found, code: 'deadlock' };
+    if (this.cluster.beyondEnd) return verdict;
     return { claim, kind, ...unknown(MAY_BE_STUCK), code: 'ended-early' };
   }
 
