@@ -22,6 +22,7 @@ export const ERROR_CODES = [
   'api-misuse',
   'exception',
   'sandbox-limit',
+  'script-limit',
   'invalid-reply',
   'not-repeatable',
   'no-violation',

@@ -12,7 +12,6 @@ import { isObservation } from '../lesson/observation.ts';
 import { MAX_USAGE_SEEDS } from '../lesson/coverage.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import { runExample, toSeedSpec } from '../run/example.ts';
-import { checkRows } from './check.ts';
 import { applyDoubts, listFirstSeeds, STALL_SEEDS } from './doubts.ts';
 import { describeAbsence } from './expectations.ts';
 import { explainSearchOnly } from './explain-search-only.ts';
@@ -31,6 +30,7 @@ import {
 import { findUnchecked } from '../reports/strict.ts';
 import { reportStuckWork } from './stuck-work.ts';
 import type { Tally } from './tally.ts';
+import { checkDecidedRuns } from './undecided-runs.ts';
 import { describeBudgets } from '../lesson/describe-budgets.ts';
 
 /** The results of one variant. */
@@ -60,7 +60,7 @@ export function checkProtocolRows(
   const unusedHandlers = listUnusedHandlers(scenario, variant, results);
   const { answers = [], warnings: ofLesson = [] } = scenario.reviewLesson?.(variant) ?? {};
   const warnings = [...unused, ...ofLesson];
-  const rows = checkRows(scenario.lesson, variant, tally).map((row, index): CheckRow => {
+  const rows = checkDecidedRuns(scenario, variant, tally).map((row, index): CheckRow => {
     const { claim } = row;
     const { search, counterexample } = searches(claim);
     const steps = counterexample?.steps ?? null;

@@ -70,10 +70,11 @@ export function tallyVerdicts(seed: number, verdicts: readonly Verdict[]): Tally
     const { claim, outcome, code } = verdict;
     const once = { times: 1, first: seed };
     const isFatal = code === 'claim-error' || code === 'stuck';
+    const early = code === 'ended-early' && { endedEarly: 1 };
     const tested = isExercised(verdict) ? 1 : 0;
     return [
       claim,
-      { ...NO_OUTCOMES, [outcome]: once, tested, ...(isFatal && { fatal: once }) },
+      { ...NO_OUTCOMES, [outcome]: once, tested, ...(isFatal && { fatal: once }), ...early },
     ] as const;
   });
   return { runs: 1, claims: Object.fromEntries(claims), measured: {} };
@@ -83,11 +84,13 @@ export function addTallies(a: Tally, b: Tally): Tally {
   const claims: Record<string, Outcomes> = { ...a.claims };
   for (const [claim, outcomes] of Object.entries(b.claims)) {
     const before = claims[claim] ?? NO_OUTCOMES;
+    const endedEarly = (before.endedEarly ?? 0) + (outcomes.endedEarly ?? 0);
     claims[claim] = {
       holds: addCounts(before.holds, outcomes.holds),
       violated: addCounts(before.violated, outcomes.violated),
       unknown: addCounts(before.unknown, outcomes.unknown),
       tested: before.tested + outcomes.tested,
+      ...(endedEarly > 0 && { endedEarly }),
       ...((before.fatal ?? outcomes.fatal) && {
         fatal: addCounts(before.fatal ?? ZERO_COUNT, outcomes.fatal ?? ZERO_COUNT),
       }),

@@ -156,6 +156,7 @@ export type Fact =
   /** The code of a user's protocol threw an exception or broke a rule. The process then exits. */
   | {
       readonly fact: 'failed';
+      readonly code?: 'script-limit';
       readonly error: string;
       readonly line?: number;
       readonly file?: string;

@@ -133,6 +133,8 @@ export interface LimitsMet {
   readonly acceptsDefaults?: boolean;
   /** True if a node read a clock or drew a random number. */
   readonly hasReadings: boolean;
+  /** True if a script has failed at Lightcone's limit on its waits. */
+  readonly hasFullScript?: boolean;
   /** The labels of the constraints that rejected a state. */
   readonly constraints?: readonly string[];
   /** A message for the user if a constraint has failed, or is false at the start. */

@@ -34,6 +34,8 @@ const outcomesSchema = z.object({
   tested: whole,
   /** The runs that fail whatever is expected: the claim has an error, or an operation is stuck. */
   fatal: z.exactOptional(outcomeCountSchema),
+  /** How many of the unknown runs have the code `ended-early`. */
+  endedEarly: z.exactOptional(whole),
 });
 export type Outcomes = Infer<typeof outcomesSchema>;
 

@@ -83,7 +83,7 @@ export const ARGUMENTS = list(ARGUMENT, MAX_ARGUMENTS);
 /** The fields of an error. The other codes are the host's, so the guest cannot claim them. */
 export const PROBLEM = {
   error: z.string(),
-  code: z.optional(z.enum(['api-misuse', 'exception'])),
+  code: z.optional(z.enum(['api-misuse', 'exception', 'script-limit'])),
   line: z.optional(LINE),
   file: z.optional(TITLE),
 };

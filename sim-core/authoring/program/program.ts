@@ -118,12 +118,16 @@ export interface WaitReport {
 
 /** A step that fails has no other effect, and its process exits. */
 export function failStep(problem: string | Problem): StepReply {
-  const { error, line = 0, file } = toProblem(problem);
+  const { error, code, line = 0, file } = toProblem(problem);
+  const limit = code === 'script-limit' && { code };
   const number = toLineNumber({ line, file });
   return {
     changes: null,
     effects: [
-      { type: 'fact', params: [{ fact: 'failed', error, ...getDetails({ line, file }) }] },
+      {
+        type: 'fact',
+        params: [{ fact: 'failed', error, ...limit, ...getDetails({ line, file }) }],
+      },
       { type: 'exit', params: 1 },
     ],
     lines: [number, number, number],

@@ -258,6 +258,8 @@ class Round {
     throw new UsageError(
       `A ${this.saved.request ? 'request' : 'script'} can wait and choose 1,000 times. ` +
         'For an endless loop, use repeat.',
+      0,
+      'script-limit',
     );
   }
 

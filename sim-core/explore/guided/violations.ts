@@ -11,6 +11,7 @@ import { CallIds } from '../states/call-ids.ts';
 import { Findings } from '../states/findings.ts';
 import type { RowView, StatePredicate } from '../states/predicates.ts';
 import { replayPath } from '../states/replay-path.ts';
+import { needsScriptLimit } from '../states/script-limit.ts';
 import { SearchPath, type PathMove, type SwarmContext } from '../swarm/path.ts';
 import { shorten, type ShorteningTask } from '../swarm/shorten.ts';
 import { SharedSpaces } from '../swarm/spaces.ts';
@@ -120,6 +121,8 @@ export class Violations {
       });
       if (typeof found === 'string') continue;
       this.reported.add(claim);
+      const { config, seed, spaces } = this.context;
+      if (spaces.hasFullScript && needsScriptLimit(config, seed, found)) continue;
       if (this.findPossible(claim, found)) this.onViolation({ claim, ...found });
     }
   }

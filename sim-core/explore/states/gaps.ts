@@ -9,6 +9,7 @@ import { findOvertakingViolation, type Proof } from '../timed/overtaking.ts';
 import { checkReadings } from '../timed/readings.ts';
 import type { ClaimStatus, FoundRun } from './findings.ts';
 import type { Reach } from '../../reports/search.ts';
+import { needsScriptLimit, SCRIPT_LIMIT, staysWithinLimit } from './script-limit.ts';
 
 const UNFINISHED: Gap = {
   why: 'No violation was found, but the search has not finished.',
@@ -55,6 +56,10 @@ export function addGap(
   const isUnreal =
     plain.error && (judge(plain.error.steps)?.code !== 'claim-error' || !findPossible(plain.error));
   const status = { ...plain, ...exercise, ...(isUnreal && { error: undefined }) };
+  if (extent.hasFullScript && staysWithinLimit(config)) {
+    const isReal = status.violation && !needsScriptLimit(config, extent.seed, status.violation);
+    if (!isReal) return { ...status, violation: null, gap: SCRIPT_LIMIT };
+  }
   if (status.violation) {
     const { steps, continuation } = status.violation;
     // Real runs have confirmed a continuation already.

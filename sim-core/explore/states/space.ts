@@ -112,7 +112,8 @@ export class StateSpace {
   /** What the steps so far have left out. */
   get limitsMet(): Omit<LimitsMet, 'budgets'> {
     const usedUp = this.accounts.listBudgets().filter((_, account) => this.usedUp[account]);
-    return { usedUp, hasReadings: this.stage.hasReadings, ...this.constraints?.limitsMet };
+    const { hasReadings, hasFullScript } = this.stage;
+    return { usedUp, hasReadings, hasFullScript, ...this.constraints?.limitsMet };
   }
 
   /** Writes the state in which all nodes have started. */

@@ -37,6 +37,7 @@ import {
   toAction,
 } from './untimed-world.ts';
 import type { Values } from './values.ts';
+import { isScriptLimit } from './script-limit.ts';
 
 /** A world as the value numbers of its pieces. The messages of a link are in sending order. */
 export interface Pieces {
@@ -83,6 +84,7 @@ export class Stage extends PieceStore {
   readonly first: StepResult;
   hasReadings = false;
   hasReadClock = false;
+  hasFullScript = false;
   /** The number of times that the kernel has taken a step, or a share of one. */
   kernelSteps = 0;
   /** The number of steps that the kernel has taken for the values of random ranges. */
@@ -220,6 +222,7 @@ export class Stage extends PieceStore {
     const readsClock = readings.some(({ data }) => CLOCKS.some((one) => one in getFields(data)));
     this.hasReadings ||= readings.length > 0;
     this.hasReadClock ||= readsClock;
+    this.hasFullScript ||= events.some(isScriptLimit);
     const fresh = world.queue.pending();
     const mergeEntries = (old: readonly Entry[], isOwn: (action: PendingAction) => boolean) => [
       ...old.filter(({ cancelled }) => !cancelled),

@@ -35,6 +35,10 @@ export class SharedSpaces {
     return bytes;
   }
 
+  get hasFullScript(): boolean {
+    return [...this.spaces.values()].some(({ stage }) => stage.hasFullScript);
+  }
+
   /** A search that enables nothing needs the model's own space to reach its terminal states. */
   getSpace(isWidened: boolean): StateSpace {
     const known = this.spaces.get(isWidened);

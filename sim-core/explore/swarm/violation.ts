@@ -7,6 +7,7 @@ import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import { replayPath } from '../states/replay-path.ts';
+import { needsScriptLimit } from '../states/script-limit.ts';
 import { checkReadings } from '../timed/readings.ts';
 import { getAllowance, isFaultBudget } from './move-traits.ts';
 import type { PathMove, SwarmContext } from './path.ts';
@@ -14,7 +15,7 @@ import { describeDisabledMessages } from '../../lesson/describe-budgets.ts';
 
 /** Returns the steps of these moves, or null if the claim has no violation or error in time. */
 export function confirmViolation(
-  { config, seed, stepper }: SwarmContext,
+  { config, seed, stepper, spaces }: SwarmContext,
   claim: string,
   moves: readonly PathMove[],
 ): readonly ScheduledChoice[] | null {
@@ -25,7 +26,8 @@ export function confirmViolation(
   const run = runCluster(cluster, withSteps(spec, steps), { skipFingerprint: true });
   const hasAllSteps = run.notApplied.every((one) => one.do !== 'steps');
   const { outcome, code } = run.verdicts[0] ?? {};
-  return hasAllSteps && (outcome === 'violated' || code === 'claim-error') ? steps : null;
+  if (!hasAllSteps || (outcome !== 'violated' && code !== 'claim-error')) return null;
+  return spaces.hasFullScript && needsScriptLimit(config, seed, { steps }) ? null : steps;
 }
 
 /** Like `confirmViolation`, but also null if the violation needs an impossible clock reading. */
