@@ -1,8 +1,14 @@
 /** The six assignments: their starters, right and wrong answers, and attempts to cheat. */
 import { expect, test } from 'vitest';
+import { tokenize } from '../sim-core/authoring/program/tokens.ts';
+import { listsKeys } from '../sim-core/authoring/scenario/faithful/lists-keys.ts';
 import { ASSIGNMENTS } from '../scenarios/assignments/all.ts';
 import { ALTERNATIVES, edit, MISTAKES, solve } from '../scenarios/testing/assignment-answers.ts';
-import { readReleasedStarter, readStarter } from '../scenarios/testing/assignment-answers.ts';
+import {
+  readAssignment,
+  readReleasedStarter,
+  readStarter,
+} from '../scenarios/testing/assignment-answers.ts';
 import { BOUNDED_ANSWERS, UNBOUNDED_ANSWERS } from '../scenarios/testing/bounded-answers.ts';
 import { parseSpec } from '../sim-core/spec/schema.ts';
 import { chooseShare, isDue } from '../sim-core/testing/depth.ts';
@@ -27,6 +33,10 @@ test.each([
   expect(failure.shorter).toMatch(/^No shorter run/);
   expect(failure.steps.length).toBeLessThanOrEqual(14);
   expect(counterexample.claim).toBe(failure.claim);
+});
+
+test.each(IDS)('%s lists the keys of no data, as the grader assumes', (id) => {
+  expect(listsKeys(tokenize(readAssignment(id).replace('Object.entries(RULES)', '')))).toBe(false);
 });
 
 const RELEASED = ['9150c62', 'f44e75c'].flatMap((release) => IDS.map((id) => [id, release]));

@@ -5,6 +5,8 @@ import { loadBuiltIn } from '../scenarios/assignments/all.ts';
 import { selectRoles } from '../sim-core/authoring/program/combine.ts';
 import type { Program } from '../sim-core/authoring/program/program.ts';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
+import { listsKeys } from '../sim-core/authoring/scenario/faithful/lists-keys.ts';
+import { readTokens } from '../sim-core/authoring/scenario/source-tokens.ts';
 import { finish, type ProgressListener } from '../sim-core/base/computation.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
@@ -39,7 +41,9 @@ export async function loadAssignment(origin: AssignmentOrigin): Promise<Result<L
   const build = program.value.build({ variant: null, parameters: {} });
   const named = 'roles' in origin ? origin.roles : [];
   const roles = build.ok ? selectRoles(build.value.declaration, named) : build;
-  return roles.ok ? ok({ program: program.value, roles: roles.value }) : roles;
+  if (!roles.ok) return roles;
+  const seesOrder = 'source' in origin && listsKeys(readTokens(packCode(origin.source)));
+  return ok({ program: program.value, roles: roles.value, listsKeys: seesOrder });
 }
 
 async function loadProgram(source: string, isTrusted: boolean): Promise<Result<Program>> {

@@ -35,20 +35,27 @@ export function selectRoles(declaration: Declaration, given: readonly string[]):
   return ok(named.length > 0 ? [...named] : servers.length > 0 ? servers : all);
 }
 
-/** The result has only the assignment's default variant, in which every claim should hold. */
+/**
+ * The result has only the assignment's default variant, in which every claim should hold.
+ * @param assignmentListsKeys a setup tells only whether the submission does
+ */
 export function combinePrograms(
   assignment: Program,
   submission: Program,
   testedRoles: readonly string[],
+  assignmentListsKeys: boolean,
 ): Program {
   return {
     title: assignment.title,
-    build({ listsKeys: _, ...setup }) {
+    build(asked) {
+      const listsKeys = assignmentListsKeys || (asked.listsKeys ?? true);
+      const setup = { ...asked, listsKeys };
       const given = assignment.build({ ...setup, variant: null });
       if (!given.ok) return given;
       const values = given.value.declaration.parameters.map(({ id, value }) => [id, value]);
       const own = submission.build({
         variant: null,
+        listsKeys,
         parameters: Object.fromEntries(values),
         foreignRoles: listForeignRoles(given.value, (role) => !testedRoles.includes(role)),
       });

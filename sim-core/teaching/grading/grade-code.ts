@@ -29,6 +29,8 @@ export interface LoadedAssignment {
   readonly program: Program;
   /** The roles under test. */
   readonly roles: readonly string[];
+  /** False if its code cannot see the order of the keys in a state or a message. */
+  readonly listsKeys: boolean;
 }
 
 export interface ExplainedGrade extends CodeGrade {
@@ -65,7 +67,7 @@ export function* gradeCode(
   const build = given.build({ variant: null, parameters: {} });
   if (!build.ok) return leaveUnmarked(`The assignment has an error. ${build.error}`);
   const own = restrictSubmission(build.value.declaration, budget.watch(submission.value));
-  const program = combinePrograms(given, own, assignment.roles);
+  const program = combinePrograms(given, own, assignment.roles, assignment.listsKeys);
   try {
     const scenario = createScenario(program, code);
     if (!scenario.ok) return reject(scenario);
