@@ -259,7 +259,8 @@ class Round {
       `A ${this.saved.request ? 'request' : 'script'} can wait and choose 1,000 times. ` +
         'For an endless loop, use repeat.',
       0,
-      'script-limit',
+      // The trace has this code, so it would change a released link's fingerprint.
+      this.activation.site.definition.hasOldRules ? 'api-misuse' : 'script-limit',
     );
   }
 
