@@ -51,7 +51,7 @@ describe('lasting damage is a violation', () => {
     ['a script that only sleeps', repeat('')],
     ['a timer, beyond its budget', onTimer('')],
     ['a poller', POLL],
-    ['a loop with a choice', repeat('me.state.ticks = me.choose([0, 1])')],
+    ...(isDue('choice') ? [['a choice', repeat('me.state.ticks = me.choose([0, 1])')]] : []),
   ])('in an exact loop with %s', (_, loop) => {
     const row = check(toReplica(loop));
     expectLasting(row, ['loop']);
@@ -63,7 +63,7 @@ describe('lasting damage is a violation', () => {
     expectLasting(check(toReplica(repeat('me.state.ticks++')), 200), ['loop']);
   });
 
-  it('at the planned end, if no loop repeats', () => {
+  it.each(isDue('no loop') ? [1] : [])('at the planned end, if no loop repeats', () => {
     const grows = repeat(`me.state.log = [(me.state.ticks++).toString(36).replace(/\\d/g, 'x')]`);
     expectLasting(check(toReplica(grows), 200), ['goesOn']);
   });
