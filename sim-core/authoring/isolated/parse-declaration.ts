@@ -216,6 +216,7 @@ const DECLARATION: Schema<Declaration> = object<Declaration>({
   hasOldRules: z.optional(z.literal(true)),
   duration: integer(0, MAX_DELAY),
   isOpenEnded: z.optional(z.literal(true)),
+  isGraded: z.optional(z.literal(true)),
   expectsWaits: z.optional(z.literal(true)),
   claims: list(CLAIM, MAX_ITEMS),
   constraints: z.optional(list(object<Declared.Named>(NAMED), MAX_ITEMS, 1)),

@@ -98,7 +98,7 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
   const evaluate = requireFields(given, ownRoles);
   const variants = declaration.variants.slice(0, 1).map((one) => ({ ...one, breaks: [] }));
   return {
-    declaration: { ...declaration, roles, variants },
+    declaration: { ...declaration, roles, variants, isGraded: true },
     step(request) {
       if (!ownNodes.has(request.node)) return given.step(request);
       const reply = own.step(request);

@@ -30,6 +30,8 @@ export interface Declaration {
   readonly duration: Micros;
   /** Present without `sim.duration`. A busy run may then outlast `duration`. */
   readonly isOpenEnded?: true;
+  /** Present in grading, where no copy of a run looks beyond the assignment's deadline. */
+  readonly isGraded?: true;
   /** Present if the variant declares that it gets stuck, so that a deadlock is no error. */
   readonly expectsWaits?: true;
   readonly claims: readonly ClaimDeclaration[];

@@ -36,6 +36,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
   const { faults, clocks, duration, syncLatency } = declaration;
   const { low, high } = getLinkSettings(declaration, '', '').latency ?? DEFAULT_LATENCY;
   const claims = createClaims(build);
+  const looksBeyondEnd = mayDeadlock(declaration) && !declaration.isGraded;
   return {
     nodes: createNodes(build, tracer),
     network: createNetwork(declaration),
@@ -55,7 +56,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     ends: duration,
     ...(declaration.isOpenEnded
       ? { openEnd: createOpenEnd(build, claims) }
-      : mayDeadlock(declaration) && { beyondEnd: createOpenEnd(build, []) }),
+      : looksBeyondEnd && { beyondEnd: createOpenEnd(build, []) }),
     // A typical message then takes half a second.
     live: { pace: Math.max(low + high, MIN_PACE), settles: duration },
     ...(syncLatency && { disks: syncLatency }),
