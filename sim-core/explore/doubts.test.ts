@@ -27,13 +27,15 @@ it('claims no proof if a node stops on an error that the variant does not declar
 });
 
 it.each(['always', 'atEnd'])('claims no proof of an %s claim that a seed violates', (kind) => {
-  const explore = (limit) =>
+  const explore = (limit, more = '') =>
     loadBody(`const a = sim.role('a', { state: { n: 0 } }), tick = (me) => me.setTimer('t', 100);
       a.onStart(tick); a.onTimer('t', (me) => { me.state.n = Math.min(me.state.n + 1, 10);
         tick(me); });
-      sim.${kind}('small', () => a.state.n < ${limit});`)
+      sim.${kind}('small', () => a.state.n < ${limit}); ${more}`)
       .runJob('explore', { options: {}, growth: { states: 1000, fixed: [] } })
       .report.findings.find(({ claim }) => claim === 'small');
   expect(explore(11).outcome).toBe('holds');
+  if (kind === 'always')
+    expect(explore(10, 'sim.explore({ maxTimeouts: 2 })').outcome).toBe('holds');
   expect(explore(10)).toMatchObject({ outcome: 'not judged', violatingSeed: 1 });
 });

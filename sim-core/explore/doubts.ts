@@ -4,10 +4,10 @@ import type { Computation } from '../base/computation.ts';
 import { NO_ERRORS } from '../base/no-errors.ts';
 import { FAULT_BUDGETS } from '../lesson/budgets.ts';
 import { forbidsErrors } from '../lesson/bug.ts';
-import type { MinimalModel, Scenario } from '../lesson/scenario.ts';
+import type { Scenario } from '../lesson/scenario.ts';
 import type { Finding, SearchOptions, SearchReport } from '../reports/search.ts';
 import { toSeedSpec } from '../run/example.ts';
-import { createSeedRunner } from '../run/run.ts';
+import { createSeedRunner, getParameters } from '../run/run.ts';
 import type { SearchedVariant } from './grow-budgets.ts';
 import { searchStates } from './states/search.ts';
 
@@ -38,23 +38,24 @@ export function listFirstSeeds(runs: number): number[] {
 const TEST = { seeds: 100, events: 10_000 };
 
 /**
- * Returns a seed for each proved claim of a protocol that one violates. A search that was asked for
- * smaller budgets than its model's says nothing about the seeds.
+ * Returns a seed for each proved claim of a protocol that one violates. A proof within bounds that
+ * somebody chose says nothing about the seeds.
+ * @param fixed the budgets that the user has set
  */
 export function findViolatingSeeds(
   scenario: Scenario,
-  variant: string,
-  model: MinimalModel,
+  { variant, model }: SearchedVariant,
   { findings, budgets }: SearchReport,
+  fixed: readonly string[],
 ): Map<string, number> {
   const found = new Map<string, number>();
-  const timers = Object.entries(model.budgets?.timeouts ?? {});
-  const hasFewer =
-    FAULT_BUDGETS.some((one) => (budgets[one] ?? 0) < (model.budgets?.[one] ?? 0)) ||
-    timers.some(([timer, max]) => (budgets.timeouts[timer] ?? max) < max);
-  const hasProof = findings.some(({ outcome }) => outcome === 'holds');
-  if (!model.derived || hasFewer || !hasProof) return found;
+  const { derived } = model;
+  if (!derived || findings.every(({ outcome }) => outcome !== 'holds')) return found;
   const spec = toSeedSpec(scenario, variant, 1);
+  const usual = getParameters(scenario, spec);
+  const isSmaller = Object.entries(derived.parameters).some(([id, one]) => one !== usual[id]);
+  const hasFewer = FAULT_BUDGETS.some((one) => (budgets[one] ?? 0) < (model.budgets?.[one] ?? 0));
+  if (derived.declaresBounds || isSmaller || hasFewer || fixed.length > 0) return found;
   const runSeed = createSeedRunner(scenario, spec, { skipFingerprint: true });
   for (let seed = 1, spent = 0; seed <= TEST.seeds && spent < TEST.events; seed++) {
     const { verdicts, events } = runSeed(seed);

@@ -75,7 +75,7 @@ export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, request) 
       if (report.reach !== 'all' || canSplit) return [{ report: audited, expanded }];
       const undone = scenario.findUndoneChange?.(spec.variant, Infinity)?.sentence;
       const stall = scenario.findStall?.(spec.variant, listFirstSeeds(Infinity)) ?? null;
-      const seeds = findViolatingSeeds(scenario, spec.variant, config, audited);
+      const seeds = findViolatingSeeds(scenario, subject, audited, growth?.fixed ?? []);
       const hasError = yield* findError(subject, settings, audited);
       return [{ report: applyDoubts(audited, { undone, stall, seeds, hasError }), expanded }];
     },

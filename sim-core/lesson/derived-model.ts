@@ -37,6 +37,8 @@ export interface DerivedModel {
   readonly growsBudgets?: true;
   /** True if the protocol declares a rate for this fault on any link. */
   hasRate(fault: 'losses' | 'duplicates'): boolean;
+  /** True if the protocol declares a budget or a constraint. */
+  readonly declaresBounds: boolean;
   /** True if the protocol declares a rate for this fault, and no budget. */
   hasOnlyRate(fault: 'losses' | 'duplicates'): boolean;
   /** True if the fault can occur on this link. */

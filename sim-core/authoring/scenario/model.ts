@@ -57,6 +57,7 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
     createCopy: () => createModel(plain, tracer),
     listUnusedHandlers: () => usage.listUnused(),
     hasRate: (fault) => hasRate(declaration, fault),
+    declaresBounds: declaresBounds(declaration),
     hasOnlyRate: (fault) =>
       hasRate(declaration, fault) &&
       declaration.budgets[fault === 'losses' ? 'maxLosses' : 'maxDuplicates'] === null,
@@ -176,4 +177,10 @@ function guessSymmetricGroups(
       if (more <= MAX_PERMUTATIONS) permutations = more;
       return more <= MAX_PERMUTATIONS;
     });
+}
+
+function declaresBounds({ budgets, constraints = [] }: Declaration): boolean {
+  const { maxCrashes, maxLosses, maxDuplicates, maxTimeouts } = budgets;
+  const bounds = [maxCrashes, maxLosses, maxDuplicates, ...Object.values(maxTimeouts)];
+  return constraints.length > 0 || bounds.some((bound) => bound !== null);
 }
