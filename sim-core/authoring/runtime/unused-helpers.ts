@@ -25,7 +25,7 @@ export function omitUnusedHelpers(tokens: Tokens): Tokens {
   return kept.length < tokens.length ? omitUnusedHelpers(kept) : tokens;
 }
 
-/** False where the compiler registers a function, as in `define(f, 'f')` and `'f', true, () => f`. */
+/** False where the compiler registers a function: `define(f, 'f')` and `'f', true, () => f`. */
 function isUse(tokens: Tokens, index: number): boolean {
   const quoted = `'${tokens[index]}'`;
   const isDefined = tokens[index - 2] === 'define' && tokens[index + 2] === quoted;
