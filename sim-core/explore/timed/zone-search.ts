@@ -44,7 +44,14 @@ interface TimedState {
 }
 
 /** Costs in memoized steps. */
-const WORK = { step: 1, pairOfWaits: 1 / 16, replayedStep: 4, kernelStep: 26, confirmation: 2000 };
+const WORK = {
+  step: 1,
+  pairOfWaits: 1 / 16,
+  comparison: 1 / 64,
+  replayedStep: 4,
+  kernelStep: 26,
+  confirmation: 2000,
+};
 
 /** Zones allow a little more than timed runs do, such as either order of two events at one time. */
 export type ZoneViolation = TimedSteps | 'unconfirmed';
@@ -133,6 +140,7 @@ class ZoneSearch {
     const key = `${row.values.join()} ${schedule.waits.join()}`;
     const known = this.visited.get(key) ?? [];
     const isNew = !known.some((one) => one.schedule.zone.includes(schedule.zone));
+    this.work += WORK.comparison * known.length;
     this.latest = state;
     if (from) this.findings.seeStep(0, 0, from.state.row, row);
     if (isNew) this.findings.see(0, row);
