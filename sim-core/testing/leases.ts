@@ -86,3 +86,17 @@ export const storeInObject = (margin: number): string => `
   });
   sim.network({ lossRate: 0.1 });
   sim.skew(clients, [-5, 5]);${ONE_HOLDER}`;
+
+/** A server that frees its lease with the timer `long`. The test says how a client holds it. */
+export const grantUntilTimer = (ttl: number | string, count = 2): string => `
+  const server = sim.role('server', { state: { isTaken: false }, durable: ['isTaken'] });
+  const clients = sim.role('client', { count: ${count}, state: { holds: false, ticks: 0 } });
+  server.on('ask', (me) => {
+    if (me.state.isTaken) return;
+    me.state.isTaken = true;
+    me.setTimer('long', ${ttl});
+    me.reply('yes');
+  });
+  server.onTimer('long', (me) => void (me.state.isTaken = false));
+  clients.onStart((me) => me.setTimer('go', [0, 1500]));
+  clients.onTimer('go', (me) => me.send(server, 'ask'));`;

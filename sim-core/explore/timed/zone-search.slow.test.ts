@@ -1,19 +1,9 @@
 /** Proofs that rely on a long timer which is too short only in rare runs. */
 import { expect, it } from 'vitest';
+import { grantUntilTimer } from '../../testing/leases.ts';
 import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
 
-const lease = (ttl, hold, count = 2) => `
-  const server = sim.role('server', { state: { isTaken: false }, durable: ['isTaken'] });
-  const clients = sim.role('client', { count: ${count}, state: { holds: false, pongs: 0 } });
-  server.on('ask', (me) => {
-    if (me.state.isTaken) return;
-    me.state.isTaken = true;
-    me.setTimer('long', ${ttl});
-    me.reply('yes');
-  });
-  server.onTimer('long', (me) => void (me.state.isTaken = false));
-  clients.onStart((me) => me.setTimer('go', [0, 1500]));
-  clients.onTimer('go', (me) => me.send(server, 'ask'));
+const lease = (ttl, hold, count = 2) => `${grantUntilTimer(ttl, count)}
   clients.onTimer('stop', (me) => void (me.state.holds = false));
   const hold = (me, time) => { me.state.holds = true; me.setTimer('stop', time); };
   ${hold}
@@ -29,10 +19,10 @@ const FAST_HOPS = `
   echo.on('ping', (me) => me.reply('pong'));
   const ping = (me) => { me.send(echo, 'ping'); me.setTimer('slow', 2.1); };
   clients.on('yes', (me) => { hold(me, 50); ping(me); });
-  clients.onTimer('slow', (me) => void (me.state.pongs = -1));
+  clients.onTimer('slow', (me) => void (me.state.ticks = -1));
   clients.on('pong', (me) => {
-    if (me.state.pongs < 0) return;
-    if (++me.state.pongs < 4) ping(me);
+    if (me.state.ticks < 0) return;
+    if (++me.state.ticks < 4) ping(me);
     else hold(me, 100);
   });
   sim.explore({ maxTimeouts: 2 });`;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { runJob } from '../../../jobs/execute.ts';
-import { expireByTimers } from '../../../testing/leases.ts';
+import { expireByTimers, grantUntilTimer } from '../../../testing/leases.ts';
 import { getVerdict, loadBody, replayLink, toLink } from '../../../testing/user-protocol.ts';
 
 const withLongTimer = (body, timer) => `${body}\n sim.explore({ longTimers: ['${timer}'] });`;
@@ -83,18 +83,7 @@ const deduplicate = (ttl, faults) => `
 const LOSS_RATE = 'sim.network({ lossRate: 0.01 })';
 const TWO_LOSSES = 'sim.explore({ maxLosses: 2, maxTimeouts: 3 })';
 
-const lease = (ttl, hold) => `
-  const server = sim.role('server', { state: { isTaken: false } });
-  const clients = sim.role('client', { count: 2, state: { holds: false, ticks: 0 } });
-  server.on('ask', (me) => {
-    if (me.state.isTaken) return;
-    me.state.isTaken = true;
-    me.setTimer('long', ${ttl});
-    me.reply('yes');
-  });
-  server.onTimer('long', (me) => void (me.state.isTaken = false));
-  clients.onStart((me) => me.setTimer('go', [0, 1500]));
-  clients.onTimer('go', (me) => me.send(server, 'ask'));
+const lease = (ttl, hold) => `${grantUntilTimer(ttl)}
   ${hold}
   sim.always('safe', () => clients.states.filter((one) => one.holds).length <= 1);`;
 
