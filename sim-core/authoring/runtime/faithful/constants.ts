@@ -37,8 +37,8 @@ export class Constants {
   }
 
   /**
-   * Runs a step whose variables are unknown twice. Each run unpacks and creates its own objects, so
-   * one that both leave in the state is a constant.
+   * Finds the constants of an imported protocol by running a step twice. Each run creates its own
+   * objects, so an object that both runs leave in the state is a constant.
    */
   discover<Reply>(step: () => Reply): Reply {
     const candidates = (this.candidates = new Set());
