@@ -287,6 +287,8 @@ describe('a difference that remains', () => {
     ['s.x = Object.assign(new Set(), { n: 1 })', 'extra field “n”'],
     ['s.x = new (class extends Set {})()', 'a class that a handler declares'],
     ['const all = new Uint8Array(2); s.x = [all, all.subarray(1)]', 'one buffer'],
+    ['s.x = new Uint8Array(2).subarray(1)', 'part of a buffer'],
+    [`s.x = Object.defineProperty({ n: 1 }, 'n', { writable: false })`, 'read-only field “n”'],
     ['s.x = {}; s.x.self = s.x', 'contains itself'],
   ])('is an error with its line: %s', (code, problem) => {
     const { sentence } = getVerdict(loadBody(twoSteps('', 'x: null', code, '')).run(), 'no-errors');

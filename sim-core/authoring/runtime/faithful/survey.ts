@@ -89,7 +89,9 @@ export class Survey {
     const isView = ArrayBuffer.isView(object);
     const sharesBuffer = isView && this.owners.has(object.buffer);
     if (isView) this.owners.set(object.buffer, field);
-    const problem = sharesBuffer ? SHARED_BUFFER : hasClass(object) ? null : findHidden(object);
+    const hidden = sharesBuffer ? SHARED_BUFFER : hasClass(object) ? null : findHidden(object);
+    // A constant stays the same object, so it loses nothing.
+    const problem = hidden ?? (this.options.findConstant?.(object) ? null : findLost(object));
     if (problem !== null) throw new UsageError(`The field “${field}” has ${problem}`);
   }
 }
@@ -135,4 +137,18 @@ function findHidden(object: object): string | null {
       return `an object with the hidden or computed field “${key}”, ${USE_CLASS}`;
   }
   return null;
+}
+
+/** Describes what a copy of the object would lack, although it has all the entries. */
+function findLost(object: object): string | null {
+  if (ArrayBuffer.isView(object)) {
+    const isPart = object.byteLength < object.buffer.byteLength;
+    return isPart ? 'a view of part of a buffer, which a state cannot keep. Use slice().' : null;
+  }
+  if (Array.isArray(object) || Object.isFrozen(object)) return null;
+  const isReadOnly = (key: string): boolean =>
+    Object.getOwnPropertyDescriptor(object, key)?.writable === false;
+  const key = Object.keys(object).find(isReadOnly);
+  if (key === undefined) return null;
+  return `an object with the read-only field “${key}”, which a state cannot keep. Use a getter.`;
 }
