@@ -49,7 +49,7 @@ export async function loadIsolatedProgram(
   const sandbox = createSandbox(engine, { guest, compiled: compiled.value }, limits);
   if (!sandbox.ok) return sandbox;
   const { call, ...meter } = sandbox.value;
-  const program = createIsolatedProgram(call);
+  const program = createIsolatedProgram(call, compiled.value.packages !== null);
   return program.ok ? ok({ ...program.value, ...meter }) : program;
 }
 

@@ -2,6 +2,7 @@
  * A sandbox in QuickJS. The code inside can call one function of the host, which returns what a
  * claim reads. Each call starts from a snapshot of the memory, so nothing survives it: nodes cannot
  * share data, a crash loses all that is not durable, and a call that is stopped does no damage.
+ * Only the calls of a session continue in the memory that the previous one has left.
  */
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
 import type { Reader, Sandbox } from '../sim-core/authoring/isolated/sandbox.ts';
@@ -59,7 +60,8 @@ export function createSandbox(
   const loaded = sandbox.load(scripts.guest, scripts.compiled);
   if (!loaded.ok) return loaded;
   return ok({
-    call: (...args) => sandbox.call(loaded.value, ...args),
+    call: (preparation, request, read, session) =>
+      sandbox.call(loaded.value, { preparation, request, read, session }),
     withoutTotal: (work) => sandbox.withoutTotal(work),
     getFuelSpent: () => sandbox.spent,
   });
@@ -71,12 +73,22 @@ interface Guest {
   readonly blank: Snapshot;
 }
 
+interface Call {
+  readonly preparation: string;
+  readonly request: string;
+  readonly read: Reader | undefined;
+  readonly session: object | undefined;
+}
+
 class QuickJSSandbox {
   readonly #engine: Engine;
   readonly #limits: FuelLimits;
   readonly #snapshots = new Map<string, Snapshot>();
   /** The model checker repeats a path that it has found, even if the total is spent by then. */
   readonly #results = new Map<string, Result<string>>();
+  readonly #sessions = new WeakMap<object, Snapshot>();
+  /** The session that the engine's memory holds. */
+  #session: object | null = null;
   #spent = 0;
   #surcharge = 0;
   #total: number;
@@ -118,16 +130,17 @@ class QuickJSSandbox {
     });
   }
 
-  call(guest: Guest, preparation: string, request: string, read?: Reader): Result<string> {
-    const key = read ? '' : hash(preparation + request);
+  call(guest: Guest, call: Call): Result<string> {
+    const { preparation, request, read, session } = call;
+    const key = read || session ? '' : hash(preparation + request);
     const known = this.#results.get(key);
-    if (this.#spent > (known ? 2 : 1) * this.#total) return exceed(TOO_MUCH);
-    const result = known ?? this.#compute(guest, preparation, request, read);
+    if (this.#spent > (known || session ? 2 : 1) * this.#total) return exceed(TOO_MUCH);
+    const result = known ?? this.#compute(guest, call);
     const { length } = result.ok ? result.value : '';
     const surcharge = priceLongReply(length);
     this.#spent += 10 * (request.length + length) + surcharge;
     this.#surcharge += surcharge;
-    if (!read && !known) this.#keep(key, result);
+    if (key !== '' && !known) this.#keep(key, result);
     return result;
   }
 
@@ -141,11 +154,23 @@ class QuickJSSandbox {
     this.#results.set(key, result);
   }
 
-  #compute(guest: Guest, preparation: string, request: string, read?: Reader): Result<string> {
-    const snapshot = this.#prepare(guest, preparation);
-    if (!snapshot.ok) return snapshot;
+  #compute(guest: Guest, { preparation, request, read, session }: Call): Result<string> {
+    if (session !== this.#session) {
+      if (this.#session) this.#sessions.set(this.#session, this.#engine.save());
+      this.#session = null;
+      const saved = session && this.#sessions.get(session);
+      const snapshot = saved ? ok(saved) : this.#prepare(guest, preparation);
+      if (!snapshot.ok) return snapshot;
+      this.#read = read;
+      if (!session) return this.#askAfter(snapshot.value, guest, request);
+      this.#engine.restore(snapshot.value);
+    }
     this.#read = read;
-    return this.#askAfter(snapshot.value, guest, request);
+    const ask = (): Result<string> => this.#run(() => this.#ask(guest, request));
+    const reply = HAS_LARGE_STACK ? this.#engine.withLargeStack(ask) : ask();
+    // A call that is stopped may have damaged the memory.
+    this.#session = reply.ok ? session : null;
+    return reply;
   }
 
   /** If the host's stack is too small, only a second attempt counts. */
@@ -195,10 +220,13 @@ class QuickJSSandbox {
   #ask({ serve }: Guest, request: string): Result<string> {
     const { context } = this.#engine;
     if (request.length > 2 * MAX_REPLY_LENGTH) return exceed(TOO_LARGE);
-    const reply = context.callFunction(serve, context.undefined, context.newString(request));
+    const argument = context.newString(request);
+    const reply = context.callFunction(serve, context.undefined, argument);
     if (reply.error) return this.#describeThrown(reply.error);
     const text = context.typeof(reply.value) === 'string' ? context.getString(reply.value) : '';
     if (text.length > MAX_REPLY_LENGTH) return exceed('The code returned over 1 MB in one step.');
+    // In a session, no snapshot frees these.
+    if (this.#session) for (const handle of [argument, reply.value]) handle.dispose();
     return ok(text);
   }
 

@@ -53,7 +53,7 @@ export function checkProtocolRows(
   const stall = scenario.findStall?.(variant, listStallSeeds(tally)) ?? null;
   const hasError =
     forbidsErrors(scenario.lesson, variant) && isViolated(NO_ERRORS, results, violations);
-  const doubts = { undone: undone?.sentence, hasError, stall };
+  const doubts = { undone: undone?.error, hasError, stall };
   const report = results.search && applyDoubts(results.search, doubts);
   const searches = readSearches(scenario, variant, { ...results, search: report });
   const unused = scenario.findWarnings?.(variant, tally.runs).map(({ sentence }) => sentence) ?? [];

@@ -73,7 +73,7 @@ export const openExplore: JobFactory<'explore'> = ({ scenario, spec }, request) 
       const audited = isStopped ? report : auditSearch(config, report);
       // Shards could not repeat the comparison of a search with a depth limit.
       if (report.reach !== 'all' || canSplit) return [{ report: audited, expanded }];
-      const undone = scenario.findUndoneChange?.(spec.variant, Infinity)?.sentence;
+      const undone = scenario.findUndoneChange?.(spec.variant, Infinity)?.error;
       const stall = scenario.findStall?.(spec.variant, listFirstSeeds(Infinity)) ?? null;
       const seeds = findViolatingSeeds(scenario, subject, audited, growth?.fixed ?? []);
       const hasError = yield* findError(subject, settings, audited);

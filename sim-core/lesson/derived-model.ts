@@ -49,6 +49,8 @@ export interface DerivedModel {
   listDefaultLimits(claim: string, usedUp: readonly string[]): string[];
   /** Returns what a search that found no violation of this claim has left out, or null. */
   findGap(claim: string, limits: LimitsMet): Gap | null;
+  /** Returns why the calls that a complete search has made do not prove this claim, or null. */
+  findDoubt(claim: string): string | null;
   /** The cluster of the model's seeded runs, which draws the declared faults. */
   readonly timed: Cluster;
   /** Returns a timed run that confirms a counterexample's steps, or null if none is found. */

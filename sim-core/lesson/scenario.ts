@@ -88,7 +88,7 @@ export interface Scenario {
   readonly findUndoneChange?: (
     variant: string,
     seeds: number,
-  ) => { readonly seed: number; readonly sentence: string } | null;
+  ) => (Problem & { readonly seed: number }) | null;
   /** For a user's protocol: warns of the first of these seeds whose run is busy but stalls. */
   readonly findStall?: (variant: string, seeds: readonly number[]) => string | null;
   /** For code in a sandbox: does work that does not count towards the sandbox's total. */
@@ -238,8 +238,8 @@ export interface Cluster {
    * End time, for a run that does not end by itself. Such a run counts as complete, not as cut off.
    */
   readonly ends?: Micros;
-  /** For a user's protocol: the first step since the last call that read a package's data. */
-  readonly takeUndoneChange?: () => Problem | null;
+  /** For a protocol with packages: takes a run, and finds a step that reads a package's data. */
+  readonly findUndone?: (run: () => void) => Problem | null;
   /** Present if `ends` is no deadline, but only the earliest end of a busy run. */
   readonly openEnd?: OpenEnd | undefined;
   /** If `ends` is a deadline: what tells a deadlock from a wait that would end after it. */

@@ -10,12 +10,12 @@ import type { Cluster } from '../lesson/scenario.ts';
 
 /** Takes the run, and lets such a step violate `no-errors`. */
 export function failOnUndoneChange<Result extends { readonly verdicts: readonly Verdict[] }>(
-  { takeUndoneChange }: Cluster,
+  { findUndone }: Cluster,
   run: () => Result,
 ): Result {
-  takeUndoneChange?.();
-  const result = run();
-  const problem = takeUndoneChange?.();
+  let taken: Result | undefined;
+  const problem = findUndone?.(() => (taken = run()));
+  const result = taken ?? run();
   if (!problem) return result;
   const failure = { ...violated(problem.error, []), ...getDetails(problem) };
   const verdicts = result.verdicts.map((verdict): Verdict => {

@@ -36,6 +36,7 @@ export function connect(
     }
     assert(built.ok, 'only a build takes steps and has claims');
     const { build } = built.value;
+    if (request.type === 'keep') return void Object.assign(build, build.createKeepingCopy?.());
     if (request.type === 'step') return build.step(request.step);
     if (request.type === 'call') return build.callMachine(request.call);
     const { claim, explains } = request;

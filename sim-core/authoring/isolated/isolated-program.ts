@@ -25,11 +25,11 @@ import {
   type Schema,
 } from './schemas.ts';
 
-export function createIsolatedProgram(sandbox: Sandbox): Result<Program> {
-  const connect = (setup: Setup): Ask => {
+export function createIsolatedProgram(sandbox: Sandbox, hasPackages: boolean): Result<Program> {
+  const connect = (setup: Setup, session?: object): Ask => {
     const preparation = JSON.stringify({ type: 'prepare', setup } satisfies GuestRequest);
     return (request, parse, read) => {
-      const reply = sandbox(preparation, JSON.stringify(request), read);
+      const reply = sandbox(preparation, JSON.stringify(request), read, session);
       return reply.ok ? parse(reply.value) : reply;
     };
   };
@@ -42,7 +42,13 @@ export function createIsolatedProgram(sandbox: Sandbox): Result<Program> {
       const ask = connect(setup);
       const described = describe(ask);
       if (!described.ok) return described;
-      return ok(createBuild(ask, described.value.declaration));
+      const { declaration } = described.value;
+      const createKeepingCopy = (): Build => {
+        const askCopy = connect(setup, {});
+        askCopy({ type: 'keep' }, ok);
+        return createBuild(askCopy, declaration);
+      };
+      return ok({ ...createBuild(ask, declaration), ...(hasPackages && { createKeepingCopy }) });
     },
   });
 }

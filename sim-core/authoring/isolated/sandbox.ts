@@ -6,12 +6,20 @@ import type { Setup, StepRequest } from '../program/program.ts';
 /**
  * Returns the reply of a guest (`guest.ts`) that has handled `preparation` and nothing else, or the
  * limit that it has exceeded. No call can therefore affect a later one. All texts are JSON.
+ * @param session calls with the same object here do share one memory
  */
-export type Sandbox = (preparation: string, request: string, read?: Reader) => Result<string>;
+export type Sandbox = (
+  preparation: string,
+  request: string,
+  read?: Reader,
+  session?: object,
+) => Result<string>;
 
 export type GuestRequest =
   | { readonly type: 'prepare'; readonly setup: Setup }
   | { readonly type: 'describe' }
+  /** Begins a session, whose calls keep what they change in packages. */
+  | { readonly type: 'keep' }
   | { readonly type: 'step'; readonly step: StepRequest }
   | { readonly type: 'call'; readonly call: MachineRequest }
   | {

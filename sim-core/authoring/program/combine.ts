@@ -96,6 +96,7 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
     return { ...replacement, symmetric: role.symmetric && replacement.symmetric };
   });
   const evaluate = requireFields(given, ownRoles);
+  const createKeepingCopy = (): Build => combineBuilds(keep(given), keep(own), tested);
   const variants = declaration.variants.slice(0, 1).map((one) => ({ ...one, breaks: [] }));
   return {
     declaration: { ...declaration, roles, variants, isGraded: true },
@@ -107,7 +108,12 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
     },
     callMachine: (request) => (ownNodes.has(request.node) ? own : given).callMachine(request),
     evaluate: (claim, source, explains) => evaluate(claim, asForeign(source, ownNodes), explains),
+    ...((given.createKeepingCopy || own.createKeepingCopy) && { createKeepingCopy }),
   };
+}
+
+function keep(build: Build): Build {
+  return { ...build, ...build.createKeepingCopy?.() };
 }
 
 /** The submission's constants have other numbers than the assignment's, so claims get copies. */

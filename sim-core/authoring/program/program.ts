@@ -55,9 +55,11 @@ export interface Build {
   callMachine(request: MachineRequest): MachineReply;
   /** @param claim an index into the declaration's claims, then its constraints and outcomes */
   evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
-  /** Returns the first step since the last call that depends on data that a package has kept. */
-  takeUndoneChange?(): Problem | null;
+  /** Present if the code has packages: returns a copy that keeps what calls change in them. */
+  readonly createKeepingCopy?: () => Code;
 }
+
+export type Code = Pick<Build, 'step' | 'callMachine' | 'evaluate'>;
 
 /** The input types for a node's start and restart. No message type begins with `$`. */
 export const [START, RESTART] = ['$start', '$restart'];

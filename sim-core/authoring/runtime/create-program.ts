@@ -7,13 +7,13 @@ import type { Protocol } from '../api/protocol.ts';
 import { reportReads } from '../program/call-id-reads.ts';
 import { classes, ClassTable, collectClasses } from '../program/classes.ts';
 import { describeError, UsageError } from '../program/errors.ts';
-import { failStep, type Build, type Program, type Setup } from '../program/program.ts';
+import { failStep, type Build, type Code, type Program, type Setup } from '../program/program.ts';
 import type { Site } from './activation.ts';
 import { toTitle } from './arguments.ts';
 import { describeProtocol, type Described } from './describe.ts';
 import { evaluateClaim } from './evaluate.ts';
 import { freezeVariables, watchDeclarations } from './guards.ts';
-import { LoadedFile, type Instance } from './loaded-file.ts';
+import { LoadedFile, type Caller, type Instance } from './loaded-file.ts';
 import { callMachine } from './machine-call.ts';
 import { PackageState, type Slot } from './package-state.ts';
 import { takeStep } from './step.ts';
@@ -103,10 +103,16 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
   );
   return ok({
     declaration: first.value.declaration,
-    takeUndoneChange: () => file.takeUndoneChange(),
+    ...createCode((call) => file.call(call)),
+    ...(module.hidesState && { createKeepingCopy: () => createCode(file.keepChanges()) }),
+  });
+}
+
+function createCode(call: Caller): Code {
+  return {
     step(request) {
       const { node } = request;
-      const { reply, problem } = file.call({
+      const { reply, problem } = call({
         kind: 'a handler',
         run: (one) =>
           reportReads(() => stepWithFidelity(getSite(one, node), request, one.variables, takeStep)),
@@ -117,7 +123,7 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
     },
     callMachine(request) {
       const { node } = request;
-      const { reply, problem } = file.call({
+      const { reply, problem } = call({
         kind: 'a machine',
         run: (one) =>
           reportReads(() =>
@@ -128,7 +134,7 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
       return problem ?? reply;
     },
     evaluate(index, source, explains) {
-      const { reply, problem } = file.call({
+      const { reply, problem } = call({
         kind: 'a claim',
         run: (one) =>
           reportReads(() =>
@@ -140,7 +146,7 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
       });
       return problem ? { type: 'error', ...problem } : reply;
     },
-  });
+  };
 }
 
 function getClaim({ definition: { claims, constraints, outcomes } }: Instance, index: number) {

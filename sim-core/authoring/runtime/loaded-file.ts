@@ -30,31 +30,25 @@ const ADVICE = {
   'a claim': 'To look at the past, use sim.everyStep or the history.',
 };
 
-const PACKAGE_MEMORY =
-  'This code reads data that an earlier step has left in a package. Unlike plain TypeScript, ' +
-  'Lightcone undoes that change after each step. Keep that data in a role’s state.';
-
-/** The number of calls that are compared for the next `takeUndoneChange`. */
-const COMPARED_CALLS = 5000;
+export type Caller = <Reply>(call: Call<Reply>) => CheckedReply<Reply>;
 
 export class LoadedFile {
   private instance: Instance;
   private readonly hasPackages: boolean;
   private readonly reload: () => Result<Instance>;
   private isStale = false;
-  private undone: Problem | null = null;
-  /** Once a call has changed a package, this copy keeps such changes, as plain TypeScript does. */
-  private remembering: Instance | null = null;
-  private callsToCompare = 0;
 
   constructor(instance: Instance, hasPackages: boolean, reload: () => Result<Instance>) {
     [this.instance, this.hasPackages, this.reload] = [instance, hasPackages, reload];
   }
 
-  takeUndoneChange(): Problem | null {
-    const problem = this.undone;
-    [this.undone, this.remembering, this.callsToCompare] = [null, null, COMPARED_CALLS];
-    return problem;
+  /** Returns a caller that undoes nothing. A sandbox has copied its whole memory for it. */
+  keepChanges(): Caller {
+    const instance = this.instance.packages ? this.load() : this.instance;
+    return (call) => {
+      [classes.table, guards.packages] = [instance.table, null];
+      return { reply: call.run(instance) };
+    };
   }
 
   call<Reply>(call: Call<Reply>): CheckedReply<Reply> {
@@ -70,23 +64,11 @@ export class LoadedFile {
           )
         : { reply: call.run(instance) };
     const changed = instance.findChangedVariable();
-    this.isStale = changed !== null || result.problem !== undefined;
-    if (this.isStale) this.remembering = null;
-    else if (instance.packages) this.restorePackages(instance.packages, call, result.reply);
+    const isChanged = changed !== null || result.problem !== undefined;
+    this.isStale = isChanged || instance.packages?.restore() === 'lost';
     if (changed === null) return result;
     if (!changed.isError && instance.definition.hasOldRules) return result;
     return { ...result, problem: describeChange(changed, call.kind) };
-  }
-
-  private restorePackages<Reply>(packages: PackageState, call: Call<Reply>, reply: Reply): void {
-    const restoration = packages.restore();
-    this.isStale = restoration === 'lost';
-    if (this.callsToCompare === 0 || (restoration === 'unchanged' && !this.remembering)) return;
-    const other = (this.remembering ??= this.load());
-    classes.table = other.table;
-    if (JSON.stringify(call.run(other)) !== JSON.stringify(reply))
-      this.undone ??= withLine(call.findLine(other), PACKAGE_MEMORY, 'api-misuse');
-    if (--this.callsToCompare === 0) this.remembering = null;
   }
 
   private load(): Instance {

@@ -21,9 +21,6 @@ interface Part {
   undo(): void;
 }
 
-/** After `lost`, some change could not be undone, and the packages must be loaded again. */
-export type Restoration = 'unchanged' | 'restored' | 'lost';
-
 export class PackageState {
   private readonly parts: Part[] = [];
   /** The fields of each object, and those that the current call may have written. */
@@ -42,12 +39,12 @@ export class PackageState {
     if (part) this.touched.add(part);
   }
 
-  restore(): Restoration {
+  /** After `lost`, some change could not be undone, and the packages must be loaded again. */
+  restore(): 'restored' | 'lost' {
     const changed = [...this.parts, ...this.touched].filter((part) => !part.isSame());
     for (const part of changed) part.undo();
     this.touched.clear();
-    if (this.isLost || changed.some((part) => !part.isSame())) return 'lost';
-    return changed.length > 0 ? 'restored' : 'unchanged';
+    return this.isLost || changed.some((part) => !part.isSame()) ? 'lost' : 'restored';
   }
 
   private add(roots: readonly unknown[]): void {

@@ -11,6 +11,7 @@ import type { Declaration } from '../program/declaration.ts';
 import { isOutage } from '../program/fault-rounds.ts';
 import { RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts';
 import { createStuckClaim } from './busy-deadlock.ts';
+import { watchRuns } from './call-log.ts';
 import { createClaims } from './claims.ts';
 import { mayDeadlock } from './deadlock.ts';
 import { hasDeclaredClocks } from './declared-clocks.ts';
@@ -35,10 +36,11 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
   const { declaration } = build;
   const { faults, clocks, duration, syncLatency } = declaration;
   const { low, high } = getLinkSettings(declaration, '', '').latency ?? DEFAULT_LATENCY;
-  const claims = createClaims(build);
+  const { build: watched, findUndone } = watchRuns(build);
+  const claims = createClaims(watched);
   const looksBeyondEnd = mayDeadlock(declaration) && !declaration.isGraded;
   return {
-    nodes: createNodes(build, tracer),
+    nodes: createNodes(watched, tracer),
     network: createNetwork(declaration),
     script: [],
     ...(faults.length + clocks.length > 0 && {
@@ -52,7 +54,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     claims,
     guide: { words: WORDS },
     bounds: BOUNDS,
-    ...(!declaration.hasOldRules && { takeUndoneChange: () => build.takeUndoneChange?.() ?? null }),
+    ...(findUndone && { findUndone }),
     ends: duration,
     ...(declaration.isOpenEnded
       ? { openEnd: createOpenEnd(build, claims) }

@@ -8,6 +8,7 @@ import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { Declaration, FaultDeclaration } from '../program/declaration.ts';
 import { countOccurrences } from '../program/fault-rounds.ts';
 import { SLEEP_TIMER, type Build, type CallIdReads } from '../program/program.ts';
+import { watchSearch } from './call-log.ts';
 import { createClaims } from './claims.ts';
 import { createCluster, type LineTracer } from './cluster.ts';
 import { createConstraints } from './constraints.ts';
@@ -28,7 +29,8 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
   const { declaration } = plain;
   const usage = new HandlerUsage(declaration);
   const exactCallers = new Set<string>();
-  const { build, sorting } = addSorting(usage.watch(watchCallIds(plain, exactCallers)));
+  const { build: logged, findUndone } = watchSearch(plain);
+  const { build, sorting } = addSorting(usage.watch(watchCallIds(logged, exactCallers)));
   const { drawFaults: _, ...cluster } = createCluster(build, tracer);
   const crashes = declaration.faults.filter(
     ({ type, chance }) => type === 'crash' && chance.num > 0,
@@ -72,6 +74,7 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
       ),
     listDefaultLimits: (claim, usedUp) => listDefaultLimits(toSearched(claim), usedUp),
     findGap: (claim, limits) => findGap(toSearched(claim), limits),
+    findDoubt: () => findUndone?.()?.error ?? null,
   };
   return {
     ...cluster,

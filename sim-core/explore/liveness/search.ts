@@ -195,7 +195,8 @@ export class LivenessSearch {
     const { limitsMet } = graph.space;
     if (limitsMet.constraintProblem !== undefined) return limitsMet.constraintProblem;
     const gap = config.derived?.findGap(claim.name, { budgets, ...limitsMet });
-    return graph.problems[index] ?? (gap && !gap.isDeclared ? gap.why : undefined);
+    const why = gap && !gap.isDeclared ? gap.why : config.derived?.findDoubt(claim.name);
+    return graph.problems[index] ?? why ?? undefined;
   }
 }
 

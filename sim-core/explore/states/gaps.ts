@@ -78,6 +78,8 @@ export function addGap(
   const isEarly = found?.isPartial && !found.hasNoDepth && extent.reach === 'under way';
   if (isEarly) return { ...status, gap: UNFINISHED };
   const isProof = extent.reach === 'all' && found?.isDeclared !== false;
+  const doubt = isProof && config.derived.findDoubt(claim.name);
+  if (doubt) return { ...status, gap: { why: doubt, isDeclared: false } };
   const timed = isProof && findOvertakingViolation(config, claim.name, extent);
   if (timed === 'unconfirmed') return { ...status, gap: EARLY_LONG_TIMER };
   if (timed) return { ...status, violation: { moves: [], ...timed } };

@@ -81,6 +81,7 @@ function allowFaultsOfRun(derived: DerivedModel, steps: readonly Step[]): Derive
       derived.canOccur(fault, from, to) || hasFaultOn(`${from}>${to}:`),
     // The result names the budgets.
     findGap: () => null,
+    findDoubt: () => null,
   };
 }
 

@@ -58,6 +58,8 @@ export class Checks {
   readonly missing: Set<string>;
   /** The first verdict that neither holds nor is violated. */
   unknown: Verdict | null = null;
+  /** Why the small search shows nothing, although it has found no violation. */
+  doubt: string | null = null;
   seeds = 0;
   search: SearchReport | null = null;
   guidedSteps = 0;
@@ -105,10 +107,8 @@ export class Checks {
   ): Computation<Violation | null> {
     const [{ scenario, budget }, variant] = [this.subject, this.variant];
     const options = { seed: scenario.lesson.seed, symmetry: true, endsAtViolation: true };
-    const search = searchStates(getModel(scenario, variant), {
-      ...options,
-      ...only,
-    });
+    const model = getModel(scenario, variant);
+    const search = searchStates(model, { ...options, ...only });
     for (let [seen, isUnderWay] = [0, true]; isUnderWay && seen < states && !budget.isSpent;) {
       yield { text: () => `Model checking: ${formatNumber(seen)} states` };
       isUnderWay = search.advance(Math.min(states, STATES_PER_ADVANCE), states);
@@ -122,6 +122,8 @@ export class Checks {
         if (violation) return { ...violation, search: report };
       }
     }
+    const doubt = model.derived?.findDoubt(NO_ERRORS) ?? null;
+    if (!budget.isExhausted) this.doubt ??= doubt;
     return null;
   }
 

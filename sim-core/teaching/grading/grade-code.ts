@@ -14,6 +14,7 @@ import { CALLS_RETURN } from '../../base/calls-return.ts';
 import type { Computation } from '../../base/computation.ts';
 import { count } from '../../base/format.ts';
 import { canonical } from '../../base/json.ts';
+import { NO_ERRORS } from '../../base/no-errors.ts';
 import { ok, type Problem, type Result } from '../../base/result.ts';
 import { getModel } from '../../explore/search-protocol.ts';
 import type { MinimalModel, Scenario } from '../../lesson/scenario.ts';
@@ -71,6 +72,8 @@ export function* gradeCode(
   try {
     const scenario = createScenario(program, code);
     if (!scenario.ok) return reject(scenario);
+    const undone = failOnUndoneChange(scenario.value, budget);
+    if (undone) return undone;
     const { subject, checks, ...first } = yield* runFirstSeeds(
       program,
       scenario.value,
@@ -93,6 +96,15 @@ export function* gradeCode(
     // The rest of the class must still be graded.
     return leaveUnmarked(`Lightcone could not finish this check. ${String(error)}`);
   }
+}
+
+/** Such code does not run as it is written, so its other failures would mislead. */
+function failOnUndoneChange(scenario: Scenario, budget: Budget): CodeGrade | null {
+  const before = budget.spent;
+  const undone = scenario.findUndoneChange?.(scenario.lesson.variants[0]?.id ?? '', MIN_SEEDS);
+  if (undone && !budget.isExhausted) return reject(undone, NO_ERRORS, undone.seed);
+  budget.grant(budget.spent - before);
+  return null;
 }
 
 function toSubject(program: Program, scenario: Scenario, budget: Budget): Subject {
@@ -196,6 +208,7 @@ function conclude(
   const advice = 'The code or the workload is slow. In the terminal, --seeds raises the budget.';
   if (seeds < (options.seeds ?? minSeeds)) return leaveUnmarked(`${tooSlow} ${advice}`);
   if (unknown) return leaveUnmarked(`“${unknown.claim}” is not decided. ${unknown.sentence}`);
+  if (checks.doubt) return leaveUnmarked(checks.doubt);
   const guide = scenario.family?.guide;
   const [claim] = missing;
   if (claim === undefined) {
@@ -228,8 +241,12 @@ function pass(checked: Checked): CodeGrade {
   return { mark: 'right', sentence: describeChecked(checked), failure: null, checked };
 }
 
-function reject({ error: sentence, line, file }: Problem): CodeGrade {
-  return fail({ claim: null, sentence, seed: null, ...(line && !file ? { line } : {}) });
+function reject(
+  { error: sentence, line, file }: Problem,
+  claim: string | null = null,
+  seed: number | null = null,
+): CodeGrade {
+  return fail({ claim, sentence, seed, ...(line && !file ? { line } : {}) });
 }
 
 function fail(failure: Failure): CodeGrade {

@@ -1,0 +1,71 @@
+/** A step that reads what another has left in a package, in Node and in QuickJS. */
+import { describe, expect, test } from 'vitest';
+import { gradeSource } from '../../grading/grade-source.ts';
+import { loadProtocolSource } from '../../quickjs/load-source.ts';
+import { runJob } from '../../sim-core/jobs/execute.ts';
+import { toSeedSpec } from '../../sim-core/run/example.ts';
+import { run } from '../../sim-core/run/run.ts';
+import { readSource } from '../protocol/read-source.ts';
+import { createProject } from './testing/project.ts';
+
+const STORE = `const m = new Map();
+  export const set = (n) => m.set('k', n), clear = () => m.clear(), get = () => m.get('k') ?? 0;`;
+const CACHE = `const m = new Map();
+  export const set = (n) => m.get(n) ?? m.set(n, n * n).get(n), clear = () => m.clear();
+  export const get = () => set(2) - 4;`;
+
+const RARE = 'if (me.state.isSet) me.state.out = get();';
+
+/** No seed delivers “read” between the other two messages. Its handler is in line 7. */
+function bundle(code, onRead, claim = 'true') {
+  const main = `import { protocol } from 'lightcone';
+    import { set, get, clear } from 'p';
+    export default protocol('Memory', (sim) => {
+      const node = sim.role('node', { state: { isSet: false, out: 0 } });
+      node.on('set', (me) => { set(1); me.state.isSet = true; });
+      node.on('clear', (me) => { ${onRead === RARE ? 'clear();' : ''} me.state.isSet = false; });
+      node.on('read', (me) => { ${onRead} });
+      sim.role('client').run((me) => {
+        for (const type of ['set', 'clear', 'read']) { me.send(node, type); me.sleep(200); }
+      });
+      sim.always('zero', () => node.state.out === 0 && ${claim});
+    });`;
+  return readSource(createProject(main, { 'node_modules/p/index.js': code })).value;
+}
+
+describe.each([true, false])('with trust: %s', (isTrusted) => {
+  const load = async (source) => (await loadProtocolSource(source, undefined, isTrusted)).value;
+
+  test.each([
+    ['a step', 'me.state.out = get();', 'true', 7],
+    ['a claim', '', 'get() === 0', 11],
+  ])('%s that reads the data is an error with its line', async (_, onRead, claim, line) => {
+    const judge = async (code) => {
+      const scenario = await load(bundle(code, onRead, claim));
+      return run(scenario, toSeedSpec(scenario, 'main', 1)).verdicts[0];
+    };
+    expect(await judge(STORE)).toMatchObject({ outcome: 'violated', line });
+    expect(await judge(CACHE)).toMatchObject({ outcome: 'holds' });
+  });
+
+  test('a read that only the search reaches leaves no proof', async () => {
+    const check = async (code) => {
+      const scenario = await load(bundle(code, RARE));
+      const spec = toSeedSpec(scenario, 'main', 1);
+      return runJob({ job: 'check', spec, seeds: 2 }, [scenario]).value.rows.map((r) => r.search);
+    };
+    const doubt = { outcome: 'not judged', why: expect.stringMatching(/^Line 7: .* a package/) };
+    expect(await check(STORE)).toMatchObject([doubt, doubt]);
+    expect(await check(CACHE)).toMatchObject([{ outcome: 'holds' }, { outcome: 'holds' }]);
+  });
+});
+
+test('a submission that reads the data gets no full marks', async () => {
+  const assignment = { source: bundle(CACHE, ''), isTrusted: true, roles: ['node'] };
+  const grade = (...code) =>
+    gradeSource({ assignment, source: bundle(...code), options: { seeds: 2 } });
+  const failure = { claim: 'no-errors', line: 7, seed: 1 };
+  expect(await grade(STORE, 'me.state.out = get();')).toMatchObject({ mark: 'wrong', failure });
+  expect((await grade(STORE, RARE)).sentence).toMatch(/^Line 7: .* a package/);
+  expect((await grade(CACHE, RARE)).mark).toBe('right');
+});
