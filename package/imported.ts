@@ -13,6 +13,7 @@ import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { toSeedSpec } from '../sim-core/run/example.ts';
 import { buildCluster, runCluster } from '../sim-core/run/run.ts';
 import { InputError, unwrap } from './input-error.ts';
+import { readClosure } from './read-closure.ts';
 
 const NOT_REPEATABLE =
   'The same seed gave two different runs. A handler or a claim probably changes a variable ' +
@@ -23,7 +24,8 @@ export function withImported<Value>(
   work: (scenario: Scenario) => Value,
 ): Value {
   let replies: unknown[] | null = null;
-  const program = unwrap(createProgram({ file: null, isImported: true, load: () => protocol }));
+  const module = { file: null, isImported: true, readClosure, load: () => protocol };
+  const program = unwrap(createProgram(module));
   const guarded = guardProgram(program, (reply) => replies?.push(reply));
   const scenario = unwrap(createScenario(guarded, null));
   // A fingerprint omits the nodes' states, so the code's own replies are compared.

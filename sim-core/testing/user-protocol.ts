@@ -1,5 +1,6 @@
 /** Test harness for protocols that are written in the authoring API. */
 import { protocol } from '../authoring/api/protocol.ts';
+import type { ClosureReader } from '../authoring/runtime/closures.ts';
 import { createProgram } from '../authoring/runtime/create-program.ts';
 import { createScenario } from '../authoring/scenario/create-scenario.ts';
 import { loadTrustedScenario } from '../authoring/source/load-trusted.ts';
@@ -39,9 +40,10 @@ export function loadBody(body: string, variant?: string): TestProtocol {
  * Loads JavaScript as a test imports it, without the compiler.
  * @param outside the code of the module around `describe`
  */
-export function importBody(body: string, outside = ''): TestProtocol {
+export function importBody(body: string, outside = '', readClosure?: ClosureReader): TestProtocol {
   const describe = new Function(`${outside}; return (sim) => { ${body} }`)();
-  const program = unwrap(createProgram({ file: null, load: () => protocol('Test', describe) }));
+  const load = () => protocol('Test', describe);
+  const program = unwrap(createProgram({ file: null, load, ...(readClosure && { readClosure }) }));
   return new TestProtocol(unwrap(createScenario(program, null)));
 }
 

@@ -8,7 +8,7 @@ import { MODELS } from '../../checkers/models/all.ts';
 import { MODELS_BY_CLAIM } from '../../checkers/protocol-models.ts';
 import { hasNoDuplicates } from '../../spec/field-schemas.ts';
 import { findConsistencyProblem } from '../program/consistency.ts';
-import { ADDED_CLAIM_IDS } from '../program/declaration.ts';
+import { ADDED_CLAIM_IDS, MAX_MENTIONS } from '../program/declaration.ts';
 import type * as Declared from '../program/declaration.ts';
 import type { Declaration } from '../program/declaration.ts';
 import { describeError } from '../program/errors.ts';
@@ -108,6 +108,7 @@ const ROLE = object<Declared.RoleDeclaration>({
     }),
   ),
   waitsFor: z.optional(list(INPUT_TYPE, MAX_EVENT_TYPES)),
+  mentions: z.optional(list(INPUT_TYPE, MAX_MENTIONS)),
   hasOnStart: z.optional(z.literal(true)),
   restartLine: z.optional(LINE),
   mayWaitForever: z.optional(z.literal(true)),

@@ -71,6 +71,8 @@ export interface ParameterDeclaration extends Named {
   readonly value: number;
 }
 
+export const MAX_MENTIONS = 2000;
+
 export interface RoleDeclaration extends Located {
   readonly name: string;
   readonly nodes: readonly string[];
@@ -86,6 +88,8 @@ export interface RoleDeclaration extends Located {
   readonly script: ScriptDeclaration | null;
   /** Every type that its code can wait for. Omitted if it cannot wait, or if that is unknown. */
   readonly waitsFor?: readonly string[];
+  /** Present if it computes a wait: the texts in its code. `a*` is a part of a longer text. */
+  readonly mentions?: readonly string[];
   readonly hasOnStart?: true;
   /** The line of `onRestart`, if the role has that handler. */
   readonly restartLine?: number;

@@ -10,6 +10,7 @@ import { describeError, UsageError } from '../program/errors.ts';
 import { failStep, type Build, type Code, type Program, type Setup } from '../program/program.ts';
 import type { Site } from './activation.ts';
 import { toTitle } from './arguments.ts';
+import type { ClosureReader } from './closures.ts';
 import { describeProtocol, type Described } from './describe.ts';
 import { evaluateClaim } from './evaluate.ts';
 import { freezeVariables, watchDeclarations } from './guards.ts';
@@ -34,6 +35,7 @@ export interface ProtocolModule {
   readonly isImported?: boolean;
   /** The text of all its code, if Lightcone has compiled it. */
   readonly texts?: readonly string[];
+  readonly readClosure?: ClosureReader;
   /** Runs the file's top level and returns its default export. It is called once per build. */
   load(): unknown;
 }

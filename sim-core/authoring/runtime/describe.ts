@@ -37,8 +37,9 @@ export interface Described {
 export function describeProtocol(
   { describe, file }: Protocol,
   setup: Setup,
-  { hasOldRules = false, isImported = false, texts }: Omit<ProtocolModule, 'file' | 'load'>,
+  module: Omit<ProtocolModule, 'file' | 'load'>,
 ): Described {
+  const { hasOldRules = false, isImported = false, texts } = module;
   const definition: Definition = {
     file,
     hasOldRules,
@@ -67,11 +68,7 @@ export function describeProtocol(
   if (definition.roles.length === 0) {
     throw new UsageError('The protocol has no nodes. Declare a role with sim.role.');
   }
-  const code = { texts: texts ?? [String(describe)], isComplete: texts !== undefined };
-  for (const role of hasOldRules ? [] : definition.roles) {
-    const waits = findWaits(role, definition.roles, code);
-    if (waits) role.waits = waits;
-  }
+  if (!hasOldRules) addWaits(definition.roles, describe, module);
   const { downLimits: unresolved, ...declared } = draft;
   const downLimits = unresolved.map((resolve) => resolve());
   const constraints = definition.constraints.map(({ id, title, line }) => ({ id, title, line }));
@@ -93,6 +90,23 @@ export function describeProtocol(
   const problem = findConsistencyProblem(declaration);
   if (problem !== null) throw new UsageError(problem);
   return { definition, declaration };
+}
+
+function addWaits(
+  roles: readonly RoleDefinition[],
+  describe: object,
+  { texts, hidesState = false, readClosure }: Omit<ProtocolModule, 'file' | 'load'>,
+): void {
+  const seen = { texts: texts ?? [String(describe)], isComplete: texts !== undefined };
+  for (const role of roles) {
+    const waits = findWaits(role, roles, {
+      ...seen,
+      hasPackages: hidesState,
+      describe,
+      readClosure,
+    });
+    if (waits) role.waits = waits;
+  }
 }
 
 /** True if the variant breaks a claim about the end, or the claim that operations return. */
@@ -328,6 +342,7 @@ function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
         }
       : null,
     ...(waits && !waits.isComputed && !waits.hasComputedReplies && { waitsFor: waits.types }),
+    ...(waits?.mentions && { mentions: waits.mentions }),
     ...(hooks.has('onStart') && { hasOnStart: true }),
     ...(hooks.has('onRestart') && { restartLine: hooks.get('onRestart')?.line ?? 0 }),
     ...(commands.size > 0 && {

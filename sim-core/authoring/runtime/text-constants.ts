@@ -46,7 +46,7 @@ function isText(token: string): boolean {
 }
 
 /** True after a single dot, and for the key of a field. */
-function isKey(tokens: Tokens, index: number): boolean {
+export function isKey(tokens: Tokens, index: number): boolean {
   const before = tokens[index - 1] ?? '';
   if (before === '.') return tokens[index - 2] !== '.';
   return '{,'.includes(before) && tokens[index + 1] === ':';

@@ -33,7 +33,7 @@ it.each([
 it('refuses a lone misspelling beside a computed wait, if it can read all the code', () => {
   const code = `bank.on('deposit', () => {}); bank.run((me) => { me.receive(type()); });`;
   const verdicts = judge(sends('depsit') + code, `const type = () => 'close'`);
-  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['violated', 'holds']);
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['violated', 'unknown']);
 });
 
 it('refuses a type that only another role waits for', () => {

@@ -6,15 +6,17 @@
  * wait in the protocol may be the role's, except those that only other roles reach. Whatever
  * the text does not show counts as possible.
  */
-import { nearest } from '../../base/nearest.ts';
 import { isInputType } from '../../kernel/stepper.ts';
 import { maySend, omitParameters } from '../program/loops.ts';
+import { MAX_MENTIONS } from '../program/declaration.ts';
 import { readList, readTexts, tokenize, toText, type Tokens } from '../program/tokens.ts';
+import { Closures, type ClosureReader } from './closures.ts';
 import type { RoleDefinition } from './definition.ts';
 import { guards } from './guards.ts';
 import { staysInText } from './node-parameter.ts';
 import { omitUnusedHelpers } from './unused-helpers.ts';
 import { inlineConstants } from './text-constants.ts';
+import { listMentioned, listMisspelt } from './type-mentions.ts';
 
 export interface Waits {
   /** The types that the text names in a wait, or as the reply to a call. */
@@ -27,6 +29,8 @@ export interface Waits {
   readonly hasComputedReplies: boolean;
   /** The types that even a computed wait does not mean. */
   readonly misspelt: readonly string[];
+  /** Present for a computed wait: the types that it probably means. */
+  readonly mentions?: readonly string[];
 }
 
 /** The code that a protocol's functions can call. */
@@ -34,6 +38,9 @@ export interface CodeTexts {
   readonly texts: readonly string[];
   /** False for an imported protocol, of which only `describe` can be read. */
   readonly isComplete: boolean;
+  readonly hasPackages: boolean;
+  readonly describe: object;
+  readonly readClosure?: ClosureReader | undefined;
 }
 
 const UNKNOWN: Waits = {
@@ -52,6 +59,17 @@ export function findWaits(
 ): Waits | null {
   const own = listWaitingCode(role);
   if (own.length === 0) return null;
+  const waits = readRole(role, roles, code);
+  const imported =
+    (waits.isComputed || waits.hasComputedReplies) && readImported(role, roles, code);
+  if (imported) return imported;
+  if (!waits.isComputed) return waits;
+  const all = [...code.texts.flatMap(getTokens), ...quoteNodes(roles)];
+  return addMentions(waits, role, { ...code, own: own.flatMap(getTokens), all });
+}
+
+function readRole(role: RoleDefinition, roles: readonly RoleDefinition[], code: CodeTexts): Waits {
+  const own = listWaitingCode(role);
   const parsed = own.map(getTokens);
   const passing = parsed.filter((tokens) => !staysInText(tokens, tokens));
   const others = roles.flatMap(listWaitingCode).filter((text) => !own.includes(text));
@@ -67,8 +85,46 @@ export function findWaits(
   const plain = readWaits(tokens);
   const mayInline = isInDescribe && (plain.isComputed || plain.hasComputedReplies);
   const waits = mayInline ? readWaits(inlineConstants(tokens, getTokens(describe))) : plain;
-  if (!waits.isComputed || !code.isComplete) return { ...waits, misspelt: [] };
-  return { ...waits, misspelt: listMisspelt(code.texts.flatMap(getTokens), role) };
+  return { ...waits, misspelt: [] };
+}
+
+/** Returns null if the host cannot read closures. */
+function readImported(
+  role: RoleDefinition,
+  roles: readonly RoleDefinition[],
+  { describe, readClosure }: CodeTexts,
+): Waits | null {
+  if (!readClosure?.(describe, new Set())) return null;
+  const closures = new Closures(readClosure);
+  const own = listWaitingFunctions(role).map((one) => closures.expand(one));
+  const reached = [...own.flat(), ...closures.definitions];
+  const isSeen = own.every((tokens) => staysInText(tokens, reached));
+  const waits = isSeen ? { ...readWaits(reached), misspelt: [] } : UNKNOWN;
+  if (!waits.isComputed) return waits;
+  // The variables of `describe` are no part of its own closure, but are in its text.
+  const all = [closures.expand(describe), ...own, closures.definitions, quoteNodes(roles)].flat();
+  return addMentions(waits, role, { own: own.flat(), all, isComplete: closures.isComplete });
+}
+
+/** A type may be made from a node's name. */
+function quoteNodes(roles: readonly RoleDefinition[]): Tokens {
+  return roles.flatMap(({ nodes }) => nodes.map((node) => `'${node}'`));
+}
+
+interface RoleCode extends Partial<Pick<CodeTexts, 'isComplete' | 'hasPackages'>> {
+  readonly own: Tokens;
+  readonly all: Tokens;
+}
+
+function addMentions(waits: Waits, { messages, commands }: RoleDefinition, code: RoleCode): Waits {
+  const { own, all, isComplete, hasPackages = false } = code;
+  const hasOtherTexts = hasPackages || commands.size > 0;
+  const mentions = [...new Set([...waits.types, ...listMentioned(own, all)])].filter(isType);
+  return {
+    ...waits,
+    misspelt: isComplete ? listMisspelt(all, [...messages.keys()], hasOtherTexts) : [],
+    mentions: mentions.slice(0, MAX_MENTIONS),
+  };
 }
 
 export function canWaitFor(waits: Waits, type: string, isReply: boolean): boolean {
@@ -84,13 +140,17 @@ export function isSilent(script: string): boolean {
 
 const MAY_WAIT = /\b(?:receive|gather|call|callMany|reply)\b/;
 
-function listWaitingCode({ hooks, commands, serves = [], messages, machine }: RoleDefinition) {
+function listWaitingCode(role: RoleDefinition): string[] {
+  return listWaitingFunctions(role).map((code) => Function.prototype.toString.call(code));
+}
+
+function listWaitingFunctions({ hooks, commands, serves = [], messages, machine }: RoleDefinition) {
   if (machine) return [];
   return [
     hooks.get('script')?.call,
     ...serves.map((type) => messages.get(type)?.call),
     ...[...commands.values()].map(({ handler }) => handler),
-  ].flatMap((code) => (code ? Function.prototype.toString.call(code) : []));
+  ].filter((code) => code !== undefined);
 }
 
 /** Every variant and every setting of the parameters has the same texts. */
@@ -171,37 +231,4 @@ function readReplies(tokens: Tokens, index: number): (string[] | null)[] {
   const reply = fields.find(([key]) => key === 'reply');
   if (fields.some(([first]) => first === '.')) return [null];
   return [readTexts(reply?.slice(2)) ?? readConstant(reply?.slice(2))];
-}
-
-/** The position of the type among the arguments of a method that sends. */
-const SENDS = new Map(
-  Object.entries({ send: 1, broadcast: 0, reply: 0, replyTo: 1, call: 1, callMany: 1 }),
-);
-
-/**
- * Lists the types that the code names only once, to send them, and that resemble a handler's type
- * or the key of an object, such as a table of requests.
- * A type that starts or ends with another text of the code may have been built from it.
- */
-function listMisspelt(tokens: Tokens, { messages }: RoleDefinition): string[] {
-  const words = tokens.flatMap((token) => toText(token) ?? token.match(/[\p{L}\d_]+/gu) ?? []);
-  const texts = tokens
-    .filter((token) => /^['"`]|^\}./.test(token))
-    .flatMap((token) => token.match(/\p{L}+/gu) ?? []);
-  const keys = tokens.filter((_, at) => /^[{,]:$/.test(`${tokens[at - 1]}${tokens[at + 1]}`));
-  const sent = tokens.flatMap((token, index) => {
-    const position = tokens[index + 1] === '(' ? SENDS.get(token) : undefined;
-    return position === undefined ? [] : (readTexts(readList(tokens, index + 2)[position]) ?? []);
-  });
-  return sent.filter(
-    (type) =>
-      words.indexOf(type) === words.lastIndexOf(type) &&
-      nearest(type, [...messages.keys(), ...keys]) !== null &&
-      !texts.some((text) => text !== type && isAffix(text, type)),
-  );
-}
-
-function isAffix(text: string, type: string): boolean {
-  const [part, whole] = [text.toLowerCase(), type.toLowerCase()];
-  return whole.startsWith(part) || whole.endsWith(part);
 }

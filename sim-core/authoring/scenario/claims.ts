@@ -21,6 +21,7 @@ import { watchIdleness } from './idle.ts';
 import { HISTORY_EVENTS, HistoryRecorder, type HistoryDetail } from './history.ts';
 import { describeLine } from '../../base/source-line.ts';
 import { createOperationsReturn } from './operations-return.ts';
+import { watchStrays } from './stray-messages.ts';
 
 /** `possible` is a *never* claim that should be violated, so that every tool can find its run. */
 const KINDS: Readonly<Record<UserClaim['kind'], ClaimKind>> = {
@@ -46,7 +47,7 @@ export function createClaims(build: Build, messageReaders = new Set<string>()): 
     ...createConsistencyClaims(build.declaration),
   ];
   const all = [
-    watchDeadlocks(noErrors, build),
+    watchStrays(watchDeadlocks(noErrors, build), build.declaration),
     ...own,
     ...aboutHistory,
     ...(aboutHistory.length > 0 ? [createOperationsReturn(allNodes.length)] : []),

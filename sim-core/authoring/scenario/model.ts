@@ -2,6 +2,7 @@
 import { CALLS_RETURN } from '../../base/calls-return.ts';
 import { getOwn } from '../../base/fields.ts';
 import { sum } from '../../base/lists.ts';
+import { NO_ERRORS } from '../../base/no-errors.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { CrashLimit, DerivedModel } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
@@ -18,6 +19,7 @@ import { HandlerUsage } from './handler-usage.ts';
 import { getLinkSettings, hasRate, RATES } from './network.ts';
 import { toStuckClaim } from './operations-return.ts';
 import { listTimers } from './part.ts';
+import { collectStrays } from './stray-messages.ts';
 import { findTimedRun } from './timing/check-timing.ts';
 import { getDeclaredTimes } from './timing/declared-times.ts';
 import { listOvertakingRuns } from './timing/long-timers.ts';
@@ -29,8 +31,8 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
   const { declaration } = plain;
   const usage = new HandlerUsage(declaration);
   const exactCallers = new Set<string>();
-  const { build: logged, findUndone } = watchSearch(plain);
-  const { build, sorting } = addSorting(usage.watch(watchCallIds(logged, exactCallers)));
+  const { build: watched, findDoubt } = watchDoubts(plain);
+  const { build, sorting } = addSorting(usage.watch(watchCallIds(watched, exactCallers)));
   const { drawFaults: _, ...cluster } = createCluster(build, tracer);
   const crashes = declaration.faults.filter(
     ({ type, chance }) => type === 'crash' && chance.num > 0,
@@ -74,7 +76,7 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
       ),
     listDefaultLimits: (claim, usedUp) => listDefaultLimits(toSearched(claim), usedUp),
     findGap: (claim, limits) => findGap(toSearched(claim), limits),
-    findDoubt: () => findUndone?.()?.error ?? null,
+    findDoubt,
   };
   return {
     ...cluster,
@@ -93,6 +95,14 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
     ...(constraints.length > 0 && { constraints }),
     derived,
   };
+}
+
+function watchDoubts(plain: Build): { build: Build } & Pick<DerivedModel, 'findDoubt'> {
+  const { build: logged, findUndone } = watchSearch(plain);
+  const { build, describe } = collectStrays(logged);
+  const findDoubt = (claim: string): string | null =>
+    findUndone?.()?.error ?? (claim === NO_ERRORS ? describe?.() : null) ?? null;
+  return { build, findDoubt };
 }
 
 /** Collects the callers whose ids the code reads. */
