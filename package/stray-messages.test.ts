@@ -51,11 +51,22 @@ test.each([
 
 test('does not prove a protocol whose text cannot tell', () => {
   const [file] = load('wait(me, Kind.Put)', 'Kind.Drop');
-  const why = expect.stringContaining('“drop” stays in a mailbox of the role “bank”');
+  const why = expect.stringContaining('The role “bank” gets “drop”, but has no handler');
   expect(getVerdict(file.run(), 'no-errors')).toMatchObject({ outcome: 'unknown', sentence: why });
   expect(file.search().findings).toMatchObject([{ outcome: 'not judged', why }]);
   for (const twin of load('wait(me, Kind.Put)', 'Kind.Put'))
     expect(twin.search().findings).toMatchObject([{ outcome: 'holds' }]);
+});
+
+test('counts a wait that ends at once, and a message after the end of the script', () => {
+  const search = (type) =>
+    loadBody(`const Kind = { Put: 'put', Drop: 'drop' }; sim.network({ link: 'fifo' });
+      const bank = sim.role('bank'); bank.run((me) => { me.receive(me.receive('go').body.x); });
+      sim.role('client').onStart((me) => {
+        me.send(bank, Kind.Put); me.send(bank, 'go', Object.fromEntries([['x', Kind.Put]]));
+        me.send(bank, ${type});
+      });`).find('no-errors').outcome;
+  expect([search('Kind.Put'), search('Kind.Drop')]).toEqual(['holds', 'not judged']);
 });
 
 const DEPOSIT = 'deposit';

@@ -46,6 +46,7 @@ export function createStepParser(declaration: Declaration, role: RoleDeclaration
     changes: z.nullable(fieldsAmong(fields)),
     effects: list(createEffectSchema(declaration, role), MAX_EFFECTS),
     lines: z.optional(list(LINE, MAX_EFFECTS + 1)),
+    listed: z.optional(list(INPUT_TYPE, MAX_EFFECTS)),
     wait: z.optional(
       z.object({
         isAtLoopStart: z.boolean(),

@@ -102,6 +102,8 @@ export interface StepReply extends CallIdReads {
   readonly effects: readonly Effect[];
   /** The line of the handler or wait that took the input, and then one line per effect, or 0. */
   readonly lines?: readonly number[];
+  /** For a role with `mentions`: the types of the waits that begin in this step. */
+  readonly listed?: readonly string[];
   /** For a probe with `explains`. */
   readonly wait?: WaitReport;
 }

@@ -73,6 +73,8 @@ export class Activation {
   server: Server | null = null;
   /** The mailbox of a role that serves requests. Any other script has its own. */
   mailbox: readonly MessageData[] | null = null;
+  /** For a role that computes them: the types that its waits have listed in this step. */
+  listed: readonly string[] | null = null;
   /** The durable fields at the last `me.sync` of this step. */
   synced: Fields | null = null;
   /** False while a script repeats the part that it has run before. It then has no effects. */

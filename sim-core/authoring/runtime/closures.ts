@@ -6,7 +6,7 @@ import { findClosing, findOpening, tokenize, type Tokens } from '../program/toke
 import { API_OBJECTS } from './snapshot.ts';
 import { isKey } from './text-constants.ts';
 
-/** Returns those of the names that are variables of the function's closure, or null if it cannot. */
+/** Returns the variables of the function's closure that have these names, or null if it cannot. */
 export type ClosureReader = (
   code: object,
   names: ReadonlySet<string>,

@@ -189,6 +189,8 @@ class Round {
   /** Begins a new wait, which ends at once if the mailbox has its messages. */
   private begin(wait: Wait): WaitEntry {
     const received: Record<string, MessageData> = {};
+    if (this.activation.site.role.waits?.mentions)
+      this.activation.listed = [...new Set([...(this.activation.listed ?? []), ...wait.types])];
     const owner = this.activation.mailbox ? this.activation : this;
     const before = owner.mailbox ?? [];
     const rest = before.filter((message) => {

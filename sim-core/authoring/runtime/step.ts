@@ -217,7 +217,7 @@ function finishStep(
   runtime: Runtime,
   { script, queue }: Progress,
 ): StepReply {
-  const { state, ghost, operation, effects, lines, line, server } = activation;
+  const { state, ghost, operation, effects, lines, line, server, listed } = activation;
   addWrite(activation, context);
   let changes = state === context ? null : findChanges(context, state);
   const isSameWork = script === (runtime.script ?? null) && queue === runtime.queue;
@@ -229,7 +229,8 @@ function finishStep(
     changes = { ...changes, [RUNTIME_FIELD]: Object.keys(next).length > 0 ? next : null };
   }
   if (ghost !== (context[GHOST_FIELD] ?? null)) changes = { ...changes, [GHOST_FIELD]: ghost };
-  return lines ? { changes, effects, lines: [line, ...lines] } : { changes, effects };
+  const reply = lines ? { changes, effects, lines: [line, ...lines] } : { changes, effects };
+  return listed ? { ...reply, listed } : reply;
 }
 
 /**
