@@ -1,6 +1,7 @@
 /** A step that reads what another has left in a package, in Node and in QuickJS. */
 import { describe, expect, test } from 'vitest';
 import { gradeSource } from '../../grading/grade-source.ts';
+import { openStrict } from '../../package/playwright/testing/strict.ts';
 import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { runJob } from '../../sim-core/jobs/execute.ts';
 import { toSeedSpec } from '../../sim-core/run/example.ts';
@@ -17,7 +18,7 @@ const CACHE = `const m = new Map();
 const RARE = 'if (me.state.isSet) me.state.out = get();';
 
 /** No seed delivers “read” between the other two messages. Its handler is in line 7. */
-function bundle(code, onRead, claim = 'true') {
+function create(code, onRead, claim = 'true') {
   const main = `import { protocol } from 'lightcone';
     import { set, get, clear } from 'p';
     export default protocol('Memory', (sim) => {
@@ -30,8 +31,10 @@ function bundle(code, onRead, claim = 'true') {
       });
       sim.always('zero', () => node.state.out === 0 && ${claim});
     });`;
-  return readSource(createProject(main, { 'node_modules/p/index.js': code })).value;
+  return createProject(main, { 'node_modules/p/index.js': code });
 }
+
+const bundle = (...parts) => readSource(create(...parts)).value;
 
 describe.each([true, false])('with trust: %s', (isTrusted) => {
   const load = async (source) => (await loadProtocolSource(source, undefined, isTrusted)).value;
@@ -58,6 +61,15 @@ describe.each([true, false])('with trust: %s', (isTrusted) => {
     expect(await check(STORE)).toMatchObject([doubt, doubt]);
     expect(await check(CACHE)).toMatchObject([{ outcome: 'holds' }, { outcome: 'holds' }]);
   });
+});
+
+test('the fixture reports the error while its run is open', async () => {
+  const judge = async (code) => {
+    const scenario = await openStrict(create(code, 'me.state.out = get();'), { until: '0ms' });
+    await scenario.advance('500ms');
+    return scenario.verdict('no-errors').outcome;
+  };
+  expect([await judge(STORE), await judge(CACHE)]).toEqual(['violated', 'holds']);
 });
 
 test('a submission that reads the data gets no full marks', async () => {

@@ -157,13 +157,13 @@ export class TestRun {
   }
 
   hasVerdict(claim: string): boolean {
-    return (this.player?.view ?? this.record()).verdicts.some((one) => one.claim === claim);
+    return this.judge().some((one) => one.claim === claim);
   }
 
   listVerdicts(): ScenarioVerdict[] {
     this.checkApplied();
     const { scenario, spec } = this.prepared;
-    return (this.player?.view ?? this.record()).verdicts.map((verdict) => {
+    return this.judge().map((verdict) => {
       const { claim, outcome, sentence, witness } = verdict;
       const flags = flagVerdict(verdict, scenario.lesson, spec.variant);
       const isEarly = holdsOnlySoFar(verdict, this.getSpec());
@@ -185,7 +185,7 @@ export class TestRun {
 
   /** Returns the engine's verdict, which has more fields than a test sees. */
   getVerdict(claim: string): Verdict {
-    const found = (this.player?.view ?? this.record()).verdicts.find((one) => one.claim === claim);
+    const found = this.judge().find((one) => one.claim === claim);
     assert(found !== undefined, 'the claim has a verdict');
     return found;
   }
@@ -268,6 +268,14 @@ export class TestRun {
     if (this.recorded?.spec !== spec)
       this.recorded = runCluster(this.prepared.cluster, spec, { record: true });
     return this.recorded;
+  }
+
+  /** A live player does not find a step that reads what another has left in a package. */
+  private judge(): readonly Verdict[] {
+    const { verdicts } = this.player?.view ?? this.record();
+    if (!this.prepared.cluster.findUndone) return verdicts;
+    const error = this.record().verdicts.find(({ code }) => code === 'handler-error');
+    return verdicts.map((one) => (one.claim === error?.claim ? error : one));
   }
 
   private open(): Trace {
