@@ -15,6 +15,7 @@ import { advanceSearch, type SearchLimits, type SearchSnapshot } from './advance
 import { isModelCheckable } from './states/findings.ts';
 import { searchStates } from './states/search.ts';
 import { preferPossible } from './timed/prefer-possible.ts';
+import { TOO_MANY_ZONES } from './timed/zone-findings.ts';
 
 export interface SearchedVariant extends Pick<Scenario, 'lesson'> {
   readonly variant: string;
@@ -77,7 +78,7 @@ class GrowingSearch {
   *run(): Computation<SearchSnapshot, SearchSnapshot> {
     const own = { ...NO_FAULTS, ...this.subject.model.budgets, ...this.options.budgets };
     const first = yield* this.search(own, this.limits.states);
-    if (first.report.reach !== 'all') return { report: first.report, expanded: this.expanded };
+    if (!isComplete(first.report)) return { report: first.report, expanded: this.expanded };
     this.effort = Math.floor(SHARE_OF_EFFORT * (this.growth.states - first.report.states));
     for (let from = null; this.largest && from !== this.largest;) {
       from = this.largest;
@@ -103,7 +104,7 @@ class GrowingSearch {
       if (this.expanded === this.limits.until) return;
       const { report } = yield* this.search(raise(from.budgets, names), this.effort);
       this.factors.set(raised.join(), report.states / from.report.states);
-      this.effort = report.reach === 'all' ? this.effort - report.states : 0;
+      this.effort = isComplete(report) ? this.effort - report.states : 0;
     }
   }
 
@@ -150,7 +151,7 @@ class GrowingSearch {
     }
     const finished = { report, budgets, usedUp: search.space.limitsMet.usedUp };
     const isLargest = !this.largest || sumBudgets(budgets) > sumBudgets(this.largest.budgets);
-    if (report.reach === 'all' && isLargest) this.largest = finished;
+    if (isComplete(report) && isLargest) this.largest = finished;
     return finished;
   }
 
@@ -168,6 +169,10 @@ class GrowingSearch {
     });
     return { ...report, findings };
   }
+}
+
+function isComplete({ reach, findings }: SearchReport): boolean {
+  return reach === 'all' && !findings.some((one) => 'why' in one && one.why === TOO_MANY_ZONES.why);
 }
 
 function listViolations({ findings, budgets }: SearchReport): Violation[] {

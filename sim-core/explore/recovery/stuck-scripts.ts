@@ -5,17 +5,15 @@
  */
 import { getItem } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claim.ts';
-import type { BlockedWaits } from '../../checkers/predicate.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import type { FoundRun, PathResolver } from '../states/findings.ts';
 import { MAY_BE_STUCK } from '../states/end-gaps.ts';
 import { listEnds, type StateGraph } from '../states/livelock.ts';
-import { getValue, type Row } from '../states/rows.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
-import { CalmRun, MAX_CALM_STEPS, type CalmStep, type CalmStyle } from './calm-run.ts';
+import { BlockedScripts } from './blocked-scripts.ts';
 
 const MAX_TIMED_RUNS = 10;
 
@@ -31,15 +29,13 @@ export function watchesScripts({ predicate }: Claim): boolean {
 }
 
 export class StuckScripts {
-  private readonly run: CalmRun;
-  /** By the value number of a node's state. */
-  private readonly waits = new Map<number, BlockedWaits | null>();
+  private readonly scripts: BlockedScripts;
 
   constructor(
     private readonly context: StuckContext,
     private readonly claim: Claim,
   ) {
-    this.run = new CalmRun(context.graph.space);
+    this.scripts = new BlockedScripts(context.graph.space, claim);
   }
 
   /** Returns a deadlock, a gap, or null if no script is stuck. */
@@ -47,52 +43,14 @@ export class StuckScripts {
     const { graph, paths } = this.context;
     let timedRuns = 0;
     for (const [state, row] of listEnds(graph, cycles)) {
-      if (graph.space.hasFault(row) || this.goesOn(row)) continue;
+      if (graph.space.hasFault(row) || this.scripts.goesOn(row)) continue;
       // A timed run has shown that a script may wait for a long timer.
-      if (timedRuns > 0 && this.goesOn(row, { isImpatient: true })) continue;
+      if (timedRuns > 0 && this.scripts.goesOn(row, { isImpatient: true })) continue;
       if (++timedRuns > MAX_TIMED_RUNS) return MAY_BE_STUCK;
       const found = this.confirm(paths.violationAt(state));
       if (found) return found;
     }
     return null;
-  }
-
-  /** True if each script that is blocked in this state goes on in a calm run. */
-  private goesOn(row: Row, style?: CalmStyle): boolean {
-    const { run } = this;
-    let blocked: (readonly [node: number, waits: BlockedWaits])[] = [];
-    for (let node = 0; node < run.space.surroundings; node++) {
-      const waits = this.getWaits(row, node);
-      if (waits) blocked.push([node, waits]);
-    }
-    if (blocked.length > 0) run.start({ row }, style);
-    while (blocked.length > 0) {
-      const taken = run.length < MAX_CALM_STEPS && run.advance();
-      if (!taken) return false;
-      blocked = blocked.filter(([node, waits]) => !this.hasMoved(node, waits, taken));
-    }
-    return true;
-  }
-
-  /** A round of a `repeat` may end in the same wait, so an awaited message also counts. */
-  private hasMoved(node: number, { key, types }: BlockedWaits, taken: CalmStep): boolean {
-    const { row, previous, space } = this.run;
-    if (taken.move.node !== node) return false;
-    if (this.getWaits(row, node)?.key !== key) return true;
-    if (taken.position < space.messages) return false;
-    return types.includes(space.stage.messages.get(getValue(previous, taken.position)).view.type);
-  }
-
-  private getWaits(row: Row, node: number): BlockedWaits | null {
-    const value = getValue(row, node);
-    const known = this.waits.get(value);
-    if (known !== undefined) return known;
-    const { view, moves } = this.run.space.stage.nodes.get(value);
-    const timers = moves.flatMap(({ duration, text }) => (duration ? text : []));
-    const { predicate } = this.claim;
-    const waits = (predicate?.when === 'at rest' && predicate.findBlocked?.(view, timers)) || null;
-    this.waits.set(value, waits);
-    return waits;
   }
 
   private confirm({ moves, steps }: FoundRun): FoundRun | Gap | null {

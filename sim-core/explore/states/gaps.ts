@@ -5,7 +5,7 @@ import type { Gap, LimitsMet } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
-import { findOvertakingViolation, type Proof } from '../timed/overtaking.ts';
+import { testLongTimers, type Proof } from '../timed/overtaking.ts';
 import { checkReadings } from '../timed/readings.ts';
 import type { ClaimStatus, FoundRun } from './findings.ts';
 import type { Reach } from '../../reports/search.ts';
@@ -26,13 +26,6 @@ const UNTIMED_ONLY =
 const IMPOSSIBLE_READINGS =
   'A node reads a clock, and the search ignores time. No run within the declared times confirms ' +
   'what it found.';
-
-const EARLY_LONG_TIMER: Gap = {
-  why:
-    'Without longTimers, the declared times seem to allow a violation, but no timed run confirms ' +
-    'it. It may need two events at the same instant. Give the long timers a larger margin.',
-  isDeclared: false,
-};
 
 /** The search that the statuses come from. */
 export interface SearchExtent extends LimitsMet, Proof {
@@ -80,8 +73,8 @@ export function addGap(
   const isProof = extent.reach === 'all' && found?.isDeclared !== false;
   const doubt = isProof && config.derived.findDoubt(claim.name);
   if (doubt) return { ...status, gap: { why: doubt, isDeclared: false } };
-  const timed = isProof && findOvertakingViolation(config, claim.name, extent);
-  if (timed === 'unconfirmed') return { ...status, gap: EARLY_LONG_TIMER };
+  const timed = isProof && testLongTimers(config, claim.name, extent);
+  if (timed && 'why' in timed) return { ...status, gap: timed };
   if (timed) return { ...status, violation: { moves: [], ...timed } };
   return found ? { ...status, gap: found } : status;
 }

@@ -223,6 +223,12 @@ export class StateSpace {
     return true;
   }
 
+  isWithinBudget(row: Row, { account }: Move): boolean {
+    return (
+      account === FREE || this.accounts.after(getValue(row, this.spentAt), account) !== USED_UP
+    );
+  }
+
   /** True if the runs to this state have a fault from the budgets. */
   hasFault(row: Row): boolean {
     return this.accounts.hasFault(getValue(row, this.spentAt));
@@ -344,12 +350,6 @@ export class StateSpace {
       if (move && move.priority !== PRIORITY.fault && !('fault' in move.does)) return true;
     }
     return false;
-  }
-
-  private isWithinBudget(row: Row, { account }: Move): boolean {
-    return (
-      account === FREE || this.accounts.after(getValue(row, this.spentAt), account) !== USED_UP
-    );
   }
 
   private apply(row: Row, step: LocalStep, chosen: { move: Move; place: number }, into: Row): void {

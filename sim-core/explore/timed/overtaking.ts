@@ -1,56 +1,81 @@
 /**
  * The test of a proof that relies on long timers. If one of them can fire before another wait is
- * over, the model leaves out real runs. The search of zones looks for violations in those. A search
- * of timed runs, which starts from the known overtakings, follows it.
+ * over, the model leaves out real runs. The proof stands only if a search with zones covers those.
+ * If that search is cut short, timed runs may still find a violation.
  */
-import type { DerivedModel } from '../../lesson/derived-model.ts';
+import type { Budgets } from '../../lesson/budgets.ts';
+import type { DerivedModel, LimitsMet } from '../../lesson/derived-model.ts';
 import type { Cluster, MinimalModel } from '../../lesson/scenario.ts';
 import type { TimedSteps } from '../../run/timed/example.ts';
 import { Dice } from '../guided/dice.ts';
-import { getGuidedBudgets } from '../guided/plan.ts';
 import { TimedSearch } from './search.ts';
-import { searchZones, type ZoneOptions, type ZoneViolation } from './zone-search.ts';
+import { TOO_MANY_ZONES, type ZoneFinding } from './zone-findings.ts';
+import { searchZones, type ZoneOptions } from './zone-search.ts';
 
 /** In memoized steps. The timed runs get theirs for the known runs, and again for the search. */
-const WORK = { zones: 40_000, runs: 60_000 };
+const WORK = { zones: 4_000_000, beyondBudgets: 40_000, runs: 60_000 };
 
-export interface Proof extends Pick<ZoneOptions, 'budgets' | 'seed'> {
+export interface Proof extends Pick<LimitsMet, 'budgets' | 'usedUp'> {
+  readonly seed: number;
   /** The claims that the model's search has not found violated. */
   readonly openClaims: readonly string[];
 }
 
 /** A search reports its findings many times, and is repeated with larger budgets. */
-const ofZones = new WeakMap<Cluster, Map<string, ZoneViolation | null>>();
+const ofZones = new WeakMap<Cluster, Map<string, ZoneFinding | null>>();
 const ofRuns = new WeakMap<Cluster, ReadonlyMap<string, TimedSteps>>();
 
-/** Returns a violation of the claim, if the model leaves out runs and one is found among them. */
-export function findOvertakingViolation(
+/** Returns null if the proof also covers the runs in which a long timer fires early. */
+export function testLongTimers(
   config: MinimalModel,
   claim: string,
   proof: Proof,
-): ZoneViolation | null {
+): ZoneFinding | null {
   const { derived, whenIdle = [] } = config;
   if (!derived || whenIdle.length === 0) return null;
-  const inZones = findInZones({ ...config, derived }, claim, proof);
-  if (inZones && inZones !== 'unconfirmed') return inZones;
-  const found = ofRuns.get(derived.timed) ?? searchTimedRuns(config, derived);
-  ofRuns.set(derived.timed, found);
-  return found.get(claim) ?? inZones;
+  const search = (usedUp: readonly string[], work: number): ZoneFinding | null => {
+    const budgets = liftDefaultTimers(derived, proof.budgets, usedUp);
+    return findInZones(derived, claim, {
+      claims: proof.openClaims,
+      budgets,
+      seed: proof.seed,
+      work,
+    });
+  };
+  // A timer that has used up its default budget may make the zones endless without it.
+  const isBounded = proof.usedUp.some((budget) => derived.hasDefaultBudget(budget));
+  const first = search([], isBounded ? WORK.beyondBudgets : WORK.zones);
+  if (!first || 'steps' in first) return first;
+  const inRuns = ofRuns.get(derived.timed) ?? searchTimedRuns(config, derived);
+  ofRuns.set(derived.timed, inRuns);
+  const isRetried = isBounded && first === TOO_MANY_ZONES;
+  return inRuns.get(claim) ?? (isRetried ? search(proof.usedUp, WORK.zones) : first);
+}
+
+/** @param kept the timers (`node/part/timer`) whose default budgets stay */
+function liftDefaultTimers(
+  derived: DerivedModel,
+  budgets: Budgets,
+  kept: readonly string[],
+): Budgets {
+  const timeouts = Object.entries(budgets.timeouts).filter(
+    ([timer]) =>
+      !derived.hasDefaultBudget(timer) || kept.some((one) => `/${one}`.endsWith(`/${timer}`)),
+  );
+  return { ...budgets, timeouts: Object.fromEntries(timeouts) };
 }
 
 function findInZones(
-  config: MinimalModel & { readonly derived: DerivedModel },
+  derived: DerivedModel,
   claim: string,
-  { seed, openClaims: claims, ...proof }: Proof,
-): ZoneViolation | null {
-  const { derived } = config;
-  const known = ofZones.get(derived.timed) ?? new Map<string, ZoneViolation | null>();
+  options: ZoneOptions,
+): ZoneFinding | null {
+  const known = ofZones.get(derived.timed) ?? new Map<string, ZoneFinding | null>();
   ofZones.set(derived.timed, known);
-  const budgets = getGuidedBudgets({ ...config, budgets: proof.budgets });
-  const toKey = (name: string): string => JSON.stringify([name, budgets]);
+  const toKey = (name: string): string => JSON.stringify([name, options.budgets, options.work]);
   if (!known.has(toKey(claim))) {
-    const found = searchZones(derived, { claims, budgets, seed, work: WORK.zones });
-    for (const name of [claim, ...claims]) known.set(toKey(name), found.get(name) ?? null);
+    const found = searchZones(derived, options);
+    for (const name of [claim, ...options.claims]) known.set(toKey(name), found.get(name) ?? null);
   }
   return known.get(toKey(claim)) ?? null;
 }

@@ -24,7 +24,7 @@ export function preferPossible(model: MinimalModel, finding: Finding, grown: Gro
   for (const budgets of listBudgets(derived, grown)) {
     const options = { claims: [claim.name], budgets, seed, work: WORK };
     const found = searchZones(derived, options).get(claim.name);
-    if (typeof found !== 'object') continue;
+    if (!found || 'why' in found) continue;
     return { claim: claim.name, outcome: 'violated', ...found, foundWithin: budgets };
   }
   return finding;

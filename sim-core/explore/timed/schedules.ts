@@ -19,9 +19,17 @@ interface Wait {
   readonly range: Range;
   /** True for the time of a declared crash, which may pass without one. */
   readonly isOptional?: boolean;
+  /** The move of a timer. */
+  readonly timer?: Move | null;
 }
 
 type SetTimers = Pick<Step, 'timers' | 'durations'>;
+
+/** Compares two schedules of one state. They differ in their waits only by a crash that is past. */
+export function includes(wider: Schedule, { waits, zone }: Schedule): boolean {
+  if (wider.waits.length !== waits.length || !wider.zone.includes(zone)) return false;
+  return waits.every((name, index) => name === wider.waits[index]);
+}
 
 export class Schedules {
   private readonly ofNodes = new Map<number, readonly Wait[]>();
@@ -56,9 +64,10 @@ export class Schedules {
     for (const { name, range, isOptional, node } of this.listWaits(row)) {
       const index = old.indexOf(name);
       if (isOptional && before && (index < 0 || zone.getBound(index + 1, NOW) < 0)) continue;
-      const duration = durations[timers.indexOf(name)];
+      const duration = timers.includes(name) && durations[timers.indexOf(name)];
       const length = duration ? this.times.ofTimer(node, duration) : range;
-      sources.push(index < 0 ? { variable: NOW, ...length } : { variable: index + 1, ...NO_DELAY });
+      const { low, high } = index < 0 ? length : NO_DELAY;
+      sources.push({ variable: index < 0 ? NOW : index + 1, low, high });
       if (index >= 0) old[index] = '';
       waits.push(name);
       if (!isOptional) deadlines.push(waits.length);
@@ -66,15 +75,17 @@ export class Schedules {
     return { waits, zone: zone.advance(sources, deadlines) };
   }
 
+  /** As in the model checker, the run goes on without a timer that has spent its budget. */
   private listWaits(row: Row): Wait[] {
-    const { surroundings, messages } = this.space;
+    const { space } = this;
+    const { surroundings, messages } = space;
     const waits: Wait[] = [];
     for (let position = 0; position < row.length; position++) {
       const piece = getValue(row, position);
       if (position < surroundings) waits.push(...this.listOfNode(piece));
       if (position >= messages) waits.push(...this.listOfMessage(piece));
     }
-    return waits;
+    return waits.filter(({ timer }) => !timer || space.isWithinBudget(row, timer));
   }
 
   private listOfMessage(piece: number): readonly Wait[] {
@@ -94,7 +105,8 @@ export class Schedules {
     const node = this.getNodeName(piece);
     const waits = this.space.stage.nodes.get(piece).moves.flatMap((move): Wait[] => {
       const range = this.findRange(move, node);
-      return range ? [{ name: nameWait(move), node, range, isOptional: isCrash(move) }] : [];
+      const timer = move.duration ? move : null;
+      return range ? [{ name: nameWait(move), node, range, isOptional: isCrash(move), timer }] : [];
     });
     this.ofNodes.set(piece, waits);
     return waits;

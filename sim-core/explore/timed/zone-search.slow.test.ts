@@ -2,6 +2,8 @@
 import { expect, it } from 'vitest';
 import { grantUntilTimer } from '../../testing/leases.ts';
 import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
+import { TOO_MANY_ZONES } from './zone-findings.ts';
+import { searchZones } from './zone-search.ts';
 
 const lease = (ttl, hold, count = 2) => `${grantUntilTimer(ttl, count)}
   clients.onTimer('stop', (me) => void (me.state.holds = false));
@@ -48,4 +50,55 @@ it('proves nothing if only the order within an instant prevents a violation', ()
     outcome: 'not judged',
     why: expect.stringContaining('same instant'),
   });
+});
+
+/** Before the lease, three peers exchange so many messages that zones need thousands of states. */
+const BUSY_PEERS = `
+  const peers = sim.role('peer', { count: 3, state: { heard: [] } });
+  peers.onStart((me) => me.broadcast('hello'));
+  peers.on('hello', (me, _, { from }) => void me.state.heard.push(from));`;
+
+it('finds a narrow window in a larger protocol', () => {
+  expect(loadBody(lease(108.999, RARE_CHOICE + BUSY_PEERS)).find('safe').outcome).toBe('violated');
+});
+
+it('leaves a claim open if it stops at its limit', () => {
+  const { derived, budgets } = loadBody(lease(109.001, RARE_CHOICE)).model;
+  const search = (work) => searchZones(derived, { claims: ['safe'], budgets, seed: 0, work });
+  expect(search(100).get('safe')).toBe(TOO_MANY_ZONES);
+  expect(search(100_000).size).toBe(0);
+});
+
+/** A server that has given up never answers. The client is late only after a rare choice. */
+const giveUpAfter = (patience, more = '') => `
+  const server = sim.role('server', { state: { hasGivenUp: false } });
+  const client = sim.role('client', { state: { isDone: false } });
+  server.onStart((me) => me.setTimer('long', ${patience}));
+  server.onTimer('long', (me) => void (me.state.hasGivenUp = true));
+  server.on('result', (me) => void (me.state.hasGivenUp || me.reply('thanks')));
+  client.run((me) => {
+    me.sleep(me.random(1, 9) * me.random(1, 9) === 49 ? 100 : 50);
+    me.call(server, 'result', {}, { reply: 'thanks' });
+    me.state.isDone = true;
+  });
+  ${more}
+  sim.explore({ longTimers: ['long'] });
+  sim.atEnd('done', () => client.state.isDone);`;
+
+const HEARTBEAT = `
+  const clock = sim.role('clock');
+  clock.onStart((me) => me.setTimer('tick', 30));
+  clock.onTimer('tick', (me) => me.setTimer('tick', 30));
+  sim.explore({ maxTimeouts: { tick: 2 } });`;
+
+it.each([
+  ['at rest', ''],
+  ['beside a heartbeat', HEARTBEAT],
+])('proves no claim about the end if an early timer leaves a client stuck %s', (_, more) => {
+  const listProved = (patience) =>
+    loadBody(giveUpAfter(patience, more))
+      .search()
+      .findings.flatMap(({ claim, outcome }) => (outcome === 'holds' ? claim : []));
+  expect(listProved(109)).toEqual([]);
+  expect(listProved(111)).toEqual(['no-errors', 'done']);
 });

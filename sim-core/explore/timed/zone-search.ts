@@ -3,8 +3,8 @@
  * zone (`zone.ts`), so a narrow window is as easy to find as a wide one. Timers need neither
  * default budgets nor `longTimers` here, because they fire only when they are due.
  *
- * The search proves nothing: it has no pauses or clock readings, and it may stop at its limit. To
- * get far within that, it postpones a state that resembles many earlier ones.
+ * The search has no pauses or clock readings, so it only tests a proof of the model checker. To
+ * find a violation before its limit, it postpones a state that resembles many earlier ones.
  */
 import { getItem } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claim.ts';
@@ -13,17 +13,20 @@ import { standardStepper } from '../../kernel/stepper.ts';
 import type { Budgets } from '../../lesson/budgets.ts';
 import type { DerivedModel } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
-import { toTimedSteps, type TimedSteps } from '../../run/timed/example.ts';
 import { Heap } from '../guided/heap.ts';
 import { getLimits } from '../limits.ts';
+import { CallIds } from '../states/call-ids.ts';
 import { Findings, isModelCheckable, type PathResolver } from '../states/findings.ts';
-import type { Move } from '../states/moves.ts';
+import { PRIORITY, type Move } from '../states/moves.ts';
 import { replayPath, type PathReplay } from '../states/replay-path.ts';
-import { getValue, newRow, type Row } from '../states/rows.ts';
+import { getValue, newRow, NO_PARENT, StateSet, type Row } from '../states/rows.ts';
 import { createMoveList, getPosition, StateSpace } from '../states/space.ts';
 import { hash64 } from '../states/values.ts';
+import { EndlessRuns } from './endless-runs.ts';
 import { toFoundSpec } from './readings.ts';
-import { Schedules, type Schedule } from './schedules.ts';
+import { includes, Schedules, type Schedule } from './schedules.ts';
+import { confirmInTime, TOO_MANY_ZONES, UNDECIDED_IN_TIME } from './zone-findings.ts';
+import type { ZoneFinding } from './zone-findings.ts';
 
 export interface ZoneOptions {
   /** The names of the claims to look for. */
@@ -39,13 +42,16 @@ interface TimedState {
   readonly schedule: Schedule;
   readonly from: { readonly state: TimedState; readonly move: Move } | null;
   readonly depth: number;
-  /** True once a later state has a zone that includes this one. */
+  /** True once another state has a zone that includes this one. */
   isCovered?: boolean;
+  /** True once the state has been tested as part of an endless run. */
+  isTested?: boolean;
 }
 
 /** Costs in memoized steps. */
 const WORK = {
   step: 1,
+  state: 2,
   pairOfWaits: 1 / 16,
   comparison: 1 / 64,
   replayedStep: 4,
@@ -53,14 +59,11 @@ const WORK = {
   confirmation: 2000,
 };
 
-/** Zones allow a little more than timed runs do, such as either order of two events at one time. */
-export type ZoneViolation = TimedSteps | 'unconfirmed';
+/** After this many violations that no timed run confirms, a claim stays not checked. */
+const MAX_UNCONFIRMED = 20;
 
-/** Returns the violations by their claims. */
-export function searchZones(
-  derived: DerivedModel,
-  options: ZoneOptions,
-): Map<string, ZoneViolation> {
+/** Returns the findings by their claims. A claim without one holds in every timed run. */
+export function searchZones(derived: DerivedModel, options: ZoneOptions): Map<string, ZoneFinding> {
   return new ZoneSearch(derived, options).run();
 }
 
@@ -70,16 +73,20 @@ class ZoneSearch {
   private readonly space: StateSpace;
   private readonly schedules: Schedules;
   private readonly stepper = memoizeStepper(standardStepper());
-  private readonly found = new Map<string, ZoneViolation>();
+  private readonly found = new Map<string, ZoneFinding>();
+  /** The number of violations that timed runs have tried, by claim. */
+  private readonly attempts = new Map<string, number>();
   private readonly queue = new Heap<TimedState>();
   /** The number of states with each outline. */
   private readonly outlines = new Map<number, number>();
   private readonly pieceHashes = new Map<number, number>();
-  /** By their rows and waits. */
-  private readonly visited = new Map<string, TimedState[]>();
+  private readonly rows = new StateSet();
+  /** By the offsets of their rows. */
+  private readonly visited = new Map<number, TimedState[]>();
   private readonly moves = createMoveList();
   private readonly next = newRow();
   private findings: Findings;
+  private endless: EndlessRuns | null = null;
   /** The state that the findings are testing, and whether it has violated a claim. */
   private latest: TimedState | null = null;
   private hasNews = false;
@@ -91,66 +98,103 @@ class ZoneSearch {
   ) {
     const { budgets, seed } = options;
     const config = (this.config = { ...derived.createCopy(), whenIdle: [] });
-    const claims = (this.claims = config.claims
-      .filter((claim) => isModelCheckable(claim) && claim.predicate?.when !== 'at rest')
-      .filter(({ name }) => options.claims.includes(name)));
+    const claims = (this.claims = config.claims.filter(
+      (claim) => isModelCheckable(claim) && options.claims.includes(claim.name),
+    ));
     const limits = { ...getLimits(config), ignoresTimerOrder: true };
     this.space = new StateSpace(config, { budgets, limits, claims, seed });
     this.schedules = new Schedules(this.space, derived.times);
     this.findings = this.createFindings();
   }
 
-  run(): Map<string, ZoneViolation> {
-    const { space, next, queue } = this;
+  run(): Map<string, ZoneFinding> {
+    const { space, next, queue, found } = this;
     space.first(next);
-    if (next.length >= 0) this.visit(this.schedules.begin(next), null);
+    this.visit(this.schedules.begin(next), null);
     while (queue.first && queue.firstCost < Infinity && !this.isOver) {
       const state = queue.first;
       queue.setFirstCost(Infinity);
       if (!state.isCovered) this.expand(state);
     }
-    return this.found;
+    const { isOver } = this;
+    for (const { claim, gap, isUnknown } of this.findings.known) {
+      if (found.has(claim)) continue;
+      const isOpen = isUnknown || space.stage.hasReadings || (gap && !gap.isCutOff);
+      if (isOver || isOpen) found.set(claim, isOver ? TOO_MANY_ZONES : UNDECIDED_IN_TIME);
+    }
+    return found;
   }
 
   private get isOver(): boolean {
-    const work = this.work + WORK.kernelStep * this.space.stage.kernelSteps;
-    return work >= this.options.work || this.claims.every((claim) => this.isConfirmed(claim));
+    const { space, endless } = this;
+    const work = this.work + WORK.kernelStep * space.stage.kernelSteps + (endless?.work ?? 0);
+    return work >= this.options.work || this.claims.every((claim) => this.isSettled(claim));
   }
 
   private expand(state: TimedState): void {
     const { space, schedules, moves, next } = this;
     const { row } = state;
+    let goesOn = false;
     space.listMoves(row, moves);
-    for (let i = 0; i < moves.count && !this.isOver; i++) {
+    for (let i = 0; i < moves.count && this.work < this.options.work; i++) {
       const [move, position] = [getItem(moves.moves, i), getPosition(moves, i)];
       const due = schedules.take(state.schedule, move, getValue(row, position));
       if (!due) continue;
       const step = space.take(row, move, position, next);
       this.work += WORK.step + WORK.pairOfWaits * due.waits.length * due.waits.length;
       if (step.decided) space.addAlternatives(row, step, position, moves);
+      if (next.length < 0) this.work = Infinity;
       if (step.isTakenBack || next.length < 0) continue;
+      goesOn ||= move.priority !== PRIORITY.fault;
       this.visit(schedules.advance(due, next, step), { state, move });
     }
+    if (!goesOn && !this.isOver && !space.isAtRest(row, moves)) this.testEndless(state);
   }
 
   private visit(schedule: Schedule, from: TimedState['from']): void {
-    const { length, values } = this.next;
-    const row = { values: values.slice(0, length), length };
+    const { next, rows, visited } = this;
+    const known = visited.get(rows.find(next)) ?? [];
+    const row = known[0]?.row ?? { values: next.values.slice(0, next.length), length: next.length };
     const state: TimedState = { row, schedule, from, depth: from ? from.state.depth + 1 : 0 };
-    const key = `${row.values.join()} ${schedule.waits.join()}`;
-    const known = this.visited.get(key) ?? [];
-    const isNew = !known.some((one) => one.schedule.zone.includes(schedule.zone));
+    const wider = known.find((one) => includes(one.schedule, schedule));
     this.work += WORK.comparison * known.length;
     this.latest = state;
     if (from) this.findings.seeStep(0, 0, from.state.row, row);
-    if (isNew) this.findings.see(0, row);
-    if ((this.hasNews && !this.confirm()) || !isNew) return;
-    for (const one of known) one.isCovered = schedule.zone.includes(one.schedule.zone);
-    this.visited.set(key, [...known.filter(({ isCovered }) => !isCovered), state]);
+    if (known.length === 0) this.findings.see(0, row);
+    const isDoubted = this.hasNews && !this.confirm();
+    if (wider) return this.cover(state, wider);
+    if (!isDoubted) {
+      for (const one of known) if (includes(schedule, one.schedule)) this.cover(one, state);
+      rows.makeRoom(Infinity);
+      rows.add(row, row, NO_PARENT, 0);
+      visited.set(rows.find(row), [...known.filter(({ isCovered }) => !isCovered), state]);
+    }
     const outline = this.toOutline(row);
     const similar = this.outlines.get(outline) ?? 0;
     this.outlines.set(outline, similar + 1);
     this.queue.add(state, state.depth + similar);
+    this.work += WORK.state;
+  }
+
+  /** Each step leads to a deeper state, so each cycle has a state that a shallower one covers. */
+  private cover(state: TimedState, wider: TimedState): void {
+    state.isCovered = true;
+    if (wider.depth < state.depth) this.testEndless(wider);
+  }
+
+  private testEndless(state: TimedState): void {
+    if (state.isTested) return;
+    state.isTested = true;
+    const { config, space, claims } = this;
+    this.endless ??= new EndlessRuns(this.derived, {
+      config,
+      space,
+      claims,
+      seed: this.options.seed,
+      predicates: this.findings.predicates,
+      callIds: new CallIds(space, config.derived ?? this.derived),
+    });
+    this.endless.test({ row: state.row, getStem: () => listMoves(state) }, this.found);
   }
 
   /** Returns a hash of the nodes' fields and the messages' types, whichever nodes have them. */
@@ -171,31 +215,31 @@ class ZoneSearch {
 
   /** Returns false if no timed run repeats a new violation. Its state must not cover others. */
   private confirm(): boolean {
-    const { derived, found } = this;
-    const spec = toFoundSpec(this.options.seed, this.replay([]));
+    const { derived, found, attempts } = this;
     const { known } = this.findings;
-    const fresh = this.claims.filter((one, n) => known[n]?.violation && !this.isConfirmed(one));
+    const fresh = this.claims.filter((one, n) => known[n]?.violation && !this.isSettled(one));
     for (const claim of fresh) {
-      const run = derived.confirm(claim, spec);
-      const steps = run && toTimedSteps(derived.timed, claim, run, derived.parameters);
-      found.set(claim.name, steps ?? 'unconfirmed');
+      const spec = toFoundSpec(this.options.seed, this.replay([]));
+      found.set(claim.name, confirmInTime(derived, claim, spec));
+      attempts.set(claim.name, (attempts.get(claim.name) ?? 0) + 1);
       this.work += WORK.confirmation;
     }
-    const isConfirmed = fresh.every((claim) => this.isConfirmed(claim));
+    const isSettled = fresh.every((claim) => this.isSettled(claim));
     // The findings note only a claim's first violation, and a later one may be real.
-    if (!isConfirmed) this.findings = this.createFindings();
+    if (!isSettled) this.findings = this.createFindings();
     this.hasNews = false;
-    return isConfirmed;
+    return isSettled;
   }
 
-  private isConfirmed({ name }: Claim): boolean {
-    return typeof this.found.get(name) === 'object';
+  private isSettled({ name }: Claim): boolean {
+    const finding = this.found.get(name);
+    if (!finding) return false;
+    return 'steps' in finding || this.attempts.get(name) === MAX_UNCONFIRMED;
   }
 
   private replay(claims: readonly Claim[]): PathReplay {
     const { config, options, stepper } = this;
-    const path: Move[] = [];
-    for (let from = this.latest?.from; from; { from } = from.state) path.unshift(from.move);
+    const path = listMoves(this.latest);
     this.work += WORK.replayedStep * path.length;
     return replayPath(config, path, { seed: options.seed, stepper, claims });
   }
@@ -208,4 +252,10 @@ class ZoneSearch {
     };
     return new Findings(this.claims, this.space, resolver, null);
   }
+}
+
+function listMoves(state: TimedState | null): Move[] {
+  const moves: Move[] = [];
+  for (let from = state?.from; from; { from } = from.state) moves.push(from.move);
+  return moves.reverse();
 }
