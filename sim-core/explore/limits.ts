@@ -8,8 +8,8 @@ export interface Limits {
   readonly disabled: NameTest;
   readonly eager: NameTest;
   readonly whenIdle: NameTest;
-  /** True if a timer is a move even while an earlier one of the same step is still set. */
-  readonly ignoresTimerOrder?: boolean;
+  /** True if the search orders the timers by their times. Each timer that is set is then a move. */
+  readonly isTimed?: boolean;
 }
 
 export function getLimits({ disabled, eager = [], whenIdle = [] }: MinimalModel): Limits {

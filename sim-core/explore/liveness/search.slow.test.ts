@@ -221,6 +221,12 @@ describe('results without a lasso', () => {
     expect(check(body)).toMatchObject({ reach: 'all', finding: { outcome: 'not judged', why } });
   });
 
+  it('do not judge a claim if the limit of a script ends its loop', () => {
+    const body = `${PAIR} a.run((me) => { for (;;) me.sleep(10); });`;
+    const why = expect.stringContaining('1,000 waits');
+    expect(check(body, { maxStates: 2000 }).finding).toMatchObject({ outcome: 'not judged', why });
+  });
+
   it('accept a bound that the protocol declares', () => {
     expect(check(`${LOSSY} sim.explore({ maxLosses: 1 });`).finding.outcome).toBe('no fair cycle');
     expect(check(`${LOSSY} sim.explore({ maxLosses: 2 });`).finding.outcome).toBe('livelock');

@@ -17,6 +17,7 @@ import { verifyLasso } from '../../run/lasso/judge-lasso.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
 import type { Move } from '../states/moves.ts';
 import { replayPath } from '../states/replay-path.ts';
+import { SCRIPT_LIMIT } from '../states/script-limit.ts';
 import { MAX_BYTES } from '../../reports/search.ts';
 import { validateModel } from '../states/validate-model.ts';
 import { checkReadings } from '../timed/readings.ts';
@@ -193,6 +194,7 @@ export class LivenessSearch {
     }
     const { budgets, graph, config } = this;
     const { limitsMet } = graph.space;
+    if (limitsMet.hasFullScript) return SCRIPT_LIMIT.why;
     if (limitsMet.constraintProblem !== undefined) return limitsMet.constraintProblem;
     const gap = config.derived?.findGap(claim.name, { budgets, ...limitsMet });
     const why = gap && !gap.isDeclared ? gap.why : config.derived?.findDoubt(claim.name);

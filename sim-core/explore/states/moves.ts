@@ -167,7 +167,7 @@ export class Moves {
     const moves = entries.flatMap(({ action }, entry): Move[] => {
       const priority = this.getPriority(action);
       if (priority === null || (action.happens === 'threadCall' && action !== firstCall)) return [];
-      const keepsOrder = action.happens === 'timer' && !this.limits.ignoresTimerOrder;
+      const keepsOrder = action.happens === 'timer' && !this.limits.isTimed;
       if (keepsOrder && awaitsEarlierTimer(action)) return [];
       const account = this.accountOf(action);
       return [

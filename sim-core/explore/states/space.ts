@@ -76,6 +76,8 @@ export class StateSpace {
   private readonly keepsMessages: boolean;
   private readonly stateConstraint: NonNullable<MinimalModel['stateConstraint']>;
   private readonly hasDecisions: boolean;
+  /** Moves from this priority on wait only for eager ones. */
+  private readonly freePriority: number;
   /** Null in the reference search, which memoizes no step. */
   private readonly splitSteps: SplitSteps | null;
 
@@ -94,6 +96,7 @@ export class StateSpace {
     this.splitSteps = isReference ? null : new SplitSteps(config, this.stage, this.memories);
     this.isOrdered = config.network.links !== 'unordered';
     this.hasDecisions = config.nodes.some(({ parts }) => parts.some((part) => part.crashPoints));
+    this.freePriority = limits.isTimed ? PRIORITY.whenIdle : PRIORITY.fault;
     this.keepsMessages = config.messages === 'kept';
     this.stateConstraint = config.stateConstraint ?? (() => false);
     this.surroundings = config.nodes.length;
@@ -137,7 +140,7 @@ export class StateSpace {
       if (!move) break;
       const isDue =
         move.priority === topPriority ||
-        (move.priority === PRIORITY.fault && topPriority !== PRIORITY.eager);
+        (move.priority >= this.freePriority && topPriority !== PRIORITY.eager);
       if (!this.isWithinBudget(row, move)) {
         this.usedUp[move.account] = true;
         continue;

@@ -25,10 +25,13 @@ interface Wait {
 
 type SetTimers = Pick<Step, 'timers' | 'durations'>;
 
-/** Compares two schedules of one state. They differ in their waits only by a crash that is past. */
-export function includes(wider: Schedule, { waits, zone }: Schedule): boolean {
-  if (wider.waits.length !== waits.length || !wider.zone.includes(zone)) return false;
-  return waits.every((name, index) => name === wider.waits[index]);
+export function includes(wider: Schedule, other: Schedule): boolean {
+  return wider.zone.includes(other.zone) && haveSameWaits(wider, other);
+}
+
+/** Two schedules of one state can differ by a crash whose time is past. */
+export function haveSameWaits({ waits }: Schedule, other: Schedule): boolean {
+  return waits.length === other.waits.length && waits.every((name, n) => name === other.waits[n]);
 }
 
 export class Schedules {

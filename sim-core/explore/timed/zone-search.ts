@@ -24,7 +24,7 @@ import { createMoveList, getPosition, StateSpace } from '../states/space.ts';
 import { hash64 } from '../states/values.ts';
 import { EndlessRuns } from './endless-runs.ts';
 import { toFoundSpec } from './readings.ts';
-import { includes, Schedules, type Schedule } from './schedules.ts';
+import { haveSameWaits, includes, Schedules, type Schedule } from './schedules.ts';
 import { confirmInTime, TOO_MANY_ZONES, UNDECIDED_IN_TIME } from './zone-findings.ts';
 import type { ZoneFinding } from './zone-findings.ts';
 
@@ -42,6 +42,8 @@ interface TimedState {
   readonly schedule: Schedule;
   readonly from: { readonly state: TimedState; readonly move: Move } | null;
   readonly depth: number;
+  /** True if a long timer has fired on the way here. The model checker may lack such a state. */
+  readonly followsLongTimer: boolean;
   /** True once another state has a zone that includes this one. */
   isCovered?: boolean;
   /** True once the state has been tested as part of an endless run. */
@@ -58,6 +60,9 @@ const WORK = {
   kernelStep: 26,
   confirmation: 2000,
 };
+
+/** Once a state has this many zones, a loop that returns to it is widened. */
+const MAX_EXACT_ZONES = 200;
 
 /** After this many violations that no timed run confirms, a claim stays not checked. */
 const MAX_UNCONFIRMED = 20;
@@ -97,11 +102,11 @@ class ZoneSearch {
     private readonly options: ZoneOptions,
   ) {
     const { budgets, seed } = options;
-    const config = (this.config = { ...derived.createCopy(), whenIdle: [] });
+    const config = (this.config = derived.createCopy());
     const claims = (this.claims = config.claims.filter(
       (claim) => isModelCheckable(claim) && options.claims.includes(claim.name),
     ));
-    const limits = { ...getLimits(config), ignoresTimerOrder: true };
+    const limits = { ...getLimits(config), isTimed: true };
     this.space = new StateSpace(config, { budgets, limits, claims, seed });
     this.schedules = new Schedules(this.space, derived.times);
     this.findings = this.createFindings();
@@ -151,11 +156,20 @@ class ZoneSearch {
     if (!goesOn && !this.isOver && !space.isAtRest(row, moves)) this.testEndless(state);
   }
 
-  private visit(schedule: Schedule, from: TimedState['from']): void {
+  private visit(exact: Schedule, from: TimedState['from']): void {
     const { next, rows, visited } = this;
     const known = visited.get(rows.find(next)) ?? [];
     const row = known[0]?.row ?? { values: next.values.slice(0, next.length), length: next.length };
-    const state: TimedState = { row, schedule, from, depth: from ? from.state.depth + 1 : 0 };
+    const schedule = known.length < MAX_EXACT_ZONES ? exact : widen(exact, row, from);
+    const followsLongTimer =
+      from !== null && (from.state.followsLongTimer || from.move.priority === PRIORITY.whenIdle);
+    const state: TimedState = {
+      row,
+      schedule,
+      from,
+      depth: from ? from.state.depth + 1 : 0,
+      followsLongTimer,
+    };
     const wider = known.find((one) => includes(one.schedule, schedule));
     this.work += WORK.comparison * known.length;
     this.latest = state;
@@ -183,7 +197,7 @@ class ZoneSearch {
   }
 
   private testEndless(state: TimedState): void {
-    if (state.isTested) return;
+    if (state.isTested || !state.followsLongTimer) return;
     state.isTested = true;
     const { config, space, claims } = this;
     this.endless ??= new EndlessRuns(this.derived, {
@@ -258,4 +272,14 @@ function listMoves(state: TimedState | null): Move[] {
   const moves: Move[] = [];
   for (let from = state?.from; from; { from } = from.state) moves.push(from.move);
   return moves.reverse();
+}
+
+/** A fast loop beside a distant timer has a zone for each round. One wider zone stands for all. */
+function widen(schedule: Schedule, row: Row, last: TimedState['from']): Schedule {
+  for (let from = last; from; { from } = from.state) {
+    const earlier = from.state.schedule;
+    if (from.state.row === row && haveSameWaits(earlier, schedule))
+      return { waits: schedule.waits, zone: earlier.zone.widen(schedule.zone) };
+  }
+  return schedule;
 }

@@ -1,7 +1,7 @@
 /**
  * A zone: all times at which the waits of a state can be due, as a matrix of bounds on their
  * differences (Berthomieu and Menasche, 1983). Variable 0 is the present, and wait n is variable
- * n + 1. Every bound is as tight as the others allow.
+ * n + 1. Every bound is as tight as the others allow, except after `widen`.
  */
 import type { Range } from '../../base/integers.ts';
 
@@ -28,6 +28,14 @@ export class Zone {
   /** @param other a zone of the same waits */
   includes(other: Zone): boolean {
     return this.bounds.every((bound, index) => bound >= (other.bounds[index] ?? Infinity));
+  }
+
+  /** Returns a zone that includes both, without the bounds that the later one has exceeded. */
+  widen(later: Zone): Zone {
+    const bounds = this.bounds.map((bound, index) =>
+      bound >= (later.bounds[index] ?? Infinity) ? bound : Infinity,
+    );
+    return new Zone(this.size, bounds);
   }
 
   /** Returns the part of the zone in which this variable is due now, or null if there is none. */
