@@ -125,7 +125,9 @@ class ZoneSearch {
     for (const { claim, gap, isUnknown } of this.findings.known) {
       if (found.has(claim)) continue;
       const isOpen = isUnknown || space.stage.hasReadings || (gap && !gap.isCutOff);
+      const why = isOver || isOpen ? null : this.config.derived?.findDoubt(claim);
       if (isOver || isOpen) found.set(claim, isOver ? TOO_MANY_ZONES : UNDECIDED_IN_TIME);
+      else if (why) found.set(claim, { why, isDeclared: false });
     }
     return found;
   }
