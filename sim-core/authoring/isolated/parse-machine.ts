@@ -9,6 +9,7 @@ import {
   FUNCTION_VERBS,
   KEYS_FIELD,
   LINKS_FIELD,
+  MARKS_FIELD,
   MAX_MICROSTEPS,
   ROUTE,
 } from '../program/machine.ts';
@@ -170,7 +171,7 @@ function createLocalSchema(role: RoleDeclaration): Schema<Declared.LocalAction> 
   ]);
 }
 
-const RUNTIME_KEYS = [GHOST_FIELD, EXACT_FIELD, LINKS_FIELD, KEYS_FIELD];
+const RUNTIME_KEYS = [GHOST_FIELD, EXACT_FIELD, LINKS_FIELD, KEYS_FIELD, MARKS_FIELD];
 
 /** A context may gain fields, but only the simulator writes its actors and its saved state. */
 const CHANGES = FIELDS.check(

@@ -202,6 +202,9 @@ export type Link = [position: number, label: number];
 /** In a context, lists its fields in their order, unless they are as declared and then sorted. */
 export const KEYS_FIELD = '$keys';
 
+/** In a context or a parcel, describes the protocol's objects (`runtime/outside-objects.ts`). */
+export const MARKS_FIELD = '$marks';
+
 /** A *parcel* is an event, input or output between a node's actors. This field has it packed. */
 export const VALUE_FIELD = '$value';
 
@@ -222,6 +225,11 @@ export function readLinks(fields: Fields): Link[] {
   return links.flatMap((one): Link[] =>
     Array.isArray(one) ? [[Number(one[0]), Number(one[1])]] : [],
   );
+}
+
+export function readMarks(fields: Fields): string[] {
+  const marks = fields[MARKS_FIELD];
+  return Array.isArray(marks) ? marks.map(String) : [];
 }
 
 export function openParcel(parcel: Json): Json {

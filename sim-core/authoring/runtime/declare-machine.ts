@@ -31,7 +31,7 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
   const source = createSource(options, nodes, definition);
   const own = addChart(source, machine, roleName);
   const receive = addFunction(source, { kind: 'receive', chart: own, code: null });
-  const { contexts, isVarying } = createContexts(source, own);
+  const { contexts, isVarying } = createContexts(definition, source, own);
   const chart = describeOwnChart(source, own, findLine(definition.file));
   shareLaterFunctions(source, findLine(definition.file));
   if (!source.hasOldRules) watchFixedValues(source, findLine(definition.file));

@@ -1,6 +1,6 @@
 /**
  * How the text of a machine's code reads a field. Types are erased, so only a test or a default
- * tells an optional field from one that the protocol forgot.
+ * tells an optional field from one that the protocol forgot. All code is plain (`plain-code.ts`).
  */
 
 interface Use {
@@ -49,67 +49,29 @@ export function isQuoted(code: string, field: string): boolean {
   return [`'${field}'`, `"${field}"`].some((one) => code.includes(one));
 }
 
-/** Returns the paths that the code reads through a copy of the object, such as `order.amount`. */
-export function listCopiedPaths(code: string, owner: string): string[][] {
-  const source = String.raw`${owner}(?<path>(?:\.[\w$]+)*)`;
-  const rest = String.raw`\.\.\.(?<copy>[\w$]+)\s*\}`;
-  const patterns = [
-    String.raw`${rest}\s*=\s*${source}`,
-    String.raw`\b${owner}\s*:\s*\{[^{}]*${rest}`,
-    String.raw`(?<copy>[\w$]+)\s*=\s*\{\s*\.\.\.${source}[\s,]*\}`,
-    String.raw`(?<copy>[\w$]+)\s*=\s*(?:structuredClone\(|Object\.assign\(\{\},)\s*${source}\)`,
-  ];
-  const text = code.replaceAll(/\$guards\.checkValue\(([\w$.]+)\)/g, '$1');
-  return patterns
-    .flatMap((pattern) => [...text.matchAll(new RegExp(pattern, 'g'))])
-    .flatMap(({ groups: { copy = '', path = '' } = {} }) =>
-      [...listMembers(text, copy), ...listTakenFields(text, copy)].map((field) => [
-        ...path.split('.').slice(1),
-        field,
-      ]),
-    );
-}
+/** XState's arguments, and fields that a library looks for in any object. */
+const NOT_INNER = /^(?:context|event|input|self|system|enqueue|check|length|size)$/;
 
-const VALUE = String.raw`\s*(?=function\b|(?:\([^()]*\)|[\w$]+)\s*=>)`;
-
-/** Each matches the start of a named function. A method counts only if the code calls it. */
-const FUNCTIONS = [
-  { pattern: String.raw`\bfunction\s+([\w$]+)`, isMethod: false, endsWithBrace: true },
-  { pattern: String.raw`\b(?:const|let|var)\s+([\w$]+)\s*=${VALUE}`, isMethod: false },
-  { pattern: String.raw`\b([\w$]+)\([^()]*\)\s*\{`, isMethod: true, endsWithBrace: true },
-  { pattern: String.raw`\b([\w$]+):${VALUE}`, isMethod: true },
-];
-
-/** Returns the functions in the text that the code names, directly or through each other. */
-export function findHelpers(code: string, text: string): string {
-  const declared = FUNCTIONS.flatMap(({ pattern, ...kind }) =>
-    [...text.matchAll(new RegExp(pattern, 'g'))].map(({ index, 1: name = '' }) => ({
-      ...kind,
-      index,
-      name,
-    })),
+/** Returns the fields that the code reads untested, except those of the context or the event. */
+export function listInnerFields(code: string): string[] {
+  const members = /(?<=([\w$]*)(?:(?<!\.)\??\.|\[['"]))[\w$]+(?![\w$(])/g;
+  const taken = /(?<=[{,]())[\w$]+(?=[\w$,:]*\})/g;
+  const reads = [...code.matchAll(members), ...code.matchAll(taken)];
+  const unique = new Map(
+    reads.map(([field, holder = '']) => [`${holder}.${field}`, { holder, field }]),
   );
-  const found = new Set([code]);
-  // The loop also reaches the functions that it adds.
-  for (const caller of found) {
-    const words = new Set(caller.match(/[\w$]+/g));
-    for (const { index, name, isMethod, endsWithBrace = false } of declared)
-      if (words.has(name) && (!isMethod || caller.includes(`.${name}(`)))
-        found.add(readFunction(text.slice(index), endsWithBrace));
-  }
-  return [...found].slice(1).join(';');
+  const inner = [...unique.values()].filter(
+    ({ holder, field }) =>
+      !/^(?:context$|event$|[$A-Z])/.test(holder) &&
+      !NOT_INNER.test(field) &&
+      readsUntested(code, holder, field) === true,
+  );
+  return [...new Set(inner.map(({ field }) => field))];
 }
 
-/** Returns the function with which the text starts. */
-function readFunction(text: string, endsWithBrace: boolean): string {
-  let depth = 0;
-  for (const { index, 0: mark } of text.matchAll(/[{}()[\];,]|\n\s*(?:const|let|function)\b/g)) {
-    if ('{(['.includes(mark)) depth++;
-    else if ('})]'.includes(mark)) depth--;
-    const isEnd = endsWithBrace ? mark === '}' : !'})]'.includes(mark);
-    if (depth < 0 || (depth === 0 && isEnd)) return text.slice(0, index + 1);
-  }
-  return text;
+/** Returns the objects whose field the code tests. The name is empty for a pattern's variable. */
+export function listTestedHolders(code: string, field: string): string[] {
+  return listUses(code, field).flatMap(({ holder, isTested }) => (isTested ? [holder] : []));
 }
 
 /** True for `read(event) ?? 0`. */
@@ -131,18 +93,75 @@ function listTakenFields(code: string, owner: string): string[] {
     .flatMap((item) => /^ ?([\w$]+)/.exec(item)?.[1] ?? []);
 }
 
+/** The same code is asked about many fields in a row. */
+const last = { code: '', flat: '' };
+
 function flatten(code: string): string {
-  return code.replaceAll(CHECK, ' ').replaceAll(/[()\s]+/g, ' ');
+  if (code !== last.code) {
+    const flat = readBrackets(code.replaceAll(CHECK, ' ')).replaceAll(/[()\s]+/g, ' ');
+    Object.assign(last, { code, flat });
+  }
+  return last.flat;
+}
+
+const CONDITION = /(?:\b(?:if|while)|\.(?:filter|find\w*|some|every))$/;
+const ENDS_WITH_PATH = /(?:&&|\|\||=>|^)[ (]*[\w$.?]+\)*$/;
+
+/**
+ * Turns `list[i].n` and `list.at(i).n` into paths with `$item`, and moves `i` to the end. The last
+ * operand of a condition or a predicate gets an `&&`, as the others have.
+ */
+function readBrackets(code: string): string {
+  const [outer, moved]: [string[], string[]] = [[], []];
+  let text = '';
+  for (const { 0: part, index } of code.matchAll(/[()[\]]|[^()[\]]+/g)) {
+    if (part === '(' || part === '[') {
+      outer.push(text);
+      text = part;
+    } else if (part === ')' || part === ']') {
+      const before = outer.pop() ?? '';
+      const [dot] = /^\??\./.exec(code.slice(index + 1, index + 3)) ?? [];
+      if (CONDITION.test(before.slice(-20)) && ENDS_WITH_PATH.test(text)) text += '&&';
+      const isChain = /[\w$\]]$/.test(before);
+      const path = isChain ? undefined : /^\(+([\w$.]+)\)*$/.exec(text)?.[1];
+      if (dot === undefined || /^\[['"]\w+['"]$/.test(text)) text = before + text + part;
+      else if (path !== undefined) text = before + path;
+      else {
+        moved.push(text.slice(1) + dot);
+        text = `${before}${isChain ? '.' : ''}$item`;
+      }
+    } else text += part;
+  }
+  return [outer.join('') + text, ...moved].join(';');
 }
 
 function listUses(code: string, field: string): Use[] {
   const text = flatten(code);
   const operand = String.raw`(?:([\w$]+)(?:\??\.|\[['"]))*${escapeName(field)}(?:['"]\])?`;
   const uses = new RegExp(String.raw`(?<![\w$.'"])${operand}(?![\w$])`, 'g');
-  return [...text.matchAll(uses)].map(({ index, 0: use, 1: holder = '' }) => ({
-    holder,
-    isTested: isTest(text.slice(Math.max(0, index - 10), index), text.slice(index + use.length)),
-  }));
+  return [...text.matchAll(uses)].map(({ index, 0: use, 1: holder = '' }) => {
+    const [before, after] = [
+      text.slice(Math.max(0, index - 60), index),
+      text.slice(index + use.length),
+    ];
+    const variable = findVariable(before, after);
+    const isRenamed =
+      variable !== undefined && variable !== field && isVariableTested(text, variable);
+    return { holder, isTested: isRenamed || isTest(before, after) };
+  });
+}
+
+/** Returns `name` for the field in `const name = user.nick` and `{ nick: name } = user`. */
+function findVariable(before: string, after: string): string | undefined {
+  if (/^ ?[;,]/.test(after)) return /\b(?:const|let|var) ([\w$]+)= ?$/.exec(before)?.[1];
+  return /[{,]$/.test(before) ? /^:([\w$]+)(?:=[^=>]|[\w$,:]*\}+ ?=)/.exec(after)?.[1] : undefined;
+}
+
+function isVariableTested(text: string, name: string): boolean {
+  const uses = new RegExp(String.raw`(?<![\w$.'"])${escapeName(name)}(?![\w$])`, 'g');
+  return [...text.matchAll(uses)].some(({ index }) =>
+    isTest(text.slice(Math.max(0, index - 20), index), text.slice(index + name.length)),
+  );
 }
 
 function isTestedIn(uses: readonly Use[], holders: readonly string[]): boolean {
@@ -153,7 +172,8 @@ function isTest(before: string, after: string): boolean {
   if (/\b(?:const|let|var) $/.test(before)) return false;
   if (/^ ?(?:\?[?.]|=[^=>]|[=!]==? ?(?:undefined|null|void 0|true|false)\b)/.test(after))
     return true;
-  if (/(?:!|\b(?:typeof|Boolean|isArray)) ?$/.test(before)) return true;
+  if (/(?:!|\b(?:typeof|Boolean|isArray|(?:undefined|null|void 0)[=!]==?)) ?$/.test(before))
+    return true;
   const isOperand = /(?:[-+*/%<]|[^=]>|[=!<>]=) ?$/.test(before);
   if (isOperand || /^ ?[-+*/%<>=!.[]/.test(after)) return false;
   return /^ ?(?:\?|&&|\|\|)/.test(after) || /\bif $/.test(before);

@@ -4,14 +4,17 @@ import { formatList } from '../../base/format.ts';
 import { classes, shareFunctions } from '../program/classes.ts';
 import { pack } from '../program/data.ts';
 import { blameMachine, UsageError } from '../program/errors.ts';
+import type { Definition } from './definition.ts';
 import { CONSTANT_SOURCES, guards } from './guards.ts';
 import { refuseSpawn } from './machine-actions.ts';
 import { packContext } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
-import { withReferences } from './machine-refs.ts';
-import { isNothing, watchInputs, watchMissingFields, writeFields } from './missing-fields.ts';
+import { getNode, isActorName, withReferences } from './machine-refs.ts';
+import { isNothing, watchInputs, writeFields } from './missing-fields.ts';
 import { NeededFields } from './needed-fields.ts';
-import { listNested, mayReadInside, needsNestedField } from './nested-fields.ts';
+import { listNested } from './nested-fields.ts';
+import { INITIAL_MARKS, OutsideObjects } from './outside-objects.ts';
+import { ReferenceReads } from './reference-reads.ts';
 
 interface InitialContexts {
   /** By node. */
@@ -20,7 +23,11 @@ interface InitialContexts {
   readonly isVarying: boolean;
 }
 
-export function createContexts(source: MachineSource, { machine }: Chart): InitialContexts {
+export function createContexts(
+  definition: Definition,
+  source: MachineSource,
+  { machine }: Chart,
+): InitialContexts {
   const [{ context = {} }, sources] = [machine.config, guards.machine];
   let isVarying = false;
   const watch = (read: () => number) => (): number => ((isVarying = true), read());
@@ -30,9 +37,13 @@ export function createContexts(source: MachineSource, { machine }: Chart): Initi
     isLoading: true,
   };
   try {
+    const create =
+      typeof context === 'function' && new ContextFunction(definition, source, context);
     const entries = [...source.inputs.keys()].map((self) => {
-      const created = typeof context === 'function' ? callContext(source, self, context) : context;
-      return [self, shareFunctions(() => packContext(created))] as const;
+      const { created, listMarks } = create ? create.call(self) : { created: context };
+      const packed = shareFunctions(() => packContext(created));
+      if (listMarks) INITIAL_MARKS.set(packed, listMarks);
+      return [self, packed] as const;
     });
     if (new Set(entries.map(([, one]) => Object.keys(one).sort().join())).size > 1)
       throw new UsageError('The context should have the same fields on every node.');
@@ -44,39 +55,79 @@ export function createContexts(source: MachineSource, { machine }: Chart): Initi
   }
 }
 
-/** Throws if the function needs a field that the node's input lacks. */
-function callContext(
-  source: MachineSource,
-  self: string,
-  create: (args: never) => unknown,
-): unknown {
-  const { inputs, hasOldRules } = source;
-  const input = inputs.get(self);
-  const code = String(create);
-  const needs = new NeededFields(source, code, 'input');
-  const nested = hasOldRules ? [] : [...listNested(Object(input), '').paths];
-  const watched = nested.filter(([, path]) => mayReadInside(code, path));
-  const missing = { own: new Array<string>(), inside: new Array<string>() };
-  const reports = new Map<unknown, (field: string) => void>([
-    [input, (field) => missing.own.push(field)],
-  ]);
-  for (const [object, path] of watched)
-    reports.set(object, (field) => missing.inside.push(`${path}.${field}`));
-  const call = (): unknown =>
-    Reflect.apply(create, undefined, [{ input, self, spawn: refuseSpawn }]);
-  const created = withReferences({ nodes: inputs, node: self, findSnapshot: () => null }, () =>
-    watchInputs(reports, call),
-  );
-  needs.readCopied(watchMissingFields(Object(input), (field) => missing.own.push(field)));
-  const hasNothing = Object.values(created ?? {}).some(isNothing);
-  const needed = [
-    ...new Set(missing.own.filter((field) => needs.isNeeded(field, hasNothing))),
-    ...new Set(missing.inside.filter((path) => needsNestedField(code, path))),
-  ];
-  if (needed.length === 0 || hasOldRules) return created;
-  const fields = needed.map((path) => writeFields(path).slice(2, -2)).join(', ');
-  throw new UsageError(
-    `The machine reads ${formatList(needed.map((field) => `input.${field}`))}, which its input ` +
+interface Created {
+  readonly created: unknown;
+  readonly listMarks?: () => readonly string[];
+}
+
+class ContextFunction {
+  private readonly needs: NeededFields;
+  private readonly reads: ReferenceReads;
+
+  constructor(
+    private readonly definition: Definition,
+    private readonly source: MachineSource,
+    private readonly create: (args: never) => unknown,
+  ) {
+    this.needs = new NeededFields(source, String(create), 'input');
+    this.reads = new ReferenceReads(this.needs.whole);
+  }
+
+  /** Throws if the function needs a field that the node's input lacks. */
+  call(self: string): Created {
+    const { source, needs } = this;
+    if (source.hasOldRules) return { created: this.evaluate(self) };
+    const input: object = Object(source.inputs.get(self));
+    const outside = new OutsideObjects(source, needs);
+    const missing: string[] = [];
+    const reports = new Map<object, (field: string) => void>([
+      [input, (field) => missing.push(field)],
+    ]);
+    const objects = [[input, ''] as const, ...listNested(input).paths];
+    for (const [object, path] of objects) {
+      outside.add(object, `input${path}`);
+      if (object !== input && needs.inner.some((field) => !(field in object)))
+        reports.set(object, (field) => outside.missing.push(`input${path}.${field}`));
+    }
+    const created = outside.run([input], () => {
+      // A context may keep these objects, so no proxy can tell which of them it copies.
+      for (const [object] of objects) outside.noteCopy(object);
+      return watchInputs(reports, () => this.evaluate(self));
+    });
+    const hasNothing = Object.values(created ?? {}).some(isNothing);
+    const inside = outside.missing.filter((path) => needs.isNeededInside(path, () => true));
+    const needed = new Set([
+      ...missing.filter((field) => needs.isNeeded(field, hasNothing)),
+      ...inside.map((path) => path.slice('input.'.length)),
+    ]);
+    if (needed.size > 0) throw refuseInput([...needed]);
+    let marks: readonly string[] | undefined;
+    return { created, listMarks: () => (marks ??= outside.listMarks(created)) };
+  }
+
+  private evaluate(self: string): unknown {
+    const { definition, source, reads } = this;
+    const { inputs, hasOldRules, ignore } = source;
+    const input = inputs.get(self);
+    const references = {
+      node: self,
+      isName: (text: string) =>
+        hasOldRules ? inputs.has(getNode(text)) : inputs.has(text) || isActorName(definition, text),
+      check: (name: string, member: string) =>
+        hasOldRules || reads.checkMember(name, member, { input }, ignore),
+      findSnapshot: () => null,
+    };
+    if (!hasOldRules) reads.checkUses({}, references.isName);
+    return withReferences(references, () =>
+      Reflect.apply(this.create, undefined, [{ input, self, spawn: refuseSpawn }]),
+    );
+  }
+}
+
+function refuseInput(paths: readonly string[]): UsageError {
+  const fields = paths.map((path) => writeFields(path).slice(2, -2)).join(', ');
+  return new UsageError(
+    `The machine reads ${formatList(paths.map((field) => `input.${field}`))}, which its input ` +
       `lacks. Give sim.machine the option input: { ${fields} }. ` +
       'An optional field can be undefined there.',
   );

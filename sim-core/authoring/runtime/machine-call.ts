@@ -4,7 +4,7 @@ import { getFields, getOwn, type Fields } from '../../base/fields.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import { pack } from '../program/data.ts';
 import { blameMachine, describeError, UsageError } from '../program/errors.ts';
-import { KEYS_FIELD, LINKS_FIELD } from '../program/machine.ts';
+import { KEYS_FIELD, LINKS_FIELD, MARKS_FIELD } from '../program/machine.ts';
 import type { MachineReply, MachineRequest, MachineResult } from '../program/machine.ts';
 import { isReplyToCall } from '../program/payload.ts';
 import { GHOST_FIELD } from '../program/program.ts';
@@ -20,11 +20,10 @@ import { describeKeys, packContext, protectLiteral, widenRole } from './machine-
 import type { MachineDefinition, MachineFunction } from './machine-definition.ts';
 import { Courier, unpackMessage } from './machine-events.ts';
 import { toXStateType } from './machine-names.ts';
-import { withReferences } from './machine-refs.ts';
+import { CallChecks } from './machine-checks.ts';
+import { isActorName, withReferences } from './machine-refs.ts';
 import { receiveMessage } from './messages.ts';
-import { refuseMissing, refuseUnset, watchMissingFields } from './missing-fields.ts';
-import { getNeeds } from './needed-fields.ts';
-import { needsNestedField } from './nested-fields.ts';
+import { watchMissingFields } from './missing-fields.ts';
 import { addNote } from './node.ts';
 import { Performer } from './perform-action.ts';
 import { unpackState } from './read-system.ts';
@@ -42,8 +41,12 @@ export function callMachine(site: Site, request: MachineRequest): MachineReply {
   guards.log = (text) => addNote(activation, text);
   guards.machine = createSources(activation, request, called.kind === 'context');
   substitutes.used = machine.hasOldRules ? null : [];
-  const findSnapshot = (actor: string) => call.findSnapshot(actor);
-  const references = { nodes: site.definition.roleByNode, node: site.node, findSnapshot };
+  const references = {
+    node: site.node,
+    isName: (text: string) => isActorName(site.definition, text),
+    check: (name: string, member: string) => call.checks?.checkMember(name, member),
+    findSnapshot: (actor: string) => call.findSnapshot(actor),
+  };
   try {
     const reply = withReferences(references, () => call.run());
     throwCaught();
@@ -114,6 +117,8 @@ class MachineCall {
   /** The context as the call got it. */
   private readonly given: object;
   readonly performer: Performer;
+  /** Null under the old rules. */
+  readonly checks: CallChecks | null;
   private readonly site: { -readonly [Field in keyof Site]: Site[Field] };
 
   constructor(
@@ -129,9 +134,14 @@ class MachineCall {
     // Only the kernel writes the answers, and only the runtime writes the ghost.
     this.activation = new Activation(this.site, state, Object(input['$answers']), false);
     this.activation.ghost = (state[GHOST_FIELD] ?? null) as Ghost | null;
-    const courier = new Courier(this.activation, request.nextLabel ?? 0);
+    this.checks = source.hasOldRules
+      ? null
+      : new CallChecks(site.definition, source, called, request);
+    const outside = this.checks?.outside ?? null;
+    const courier = new Courier(this.activation, request.nextLabel ?? 0, outside);
     this.courier = courier;
-    this.given = courier.sharing.join(unpackState(this.site.role, state), state);
+    const context = unpackState(this.site.role, state);
+    this.given = courier.sharing.join(this.checks?.watchContext(context) ?? context, state);
     this.performer = new Performer(
       { source, chart: called.chart, request, courier },
       this.activation,
@@ -220,7 +230,11 @@ class MachineCall {
     );
     activation.line = line;
     const keys = describeKeys(context, site.role, declared);
-    const records = { [LINKS_FIELD]: links.length > 0 ? links : null, [KEYS_FIELD]: keys };
+    const records = {
+      [LINKS_FIELD]: links.length > 0 ? links : null,
+      [KEYS_FIELD]: keys,
+      ...(own !== null && { [MARKS_FIELD]: this.checks?.listMarks(context) ?? null }),
+    };
     const changed = Object.entries(records).filter(
       ([field, value]) => canonical(value) !== canonical(state[field] ?? null),
     );
@@ -233,27 +247,9 @@ class MachineCall {
     };
   }
 
-  /** Evaluates the function, and throws if it needs a field that is missing. */
   private evaluateChecked(): Json {
-    const { courier, called, performer, source, request, given } = this;
-    const needs = getNeeds(source, called);
-    if (needs === null) return this.evaluate();
-    const unset: string[] = [];
-    const watched = needs.context.mayLack(given)
-      ? watchMissingFields(given, (field) => unset.push(field))
-      : given;
-    performer.context = watched;
-    const result = this.evaluate();
-    if (performer.context === watched) performer.context = given;
-    needs.event.readCopied(performer.event);
-    const path = [
-      ...courier.missing.filter((one) => needs.event.isNeeded(one, performer.hasStoredNothing)),
-      ...courier.missingInside.filter((one) => needsNestedField(needs.event.code, one)),
-    ].find((one) => !source.ignore.includes(`event.${one}`));
-    if (path !== undefined) throw refuseMissing(path, request, source.ignore);
-    const field = unset.find((one) => needs.context.isNeeded(one));
-    if (field !== undefined) throw refuseUnset(field, source.ignore);
-    return result;
+    const { checks, performer, courier } = this;
+    return checks ? checks.run(performer, courier, () => this.evaluate()) : this.evaluate();
   }
 
   private getEvent(): object {

@@ -7,15 +7,16 @@ import { keepIds, watchCallId } from '../program/call-id-reads.ts';
 import { pack, unpack } from '../program/data.ts';
 import { UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
-import { EXTERNAL_FIELD } from '../program/machine.ts';
+import { EXTERNAL_FIELD, MARKS_FIELD, readMarks } from '../program/machine.ts';
 import { toBody } from '../program/payload.ts';
 import type { Activation } from './activation.ts';
+import { isReference } from './faithful/entries.ts';
 import { unpackBody } from './faithful/keeper.ts';
 import { createFieldGuard } from './field-guard.ts';
 import { unpackContext } from './machine-context.ts';
 import { Sharing } from './machine-sharing.ts';
 import { isPlainObject, watchMissingFields } from './missing-fields.ts';
-import { watchNestedFields } from './nested-fields.ts';
+import type { OutsideObjects } from './outside-objects.ts';
 
 const guardSnapshot = createFieldGuard('A snapshot', {
   computed: {
@@ -36,29 +37,33 @@ export class Courier {
   readonly sharing: Sharing;
   /** The paths that the code has read, and that an event from outside the node lacks. */
   readonly missing: string[] = [];
-  /** The same for the objects inside such an event. */
-  readonly missingInside: string[] = [];
-  private readonly external = new Set<unknown>();
+  readonly external = new Set<unknown>();
 
+  /** @param outside null under the old rules */
   constructor(
     private readonly activation: Activation,
     nextLabel: number,
+    readonly outside: OutsideObjects | null,
   ) {
     this.sharing = new Sharing(nextLabel);
   }
 
   /** @param isExternal true if the protocol supplies the value, and not the machine */
-  pack(value: unknown, name: string, isExternal = this.external.has(value)): Json {
+  pack(value: unknown, name: string, isExternal = this.outside?.has(value)): Json {
     const { site, line } = this.activation;
     if (site.definition.hasOldRules) return keepIds(() => pack(value, name));
     const { output } = Object.getOwnPropertyDescriptors<object>(Object(value));
     const part = isExternal ? 'all' : this.external.has(output?.value) && 'output';
-    return this.sharing.hand(value, name, line, part ? { [EXTERNAL_FIELD]: part } : {});
+    if (part) return this.sharing.hand(value, name, line, { [EXTERNAL_FIELD]: part });
+    const marks = this.outside?.listMarks(value) ?? [];
+    return this.sharing.hand(value, name, line, marks.length > 0 ? { [MARKS_FIELD]: marks } : {});
   }
 
   unpack(packed: Json, path = ''): unknown {
     const part = getFields(packed)[EXTERNAL_FIELD];
     return this.sharing.unpack(packed, (value) => {
+      if (!part && isReference(value))
+        this.outside?.watchInside(value, toName(path), readMarks(getFields(packed)));
       if (part !== 'output') return part ? this.watch(value, path) : value;
       return Object.assign(Object(value), { output: this.watch(Object(value).output, 'output.') });
     });
@@ -92,12 +97,18 @@ export class Courier {
 
   private watch(value: unknown, path: string): unknown {
     if (!isPlainObject(value)) return value;
-    if (!this.activation.site.definition.hasOldRules)
-      watchNestedFields(value, path, (one) => this.missingInside.push(one));
-    const watched = watchMissingFields(value, (field) => this.missing.push(path + field));
+    const report = (field: string) => this.missing.push(path + field);
+    this.outside?.watchInside(value, toName(path), null);
+    const watched =
+      this.outside?.watch(value, toName(path), report) ?? watchMissingFields(value, report);
     this.external.add(watched);
     return watched;
   }
+}
+
+/** Returns `event.output` for `output.`. */
+function toName(path: string): string {
+  return `event.${path}`.slice(0, -1);
 }
 
 /** A message's own field `from` wins over its sender, so a forwarded event stays the same. */

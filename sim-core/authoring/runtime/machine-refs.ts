@@ -9,11 +9,14 @@ import { realm } from '../../base/realm.ts';
 import type { NodeIdentity } from '../api/node.ts';
 import { UsageError } from '../program/errors.ts';
 import { SUCCESSOR } from '../program/machine.ts';
+import type { Definition } from './definition.ts';
 
 /** What the names refer to. */
 interface References {
-  readonly nodes: { has(node: string): boolean };
+  isName(text: string): boolean;
   readonly node: string;
+  /** Called before the code gets a member. */
+  check(name: string, member: string): void;
   /** Returns null if no machine on the node has this name and a state. */
   findSnapshot(actor: string): object | null;
 }
@@ -21,27 +24,51 @@ interface References {
 let references: References | null = null;
 
 /** The other members of an `ActorRef`. */
-const UNAVAILABLE = 'send getPersistedSnapshot subscribe on stop ref src sessionId systemId system';
+const UNAVAILABLE =
+  'send getPersistedSnapshot subscribe on stop ref src sessionId systemId system'.split(' ');
 
 const ACCESSORS = [
-  toAccessor('id', (name) => {
-    const id = name.slice(name.lastIndexOf('/') + 1).replaceAll(SUCCESSOR, '');
-    return id.replaceAll('%2F', '/').replaceAll('%25', '%');
-  }),
+  toAccessor('id', (name) => toId(name.slice(name.lastIndexOf('/') + 1))),
   toAccessor('_parent', (name) => (name.includes('/') ? getParent(name) : undefined)),
   toAccessor('getSnapshot', (name) => () => {
     const snapshot = references?.findSnapshot(name);
     if (snapshot) return snapshot;
     throw new UsageError(`“${name}” has no snapshot. Only a running machine on this node has one.`);
   }),
-  ...UNAVAILABLE.split(' ').map((member) =>
+  ...UNAVAILABLE.map((member) =>
     toAccessor(member, (name) => {
       if (getNode(name) !== references?.node) return undefined;
-      const advice = 'Use sendTo or raise to send it an event, and system.get to find another.';
-      throw new UsageError(`The actor “${name}” has an id, but no “${member}”. ${advice}`);
+      throw refuseMember(name, member);
     }),
   ),
 ];
+
+export function isUnavailable(member: string): boolean {
+  return UNAVAILABLE.includes(member);
+}
+
+export function refuseMember(name: string, member: string): UsageError {
+  const advice = 'Use sendTo or raise to send it an event, and system.get to find another.';
+  return new UsageError(`The actor “${name}” has an id, but no “${member}”. ${advice}`);
+}
+
+/** True for a node's name, and for that of an actor which the node's machine can invoke. */
+export function isActorName({ roleByNode, hasOldRules }: Definition, text: string): boolean {
+  const role = roleByNode.get(getNode(text));
+  if (role === undefined || hasOldRules || !text.includes('/')) return role !== undefined;
+  const { machine } = role;
+  let charts = machine ? [machine.own] : [];
+  for (const id of text.split('/').slice(1).map(toId)) {
+    if (!charts.some(({ childIds }) => childIds.has(id))) return false;
+    const children = charts.flatMap(({ machines }) => machines).filter((one) => one.id === id);
+    charts = children.flatMap(({ child }) => machine?.charts[child + 1] ?? []);
+  }
+  return true;
+}
+
+function toId(part: string): string {
+  return part.replaceAll(SUCCESSOR, '').replaceAll('%2F', '/').replaceAll('%25', '%');
+}
 
 /** Runs a function of a machine. */
 export function withReferences<Value>(given: References, code: () => Value): Value {
@@ -83,7 +110,9 @@ export function identifyNode(name: string, nodes: readonly string[]): NodeIdenti
 function toAccessor(member: string, read: (name: string) => unknown): [string, PropertyDescriptor] {
   function get(this: string): unknown {
     const name = String(this);
-    return references?.nodes.has(getNode(name)) ? read(name) : undefined;
+    if (!references?.isName(name)) return undefined;
+    references.check(name, member);
+    return read(name);
   }
   return [member, { configurable: true, get }];
 }

@@ -9,18 +9,29 @@ type Report = (field: string) => void;
 
 const PROBED = [CALL_ID, 'toJSON'];
 
-/** Returns a proxy of the object that reports each missing field once. */
-export function watchMissingFields(object: object, report: Report): object {
+/**
+ * Returns a proxy of the object that reports each missing field once.
+ * @param onList called if code lists the object's keys
+ */
+export function watchMissingFields(object: object, report: Report, onList?: () => void): object {
   const known = new Set(PROBED);
   return new Proxy(object, {
+    ...(onList && { ownKeys: (target) => (onList(), Reflect.ownKeys(target)) }),
     get(target, field) {
-      if (typeof field === 'string' && !(field in target) && !known.has(field)) {
+      if (typeof field === 'string' && isMissing(target, field) && !known.has(field)) {
         known.add(field);
         report(field);
       }
       return Reflect.get(target, field);
     },
   });
+}
+
+/** An accessor of `Object.prototype` is no field (`outside-objects.ts`). */
+function isMissing(object: object, field: string): boolean {
+  if (!(field in object)) return true;
+  if (Object.hasOwn(object, field) || field === '__proto__') return false;
+  return Object.getOwnPropertyDescriptor(Object.prototype, field)?.get !== undefined;
 }
 
 /** Reports the missing fields that the code reads. A context may keep the input itself. */
@@ -83,5 +94,15 @@ export function refuseUnset(field: string, ignore: readonly unknown[]): UsageErr
   return new UsageError(
     `The machine reads context.${field}, which nothing has set. Add it to the initial context ` +
       `or to the input. If the field is optional, give sim.machine the option ${line}.`,
+  );
+}
+
+/** @param path such as `context.order.amount` */
+export function refuseStored(path: string, ignore: readonly unknown[]): UsageError {
+  const data = writeFields(path.slice(path.lastIndexOf('.') + 1));
+  return new UsageError(
+    `The machine reads ${path}, which is missing from an object that the protocol gave it. ` +
+      `Add ${data} to that object in the event, the input or the actor’s result. ` +
+      `If the field is optional, give sim.machine the option ${writeIgnore([...ignore, path])}.`,
   );
 }

@@ -1,27 +1,65 @@
 /** Decides which missing fields a function of a machine needs. Its text is analysed only once. */
-import { findHelpers, hasDefaultedCall, isQuoted } from './field-reads.ts';
-import { listContextReads, listCopiedPaths, readsUntested } from './field-reads.ts';
+import { findOpening, readList } from '../program/tokens.ts';
+import { escapeName, hasDefaultedCall, isQuoted, listContextReads } from './field-reads.ts';
+import { listInnerFields, listTestedHolders, readsUntested } from './field-reads.ts';
 import { readCode } from './machine-code.ts';
 import { mayWrite } from './machine-context.ts';
 import type { MachineFunction, MachineSource } from './machine-definition.ts';
-import { isPlainObject } from './missing-fields.ts';
+import { findHelpers, toPlainCode, toPlainTokens } from './plain-code.ts';
 
 /** Lightcone and libraries look for these in any object. */
 const PROBED = /^(?:from|type|then|length|[_$].*)$/;
 
+const ROOTS = ['context', 'event', 'input'];
+
+/** A spread in an object or a pattern, or a call that copies. */
+const COPY = /[{,]\.\.\.(?!context[,}])|\b(?:structuredClone|Object\.assign)\(/;
+
+/** A copy that the code may read: in a variable, as an argument, or before a member. */
+const USED_COPY =
+  /(?:=|[\w$)]\((?:[\w$.]+,)*)\{[^;]*?\.\.\.|\.\.\.[\w$]+\}+[=),]|\}\)*\.|structuredClone|Object\.assign/;
+
+/** The call of a function that is not built in, with an argument. */
+const CALL =
+  /(?<![\w$.])(?!(?:if|for|while|switch|return|function|String|Number|Boolean)\()[\w$]+\)?\([^)]/;
+
 export class NeededFields {
   /** By owner and field. It is null if the text does not tell. */
   private readonly needs = new Map<string, boolean | null>();
-  private readonly copied: readonly string[][];
-  private helpers: string | undefined;
+  private readonly needsInside = new Map<string, boolean | null>();
+  readonly code: string;
+  readonly helpers: string;
+  /** The code with its helpers. */
+  readonly whole: string;
+  /** The fields that it reads untested from other objects than the context and the event. */
+  readonly inner: readonly string[];
+  /** The fields that it may read from a copy. */
+  readonly ofCopies: readonly string[];
+  readonly makesCopy: boolean;
+  readonly hasUnknownHelper: boolean;
 
   /** @param root the name of the object that comes from outside */
   constructor(
     private readonly source: MachineSource,
-    readonly code: string,
+    text: string,
     private readonly root: 'event' | 'input',
   ) {
-    this.copied = code.includes(root) ? listCopiedPaths(code, root) : [];
+    const code = (this.code = toPlainCode(text));
+    this.helpers = findHelpers(source, code);
+    const whole = (this.whole = `${code};${this.helpers}`);
+    this.inner = listInnerFields(whole);
+    this.makesCopy = COPY.test(whole);
+    const mayRead = USED_COPY.test(code) || COPY.test(this.helpers);
+    // `'amount' in copy` would find the accessor that watches copies, as a proxy would find `set`.
+    const canTrap = (field: string): boolean =>
+      !isQuoted(whole, field) && !/^(?:get|set|has|writable|enumerable|apply)$/.test(field);
+    this.ofCopies = mayRead ? this.inner.filter(canTrap) : [];
+    this.hasUnknownHelper = source.text === null && CALL.test(code);
+  }
+
+  /** False for most objects inside an event or a context, which then need no proxy. */
+  mayMiss(object: object): boolean {
+    return this.makesCopy || this.hasUnknownHelper || this.inner.some((one) => !(one in object));
   }
 
   /**
@@ -35,10 +73,30 @@ export class NeededFields {
     return this.needs.get(path) ?? hasStoredNothing;
   }
 
-  /** Nothing watches a copy, so this reads the fields of each copy from the original. */
-  readCopied(object: unknown): void {
-    for (const path of this.copied)
-      path.reduce((one, key) => (isPlainObject(one) ? Reflect.get(one, key) : null), object);
+  /**
+   * Judges a field of an inner object or of a copy. That may be a dictionary, so a text must name
+   * the field.
+   * @param isData true for a key that a helper with an unknown text may have looked up
+   */
+  isNeededInside(path: string, isData: (key: string) => boolean): boolean {
+    const [field = '', holder = ''] = path.split('.').reverse();
+    const key = `${holder}.${field}`;
+    if (!this.needsInside.has(key)) this.needsInside.set(key, this.readsInside(holder, field));
+    return this.needsInside.get(key) ?? !isData(field);
+  }
+
+  private readsInside(holder: string, field: string): boolean | null {
+    const { code, whole } = this;
+    const [name, owner] = [escapeName(field), escapeName(holder)];
+    const has = (pattern: string): boolean => new RegExp(pattern).test(whole);
+    if (has(String.raw`\b${owner}(?:\??\.|\[['"])${name}(?![\w$])`))
+      return readsUntested(whole, holder, field) === true;
+    const isTested = listTestedHolders(whole, field).some((one) => !ROOTS.includes(one));
+    const isLookup = has(String.raw`\b${owner}(?:\?\.)?\[`);
+    if (isTested || isLookup) return false;
+    if (readsUntested(code, holder, field) === null && hasDefaultedCall(code, holder)) return false;
+    if (this.inner.includes(field)) return true;
+    return this.hasUnknownHelper && !PROBED.test(field) ? null : false;
   }
 
   /** Judges a field that another function has read. */
@@ -47,13 +105,13 @@ export class NeededFields {
     if (hasDefaultedCall(code, owner)) return null;
     const isLookup = new RegExp(String.raw`\b${owner}(?:\?\.)?\[`).test(code);
     if (source.text === null) return isLookup || PROBED.test(field) ? null : true;
-    this.helpers ??= findHelpers(code, source.text);
     const own = readsUntested(this.helpers, owner, field);
     if (own !== null || isLookup || PROBED.test(field)) return own;
     if (isQuoted(code + this.helpers, field)) return true;
-    const rest = [code, ...source.functions.flatMap((one) => readCode(one) || [])].reduce(
+    const others = source.functions.map((one) => toPlainCode(readCode(one)));
+    const rest = [code, ...others].reduce(
       (text, one) => text.replace(one, ''),
-      source.text,
+      toPlainCode(source.text),
     );
     return readsUntested(rest, '', field);
   }
@@ -70,16 +128,18 @@ class NeededContext {
     private readonly called: MachineFunction,
     private readonly fields: NeededFields,
   ) {
-    for (const [field, isTested] of listContextReads(fields.code))
+    for (const [field, isTested] of listContextReads(fields.whole))
       this.needs.set(field, !isTested && this.isUnset(field));
     this.unset = [...this.needs.keys()].filter((field) => this.needs.get(field));
-    // A guard cannot store the proxy that watches its context.
-    this.hasHelper = called.kind === 'guard' && /[(,]\s*context\s*[,)]/.test(fields.code);
+    this.hasHelper = /[(,]context[,)]/.test(fields.code);
   }
 
   /** False for almost every call, which then needs no proxy. */
   mayLack(context: object): boolean {
-    return this.hasHelper || this.unset.some((field) => !(field in context));
+    const { hasHelper, fields, unset } = this;
+    const isLacking = (field: string): boolean => !(field in context) && this.isNeeded(field);
+    if (hasHelper && (fields.hasUnknownHelper || fields.inner.some(isLacking))) return true;
+    return (hasHelper && /['"]/.test(fields.code)) || unset.some(isLacking);
   }
 
   isNeeded(field: string): boolean {
@@ -97,6 +157,51 @@ class NeededContext {
   }
 }
 
+/** What all the functions of a role's machine read from the objects that it stores. */
+export class MachineNeeds {
+  private readonly words: ReadonlySet<string>;
+  private readonly wanted: readonly string[];
+  private readonly hasUnknownHelper: boolean;
+  private readonly added = new Map<string, boolean>();
+  readonly readsInside: boolean;
+
+  constructor(private readonly all: readonly NeededFields[]) {
+    this.words = new Set(all.flatMap(({ whole }) => whole.match(/[\w$]+/g) ?? []));
+    this.wanted = [...new Set(all.flatMap(({ inner }) => inner))];
+    this.hasUnknownHelper = all.some((one) => one.hasUnknownHelper);
+    this.readsInside = this.hasUnknownHelper || this.wanted.length > 0;
+  }
+
+  readonly isNamed = (key: string): boolean => this.words.has(key);
+
+  /** Returns null if the object has every field that the machine may need. */
+  toMark(object: object, path: string): string | null {
+    const present = this.wanted.filter((field) => Object.hasOwn(object, field));
+    const isComplete = present.length === this.wanted.length && !this.hasUnknownHelper;
+    return isComplete ? null : `${path}{${present.join()}}${Object.keys(object).length}`;
+  }
+
+  /** True if the machine itself adds this field to an object, in place or in a copy. */
+  mayAdd(field: string): boolean {
+    const adds = ({ whole, inner }: NeededFields): boolean =>
+      whole.includes(field) && !inner.includes(field) && addsField(whole, field);
+    if (!this.added.has(field)) this.added.set(field, this.all.some(adds));
+    return this.added.get(field) === true;
+  }
+}
+
+function addsField(code: string, field: string): boolean {
+  if (new RegExp(String.raw`(?<!\bcontext)\.${escapeName(field)}(?:\?\?|\|\|)?=[^=>]`).test(code))
+    return true;
+  const tokens = toPlainTokens(code);
+  return tokens.some((token, index) => {
+    if (token !== field || !/^[{,][:,}]$/.test(`${tokens[index - 1]}${tokens[index + 1]}`))
+      return false;
+    const items = readList(tokens, findOpening(tokens, index) + 1).map((one) => one.join(''));
+    return items.some((one) => one.startsWith('...') && one !== '...context');
+  });
+}
+
 export interface Needs {
   readonly event: NeededFields;
   readonly context: NeededContext;
@@ -104,13 +209,29 @@ export interface Needs {
 
 const NEEDS = new WeakMap<MachineFunction, Needs>();
 
-/** Returns null if the function's missing fields do not matter. */
-export function getNeeds(source: MachineSource, called: MachineFunction): Needs | null {
-  if (source.hasOldRules || called.kind === 'unused input' || called.kind === 'params') return null;
+export function getNeeds(source: MachineSource, called: MachineFunction): Needs {
   const known = NEEDS.get(called);
   if (known) return known;
   const event = new NeededFields(source, readCode(called), 'event');
   const needs = { event, context: new NeededContext(source, called, event) };
   NEEDS.set(called, needs);
+  return needs;
+}
+
+/** False if the function's missing fields do not matter. */
+export function isChecked({ hasOldRules }: MachineSource, { kind }: MachineFunction): boolean {
+  return !hasOldRules && kind !== 'unused input' && kind !== 'params';
+}
+
+const MACHINE_NEEDS = new WeakMap<object, MachineNeeds>();
+
+/** Call this only after the machine has been described. */
+export function getMachineNeeds(source: MachineSource): MachineNeeds {
+  const { functions } = source;
+  const known = MACHINE_NEEDS.get(functions);
+  if (known) return known;
+  const checked = functions.filter((one) => isChecked(source, one));
+  const needs = new MachineNeeds(checked.map((one) => getNeeds(source, one).event));
+  MACHINE_NEEDS.set(functions, needs);
   return needs;
 }

@@ -113,7 +113,8 @@ export class Performer {
 
   /** Evaluates the `params` of an ignored action, which does not need their fields. */
   runParams(name: string, code: unknown): void {
-    const { missing, missingInside } = this.site.courier;
+    const { missing, outside } = this.site.courier;
+    const missingInside = outside?.missing ?? [];
     const lengths = [missing.length, missingInside.length] as const;
     this.failedParams = name;
     this.evaluate(code);

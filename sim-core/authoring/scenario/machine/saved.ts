@@ -18,6 +18,8 @@ import {
 import {
   KEYS_FIELD,
   LINKS_FIELD,
+  MARKS_FIELD,
+  readMarks,
   SAVED_FIELD,
   type MachineDeclaration,
 } from '../../program/machine.ts';
@@ -127,10 +129,16 @@ function toSaved(
   const { context: fields } = readState(state);
   const keys = saves?.fields === 'all' && fields[KEYS_FIELD];
   const kept = Object.fromEntries(Object.entries(fields).filter(isKept));
-  const context = keys ? { ...kept, [KEYS_FIELD]: keys } : kept;
-  const exact = toSavedExact(fields, [...durable, ...Object.keys(kept)]);
+  const names = [...durable, ...Object.keys(kept)];
+  const marks = readMarks(fields).filter((one) => names.includes(one.split(/[.[{]/)[1] ?? ''));
+  const context = {
+    ...kept,
+    ...(keys && { [KEYS_FIELD]: keys }),
+    ...(marks.length > 0 && { [MARKS_FIELD]: marks }),
+  };
+  const exact = toSavedExact(fields, names);
   const data = Object.keys(exact).length > 0 ? { context, exact } : { context };
-  const isNeeded = 'exact' in data || saves?.fields.length !== 0;
+  const isNeeded = 'exact' in data || marks.length > 0 || saves?.fields.length !== 0;
   if (!saves?.value) return isNeeded ? data : undefined;
   const invoked = Object.entries(toInvocations(root, declared)).map(
     ([name, { callId: _, order: __, ...one }]): [string, Invocation] => [name, one],

@@ -1,0 +1,114 @@
+/** Missing fields of the protocol's objects that a machine stores, copies or gives to a helper. */
+import { expect, test } from 'vitest';
+import { writeMachine } from '../../testing/user-machine.ts';
+import { getVerdict, loadSource } from '../../testing/user-protocol.ts';
+
+const PASSES = /without an error/;
+
+const HELPERS = `const isLarge = (one) => one.n > 1; // const isSet = (one) => one.n;
+  function isSet(one) { const text = '}, one.n'; return (one.n ?? 0) > 1; }
+  const isOver = (one) => { const text = 'one.n ?? 0; }'; return isLarge(one); };
+  const find = (table, key) => table[key];`;
+
+const set = (value: string) => `x.assign({ o: ({ context, event }) => ${value} })`;
+const read = (value: string) => `x.log(({ context, event }) => ${value})`;
+
+/** The machine gets `go` with an order, and later `use`. */
+function judge(config: string, field: string, options = '', rest = ''): string {
+  const user = `sim.network({ link: 'fifo', latency: 1 }); const c = sim.role('c');
+    c.run((me) => { me.send(m, 'go', { order: { id: 1, ${field}: 2 }, ${field}: 2 });
+      me.sleep(50); me.send(m, 'use', { key: 'n' }); }); ${rest}`;
+  const source = HELPERS + writeMachine(config, options, user);
+  return getVerdict(loadSource(source).run(), 'no-errors').sentence;
+}
+
+const write = (go: string, use = '[]', context = '{ o: [] }') =>
+  `{ context: ${context}, on: { go: { actions: ${go} }, use: { actions: ${use} } } }`;
+
+test.each([
+  ['event.order', 'context.o.n > 1', 'context.o.n'],
+  ['event', 'context.o.order.n > 1', 'context.o.order.n'],
+  ['event.order', 'isOver(context.o)', 'context.o.n'],
+  ['[...context.o, event.order]', 'context.o.some(({ n }) => n > 1)', 'context.o[].n'],
+  ['new Map([[1, event.order]])', 'context.o.get(1).n > 1', 'context.o[].n'],
+  ['({ [event.order.id]: event.order })', 'context.o[event.key.length].n', 'context.o[].n'],
+  ['({ ...event.order, at: 1 })', 'context.o.n > 1', 'context.o.n'],
+  ['event.order', '({ ...context.o, at: 1 }).n > 1', 'context.o.n'],
+])('a stored %s needs the field in %s', (stored, value, path) => {
+  const config = write(set(stored), read(value));
+  expect(judge(config, 'm')).toContain(`ignore: ['${path}']`);
+  expect(judge(config, 'm', `ignore: ['${path}']`)).toMatch(PASSES);
+  expect(judge(config, 'n')).toMatch(PASSES);
+});
+
+test.each([
+  ['event.order', 'context.o.n ?? 0'],
+  ['event.order', 'isSet(context.o)'],
+  ['event.order', 'undefined !== context.o.n'],
+  ['event.order', '{ const it = context.o.n; return it ?? 0; }'],
+  ['event.order', '{ const { n: it } = context.o; return it ?? 0; }'],
+  ['event.order', '{ if (context.o.id && context.o.n) return 1; }'],
+  ['[event.order]', 'context.o.filter((one) => one.n).length'],
+  ['[event.order]', '!context.o[0].n'],
+  ['[event.order]', '{ if (context.o.find((one) => one.id === 1).n) return 1; }'],
+  ['event.order', '[context.o[event.key], find(context.o, event.key)]'],
+  ['({ id: event.order.id })', 'context.o.n > 1'],
+  ['[{}, { ...event.order }]', 'context.o[0].n > 1'],
+  ['({ own: {}, given: event.order })', 'context.o.own.n > 1'],
+  ['event.order', `context.o.n === 'paid'`, set('({ ...context.o, n: 1 })')],
+])('a stored %s may lack the field in %s', (stored, value, later = '') => {
+  expect(judge(write(set(stored), `[${read(value)}, ${later}]`), 'm')).toMatch(PASSES);
+});
+
+test('an initial object is the machine’s own, unless it is from the input', () => {
+  const use = read('context.o.n > 1');
+  expect(judge(write(`[${use}, ${set('event.order')}]`, use, '{ o: {} }'), 'n')).toMatch(PASSES);
+  for (const value of ['input.o', '{ ...input.o, at: 1 }']) {
+    const config = write(use, '[]', `({ input }) => ({ o: ${value} })`);
+    expect(judge(config, 'n', 'input: { o: { m: 1 } }')).toMatch(/reads context.o.n/);
+    expect(judge(config, 'n', 'input: { o: { n: 1 } }')).toMatch(PASSES);
+  }
+});
+
+test.each([
+  ['a restart', write(set('event.order'), read('context.o.n > 1')), `durable: ['o']`],
+  [
+    'a raised event',
+    `{ on: { use: {}, go: { actions: x.raise(({ event }) => ({ type: 'a', it: event.order })) },
+      a: { actions: ${read('event.it.n > 1')} } } }`,
+    '',
+  ],
+  [
+    'a child’s input',
+    `{ on: { use: {} }, initial: 'a', states: { a: { on: { go: 'b' } }, b: { invoke: {
+      input: ({ event }) => ({ it: event.order }), src: x.createMachine({
+        context: ({ input }) => ({ o: input.it }), entry: ${read('context.o.n > 1')} }) } } } }`,
+    '',
+  ],
+])('an object is still the protocol’s after %s', (_, config, options) => {
+  const crash = 'sim.crash(m, { at: 20, for: 1 });';
+  expect(judge(config, 'm', options, crash)).toMatch(/that the protocol gave it/);
+  expect(judge(config, 'n', options, crash)).toMatch(PASSES);
+});
+
+test.each([
+  ['({ ...event, at: 1 }).n > 1', 'event.n'],
+  ['isOver({ at: 1, ...event })', 'event.n'],
+  ['{ const { id, ...rest } = event.order; return isOver({ ...rest, id }); }', 'event.order.n'],
+  ['isOver(event.order)', 'event.order.n'],
+])('%s needs %s', (value, path) => {
+  expect(judge(write(read(value)), 'm')).toContain(`reads ${path}, which “go” lacks`);
+  expect(judge(write(read(value)), 'n')).toMatch(PASSES);
+  expect('n' in {}).toBe(false);
+});
+
+test('a copy needs no field that only another branch reads', () => {
+  const value = `{ const { type, ...data } = event; return type === 'go' ? data.m : data.value; }`;
+  expect(judge(write(read(value)), 'm')).toMatch(PASSES);
+});
+
+test('a helper of an action needs a field of the context', () => {
+  const action = `x.assign(({ context }) => ({ is: isOver(context) }))`;
+  expect(judge(write(action), 'm')).toMatch(/reads context.n, which nothing has set/);
+  expect(judge(write(action, '[]', '{ n: 1 }'), 'm')).toMatch(PASSES);
+});

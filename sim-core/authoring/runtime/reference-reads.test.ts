@@ -1,0 +1,71 @@
+/** Code that could tell a reference to an actor from XState's object, or from a text. */
+import { expect, test } from 'vitest';
+import { writeMachine } from '../../testing/user-machine.ts';
+import { loadSource } from '../../testing/user-protocol.ts';
+
+const HELPERS = `const idOf = (one) => one?.id ?? 'none';`;
+
+function log(value: string, user: string, options = ''): string[] {
+  const config = `{ invoke: { id: 'k', src: x.createMachine({}), systemId: 'k' },
+    on: { go: { actions: x.log(({ event, self, system }) => ${value}) } } }`;
+  const rest = `sim.role('c').onStart((me) => me.send(m, 'go', { user: ${user} }));`;
+  return loadSource(HELPERS + writeMachine(config, options, rest)).listNotes();
+}
+
+test.each([
+  `event.user.id ?? 'none'`,
+  `event.user?.id || 'none'`,
+  `event.user.id === undefined ? 'none' : 'c'`,
+  `{ const { id = 'none' } = event.user; return id; }`,
+  `idOf(event.user)`,
+])('%s is refused for a text that is a name', (value) => {
+  expect(() => log(value, `'c'`)).toThrow(`ignore: ['user.id']`);
+  expect(log(value, `'c'`, `ignore: ['user.id']`)).toEqual(['c']);
+  for (const text of [`'bob'`, `'c/users'`, `'m/users'`])
+    expect(log(value, text)).toEqual(['none']);
+});
+
+test.each([
+  ['event.user.id', `'m/k'`, 'k'],
+  [`self.id + (event.user.id ?? '')`, `'bob'`, 'm'],
+  [`self.id + idOf(event.user)`, `{ id: 1 }`, 'm1'],
+  [`event.from.id ?? 'none'`, '1', 'c'],
+  [`system.get('k')?.id ?? 'none'`, '1', 'k'],
+  [`Object.values(system.getAll()).map((one) => one.id ?? '').join()`, '1', 'k'],
+  [`idOf(self)`, `'m'`, 'm'],
+  [`typeof event.user`, `'c'`, 'string'],
+  [`typeof self.id + (typeof system.get('k') !== 'undefined')`, '1', 'stringtrue'],
+])('%s works for the user %s', (value, user, note) => {
+  expect(log(value, user)).toEqual([note]);
+});
+
+function logInChild(value: string): string[] {
+  const child = `x.createMachine({ context: ({ input }) => ({ boss: input.owner, all: [] }),
+    entry: [x.assign({ all: ({ context }) => [context.boss] }), x.log(({ context }) => ${value})] })`;
+  const config = `{ invoke: { src: ${child}, input: ({ self }) => ({ owner: self }) } }`;
+  return loadSource(HELPERS + writeMachine(config)).listNotes();
+}
+
+test.each([
+  `context.boss?.id ?? 'none'`,
+  'idOf(context.boss)',
+  `context.all.length && context.all.map((one) => one.id ?? 'none').join()`,
+])('%s follows a reference from its source', (value) => {
+  expect(logInChild(value)).toEqual(['m']);
+});
+
+test.each([
+  `typeof context.boss === 'object'`,
+  `{ const it = context.boss; return typeof it; }`,
+  `'id' in context.boss`,
+  'context.boss instanceof Object',
+  'JSON.stringify(context.boss)',
+  '({ ...context.boss })',
+  'context.boss.length',
+])('%s is refused', (value) => {
+  expect(() => logInChild(value)).toThrow(/a reference to an actor is a string/);
+});
+
+test('another node has no more members than this one', () => {
+  expect(() => log('event.user.sessionId', `'c'`)).toThrow(/has an id, but no “sessionId”/);
+});

@@ -1,0 +1,173 @@
+/**
+ * Refuses code that could take another branch than in XState, because a reference is a string
+ * (`machine-refs.ts`). Only the text of the machines tells a reference from a text with that value.
+ */
+import { ignoreReads } from '../program/call-id-reads.ts';
+import { UsageError } from '../program/errors.ts';
+import { writeIgnore } from '../program/substitutes.ts';
+import type { Definition } from './definition.ts';
+import { isCollection, isReference, listEntries } from './faithful/entries.ts';
+import { escapeName, listTestedHolders } from './field-reads.ts';
+import { findAction } from './machine-actions.ts';
+import type { MachineFunction, MachineSource } from './machine-definition.ts';
+import { isUnavailable, refuseMember } from './machine-refs.ts';
+import { getNeeds } from './needed-fields.ts';
+import { joinTokens, toPlainCode } from './plain-code.ts';
+import { follow, FOUND, listReferenceFields, readTokens, SOURCES } from './reference-flow.ts';
+
+const PATH = String.raw`\(*((?:[\w$]+\.)*[\w$]+)\)*`;
+
+const TYPE_TESTS = [
+  String.raw`\btypeof ?${PATH}(?![\w$.)]|[=!]==?['"]undefined)`,
+  String.raw`(?<![\w$.])${PATH} ?instanceof\b`,
+];
+
+/** These are right for a list of references, so they do not apply to a variable. */
+const OBJECT_USES = [
+  String.raw`['"]in ?${PATH}(?![\w$.)])`,
+  String.raw`\b(?:JSON\.stringify|Object\.(?:keys|values|entries))\(${PATH}[,)]`,
+  String.raw`\{\.\.\.${PATH}[,}]`,
+  String.raw`(?<![\w$.])${PATH}\.length\b`,
+];
+
+/** A string in the function's data, with the nearest key that leads to it. */
+interface Place {
+  readonly key: string;
+  readonly text: string;
+  readonly isItem: boolean;
+}
+
+/** What one function does with references. */
+export class ReferenceReads {
+  private readonly code: string;
+  private readonly names: ReadonlySet<string>;
+  /** The references that it treats as objects. */
+  private readonly asObjects: readonly string[];
+  /** By member, the holders that it tests and that may be texts. */
+  private readonly doubts = new Map<string, readonly string[]>();
+
+  /** @param code the function's plain code, with its helpers */
+  constructor(
+    code: string,
+    private readonly fields: ReadonlySet<string> = new Set(SOURCES),
+  ) {
+    const tokens = readTokens(code);
+    const flow = follow(tokens, new Set(fields));
+    this.code = joinTokens(tokens);
+    this.names = new Set([...flow.fields, ...flow.variables]);
+    const list = (patterns: readonly string[], names: ReadonlySet<string>): string[] =>
+      patterns
+        .flatMap((pattern) => [...this.code.matchAll(new RegExp(pattern, 'g'))])
+        .map(([, path = '']) => path.slice(path.lastIndexOf('.') + 1))
+        .filter((name) => names.has(name));
+    this.asObjects = [...list(TYPE_TESTS, this.names), ...list(OBJECT_USES, fields)];
+  }
+
+  /** Throws if the function, with this data, treats a reference as an object. */
+  checkUses(data: object, isName: (text: string) => boolean): void {
+    const { asObjects, fields, code } = this;
+    if (asObjects.length === 0) return;
+    const held = listPlaces(data).filter(({ key, text }) => fields.has(key) && isName(text));
+    const isGiven = /\bself\b|\$found/.test(code) || held.some(({ key }) => this.has(key));
+    const name = asObjects.find((one) =>
+      fields.has(one) && !SOURCES.includes(one)
+        ? held.some(({ key, isItem }) => key === one && !isItem)
+        : isGiven,
+    );
+    if (name === undefined) return;
+    throw new UsageError(
+      `The machine examines “${name === FOUND ? 'system.get(…)' : name}” as an object, but here ` +
+        'a reference to an actor is a string. Test only whether it is set, or compare its id.',
+    );
+  }
+
+  /** Throws if the function may have tested this member of a mere text. */
+  checkMember(text: string, member: string, data: object, ignore: readonly unknown[]): void {
+    if (isUnavailable(member) && this.has(`.${member}`)) throw refuseMember(text, member);
+    const doubts = this.listDoubts(member).filter((one) => !ignore.includes(`${one}.${member}`));
+    if (doubts.length === 0) return;
+    const keys = listPlaces(data).flatMap((one) => (one.text === text ? [one.key] : []));
+    const others = keys.filter((key) => key !== 'from' && !this.names.has(key) && this.has(key));
+    // A variable may stand for any field that the code names, or for a constant.
+    const variable = doubts.find((one) => !this.has(`.${one}`));
+    const isConstant = keys.length === 0 && !/\b(?:self|system)\b|\$found/.test(this.code);
+    const holder =
+      doubts.find((one) => others.includes(one)) ??
+      (variable === undefined ? undefined : others.find((key) => !this.has(`${key}.${member}`))) ??
+      (isConstant ? doubts[0] : undefined);
+    if (holder === undefined || ignore.includes(`${holder}.${member}`)) return;
+    throw new UsageError(
+      `The machine tests ${holder}.${member} of “${text}”. That is an actor’s name, so it may be ` +
+        `a reference, which has this member, or a text, which does not. If it is a reference, ` +
+        `give sim.machine the option ${writeIgnore([...ignore, `${holder}.${member}`])}. ` +
+        'Otherwise use another text, or rename the node.',
+    );
+  }
+
+  private listDoubts(member: string): readonly string[] {
+    const doubts =
+      this.doubts.get(member) ??
+      listTestedHolders(this.code, member).filter(
+        (one) => !this.names.has(one) && !['event', 'context', 'from'].includes(one),
+      );
+    this.doubts.set(member, doubts);
+    return doubts;
+  }
+
+  /** True if the code has these words. */
+  private has(words: string): boolean {
+    const start = words.startsWith('.') ? '' : String.raw`(?<![\w$])`;
+    return new RegExp(String.raw`${start}${escapeName(words)}(?![\w$])`).test(this.code);
+  }
+}
+
+const FIELDS = new WeakMap<Definition, ReadonlySet<string>>();
+const READS = new WeakMap<MachineFunction, ReferenceReads>();
+
+export function getReferenceReads(
+  definition: Definition,
+  source: MachineSource,
+  called: MachineFunction,
+): ReferenceReads {
+  const known = READS.get(called);
+  if (known) return known;
+  const list = (one: MachineSource): string[] => [
+    ...one.functions.map((other) => getNeeds(one, other).event.whole),
+    ...one.functions.flatMap(listAssignments),
+    ...one.charts.map(({ machine: { config } }) =>
+      typeof config.context === 'function' ? toPlainCode(String(config.context)) : '',
+    ),
+  ];
+  const fields =
+    FIELDS.get(definition) ??
+    listReferenceFields(definition.roles.flatMap(({ machine }) => (machine ? list(machine) : [])));
+  FIELDS.set(definition, fields);
+  const reads = new ReferenceReads(getNeeds(source, called).event.whole, fields);
+  READS.set(called, reads);
+  return reads;
+}
+
+/** The text of a function in `assign({ parent: … })` lacks its field. */
+function listAssignments(called: MachineFunction): string[] {
+  const action = called.kind === 'action' ? findAction(called.chart, called.code) : null;
+  return Object.entries(action?.assignment ?? {}).flatMap(([field, code]) =>
+    typeof code === 'function' ? [toPlainCode(`{${field}:${String(code)}}`)] : [],
+  );
+}
+
+function listPlaces(data: object): Place[] {
+  const places: Place[] = [];
+  const objects = new Map<object, string>([[data, '']]);
+  // The loop also reaches the objects that it adds.
+  for (const [object, outer] of objects) {
+    const isItem = Array.isArray(object) || isCollection(object);
+    for (const [name, value] of ignoreReads(() => listEntries(object))) {
+      const key = isItem ? outer : String(name);
+      for (const one of isItem ? [name, value] : [value]) {
+        if (typeof one === 'string') places.push({ key, text: one, isItem });
+        else if (isReference(one) && !objects.has(one)) objects.set(one, key);
+      }
+    }
+  }
+  return places;
+}
