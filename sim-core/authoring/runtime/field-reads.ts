@@ -74,6 +74,18 @@ export function listTestedHolders(code: string, field: string): string[] {
   return listUses(code, field).flatMap(({ holder, isTested }) => (isTested ? [holder] : []));
 }
 
+/** True for `add(event.by)`, if the helper tests that parameter or has a default for it. */
+export function isTestedByCallee(code: string, helpers: string, field: string): boolean {
+  const calls = String.raw`([\w$]+)\)?\(((?:[^(),]+,)*)[\w$.?]+\.${escapeName(field)}[,)]`;
+  return [...code.matchAll(new RegExp(calls, 'g'))].some(([, name = '', earlier = '']) => {
+    const head = String.raw`(?:^|;)${escapeName(name)}[=:]?(?:function)?\(?([^()>]*)`;
+    const { 1: parameters = '', index = 0 } = new RegExp(head).exec(helpers) ?? {};
+    const [variable] =
+      /^[\w$]+/.exec(parameters.split(',')[earlier.split(',').length - 1] ?? '') ?? [];
+    return variable !== undefined && isVariableTested(flatten(helpers.slice(index)), variable);
+  });
+}
+
 /** True for `read(event) ?? 0`. */
 export function hasDefaultedCall(code: string, owner: string): boolean {
   return new RegExp(String.raw`\b${escapeName(owner)} ?(?:\?\?|\|\|)`).test(flatten(code));
@@ -172,7 +184,7 @@ function isTest(before: string, after: string): boolean {
   if (/\b(?:const|let|var) $/.test(before)) return false;
   if (/^ ?(?:\?[?.]|=[^=>]|[=!]==? ?(?:undefined|null|void 0|true|false)\b)/.test(after))
     return true;
-  if (/(?:!|\b(?:typeof|Boolean|isArray|(?:undefined|null|void 0)[=!]==?)) ?$/.test(before))
+  if (/(?:!|\b(?:typeof|Boolean|isArray|(?:undefined|null|void 0) ?[=!]==?)) ?$/.test(before))
     return true;
   const isOperand = /(?:[-+*/%<]|[^=]>|[=!<>]=) ?$/.test(before);
   if (isOperand || /^ ?[-+*/%<>=!.[]/.test(after)) return false;

@@ -1,7 +1,12 @@
 /** Decides which missing fields a function of a machine needs. Its text is analysed only once. */
 import { findOpening, readList } from '../program/tokens.ts';
 import { escapeName, hasDefaultedCall, isQuoted, listContextReads } from './field-reads.ts';
-import { listInnerFields, listTestedHolders, readsUntested } from './field-reads.ts';
+import {
+  isTestedByCallee,
+  listInnerFields,
+  listTestedHolders,
+  readsUntested,
+} from './field-reads.ts';
 import { readCode } from './machine-code.ts';
 import { mayWrite } from './machine-context.ts';
 import type { MachineFunction, MachineSource } from './machine-definition.ts';
@@ -16,8 +21,12 @@ const ROOTS = ['context', 'event', 'input'];
 const COPY = /[{,]\.\.\.(?!context[,}])|\b(?:structuredClone|Object\.assign)\(/;
 
 /** A copy that the code may read: in a variable, as an argument, or before a member. */
-const USED_COPY =
-  /(?:=|[\w$)]\((?:[\w$.]+,)*)\{[^;]*?\.\.\.|\.\.\.[\w$]+\}+[=),]|\}\)*\.|structuredClone|Object\.assign/;
+const USED_COPIES = [
+  /(?:=|(?<!\breturn)(?<=[\w$)])\((?:[\w$.]+,)*)\{[^;]*?\.\.\./,
+  /\.\.\.[\w$]+\}+(?:=|\)=>|\)\{|,[\w$,]*\}\))/,
+  /\{[^{}]*\.\.\.[^{}]*\}\)?\./,
+  /structuredClone|Object\.assign/,
+];
 
 /** The call of a function that is not built in, with an argument. */
 const CALL =
@@ -49,7 +58,7 @@ export class NeededFields {
     const whole = (this.whole = `${code};${this.helpers}`);
     this.inner = listInnerFields(whole);
     this.makesCopy = COPY.test(whole);
-    const mayRead = USED_COPY.test(code) || COPY.test(this.helpers);
+    const mayRead = USED_COPIES.some((one) => one.test(code)) || COPY.test(this.helpers);
     // `'amount' in copy` would find the accessor that watches copies, as a proxy would find `set`.
     const canTrap = (field: string): boolean =>
       !isQuoted(whole, field) && !/^(?:get|set|has|writable|enumerable|apply)$/.test(field);
@@ -68,8 +77,11 @@ export class NeededFields {
    */
   isNeeded(path: string, hasStoredNothing: boolean): boolean {
     const [field = '', owner = this.root] = path.split('.').reverse();
-    if (!this.needs.has(path))
-      this.needs.set(path, readsUntested(this.code, owner, field) ?? this.askHelpers(owner, field));
+    const { needs, code, helpers } = this;
+    if (!needs.has(path)) {
+      const own = !isTestedByCallee(code, helpers, field) && readsUntested(code, owner, field);
+      needs.set(path, own ?? this.askHelpers(owner, field));
+    }
     return this.needs.get(path) ?? hasStoredNothing;
   }
 
@@ -89,6 +101,7 @@ export class NeededFields {
     const { code, whole } = this;
     const [name, owner] = [escapeName(field), escapeName(holder)];
     const has = (pattern: string): boolean => new RegExp(pattern).test(whole);
+    if (isTestedByCallee(whole, this.helpers, field)) return false;
     if (has(String.raw`\b${owner}(?:\??\.|\[['"])${name}(?![\w$])`))
       return readsUntested(whole, holder, field) === true;
     const isTested = listTestedHolders(whole, field).some((one) => !ROOTS.includes(one));

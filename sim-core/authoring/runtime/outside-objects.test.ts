@@ -8,6 +8,7 @@ const PASSES = /without an error/;
 const HELPERS = `const isLarge = (one) => one.n > 1; // const isSet = (one) => one.n;
   function isSet(one) { const text = '}, one.n'; return (one.n ?? 0) > 1; }
   const isOver = (one) => { const text = 'one.n ?? 0; }'; return isLarge(one); };
+  const add = (n, by = 1) => n + by;
   const find = (table, key) => table[key];`;
 
 const set = (value: string) => `x.assign({ o: ({ context, event }) => ${value} })`;
@@ -27,6 +28,7 @@ const write = (go: string, use = '[]', context = '{ o: [] }') =>
 
 test.each([
   ['event.order', 'context.o.n > 1', 'context.o.n'],
+  ['event.order', 'add(context.o.n, 1)', 'context.o.n'],
   ['event', 'context.o.order.n > 1', 'context.o.order.n'],
   ['event.order', 'isOver(context.o)', 'context.o.n'],
   ['[...context.o, event.order]', 'context.o.some(({ n }) => n > 1)', 'context.o[].n'],
@@ -44,6 +46,7 @@ test.each([
 test.each([
   ['event.order', 'context.o.n ?? 0'],
   ['event.order', 'isSet(context.o)'],
+  ['event.order', 'add(1, context.o.n) + add(1, event.n)'],
   ['event.order', 'undefined !== context.o.n'],
   ['event.order', '{ const it = context.o.n; return it ?? 0; }'],
   ['event.order', '{ const { n: it } = context.o; return it ?? 0; }'],

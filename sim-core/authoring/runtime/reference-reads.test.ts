@@ -41,7 +41,8 @@ test.each([
 
 function logInChild(value: string): string[] {
   const child = `x.createMachine({ context: ({ input }) => ({ boss: input.owner, all: [] }),
-    entry: [x.assign({ all: ({ context }) => [context.boss] }), x.log(({ context }) => ${value})] })`;
+    entry: [x.assign({ all: ({ context }) => [context.boss] }),
+      x.log(({ context }) => ${value})] })`;
   const config = `{ invoke: { src: ${child}, input: ({ self }) => ({ owner: self }) } }`;
   return loadSource(HELPERS + writeMachine(config)).listNotes();
 }
