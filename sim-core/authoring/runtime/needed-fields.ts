@@ -1,5 +1,6 @@
 /** Decides which missing fields a function of a machine needs. Its text is analysed only once. */
 import { findOpening, readList } from '../program/tokens.ts';
+import { COPY, listCopiedFields } from './copy-reads.ts';
 import { escapeName, hasDefaultedCall, isQuoted, listContextReads } from './field-reads.ts';
 import {
   isTestedByCallee,
@@ -16,17 +17,6 @@ import { findHelpers, toPlainCode, toPlainTokens } from './plain-code.ts';
 const PROBED = /^(?:from|type|then|length|[_$].*)$/;
 
 const ROOTS = ['context', 'event', 'input'];
-
-/** A spread in an object or a pattern, or a call that copies. */
-const COPY = /[{,]\.\.\.(?!context[,}])|\b(?:structuredClone|Object\.assign)\(/;
-
-/** A copy that the code may read: in a variable, as an argument, or before a member. */
-const USED_COPIES = [
-  /(?:=|(?<!\breturn)(?<=[\w$)])\((?:[\w$.]+,)*)\{[^;]*?\.\.\./,
-  /\.\.\.[\w$]+\}+(?:=|\)=>|\)\{|,[\w$,]*\}\))/,
-  /\{[^{}]*\.\.\.[^{}]*\}\)?\./,
-  /structuredClone|Object\.assign/,
-];
 
 /** The call of a function that is not built in, with an argument. */
 const CALL =
@@ -58,11 +48,10 @@ export class NeededFields {
     const whole = (this.whole = `${code};${this.helpers}`);
     this.inner = listInnerFields(whole);
     this.makesCopy = COPY.test(whole);
-    const mayRead = USED_COPIES.some((one) => one.test(code)) || COPY.test(this.helpers);
     // `'amount' in copy` would find the accessor that watches copies, as a proxy would find `set`.
     const canTrap = (field: string): boolean =>
       !isQuoted(whole, field) && !/^(?:get|set|has|writable|enumerable|apply)$/.test(field);
-    this.ofCopies = mayRead ? this.inner.filter(canTrap) : [];
+    this.ofCopies = listCopiedFields(whole, this.helpers, this.inner).filter(canTrap);
     this.hasUnknownHelper = source.text === null && CALL.test(code);
   }
 

@@ -1,5 +1,5 @@
 /** The objects inside an event, an input or a context, with their paths. */
-import { ignoreReads } from '../program/call-id-reads.ts';
+import { CALL_ID, ignoreReads } from '../program/call-id-reads.ts';
 import { hasClass, isCollection, isReference, listEntries } from './faithful/entries.ts';
 import { setEntries, type Entry } from './faithful/entries.ts';
 import { current } from './faithful/keeper.ts';
@@ -17,7 +17,7 @@ export interface Nested {
  */
 export function listNested(root: object, isNamed = (_key: string) => true): Nested {
   const paths = new Map<object, string>([[root, '']]);
-  const holders = new Set<object>();
+  const holders: object[] = [];
   const fixed = new Set<object>();
   // Each loop also reaches the objects that it adds.
   for (const [holder, path] of paths) {
@@ -27,16 +27,12 @@ export function listNested(root: object, isNamed = (_key: string) => true): Nest
       fixed.add(holder);
       continue;
     }
-    const add = (value: unknown, key: string | null): void => {
-      if (!isReference(value)) return;
-      holders.add(holder);
-      const isKept = key !== null && (holder === root || isNamed(key));
+    const inner = listInner(holder, isList);
+    if (inner.length > 0) holders.push(holder);
+    for (const [key, value] of inner) {
+      const isKept = !isList && (holder === root || isNamed(key));
       if (!paths.has(value)) paths.set(value, path + (isKept ? `.${key}` : '[]'));
-    };
-    if (isList) for (const one of listEntries(holder).flat()) add(one, null);
-    else
-      for (const key of Object.keys(holder).sort())
-        add(Object.getOwnPropertyDescriptor(holder, key)?.value, key);
+    }
   }
   for (const object of fixed) {
     paths.delete(object);
@@ -45,7 +41,22 @@ export function listNested(root: object, isNamed = (_key: string) => true): Nest
   }
   for (const object of paths.keys())
     if (object === root || !isPlainObject(object)) paths.delete(object);
-  return { paths, holders: [...holders] };
+  return { paths, holders };
+}
+
+/** The order does not depend on that of an object's keys. */
+function listInner(holder: object, isList: boolean): [key: string, value: object][] {
+  const inner: [string, object][] = [];
+  if (isList) {
+    const items: unknown[] = Array.isArray(holder) ? holder : listEntries(holder).flat();
+    for (const one of items) if (isReference(one)) inner.push(['', one]);
+    return inner;
+  }
+  for (const key of Object.keys(holder)) {
+    const value: unknown = key === CALL_ID ? null : Reflect.get(holder, key);
+    if (isReference(value)) inner.push([key, value]);
+  }
+  return inner.sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 /** Puts other objects in the place of some that `listNested` has found. */
@@ -59,7 +70,7 @@ export function replaceNested({ holders }: Nested, others: ReadonlyMap<unknown, 
       );
     else
       for (const key of Object.keys(holder)) {
-        const other = others.get(Object.getOwnPropertyDescriptor(holder, key)?.value);
+        const other = key !== CALL_ID && others.get(Reflect.get(holder, key));
         if (other) Reflect.set(holder, key, other);
       }
   }

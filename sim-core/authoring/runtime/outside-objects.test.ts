@@ -8,6 +8,7 @@ const PASSES = /without an error/;
 const HELPERS = `const isLarge = (one) => one.n > 1; // const isSet = (one) => one.n;
   function isSet(one) { const text = '}, one.n'; return (one.n ?? 0) > 1; }
   const isOver = (one) => { const text = 'one.n ?? 0; }'; return isLarge(one); };
+  const stamp = (one) => ({ ...one, at: 1 });
   const add = (n, by = 1) => n + by;
   const find = (table, key) => table[key];`;
 
@@ -98,6 +99,8 @@ test.each([
   ['({ ...event, at: 1 }).n > 1', 'event.n'],
   ['isOver({ at: 1, ...event })', 'event.n'],
   ['{ const { id, ...rest } = event.order; return isOver({ ...rest, id }); }', 'event.order.n'],
+  ['{ const it = stamp(event.order); return it.n > 1; }', 'event.order.n'],
+  ['{ const { n } = structuredClone(event.order); return n > 1; }', 'event.order.n'],
   ['isOver(event.order)', 'event.order.n'],
 ])('%s needs %s', (value, path) => {
   expect(judge(write(read(value)), 'm')).toContain(`reads ${path}, which “go” lacks`);
