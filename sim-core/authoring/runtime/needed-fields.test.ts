@@ -57,6 +57,7 @@ describe('a field that the context lacks', () => {
   test.each([
     '{ guard: ({ context, event }) => event.n > context.m }',
     '{ guard: ({ context: { m } }) => m > 1 }',
+    '{ guard: ({ context }) => { const { m } = context; return m > 1; } }',
     '{ guard: ({ context }) => isLarge(context) }',
     '{ actions: x.assign(({ context }) => ({ isOver: context.m > 1 })) }',
   ])('is an error in %s', (transition) => {

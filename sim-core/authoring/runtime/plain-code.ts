@@ -10,12 +10,22 @@ export function toPlainCode(text: string): string {
 }
 
 export function toPlainTokens(text: string): Tokens {
-  return tokenize(text).flatMap((token) => {
+  return omitWatches(tokenize(text)).flatMap((token) => {
     if (token.length === 1 || /^(['"])[\w$]*\1$/.test(token)) return token;
     // A template becomes the list of its substitutions.
     if (token.startsWith('}')) return token.endsWith('${') ? ',' : ']';
     if (token.startsWith('`') && token.endsWith('${')) return '[';
     return /^['"`/]/.test(token) ? `''` : token;
+  });
+}
+
+/** The compiler's `$guards.outer && (…)` has the name of each variable as a string. */
+function omitWatches(tokens: Tokens): Tokens {
+  let end = -1;
+  return tokens.filter((token, index) => {
+    if (token === '$guards' && tokens[index + 2] === 'outer' && tokens[index + 4] === '(')
+      end = findClosing(tokens, index + 4);
+    return index > end;
   });
 }
 
