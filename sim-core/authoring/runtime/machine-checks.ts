@@ -47,9 +47,9 @@ export class CallChecks {
   }
 
   checkMember(name: string, member: string): void {
-    const { definition, source, called, data } = this;
+    const { definition, source, needs, data } = this;
     if (data === null) return;
-    getReferenceReads(definition, source, called).checkMember(name, member, data, source.ignore);
+    getReferenceReads(definition, needs.event).checkMember(name, member, data, source.ignore);
   }
 
   run(performer: Performer, courier: Courier, evaluate: () => Json): Json {
@@ -58,7 +58,7 @@ export class CallChecks {
     if (!isChecked(source, called)) return outside.run([context, event], evaluate);
     this.data = { context, event };
     const isName = (text: string): boolean => isActorName(definition, text);
-    getReferenceReads(definition, source, called).checkUses(this.data, isName);
+    getReferenceReads(definition, needs.event).checkUses(this.data, isName);
     const result = outside.run([context, event], evaluate);
     const isOptional = (path: string): boolean => source.ignore.includes(path);
     const own = courier.missing.find(

@@ -34,6 +34,10 @@ export class NeededFields {
   readonly inner: readonly string[];
   /** The fields that it may read from a copy. */
   readonly ofCopies: readonly string[];
+  /** By field, whether the code tests it. */
+  readonly contextReads: ReadonlyMap<string, boolean>;
+  /** The untested ones. */
+  readonly ofContext: readonly string[];
   readonly makesCopy: boolean;
   readonly hasUnknownHelper: boolean;
 
@@ -47,6 +51,8 @@ export class NeededFields {
     this.helpers = findHelpers(source, code);
     const whole = (this.whole = `${code};${this.helpers}`);
     this.inner = listInnerFields(whole);
+    this.contextReads = listContextReads(whole);
+    this.ofContext = [...this.contextReads].flatMap(([field, isTested]) => (isTested ? [] : field));
     this.makesCopy = COPY.test(whole);
     // `'amount' in copy` would find the accessor that watches copies, as a proxy would find `set`.
     const canTrap = (field: string): boolean =>
@@ -122,7 +128,6 @@ export class NeededFields {
 /** The fields of the context that a function needs, and that no code of its machine sets. */
 class NeededContext {
   private readonly needs = new Map<string, boolean>();
-  private readonly unset: readonly string[];
   private readonly hasHelper: boolean;
 
   constructor(
@@ -130,25 +135,24 @@ class NeededContext {
     private readonly called: MachineFunction,
     private readonly fields: NeededFields,
   ) {
-    for (const [field, isTested] of listContextReads(fields.whole))
-      this.needs.set(field, !isTested && this.isUnset(field));
-    this.unset = [...this.needs.keys()].filter((field) => this.needs.get(field));
     this.hasHelper = /[(,]context[,)]/.test(fields.code);
   }
 
   /** False for almost every call, which then needs no proxy. */
   mayLack(context: object): boolean {
-    const { hasHelper, fields, unset } = this;
+    const { hasHelper, fields } = this;
     const isLacking = (field: string): boolean => !(field in context) && this.isNeeded(field);
     if (hasHelper && (fields.hasUnknownHelper || fields.inner.some(isLacking))) return true;
-    return (hasHelper && /['"]/.test(fields.code)) || unset.some(isLacking);
+    return (hasHelper && /['"]/.test(fields.code)) || fields.ofContext.some(isLacking);
   }
 
   isNeeded(field: string): boolean {
     const { needs, fields, hasHelper } = this;
-    const isNeeded =
-      needs.get(field) ??
-      (hasHelper && this.isUnset(field) && fields.askHelpers('context', field) === true);
+    const isRead = (): boolean =>
+      fields.contextReads.has(field)
+        ? fields.ofContext.includes(field)
+        : hasHelper && fields.askHelpers('context', field) === true;
+    const isNeeded = needs.get(field) ?? (isRead() && this.isUnset(field));
     needs.set(field, isNeeded);
     return isNeeded;
   }
@@ -211,10 +215,16 @@ export interface Needs {
 
 const NEEDS = new WeakMap<MachineFunction, Needs>();
 
+/** Many functions of a machine have the same text. */
+const BY_TEXT = new WeakMap<object, Map<string, NeededFields>>();
+
 export function getNeeds(source: MachineSource, called: MachineFunction): Needs {
   const known = NEEDS.get(called);
   if (known) return known;
-  const event = new NeededFields(source, readCode(called), 'event');
+  const byText = BY_TEXT.get(source.functions) ?? new Map<string, NeededFields>();
+  const text = readCode(called);
+  const event = byText.get(text) ?? new NeededFields(source, text, 'event');
+  BY_TEXT.set(source.functions, byText.set(text, event));
   const needs = { event, context: new NeededContext(source, called, event) };
   NEEDS.set(called, needs);
   return needs;
@@ -233,7 +243,7 @@ export function getMachineNeeds(source: MachineSource): MachineNeeds {
   const known = MACHINE_NEEDS.get(functions);
   if (known) return known;
   const checked = functions.filter((one) => isChecked(source, one));
-  const needs = new MachineNeeds(checked.map((one) => getNeeds(source, one).event));
+  const needs = new MachineNeeds([...new Set(checked.map((one) => getNeeds(source, one).event))]);
   MACHINE_NEEDS.set(functions, needs);
   return needs;
 }

@@ -21,7 +21,7 @@ const USES = /^(?:[.(<>=!+]|&&|in|instanceof)$/;
 export function listReferenceFields(codes: readonly string[]): ReadonlySet<string> {
   const fields = new Set(SOURCES);
   if (!codes.some((code) => /\b(?:self|system)\b/.test(code))) return fields;
-  const all = codes.map(readTokens);
+  const all = [...new Set(codes)].map(readTokens);
   for (let size = 0; size < fields.size;) {
     size = fields.size;
     for (const tokens of all) follow(tokens, fields);
@@ -58,7 +58,8 @@ function followName(tokens: Tokens, index: number, flow: Flow): void {
   if (isKey || (after === '=' && next !== '=')) {
     const value = tokens.slice(index + 2, findEnd(tokens, index + 2));
     if (givesReference(value, flow)) (isKey || before === '.' ? fields : variables).add(name);
-    if (isKey && fields.has(name) && /^[,}=]$/.test(last)) variables.add(next);
+    const isVariable = /^[,}=]$/.test(last) && /^(?!(?:null|undefined|false)$)[a-z_]/i.test(next);
+    if (isKey && fields.has(name) && isVariable) variables.add(next);
   } else if (variables.has(name) && /^(?:\{,|[{,]\})$/.test(before + after)) fields.add(name);
   else if (after === 'of' && givesReference(readList(tokens, index + 2)[0] ?? [], flow))
     variables.add(name);

@@ -67,6 +67,14 @@ test.each([
   expect(() => logInChild(value)).toThrow(/a reference to an actor is a string/);
 });
 
+test('a field that starts as null is no reference for that reason', () => {
+  const config = `{ entry: x.assign(() => ({ parent: null, user: null })),
+    exit: x.assign({ parent: ({ self }) => self }),
+    on: { go: { actions: x.log(({ event }) => event.user.id ?? 1) } } }`;
+  const rest = `sim.role('c').onStart((me) => me.send(m, 'go', { user: 'c' }));`;
+  expect(() => loadSource(writeMachine(config, '', rest)).listNotes()).toThrow('user.id');
+});
+
 test('another node has no more members than this one', () => {
   expect(() => log('event.user.sessionId', `'c'`)).toThrow(/has an id, but no “sessionId”/);
 });

@@ -11,7 +11,7 @@ import { escapeName, listTestedHolders } from './field-reads.ts';
 import { findAction } from './machine-actions.ts';
 import type { MachineFunction, MachineSource } from './machine-definition.ts';
 import { isUnavailable, refuseMember } from './machine-refs.ts';
-import { getNeeds } from './needed-fields.ts';
+import { getNeeds, type NeededFields } from './needed-fields.ts';
 import { joinTokens, toPlainCode } from './plain-code.ts';
 import { follow, FOUND, listReferenceFields, readTokens, SOURCES } from './reference-flow.ts';
 
@@ -122,18 +122,14 @@ export class ReferenceReads {
 }
 
 const FIELDS = new WeakMap<Definition, ReadonlySet<string>>();
-const READS = new WeakMap<MachineFunction, ReferenceReads>();
+const READS = new WeakMap<NeededFields, ReferenceReads>();
 
-export function getReferenceReads(
-  definition: Definition,
-  source: MachineSource,
-  called: MachineFunction,
-): ReferenceReads {
-  const known = READS.get(called);
+export function getReferenceReads(definition: Definition, code: NeededFields): ReferenceReads {
+  const known = READS.get(code);
   if (known) return known;
   const list = (one: MachineSource): string[] => [
     ...one.functions.map((other) => getNeeds(one, other).event.whole),
-    ...one.functions.flatMap(listAssignments),
+    ...[...new Set(one.functions.flatMap(listAssignments))].map(toPlainCode),
     ...one.charts.map(({ machine: { config } }) =>
       typeof config.context === 'function' ? toPlainCode(String(config.context)) : '',
     ),
@@ -142,8 +138,8 @@ export function getReferenceReads(
     FIELDS.get(definition) ??
     listReferenceFields(definition.roles.flatMap(({ machine }) => (machine ? list(machine) : [])));
   FIELDS.set(definition, fields);
-  const reads = new ReferenceReads(getNeeds(source, called).event.whole, fields);
-  READS.set(called, reads);
+  const reads = new ReferenceReads(code.whole, fields);
+  READS.set(code, reads);
   return reads;
 }
 
@@ -151,7 +147,7 @@ export function getReferenceReads(
 function listAssignments(called: MachineFunction): string[] {
   const action = called.kind === 'action' ? findAction(called.chart, called.code) : null;
   return Object.entries(action?.assignment ?? {}).flatMap(([field, code]) =>
-    typeof code === 'function' ? [toPlainCode(`{${field}:${String(code)}}`)] : [],
+    typeof code === 'function' ? [`{${field}:${String(code)}}`] : [],
   );
 }
 
