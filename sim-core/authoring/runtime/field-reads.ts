@@ -79,7 +79,9 @@ export function isTestedByCallee(code: string, helpers: string, field: string): 
   const calls = String.raw`([\w$]+)\)?\(((?:[^(),]+,)*)[\w$.?]+\.${escapeName(field)}[,)]`;
   return [...code.matchAll(new RegExp(calls, 'g'))].some(([, name = '', earlier = '']) => {
     const head = String.raw`(?:^|;)${escapeName(name)}[=:]?(?:function)?\(?([^()>]*)`;
-    const { 1: parameters = '', index = 0 } = new RegExp(head).exec(helpers) ?? {};
+    const helper = new RegExp(head).exec(helpers);
+    if (helper === null) return false;
+    const { 1: parameters = '', index } = helper;
     const [variable] =
       /^[\w$]+/.exec(parameters.split(',')[earlier.split(',').length - 1] ?? '') ?? [];
     return variable !== undefined && isVariableTested(flatten(helpers.slice(index)), variable);

@@ -18,9 +18,12 @@ const PROBED = /^(?:from|type|then|length|[_$].*)$/;
 
 const ROOTS = ['context', 'event', 'input'];
 
-/** The call of a function that is not built in, with an argument. */
-const CALL =
-  /(?<![\w$.])(?!(?:if|for|while|switch|return|function|String|Number|Boolean)\()[\w$]+\)?\([^)]/;
+const NO_HELPER = '(?:if|for|while|switch|return|function|String|Number|Boolean)';
+
+/** The call of a helper, with an argument. A test runner may have renamed an imported one. */
+const CALL = new RegExp(
+  String.raw`(?:(?<![\w$.])|_import_\w*\.|\(0,[\w$]+\.)(?!${NO_HELPER}\()[\w$]+\)?\([^)]`,
+);
 
 export class NeededFields {
   /** By owner and field. It is null if the text does not tell. */

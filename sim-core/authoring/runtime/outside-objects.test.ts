@@ -1,7 +1,8 @@
 /** Missing fields of the protocol's objects that a machine stores, copies or gives to a helper. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { assign, createMachine } from 'xstate';
 import { writeMachine } from '../../testing/user-machine.ts';
-import { getVerdict, loadSource } from '../../testing/user-protocol.ts';
+import { getVerdict, importBody, loadSource } from '../../testing/user-protocol.ts';
 
 const PASSES = /without an error/;
 
@@ -117,4 +118,18 @@ test('a helper of an action needs a field of the context', () => {
   const action = `x.assign(({ context }) => ({ is: isOver(context) }))`;
   expect(judge(write(action), 'm')).toMatch(/reads context.n, which nothing has set/);
   expect(judge(write(action, '[]', '{ n: 1 }'), 'm')).toMatch(PASSES);
+});
+
+test.each([
+  ['isLarge(context.o)', 'k', /reads context.o.n/],
+  ['find(context.o, event.key)', 'n', PASSES],
+])('%s is judged in a protocol that a test imports', (value, key, sentence) => {
+  vi.stubGlobal('x', { assign, createMachine });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const config = write(set('event.order'), set(value));
+  const body = `const m = sim.machine('m', x.createMachine(${config}));
+    sim.network({ link: 'fifo' });
+    sim.role('c').onStart((me) => {
+      me.send(m, 'go', { order: { m: 1 } }); me.send(m, 'use', { key: '${key}' }); });`;
+  expect(getVerdict(importBody(body, HELPERS).run(), 'no-errors').sentence).toMatch(sentence);
 });
