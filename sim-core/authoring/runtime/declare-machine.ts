@@ -15,6 +15,7 @@ import { addChart, addFunction, describeChart, isMachine } from './describe-char
 import { createContexts, shareLaterFunctions } from './initial-context.ts';
 import { nameTimer, refusePlain } from './machine-actions.ts';
 import { checkBindings } from './machine-bindings.ts';
+import { prepareChecks } from './machine-checks.ts';
 import { readCode, watchFixedValues } from './machine-code.ts';
 import { declareEvents, listRoutes } from './machine-commands.ts';
 import { mayAssign } from './machine-context.ts';
@@ -68,11 +69,13 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
 }
 
 /** Throws if the files have loaded with a substitute that no machine's `ignore` lists. */
-export function checkMachineFiles({ file, roles, hasOldRules }: Definition): void {
+export function checkMachineFiles(definition: Definition): void {
+  const { file, roles, hasOldRules } = definition;
   const lists = roles.flatMap(({ machine }) => (machine ? [machine.ignore] : []));
   if (hasOldRules) return;
   if (lists.length > 0) checkSubstitutes(file, lists.flat());
   else checkFailures(file);
+  for (const { machine } of roles) if (machine) prepareChecks(definition, machine);
 }
 
 const MACHINE_OPTIONS = ['input', 'actors', 'events', 'delays', 'ignore'];

@@ -11,6 +11,17 @@ import { INITIAL_MARKS, OutsideObjects } from './outside-objects.ts';
 import type { Performer } from './perform-action.ts';
 import { getReferenceReads } from './reference-reads.ts';
 
+/** Analyses the texts before any call, because a sandbox forgets what a call has cached. */
+export function prepareChecks(definition: Definition, source: MachineDefinition): void {
+  getMachineNeeds(source);
+  for (const context of Object.values(source.declaration.contexts)) INITIAL_MARKS.get(context)?.();
+  for (const called of source.functions) {
+    const needs = getNeeds(source, called);
+    getReferenceReads(definition, needs.event);
+    needs.context.prepare();
+  }
+}
+
 export class CallChecks {
   readonly outside: OutsideObjects;
   private readonly needs: Needs;

@@ -35,6 +35,8 @@ export class NeededFields {
   readonly whole: string;
   /** The fields that it reads untested from other objects than the context and the event. */
   readonly inner: readonly string[];
+  /** Those of them that its helpers read. */
+  readonly ofHelpers: readonly string[];
   /** The fields that it may read from a copy. */
   readonly ofCopies: readonly string[];
   /** By field, whether the code tests it. */
@@ -54,6 +56,7 @@ export class NeededFields {
     this.helpers = findHelpers(source, code);
     const whole = (this.whole = `${code};${this.helpers}`);
     this.inner = listInnerFields(whole);
+    this.ofHelpers = this.inner.filter((field) => readsUntested(this.helpers, '', field));
     this.contextReads = listContextReads(whole);
     this.ofContext = [...this.contextReads].flatMap(([field, isTested]) => (isTested ? [] : field));
     this.makesCopy = COPY.test(whole);
@@ -119,13 +122,20 @@ export class NeededFields {
     const own = readsUntested(this.helpers, owner, field);
     if (own !== null || isLookup || PROBED.test(field)) return own;
     if (isQuoted(code + this.helpers, field)) return true;
-    const others = source.functions.map((one) => toPlainCode(readCode(one)));
-    const rest = [code, ...others].reduce(
-      (text, one) => text.replace(one, ''),
-      toPlainCode(source.text),
-    );
-    return readsUntested(rest, '', field);
+    return readsUntested(getRest(source, source.text).replace(code, ''), '', field);
   }
+}
+
+const RESTS = new WeakMap<object, { readonly count: number; readonly code: string }>();
+
+/** Returns the protocol's code without the machine's functions, which may still grow in number. */
+function getRest({ functions }: MachineSource, text: string): string {
+  const known = RESTS.get(functions);
+  if (known?.count === functions.length) return known.code;
+  const own = [...new Set(functions.map(readCode))];
+  const code = toPlainCode(own.reduce((rest, one) => (one ? rest.replace(one, '0') : rest), text));
+  RESTS.set(functions, { count: functions.length, code });
+  return code;
 }
 
 /** The fields of the context that a function needs, and that no code of its machine sets. */
@@ -141,11 +151,16 @@ class NeededContext {
     this.hasHelper = /[(,]context[,)]/.test(fields.code);
   }
 
+  /** Judges the fields that are missing in ordinary calls, as those of other objects are. */
+  prepare(): void {
+    if (this.hasHelper) for (const field of this.fields.ofHelpers) this.isNeeded(field);
+  }
+
   /** False for almost every call, which then needs no proxy. */
   mayLack(context: object): boolean {
     const { hasHelper, fields } = this;
     const isLacking = (field: string): boolean => !(field in context) && this.isNeeded(field);
-    if (hasHelper && (fields.hasUnknownHelper || fields.inner.some(isLacking))) return true;
+    if (hasHelper && (fields.hasUnknownHelper || fields.ofHelpers.some(isLacking))) return true;
     return (hasHelper && /['"]/.test(fields.code)) || fields.ofContext.some(isLacking);
   }
 
