@@ -52,21 +52,22 @@ export function isQuoted(code: string, field: string): boolean {
 /** XState's arguments, and fields that a library looks for in any object. */
 const NOT_INNER = /^(?:context|event|input|self|system|enqueue|check|length|size)$/;
 
-/** Returns the fields that the code reads untested, except those of the context or the event. */
+const MEMBERS = /([\w$]*)(?:(?<!\.)\??\.|\[['"])(?=([\w$]+)(?![\w$(]))/g;
+const TAKEN = /[{,]()(?=([\w$]+)[\w$,:]*\})/g;
+
+/** Returns what the code may read, except the fields of the context and the event. */
+export function listInnerReads(code: string): { holder: string; field: string }[] {
+  const reads = new Map<string, { holder: string; field: string }>();
+  for (const [, holder = '', field = ''] of [...code.matchAll(MEMBERS), ...code.matchAll(TAKEN)])
+    if (!/^(?:context$|event$|[$A-Z])/.test(holder) && !NOT_INNER.test(field))
+      reads.set(`${holder}.${field}`, { holder, field });
+  return [...reads.values()];
+}
+
+/** Returns the fields of those reads that are untested. */
 export function listInnerFields(code: string): string[] {
-  const members = /(?<=([\w$]*)(?:(?<!\.)\??\.|\[['"]))[\w$]+(?![\w$(])/g;
-  const taken = /(?<=[{,]())[\w$]+(?=[\w$,:]*\})/g;
-  const reads = [...code.matchAll(members), ...code.matchAll(taken)];
-  const unique = new Map(
-    reads.map(([field, holder = '']) => [`${holder}.${field}`, { holder, field }]),
-  );
-  const inner = [...unique.values()].filter(
-    ({ holder, field }) =>
-      !/^(?:context$|event$|[$A-Z])/.test(holder) &&
-      !NOT_INNER.test(field) &&
-      readsUntested(code, holder, field) === true,
-  );
-  return [...new Set(inner.map(({ field }) => field))];
+  const reads = listInnerReads(code).filter((one) => readsUntested(code, one.holder, one.field));
+  return [...new Set(reads.map(({ field }) => field))];
 }
 
 /** Returns the objects whose field the code tests. The name is empty for a pattern's variable. */

@@ -11,12 +11,20 @@ import { INITIAL_MARKS, OutsideObjects } from './outside-objects.ts';
 import type { Performer } from './perform-action.ts';
 import { getReferenceReads } from './reference-reads.ts';
 
+/** A sandbox also limits the work of loading. Further functions are analysed when they run. */
+const MAX_PREPARED_LENGTH = 15_000;
+
 /** Analyses the texts before any call, because a sandbox forgets what a call has cached. */
 export function prepareChecks(definition: Definition, source: MachineDefinition): void {
   getMachineNeeds(source);
   for (const context of Object.values(source.declaration.contexts)) INITIAL_MARKS.get(context)?.();
+  const prepared = new Set<object>();
+  let length = 0;
   for (const called of source.functions) {
+    if (length > MAX_PREPARED_LENGTH) return;
     const needs = getNeeds(source, called);
+    if (!prepared.has(needs.event)) length += needs.event.whole.length;
+    prepared.add(needs.event);
     getReferenceReads(definition, needs.event);
     needs.context.prepare();
   }

@@ -8,10 +8,11 @@ import {
   listTestedHolders,
   readsUntested,
 } from './field-reads.ts';
+import { listInnerReads } from './field-reads.ts';
 import { readCode } from './machine-code.ts';
 import { mayWrite } from './machine-context.ts';
 import type { MachineFunction, MachineSource } from './machine-definition.ts';
-import { findHelpers, toPlainCode, toPlainTokens } from './plain-code.ts';
+import { listHelpers, toPlainCode, toPlainTokens } from './plain-code.ts';
 
 /** Lightcone and libraries look for these in any object. */
 const PROBED = /^(?:from|type|then|length|[_$].*)$/;
@@ -53,7 +54,7 @@ export class NeededFields {
     private readonly root: 'event' | 'input',
   ) {
     const code = (this.code = toPlainCode(text));
-    this.helpers = findHelpers(source, code);
+    this.helpers = listHelpers(source, code).join(';');
     const whole = (this.whole = `${code};${this.helpers}`);
     this.inner = listInnerFields(whole);
     this.ofHelpers = this.inner.filter((field) => readsUntested(this.helpers, '', field));
@@ -184,32 +185,39 @@ class NeededContext {
 /** What all the functions of a role's machine read from the objects that it stores. */
 export class MachineNeeds {
   private readonly words: ReadonlySet<string>;
-  private readonly wanted: readonly string[];
+  private readonly wanted: ReadonlySet<string>;
   private readonly hasUnknownHelper: boolean;
   private readonly added = new Map<string, boolean>();
   readonly readsInside: boolean;
 
-  constructor(private readonly all: readonly NeededFields[]) {
-    this.words = new Set(all.flatMap(({ whole }) => whole.match(/[\w$]+/g) ?? []));
-    this.wanted = [...new Set(all.flatMap(({ inner }) => inner))];
-    this.hasUnknownHelper = all.some((one) => one.hasUnknownHelper);
-    this.readsInside = this.hasUnknownHelper || this.wanted.length > 0;
+  /** The plain code of each function and of each helper. */
+  readonly codes: readonly string[];
+
+  constructor(source: MachineSource) {
+    const own = [...new Set(source.functions.map(readCode))].map(toPlainCode);
+    this.codes = [...own, ...listHelpers(source, own.join(';'))];
+    const whole = this.codes.join(';');
+    this.words = new Set(whole.match(/[\w$]+/g));
+    this.wanted = new Set(listInnerReads(whole).map(({ field }) => field));
+    this.hasUnknownHelper = source.text === null && CALL.test(whole);
+    this.readsInside = this.hasUnknownHelper || this.wanted.size > 0;
   }
 
   readonly isNamed = (key: string): boolean => this.words.has(key);
 
   /** Returns null if the object has every field that the machine may need. */
   toMark(object: object, path: string): string | null {
-    const present = this.wanted.filter((field) => Object.hasOwn(object, field));
-    const isComplete = present.length === this.wanted.length && !this.hasUnknownHelper;
-    return isComplete ? null : `${path}{${present.join()}}${Object.keys(object).length}`;
+    const keys = Object.keys(object);
+    const present = keys.filter((key) => this.wanted.has(key)).sort();
+    const isComplete = present.length === this.wanted.size && !this.hasUnknownHelper;
+    return isComplete ? null : `${path}{${present.join()}}${keys.length}`;
   }
 
   /** True if the machine itself adds this field to an object, in place or in a copy. */
   mayAdd(field: string): boolean {
-    const adds = ({ whole, inner }: NeededFields): boolean =>
-      whole.includes(field) && !inner.includes(field) && addsField(whole, field);
-    if (!this.added.has(field)) this.added.set(field, this.all.some(adds));
+    const adds = (code: string): boolean =>
+      code.includes(field) && addsField(code, field) && !listInnerFields(code).includes(field);
+    if (!this.added.has(field)) this.added.set(field, this.codes.some(adds));
     return this.added.get(field) === true;
   }
 }
@@ -260,8 +268,7 @@ export function getMachineNeeds(source: MachineSource): MachineNeeds {
   const { functions } = source;
   const known = MACHINE_NEEDS.get(functions);
   if (known) return known;
-  const checked = functions.filter((one) => isChecked(source, one));
-  const needs = new MachineNeeds([...new Set(checked.map((one) => getNeeds(source, one).event))]);
+  const needs = new MachineNeeds(source);
   MACHINE_NEEDS.set(functions, needs);
   return needs;
 }

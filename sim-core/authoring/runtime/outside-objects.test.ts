@@ -60,7 +60,7 @@ test.each([
   ['({ id: event.order.id })', 'context.o.n > 1'],
   ['[{}, { ...event.order }]', 'context.o[0].n > 1'],
   ['({ own: {}, given: event.order })', 'context.o.own.n > 1'],
-  ['event.order', `context.o.n === 'paid'`, set('({ ...context.o, n: 1 })')],
+  ['event.order', `context.o.n === 'paid'`, set('({ ...context.o, n: event.key })')],
 ])('a stored %s may lack the field in %s', (stored, value, later = '') => {
   expect(judge(write(set(stored), `[${read(value)}, ${later}]`), 'm')).toMatch(PASSES);
 });

@@ -91,8 +91,8 @@ class Helpers {
 const HELPERS = new WeakMap<object, Helpers>();
 
 /** Returns the functions that plain code names, directly or through each other. */
-export function findHelpers({ text, functions }: MachineSource, code: string): string {
-  if (text === null || code === '') return '';
+export function listHelpers({ text, functions }: MachineSource, code: string): string[] {
+  if (text === null || code === '') return [];
   const helpers = HELPERS.get(functions) ?? new Helpers(text);
   HELPERS.set(functions, helpers);
   const found = new Set([code]);
@@ -100,5 +100,5 @@ export function findHelpers({ text, functions }: MachineSource, code: string): s
   for (const caller of found)
     for (const [, dot, name = '', call] of caller.matchAll(/(\.?)([\w$]+)(\)?\()?/g))
       for (const one of helpers.list(name, Boolean(dot && call))) found.add(one);
-  return [...found].slice(1).join(';');
+  return [...found].slice(1);
 }

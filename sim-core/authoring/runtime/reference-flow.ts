@@ -20,11 +20,15 @@ const USES = /^(?:[.(<>=!+]|&&|in|instanceof)$/;
 /** Returns the fields that these functions fill with a reference, or with a list of them. */
 export function listReferenceFields(codes: readonly string[]): ReadonlySet<string> {
   const fields = new Set(SOURCES);
-  if (!codes.some((code) => /\b(?:self|system)\b/.test(code))) return fields;
-  const all = [...new Set(codes)].map(readTokens);
+  const all = new Map<string, Tokens>();
   for (let size = 0; size < fields.size;) {
     size = fields.size;
-    for (const tokens of all) follow(tokens, fields);
+    for (const code of new Set(codes)) {
+      if (!['system', ...fields].some((one) => code.includes(one))) continue;
+      const tokens = all.get(code) ?? readTokens(code);
+      all.set(code, tokens);
+      follow(tokens, fields);
+    }
   }
   return fields;
 }
@@ -41,6 +45,7 @@ export function readTokens(code: string): Tokens {
 
 export function follow(tokens: Tokens, fields: Set<string>): Flow {
   const flow = { fields, variables: new Set<string>() };
+  if (!tokens.some((one) => fields.has(one))) return flow;
   for (let size = -1; size < fields.size + flow.variables.size;) {
     size = fields.size + flow.variables.size;
     for (let index = 0; index < tokens.length; index++) followName(tokens, index, flow);

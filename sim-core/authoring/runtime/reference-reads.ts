@@ -11,8 +11,8 @@ import { escapeName, listTestedHolders } from './field-reads.ts';
 import { findAction } from './machine-actions.ts';
 import type { MachineFunction, MachineSource } from './machine-definition.ts';
 import { isUnavailable, refuseMember } from './machine-refs.ts';
-import { getNeeds, type NeededFields } from './needed-fields.ts';
-import { joinTokens, toPlainCode } from './plain-code.ts';
+import { getMachineNeeds, type NeededFields } from './needed-fields.ts';
+import { joinTokens, listHelpers, toPlainCode } from './plain-code.ts';
 import { follow, FOUND, listReferenceFields, readTokens, SOURCES } from './reference-flow.ts';
 
 const PATH = String.raw`\(*((?:[\w$]+\.)*[\w$]+)\)*`;
@@ -128,7 +128,9 @@ export function getReferenceReads(definition: Definition, code: NeededFields): R
   const known = READS.get(code);
   if (known) return known;
   const list = (one: MachineSource): string[] => [
-    ...one.functions.map((other) => getNeeds(one, other).event.whole),
+    ...getMachineNeeds(one).codes.map((text) =>
+      /\b(?:self|system)\b/.test(text) ? [text, ...listHelpers(one, text)].join(';') : text,
+    ),
     ...[...new Set(one.functions.flatMap(listAssignments))].map(toPlainCode),
     ...one.charts.map(({ machine: { config } }) =>
       typeof config.context === 'function' ? toPlainCode(String(config.context)) : '',
