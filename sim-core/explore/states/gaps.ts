@@ -7,6 +7,7 @@ import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import { testLongTimers, type Proof } from '../timed/overtaking.ts';
 import { checkReadings } from '../timed/readings.ts';
+import { judgeStarvation } from '../timed/spent-timers.ts';
 import type { ClaimStatus, FoundRun } from './findings.ts';
 import type { Reach } from '../../reports/search.ts';
 import { needsScriptLimit, SCRIPT_LIMIT, staysWithinLimit } from './script-limit.ts';
@@ -53,6 +54,9 @@ export function addGap(
     const isReal = status.violation && !needsScriptLimit(config, extent.seed, status.violation);
     if (!isReal) return { ...status, violation: null, gap: SCRIPT_LIMIT };
   }
+  const starved = status.violation && judgeStarvation(config, claim, status.violation, extent);
+  if (starved && 'why' in starved) return { ...status, violation: null, gap: starved };
+  if (starved) return { ...status, violation: { moves: [], ...starved } };
   if (status.violation) {
     const { steps, continuation } = status.violation;
     // Real runs have confirmed a continuation already.

@@ -19,8 +19,8 @@ interface Wait {
   readonly range: Range;
   /** True for the time of a declared crash, which may pass without one. */
   readonly isOptional?: boolean;
-  /** The move of a timer. */
-  readonly timer?: Move | null;
+  /** The move that ends a node's wait. */
+  readonly move?: Move;
 }
 
 type SetTimers = Pick<Step, 'timers' | 'durations'>;
@@ -88,7 +88,7 @@ export class Schedules {
       if (position < surroundings) waits.push(...this.listOfNode(piece));
       if (position >= messages) waits.push(...this.listOfMessage(piece));
     }
-    return waits.filter(({ timer }) => !timer || space.isWithinBudget(row, timer));
+    return waits.filter(({ move }) => !move || space.isWithinBudget(row, move));
   }
 
   private listOfMessage(piece: number): readonly Wait[] {
@@ -108,9 +108,11 @@ export class Schedules {
     const node = this.getNodeName(piece);
     const waits = this.space.stage.nodes.get(piece).moves.flatMap((move): Wait[] => {
       const range = this.findRange(move, node);
-      const timer = move.duration ? move : null;
-      return range ? [{ name: nameWait(move), node, range, isOptional: isCrash(move), timer }] : [];
+      return range ? [{ name: nameWait(move), node, range, move }] : [];
     });
+    // The time of a crash also runs while the node has not started, or is down.
+    const range = this.times.ofCrash(node);
+    if (range) waits.push({ name: `crash ${node}`, node, range, isOptional: true });
     this.ofNodes.set(piece, waits);
     return waits;
   }
@@ -118,7 +120,7 @@ export class Schedules {
   private findRange(move: Move, node: string): Range | null {
     const { times } = this;
     if (move.duration) return times.ofTimer(node, move.duration);
-    if ('fault' in move.does) return isCrash(move) ? times.ofCrash(node) : times.ofDowntime(node);
+    if ('fault' in move.does) return isCrash(move) ? null : times.ofDowntime(node);
     if (isWrite(move)) return times.write;
     return move.priority === PRIORITY.eager ? NO_DELAY : null;
   }
@@ -138,6 +140,7 @@ function isWrite({ text }: Move): boolean {
   return text.startsWith('["synced"');
 }
 
-function nameWait({ does, node, text }: Move): string {
-  return 'fault' in does ? `${does.fault.type} ${node}` : text;
+function nameWait({ does, text }: Move): string {
+  if (!('fault' in does)) return text;
+  return 'node' in does.fault ? `${does.fault.type} ${does.fault.node}` : does.fault.type;
 }

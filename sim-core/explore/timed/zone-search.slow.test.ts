@@ -102,3 +102,54 @@ it.each([
   expect(listProved(109)).toEqual([]);
   expect(listProved(111)).toEqual(['no-errors', 'done']);
 });
+
+/** The coordinator may restart and ask again, so a commit can follow a vote by up to 74 ms. */
+const abortAfter = (timeout) => `
+  const boss = sim.role('boss', { state: { votes: [], isDone: false }, durable: ['isDone'] });
+  const shards = sim.role('shard', { count: 2, state: { end: '' } });
+  boss.onStart((me) => me.send(shards, me.state.isDone ? 'commit' : 'prepare'));
+  boss.on('yes', (me, _, { from }) => {
+    if (!me.state.votes.includes(from)) me.state.votes.push(from);
+    if (me.state.votes.length < 2 || me.state.isDone) return;
+    me.state.isDone = true;
+    me.send(shards, 'commit');
+  });
+  shards.on('prepare', (me) => {
+    if (me.state.end === '') { me.state.end = 'open'; me.setTimer('long', ${timeout}); }
+    if (me.state.end === 'open') me.reply('yes');
+  });
+  shards.on('commit', (me) => { me.state.end = 'commit'; me.cancelTimer('long'); });
+  shards.onTimer('long', (me) => void (me.state.end = 'abort'));
+  sim.crash(boss, { at: 15, for: 30 });
+  sim.explore({ longTimers: ['long'] });
+  sim.always('safe', () => shards.states.every(({ end }) => end !== 'abort'));`;
+
+it('finds a timer that only a late crash outlasts', () => {
+  expect(loadBody(abortAfter(73)).find('safe').outcome).toBe('violated');
+  expect(loadBody(abortAfter(80)).find('safe').outcome).toBe('holds');
+});
+
+/** Two heartbeats arrive up to 29 ms apart. */
+const suspectAfter = (silence, claim, budget) => `
+  const worker = sim.role('worker');
+  const monitor = sim.role('monitor', { state: { isFine: true } });
+  const beat = (me) => { me.send(monitor, 'beat'); me.setTimer('beat', 20); };
+  worker.onStart(beat);
+  worker.onTimer('beat', beat);
+  monitor.on('beat', (me) => me.setTimer('long', ${silence}));
+  monitor.onTimer('long', (me) => void (me.state.isFine = false));
+  sim.explore({ longTimers: ['long'], ${budget} });
+  sim.${claim}('fine', () => monitor.state.isFine);`;
+
+it.each([
+  ['always', ''],
+  ['atEnd', ''],
+  ['always', 'maxTimeouts: { beat: 3 }'],
+])('reports no %s violation that needs a heartbeat to spend its budget %s', (...settings) => {
+  const check = (silence) =>
+    loadBody(suspectAfter(silence, ...settings))
+      .check(2)
+      .find(({ claim }) => claim === 'fine');
+  expect(check(29.1)).toMatchObject({ ok: true, unchecked: 'not judged' });
+  expect(() => check(28.9)).toThrow('longer than 29 ms');
+});
