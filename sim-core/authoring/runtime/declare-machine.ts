@@ -20,7 +20,7 @@ import { readCode, watchFixedValues } from './machine-code.ts';
 import { declareEvents, listRoutes } from './machine-commands.ts';
 import { mayAssign } from './machine-context.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
-import { identifyNode } from './machine-refs.ts';
+import { identifyNode, isActorName } from './machine-refs.ts';
 import { toFieldKey } from './state-fields.ts';
 
 export function declareMachine(definition: Definition, [name, machine, given]: unknown[]): object {
@@ -75,7 +75,13 @@ export function checkMachineFiles(definition: Definition): void {
   if (hasOldRules) return;
   if (lists.length > 0) checkSubstitutes(file, lists.flat());
   else checkFailures(file);
-  for (const { machine } of roles) if (machine) prepareChecks(definition, machine);
+  for (const { machine, line } of roles) {
+    if (!machine) continue;
+    const late = [...machine.unknownNames].find((name) => isActorName(definition, name));
+    const problem = `The initial context reads a member of “${late}”, which does not exist yet.`;
+    if (late) throw new UsageError(`${problem} Declare its role before the machine.`, line);
+    prepareChecks(definition, machine);
+  }
 }
 
 const MACHINE_OPTIONS = ['input', 'actors', 'events', 'delays', 'ignore'];
@@ -102,6 +108,7 @@ function createSource(
     actorNames: new Set(),
     systemIds: new Set(),
     skipped: new Set(),
+    unknownNames: new Set(),
     text: texts && texts.join(';'),
     hasOldRules,
   };

@@ -111,8 +111,12 @@ class ContextFunction {
     const input = inputs.get(self);
     const references = {
       node: self,
-      isName: (text: string) =>
-        hasOldRules ? inputs.has(getNode(text)) : inputs.has(text) || isActorName(definition, text),
+      isName(text: string): boolean {
+        if (hasOldRules) return inputs.has(getNode(text));
+        const isName = inputs.has(text) || isActorName(definition, text);
+        if (!isName) source.unknownNames.add(text);
+        return isName;
+      },
       check: (name: string, member: string) =>
         hasOldRules || reads.checkMember(name, member, { input }, ignore),
       findSnapshot: () => null,

@@ -24,6 +24,8 @@ export interface MachineSource {
   readonly systemIds: Set<string>;
   /** The plain functions among the actions, except those that `ignore` lists. */
   readonly skipped: Set<string>;
+  /** The texts that an initial context has used as references, although they named no actor. */
+  readonly unknownNames: Set<string>;
   /** The protocol's code. It is null for a protocol that a test has imported. */
   readonly text: string | null;
   readonly hasOldRules: boolean;

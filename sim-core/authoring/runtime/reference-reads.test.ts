@@ -50,6 +50,8 @@ function logInChild(value: string): string[] {
 test.each([
   `context.boss?.id ?? 'none'`,
   'idOf(context.boss)',
+  `context.all.filter((one) => one === context.boss).length && 'm'`,
+  `idOf(context.boss).length && 'm'`,
   `context.all.length && context.all.map((one) => one.id ?? 'none').join()`,
 ])('%s follows a reference from its source', (value) => {
   expect(logInChild(value)).toEqual(['m']);
@@ -63,6 +65,7 @@ test.each([
   'JSON.stringify(context.boss)',
   '({ ...context.boss })',
   'context.boss.length',
+  '(context.boss).length',
 ])('%s is refused', (value) => {
   expect(() => logInChild(value)).toThrow(/a reference to an actor is a string/);
 });
@@ -77,4 +80,13 @@ test('a field that starts as null is no reference for that reason', () => {
 
 test('another node has no more members than this one', () => {
   expect(() => log('event.user.sessionId', `'c'`)).toThrow(/has an id, but no “sessionId”/);
+});
+
+test('an initial context cannot use a node that is declared later', () => {
+  const config = `{ context: ({ input }) => ({ id: input.peer.id }),
+    entry: x.log(({ context }) => context.id) }`;
+  const load = (peer: string) =>
+    loadSource(writeMachine(config, `input: { peer: '${peer}' }`, `sim.role('c');`));
+  expect(() => load('c')).toThrow('Declare its role before the machine');
+  expect(load('m').listNotes()).toEqual(['m']);
 });

@@ -17,9 +17,12 @@ import { follow, FOUND, listReferenceFields, readTokens, SOURCES } from './refer
 
 const PATH = String.raw`\(*((?:[\w$]+\.)*[\w$]+)\)*`;
 
+/** The same before an operator. In `count(context.parent).length`, the brackets belong to a call. */
+const OPERAND = String.raw`(?<![\w$.])(?:(?<![)\]])\(+(?=[\w$.]+\))|(?![\w$.]+\)))${PATH}`;
+
 const TYPE_TESTS = [
   String.raw`\btypeof ?${PATH}(?![\w$.)]|[=!]==?['"]undefined)`,
-  String.raw`(?<![\w$.])${PATH} ?instanceof\b`,
+  String.raw`${OPERAND} ?instanceof\b`,
 ];
 
 /** These are right for a list of references, so they do not apply to a variable. */
@@ -27,7 +30,7 @@ const OBJECT_USES = [
   String.raw`['"]in ?${PATH}(?![\w$.)])`,
   String.raw`\b(?:JSON\.stringify|Object\.(?:keys|values|entries))\(${PATH}[,)]`,
   String.raw`\{\.\.\.${PATH}[,}]`,
-  String.raw`(?<![\w$.])${PATH}\.length\b`,
+  String.raw`${OPERAND}\.length\b`,
 ];
 
 /** A string in the function's data, with the nearest key that leads to it. */

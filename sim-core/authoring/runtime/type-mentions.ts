@@ -120,7 +120,14 @@ function isFunctionAt(tokens: Tokens, at: number): boolean {
   return /^[:=] (?:\( [^'"]|function|__name|\S+ =>)/.test(after);
 }
 
-/** Returns the literal types of sends, and the code without the type of any send. */
+/** True for a text in `type === 'put'` or `case 'put':`, which no wait can get from there. */
+function isComparedAt(tokens: Tokens, at: number): boolean {
+  if (toText(tokens[at] ?? '') === null) return false;
+  const before = tokens.slice(Math.max(0, at - 3), at).join('');
+  return /(?:[=!]=|case)$/.test(before) && /^[:;,)?&|]/.test(tokens[at + 1] ?? '');
+}
+
+/** Returns the literal types of sends, and the code without those and without compared texts. */
 function splitSends(tokens: Tokens): { sent: string[]; rest: Tokens } {
   const [sent, omitted] = [[] as string[], new Set<number>()];
   const ownMethods = tokens.filter((token, at) => SENDS.has(token) && isFunctionAt(tokens, at));
@@ -136,5 +143,5 @@ function splitSends(tokens: Tokens): { sent: string[]; rest: Tokens } {
     for (const at of type.keys()) omitted.add(start + at);
     sent.push(...(readTexts(type) ?? []));
   }
-  return { sent, rest: tokens.filter((_, at) => !omitted.has(at)) };
+  return { sent, rest: tokens.filter((_, at) => !omitted.has(at) && !isComparedAt(tokens, at)) };
 }

@@ -1,7 +1,7 @@
 /**
  * Stray messages. If a role computes the types of its waits, its text may not show whether anything
- * can take a message (`runtime/waits.ts`). `no-errors` is then unknown for a type that the role's
- * code does not mention, and that no wait of the role has listed.
+ * can take a message (`runtime/waits.ts`). `no-errors` is then unknown for a type that no wait of
+ * the role has listed. One run may skip a wait, so there a type that the code mentions is no stray.
  */
 import type { Json } from '../../base/json.ts';
 import { unknown, type Claim, type Monitor } from '../../checkers/claim.ts';
@@ -50,7 +50,9 @@ function createMonitor(errors: Monitor, declaration: Declaration): Monitor {
     verdict(run) {
       const judgement = errors.verdict(run);
       if (judgement.outcome !== 'holds' || !run.isAtRest) return judgement;
-      const stray = listed.describeStray((node) => listTypes(runtimes.get(node) ?? null));
+      const stray = listed.describeStray((node, role) =>
+        listTypes(runtimes.get(node) ?? null).filter((type) => !isMentioned(role, type)),
+      );
       return stray === null ? judgement : unknown(stray);
     },
   };
@@ -69,17 +71,12 @@ class ListedTypes {
     for (const type of types) listed?.add(type);
   }
 
-  describeStray(listStored: (node: string) => string[]): string | null {
-    for (const [{ name, nodes, messages, mentions = [] }, listed] of this.roles) {
-      const isMentioned = (type: string): boolean =>
-        mentions.some((one) =>
-          one.endsWith('*') ? type.includes(one.slice(0, -1)) : one === type,
-        );
+  describeStray(listStored: (node: string, role: RoleDeclaration) => string[]): string | null {
+    for (const [role, listed] of this.roles) {
+      const { name, nodes, messages } = role;
       const isHandled = (type: string): boolean => messages.some((one) => one.name === type);
-      const types = nodes.flatMap(listStored).sort();
-      const stray = types.find(
-        (type) => !listed.has(type) && !isHandled(type) && !isMentioned(type),
-      );
+      const types = nodes.flatMap((node) => listStored(node, role)).sort();
+      const stray = types.find((type) => !listed.has(type) && !isHandled(type));
       if (stray === undefined) continue;
       return (
         `The role “${name}” gets “${stray}”, but has no handler for it, and no wait has ` +
@@ -88,6 +85,12 @@ class ListedTypes {
     }
     return null;
   }
+}
+
+function isMentioned({ mentions = [] }: RoleDeclaration, type: string): boolean {
+  return mentions.some((one) =>
+    one.endsWith('*') ? type.includes(one.slice(0, -1)) : one === type,
+  );
 }
 
 /** A wait that ends at once shows only in the mailbox, which a script drops when it ends. */
