@@ -58,6 +58,14 @@ test('does not prove a protocol whose text cannot tell', () => {
     expect(twin.search().findings).toMatchObject([{ outcome: 'holds' }]);
 });
 
+test('a branch or a table for a type is no wait for it', () => {
+  const branch = `if (wait(me, 'put').type === 'undo') me.state.n--`;
+  expect(judge(branch, `'undo'`)).toEqual(['violated', 'violated', 'unknown']);
+  const find = (types) => load(`TABLE[wait(me, ${types}).type]()`, `'get'`)[0].find('no-errors');
+  expect(find(`['put']`).outcome).toBe('not judged');
+  expect(find(`['put', 'get']`).outcome).toBe('holds');
+});
+
 test('counts a wait that ends at once, and a message after the end of the script', () => {
   const search = (type) =>
     loadBody(`const Kind = { Put: 'put', Drop: 'drop' }; sim.network({ link: 'fifo' });

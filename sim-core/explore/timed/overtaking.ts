@@ -13,7 +13,7 @@ import { TOO_MANY_ZONES, type ZoneFinding } from './zone-findings.ts';
 import { searchZones, type ZoneOptions } from './zone-search.ts';
 
 /** In memoized steps. The timed runs get theirs for the known runs, and again for the search. */
-const WORK = { zones: 4_000_000, beyondBudgets: 200_000, runs: 60_000 };
+const WORK = { zones: 4_000_000, beyondBudgets: 100_000, runs: 60_000 };
 
 export interface Proof extends Pick<LimitsMet, 'budgets' | 'usedUp'> {
   readonly seed: number;

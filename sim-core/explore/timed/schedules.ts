@@ -48,15 +48,12 @@ export class Schedules {
   }
 
   /** Returns the rest of the schedule at the time of this move, or null if it cannot come next. */
-  take({ waits, zone }: Schedule, move: Move, piece: number): Schedule | null {
-    const name = 'fate' in move.does ? String(piece) : nameWait(move);
-    const index = waits.indexOf(name);
-    if (index < 0) {
-      const isMissed = isCrash(move) && this.times.ofCrash(this.getNodeName(piece)) !== null;
-      return isMissed ? null : { waits, zone };
-    }
-    const due = zone.whenDue(index + 1);
-    return due && { waits: waits.with(index, ''), zone: due };
+  take(schedule: Schedule, move: Move, row: Row, position: number): Schedule | null {
+    const name = 'fate' in move.does ? String(getValue(row, position)) : nameWait(move);
+    const due = isCrash(move) || !schedule.waits.includes(name) ? schedule : end(schedule, name);
+    if (!due || !(isCrash(move) || move.decisions?.crashAt !== undefined)) return due;
+    const node = this.getNodeName(getValue(row, move.node));
+    return this.times.ofCrash(node) === null ? due : end(due, `crash ${node}`);
   }
 
   /** Returns the schedule of the state that a step leads to. */
@@ -131,6 +128,13 @@ export class Schedules {
 }
 
 const NO_DELAY = exactly(0);
+
+/** Returns null if the schedule lacks this wait, or if it cannot be due now. */
+function end({ waits, zone }: Schedule, name: string): Schedule | null {
+  const index = waits.indexOf(name);
+  const due = index < 0 ? null : zone.whenDue(index + 1);
+  return due && { waits: waits.with(index, ''), zone: due };
+}
 
 function isCrash({ does }: Move): boolean {
   return 'fault' in does && does.fault.type === 'crash';

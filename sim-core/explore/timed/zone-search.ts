@@ -19,7 +19,7 @@ import { CallIds } from '../states/call-ids.ts';
 import { Findings, isModelCheckable, type PathResolver } from '../states/findings.ts';
 import { PRIORITY, type Move } from '../states/moves.ts';
 import { replayPath, type PathReplay } from '../states/replay-path.ts';
-import { getValue, newRow, NO_PARENT, StateSet, type Row } from '../states/rows.ts';
+import { newRow, NO_PARENT, StateSet, type Row } from '../states/rows.ts';
 import { createMoveList, getPosition, StateSpace } from '../states/space.ts';
 import { hash64 } from '../states/values.ts';
 import { EndlessRuns } from './endless-runs.ts';
@@ -145,7 +145,7 @@ class ZoneSearch {
     space.listMoves(row, moves);
     for (let i = 0; i < moves.count && this.work < this.options.work; i++) {
       const [move, position] = [getItem(moves.moves, i), getPosition(moves, i)];
-      const due = schedules.take(state.schedule, move, getValue(row, position));
+      const due = schedules.take(state.schedule, move, row, position);
       if (!due) continue;
       const step = space.take(row, move, position, next);
       this.work += WORK.step + WORK.pairOfWaits * due.waits.length * due.waits.length;
