@@ -17,7 +17,7 @@ import { follow, FOUND, listReferenceFields, readTokens, SOURCES } from './refer
 
 const PATH = String.raw`\(*((?:[\w$]+\.)*[\w$]+)\)*`;
 
-/** The same before an operator. In `count(context.parent).length`, the brackets belong to a call. */
+/** The same before an operator. In `count(context.parent).length`, the brackets are a call’s. */
 const OPERAND = String.raw`(?<![\w$.])(?:(?<![)\]])\(+(?=[\w$.]+\))|(?![\w$.]+\)))${PATH}`;
 
 const TYPE_TESTS = [
