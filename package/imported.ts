@@ -4,6 +4,7 @@
  */
 import type { Protocol } from '../sim-core/authoring/api/protocol.ts';
 import type { Program } from '../sim-core/authoring/program/program.ts';
+import { clone } from '../sim-core/authoring/runtime/clone.ts';
 import { createProgram } from '../sim-core/authoring/runtime/create-program.ts';
 import { readNow, readRandom } from '../sim-core/authoring/runtime/globals.ts';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
@@ -71,11 +72,22 @@ function guardProgram(program: Program, onReply: (reply: unknown) => void): Prog
       return ok({
         ...build,
         step: (request) => observe(() => build.step(request)),
-        callMachine: (request) => observe(() => build.callMachine(request)),
+        callMachine: (request) => observe(() => withOwnClone(() => build.callMachine(request))),
         evaluate: (...args) => observe(() => build.evaluate(...args)),
       });
     },
   };
+}
+
+/** A machine's functions get proxies, which the host's `structuredClone` refuses. */
+function withOwnClone<Value>(code: () => Value): Value {
+  const before: unknown = Reflect.get(globalThis, 'structuredClone');
+  Reflect.set(globalThis, 'structuredClone', clone);
+  try {
+    return code();
+  } finally {
+    Reflect.set(globalThis, 'structuredClone', before);
+  }
 }
 
 function withoutNondeterminism<Value>(code: () => Value): Value {

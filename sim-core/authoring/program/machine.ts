@@ -208,7 +208,7 @@ export const MARKS_FIELD = '$marks';
 /** A *parcel* is an event, input or output between a node's actors. This field has it packed. */
 export const VALUE_FIELD = '$value';
 
-/** Marks a parcel that comes from the protocol, as a whole (`all`) or in its `output`. */
+/** Marks a parcel that comes from the protocol: `all`, its `output`, or `{ origin }` for a copy. */
 export const EXTERNAL_FIELD = '$external';
 
 export const MAX_MICROSTEPS = 1000;

@@ -10,7 +10,7 @@ export function clone(root: unknown): unknown {
     }
     if (typeof value !== 'object' || value === null) return value;
     if (copies.has(value)) return copies.get(value);
-    const whole = value instanceof RegExp ? new RegExp(value) : cloneBuiltIn(value, copy);
+    const whole = cloneBuiltIn(value, copy) ?? cloneNative(value);
     const result = whole ?? createEmpty(value);
     copies.set(value, result);
     if (whole) return whole;
@@ -28,6 +28,13 @@ export function clone(root: unknown): unknown {
 }
 
 const FIELD = { writable: true, enumerable: true, configurable: true };
+
+/** Only an imported protocol has the engine's own dates. */
+function cloneNative(value: object): object | null {
+  const isDate = Object.prototype.toString.call(value) === '[object Date]';
+  if (isDate) return Reflect.construct(value.constructor, [value]);
+  return value instanceof RegExp ? new RegExp(value) : null;
+}
 
 function isWeak(value: unknown): boolean {
   return value instanceof WeakMap || value instanceof WeakSet;

@@ -112,7 +112,7 @@ function readPath(value: unknown, tokens: Tokens, index: number): [unknown, numb
 }
 
 /** A module's exports are getters, which throw if their variable has no value yet. */
-function readField(object: object, key: string): unknown {
+export function readField(object: object, key: string): unknown {
   try {
     return Reflect.get(object, key);
   } catch {

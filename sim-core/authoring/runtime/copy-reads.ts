@@ -2,8 +2,9 @@
 import { escapeName } from './field-reads.ts';
 
 /** A spread in an object or a pattern, or a call that copies. */
-export const COPY = /[{,]\.\.\.(?!context[,}])|\b(?:structuredClone|Object\.assign)\(/;
+export const COPY = /[{,]\.\.\.(?!context[,}])|\b(?:structuredClone|Object\.assign|JSON\.parse)\(/;
 
+const WALK = String.raw`(?:some|every|filter|find\w*|map|flatMap|reduce|sort|forEach)`;
 const LITERAL = String.raw`\{(?:[^{};]|\{[^{}]*\})*?\.\.\.`;
 const ARGUMENT = String.raw`(?<=[\w$)])(?<!\b(?:return|if|checkValue|enqueue\.\w+))\((?:[\w$.]+,)*`;
 
@@ -17,7 +18,7 @@ export function listCopiedFields(
   const find = (pattern: string, text = code): string[] =>
     [...text.matchAll(new RegExp(pattern, 'g'))].map(([, name = '']) => escapeName(name));
   const own = COPY.test(helpers) ? find(String.raw`(?:^|;)([\w$]+)[=:(]`, helpers) : [];
-  const call = String.raw`(?:${['structuredClone', 'assign', ...own].join('|')})\)?\(`;
+  const call = String.raw`(?:${['structuredClone', 'assign', 'parse', ...own].join('|')})\)?\(`;
   const made = String.raw`(?:${LITERAL}|(?:[\w$]+\.)?${call})`;
   const variables = [
     ...find(String.raw`([\w$]+)=${made}`),
@@ -25,7 +26,8 @@ export function listCopiedFields(
   ];
   const variable = String.raw`(?:${variables.join('|') || '(?!)'})`;
   const escapes = String.raw`(?:${ARGUMENT}|\}=)(?:${made}|${variable}(?:[,;]|\)(?!=>|\{)))`;
-  if (new RegExp(escapes).test(code)) return [...fields];
+  const isWalked = String.raw`(?:(?<![\w$.])${variable}|${call}[^;]*\))(?:\.[\w$]+)*\.${WALK}\(`;
+  if (new RegExp(`${escapes}|${isWalked}`).test(code)) return [...fields];
   const holder = String.raw`(?:(?<![\w$.])${variable}|\}\)*|${call}[^;]*\))`;
   return fields.filter(
     (field) => find(String.raw`${holder}\??\.${escapeName(field)}\b`).length > 0,

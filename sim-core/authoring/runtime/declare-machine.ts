@@ -12,6 +12,7 @@ import { addRole, createHandle, listShownFields, nameNodes } from './declare-rol
 import { NODE_OPTIONS } from './declare-role.ts';
 import type { Definition, RoleDefinition } from './definition.ts';
 import { addChart, addFunction, describeChart, isMachine } from './describe-chart.ts';
+import { readHelpers } from './imported-helpers.ts';
 import { createContexts, shareLaterFunctions } from './initial-context.ts';
 import { nameTimer, refusePlain } from './machine-actions.ts';
 import { checkBindings } from './machine-bindings.ts';
@@ -32,8 +33,10 @@ export function declareMachine(definition: Definition, [name, machine, given]: u
   const source = createSource(options, nodes, definition);
   const own = addChart(source, machine, roleName);
   const receive = addFunction(source, { kind: 'receive', chart: own, code: null });
+  readHelpers(definition, source);
   const { contexts, isVarying } = createContexts(definition, source, own);
   const chart = describeOwnChart(source, own, findLine(definition.file));
+  readHelpers(definition, source);
   shareLaterFunctions(source, findLine(definition.file));
   if (!source.hasOldRules) watchFixedValues(source, findLine(definition.file));
   const { role, saves } = addMachineRole(definition, { name, options, contexts }, source, own);
@@ -109,7 +112,8 @@ function createSource(
     systemIds: new Set(),
     skipped: new Set(),
     unknownNames: new Set(),
-    text: texts && texts.join(';'),
+    text: texts?.join(';') ?? '',
+    isTextComplete: texts !== null,
     hasOldRules,
   };
 }

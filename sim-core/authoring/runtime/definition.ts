@@ -9,6 +9,7 @@ import type {
 } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import type { ClaimSource, ForeignRole } from '../program/program.ts';
+import type { ClosureReader } from './closures.ts';
 import { show, toList } from './arguments.ts';
 import type { MachineDefinition } from './machine-definition.ts';
 import { canWaitFor, type Waits } from './waits.ts';
@@ -76,6 +77,7 @@ export interface Definition {
   /** See `Setup`. */
   readonly listsKeys: boolean;
   readonly isImported: boolean;
+  readonly readClosure: ClosureReader | null;
   readonly roles: RoleDefinition[];
   readonly roleByNode: Map<string, RoleDefinition>;
   /** By name. */

@@ -44,6 +44,7 @@ export function describeProtocol(
     file,
     hasOldRules,
     isImported,
+    readClosure: module.readClosure ?? null,
     texts: texts ?? null,
     listsKeys: setup.listsKeys ?? true,
     roles: [],

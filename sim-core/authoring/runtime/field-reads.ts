@@ -6,7 +6,11 @@
 interface Use {
   /** `order` in `event.order.amount`. It is empty for a variable or a key. */
   readonly holder: string;
+  /** `event.order` in `event.order.amount`, if it starts at the context or the event. */
+  readonly chain: string;
   readonly isTested: boolean;
+  /** True if the value is only compared for equality, stored or returned. */
+  readonly isPassive: boolean;
 }
 
 /** Matches the calls that the compiler has put around a value. */
@@ -21,12 +25,22 @@ export function escapeName(name: string): string {
  * True if the code reads the field without a test or a default, and null if it does not name it.
  * The context's field of that name does not count.
  * @param owner the usual name of the field's object, such as `event`
+ * @param chain the path of that object, so that a test of another one does not count
  */
-export function readsUntested(code: string, owner: string, field: string): boolean | null {
+export function readsUntested(
+  code: string,
+  owner: string,
+  field: string,
+  chain = '',
+): boolean | null {
   const isOfContext = listTakenFields(code, 'context').includes(field);
-  const uses = listUses(code, field).filter(({ holder }) =>
-    holder === '' ? !isOfContext : holder === owner || !['context', 'state'].includes(holder),
-  );
+  const all = listUses(code, field);
+  const isNamed = chain !== '' && all.some((one) => one.chain === chain);
+  const uses = all
+    .filter((one) => !isNamed || mayBeOf(one, chain))
+    .filter(({ holder }) =>
+      holder === '' ? !isOfContext : holder === owner || !['context', 'state'].includes(holder),
+    );
   const holders = uses.map(({ holder }) => holder).filter((one) => one !== '');
   if (holders.length === 0) {
     const pattern = String.raw`[{,]\s*${escapeName(field)}(?![\w$])[^{}();]*\}[\w$\s,:{}]*`;
@@ -66,13 +80,48 @@ export function listInnerReads(code: string): { holder: string; field: string }[
 
 /** Returns the fields of those reads that are untested. */
 export function listInnerFields(code: string): string[] {
-  const reads = listInnerReads(code).filter((one) => readsUntested(code, one.holder, one.field));
+  const isUntested = ({ holder, field }: { holder: string; field: string }): boolean => {
+    const chains = listUses(code, field).flatMap((one) => (one.holder === holder ? one.chain : []));
+    return [...new Set(['', ...chains])].some((one) => readsUntested(code, holder, field, one));
+  };
+  const reads = listInnerReads(code).filter(isUntested);
   return [...new Set(reads.map(({ field }) => field))];
 }
 
 /** Returns the objects whose field the code tests. The name is empty for a pattern's variable. */
-export function listTestedHolders(code: string, field: string): string[] {
-  return listUses(code, field).flatMap(({ holder, isTested }) => (isTested ? [holder] : []));
+export function listTestedHolders(code: string, field: string, chain = ''): string[] {
+  const uses = listUses(code, field).filter((one) => one.isTested && mayBeOf(one, chain));
+  return uses.map(({ holder }) => holder);
+}
+
+function mayBeOf(use: Use, chain: string): boolean {
+  return chain === '' || use.chain === '' || use.chain === chain;
+}
+
+/** True if each read of the field makes sense on undefined, unlike arithmetic or an order. */
+export function isReadPassively(code: string, field: string, chain: string): boolean {
+  const isOther = (use: Use): boolean => use.holder === 'event' || !mayBeOf(use, chain);
+  return listUses(code, field).every((use) => use.isTested || use.isPassive || isOther(use));
+}
+
+/** True if the code has an untested read of the field, from whatever object. */
+export function readsAnyUntested(code: string, field: string): boolean {
+  return listUses(code, field).some(({ holder }) => readsUntested(code, holder, field));
+}
+
+/** Leaves out the last operand of `phone: event.phone ?? context.form.phone`. */
+export function omitFallbacks(code: string, field: string): string {
+  const read = String.raw`[ (]*[\w$.?]+\.${escapeName(field)}\)*`;
+  const fallback = String.raw`((?:[{,]${escapeName(field)}:|\}\)=>)${read})(?:\?\?|\|\|)${read}`;
+  const bare = code.replaceAll(CHECK, ' ');
+  const rest = bare.replaceAll(new RegExp(`${fallback}(?=[,;}]|$)`, 'g'), '$1??0');
+  return rest === bare ? code : rest;
+}
+
+/** True if the code takes the object of that name as a whole, and not only its fields. */
+export function passesOn(code: string, name: string): boolean {
+  const whole = String.raw`(?<![\w$])${escapeName(name)}(?![\w$]|\??\.[\w$]+(?![\w$(])|:[^{])`;
+  return new RegExp(whole).test(code.replaceAll(/\)+(?=\??\.)/g, ''));
 }
 
 /** True for `add(event.by)`, if the helper tests that parameter or has a default for it. */
@@ -109,22 +158,26 @@ function listTakenFields(code: string, owner: string): string[] {
 }
 
 /** The same code is asked about many fields in a row. */
-const last = { code: '', flat: '' };
+const last = { code: '', flat: '', uses: new Map<string, readonly Use[]>() };
 
 function flatten(code: string): string {
   if (code !== last.code) {
     const flat = readBrackets(code.replaceAll(CHECK, ' ')).replaceAll(/[()\s]+/g, ' ');
-    Object.assign(last, { code, flat });
+    Object.assign(last, { code, flat, uses: new Map() });
   }
   return last.flat;
 }
 
-const CONDITION = /(?:\b(?:if|while)|\.(?:filter|find\w*|some|every))$/;
+const IS_SET = String.raw`\(?([\w$]+)\)?=>[ (]*(?:!!)?\1\)*(?:!==?[ (]*(?:null|undefined|void 0))?`;
+const KEEPS_PRESENT = new RegExp(String.raw`^\)*\.filter\([ (]*(?:Boolean|${IS_SET})\)`);
+const ITEMS = /(?<=[[,])[ (]*[\w$.?]+\)*(?=,|$)/g;
+const CONDITION = /(?:! ?|\b(?:if|while|Boolean)|\.(?:filter|find\w*|some|every))$/;
 const ENDS_WITH_PATH = /(?:&&|\|\||=>|^)[ (]*[\w$.?]+\)*$/;
 
 /**
  * Turns `list[i].n` and `list.at(i).n` into paths with `$item`, and moves `i` to the end. The last
- * operand of a condition or a predicate gets an `&&`, as the others have.
+ * operand of a condition or a predicate gets an `&&`, as the others have. So do the items of a
+ * list before `.filter(Boolean)`.
  */
 function readBrackets(code: string): string {
   const [outer, moved]: [string[], string[]] = [[], []];
@@ -136,7 +189,12 @@ function readBrackets(code: string): string {
     } else if (part === ')' || part === ']') {
       const before = outer.pop() ?? '';
       const [dot] = /^\??\./.exec(code.slice(index + 1, index + 3)) ?? [];
-      if (CONDITION.test(before.slice(-20)) && ENDS_WITH_PATH.test(text)) text += '&&';
+      const isFiltered = KEEPS_PRESENT.test(code.slice(index + 1, index + 80));
+      const isCondition =
+        CONDITION.test(before.slice(-20)) && (dot === undefined || !/! ?$/.test(before.slice(-2)));
+      if (isFiltered && part === ']') text = text.replaceAll(ITEMS, '$&&&');
+      else if (isCondition || (isFiltered && /\.(?:map|flatMap)$/.test(before.slice(-8))))
+        text += ENDS_WITH_PATH.test(text) ? '&&' : '';
       const isChain = /[\w$\]]$/.test(before);
       const path = isChain ? undefined : /^\(+([\w$.]+)\)*$/.exec(text)?.[1];
       if (dot === undefined || /^\[['"]\w+['"]$/.test(text)) text = before + text + part;
@@ -150,8 +208,14 @@ function readBrackets(code: string): string {
   return [outer.join('') + text, ...moved].join(';');
 }
 
-function listUses(code: string, field: string): Use[] {
+function listUses(code: string, field: string): readonly Use[] {
   const text = flatten(code);
+  const uses = last.uses.get(field) ?? findUses(code, text, field);
+  last.uses.set(field, uses);
+  return uses;
+}
+
+function findUses(code: string, text: string, field: string): Use[] {
   const operand = String.raw`(?:([\w$]+)(?:\??\.|\[['"]))*${escapeName(field)}(?:['"]\])?`;
   const uses = new RegExp(String.raw`(?<![\w$.'"])${operand}(?![\w$])`, 'g');
   return [...text.matchAll(uses)].map(({ index, 0: use, 1: holder = '' }) => {
@@ -162,8 +226,22 @@ function listUses(code: string, field: string): Use[] {
     const variable = findVariable(before, after);
     const isRenamed =
       variable !== undefined && variable !== field && isVariableTested(text, variable);
-    return { holder, isTested: isRenamed || isTest(before, after) };
+    const isTested = isRenamed || isTest(before, after);
+    const places = variable === undefined ? [[before, after] as const] : listPlaces(text, variable);
+    const isPassive = places.every(([left, right]) => isPassiveUse(left, right));
+    return { holder, chain: findChain(code, use), isTested, isPassive };
   });
+}
+
+/** Also finds `context.order` for `order.amount` after `{ order } = context`. */
+function findChain(code: string, use: string): string {
+  const [, chain = '', first = ''] =
+    /^((\w+)(?:\.\w+)*)\.[\w$]+$/.exec(use.replaceAll('?', '')) ?? [];
+  const roots = ['context', 'event'];
+  if (chain === '' || roots.includes(first)) return chain;
+  const owners = roots.filter((root) => listTakenFields(code, root).includes(first));
+  const isRenamed = code.includes(`${first}:`);
+  return owners.length === 1 && !isRenamed ? `${owners[0]}.${chain}` : '';
 }
 
 /** Returns `name` for the field in `const name = user.nick` and `{ nick: name } = user`. */
@@ -173,10 +251,24 @@ function findVariable(before: string, after: string): string | undefined {
 }
 
 function isVariableTested(text: string, name: string): boolean {
+  return listPlaces(text, name).some(([before, after]) => isTest(before, after));
+}
+
+/** Returns the text around each use of a variable. */
+function listPlaces(text: string, name: string): [before: string, after: string][] {
   const uses = new RegExp(String.raw`(?<![\w$.'"])${escapeName(name)}(?![\w$])`, 'g');
-  return [...text.matchAll(uses)].some(({ index }) =>
-    isTest(text.slice(Math.max(0, index - 20), index), text.slice(index + name.length)),
-  );
+  return [...text.matchAll(uses)].map(({ index }) => [
+    text.slice(Math.max(0, index - 20), index),
+    text.slice(index + name.length),
+  ]);
+}
+
+function isPassiveUse(before: string, after: string): boolean {
+  if (/(?:[-+*/%<]|[^=]>|[<>]=|\.map [\w$]+ ?=>) ?$/.test(before)) return false;
+  if (/^ ?[-+*/%<>.[]/.test(after)) return false;
+  if (/(?:[=!]=|\b(?:switch|includes|has|const|let|var)) ?$/.test(before)) return true;
+  const isWhole = /(?:=>|\breturn|&&|\|\||[?:{,]) ?$/.test(before);
+  return /^ ?[=!]=/.test(after) || (isWhole && /^ ?(?:[,;:}]|$)/.test(after));
 }
 
 function isTestedIn(uses: readonly Use[], holders: readonly string[]): boolean {
@@ -187,8 +279,9 @@ function isTest(before: string, after: string): boolean {
   if (/\b(?:const|let|var) $/.test(before)) return false;
   if (/^ ?(?:\?[?.]|=[^=>]|[=!]==? ?(?:undefined|null|void 0|true|false)\b)/.test(after))
     return true;
-  if (/(?:!|\b(?:typeof|Boolean|isArray|(?:undefined|null|void 0) ?[=!]==?)) ?$/.test(before))
-    return true;
+  // The text has lost the brackets of `!(event.n > 1)`.
+  if (/(?:!|\bBoolean) ?$/.test(before)) return !/^ ?(?:[-+*/%<>]|[=!]=)/.test(after);
+  if (/\b(?:typeof|isArray|(?:undefined|null|void 0) ?[=!]==?) ?$/.test(before)) return true;
   const isOperand = /(?:[-+*/%<]|[^=]>|[=!<>]=) ?$/.test(before);
   if (isOperand || /^ ?[-+*/%<>=!.[]/.test(after)) return false;
   return /^ ?(?:\?|&&|\|\|)/.test(after) || /\bif $/.test(before);

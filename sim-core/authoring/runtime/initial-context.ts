@@ -83,10 +83,12 @@ class ContextFunction {
     const reports = new Map<object, (field: string) => void>([
       [input, (field) => missing.push(field)],
     ]);
-    const objects = [[input, ''] as const, ...listNested(input).paths];
+    const { paths, fixed } = listNested(input);
+    const objects = [[input, ''] as const, ...paths];
     for (const [object, path] of objects) {
-      outside.add(object, `input${path}`);
-      if (object !== input && needs.inner.some((field) => !(field in object)))
+      if (fixed.has(object)) outside.watchFixed(object, `input${path}`);
+      else outside.add(object, `input${path}`);
+      if (object !== input && !fixed.has(object) && needs.inner.some((field) => !(field in object)))
         reports.set(object, (field) => outside.missing.push(`input${path}.${field}`));
     }
     const created = outside.run([input], () => {
@@ -97,8 +99,8 @@ class ContextFunction {
     const hasNothing = Object.values(created ?? {}).some(isNothing);
     const inside = outside.missing.filter((path) => needs.isNeededInside(path, () => true));
     const needed = new Set([
-      ...missing.filter((field) => needs.isNeeded(field, hasNothing)),
-      ...inside.map((path) => path.slice('input.'.length)),
+      ...missing.filter((field) => needs.isNeeded(field, hasNothing)).map((one) => `input.${one}`),
+      ...inside,
     ]);
     if (needed.size > 0) throw refuseInput([...needed]);
     let marks: readonly string[] | undefined;
@@ -129,10 +131,11 @@ class ContextFunction {
 }
 
 function refuseInput(paths: readonly string[]): UsageError {
-  const fields = paths.map((path) => writeFields(path).slice(2, -2)).join(', ');
+  const values = paths.map((path) => writeFields(path).slice('{ input: '.length, -2));
+  const value = values.join(', ').replaceAll(' }, { ', ', ');
   return new UsageError(
-    `The machine reads ${formatList(paths.map((field) => `input.${field}`))}, which its input ` +
-      `lacks. Give sim.machine the option input: { ${fields} }. ` +
+    `The machine reads ${formatList(paths)}, which its input lacks. ` +
+      `Give sim.machine the option input: ${value}. ` +
       'An optional field can be undefined there.',
   );
 }

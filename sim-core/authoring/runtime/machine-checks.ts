@@ -83,13 +83,14 @@ export class CallChecks {
     const own = courier.missing.find(
       (one) => !isOptional(`event.${one}`) && needs.event.isNeeded(one, performer.hasStoredNothing),
     );
-    if (own !== undefined) throw refuseMissing(own, request, source.ignore);
+    if (own !== undefined) throw refuseMissing(own, request, source.ignore, courier.origin);
     for (const path of outside.missing) {
       if (isOptional(path) || !needs.event.isNeededInside(path, (key) => this.isData(key)))
         continue;
+      if (getMachineNeeds(source).isOnlyKept(needs.event, path)) continue;
       if (path.startsWith('event.') && courier.external.size > 0)
-        throw refuseMissing(path.slice('event.'.length), request, source.ignore);
-      if (!getMachineNeeds(source).mayAdd(path.slice(path.lastIndexOf('.') + 1)))
+        throw refuseMissing(path.slice('event.'.length), request, source.ignore, courier.origin);
+      if (!getMachineNeeds(source).isAddedLater(needs.event, path))
         throw refuseStored(path, source.ignore);
     }
     const field = this.unset.find((one) => needs.context.isNeeded(one));

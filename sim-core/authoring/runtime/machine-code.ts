@@ -10,8 +10,11 @@ const ARGUMENTS = ['collect', 'to', 'event', 'delay', 'sendId', 'value', 'params
 
 /** Returns the text of the functions that a function of the machine calls directly. */
 export function readCode(called: MachineFunction): string {
-  const functions = listParts(called).filter((one) => typeof one === 'function');
-  return functions.map(String).join(';');
+  return listCode(called).map(String).join(';');
+}
+
+export function listCode(called: MachineFunction): object[] {
+  return listParts(called).filter((one) => typeof one === 'function');
 }
 
 /** XState's arguments, which hide any variable of the same name. */

@@ -26,8 +26,9 @@ export interface MachineSource {
   readonly skipped: Set<string>;
   /** The texts that an initial context has used as references, although they named no actor. */
   readonly unknownNames: Set<string>;
-  /** The protocol's code. It is null for a protocol that a test has imported. */
-  readonly text: string | null;
+  /** The protocol's code. An imported protocol has only the helpers of the known functions. */
+  text: string;
+  isTextComplete: boolean;
   readonly hasOldRules: boolean;
 }
 

@@ -1,6 +1,6 @@
 /** The events that a machine's functions get, from the kernel's inputs and from packed events. */
 import { matchesState, type StateValue } from 'xstate';
-import { getFields, type Fields } from '../../base/fields.ts';
+import { getFields, isObject, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import type { Input } from '../../kernel/stepper.ts';
 import { keepIds, watchCallId } from '../program/call-id-reads.ts';
@@ -16,6 +16,7 @@ import { createFieldGuard } from './field-guard.ts';
 import { unpackContext } from './machine-context.ts';
 import { Sharing } from './machine-sharing.ts';
 import { isPlainObject, watchMissingFields } from './missing-fields.ts';
+import { hasFields } from './nested-fields.ts';
 import type { OutsideObjects } from './outside-objects.ts';
 
 const guardSnapshot = createFieldGuard('A snapshot', {
@@ -38,6 +39,9 @@ export class Courier {
   /** The paths that the code has read, and that an event from outside the node lacks. */
   readonly missing: string[] = [];
   readonly external = new Set<unknown>();
+  /** For a copy of an event from outside, the type of that event. It is empty for other copies. */
+  origin: string | null = null;
+  private type = '';
 
   /** @param outside null under the old rules */
   constructor(
@@ -53,14 +57,26 @@ export class Courier {
     const { site, line } = this.activation;
     if (site.definition.hasOldRules) return keepIds(() => pack(value, name));
     const { output } = Object.getOwnPropertyDescriptors<object>(Object(value));
-    const part = isExternal ? 'all' : this.external.has(output?.value) && 'output';
+    const part = isExternal
+      ? this.describeExternal(value, name)
+      : this.external.has(output?.value) && 'output';
     if (part) return this.sharing.hand(value, name, line, { [EXTERNAL_FIELD]: part });
     const marks = this.outside?.listMarks(value) ?? [];
     return this.sharing.hand(value, name, line, marks.length > 0 ? { [MARKS_FIELD]: marks } : {});
   }
 
+  private describeExternal(value: unknown, name: string): Json {
+    const path = name === 'event' ? this.outside?.findPath(value) : undefined;
+    if (path === undefined) return 'all';
+    if (path !== 'event') return { origin: '' };
+    return this.external.has(value) && this.origin === null
+      ? 'all'
+      : { origin: this.origin ?? this.type };
+  }
+
   unpack(packed: Json, path = ''): unknown {
     const part = getFields(packed)[EXTERNAL_FIELD];
+    if (part && isObject(part)) this.origin = String(part['origin']);
     return this.sharing.unpack(packed, (value) => {
       if (!part && isReference(value))
         this.outside?.watchInside(value, toName(path), readMarks(getFields(packed)));
@@ -71,6 +87,7 @@ export class Courier {
 
   unpackEvent(input: Input): object {
     const { type, from, $event, snapshot } = input;
+    this.type = type;
     if ($event !== undefined) {
       const packed: { readonly snapshot?: object } = Object(this.unpack($event));
       if (type.startsWith('xstate.snapshot.')) guardSnapshot(packed.snapshot ?? {});
@@ -90,15 +107,20 @@ export class Courier {
   /** A bound actor's snapshot has no state value, and any data as its context. */
   unpackSnapshot({ status = 'active', value, context = null }: Fields): object {
     if (value === undefined)
-      return guardSnapshot({ status, context: this.sharing.unpack(context) });
+      return guardSnapshot({ status, context: this.unpack(context, 'snapshot.context.') });
     const own = this.sharing.join(unpackContext(context), context);
     return guardSnapshot({ status, value: unpack(value), context: own });
   }
 
   private watch(value: unknown, path: string): unknown {
-    if (!isPlainObject(value)) return value;
-    const report = (field: string) => this.missing.push(path + field);
+    if (!isReference(value)) return value;
     this.outside?.watchInside(value, toName(path), null);
+    if (!isPlainObject(value)) {
+      if (hasFields(value)) this.outside?.watchFixed(value, toName(path));
+      this.external.add(value);
+      return value;
+    }
+    const report = (field: string) => this.missing.push(path + field);
     const watched =
       this.outside?.watch(value, toName(path), report) ?? watchMissingFields(value, report);
     this.external.add(watched);

@@ -59,22 +59,30 @@ export function writeFields(path: string): string {
   return path.split('.').reduceRight(wrap, '…');
 }
 
-/** @param path such as `amount` or `output.id` */
+/**
+ * @param path such as `amount` or `output.id`
+ * @param origin see `Courier`
+ */
 export function refuseMissing(
   path: string,
   { event, input }: MachineRequest,
   ignore: readonly unknown[],
+  origin: string | null,
 ): UsageError {
-  const [part = '', ...inner] = path.split('.');
-  const isOfActor = inner.length > 0 && event.type.startsWith('xstate.');
-  const data = writeFields(isOfActor ? inner.join('.') : path);
+  if (origin === '') return refuseStored(`event.${path}`, ignore);
+  const type = origin ?? event.type;
+  const [, part = ''] = /^(snapshot\.context|\w+)[.[]/.exec(path) ?? [];
+  const isOfActor = part !== '' && (type.startsWith('xstate.') || part === 'snapshot.context');
+  const data = isOfActor
+    ? writeFields(`it${path.slice(part.length)}`).slice('{ it: '.length, -2)
+    : writeFields(path);
   const isCommand = input.from === undefined && 'args' in input;
   const ofEvent = isCommand
-    ? `Give sim.machine the option events: { '${event.type}': ${data} }.`
+    ? `Give sim.machine the option events: { '${type}': ${data} }.`
     : `Add ${data} to its body.`;
   const problem = isOfActor
-    ? `the actor’s ${part} lacks. Add ${data} to it.`
-    : `“${event.type}” lacks. ${ofEvent}`;
+    ? `the actor’s ${part.replace('.context', '')} lacks. Add ${data} to it.`
+    : `“${type}” lacks. ${ofEvent}`;
   const line = writeIgnore([...ignore, `event.${path}`]);
   return new UsageError(
     `The machine reads event.${path}, which ${problem} If the field is optional, add ${line}.`,

@@ -1,18 +1,14 @@
 /** Decides which missing fields a function of a machine needs. Its text is analysed only once. */
-import { findOpening, readList } from '../program/tokens.ts';
+import { addsField } from './added-fields.ts';
 import { COPY, listCopiedFields } from './copy-reads.ts';
 import { escapeName, hasDefaultedCall, isQuoted, listContextReads } from './field-reads.ts';
-import {
-  isTestedByCallee,
-  listInnerFields,
-  listTestedHolders,
-  readsUntested,
-} from './field-reads.ts';
-import { listInnerReads } from './field-reads.ts';
+import { isReadPassively, isTestedByCallee, listInnerFields } from './field-reads.ts';
+import { listInnerReads, listTestedHolders, omitFallbacks, passesOn } from './field-reads.ts';
+import { readsAnyUntested, readsUntested } from './field-reads.ts';
 import { readCode } from './machine-code.ts';
 import { mayWrite } from './machine-context.ts';
 import type { MachineFunction, MachineSource } from './machine-definition.ts';
-import { listHelpers, toPlainCode, toPlainTokens } from './plain-code.ts';
+import { listHelpers, toPlainCode } from './plain-code.ts';
 
 /** Lightcone and libraries look for these in any object. */
 const PROBED = /^(?:from|type|then|length|[_$].*)$/;
@@ -26,10 +22,17 @@ const CALL = new RegExp(
   String.raw`(?:(?<![\w$.])|_import_\w*\.|\(0,[\w$]+\.)(?!${NO_HELPER}\()[\w$]+\)?\([^)]`,
 );
 
+interface ObjectReads {
+  /** The fields that the code needs, if it reads them from the object. */
+  readonly fields: readonly string[];
+  readonly isPassedOn: boolean;
+}
+
 export class NeededFields {
   /** By owner and field. It is null if the text does not tell. */
   private readonly needs = new Map<string, boolean | null>();
   private readonly needsInside = new Map<string, boolean | null>();
+  private readonly reads = new Map<string, ObjectReads>();
   readonly code: string;
   readonly helpers: string;
   /** The code with its helpers. */
@@ -61,11 +64,8 @@ export class NeededFields {
     this.contextReads = listContextReads(whole);
     this.ofContext = [...this.contextReads].flatMap(([field, isTested]) => (isTested ? [] : field));
     this.makesCopy = COPY.test(whole);
-    // `'amount' in copy` would find the accessor that watches copies, as a proxy would find `set`.
-    const canTrap = (field: string): boolean =>
-      !isQuoted(whole, field) && !/^(?:get|set|has|writable|enumerable|apply)$/.test(field);
-    this.ofCopies = listCopiedFields(whole, this.helpers, this.inner).filter(canTrap);
-    this.hasUnknownHelper = source.text === null && CALL.test(code);
+    this.ofCopies = listCopiedFields(whole, this.helpers, this.inner).filter(this.canTrap);
+    this.hasUnknownHelper = !source.isTextComplete && CALL.test(code);
   }
 
   /** False for most objects inside an event or a context, which then need no proxy. */
@@ -93,20 +93,41 @@ export class NeededFields {
    * @param isData true for a key that a helper with an unknown text may have looked up
    */
   isNeededInside(path: string, isData: (key: string) => boolean): boolean {
-    const [field = '', holder = ''] = path.split('.').reverse();
-    const key = `${holder}.${field}`;
-    if (!this.needsInside.has(key)) this.needsInside.set(key, this.readsInside(holder, field));
-    return this.needsInside.get(key) ?? !isData(field);
+    if (!this.needsInside.has(path)) this.needsInside.set(path, this.readsInside(path));
+    return this.needsInside.get(path) ?? !isData(splitPath(path).field);
   }
 
-  private readsInside(holder: string, field: string): boolean | null {
+  /** Tells what the text may do with the object at this path. */
+  findReads(path: string): ObjectReads {
+    const known = this.reads.get(path);
+    if (known) return known;
+    const { whole } = this;
+    const name = getLastName(path);
+    const isPassedOn = passesOn(whole, name);
+    const mayRead = (field: string): boolean =>
+      isPassedOn || listInnerReads(whole).some((one) => one.holder === name && one.field === field);
+    const isNeeded = (field: string): boolean =>
+      !this.source.ignore.includes(`${path}.${field}`) &&
+      this.isNeededInside(`${path}.${field}`, () => true);
+    const fields = this.inner.filter((one) => this.canTrap(one) && mayRead(one) && isNeeded(one));
+    this.reads.set(path, { fields, isPassedOn });
+    return { fields, isPassedOn };
+  }
+
+  /** `'amount' in object` would find the accessor for that field, as a proxy would find `set`. */
+  private readonly canTrap = (field: string): boolean =>
+    !isQuoted(this.whole, field) && !/^(?:get|set|has|writable|enumerable|apply)$/.test(field);
+
+  private readsInside(path: string): boolean | null {
+    const { chain, field } = splitPath(path);
+    const holder = chain.slice(chain.lastIndexOf('.') + 1);
     const { code, whole } = this;
     const [name, owner] = [escapeName(field), escapeName(holder)];
     const has = (pattern: string): boolean => new RegExp(pattern).test(whole);
     if (isTestedByCallee(whole, this.helpers, field)) return false;
     if (has(String.raw`\b${owner}(?:\??\.|\[['"])${name}(?![\w$])`))
-      return readsUntested(whole, holder, field) === true;
-    const isTested = listTestedHolders(whole, field).some((one) => !ROOTS.includes(one));
+      return readsUntested(whole, holder, field, chain) === true;
+    const isTested = listTestedHolders(whole, field, chain).some((one) => !ROOTS.includes(one));
     const isLookup = has(String.raw`\b${owner}(?:\?\.)?\[`);
     if (isTested || isLookup) return false;
     if (readsUntested(code, holder, field) === null && hasDefaultedCall(code, holder)) return false;
@@ -119,18 +140,17 @@ export class NeededFields {
     const { code, source } = this;
     if (hasDefaultedCall(code, owner)) return null;
     const isLookup = new RegExp(String.raw`\b${owner}(?:\?\.)?\[`).test(code);
-    if (source.text === null) return isLookup || PROBED.test(field) ? null : true;
     const own = readsUntested(this.helpers, owner, field);
     if (own !== null || isLookup || PROBED.test(field)) return own;
-    if (isQuoted(code + this.helpers, field)) return true;
-    return readsUntested(getRest(source, source.text).replace(code, ''), '', field);
+    if (!source.isTextComplete || isQuoted(code + this.helpers, field)) return true;
+    return readsUntested(getRest(source).replace(code, ''), '', field);
   }
 }
 
 const RESTS = new WeakMap<object, { readonly count: number; readonly code: string }>();
 
 /** Returns the protocol's code without the machine's functions, which may still grow in number. */
-function getRest({ functions }: MachineSource, text: string): string {
+function getRest({ functions, text }: MachineSource): string {
   const known = RESTS.get(functions);
   if (known?.count === functions.length) return known.code;
   const own = [...new Set(functions.map(readCode))];
@@ -187,19 +207,19 @@ export class MachineNeeds {
   private readonly words: ReadonlySet<string>;
   private readonly wanted: ReadonlySet<string>;
   private readonly hasUnknownHelper: boolean;
-  private readonly added = new Map<string, boolean>();
+  private readonly answers = new Map<string, boolean>();
   readonly readsInside: boolean;
 
   /** The plain code of each function and of each helper. */
   readonly codes: readonly string[];
 
-  constructor(source: MachineSource) {
+  constructor(private readonly source: MachineSource) {
     const own = [...new Set(source.functions.map(readCode))].map(toPlainCode);
     this.codes = [...own, ...listHelpers(source, own.join(';'))];
     const whole = this.codes.join(';');
     this.words = new Set(whole.match(/[\w$]+/g));
     this.wanted = new Set(listInnerReads(whole).map(({ field }) => field));
-    this.hasUnknownHelper = source.text === null && CALL.test(whole);
+    this.hasUnknownHelper = !source.isTextComplete && CALL.test(whole);
     this.readsInside = this.hasUnknownHelper || this.wanted.size > 0;
   }
 
@@ -213,25 +233,42 @@ export class MachineNeeds {
     return isComplete ? null : `${path}{${present.join()}}${keys.length}`;
   }
 
-  /** True if the machine itself adds this field to an object, in place or in a copy. */
-  mayAdd(field: string): boolean {
-    const adds = (code: string): boolean =>
-      code.includes(field) && addsField(code, field) && !listInnerFields(code).includes(field);
-    if (!this.added.has(field)) this.added.set(field, this.codes.some(adds));
-    return this.added.get(field) === true;
+  /** True if the reader only keeps an old value, and no function needs a field of that name. */
+  isOnlyKept(reader: NeededFields, path: string): boolean {
+    const { field } = splitPath(path);
+    const isNeeded = (code: string): boolean =>
+      code.includes(field) && readsAnyUntested(omitFallbacks(code, field), field);
+    const isKept = (): boolean =>
+      omitFallbacks(reader.code, field) !== reader.code && !this.codes.some(isNeeded);
+    return this.remember(`kept ${field} ${reader.code}`, isKept);
+  }
+
+  /** True if the machine itself adds the field to this object, and the reader can do without. */
+  isAddedLater(reader: NeededFields, path: string): boolean {
+    const { chain, field } = splitPath(path);
+    const { source } = this;
+    const holder = chain.startsWith('context.') ? getLastName(chain) : null;
+    const adds = (one: MachineFunction): boolean =>
+      addsField(getNeeds(source, one).event.whole, holder, field);
+    const isAdded = (): boolean =>
+      isReadPassively(reader.whole, field, chain) && source.functions.some(adds);
+    return this.remember(`added ${path} ${reader.code}`, isAdded);
+  }
+
+  private remember(key: string, decide: () => boolean): boolean {
+    if (!this.answers.has(key)) this.answers.set(key, decide());
+    return this.answers.get(key) === true;
   }
 }
 
-function addsField(code: string, field: string): boolean {
-  if (new RegExp(String.raw`(?<!\bcontext)\.${escapeName(field)}(?:\?\?|\|\|)?=[^=>]`).test(code))
-    return true;
-  const tokens = toPlainTokens(code);
-  return tokens.some((token, index) => {
-    if (token !== field || !/^[{,][:,}]$/.test(`${tokens[index - 1]}${tokens[index + 1]}`))
-      return false;
-    const items = readList(tokens, findOpening(tokens, index) + 1).map((one) => one.join(''));
-    return items.some((one) => one.startsWith('...') && one !== '...context');
-  });
+function splitPath(path: string): { chain: string; field: string } {
+  const dot = path.lastIndexOf('.');
+  return { chain: path.slice(0, dot), field: path.slice(dot + 1) };
+}
+
+/** Returns `items` for `context.items[]`. */
+function getLastName(path: string): string {
+  return splitPath(path).field.replaceAll('[]', '');
 }
 
 export interface Needs {

@@ -6,15 +6,14 @@ import { current } from './faithful/keeper.ts';
 import { isPlainObject } from './missing-fields.ts';
 
 export interface Nested {
-  /** Of each plain object, such as `.order`, or `.items[]` for any item of a collection. */
+  /** Of each object with named fields, such as `.order`, or `.items[]` for a collection's items. */
   readonly paths: ReadonlyMap<object, string>;
   readonly holders: readonly object[];
+  /** Instances, frozen objects, constants and all they lead to. No proxy can replace them. */
+  readonly fixed: ReadonlySet<object>;
 }
 
-/**
- * Leaves out what an instance, a frozen object or a step's constant leads to.
- * @param isNamed false for a key that the path shows as `[]`
- */
+/** @param isNamed false for a key that the path shows as `[]` */
 export function listNested(root: object, isNamed = (_key: string) => true): Nested {
   const paths = new Map<object, string>([[root, '']]);
   const holders: object[] = [];
@@ -23,25 +22,25 @@ export function listNested(root: object, isNamed = (_key: string) => true): Nest
   for (const [holder, path] of paths) {
     const isList = (Array.isArray(holder) || isCollection(holder)) && !hasClass(holder);
     const isFixed = Object.isFrozen(holder) || current.keeper?.isConstant(holder);
-    if (isFixed || !(isList || isPlainObject(holder))) {
-      fixed.add(holder);
-      continue;
-    }
     const inner = listInner(holder, isList);
-    if (inner.length > 0) holders.push(holder);
+    if (isFixed || !(isList || isPlainObject(holder))) fixed.add(holder);
+    else if (inner.length > 0) holders.push(holder);
     for (const [key, value] of inner) {
       const isKept = !isList && (holder === root || isNamed(key));
       if (!paths.has(value)) paths.set(value, path + (isKept ? `.${key}` : '[]'));
     }
   }
-  for (const object of fixed) {
-    paths.delete(object);
+  for (const object of fixed)
     for (const one of ignoreReads(() => listEntries(object)).flat())
       if (isReference(one)) fixed.add(one);
-  }
   for (const object of paths.keys())
-    if (object === root || !isPlainObject(object)) paths.delete(object);
-  return { paths, holders };
+    if (object === root || !hasFields(object)) paths.delete(object);
+  return { paths, holders, fixed };
+}
+
+/** False for a collection or a date, and for an error, whose kinds differ in their fields. */
+export function hasFields(object: object): boolean {
+  return isPlainObject(object) || Object.prototype.toString.call(object) === '[object Object]';
 }
 
 /** The order does not depend on that of an object's keys. */

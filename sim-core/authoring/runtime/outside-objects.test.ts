@@ -1,7 +1,7 @@
 /** Missing fields of the protocol's objects that a machine stores, copies or gives to a helper. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { assign, createMachine } from 'xstate';
-import { writeMachine } from '../../testing/user-machine.ts';
+import { send, writeMachine } from '../../testing/user-machine.ts';
 import { getVerdict, importBody, loadSource } from '../../testing/user-protocol.ts';
 
 const PASSES = /without an error/;
@@ -38,6 +38,12 @@ test.each([
   ['({ [event.order.id]: event.order })', 'context.o[event.key.length].n', 'context.o[].n'],
   ['({ ...event.order, at: 1 })', 'context.o.n > 1', 'context.o.n'],
   ['event.order', '({ ...context.o, at: 1 }).n > 1', 'context.o.n'],
+  ['JSON.parse(JSON.stringify(event.order))', 'context.o.n > 1', 'context.o.n'],
+  ['Object.freeze({ ...event.order })', 'context.o.n > 1', 'context.o.n'],
+  ['event.order', '(event.o?.n ?? 0) + context.o.n', 'context.o.n'],
+  ['event.order', '{ const { o } = context; return (event.o?.n ?? 0) + o.n; }', 'context.o.n'],
+  ['event.order', '(event.n ?? context.o.n) > 1', 'context.o.n'],
+  ['event.order', '!(context.o.n > 1)', 'context.o.n'],
 ])('a stored %s needs the field in %s', (stored, value, path) => {
   const config = write(set(stored), read(value));
   expect(judge(config, 'm')).toContain(`ignore: ['${path}']`);
@@ -57,12 +63,79 @@ test.each([
   ['[event.order]', '!context.o[0].n'],
   ['[event.order]', '{ if (context.o.find((one) => one.id === 1).n) return 1; }'],
   ['event.order', '[context.o[event.key], find(context.o, event.key)]'],
+  ['event.order', '!(context.o.k || context.o.n)'],
+  ['event.order', '[context.o.n, context.o.k].filter(Boolean)'],
+  ['[event.order]', 'context.o.map((one) => one.n).filter(Boolean)'],
+  ['[event.order]', 'context.o.map((one) => one.n).filter((it) => it !== undefined)'],
+  ['event.order', '({ n: event.n ?? context.o.n })'],
   ['({ id: event.order.id })', 'context.o.n > 1'],
   ['[{}, { ...event.order }]', 'context.o[0].n > 1'],
   ['({ own: {}, given: event.order })', 'context.o.own.n > 1'],
   ['event.order', `context.o.n === 'paid'`, set('({ ...context.o, n: event.key })')],
 ])('a stored %s may lack the field in %s', (stored, value, later = '') => {
   expect(judge(write(set(stored), `[${read(value)}, ${later}]`), 'm')).toMatch(PASSES);
+});
+
+test.each([
+  ['another object', `context.o.n === 'paid'`, '({ ...context.other, n: 1 })'],
+  ['arithmetic', '[context.o].some((one) => one.n * 2 > 1)', '({ ...context.o, n: 1 })'],
+  ['a variable', '{ const it = context.o.n; return it > 1; }', '({ ...context.o, n: 1 })'],
+  ['a needed fallback', '({ n: event.n ?? context.o.n })', 'context.o.n > 1'],
+])('a field that the machine adds or keeps is needed with %s', (_, value, later) => {
+  const config = `{ context: { o: null, other: null }, on: { later: { actions: ${set(later)} },
+    go: { actions: ${set('event.order')} }, use: { actions: ${read(value)} } } }`;
+  expect(judge(config, 'm')).toContain('reads context.o.n');
+  expect(judge(config, 'n')).toMatch(PASSES);
+});
+
+test.each([
+  ['results: [[{ F: 2 }]]', 'onDone', 'event.output.some(isLarge)', 'output lacks. Add [{ n: … }]'],
+  ['results: [new Set([{ F: 2 }])]', 'onDone', '[...event.output].some(isLarge)', 'output[].n'],
+  ['results: [new (class { F = 2; })()]', 'onDone', 'event.output.n > 1', 'output.n'],
+  ['errors: [[{ F: 2 }]]', 'onError', 'event.error[0].n > 1', 'error[].n'],
+  ['snapshots: [[{ F: 2 }]]', 'onSnapshot', 'event.snapshot.context?.some(isLarge)', '[].n'],
+  ['snapshots: [{ F: 2 }]', 'onSnapshot', 'event.snapshot.context?.n > 1', 'snapshot lacks'],
+])('an actor with %s needs the field', (outcomes, key, value, text) => {
+  const config = `{ on: { go: {}, use: {} },
+    invoke: { src: 'a', ${key}: { actions: ${read(value)} } } }`;
+  const bind = (field: string) => `actors: { a: { ${outcomes.replace('F', field)} } }`;
+  expect(judge(config, 'n', bind('m'))).toContain(text);
+  expect(judge(config, 'n', bind('n'))).toMatch(PASSES);
+});
+
+test.each([
+  ['IT', 'input.o', 'context.o.n > 1'],
+  ['IT', 'input.o', '({ ...context.o, at: 1 }).n > 1'],
+  ['Object.freeze({ ...IT })', 'input.o', 'isOver(context.o)'],
+  ['Object.assign(new (class {})(), IT)', 'input.o', 'context.o.n > 1'],
+  ['Object.freeze({ ...IT })', 'input.o.n', '0'],
+])('an input with %s needs the field in %s and %s', (given, stored, value) => {
+  const config = write(read(value), '[]', `({ input }) => ({ o: ${stored} })`);
+  const start = (field: string): string => {
+    const source = writeMachine(config, `input: { o: ${given} }`, send('go'));
+    const loaded = loadSource(`const IT = { ${field}: 2 }; ${HELPERS} ${source}`);
+    return getVerdict(loaded.run(), 'no-errors').sentence;
+  };
+  if (value === '0') expect(() => start('m')).toThrow('input: { o: { n: … } }');
+  else expect(start('m')).toContain('reads context.o.n');
+  expect(start('n')).toMatch(PASSES);
+  expect('n' in {}).toBe(false);
+});
+
+test('an input that is a list needs the fields of its items', () => {
+  const config = write('[]', '[]', '({ input }) => ({ o: input.some(isLarge) })');
+  expect(() => judge(config, 'n', 'input: [{ m: 1 }]')).toThrow('input: [{ n: … }]');
+  expect(judge(config, 'n', 'input: [{ n: 1 }]')).toMatch(PASSES);
+});
+
+test.each([
+  ['event', 'reads event.n, which “go” lacks'],
+  ['event.order', 'reads event.n, which is missing from an object'],
+])('the error for a raised copy of %s names its source', (original, text) => {
+  const config = `{ on: { use: {}, a: { actions: ${read('event.n > 1')} },
+    go: { actions: x.raise(({ event }) => ({ ...${original}, type: 'a' })) } } }`;
+  expect(judge(config, 'm')).toContain(text);
+  expect(judge(config, 'n')).toMatch(PASSES);
 });
 
 test('an initial object is the machine’s own, unless it is from the input', () => {

@@ -24,6 +24,8 @@ export class OutsideObjects {
   private older: ReadonlySet<object> = new Set();
   /** Null unless the function runs. */
   private roots: readonly object[] | null = null;
+  /** The objects without a proxy whose missing fields the code may read. */
+  private readonly fixed = new Set<object>();
   /** The fields for which `Object.prototype` has an accessor. */
   private readonly trapped: string[] = [];
 
@@ -51,6 +53,12 @@ export class OutsideObjects {
     this.objects.set(object, path);
   }
 
+  /** Watches an object that no proxy can replace. */
+  watchFixed(object: object, path: string): void {
+    this.add(object, path);
+    if (this.needs.mayMiss(object)) this.fixed.add(object);
+  }
+
   /** @param marks null if all the objects inside the root come from the protocol */
   watchInside(root: object, name: string, marks: readonly unknown[] | null): void {
     if (marks?.length === 0) return;
@@ -58,7 +66,8 @@ export class OutsideObjects {
     const proxies = new Map<object, object>();
     for (const [object, path] of nested.paths) {
       if (marks && !marks.includes(this.machine.toMark(object, path))) continue;
-      if (this.needs.mayMiss(object)) proxies.set(object, this.watch(object, name + path));
+      if (nested.fixed.has(object)) this.watchFixed(object, name + path);
+      else if (this.needs.mayMiss(object)) proxies.set(object, this.watch(object, name + path));
       else this.add(object, name + path);
     }
     replaceNested(nested, proxies);
@@ -68,6 +77,7 @@ export class OutsideObjects {
   run<Value>(roots: readonly object[], code: () => Value): Value {
     this.roots = roots;
     try {
+      for (const object of this.fixed) this.prepareFixed(object);
       return code();
     } finally {
       this.roots = null;
@@ -77,9 +87,15 @@ export class OutsideObjects {
 
   /** True for an object of the protocol, or a copy of one. */
   has(value: unknown): boolean {
-    if (this.objects.has(value)) return true;
-    if (this.copied.size === 0 || !isReference(value) || this.older.has(value)) return false;
-    return [...this.copied].some((original) => isCopy(value, original));
+    return this.findPath(value) !== undefined;
+  }
+
+  /** A copy has the path of its original. */
+  findPath(value: unknown): string | undefined {
+    const { objects, copied, older } = this;
+    if (objects.has(value) || copied.size === 0 || !isReference(value) || older.has(value))
+      return objects.get(value);
+    return objects.get([...copied].find((original) => isCopy(value, original)));
   }
 
   listMarks(root: unknown): string[] {
@@ -103,6 +119,12 @@ export class OutsideObjects {
     for (const field of needs.ofCopies) if (!(field in original)) this.trap(field);
   }
 
+  private prepareFixed(object: object): void {
+    const { fields, isPassedOn } = this.needs.findReads(this.objects.get(object) ?? '');
+    for (const field of fields) if (!(field in object)) this.trap(field);
+    if (isPassedOn) this.noteCopy(object);
+  }
+
   /** The runtime's own look at an object is no copy. */
   private list(root: object, isNamed?: (key: string) => boolean): ReadonlyMap<object, string> {
     const { roots } = this;
@@ -114,6 +136,7 @@ export class OutsideObjects {
 
   private trap(field: string): void {
     const report = (copy: object): undefined => {
+      if (this.fixed.has(copy)) this.missing.push(`${this.objects.get(copy)}.${field}`);
       if (this.objects.has(copy) || this.older.has(copy)) return;
       const original = [...this.copied].findLast(
         (one) => !Object.hasOwn(one, field) && (isCopy(copy, one) || isEmpty(one)),

@@ -10,7 +10,7 @@ export function toPlainCode(text: string): string {
 }
 
 export function toPlainTokens(text: string): Tokens {
-  return omitWatches(tokenize(text)).flatMap((token) => {
+  return omitDepths(omitWatches(tokenize(text))).flatMap((token) => {
     if (token.length === 1 || /^(['"])[\w$]*\1$/.test(token)) return token;
     // A template becomes the list of its substitutions.
     if (token.startsWith('}')) return token.endsWith('${') ? ',' : ']';
@@ -27,6 +27,24 @@ function omitWatches(tokens: Tokens): Tokens {
       end = findClosing(tokens, index + 4);
     return index > end;
   });
+}
+
+/** The compiler puts a function's body in a `try` that counts the depth of calls. */
+function omitDepths(tokens: Tokens): Tokens {
+  const omitted = new Set<number>();
+  const omit = (from: number, to: number): void => {
+    for (let index = from; index <= to; index++) omitted.add(index);
+  };
+  for (const [index, token] of tokens.entries()) {
+    if (token !== 'const' || tokens[index + 1] !== '$depth') continue;
+    const opening = tokens.indexOf('try', index) + 1;
+    const [first, closing] = [tokens.indexOf(';', opening) + 1, findClosing(tokens, opening)];
+    const isArrow = tokens[index - 2] === '=>' && tokens[first] === 'return';
+    const extra = isArrow && findEnd(tokens, first) === closing ? 1 : 0;
+    omit(index - extra, first - 1 + extra);
+    omit(closing, findClosing(tokens, closing + 2) + extra);
+  }
+  return tokens.filter((_, index) => !omitted.has(index));
 }
 
 export function joinTokens(tokens: Tokens): string {
@@ -53,7 +71,7 @@ class Helpers {
   private readonly places = new Map<string, number[]>();
   private readonly found = new Map<string, readonly string[]>();
 
-  constructor(text: string) {
+  constructor(readonly text: string) {
     this.tokens = toPlainTokens(text);
     for (const [index, token] of this.tokens.entries()) {
       if (!isWord(token) || !/^[(=:]$/.test(this.tokens[index + 1] ?? '')) continue;
@@ -92,8 +110,9 @@ const HELPERS = new WeakMap<object, Helpers>();
 
 /** Returns the functions that plain code names, directly or through each other. */
 export function listHelpers({ text, functions }: MachineSource, code: string): string[] {
-  if (text === null || code === '') return [];
-  const helpers = HELPERS.get(functions) ?? new Helpers(text);
+  if (text === '' || code === '') return [];
+  const known = HELPERS.get(functions);
+  const helpers = known?.text === text ? known : new Helpers(text);
   HELPERS.set(functions, helpers);
   const found = new Set([code]);
   // The loop also reaches the functions that it adds.
