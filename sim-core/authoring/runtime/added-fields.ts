@@ -19,7 +19,7 @@ export function addsField(code: string, holder: string | null, field: string): b
 
 /** Returns the expressions for the objects that get the field. */
 function listTargets(code: string, field: string): string[] {
-  const bare = (text: string): string => text.replaceAll(/^(?:\$guards\.\w+|\()+|\?(?=\.)/g, '');
+  const bare = (text: string): string => text.replaceAll(/^\(+|\?(?=\.)/g, '');
   const inPlace = String.raw`([\w$.()[\]]+)\.${escapeName(field)}(?:\?\?|\|\|)?=[^=>]`;
   const changed = [...code.matchAll(new RegExp(inPlace, 'g'))].map(([, target = '']) => target);
   const tokens = toPlainTokens(code);

@@ -6,7 +6,7 @@ export const COPY = /[{,]\.\.\.(?!context[,}])|\b(?:structuredClone|Object\.assi
 
 const WALK = String.raw`(?:some|every|filter|find\w*|map|flatMap|reduce|sort|forEach)`;
 const LITERAL = String.raw`\{(?:[^{};]|\{[^{}]*\})*?\.\.\.`;
-const ARGUMENT = String.raw`(?<=[\w$)])(?<!\b(?:return|if|checkValue|enqueue\.\w+))\((?:[\w$.]+,)*`;
+const ARGUMENT = String.raw`(?<=[\w$)])(?<!\b(?:return|if|enqueue\.\w+))\((?:[\w$.]+,)*`;
 
 /** Most copies are only stored, and then the result is empty. */
 export function listCopiedFields(

@@ -13,9 +13,6 @@ interface Use {
   readonly isPassive: boolean;
 }
 
-/** Matches the calls that the compiler has put around a value. */
-const CHECK = /\$guards\.checkValue/g;
-
 /** Returns a pattern that matches the name. */
 export function escapeName(name: string): string {
   return name.replace(/[^\p{L}\p{N}_]/gu, '\\$&').replaceAll('\\-', '-');
@@ -111,17 +108,15 @@ export function readsAnyUntested(code: string, field: string): boolean {
 
 /** Leaves out the last operand of `phone: event.phone ?? context.form.phone`. */
 export function omitFallbacks(code: string, field: string): string {
-  const read = String.raw`[ (]*[\w$.?]+\.${escapeName(field)}\)*`;
+  const read = String.raw`[\w$.?]+\.${escapeName(field)}`;
   const fallback = String.raw`((?:[{,]${escapeName(field)}:|\}\)=>)${read})(?:\?\?|\|\|)${read}`;
-  const bare = code.replaceAll(CHECK, ' ');
-  const rest = bare.replaceAll(new RegExp(`${fallback}(?=[,;}]|$)`, 'g'), '$1??0');
-  return rest === bare ? code : rest;
+  return code.replaceAll(new RegExp(`${fallback}(?=[,;}]|$)`, 'g'), '$1??0');
 }
 
 /** True if the code takes the object of that name as a whole, and not only its fields. */
 export function passesOn(code: string, name: string): boolean {
   const whole = String.raw`(?<![\w$])${escapeName(name)}(?![\w$]|\??\.[\w$]+(?![\w$(])|:[^{])`;
-  return new RegExp(whole).test(code.replaceAll(/\)+(?=\??\.)/g, ''));
+  return new RegExp(whole).test(code);
 }
 
 /** True for `add(event.by)`, if the helper tests that parameter or has a default for it. */
@@ -162,15 +157,15 @@ const last = { code: '', flat: '', uses: new Map<string, readonly Use[]>() };
 
 function flatten(code: string): string {
   if (code !== last.code) {
-    const flat = readBrackets(code.replaceAll(CHECK, ' ')).replaceAll(/[()\s]+/g, ' ');
+    const flat = readBrackets(code).replaceAll(/[()\s]+/g, ' ');
     Object.assign(last, { code, flat, uses: new Map() });
   }
   return last.flat;
 }
 
-const IS_SET = String.raw`\(?([\w$]+)\)?=>[ (]*(?:!!)?\1\)*(?:!==?[ (]*(?:null|undefined|void 0))?`;
-const KEEPS_PRESENT = new RegExp(String.raw`^\)*\.filter\([ (]*(?:Boolean|${IS_SET})\)`);
-const ITEMS = /(?<=[[,])[ (]*[\w$.?]+\)*(?=,|$)/g;
+const IS_SET = String.raw`\(?([\w$]+)\)?=>(?:!!)?\1(?:!==?(?:null|undefined|void 0))?`;
+const KEEPS_PRESENT = new RegExp(String.raw`^\.filter\((?:Boolean|${IS_SET})\)`);
+const ITEMS = /(?<=[[,])[\w$.?]+(?=,|$)/g;
 const CONDITION = /(?:! ?|\b(?:if|while|Boolean)|\.(?:filter|find\w*|some|every))$/;
 const ENDS_WITH_PATH = /(?:&&|\|\||=>|^)[ (]*[\w$.?]+\)*$/;
 
@@ -265,7 +260,7 @@ function listPlaces(text: string, name: string): [before: string, after: string]
 
 function isPassiveUse(before: string, after: string): boolean {
   if (/(?:[-+*/%<]|[^=]>|[<>]=|\.map [\w$]+ ?=>) ?$/.test(before)) return false;
-  if (/^ ?[-+*/%<>.[]/.test(after)) return false;
+  if (/^ ?[-+*/%<>]/.test(after)) return false;
   if (/(?:[=!]=|\b(?:switch|includes|has|const|let|var)) ?$/.test(before)) return true;
   const isWhole = /(?:=>|\breturn|&&|\|\||[?:{,]) ?$/.test(before);
   return /^ ?[=!]=/.test(after) || (isWhole && /^ ?(?:[,;:}]|$)/.test(after));

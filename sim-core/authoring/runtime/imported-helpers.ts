@@ -4,6 +4,7 @@ import { readField, type ClosureReader } from './closures.ts';
 import type { Definition } from './definition.ts';
 import { listCode } from './machine-code.ts';
 import type { MachineSource } from './machine-definition.ts';
+import { listNested } from './nested-fields.ts';
 import { API_OBJECTS } from './snapshot.ts';
 
 /** For each function. These limits keep the walk out of the depths of a package. */
@@ -29,7 +30,9 @@ const FOUND = new WeakMap<object, Found>();
 export function readHelpers({ texts, readClosure }: Definition, source: MachineSource): void {
   if (texts !== null || readClosure === null) return;
   const contexts = source.charts.map(({ machine }): unknown => machine.config.context);
-  const own = contexts.filter((one) => typeof one === 'function');
+  const given = [...source.inputs.values()].flatMap((one) => [...listNested(Object(one)).fixed]);
+  const classes = given.map((one): unknown => one.constructor).filter(isClass);
+  const own = [...contexts, ...classes].filter((one) => typeof one === 'function');
   const found = [...own, ...source.functions.flatMap(listCode)].map((code) => {
     const one = FOUND.get(code) ?? findHelpers(code, readClosure);
     FOUND.set(code, one);
@@ -41,7 +44,7 @@ export function readHelpers({ texts, readClosure }: Definition, source: MachineS
 
 function findHelpers(code: object, read: ClosureReader): Found {
   const definitions: string[] = [];
-  const queue: Reached[] = [{ name: '', value: code, words: new Set() }];
+  const queue: Reached[] = [{ name: isClass(code) ? 'class' : '', value: code, words: new Set() }];
   const seen = new Set<unknown>();
   let [length, isComplete] = [0, true];
   // The loop also reaches the values that it adds.
@@ -52,7 +55,7 @@ function findHelpers(code: object, read: ClosureReader): Found {
     if (typeof value !== 'function') continue;
     const text = Function.prototype.toString.call(value);
     if (name !== '' && /["']xstate\./.test(text)) continue;
-    if (name !== '') definitions.push(define(name, text));
+    if (name !== '') definitions.push(isClass(value) ? text : define(name, text));
     if (seen.has(value)) continue;
     seen.add(value);
     length += name === '' ? 0 : text.length;
@@ -84,8 +87,11 @@ function listMembers({ name, value, words }: Reached): Reached[] {
     .map((one) => ({ name, value: one, words }));
 }
 
+function isClass(value: unknown): boolean {
+  return typeof value === 'function' && /^class\b/.test(Function.prototype.toString.call(value));
+}
+
 function define(name: string, text: string): string {
-  if (/^class\b/.test(text)) return text;
   const isArrow = /^(?:\(|[\w$]+\s*=>)/.test(text);
   return `const ${name}=${isArrow ? text : `function${text.slice(text.indexOf('('))}`}`;
 }

@@ -11,6 +11,7 @@ const HELPERS = `const isLarge = (one) => one.n > 1; // const isSet = (one) => o
   const isOver = (one) => { const text = 'one.n ?? 0; }'; return isLarge(one); };
   const stamp = (one) => ({ ...one, at: 1 });
   const add = (n, by = 1) => n + by;
+  const RULES = [isLarge], BY_TYPE = { use: (one) => one.n > 1 };
   const find = (table, key) => table[key];`;
 
 const set = (value: string) => `x.assign({ o: ({ context, event }) => ${value} })`;
@@ -43,6 +44,8 @@ test.each([
   ['event.order', '(event.o?.n ?? 0) + context.o.n', 'context.o.n'],
   ['event.order', '{ const { o } = context; return (event.o?.n ?? 0) + o.n; }', 'context.o.n'],
   ['event.order', '(event.n ?? context.o.n) > 1', 'context.o.n'],
+  ['event.order', 'RULES.every((rule) => rule(context.o))', 'context.o.n'],
+  ['event.order', 'BY_TYPE[event.type](context.o)', 'context.o.n'],
   ['event.order', '!(context.o.n > 1)', 'context.o.n'],
 ])('a stored %s needs the field in %s', (stored, value, path) => {
   const config = write(set(stored), read(value));

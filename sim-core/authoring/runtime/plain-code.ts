@@ -10,7 +10,7 @@ export function toPlainCode(text: string): string {
 }
 
 export function toPlainTokens(text: string): Tokens {
-  return omitDepths(omitWatches(tokenize(text))).flatMap((token) => {
+  return omitGuards(tokenize(text)).flatMap((token) => {
     if (token.length === 1 || /^(['"])[\w$]*\1$/.test(token)) return token;
     // A template becomes the list of its substitutions.
     if (token.startsWith('}')) return token.endsWith('${') ? ',' : ']';
@@ -19,32 +19,41 @@ export function toPlainTokens(text: string): Tokens {
   });
 }
 
-/** The compiler's `$guards.outer && (…)` has the name of each variable as a string. */
-function omitWatches(tokens: Tokens): Tokens {
-  let end = -1;
-  return tokens.filter((token, index) => {
-    if (token === '$guards' && tokens[index + 2] === 'outer' && tokens[index + 4] === '(')
-      end = findClosing(tokens, index + 4);
-    return index > end;
-  });
+/** Leaves out what the compiler has added, so that a file reads like an imported protocol. */
+function omitGuards(tokens: Tokens): Tokens {
+  const omitted = new Set<number>();
+  for (const index of tokens.keys())
+    for (const [from, to] of listAdded(tokens, index))
+      for (let one = from; one <= to; one++) omitted.add(one);
+  return tokens.filter((_, index) => !omitted.has(index));
 }
 
-/** The compiler puts a function's body in a `try` that counts the depth of calls. */
-function omitDepths(tokens: Tokens): Tokens {
-  const omitted = new Set<number>();
-  const omit = (from: number, to: number): void => {
-    for (let index = from; index <= to; index++) omitted.add(index);
-  };
-  for (const [index, token] of tokens.entries()) {
-    if (token !== 'const' || tokens[index + 1] !== '$depth') continue;
-    const opening = tokens.indexOf('try', index) + 1;
-    const [first, closing] = [tokens.indexOf(';', opening) + 1, findClosing(tokens, opening)];
-    const isArrow = tokens[index - 2] === '=>' && tokens[first] === 'return';
-    const extra = isArrow && findEnd(tokens, first) === closing ? 1 : 0;
-    omit(index - extra, first - 1 + extra);
-    omit(closing, findClosing(tokens, closing + 2) + extra);
-  }
-  return tokens.filter((_, index) => !omitted.has(index));
+type Span = readonly [first: number, last: number];
+
+function listAdded(tokens: Tokens, index: number): Span[] {
+  if (tokens[index] === 'const' && tokens[index + 1] === '$depth') return listTry(tokens, index);
+  const name = tokens[index] === '$guards' && tokens[index + 2];
+  if (name === 'outer' && tokens[index + 4] === '(')
+    return [[index, findClosing(tokens, index + 4)]];
+  if (name !== 'checkValue' && name !== 'attempt') return [];
+  const opening = index + (name === 'attempt' ? 7 : 4);
+  if (tokens[opening] !== '(') return [[index, index + 2]];
+  return [
+    [index, opening],
+    [findClosing(tokens, opening), findClosing(tokens, index + 3)],
+  ];
+}
+
+/** A function's body is in a `try` that counts the depth of calls. */
+function listTry(tokens: Tokens, start: number): Span[] {
+  const opening = tokens.indexOf('try', start) + 1;
+  const [first, closing] = [tokens.indexOf(';', opening) + 1, findClosing(tokens, opening)];
+  const isArrow = tokens[start - 2] === '=>' && tokens[first] === 'return';
+  const extra = isArrow && findEnd(tokens, first) === closing ? 1 : 0;
+  return [
+    [start - extra, first - 1 + extra],
+    [closing, findClosing(tokens, closing + 2) + extra],
+  ];
 }
 
 export function joinTokens(tokens: Tokens): string {
@@ -93,6 +102,23 @@ class Helpers {
     return texts;
   }
 
+  /** Returns the constant of that name, if it is a table or a list of functions. */
+  listTables(name: string): readonly string[] {
+    const { tokens, found } = this;
+    const isCode = (token: string, index: number, all: Tokens): boolean =>
+      token === '=>' ||
+      (token === ')' && all[index + 1] === '{') ||
+      (/^[,\]}]$/.test(all[index + 1] ?? '') && this.list(token, false).length > 0);
+    const read = (start: number): string[] => {
+      if (tokens[start + 1] !== '=' || !/^[[{]$/.test(tokens[start + 2] ?? '')) return [];
+      const table = tokens.slice(start, findClosing(tokens, start + 2) + 1);
+      return table.some(isCode) ? [joinTokens(table)] : [];
+    };
+    const texts = found.get(`${name}[`) ?? (this.places.get(name) ?? []).flatMap(read);
+    found.set(`${name}[`, texts);
+    return texts;
+  }
+
   /** Returns the function whose name is at `start`, if there is one. */
   private read(start: number): string[] {
     const { tokens } = this;
@@ -106,6 +132,8 @@ class Helpers {
   }
 }
 
+const TABLE = /(?<![\w$.])([\w$]+)(?:\[|\.(?:some|every|filter|find|map|reduce|forEach)\()/g;
+
 const HELPERS = new WeakMap<object, Helpers>();
 
 /** Returns the functions that plain code names, directly or through each other. */
@@ -116,8 +144,11 @@ export function listHelpers({ text, functions }: MachineSource, code: string): s
   HELPERS.set(functions, helpers);
   const found = new Set([code]);
   // The loop also reaches the functions that it adds.
-  for (const caller of found)
+  for (const caller of found) {
+    for (const [, name = ''] of caller.matchAll(TABLE))
+      for (const one of helpers.listTables(name)) found.add(one);
     for (const [, dot, name = '', call] of caller.matchAll(/(\.?)([\w$]+)(\)?\()?/g))
       for (const one of helpers.list(name, Boolean(dot && call))) found.add(one);
+  }
   return [...found].slice(1);
 }
