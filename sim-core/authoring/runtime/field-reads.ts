@@ -95,6 +95,17 @@ function mayBeOf(use: Use, chain: string): boolean {
   return chain === '' || use.chain === '' || use.chain === chain;
 }
 
+/** @param chain the object's path, or null if only code that names it as `holder` can read it */
+export function mayReadFrom(
+  code: string,
+  field: string,
+  chain: string | null,
+  holder: string,
+): boolean {
+  const isAlias = (use: Use): boolean => chain !== null && mayBeOf(use, chain);
+  return listUses(code, field).some((use) => use.holder === holder || isAlias(use));
+}
+
 /** True if each read of the field makes sense on undefined, unlike arithmetic or an order. */
 export function isReadPassively(code: string, field: string, chain: string): boolean {
   const isOther = (use: Use): boolean => use.holder === 'event' || !mayBeOf(use, chain);

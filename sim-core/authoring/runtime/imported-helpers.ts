@@ -10,6 +10,9 @@ import { API_OBJECTS } from './snapshot.ts';
 /** For each function. These limits keep the walk out of the depths of a package. */
 const [MAX_LENGTH, MAX_VALUES] = [8000, 500];
 
+/** A function without a call has no helper. */
+const CALL = /[\w$)\].]\s*\(/;
+
 interface Reached {
   readonly name: string;
   readonly value: unknown;
@@ -59,6 +62,7 @@ function findHelpers(code: object, read: ClosureReader): Found {
     if (seen.has(value)) continue;
     seen.add(value);
     length += name === '' ? 0 : text.length;
+    if (!CALL.test(text)) continue;
     const words = new Set(tokenize(text));
     const variables = text.includes('[native code]') ? null : read(value, words);
     isComplete &&= variables !== null;

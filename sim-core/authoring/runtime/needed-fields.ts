@@ -4,7 +4,7 @@ import { COPY, listCopiedFields } from './copy-reads.ts';
 import { escapeName, hasDefaultedCall, isQuoted, listContextReads } from './field-reads.ts';
 import { isReadPassively, isTestedByCallee, listInnerFields } from './field-reads.ts';
 import { listInnerReads, listTestedHolders, omitFallbacks, passesOn } from './field-reads.ts';
-import { readsAnyUntested, readsUntested } from './field-reads.ts';
+import { mayReadFrom, readsAnyUntested, readsUntested } from './field-reads.ts';
 import { readCode } from './machine-code.ts';
 import { mayWrite } from './machine-context.ts';
 import type { MachineFunction, MachineSource } from './machine-definition.ts';
@@ -105,7 +105,7 @@ export class NeededFields {
     const name = getLastName(path);
     const isPassedOn = passesOn(whole, name);
     const mayRead = (field: string): boolean =>
-      isPassedOn || listInnerReads(whole).some((one) => one.holder === name && one.field === field);
+      mayReadFrom(whole, field, isPassedOn ? path : null, name);
     const isNeeded = (field: string): boolean =>
       !this.source.ignore.includes(`${path}.${field}`) &&
       this.isNeededInside(`${path}.${field}`, () => true);

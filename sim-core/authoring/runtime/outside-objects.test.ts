@@ -125,6 +125,14 @@ test.each([
   expect('n' in {}).toBe(false);
 });
 
+test('a watched object of the input keeps its fields', () => {
+  const value = `{ const it = context.o; if (it.id > 1) return it.n > 1;
+    return Object.keys(it).join(); }`;
+  const config = write(read(value), '[]', '({ input }) => ({ o: input.o })');
+  const source = writeMachine(config, 'input: { o: IT }', send('go', 'go'));
+  expect(loadSource(`const IT = { id: 1 }; ${source}`).listNotes()).toEqual(['id', 'id']);
+});
+
 test('an input that is a list needs the fields of its items', () => {
   const config = write('[]', '[]', '({ input }) => ({ o: input.some(isLarge) })');
   expect(() => judge(config, 'n', 'input: [{ m: 1 }]')).toThrow('input: [{ n: … }]');

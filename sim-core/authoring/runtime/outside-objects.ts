@@ -6,7 +6,7 @@
 import type { Fields } from '../../base/fields.ts';
 import { isReference } from './faithful/entries.ts';
 import type { MachineSource } from './machine-definition.ts';
-import { watchMissingFields } from './missing-fields.ts';
+import { isPlainObject, watchMissingFields } from './missing-fields.ts';
 import { getMachineNeeds, type MachineNeeds, type NeededFields } from './needed-fields.ts';
 import { listNested, replaceNested } from './nested-fields.ts';
 
@@ -26,8 +26,8 @@ export class OutsideObjects {
   private roots: readonly object[] | null = null;
   /** The objects without a proxy whose missing fields the code may read. */
   private readonly fixed = new Set<object>();
-  /** The fields for which `Object.prototype` has an accessor. */
-  private readonly trapped: string[] = [];
+  /** Each accessor that stands for a missing field. */
+  private readonly trapped: [owner: object, field: string, get: unknown][] = [];
 
   constructor(
     private readonly source: MachineSource,
@@ -81,7 +81,9 @@ export class OutsideObjects {
       return code();
     } finally {
       this.roots = null;
-      for (const field of this.trapped) Reflect.deleteProperty(Object.prototype, field);
+      for (const [owner, field, get] of this.trapped)
+        if (Object.getOwnPropertyDescriptor(owner, field)?.get === get)
+          Reflect.deleteProperty(owner, field);
     }
   }
 
@@ -116,12 +118,14 @@ export class OutsideObjects {
     copied.add(original);
     if (copied.size === 1)
       this.older = new Set(roots.flatMap((one) => [one, ...this.list(one).keys()]));
-    for (const field of needs.ofCopies) if (!(field in original)) this.trap(field);
+    for (const field of needs.ofCopies) if (!hasField(original, field)) this.trap(field);
   }
 
   private prepareFixed(object: object): void {
     const { fields, isPassedOn } = this.needs.findReads(this.objects.get(object) ?? '');
-    for (const field of fields) if (!(field in object)) this.trap(field);
+    // An own accessor is much faster, but an instance would be packed with it.
+    const owner = isPlainObject(object) && Object.isExtensible(object) ? object : Object.prototype;
+    for (const field of fields) if (!hasField(object, field)) this.trap(field, owner);
     if (isPassedOn) this.noteCopy(object);
   }
 
@@ -134,16 +138,16 @@ export class OutsideObjects {
     return paths;
   }
 
-  private trap(field: string): void {
+  private trap(field: string, owner: object = Object.prototype): void {
+    if (Object.hasOwn(owner, field)) return;
     const report = (copy: object): undefined => {
       if (this.fixed.has(copy)) this.missing.push(`${this.objects.get(copy)}.${field}`);
       if (this.objects.has(copy) || this.older.has(copy)) return;
       const original = [...this.copied].findLast(
-        (one) => !Object.hasOwn(one, field) && (isCopy(copy, one) || isEmpty(one)),
+        (one) => !hasField(one, field) && (isCopy(copy, one) || isEmpty(one)),
       );
       if (original) this.missing.push(`${this.objects.get(original)}.${field}`);
     };
-    this.trapped.push(field);
     // A descriptor must not inherit an accessor for `value`.
     const accessor = {
       __proto__: null,
@@ -153,11 +157,19 @@ export class OutsideObjects {
       },
       set(this: object, value: unknown) {
         const own = { value, writable: true, enumerable: true, configurable: true };
+        Reflect.deleteProperty(this, field);
         Object.defineProperty(this, field, own);
       },
     };
-    Reflect.defineProperty(Object.prototype, field, accessor);
+    this.trapped.push([owner, field, accessor.get]);
+    Reflect.defineProperty(owner, field, accessor);
   }
+}
+
+/** The accessor for a missing field does not count. */
+function hasField(object: object, field: string): boolean {
+  const own = Object.getOwnPropertyDescriptor(object, field);
+  return own ? own.enumerable === true : field in object && !(field in Object.prototype);
 }
 
 /** A copy may replace each value, or leave out some fields. */
