@@ -33,10 +33,9 @@ export function listReferenceFields(codes: readonly string[]): ReadonlySet<strin
   return fields;
 }
 
-/** Omits indexes and the compiler's checks, so that a value has the name of its last field. */
+/** Omits indexes, so that a value has the name of its last field. */
 export function readTokens(code: string): Tokens {
   const simple = code
-    .replaceAll('$guards.checkValue', '')
     .replaceAll(/\bsystem\.get(?:All\(\)\.[\w$]+|\((?:[^()]|\([^()]*\))*\))/g, FOUND)
     .replaceAll(/(?<=[\w$])(?<!\breturn)(?:\?\.)?\[[\w$.']+\]/g, '')
     .replaceAll('?.', '.');
