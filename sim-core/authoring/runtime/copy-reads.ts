@@ -5,6 +5,8 @@ import { escapeName } from './field-reads.ts';
 export const COPY = /[{,]\.\.\.(?!context[,}])|\b(?:structuredClone|Object\.assign|JSON\.parse)\(/;
 
 const WALK = String.raw`(?:some|every|filter|find\w*|map|flatMap|reduce|sort|forEach)`;
+/** These put what a function returns into a list, from which any code may read it. */
+const COLLECTS = String.raw`\.(?:map|flatMap|reduce|from)\(`;
 const LITERAL = String.raw`\{(?:[^{};]|\{[^{}]*\})*?\.\.\.`;
 const ARGUMENT = String.raw`(?<=[\w$)])(?<!\b(?:return|if|enqueue\.\w+))\((?:[\w$.]+,)*`;
 
@@ -27,7 +29,7 @@ export function listCopiedFields(
   const variable = String.raw`(?:${variables.join('|') || '(?!)'})`;
   const escapes = String.raw`(?:${ARGUMENT}|\}=)(?:${made}|${variable}(?:[,;]|\)(?!=>|\{)))`;
   const isWalked = String.raw`(?:(?<![\w$.])${variable}|${call}[^;]*\))(?:\.[\w$]+)*\.${WALK}\(`;
-  if (new RegExp(`${escapes}|${isWalked}`).test(code)) return [...fields];
+  if (new RegExp(`${escapes}|${isWalked}|${COLLECTS}`).test(code)) return [...fields];
   const holder = String.raw`(?:(?<![\w$.])${variable}|\}\)*|${call}[^;]*\))`;
   return fields.filter(
     (field) => find(String.raw`${holder}\??\.${escapeName(field)}\b`).length > 0,

@@ -168,17 +168,36 @@ const last = { code: '', flat: '', uses: new Map<string, readonly Use[]>() };
 
 function flatten(code: string): string {
   if (code !== last.code) {
-    const flat = readBrackets(code).replaceAll(/[()\s]+/g, ' ');
+    const flat = readBrackets(markTests(code)).replaceAll(/[()\s]+/g, ' ');
     Object.assign(last, { code, flat, uses: new Map() });
   }
   return last.flat;
 }
 
-const IS_SET = String.raw`\(?([\w$]+)\)?=>(?:!!)?\1(?:!==?(?:null|undefined|void 0))?`;
-const KEEPS_PRESENT = new RegExp(String.raw`^\.filter\((?:Boolean|${IS_SET})\)`);
+const IS_SET = [
+  String.raw`\(?([\w$]+)\)?=>(?:!!|typeof )?\1(?:!==?(?:null|undefined|void 0)|===?['"]\w+['"])?`,
+  String.raw`Boolean|is(?:Defined|Present|No[nt]\w+|String|Number|Truthy)`,
+];
+const KEEPS_PRESENT = new RegExp(String.raw`^\.filter\((?:${IS_SET.join('|')})\)`);
 const ITEMS = /(?<=[[,])[\w$.?]+(?=,|$)/g;
 const CONDITION = /(?:! ?|\b(?:if|while|Boolean)|\.(?:filter|find\w*|some|every))$/;
 const ENDS_WITH_PATH = /(?:&&|\|\||=>|^)[ (]*[\w$.?]+\)*$/;
+
+const PREDICATE = String.raw`\.(?:filter|find\w*|some|every)\(`;
+
+/**
+ * Keeps the tests that only brackets or a caller show. The operand in `sum + (item.n || 0)` gets a
+ * comma before it, and a field that a predicate returns gets an `&&`.
+ */
+function markTests(code: string): string {
+  const names = [...code.matchAll(new RegExp(String.raw`${PREDICATE}([\w$]+)\)`, 'g'))];
+  const starts = names.map(([, name = '']) => String.raw`(?<![\w$.])${escapeName(name)}=?`);
+  const head = String.raw`(?:${[PREDICATE, ...starts].join('|')})(?:function)?\(?[\w$,]+\)?`;
+  const returned = String.raw`${head}(?:=>|(?:=>)?\{return )[\w$.?]+(?=[;}]|$)`;
+  return code
+    .replaceAll(/(?<=[-+*/%<>=])(?<!=>|[^=!<>]=)\(+(?=[\w$.?]+\)?(?:\|\||&&|\?[^.]))/g, '$&,')
+    .replaceAll(new RegExp(returned, 'g'), '$&&&');
+}
 
 /**
  * Turns `list[i].n` and `list.at(i).n` into paths with `$item`, and moves `i` to the end. The last
@@ -285,7 +304,8 @@ function isTest(before: string, after: string): boolean {
   if (/\b(?:const|let|var) $/.test(before)) return false;
   if (/^ ?(?:\?[?.]|=[^=>]|[=!]==? ?(?:undefined|null|void 0|true|false)\b)/.test(after))
     return true;
-  // The text has lost the brackets of `!(event.n > 1)`.
+  if (before.endsWith('!')) return true;
+  // The text has a space for the bracket of `!(event.n > 1)`.
   if (/(?:!|\bBoolean) ?$/.test(before)) return !/^ ?(?:[-+*/%<>]|[=!]=)/.test(after);
   if (/\b(?:typeof|isArray|(?:undefined|null|void 0) ?[=!]==?) ?$/.test(before)) return true;
   const isOperand = /(?:[-+*/%<]|[^=]>|[=!<>]=) ?$/.test(before);

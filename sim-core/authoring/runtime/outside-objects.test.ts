@@ -10,6 +10,7 @@ const HELPERS = `const isLarge = (one) => one.n > 1; // const isSet = (one) => o
   function isSet(one) { const text = '}, one.n'; return (one.n ?? 0) > 1; }
   const isOver = (one) => { const text = 'one.n ?? 0; }'; return isLarge(one); };
   const stamp = (one) => ({ ...one, at: 1 });
+  const hasN = (one) => one.n;
   const add = (n, by = 1) => n + by;
   const RULES = [isLarge], BY_TYPE = { use: (one) => one.n > 1 };
   const find = (table, key) => table[key];`;
@@ -216,4 +217,28 @@ test.each([
     sim.role('c').onStart((me) => {
       me.send(m, 'go', { order: { m: 1 } }); me.send(m, 'use', { key: '${key}' }); });`;
   expect(getVerdict(importBody(body, HELPERS).run(), 'no-errors').sentence).toMatch(sentence);
+});
+
+const overList = (value: string): string => judge(write(set('[event.order]'), read(value)), 'm');
+
+test.each([
+  'context.o.reduce((sum, one) => sum + (one.n || 0), 0)',
+  'context.o.map((one) => one.id * (one.n ? 1 : 2))',
+  'context.o.filter((one) => !!one.n === true)',
+  'context.o.filter((one) => !!one.n !== event.key)',
+  'context.o.filter((one) => { return one.n; })',
+  'context.o.filter(hasN)',
+  `context.o.map((one) => one.n).filter((n) => typeof n === 'number')`,
+])('%s tests the field', (value) => {
+  expect(overList(value)).toMatch(PASSES);
+});
+
+test.each([
+  'context.o.reduce((sum, one) => sum + (one.id || one.n) + one.n, 0)',
+  'context.o.filter((one) => !(one.n > 1))',
+  'context.o.map(hasN)[0] > 1',
+  'context.o.map(stamp).some((one) => one.n > 1)',
+  'context.o.map((one) => ({ ...one, at: 1 })).reduce((sum, one) => sum + one.n, 0)',
+])('%s needs the field', (value) => {
+  expect(overList(value)).toContain(`ignore: ['context.o[].n']`);
 });

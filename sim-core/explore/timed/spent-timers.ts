@@ -16,14 +16,14 @@ import type { ZoneFinding } from './zone-findings.ts';
 const SPENT_TIMER: Gap = {
   why:
     'The search violates this claim only when a long timer fires because another timer has spent ' +
-    'its budget. No run within the declared times confirms that.',
+    'its budget. No run within the declared times and budgets confirms that.',
   isDeclared: false,
 };
 
 /** A search reports its findings many times. */
 const results = new WeakMap<readonly Step[], ZoneFinding | null>();
 
-/** Returns null if the counterexample stands. Enough losses can outlast any number of rounds. */
+/** Returns null if the counterexample stands. Without a limit, losses can outlast any timer. */
 export function judgeStarvation(
   config: MinimalModel,
   claim: Claim,
@@ -31,10 +31,13 @@ export function judgeStarvation(
   proof: Proof,
 ): ZoneFinding | null {
   const { derived, whenIdle = [] } = config;
-  if (!derived || whenIdle.length === 0 || proof.budgets.losses > 0) return null;
+  if (!derived || whenIdle.length === 0) return null;
+  const hasLosses = proof.budgets.losses > 0;
+  if (hasLosses && derived.hasOnlyRate('losses')) return null;
   const judge = (): ZoneFinding | null => {
     if (!passesSpentTimer(config, proof.seed, found.steps)) return null;
-    if (derived.confirm(claim, toFoundSpec(proof.seed, found))) return null;
+    // A timed run may add losses beyond the budget.
+    if (!hasLosses && derived.confirm(claim, toFoundSpec(proof.seed, found))) return null;
     const timed = testLongTimers(config, claim.name, { ...proof, openClaims: [claim.name] });
     return timed && 'steps' in timed ? timed : SPENT_TIMER;
   };

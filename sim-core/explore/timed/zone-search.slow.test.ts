@@ -153,3 +153,10 @@ it.each([
   expect(check(29.1)).toMatchObject({ ok: true, unchecked: 'not judged' });
   expect(() => check(28.9)).toThrow('longer than 29 ms');
 });
+
+it('reports no violation that needs more than the declared losses', () => {
+  const lossy = (silence) => `${suspectAfter(silence, 'always', 'maxLosses: 1')}
+    sim.network({ lossRate: 0.01 });`;
+  expect(loadBody(lossy(49.1)).find('fine').outcome).toBe('not judged');
+  expect(loadBody(lossy(48.9)).find('fine').outcome).toBe('violated');
+});
