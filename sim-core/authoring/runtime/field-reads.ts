@@ -176,7 +176,7 @@ function flatten(code: string): string {
 
 const IS_SET = [
   String.raw`\(?([\w$]+)\)?=>(?:!!|typeof )?\1(?:!==?(?:null|undefined|void 0)|===?['"]\w+['"])?`,
-  String.raw`Boolean|is(?:Defined|Present|No[nt]\w+|String|Number|Truthy)`,
+  String.raw`Boolean|(?:[\w$]+\.)?is(?:Defined|Present|No[nt]\w+|String|Number|Truthy)`,
 ];
 const KEEPS_PRESENT = new RegExp(String.raw`^\.filter\((?:${IS_SET.join('|')})\)`);
 const ITEMS = /(?<=[[,])[\w$.?]+(?=,|$)/g;
@@ -185,12 +185,18 @@ const ENDS_WITH_PATH = /(?:&&|\|\||=>|^)[ (]*[\w$.?]+\)*$/;
 
 const PREDICATE = String.raw`\.(?:filter|find\w*|some|every)\(`;
 
+/** `filter(isDone)`, `filter(module.isDone)` or `filter((item) => isDone(item))`. */
+const NAMED_PREDICATE = new RegExp(
+  String.raw`${PREDICATE}(?:\(?[\w$]+\)?=>)?(?:[\w$]+\.)?([\w$]+)(?:\([\w$]+\))?\)`,
+  'g',
+);
+
 /**
  * Keeps the tests that only brackets or a caller show. The operand in `sum + (item.n || 0)` gets a
  * comma before it, and a field that a predicate returns gets an `&&`.
  */
 function markTests(code: string): string {
-  const names = [...code.matchAll(new RegExp(String.raw`${PREDICATE}([\w$]+)\)`, 'g'))];
+  const names = [...code.matchAll(NAMED_PREDICATE)];
   const starts = names.map(([, name = '']) => String.raw`(?<![\w$.])${escapeName(name)}=?`);
   const head = String.raw`(?:${[PREDICATE, ...starts].join('|')})(?:function)?\(?[\w$,]+\)?`;
   const returned = String.raw`${head}(?:=>|(?:=>)?\{return )[\w$.?]+(?=[;}]|$)`;

@@ -228,6 +228,7 @@ test.each([
   'context.o.filter((one) => !!one.n !== event.key)',
   'context.o.filter((one) => { return one.n; })',
   'context.o.filter(hasN)',
+  'context.o.filter((one) => hasN(one))',
   `context.o.map((one) => one.n).filter((n) => typeof n === 'number')`,
 ])('%s tests the field', (value) => {
   expect(overList(value)).toMatch(PASSES);
