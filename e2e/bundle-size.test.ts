@@ -51,10 +51,10 @@ plainTest('XState is bundled only with the worker, which runs the state machines
 });
 
 plainTest(
-  'the build is at most 29.5 MB, and has QuickJS once for the workers and the sandbox',
+  'the build is at most 29 MB, and has QuickJS once for the workers and the sandbox',
   () => {
     const files = readdirSync('dist', { recursive: true }).map((file) => statSync(`dist/${file}`));
-    expect(files.reduce((sum, { size }) => sum + size, 0)).toBeLessThanOrEqual(29_500_000);
+    expect(files.reduce((sum, { size }) => sum + size, 0)).toBeLessThanOrEqual(29_000_000);
     // This is the start of a WebAssembly module, in base 64.
     expect(listScripts().filter((file) => read(file).includes('AGFzbQEAAAA'))).toHaveLength(2);
   },

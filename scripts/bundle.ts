@@ -21,7 +21,10 @@ export async function bundle(entry: string, format: 'iife' | 'es', root = ROOT):
       minify: false,
       target: 'es2023',
       lib: { entry: join(root, entry), formats: [format], name: 'bundle' },
-      rolldownOptions: { external: /^node:/, output: { codeSplitting: false } },
+      rolldownOptions: {
+        external: /^node:/,
+        output: { codeSplitting: false, comments: { legal: true, jsdoc: false } },
+      },
     },
   });
   const [first] = [cluster].flat();
