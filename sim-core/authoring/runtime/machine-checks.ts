@@ -4,12 +4,12 @@ import { readMarks, type MachineRequest } from '../program/machine.ts';
 import type { Definition } from './definition.ts';
 import type { MachineDefinition, MachineFunction } from './machine-definition.ts';
 import type { Courier } from './machine-events.ts';
-import { isActorName } from './machine-refs.ts';
+import { getParent, isActorName } from './machine-refs.ts';
 import { refuseMissing, refuseStored, refuseUnset, watchMissingFields } from './missing-fields.ts';
 import { getMachineNeeds, getNeeds, isChecked, type Needs } from './needed-fields.ts';
 import { INITIAL_MARKS, OutsideObjects } from './outside-objects.ts';
 import type { Performer } from './perform-action.ts';
-import { getReferenceReads } from './reference-reads.ts';
+import { getReferenceReads, type Given } from './reference-reads.ts';
 
 /** A sandbox also limits the work of loading. Further functions are analysed when they run. */
 const MAX_PREPARED_LENGTH = 15_000;
@@ -36,8 +36,8 @@ export class CallChecks {
   /** The missing fields of the context that the code has read. */
   private readonly unset: string[] = [];
   private readonly initialMarks: readonly string[];
-  /** What the function gets. It is null unless the function runs. */
-  private data: object | null = null;
+  /** Null unless the function runs. */
+  private given: Given | null = null;
 
   constructor(
     private readonly definition: Definition,
@@ -66,18 +66,20 @@ export class CallChecks {
   }
 
   checkMember(name: string, member: string): void {
-    const { definition, source, needs, data } = this;
-    if (data === null) return;
-    getReferenceReads(definition, needs.event).checkMember(name, member, data, source.ignore);
+    const { definition, source, needs, given } = this;
+    if (given === null) return;
+    getReferenceReads(definition, needs.event).checkMember(name, member, given, source.ignore);
   }
 
   run(performer: Performer, courier: Courier, evaluate: () => Json): Json {
     const { definition, source, called, needs, outside, request } = this;
-    const { context, event } = performer;
+    const { context, event, self } = performer;
     if (!isChecked(source, called)) return outside.run([context, event], evaluate);
-    this.data = { context, event };
+    const data = { context, event };
+    const sources = [self, getParent(self), ...(request.system ?? []).map(([, name]) => name)];
+    this.given = { data, sources, sender: request.input.from ?? request.node };
     const isName = (text: string): boolean => isActorName(definition, text);
-    getReferenceReads(definition, needs.event).checkUses(this.data, isName);
+    getReferenceReads(definition, needs.event).checkUses(data, isName);
     const result = outside.run([context, event], evaluate);
     const isOptional = (path: string): boolean => source.ignore.includes(path);
     const own = courier.missing.find(

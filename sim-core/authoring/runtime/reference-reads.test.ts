@@ -39,22 +39,30 @@ test.each([
   expect(log(value, user)).toEqual([note]);
 });
 
-function logInChild(value: string): string[] {
+function logInChild(value: string, options = ''): string[] {
   const child = `x.createMachine({ context: ({ input }) => ({ boss: input.owner, all: [] }),
     entry: [x.assign({ all: ({ context }) => [context.boss] }),
       x.log(({ context }) => ${value})] })`;
   const config = `{ invoke: { src: ${child}, input: ({ self }) => ({ owner: self }) } }`;
-  return loadSource(HELPERS + writeMachine(config)).listNotes();
+  return loadSource(HELPERS + writeMachine(config, options)).listNotes();
 }
 
 test.each([
-  `context.boss?.id ?? 'none'`,
-  'idOf(context.boss)',
+  'context.boss?.id',
   `context.all.filter((one) => one === context.boss).length && 'm'`,
-  `idOf(context.boss).length && 'm'`,
-  `context.all.length && context.all.map((one) => one.id ?? 'none').join()`,
-])('%s follows a reference from its source', (value) => {
+  `context.all.length && context.all.map((one) => one.id).join()`,
+])('%s works for a stored reference', (value) => {
   expect(logInChild(value)).toEqual(['m']);
+});
+
+test.each([
+  [`context.boss?.id ?? 'none'`, `['boss.id']`],
+  ['idOf(context.boss)', `['boss.id']`],
+  ['idOf(context.boss).length && context.boss', `['boss.id']`],
+  [`context.all.map((one) => one.id ?? 'none').join()`, `['all.id']`],
+])('%s works for a stored reference with %s', (value, ignore) => {
+  expect(() => logInChild(value)).toThrow(`ignore: ${ignore}`);
+  expect(logInChild(value, `ignore: ${ignore}`)).toEqual(['m']);
 });
 
 test.each([
@@ -70,12 +78,25 @@ test.each([
   expect(() => logInChild(value)).toThrow(/a reference to an actor is a string/);
 });
 
-test('a field that starts as null is no reference for that reason', () => {
-  const config = `{ entry: x.assign(() => ({ parent: null, user: null })),
-    exit: x.assign({ parent: ({ self }) => self }),
-    on: { go: { actions: x.log(({ event }) => event.user.id ?? 1) } } }`;
+test.each([
+  ['a message', `x.log(({ event }) => event.user.id ?? 1)`],
+  ['a stored message', `[x.assign({ user: ({ event }) => event.user }), SHOW]`],
+  ['a constant', `[x.assign(() => GUEST), SHOW]`],
+  ['an id', `[x.assign({ user: ({ self }) => self.id }), SHOW]`],
+  ['a constant beside the sender', `x.log(() => GUEST.user.id ?? 1)`],
+  ['a constant beside self', `x.log(({ self }) => self.id + (HOST.user.id ?? 1))`],
+])('the text of %s is refused in a field that may also hold a reference', (_, actions) => {
+  const top = `const GUEST = { user: 'c' }, HOST = { user: 'm' };
+    const SHOW = x.log(({ context }) => context.user.id ?? 1);`;
+  const config = `{ context: { user: null }, on: { go: { actions: ${actions} },
+    own: { actions: x.assign({ user: ({ self }) => self }) } } }`;
   const rest = `sim.role('c').onStart((me) => me.send(m, 'go', { user: 'c' }));`;
-  expect(() => loadSource(writeMachine(config, '', rest)).listNotes()).toThrow('user.id');
+  const source = writeMachine(config, '', rest).replace('export default', `${top}$&`);
+  expect(() => loadSource(source).listNotes()).toThrow(`['user.id']`);
+});
+
+test('a message’s own field “from” may be a text', () => {
+  expect(() => log(`event.from.id ?? 'none'`, `1, from: 'm'`)).toThrow(`['from.id']`);
 });
 
 test('another node has no more members than this one', () => {

@@ -7,7 +7,7 @@ import { UsageError } from '../program/errors.ts';
 import { writeIgnore } from '../program/substitutes.ts';
 import type { Definition } from './definition.ts';
 import { isCollection, isReference, listEntries } from './faithful/entries.ts';
-import { escapeName, listTestedHolders } from './field-reads.ts';
+import { escapeName, isQuoted, listTestedHolders } from './field-reads.ts';
 import { findAction } from './machine-actions.ts';
 import type { MachineFunction, MachineSource } from './machine-definition.ts';
 import { isUnavailable, refuseMember } from './machine-refs.ts';
@@ -40,10 +40,20 @@ interface Place {
   readonly isItem: boolean;
 }
 
+/** These are references, or no strings at all. */
+const CERTAIN = [...SOURCES, 'event', 'context'];
+
+/** What a function gets. */
+export interface Given {
+  readonly data: object;
+  /** The names that `self`, its parent and the system's actors have. */
+  readonly sources: readonly string[];
+  readonly sender: string;
+}
+
 /** What one function does with references. */
 export class ReferenceReads {
   private readonly code: string;
-  private readonly names: ReadonlySet<string>;
   /** The references that it treats as objects. */
   private readonly asObjects: readonly string[];
   /** By member, the holders that it tests and that may be texts. */
@@ -57,13 +67,13 @@ export class ReferenceReads {
     const tokens = readTokens(code);
     const flow = follow(tokens, new Set(fields));
     this.code = joinTokens(tokens);
-    this.names = new Set([...flow.fields, ...flow.variables]);
+    const all = new Set([...flow.fields, ...flow.variables]);
     const list = (patterns: readonly string[], names: ReadonlySet<string>): string[] =>
       patterns
         .flatMap((pattern) => [...this.code.matchAll(new RegExp(pattern, 'g'))])
         .map(([, path = '']) => path.slice(path.lastIndexOf('.') + 1))
         .filter((name) => names.has(name));
-    this.asObjects = [...list(TYPE_TESTS, this.names), ...list(OBJECT_USES, fields)];
+    this.asObjects = [...list(TYPE_TESTS, all), ...list(OBJECT_USES, fields)];
   }
 
   /** Throws if the function, with this data, treats a reference as an object. */
@@ -84,21 +94,31 @@ export class ReferenceReads {
     );
   }
 
-  /** Throws if the function may have tested this member of a mere text. */
-  checkMember(text: string, member: string, data: object, ignore: readonly unknown[]): void {
+  /**
+   * Throws if the function may have tested this member of a mere text. A field that some code fills
+   * with a reference may also get a text, so only the sources themselves are certain.
+   */
+  checkMember(text: string, member: string, given: Given, ignore: readonly unknown[]): void {
     if (isUnavailable(member) && this.has(`.${member}`)) throw refuseMember(text, member);
-    const doubts = this.listDoubts(member).filter((one) => !ignore.includes(`${one}.${member}`));
+    const isOpen = (holder: string): boolean => !ignore.includes(`${holder}.${member}`);
+    const doubts = this.listDoubts(member).filter(isOpen);
     if (doubts.length === 0) return;
-    const keys = listPlaces(data).flatMap((one) => (one.text === text ? [one.key] : []));
-    const others = keys.filter((key) => key !== 'from' && !this.names.has(key) && this.has(key));
-    // A variable may stand for any field that the code names, or for a constant.
-    const variable = doubts.find((one) => !this.has(`.${one}`));
-    const isConstant = keys.length === 0 && !/\b(?:self|system)\b|\$found/.test(this.code);
+    const keys = listPlaces(given.data).flatMap((one) => (one.text === text ? [one.key] : []));
+    const isSender = text === given.sender && keys.includes('from');
+    if (isSender) keys.splice(keys.indexOf('from'), 1);
+    // A variable may stand for any field that the code names.
+    const hasVariable = doubts.some((one) => !this.has(`.${one}`));
+    const named = keys.filter((key) => this.has(key));
+    const suspect = named.find((key) => doubts.includes(key) || (hasVariable && isOpen(key)));
+    // Unless the data or a source explains the read, the text is a constant or a parameter.
+    const isExplained =
+      named.some((key) => !isOpen(key) || this.has(`${key}.${member}`)) ||
+      (isSender && this.has('from')) ||
+      (given.sources.includes(text) && /\b(?:self|system)\b|\$found/.test(this.code));
+    const unseen = doubts.find((one) => this.isOutsideData(`${one}.${member}`));
     const holder =
-      doubts.find((one) => others.includes(one)) ??
-      (variable === undefined ? undefined : others.find((key) => !this.has(`${key}.${member}`))) ??
-      (isConstant ? doubts[0] : undefined);
-    if (holder === undefined || ignore.includes(`${holder}.${member}`)) return;
+      suspect ?? unseen ?? (isExplained && !isQuoted(this.code, text) ? undefined : doubts[0]);
+    if (holder === undefined) return;
     throw new UsageError(
       `The machine tests ${holder}.${member} of “${text}”. That is an actor’s name, so it may be ` +
         `a reference, which has this member, or a text, which does not. If it is a reference, ` +
@@ -110,11 +130,15 @@ export class ReferenceReads {
   private listDoubts(member: string): readonly string[] {
     const doubts =
       this.doubts.get(member) ??
-      listTestedHolders(this.code, member).filter(
-        (one) => !this.names.has(one) && !['event', 'context', 'from'].includes(one),
-      );
+      listTestedHolders(this.code, member).filter((one) => !CERTAIN.includes(one));
     this.doubts.set(member, doubts);
     return doubts;
+  }
+
+  /** True for `user.id` in `params.user.id`, and false in `event.user.id`. */
+  private isOutsideData(words: string): boolean {
+    const start = String.raw`(?<![\w$.])(?!(?:context|event)\.)(?:[\w$]+\.)+`;
+    return new RegExp(String.raw`${start}${escapeName(words)}(?![\w$])`).test(this.code);
   }
 
   /** True if the code has these words. */
