@@ -6,6 +6,7 @@ import { createIsolatedProgram } from '../sim-core/authoring/isolated/isolated-p
 import type { Program } from '../sim-core/authoring/program/program.ts';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
 import { compileSource } from '../sim-core/authoring/source/link.ts';
+import { reportPackageState } from '../sim-core/authoring/source/package-reports.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
 import { getOldRules, packCode, type OldRules } from '../sim-core/spec/protocol-code.ts';
@@ -46,7 +47,8 @@ export async function loadIsolatedProgram(
   const module = modules.get(wasm) ?? WebAssembly.compile(addMeter(wasm));
   modules.set(wasm, module);
   const engine = await startEngine(await module);
-  const sandbox = createSandbox(engine, { guest, compiled: compiled.value }, limits);
+  const script = oldRules ? compiled.value.script : reportPackageState(compiled.value);
+  const sandbox = createSandbox(engine, { guest, compiled: { ...compiled.value, script } }, limits);
   if (!sandbox.ok) return sandbox;
   const { call, ...meter } = sandbox.value;
   const program = createIsolatedProgram(call, compiled.value.packages !== null);

@@ -15,6 +15,21 @@ const CACHE = `const m = new Map();
   export const set = (n) => m.get(n) ?? m.set(n, n * n).get(n), clear = () => m.clear();
   export const get = () => set(2) - 4;`;
 
+const LAZY_STORE = `let store;
+  const create = () => { let value = 0; return { set: (n) => { value = n; }, get: () => value }; };
+  export const set = (n) => (store ??= create()).set(n), get = () => (store ??= create()).get();`;
+const ASSIGNED = `const last = { n: 0 };
+  export const set = (n) => Object.assign(last, { n }), get = () => last.n;`;
+const SCRATCH = `let last = 0; export const set = (n) => (last = n), get = () => set(0) + last;`;
+const WEAK = `const fields = new WeakMap(); let hasRun = false;
+  export function set(n) {
+    const { proxy, revoke } = Proxy.revocable({}, {});
+    fields.set(proxy, () => proxy);
+    hasRun = true;
+    revoke();
+  }
+  export const get = () => Number(hasRun && fields.has(get));`;
+
 const RARE = 'if (me.state.isSet) me.state.out = get();';
 
 /** No seed delivers “read” between the other two messages. Its handler is in line 7. */
@@ -32,6 +47,27 @@ function create(code, onRead, claim = 'true') {
       sim.always('zero', () => node.state.out === 0 && ${claim});
     });`;
   return createProject(main, { 'node_modules/p/index.js': code });
+}
+
+/** Only `mark` changes the package's value to 1. All other steps set it to 0, except `read`. */
+function createCrowded(code, others) {
+  const main = `import { protocol } from 'lightcone';
+    import { set, get } from 'p';
+    export default protocol('Crowd', (sim) => {
+      const node = sim.role('node', { state: { n: 0, out: 0 } });
+      node.on('count', (me) => { set(0); if (++me.state.n < ${others}) me.send(node, 'count'); });
+      node.on('mark', (me) => { set(me.state.n === 7 ? 1 : 0); });
+      node.on('read', (me) => { if (me.state.n === 7) me.state.out = get(); set(0); });
+      for (const type of ['a', 'b']) node.on(type, () => { set(0); });
+      sim.role('client').run((me) => {
+        for (const type of ['read', 'a', 'count', 'b', 'mark']) {
+          me.send(node, type);
+          me.sleep(2000);
+        }
+      });
+      sim.always('zero', () => node.state.out === 0);
+    });`;
+  return readSource(createProject(main, { 'node_modules/p/index.js': code })).value;
 }
 
 const bundle = (...parts) => readSource(create(...parts)).value;
@@ -60,6 +96,22 @@ describe.each([true, false])('with trust: %s', (isTrusted) => {
     const doubt = { outcome: 'not judged', why: expect.stringMatching(/^Line 7: .* a package/) };
     expect(await check(STORE)).toMatchObject([doubt, doubt]);
     expect(await check(CACHE)).toMatchObject([{ outcome: 'holds' }, { outcome: 'holds' }]);
+  });
+
+  test.each([
+    ['a store', STORE, 30, /^Line 7: .* a package/],
+    ['a store', STORE, 100, /too many/],
+    ['a lazy store', LAZY_STORE, 100, /too many/],
+    ['an assigned field', ASSIGNED, 100, /too many/],
+    ['a cache', CACHE, 100, null],
+    ['a scratch variable', SCRATCH, 30, null],
+    ['a weak map of temporary objects', WEAK, 100, null],
+  ])('%s among many steps (%#)', async (_, code, others, why) => {
+    const scenario = await load(createCrowded(code, others));
+    const spec = toSeedSpec(scenario, 'main', 1);
+    const { search } = runJob({ job: 'check', spec, seeds: 2 }, [scenario]).value.rows[1];
+    const doubt = { outcome: 'not judged', why: expect.stringMatching(why ?? '') };
+    expect(search, search.why).toMatchObject(why ? doubt : { outcome: 'holds' });
   });
 });
 

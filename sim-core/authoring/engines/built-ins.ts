@@ -3,12 +3,11 @@
  * these objects, so a method is replaced only during a call, and only if the code names it.
  */
 import { ok, type Result } from '../../base/result.ts';
-import type { Build, Program } from '../program/program.ts';
+import type { Build, Code, Program } from '../program/program.ts';
 import { groupInMap, groupInObject, SET_METHODS } from './collections.ts';
+import { listWriters, type Replacement, type WriteListener } from './field-writers.ts';
 import { power } from './power.ts';
 import { sortValues, type Comparator } from './sort.ts';
-
-type Replacement = readonly [owner: object, name: string, method: unknown];
 
 const TYPED_ARRAY: Int8Array = Object.getPrototypeOf(Int8Array.prototype);
 const { sort: hostSort } = Array.prototype;
@@ -63,25 +62,6 @@ const FOR_TYPED_ARRAYS: readonly Replacement[] = [
 
 type Caller = <Value>(code: () => Value) => Value;
 
-/** These change the fields of their first argument. */
-const WRITERS = [
-  [Object, 'assign defineProperty defineProperties freeze preventExtensions seal setPrototypeOf'],
-  [Reflect, 'defineProperty deleteProperty preventExtensions set setPrototypeOf'],
-] as const;
-
-type WriteListener = (object: unknown) => void;
-
-function listWriters(onWrite: WriteListener): Replacement[] {
-  return WRITERS.flatMap(([owner, names]) =>
-    names.split(' ').map((name): Replacement => {
-      const method: (...args: unknown[]) => unknown = Reflect.get(owner, name);
-      const write = (...args: unknown[]): unknown => (onWrite(args[0]), method(...args));
-      // A bound function looks built-in to a package that tests for it.
-      return [owner, name, write.bind(null)];
-    }),
-  );
-}
-
 /**
  * @param words the words of the program's code
  * @param onWrite gets each object before a built-in function changes its fields
@@ -105,12 +85,18 @@ export function withBuiltIns(
 }
 
 function wrapBuild(build: Build, call: Caller): Build {
-  return {
-    ...build,
-    step: (request) => call(() => build.step(request)),
-    callMachine: (request) => call(() => build.callMachine(request)),
-    evaluate: (...args) => call(() => build.evaluate(...args)),
+  const { createKeepingCopy: create } = build;
+  const copy = create && { createKeepingCopy: () => wrapCode(call(create), call) };
+  return { ...wrapCode(build, call), ...copy };
+}
+
+function wrapCode<Whole extends Code>(code: Whole, call: Caller): Whole {
+  const wrapped: Code = {
+    step: (request) => call(() => code.step(request)),
+    callMachine: (request) => call(() => code.callMachine(request)),
+    evaluate: (...args) => call(() => code.evaluate(...args)),
   };
+  return { ...code, ...wrapped };
 }
 
 /** Returns a function that calls code with the replacements, or null if these words need none. */

@@ -5,9 +5,11 @@
 import { assert } from '../../base/assert.ts';
 import { realm } from '../../base/realm.ts';
 import { err, ok, toProblem, type Result } from '../../base/result.ts';
-import type { Build, ClaimSource } from '../program/program.ts';
+import { listWriters } from '../engines/field-writers.ts';
+import type { Build, ClaimSource, KeepingCopy } from '../program/program.ts';
 import { toModule } from '../runtime/compiled-module.ts';
 import { createProgram } from '../runtime/create-program.ts';
+import { guards } from '../runtime/guards.ts';
 import { READS, type GuestRequest, type Reader } from './sandbox.ts';
 
 /**
@@ -20,10 +22,14 @@ export function connect(
   read: Reader,
 ): (text: string) => string {
   realm.isShared = false;
+  const module = { ...toModule(main), isRestored: true };
+  if (module.hidesState && !module.hasOldRules)
+    for (const [owner, name, write] of listWriters(guards.touch)) Reflect.set(owner, name, write);
+  let copy: KeepingCopy | undefined;
   let built: Result<{ title: string; build: Build }> = err('');
   const reply = (request: GuestRequest): unknown => {
     if (request.type === 'prepare') {
-      const program = createProgram(toModule(main));
+      const program = createProgram(module);
       if (!program.ok) return void (built = program);
       const build = program.value.build(request.setup);
       return void (built = build.ok
@@ -36,11 +42,13 @@ export function connect(
     }
     assert(built.ok, 'only a build takes steps and has claims');
     const { build } = built.value;
-    if (request.type === 'keep') return void Object.assign(build, build.createKeepingCopy?.());
-    if (request.type === 'step') return build.step(request.step);
-    if (request.type === 'call') return build.callMachine(request.call);
+    if (request.type === 'keep') return void (copy = build.createKeepingCopy?.());
+    if (request.type === 'take changes') return copy?.takeChanges();
+    const code = copy ?? build;
+    if (request.type === 'step') return code.step(request.step);
+    if (request.type === 'call') return code.callMachine(request.call);
     const { claim, explains } = request;
-    const evaluation = build.evaluate(claim, createSource(build, read), explains);
+    const evaluation = code.evaluate(claim, createSource(build, read), explains);
     if (evaluation.type !== 'value' || !evaluation.reads) return evaluation;
     // A claim with nested loops reads the same field many times.
     const distinct = new Map(evaluation.reads.map((one) => [one.join('.'), one]));

@@ -7,7 +7,7 @@ import { assert } from '../../base/assert.ts';
 import { ok, toProblem, type Result } from '../../base/result.ts';
 import type { ClaimDeclaration, Declaration } from '../program/declaration.ts';
 import type { Build, ClaimSource, Evaluation, Program, Setup } from '../program/program.ts';
-import { failStep, MAX_SENTENCE_LENGTH } from '../program/program.ts';
+import { failStep, MAX_SENTENCE_LENGTH, type KeepingCopy } from '../program/program.ts';
 import { parseDescription, type Description } from './parse-declaration.ts';
 import { createCallParser } from './parse-machine.ts';
 import { createStepParser } from './parse-step.ts';
@@ -43,10 +43,14 @@ export function createIsolatedProgram(sandbox: Sandbox, hasPackages: boolean): R
       const described = describe(ask);
       if (!described.ok) return described;
       const { declaration } = described.value;
-      const createKeepingCopy = (): Build => {
+      const createKeepingCopy = (): KeepingCopy => {
         const askCopy = connect(setup, {});
         askCopy({ type: 'keep' }, ok);
-        return createBuild(askCopy, declaration);
+        const takeChanges = (): boolean => {
+          const reply = askCopy({ type: 'take changes' }, ok);
+          return !reply.ok || reply.value !== 'false';
+        };
+        return { ...createBuild(askCopy, declaration), takeChanges };
       };
       return ok({ ...createBuild(ask, declaration), ...(hasPackages && { createKeepingCopy }) });
     },

@@ -20,6 +20,7 @@ export type GuestRequest =
   | { readonly type: 'describe' }
   /** Begins a session, whose calls keep what they change in packages. */
   | { readonly type: 'keep' }
+  | { readonly type: 'take changes' }
   | { readonly type: 'step'; readonly step: StepRequest }
   | { readonly type: 'call'; readonly call: MachineRequest }
   | {

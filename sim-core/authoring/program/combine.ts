@@ -15,6 +15,7 @@ import {
   failStep,
   type Build,
   type ClaimSource,
+  type KeepingCopy,
   type ForeignRole,
   type Program,
 } from './program.ts';
@@ -96,7 +97,13 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
     return { ...replacement, symmetric: role.symmetric && replacement.symmetric };
   });
   const evaluate = requireFields(given, ownRoles);
-  const createKeepingCopy = (): Build => combineBuilds(keep(given), keep(own), tested);
+  const createKeepingCopy = (): KeepingCopy => {
+    const copies = [given, own].map((build) => build.createKeepingCopy?.());
+    return {
+      ...combineBuilds({ ...given, ...copies[0] }, { ...own, ...copies[1] }, tested),
+      takeChanges: () => copies.map((copy) => copy?.takeChanges()).includes(true),
+    };
+  };
   const variants = declaration.variants.slice(0, 1).map((one) => ({ ...one, breaks: [] }));
   return {
     declaration: { ...declaration, roles, variants, isGraded: true },
@@ -110,10 +117,6 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
     evaluate: (claim, source, explains) => evaluate(claim, asForeign(source, ownNodes), explains),
     ...((given.createKeepingCopy || own.createKeepingCopy) && { createKeepingCopy }),
   };
-}
-
-function keep(build: Build): Build {
-  return { ...build, ...build.createKeepingCopy?.() };
 }
 
 /** The submission's constants have other numbers than the assignment's, so claims get copies. */

@@ -56,10 +56,15 @@ export interface Build {
   /** @param claim an index into the declaration's claims, then its constraints and outcomes */
   evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
   /** Present if the code has packages: returns a copy that keeps what calls change in them. */
-  readonly createKeepingCopy?: () => Code;
+  readonly createKeepingCopy?: () => KeepingCopy;
 }
 
 export type Code = Pick<Build, 'step' | 'callMachine' | 'evaluate'>;
+
+export interface KeepingCopy extends Code {
+  /** True if a call may have changed a package since the previous call of this method. */
+  takeChanges(): boolean;
+}
 
 /** The input types for a node's start and restart. No message type begins with `$`. */
 export const [START, RESTART] = ['$start', '$restart'];

@@ -7,7 +7,14 @@ import type { Protocol } from '../api/protocol.ts';
 import { reportReads } from '../program/call-id-reads.ts';
 import { classes, ClassTable, collectClasses } from '../program/classes.ts';
 import { describeError, UsageError } from '../program/errors.ts';
-import { failStep, type Build, type Code, type Program, type Setup } from '../program/program.ts';
+import {
+  failStep,
+  type Build,
+  type Code,
+  type KeepingCopy,
+  type Program,
+  type Setup,
+} from '../program/program.ts';
 import type { Site } from './activation.ts';
 import { toTitle } from './arguments.ts';
 import type { ClosureReader } from './closures.ts';
@@ -29,6 +36,8 @@ export interface ProtocolModule {
   readonly file: string | null;
   /** True if its code can keep data where no guard watches it, as a package can. */
   readonly hidesState?: boolean;
+  /** True in a sandbox, which restores its whole memory after each call. */
+  readonly isRestored?: boolean;
   /** True to replay a run from a release up to 0.4.0. */
   readonly hasOldRules?: boolean;
   /** True if a user's test has imported it, so that its variables are unknown. */
@@ -68,7 +77,7 @@ function instantiate(module: ProtocolModule, setup: Setup): Result<Instance> {
   const found: { file: string; described?: Described } = { file: module.file ?? '' };
   try {
     const table = new ClassTable(module.file !== null);
-    const { declared, hidden, slots } = watchDeclarations(() => {
+    const { declared, hidden, ...rest } = watchDeclarations(() => {
       const protocol = collectClasses(table, () => loadProtocol(module));
       found.file = protocol.file;
       found.described = collectClasses(table, () => describeProtocol(protocol, setup, module));
@@ -77,7 +86,8 @@ function instantiate(module: ProtocolModule, setup: Setup): Result<Instance> {
     const own = declared.filter(({ line }) => !isInPackage(line));
     // A variable of the protocol can hold a package's object, such as a schema.
     const roots = [...own, ...hidden].map(({ read }): Slot => [read]);
-    const packages = slots.length > 0 ? new PackageState([...slots, ...roots]) : null;
+    const slots = rest.slots.length > 0 ? [...rest.slots, ...roots] : [];
+    const packages = slots.length > 0 && !module.isRestored ? new PackageState(slots) : null;
     const findChangedVariable = freezeVariables({ declared: own, hidden });
     classes.table = table;
     const unnamed = hidden.flatMap((one) => (isInPackage(one.line) ? [] : { ...one, name: '' }));
@@ -89,6 +99,7 @@ function instantiate(module: ProtocolModule, setup: Setup): Result<Instance> {
       findChangedVariable,
       variables,
       counters,
+      slots,
       packages,
       table,
     });
@@ -103,10 +114,14 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
   const file = new LoadedFile(first.value, module.hidesState ?? false, () =>
     instantiate(module, setup),
   );
+  const createKeepingCopy = (): KeepingCopy => {
+    const { call, changes } = file.keepChanges();
+    return { ...createCode(call), takeChanges: () => changes.take() };
+  };
   return ok({
     declaration: first.value.declaration,
     ...createCode((call) => file.call(call)),
-    ...(module.hidesState && { createKeepingCopy: () => createCode(file.keepChanges()) }),
+    ...(module.hidesState && { createKeepingCopy }),
   });
 }
 

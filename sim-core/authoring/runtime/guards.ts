@@ -63,8 +63,10 @@ export const guards = {
   log: null as ((text: string) => void) | null,
   /** What `Date`, `Math.random` and `crypto` read. If null, as in a handler, they throw. */
   machine: null as MachineSources | null,
-  /** In the host, the state of the current protocol's packages. */
+  /** The record of the current protocol's packages, if their changes are undone or counted. */
   packages: null as PackageState | null,
+  /** Collects the variables that the closures of packages may keep. */
+  slots: null as Slot[] | null,
 
   /** Returns an object whose fields the code is about to change. */
   touch(object: unknown): unknown {
@@ -145,7 +147,7 @@ interface OuterState {
   readonly hidden: Variable[];
   /** The number of hidden variables of each line. */
   readonly counts: Map<number, number>;
-  /** The variables of packages, in the host. */
+  /** The variables of packages. */
   readonly slots: Slot[];
   /** The arguments of waits that are constants (`source/fixed-waits.ts`). */
   readonly waitTypes: [id: string, read: () => unknown][];
@@ -160,7 +162,7 @@ export function watchDeclarations(code: () => void): OuterState {
     slots: [],
     waitTypes: [],
   };
-  Object.assign(guards, { outer: state, iterations: 0, depth: 0 });
+  Object.assign(guards, { outer: state, slots: state.slots, iterations: 0, depth: 0 });
   // An error of createMachine is more than V8's ten frames away from the user's line.
   const stackTraceLimit: unknown = Reflect.get(Error, 'stackTraceLimit');
   Object.assign(Error, { stackTraceLimit: 100 });
@@ -168,7 +170,7 @@ export function watchDeclarations(code: () => void): OuterState {
   try {
     code();
   } finally {
-    Object.assign(guards, { outer: null, machine: null });
+    Object.assign(guards, { outer: null, slots: null, machine: null });
     substitutes.used = null;
     Object.assign(Error, { stackTraceLimit });
   }

@@ -111,6 +111,7 @@ class ContextFunction {
     const { definition, source, reads } = this;
     const { inputs, hasOldRules, ignore } = source;
     const input = inputs.get(self);
+    const given = { data: { input }, sources: [self], sender: self };
     const references = {
       node: self,
       isName(text: string): boolean {
@@ -120,7 +121,7 @@ class ContextFunction {
         return isName;
       },
       check: (name: string, member: string) =>
-        hasOldRules || reads.checkMember(name, member, { input }, ignore),
+        hasOldRules || reads.checkMember(name, member, given, ignore),
       findSnapshot: () => null,
     };
     if (!hasOldRules) reads.checkUses({}, references.isName);

@@ -3,7 +3,8 @@ import { withLine, type Problem, type Result } from '../../base/result.ts';
 import { classes, type ClassTable } from '../program/classes.ts';
 import type { Described } from './describe.ts';
 import { guards, type Change } from './guards.ts';
-import type { PackageState } from './package-state.ts';
+import { PackageChanges } from './package-changes.ts';
+import type { PackageState, Slot } from './package-state.ts';
 import { callTwice, type CheckedReply } from './packages.ts';
 import type { Variable } from './snapshot.ts';
 
@@ -14,6 +15,8 @@ export interface Instance extends Described {
   readonly table: ClassTable;
   /** The counters of packages. */
   readonly counters: readonly Variable[];
+  /** The variables that lead to all the memory of packages. */
+  readonly slots: readonly Slot[];
   /** Null without packages, and in a sandbox. */
   readonly packages: PackageState | null;
 }
@@ -43,12 +46,15 @@ export class LoadedFile {
   }
 
   /** Returns a caller that undoes nothing. A sandbox has copied its whole memory for it. */
-  keepChanges(): Caller {
+  keepChanges(): { readonly call: Caller; readonly changes: PackageChanges } {
     const instance = this.instance.packages ? this.load() : this.instance;
-    return (call) => {
-      [classes.table, guards.packages] = [instance.table, null];
-      return { reply: call.run(instance) };
+    if (instance !== this.instance) instance.packages?.close();
+    const changes = new PackageChanges(instance.slots);
+    const call: Caller = ({ run }) => {
+      classes.table = instance.table;
+      return { reply: changes.call(() => run(instance)) };
     };
+    return { call, changes };
   }
 
   call<Reply>(call: Call<Reply>): CheckedReply<Reply> {

@@ -18,6 +18,8 @@ export type Slot = readonly [read: () => unknown, write?: (value: unknown) => un
 
 interface Part {
   isSame(): boolean;
+  /** True if no later call can see the change. */
+  isHidden?(): boolean;
   undo(): void;
 }
 
@@ -29,6 +31,8 @@ export class PackageState {
   /** Code that changes a built-in object runs in QuickJS (`source/differences.ts`). */
   private readonly seen = new Set(listBuiltIns());
   private isLost = false;
+  /** These remove its methods from weak collections, where they keep the keys alive. */
+  private readonly closers: (() => unknown)[] = [];
 
   constructor(slots: readonly Slot[]) {
     this.add(slots.map((slot) => this.addSlot(slot)));
@@ -47,12 +51,23 @@ export class PackageState {
     return this.isLost || changed.some((part) => !part.isSame()) ? 'lost' : 'restored';
   }
 
+  /** Returns the number of variables and objects in which a later call could see a change. */
+  countChanges(): number {
+    const parts = [...this.parts, ...this.touched];
+    return Number(this.isLost) + parts.filter((one) => !one.isSame() && !one.isHidden?.()).length;
+  }
+
+  /** Call it before the same packages get another record. */
+  close(): void {
+    for (const close of this.closers) close();
+  }
+
   private add(roots: readonly unknown[]): void {
     const pending = [...roots];
     for (const value of pending) {
       if (!isObject(value) || this.seen.has(value) || isStandIn(value)) continue;
       this.seen.add(value);
-      if (API_OBJECTS.has(value) || 'getInitialSnapshot' in value) continue;
+      if (isRevoked(value) || API_OBJECTS.has(value) || 'getInitialSnapshot' in value) continue;
       for (const inner of this.addObject(value)) pending.push(inner);
       pending.push(Object.getPrototypeOf(value));
       for (const [, read, write] of listPrivateFields(value))
@@ -77,7 +92,7 @@ export class PackageState {
     if (isInstance(object, WeakMap) || isInstance(object, WeakSet)) return this.addWeak(object);
     if (ArrayBuffer.isView(object)) return [object.buffer];
     if (isInstance(object, ArrayBuffer)) {
-      this.parts.push(recordItems(new Uint8Array(object)));
+      this.parts.push(recordBytes(object));
       return [];
     }
     if (isIterator(object)) {
@@ -112,7 +127,9 @@ export class PackageState {
     const watch = (name: string, before: (key: unknown) => void): void => {
       const method: unknown = Reflect.get(weak, name);
       const value = (...args: unknown[]): unknown => (before(args[0]), call(method, ...args));
-      if (method) Reflect.defineProperty(weak, name, { value, writable: true, configurable: true });
+      if (!method) return;
+      Reflect.defineProperty(weak, name, { value, writable: true, configurable: true });
+      this.closers.push(() => Reflect.set(weak, name, method));
     };
     for (const name of ['set', 'add', 'delete']) watch(name, remember);
     watch('get', (key) => undos.has(key) || this.add([call(get, key)]));
@@ -120,7 +137,12 @@ export class PackageState {
       for (const one of undos.values()) one();
       undos.clear();
     };
-    this.parts.push({ isSame: () => undos.size === 0, undo });
+    // A new key is lost after its call, unless another change has stored it.
+    const isHidden = (): boolean => {
+      for (const key of undos.keys()) if (!this.seen.has(Object(key))) undos.delete(key);
+      return undos.size === 0;
+    };
+    this.parts.push({ isSame: () => undos.size === 0, isHidden, undo });
     return [];
   }
 }
@@ -155,12 +177,22 @@ function recordFields(object: object, fields: readonly Field[]): Part {
   return { isSame, undo };
 }
 
-function recordItems(items: unknown[] | Uint8Array): Part {
-  const copy = Array.isArray(items) ? [...items] : items.slice();
+function recordItems(items: unknown[]): Part {
+  const copy = [...items];
   const isSame = (): boolean => {
     if (items.length !== copy.length) return false;
     for (let i = 0; i < copy.length; i++) if (!Object.is(items[i], copy[i])) return false;
     return true;
+  };
+  return { isSame, undo: () => Object.assign(items, copy) };
+}
+
+function recordBytes(buffer: ArrayBuffer): Part {
+  const items = buffer.byteLength % 4 === 0 ? new Int32Array(buffer) : new Uint8Array(buffer);
+  const copy = items.slice();
+  const isSame = (): boolean => {
+    for (let i = 0; i < copy.length; i++) if (items[i] !== copy[i]) return false;
+    return items.length === copy.length;
   };
   return { isSame, undo: () => Object.assign(items, copy) };
 }
@@ -179,4 +211,14 @@ function recordEntries(collection: Collection, entries: unknown[]): Part {
 
 function isObject(value: unknown): value is object {
   return Object(value) === value;
+}
+
+/** Any use of a revoked proxy throws, as for a finished draft of Immer. */
+function isRevoked(object: object): boolean {
+  try {
+    Object.isExtensible(object);
+    return false;
+  } catch {
+    return true;
+  }
 }

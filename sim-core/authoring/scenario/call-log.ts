@@ -5,7 +5,7 @@
  */
 import { withLine, type Problem } from '../../base/result.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
-import type { Build, ClaimSource, Code } from '../program/program.ts';
+import type { Build, ClaimSource, Code, KeepingCopy } from '../program/program.ts';
 
 const UNDONE =
   'Unlike plain TypeScript, Lightcone undoes that change after each step. Keep that data in a ' +
@@ -19,8 +19,15 @@ const ERRORS = {
 /** A sandbox is slow to switch between two copies, so calls are repeated in batches. */
 const MAX_BATCH_LENGTH = 10_000_000;
 
-/** A small search is repeated in more than two orders, with up to this many calls. */
-const CALLS_OF_ORDERS = 2000;
+/** The numbers of calls up to which all pairs are tried: in any search, and where it is needed. */
+const [ALWAYS_PAIRED, MAX_PAIRED] = [45, 200];
+
+const TOO_MANY = withLine(
+  0,
+  'The steps keep changing a package’s memory, and they are too many to show that none reads ' +
+    `what another has left there. ${UNDONE}`,
+  'api-misuse',
+);
 
 interface Call {
   /** Tells the calls of a search apart. */
@@ -58,14 +65,19 @@ export function watchSearch(build: Build): { build: Build; findUndone?: () => Pr
 }
 
 class CallLog {
-  private readonly createCopy: () => Code;
+  private readonly createCopy: () => KeepingCopy;
   private readonly kind: keyof typeof ERRORS;
   private readonly batch = new Map<string | number, Call>();
   private length = 0;
-  private copy: Code | null = null;
+  /** The calls of the batch that the copy has not seen. */
+  private readonly fresh: Call[] = [];
+  private isFirstBatch = true;
+  private copy: KeepingCopy | null = null;
+  /** True once a call has changed a package although the copy had already seen that call. */
+  private isRewritten = false;
   private problem: Problem | null = null;
 
-  constructor(createCopy: () => Code, kind: keyof typeof ERRORS) {
+  constructor(createCopy: () => KeepingCopy, kind: keyof typeof ERRORS) {
     [this.createCopy, this.kind] = [createCopy, kind];
   }
 
@@ -73,21 +85,48 @@ class CallLog {
     const id = this.kind === 'run' ? this.batch.size : call.key;
     if (this.problem || this.batch.has(id)) return;
     this.batch.set(id, call);
+    this.fresh.push(call);
     this.length += call.key.length + call.reply.length;
-    if (this.length > MAX_BATCH_LENGTH) this.findProblem();
+    if (this.length <= MAX_BATCH_LENGTH) return;
+    this.findProblem();
+    this.batch.clear();
+    [this.length, this.isFirstBatch] = [0, false];
   }
 
   /** Returns the first call so far whose reply depends on the others. */
   findProblem(): Problem | null {
-    const calls = [...this.batch.values()];
-    this.batch.clear();
-    this.length = 0;
-    for (const call of this.kind === 'run' ? calls : mix(calls)) {
-      this.copy ??= this.createCopy();
-      if (JSON.stringify(call.repeat(this.copy)) === call.reply) continue;
-      return (this.problem = withLine(call.findLine(), ERRORS[this.kind], 'api-misuse'));
-    }
+    const fresh = this.fresh.splice(0);
+    if (fresh.length === 0) return this.problem;
+    const copy = (this.copy ??= this.createCopy());
+    this.problem = this.kind === 'run' ? this.repeat(copy, fresh) : this.compare(copy, fresh);
     return this.problem;
+  }
+
+  /**
+   * The calls of a search belong to many runs. A cache is full after one pass, so a second pass
+   * shows each call all that the others leave. If that pass still changes a package, a third call
+   * can erase what one has left for another, so each call must directly follow each other.
+   */
+  private compare(copy: KeepingCopy, fresh: readonly Call[]): Problem | null {
+    const all = [...this.batch.values()];
+    copy.takeChanges();
+    const first = this.repeat(copy, fresh);
+    if (first) return first;
+    if (copy.takeChanges()) {
+      if (!this.isFirstBatch) return TOO_MANY;
+      const second = this.repeat(copy, all.toReversed());
+      if (second) return second;
+      this.isRewritten ||= copy.takeChanges();
+    }
+    if (this.isRewritten && (all.length > MAX_PAIRED || !this.isFirstBatch)) return TOO_MANY;
+    return this.isRewritten || all.length <= ALWAYS_PAIRED ? this.repeat(copy, pair(all)) : null;
+  }
+
+  private repeat(copy: KeepingCopy, calls: Iterable<Call>): Problem | null {
+    for (const call of calls)
+      if (JSON.stringify(call.repeat(copy)) !== call.reply)
+        return withLine(call.findLine(), ERRORS[this.kind], 'api-misuse');
+    return null;
   }
 }
 
@@ -146,17 +185,11 @@ function toSource(get: <Value>(key: string, read: (from: ClaimSource) => Value) 
   } satisfies ClaimSource;
 }
 
-/**
- * The calls of a search belong to many runs, and a third call can erase what one has left for
- * another. Each order takes steps of another size round a circle of prime length, so that all
- * orders together put every call directly after every other.
- */
-function* mix(calls: readonly Call[]): Generator<Call> {
+/** Puts every call directly after every other: it steps round a circle of prime length. */
+function* pair(calls: readonly Call[]): Generator<Call> {
   let length = Math.max(3, calls.length);
   while (!isPrime(length)) length++;
-  const orders = Math.min(length - 1, Math.max(2, CALLS_OF_ORDERS / length));
-  for (let order = 0; order < orders; order++) {
-    const size = order % 2 === 0 ? 1 + order / 2 : length - (1 + order) / 2;
+  for (let size = 1; size < length; size++) {
     for (let index = 0; index <= length; index++) {
       const call = calls[(index * size) % length];
       if (call) yield call;

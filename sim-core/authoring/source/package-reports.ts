@@ -1,7 +1,7 @@
 /**
- * Adds the reports with which the host undoes a step's changes to packages
- * (`runtime/package-state.ts`): each variable that a package's closure may keep, and each object
- * whose field any code writes. Every line keeps its number.
+ * Adds the reports that show a step's changes to packages (`runtime/package-state.ts`): each
+ * variable that a package's closure may keep, and each object whose field any code writes. Every
+ * line keeps its number.
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { GUARDS, PARAMETERS } from '../runtime/compiled-module.ts';
@@ -124,5 +124,5 @@ function writeReport(names: readonly string[], isAssigned: (name: string) => boo
   const slots = names.map(
     (name) => `[()=>${name}${isAssigned(name) ? `,$new=>${name}=$new` : ''}]`,
   );
-  return `${GUARDS}.outer?.slots.push(${slots.join()})`;
+  return `${GUARDS}.slots?.push(${slots.join()})`;
 }
