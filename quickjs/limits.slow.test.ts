@@ -9,7 +9,7 @@ import { loadAssets } from './assets.ts';
 import { DEFAULT_LIMITS, loadIsolatedProgram } from './load.ts';
 
 /** Loading the runtime is one call, and needs over half of this. */
-const SMALL = { ...DEFAULT_LIMITS, perCall: 6e7 };
+const SMALL = { ...DEFAULT_LIMITS, perCall: 5e7 };
 
 /** Lets a handler replace the function that writes its reply. */
 const HOOK =

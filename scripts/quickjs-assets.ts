@@ -14,7 +14,8 @@ export function buildAssets(): Promise<QuickJSAssets> {
   addShippedFile(path);
   assets ??= bundle('sim-core/authoring/isolated/guest.ts', 'iife').then((guest) => ({
     wasm: readFileSync(path),
-    guest,
+    // QuickJS parses this at every start. A minifier would change the texts that the runtime reads.
+    guest: guest.replaceAll(/^\t+/gm, ''),
   }));
   return assets;
 }
