@@ -15,7 +15,7 @@ export function buildAssets(): Promise<QuickJSAssets> {
   assets ??= bundle('sim-core/authoring/isolated/guest.ts', 'iife').then((guest) => ({
     wasm: readFileSync(path),
     // QuickJS parses this at every start. A minifier would change the texts that the runtime reads.
-    guest: guest.replaceAll(/^\t+/gm, ''),
+    guest: guest.replaceAll(/^\t+(?:\/\/ .*\n)?|\/\* @__PURE__ \*\/ /gm, ''),
   }));
   return assets;
 }

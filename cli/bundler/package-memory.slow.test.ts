@@ -30,6 +30,28 @@ const WEAK = `const fields = new WeakMap(); let hasRun = false;
   }
   export const get = () => Number(hasRun && fields.has(get));`;
 
+const JOBS = `const started = new Set(), finished = new Set();
+  export const set = (n) => started.add(n), clear = () => finished.add(1);
+  export const get = () => Number(started.has(1) && !finished.has(1));`;
+
+const MEMO = `let last;
+  export const memoize = (f) => (x) => (last?.x === x ? last : (last = { x, y: f(x) })).y;`;
+const WEAK_MEMO = `export function memoize(f) {
+  let m; return (x) => (m ??= new WeakMap()).get(x) ?? m.set(x, f(x)).get(x); }`;
+
+/** The handler that asks the cache is in line 5. */
+function createMemo(code, add) {
+  const main = `import { protocol } from 'lightcone'; import { memoize } from 'p';
+    const count = memoize((items) => items.length);
+    export default protocol('Memo', (sim) => {
+      const node = sim.role('node', { state: { items: [], size: 0 } });
+      node.on('count', ({ state }) => { state.size = count(state.items); });
+      node.on('add', ({ state }) => { ${add} });
+      sim.role('client').run((me) => { for (const t of ['count', 'add']) me.send(node, t); });
+    });`;
+  return readSource(createProject(main, { 'node_modules/p/index.js': code })).value;
+}
+
 const RARE = 'if (me.state.isSet) me.state.out = get();';
 
 /** No seed delivers “read” between the other two messages. Its handler is in line 7. */
@@ -95,7 +117,18 @@ describe.each([true, false])('with trust: %s', (isTrusted) => {
     };
     const doubt = { outcome: 'not judged', why: expect.stringMatching(/^Line 7: .* a package/) };
     expect(await check(STORE)).toMatchObject([doubt, doubt]);
+    expect(await check(JOBS)).toMatchObject([doubt, doubt]);
     expect(await check(CACHE)).toMatchObject([{ outcome: 'holds' }, { outcome: 'holds' }]);
+  });
+
+  test.each([MEMO, WEAK_MEMO])('a cache by identity needs new objects (%#)', async (code) => {
+    const judge = async (add) => {
+      const scenario = await load(createMemo(code, add));
+      return run(scenario, toSeedSpec(scenario, 'main', 1)).verdicts[0];
+    };
+    const error = { outcome: 'violated', line: 5, sentence: expect.stringContaining('in place') };
+    expect(await judge('state.items.push(1);')).toMatchObject(error);
+    expect(await judge('state.items = [...state.items, 1];')).toMatchObject({ outcome: 'holds' });
   });
 
   test.each([

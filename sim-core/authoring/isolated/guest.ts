@@ -42,7 +42,8 @@ export function connect(
     }
     assert(built.ok, 'only a build takes steps and has claims');
     const { build } = built.value;
-    if (request.type === 'keep') return void (copy = build.createKeepingCopy?.());
+    if (request.type === 'keep') return void (copy = build.createKeepingCopy?.(request.isWatched));
+    if (request.type === 'stop keeping') return copy?.stopKeeping();
     if (request.type === 'take changes') return copy?.takeChanges();
     const code = copy ?? build;
     if (request.type === 'step') return code.step(request.step);

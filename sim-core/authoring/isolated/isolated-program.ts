@@ -7,7 +7,8 @@ import { assert } from '../../base/assert.ts';
 import { ok, toProblem, type Result } from '../../base/result.ts';
 import type { ClaimDeclaration, Declaration } from '../program/declaration.ts';
 import type { Build, ClaimSource, Evaluation, Program, Setup } from '../program/program.ts';
-import { failStep, MAX_SENTENCE_LENGTH, type KeepingCopy } from '../program/program.ts';
+import type { KeepingCopy, KeptChanges } from '../program/program.ts';
+import { failStep, MAX_SENTENCE_LENGTH, MAX_WRITERS } from '../program/program.ts';
 import { parseDescription, type Description } from './parse-declaration.ts';
 import { createCallParser } from './parse-machine.ts';
 import { createStepParser } from './parse-step.ts';
@@ -43,15 +44,7 @@ export function createIsolatedProgram(sandbox: Sandbox, hasPackages: boolean): R
       const described = describe(ask);
       if (!described.ok) return described;
       const { declaration } = described.value;
-      const createKeepingCopy = (): KeepingCopy => {
-        const askCopy = connect(setup, {});
-        askCopy({ type: 'keep' }, ok);
-        const takeChanges = (): boolean => {
-          const reply = askCopy({ type: 'take changes' }, ok);
-          return !reply.ok || reply.value !== 'false';
-        };
-        return { ...createBuild(askCopy, declaration), takeChanges };
-      };
+      const createKeepingCopy = (): KeepingCopy => createCopy(connect(setup, {}), declaration);
       return ok({ ...createBuild(ask, declaration), ...(hasPackages && { createKeepingCopy }) });
     },
   });
@@ -62,6 +55,24 @@ type Ask = <Value>(
   parse: (reply: string) => Result<Value>,
   read?: Reader,
 ) => Result<Value>;
+
+/** @param ask has a session of its own */
+function createCopy(ask: Ask, declaration: Declaration): KeepingCopy {
+  if (!ask({ type: 'keep', isWatched: true }, ok).ok) ask({ type: 'keep', isWatched: false }, ok);
+  return {
+    ...createBuild(ask, declaration),
+    takeChanges() {
+      const reply = ask({ type: 'take changes' }, (text) => parseReply(text, KEPT_CHANGES));
+      return reply.ok ? reply.value : null;
+    },
+    stopKeeping: () => void ask({ type: 'stop keeping' }, ok),
+  };
+}
+
+const KEPT_CHANGES = object<KeptChanges>({
+  writers: list(integer(), MAX_WRITERS + 1),
+  holder: z.nullable(integer()),
+});
 
 function createBuild(ask: Ask, declaration: Declaration): Build {
   const parsers = new Map(

@@ -19,8 +19,9 @@ export type GuestRequest =
   | { readonly type: 'prepare'; readonly setup: Setup }
   | { readonly type: 'describe' }
   /** Begins a session, whose calls keep what they change in packages. */
-  | { readonly type: 'keep' }
+  | { readonly type: 'keep'; readonly isWatched: boolean }
   | { readonly type: 'take changes' }
+  | { readonly type: 'stop keeping' }
   | { readonly type: 'step'; readonly step: StepRequest }
   | { readonly type: 'call'; readonly call: MachineRequest }
   | {

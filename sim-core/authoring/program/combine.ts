@@ -8,6 +8,7 @@ import type { NodeView } from '../../kernel/system-view.ts';
 import { formatList } from '../../base/format.ts';
 import { formatKey } from '../../base/packed.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { combineCopies } from './combine-copies.ts';
 import type { Declaration, RoleDeclaration } from './declaration.ts';
 import { suggestName } from './errors.ts';
 import { CHANGED, EXACT_FIELD, HELD, KEYS, mapObjects } from './fidelity.ts';
@@ -97,13 +98,8 @@ function combineBuilds(given: Build, own: Build, tested: readonly string[]): Bui
     return { ...replacement, symmetric: role.symmetric && replacement.symmetric };
   });
   const evaluate = requireFields(given, ownRoles);
-  const createKeepingCopy = (): KeepingCopy => {
-    const copies = [given, own].map((build) => build.createKeepingCopy?.());
-    return {
-      ...combineBuilds({ ...given, ...copies[0] }, { ...own, ...copies[1] }, tested),
-      takeChanges: () => copies.map((copy) => copy?.takeChanges()).includes(true),
-    };
-  };
+  const createKeepingCopy = (): KeepingCopy =>
+    combineCopies([given, own], (one, other) => combineBuilds(one, other, tested));
   const variants = declaration.variants.slice(0, 1).map((one) => ({ ...one, breaks: [] }));
   return {
     declaration: { ...declaration, roles, variants, isGraded: true },

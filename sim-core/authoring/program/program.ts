@@ -55,16 +55,31 @@ export interface Build {
   callMachine(request: MachineRequest): MachineReply;
   /** @param claim an index into the declaration's claims, then its constraints and outcomes */
   evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
-  /** Present if the code has packages: returns a copy that keeps what calls change in them. */
-  readonly createKeepingCopy?: () => KeepingCopy;
+  /**
+   * Present if the code has packages: returns a copy that keeps what calls change in them.
+   * @param isWatched false if a record of the packages is too large for the sandbox
+   */
+  readonly createKeepingCopy?: (isWatched?: boolean) => KeepingCopy;
 }
 
 export type Code = Pick<Build, 'step' | 'callMachine' | 'evaluate'>;
 
 export interface KeepingCopy extends Code {
-  /** True if a call may have changed a package since the previous call of this method. */
-  takeChanges(): boolean;
+  /** Describes the calls since the previous one of this method. Null if it cannot tell. */
+  takeChanges(): KeptChanges | null;
+  /** Each later call starts from the present memory of the packages. */
+  stopKeeping(): void;
 }
+
+/** A call is given by its position. */
+export interface KeptChanges {
+  /** The calls that have changed a package. The list ends once it is over `MAX_WRITERS`. */
+  readonly writers: readonly number[];
+  /** The call that has left in a package an object which its node changes in place. */
+  readonly holder: number | null;
+}
+
+export const MAX_WRITERS = 50;
 
 /** The input types for a node's start and restart. No message type begins with `$`. */
 export const [START, RESTART] = ['$start', '$restart'];

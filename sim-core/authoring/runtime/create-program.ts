@@ -114,9 +114,13 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
   const file = new LoadedFile(first.value, module.hidesState ?? false, () =>
     instantiate(module, setup),
   );
-  const createKeepingCopy = (): KeepingCopy => {
-    const { call, changes } = file.keepChanges();
-    return { ...createCode(call), takeChanges: () => changes.take() };
+  const createKeepingCopy = (isWatched = true): KeepingCopy => {
+    const { call, changes } = file.keepChanges(isWatched);
+    return {
+      ...createCode(call),
+      takeChanges: () => changes?.take() ?? null,
+      stopKeeping: () => changes?.stopKeeping(),
+    };
   };
   return ok({
     declaration: first.value.declaration,

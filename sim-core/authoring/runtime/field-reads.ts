@@ -175,8 +175,8 @@ function flatten(code: string): string {
 }
 
 const IS_SET = [
-  String.raw`\(?([\w$]+)\)?=>(?:!!|typeof )?\1(?:!==?(?:null|undefined|void 0)|===?['"]\w+['"])?`,
-  String.raw`Boolean|(?:[\w$]+\.)?is(?:Defined|Present|No[nt]\w+|String|Number|Truthy)`,
+  String.raw`\(?([\w$]+)\)?=>(?:(?:!!)?\1(?:!==?(?:null|undefined|void 0))?|typeof \1[!=]==?['"]\w+['"])`,
+  String.raw`Boolean|(?:[\w$]+\.)?is(?:Defined|Present|No[nt](?:Null|Nil|Undefined)\w*|String|Number|Truthy)`,
 ];
 const KEEPS_PRESENT = new RegExp(String.raw`^\.filter\((?:${IS_SET.join('|')})\)`);
 const ITEMS = /(?<=[[,])[\w$.?]+(?=,|$)/g;
@@ -196,7 +196,9 @@ const NAMED_PREDICATE = new RegExp(
  * comma before it, and a field that a predicate returns gets an `&&`.
  */
 function markTests(code: string): string {
-  const names = [...code.matchAll(NAMED_PREDICATE)];
+  const isMapped = (name = ''): boolean =>
+    new RegExp(String.raw`\.(?:map|flatMap)\((?:[\w$]+\.)?${escapeName(name)}\)`).test(code);
+  const names = [...code.matchAll(NAMED_PREDICATE)].filter(([, name]) => !isMapped(name));
   const starts = names.map(([, name = '']) => String.raw`(?<![\w$.])${escapeName(name)}=?`);
   const head = String.raw`(?:${[PREDICATE, ...starts].join('|')})(?:function)?\(?[\w$,]+\)?`;
   const returned = String.raw`${head}(?:=>|(?:=>)?\{return )[\w$.?]+(?=[;}]|$)`;

@@ -67,6 +67,8 @@ export const guards = {
   packages: null as PackageState | null,
   /** Collects the variables that the closures of packages may keep. */
   slots: null as Slot[] | null,
+  /** Gets each state that a step unpacks, while the changes of packages are kept. */
+  seeState: null as ((role: string, state: object) => void) | null,
 
   /** Returns an object whose fields the code is about to change. */
   touch(object: unknown): unknown {

@@ -4,7 +4,7 @@ import { classes, type ClassTable } from '../program/classes.ts';
 import type { Described } from './describe.ts';
 import { guards, type Change } from './guards.ts';
 import { PackageChanges } from './package-changes.ts';
-import type { PackageState, Slot } from './package-state.ts';
+import { PackageState, type Slot } from './package-state.ts';
 import { callTwice, type CheckedReply } from './packages.ts';
 import type { Variable } from './snapshot.ts';
 
@@ -46,13 +46,14 @@ export class LoadedFile {
   }
 
   /** Returns a caller that undoes nothing. A sandbox has copied its whole memory for it. */
-  keepChanges(): { readonly call: Caller; readonly changes: PackageChanges } {
+  keepChanges(isWatched: boolean): { call: Caller; changes: PackageChanges | null } {
     const instance = this.instance.packages ? this.load() : this.instance;
-    if (instance !== this.instance) instance.packages?.close();
-    const changes = new PackageChanges(instance.slots);
-    const call: Caller = ({ run }) => {
+    const memory = isWatched ? (instance.packages ?? new PackageState(instance.slots)) : null;
+    const changes = memory && new PackageChanges(memory);
+    const call: Caller = ({ run, kind }) => {
       classes.table = instance.table;
-      return { reply: changes.call(() => run(instance)) };
+      const runOnce = () => run(instance);
+      return { reply: changes ? changes.call(runOnce, kind === 'a claim') : runOnce() };
     };
     return { call, changes };
   }

@@ -238,6 +238,9 @@ test.each([
   'context.o.reduce((sum, one) => sum + (one.id || one.n) + one.n, 0)',
   'context.o.filter((one) => !(one.n > 1))',
   'context.o.map(hasN)[0] > 1',
+  'context.o.filter(hasN).length + context.o.map(hasN)[0]',
+  `context.o.map((one) => one.n).filter((n) => n === 'failed')`,
+  '{ const isNonZero = (n) => n !== 0; return context.o.map((one) => one.n).filter(isNonZero); }',
   'context.o.map(stamp).some((one) => one.n > 1)',
   'context.o.map((one) => ({ ...one, at: 1 })).reduce((sum, one) => sum + one.n, 0)',
 ])('%s needs the field', (value) => {

@@ -1,38 +1,46 @@
-/** Tells whether calls change the memory of packages, in a copy that keeps such changes. */
+/** Tells which calls change the memory of packages, in a copy that keeps such changes. */
+import { MAX_WRITERS, type KeptChanges } from '../program/program.ts';
 import { guards } from './guards.ts';
-import { PackageState, type Slot } from './package-state.ts';
+import { HeldObjects } from './held-objects.ts';
+import type { PackageState, Slot } from './package-state.ts';
 
 export class PackageChanges {
-  private readonly slots: Slot[];
-  private isWatching = false;
-  /** The memory at the first call after `take`. */
-  private before: PackageState | null = null;
-  private mostChanges = 0;
+  private isKeeping = true;
+  private readonly memory: PackageState;
+  private readonly held = new HeldObjects();
+  private writers: number[] = [];
+  private calls = 0;
 
-  constructor(slots: readonly Slot[]) {
-    this.slots = [...slots];
+  constructor(memory: PackageState) {
+    this.memory = memory;
   }
 
-  /** True if a call has changed anything since the previous `take`, even if another undid that. */
-  take(): boolean {
-    const hasChanged = this.mostChanges > 0;
-    this.before?.close();
-    [this.isWatching, this.before, this.mostChanges] = [true, null, 0];
-    return hasChanged;
+  stopKeeping(): void {
+    this.isKeeping = false;
   }
 
-  call<Reply>(run: () => Reply): Reply {
-    if (this.isWatching) this.before ??= new PackageState(this.slots);
+  take(): KeptChanges {
+    const changes = { writers: this.writers, holder: this.held.findHolder() };
+    [this.writers, this.calls] = [[], 0];
+    return changes;
+  }
+
+  call<Reply>(run: () => Reply, isClaim: boolean): Reply {
+    const { memory, held, writers } = this;
     const slots: Slot[] = [];
-    [guards.packages, guards.slots] = [this.before, this.before && slots];
-    try {
-      return run();
-    } finally {
-      guards.slots = null;
-      const changes = this.before?.countChanges() ?? 0;
+    const isWatching = this.isKeeping && writers.length <= MAX_WRITERS;
+    guards.packages = memory;
+    guards.slots = isWatching ? slots : null;
+    guards.seeState = isWatching && !isClaim ? (role, state) => held.see(role, state) : null;
+    const reply = run();
+    guards.slots = guards.seeState = null;
+    if (!this.isKeeping) memory.restore();
+    else if (isWatching && held.finishCall(this.calls, memory)) {
+      writers.push(this.calls);
       // The call may have stored a closure, such as a store that is created on its first use.
-      if (changes > this.mostChanges) for (const slot of slots) this.slots.push(slot);
-      this.mostChanges = Math.max(changes, this.mostChanges);
+      memory.addSlots(slots);
     }
+    this.calls++;
+    return reply;
   }
 }

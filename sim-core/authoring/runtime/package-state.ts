@@ -18,57 +18,93 @@ export type Slot = readonly [read: () => unknown, write?: (value: unknown) => un
 
 interface Part {
   isSame(): boolean;
-  /** True if no later call can see the change. */
-  isHidden?(): boolean;
   undo(): void;
 }
 
+type Weak = WeakMap<object, unknown> | WeakSet<object>;
+
 export class PackageState {
-  private readonly parts: Part[] = [];
-  /** The fields of each object, and those that the current call may have written. */
-  private readonly fields = new Map<unknown, Part>();
-  private readonly touched = new Set<Part>();
+  /** The variables and collections, by slot or object. */
+  private readonly parts = new Map<object, Part>();
+  /** The fields of each object that a call has been about to write. */
+  private readonly fields = new Map<object, Part>();
+  /** The objects whose fields the current call may have written. */
+  private readonly touched = new Map<object, Part>();
+  /** By weak collection, how to undo the current call's change of each key. */
+  private readonly weaks = new Map<Weak, Map<unknown, () => unknown>>();
   /** Code that changes a built-in object runs in QuickJS (`source/differences.ts`). */
-  private readonly seen = new Set(listBuiltIns());
+  private readonly skipped = new Set<unknown>(listBuiltIns());
+  private readonly seen = new Set<unknown>();
+  private readonly slots = new Set<object>();
   private isLost = false;
-  /** These remove its methods from weak collections, where they keep the keys alive. */
-  private readonly closers: (() => unknown)[] = [];
 
   constructor(slots: readonly Slot[]) {
+    this.addSlots(slots);
+  }
+
+  addSlots(slots: readonly Slot[]): void {
     this.add(slots.map((slot) => this.addSlot(slot)));
   }
 
   touch(object: unknown): void {
-    const part = this.fields.get(object);
-    if (part) this.touched.add(part);
+    if (!isObject(object) || !this.seen.has(object) || ArrayBuffer.isView(object)) return;
+    const part = this.fields.get(object) ?? recordFields(object);
+    this.fields.set(object, part);
+    this.touched.set(object, part);
+  }
+
+  /** @param mayBeKey true if a key of a weak collection counts */
+  holds(object: object, mayBeKey = false): boolean {
+    if (this.seen.has(object)) return true;
+    return mayBeKey && [...this.weaks.keys()].some((weak) => weak.has(object));
   }
 
   /** After `lost`, some change could not be undone, and the packages must be loaded again. */
   restore(): 'restored' | 'lost' {
-    const changed = [...this.parts, ...this.touched].filter((part) => !part.isSame());
+    const changed = this.takeChanged().map(([, part]) => part);
     for (const part of changed) part.undo();
-    this.touched.clear();
+    for (const undos of this.weaks.values()) {
+      for (const undo of undos.values()) undo();
+      undos.clear();
+    }
     return this.isLost || changed.some((part) => !part.isSame()) ? 'lost' : 'restored';
   }
 
-  /** Returns the number of variables and objects in which a later call could see a change. */
-  countChanges(): number {
-    const parts = [...this.parts, ...this.touched];
-    return Number(this.isLost) + parts.filter((one) => !one.isSame() && !one.isHidden?.()).length;
+  /** Records the changes instead of undoing them. Returns true if a later call could see one. */
+  keep(): boolean {
+    const changed = this.takeChanged();
+    let hasChanged = this.isLost || changed.length > 0;
+    this.isLost = false;
+    for (const [owner] of changed) {
+      this.fields.delete(owner);
+      this.add(this.slots.has(owner) ? [this.addSlot(owner as Slot)] : this.addObject(owner));
+    }
+    for (const undos of this.weaks.values()) {
+      // Any other key is lost after its call.
+      hasChanged ||= [...undos.keys()].some((key) => this.seen.has(key));
+      undos.clear();
+    }
+    return hasChanged;
   }
 
-  /** Call it before the same packages get another record. */
-  close(): void {
-    for (const close of this.closers) close();
+  private takeChanged(): (readonly [owner: object, part: Part])[] {
+    const changed: (readonly [object, Part])[] = [];
+    const check = (part: Part, owner: object): unknown =>
+      part.isSame() || changed.push([owner, part]);
+    this.parts.forEach(check);
+    this.touched.forEach(check);
+    this.touched.clear();
+    return changed;
   }
 
   private add(roots: readonly unknown[]): void {
     const pending = [...roots];
     for (const value of pending) {
-      if (!isObject(value) || this.seen.has(value) || isStandIn(value)) continue;
+      if (!isObject(value) || this.seen.has(value) || this.skipped.has(value)) continue;
+      const isForeign = isStandIn(value) || isRevoked(value) || API_OBJECTS.has(value);
+      if (isForeign || 'getInitialSnapshot' in value) continue;
       this.seen.add(value);
-      if (isRevoked(value) || API_OBJECTS.has(value) || 'getInitialSnapshot' in value) continue;
-      for (const inner of this.addObject(value)) pending.push(inner);
+      for (const inner of this.addObject(value)) if (isObject(inner)) pending.push(inner);
       pending.push(Object.getPrototypeOf(value));
       for (const [, read, write] of listPrivateFields(value))
         pending.push(this.addSlot([() => read(value), (one) => write(value, one)]));
@@ -76,11 +112,13 @@ export class PackageState {
   }
 
   /** Returns the value. A variable cannot be read if its declaration was never reached. */
-  private addSlot([read, write]: Slot): unknown {
+  private addSlot(slot: Slot): unknown {
+    const [read, write] = slot;
     try {
       const value = read();
-      if (write)
-        this.parts.push({ isSame: () => Object.is(read(), value), undo: () => write(value) });
+      if (!write) return value;
+      this.slots.add(slot);
+      this.parts.set(slot, { isSame: () => Object.is(read(), value), undo: () => write(value) });
       return value;
     } catch {
       return undefined;
@@ -92,28 +130,33 @@ export class PackageState {
     if (isInstance(object, WeakMap) || isInstance(object, WeakSet)) return this.addWeak(object);
     if (ArrayBuffer.isView(object)) return [object.buffer];
     if (isInstance(object, ArrayBuffer)) {
-      this.parts.push(recordBytes(object));
+      this.parts.set(object, recordBytes(object));
       return [];
     }
     if (isIterator(object)) {
       observe(object, 'next', () => (this.isLost = true));
       return [];
     }
-    const fields = Reflect.ownKeys(object).map((key) => readField(object, key));
-    const values = fields.flatMap(([, { value, get, set }]) => [value, get, set]);
-    const part = recordFields(object, fields);
-    this.fields.set(object, part);
+    const values: unknown[] = [];
+    for (const key of Reflect.ownKeys(object)) {
+      const [, { value, get, set }] = readField(object, key);
+      values.push(value, get, set);
+    }
     // Built-in methods change these objects without a report.
-    if (Array.isArray(object)) this.parts.push({ ...part, isSame: recordItems(object).isSame });
-    if (object instanceof RegExp) this.addSlot([() => object.lastIndex, part.undo]);
+    if (Array.isArray(object) || object instanceof RegExp) {
+      const part = recordFields(object);
+      this.fields.set(object, part);
+      this.parts.set(object, { ...part, isSame: recordItems(object) });
+    }
     if (!isCollection(object)) return values;
     const entries = [...listEntries(object)].flat();
-    this.parts.push(recordEntries(object, entries));
+    this.parts.set(object, recordEntries(object, entries));
     return [...values, ...entries];
   }
 
   /** A weak collection cannot list its entries, so each is recorded when the code uses it. */
-  private addWeak(weak: WeakMap<object, unknown> | WeakSet<object>): [] {
+  private addWeak(weak: Weak): [] {
+    if (this.weaks.has(weak)) return [];
     const { has, delete: remove } = weak;
     const [get, set] = weak instanceof WeakMap ? [weak.get, weak.set] : [has, weak.add];
     const call = (method: unknown, ...args: unknown[]): unknown =>
@@ -127,22 +170,11 @@ export class PackageState {
     const watch = (name: string, before: (key: unknown) => void): void => {
       const method: unknown = Reflect.get(weak, name);
       const value = (...args: unknown[]): unknown => (before(args[0]), call(method, ...args));
-      if (!method) return;
-      Reflect.defineProperty(weak, name, { value, writable: true, configurable: true });
-      this.closers.push(() => Reflect.set(weak, name, method));
+      if (method) Reflect.defineProperty(weak, name, { value, writable: true, configurable: true });
     };
     for (const name of ['set', 'add', 'delete']) watch(name, remember);
     watch('get', (key) => undos.has(key) || this.add([call(get, key)]));
-    const undo = (): void => {
-      for (const one of undos.values()) one();
-      undos.clear();
-    };
-    // A new key is lost after its call, unless another change has stored it.
-    const isHidden = (): boolean => {
-      for (const key of undos.keys()) if (!this.seen.has(Object(key))) undos.delete(key);
-      return undos.size === 0;
-    };
-    this.parts.push({ isSame: () => undos.size === 0, isHidden, undo });
+    this.weaks.set(weak, undos);
     return [];
   }
 }
@@ -153,7 +185,8 @@ function readField(object: object, key: string | symbol): Field {
   return [key, Object.getOwnPropertyDescriptor(object, key) ?? {}];
 }
 
-function recordFields(object: object, fields: readonly Field[]): Part {
+function recordFields(object: object): Part {
+  const fields = Reflect.ownKeys(object).map((key) => readField(object, key));
   const keys = fields.map(([key]) => key);
   const [isExtensible, prototype] = [Object.isExtensible(object), Object.getPrototypeOf(object)];
   // A proxy may give another value than its descriptor has.
@@ -177,14 +210,18 @@ function recordFields(object: object, fields: readonly Field[]): Part {
   return { isSame, undo };
 }
 
-function recordItems(items: unknown[]): Part {
+/** Returns a test that the items, or a pattern's position, are still the same. */
+function recordItems(items: unknown[] | RegExp): () => boolean {
+  if (!Array.isArray(items)) {
+    const { lastIndex } = items;
+    return () => items.lastIndex === lastIndex;
+  }
   const copy = [...items];
-  const isSame = (): boolean => {
+  return () => {
     if (items.length !== copy.length) return false;
     for (let i = 0; i < copy.length; i++) if (!Object.is(items[i], copy[i])) return false;
     return true;
   };
-  return { isSame, undo: () => Object.assign(items, copy) };
 }
 
 function recordBytes(buffer: ArrayBuffer): Part {

@@ -101,7 +101,9 @@ function readFields(
 export function unpackState(role: RoleDefinition, fields: Fields): Record<string, unknown> {
   const state = unpackFields(role, fields);
   current.keeper?.restore(state, fields);
-  return role.machine ? arrangeFields(state, fields) : state;
+  const whole = role.machine ? arrangeFields(state, fields) : state;
+  guards.seeState?.(role.name, whole);
+  return whole;
 }
 
 function unpackFields(role: RoleDefinition, fields: Fields): Record<string, unknown> {

@@ -32,6 +32,8 @@ test.each([
   [`event.from.id ?? 'none'`, '1', 'c'],
   [`system.get('k')?.id ?? 'none'`, '1', 'k'],
   [`Object.values(system.getAll()).map((one) => one.id ?? '').join()`, '1', 'k'],
+  [`(event.from?.id ?? 'none') === 'c' && 'yes'`, '1', 'yes'],
+  [`{ const peer = system.get('c'); return peer?.id ?? 'none'; }`, '1', 'c'],
   [`idOf(self)`, `'m'`, 'm'],
   [`typeof event.user`, `'c'`, 'string'],
   [`typeof self.id + (typeof system.get('k') !== 'undefined')`, '1', 'stringtrue'],

@@ -7,7 +7,7 @@ import { UsageError } from '../program/errors.ts';
 import { writeIgnore } from '../program/substitutes.ts';
 import type { Definition } from './definition.ts';
 import { isCollection, isReference, listEntries } from './faithful/entries.ts';
-import { escapeName, isQuoted, listTestedHolders } from './field-reads.ts';
+import { escapeName, listTestedHolders } from './field-reads.ts';
 import { findAction } from './machine-actions.ts';
 import type { MachineFunction, MachineSource } from './machine-definition.ts';
 import { isUnavailable, refuseMember } from './machine-refs.ts';
@@ -54,6 +54,8 @@ export interface Given {
 /** What one function does with references. */
 export class ReferenceReads {
   private readonly code: string;
+  /** The names that it gives to `system.get`. */
+  private readonly found: readonly unknown[];
   /** The references that it treats as objects. */
   private readonly asObjects: readonly string[];
   /** By member, the holders that it tests and that may be texts. */
@@ -67,6 +69,7 @@ export class ReferenceReads {
     const tokens = readTokens(code);
     const flow = follow(tokens, new Set(fields));
     this.code = joinTokens(tokens);
+    this.found = [...code.matchAll(/\bsystem\.get\(['"]([\w$]+)/g)].map(([, name]) => name);
     const all = new Set([...flow.fields, ...flow.variables]);
     const list = (patterns: readonly string[], names: ReadonlySet<string>): string[] =>
       patterns
@@ -114,10 +117,11 @@ export class ReferenceReads {
     const isExplained =
       named.some((key) => !isOpen(key) || this.has(`${key}.${member}`)) ||
       (isSender && this.has('from')) ||
+      this.found.includes(text) ||
       (given.sources.includes(text) && /\b(?:self|system)\b|\$found/.test(this.code));
     const unseen = doubts.find((one) => this.isOutsideData(`${one}.${member}`));
     const holder =
-      suspect ?? unseen ?? (isExplained && !isQuoted(this.code, text) ? undefined : doubts[0]);
+      suspect ?? unseen ?? (isExplained && !isStored(this.code, text) ? undefined : doubts[0]);
     if (holder === undefined) return;
     throw new UsageError(
       `The machine tests ${holder}.${member} of “${text}”. That is an actor’s name, so it may be ` +
@@ -146,6 +150,12 @@ export class ReferenceReads {
     const start = words.startsWith('.') ? '' : String.raw`(?<![\w$])`;
     return new RegExp(String.raw`${start}${escapeName(words)}(?![\w$])`).test(this.code);
   }
+}
+
+/** True if the code has this string, other than in a comparison. */
+function isStored(code: string, text: string): boolean {
+  const literal = String.raw`(?<![=!]=|case)['"]${escapeName(text)}['"](?![=!]=)`;
+  return new RegExp(literal).test(code);
 }
 
 const FIELDS = new WeakMap<Definition, ReadonlySet<string>>();

@@ -3,39 +3,13 @@
  * after each call, so that calls are pure, but plain TypeScript keeps it. The calls of a build are
  * therefore repeated in a copy that keeps its changes, and the replies must be the same.
  */
-import { withLine, type Problem } from '../../base/result.ts';
+import type { Problem } from '../../base/result.ts';
 import type { Cluster } from '../../lesson/scenario.ts';
-import type { Build, ClaimSource, Code, KeepingCopy } from '../program/program.ts';
-
-const UNDONE =
-  'Unlike plain TypeScript, Lightcone undoes that change after each step. Keep that data in a ' +
-  'role’s state.';
-
-const ERRORS = {
-  run: `This code reads data that an earlier step has left in a package. ${UNDONE}`,
-  search: `This code gives another result if another step has changed a package. ${UNDONE}`,
-};
+import type { Build, ClaimSource, KeepingCopy } from '../program/program.ts';
+import { repeatRun, repeatSearch, type Call, type Repeater } from './repeat-calls.ts';
 
 /** A sandbox is slow to switch between two copies, so calls are repeated in batches. */
-const MAX_BATCH_LENGTH = 10_000_000;
-
-/** The numbers of calls up to which all pairs are tried: in any search, and where it is needed. */
-const [ALWAYS_PAIRED, MAX_PAIRED] = [45, 200];
-
-const TOO_MANY = withLine(
-  0,
-  'The steps keep changing a package’s memory, and they are too many to show that none reads ' +
-    `what another has left there. ${UNDONE}`,
-  'api-misuse',
-);
-
-interface Call {
-  /** Tells the calls of a search apart. */
-  readonly key: string;
-  readonly reply: string;
-  repeat(copy: Code): unknown;
-  findLine(): number;
-}
+const MAX_BATCH_LENGTH = { run: 10_000_000, search: 40_000_000 };
 
 /** Returns the build, and a function that compares its calls during one run. */
 export function watchRuns(build: Build): { build: Build; findUndone?: Cluster['findUndone'] } {
@@ -65,68 +39,36 @@ export function watchSearch(build: Build): { build: Build; findUndone?: () => Pr
 }
 
 class CallLog {
-  private readonly createCopy: () => KeepingCopy;
-  private readonly kind: keyof typeof ERRORS;
+  private readonly kind: keyof typeof MAX_BATCH_LENGTH;
+  private readonly repeater: Repeater;
   private readonly batch = new Map<string | number, Call>();
   private length = 0;
-  /** The calls of the batch that the copy has not seen. */
-  private readonly fresh: Call[] = [];
-  private isFirstBatch = true;
-  private copy: KeepingCopy | null = null;
-  /** True once a call has changed a package although the copy had already seen that call. */
-  private isRewritten = false;
+  private isCompared = true;
   private problem: Problem | null = null;
 
-  constructor(createCopy: () => KeepingCopy, kind: keyof typeof ERRORS) {
-    [this.createCopy, this.kind] = [createCopy, kind];
+  constructor(createCopy: () => KeepingCopy, kind: keyof typeof MAX_BATCH_LENGTH) {
+    this.kind = kind;
+    this.repeater = (kind === 'run' ? repeatRun : repeatSearch)(createCopy);
   }
 
   add(call: Call): void {
     const id = this.kind === 'run' ? this.batch.size : call.key;
     if (this.problem || this.batch.has(id)) return;
     this.batch.set(id, call);
-    this.fresh.push(call);
+    this.isCompared = false;
     this.length += call.key.length + call.reply.length;
-    if (this.length <= MAX_BATCH_LENGTH) return;
-    this.findProblem();
-    this.batch.clear();
-    [this.length, this.isFirstBatch] = [0, false];
+    if (this.length > MAX_BATCH_LENGTH[this.kind]) this.findProblem(true);
   }
 
   /** Returns the first call so far whose reply depends on the others. */
-  findProblem(): Problem | null {
-    const fresh = this.fresh.splice(0);
-    if (fresh.length === 0) return this.problem;
-    const copy = (this.copy ??= this.createCopy());
-    this.problem = this.kind === 'run' ? this.repeat(copy, fresh) : this.compare(copy, fresh);
-    return this.problem;
-  }
-
-  /**
-   * The calls of a search belong to many runs. A cache is full after one pass, so a second pass
-   * shows each call all that the others leave. If that pass still changes a package, a third call
-   * can erase what one has left for another, so each call must directly follow each other.
-   */
-  private compare(copy: KeepingCopy, fresh: readonly Call[]): Problem | null {
-    const all = [...this.batch.values()];
-    copy.takeChanges();
-    const first = this.repeat(copy, fresh);
-    if (first) return first;
-    if (copy.takeChanges()) {
-      if (!this.isFirstBatch) return TOO_MANY;
-      const second = this.repeat(copy, all.toReversed());
-      if (second) return second;
-      this.isRewritten ||= copy.takeChanges();
+  findProblem(endsBatch = this.kind === 'run'): Problem | null {
+    if (!this.isCompared) this.problem = this.repeater([...this.batch.values()], endsBatch);
+    this.isCompared = true;
+    if (endsBatch) {
+      this.batch.clear();
+      this.length = 0;
     }
-    if (this.isRewritten && (all.length > MAX_PAIRED || !this.isFirstBatch)) return TOO_MANY;
-    return this.isRewritten || all.length <= ALWAYS_PAIRED ? this.repeat(copy, pair(all)) : null;
-  }
-
-  private repeat(copy: KeepingCopy, calls: Iterable<Call>): Problem | null {
-    for (const call of calls)
-      if (JSON.stringify(call.repeat(copy)) !== call.reply)
-        return withLine(call.findLine(), ERRORS[this.kind], 'api-misuse');
-    return null;
+    return this.problem;
   }
 }
 
@@ -183,21 +125,4 @@ function toSource(get: <Value>(key: string, read: (from: ClaimSource) => Value) 
     getTime: () => get('time', (from) => from.getTime()),
     getChange: () => get('change', (from) => from.getChange()),
   } satisfies ClaimSource;
-}
-
-/** Puts every call directly after every other: it steps round a circle of prime length. */
-function* pair(calls: readonly Call[]): Generator<Call> {
-  let length = Math.max(3, calls.length);
-  while (!isPrime(length)) length++;
-  for (let size = 1; size < length; size++) {
-    for (let index = 0; index <= length; index++) {
-      const call = calls[(index * size) % length];
-      if (call) yield call;
-    }
-  }
-}
-
-function isPrime(number: number): boolean {
-  for (let factor = 2; factor * factor <= number; factor++) if (number % factor === 0) return false;
-  return true;
 }
