@@ -98,7 +98,7 @@ test.each([
     const m = sim.machine('m', x.createMachine({ on: { hi: { actions: x.cancel('none') } },
       invoke: { src: child, onError: { actions: keep } } }), { durable: true, show: ['got'],
       events: { hi: { n: 1 } }, actors: { ask: 's', pick: { results: [1], errors: [2] } } });
-    sim.role('s').on('ask', (me) => me.reply('done'));
+    sim.role('s').on('ask', (me) => { me.reply('done'); me.send(m, 'unknown'); });
     sim.crash(m, { at: [0, 20], for: 1 });
     sim.always('none', () => !m.state.context.got);`,
   ],

@@ -78,8 +78,9 @@ function listForeignRoles(
 ): ForeignRole[] {
   return declaration.roles
     .filter(({ name }) => isSupplied(name))
-    .map(({ name, nodes, script, serves, messages, waitsFor = script || serves ? ['*'] : [] }) => {
-      return { name, nodes, types: [...messages.map((one) => one.name), ...waitsFor] };
+    .map(({ name, nodes, script, serves, machine, messages, waitsFor }) => {
+      const others = waitsFor ?? (script || serves || machine ? ['*'] : []);
+      return { name, nodes, types: [...messages.map((one) => one.name), ...others] };
     });
 }
 

@@ -236,6 +236,13 @@ export function openParcel(parcel: Json): Json {
   return isObject(parcel) && VALUE_FIELD in parcel ? (parcel[VALUE_FIELD] ?? null) : parcel;
 }
 
+/** As in XState, `*` or a pattern that ends in `.*` matches every type with its prefix. */
+export function matchesType(patterns: readonly string[], type: string): boolean {
+  return patterns.some((one) =>
+    one === '*' || one.endsWith('.*') ? type.startsWith(one.slice(0, -1)) : one === type,
+  );
+}
+
 /** Returns the name of an invoked actor. A node's name has no slash. */
 export function nameChild(parent: string, id: string): string {
   return `${parent}/${id.replaceAll('%', '%25').replaceAll('/', '%2F')}`;

@@ -8,6 +8,7 @@ import type {
   RoleDeclaration,
 } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
+import { matchesType } from '../program/machine.ts';
 import type { ClaimSource, ForeignRole } from '../program/program.ts';
 import type { ClosureReader } from './closures.ts';
 import { show, toList } from './arguments.ts';
@@ -136,11 +137,4 @@ export function canReceive(
 export function canTake(role: RoleDefinition, type: string, isReply: boolean): boolean {
   if (!role.waits) return canReceive(role, type);
   return role.messages.has(type) || canWaitFor(role.waits, type, isReply);
-}
-
-/** As in XState, `*` or a pattern that ends in `.*` matches every type with its prefix. */
-export function matchesType(patterns: readonly string[], type: string): boolean {
-  return patterns.some((one) =>
-    one === '*' || one.endsWith('.*') ? type.startsWith(one.slice(0, -1)) : one === type,
-  );
 }

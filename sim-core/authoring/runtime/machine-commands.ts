@@ -3,10 +3,9 @@ import { getItem } from '../../base/checked.ts';
 import { MAX_ARGUMENTS, type ArgumentSpec } from '../../kernel/command-spec.ts';
 import { pack, unpack } from '../program/data.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
-import { nameChild, type MachineDeclaration } from '../program/machine.ts';
+import { matchesType, nameChild, type MachineDeclaration } from '../program/machine.ts';
 import { isRecord, show, type Options } from './arguments.ts';
 import { findArgument, readArguments } from './declare-command.ts';
-import { matchesType } from './definition.ts';
 import type { Chart, MachineSource } from './machine-definition.ts';
 
 const WILDCARD = /(^|\.)\*$/;

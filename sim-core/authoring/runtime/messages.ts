@@ -4,12 +4,13 @@ import type { Input } from '../../kernel/stepper.ts';
 import { watchCallId } from '../program/call-id-reads.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
 import { EXACT_FIELD } from '../program/fidelity.ts';
+import { matchesType } from '../program/machine.ts';
 import { OWN_REPLY_FIELD, PAST_FIELD, toBody, toPayload } from '../program/payload.ts';
 import type { VectorClock } from '../program/program.ts';
 import type { Activation, MessageData } from './activation.ts';
 import { toEventType } from './arguments.ts';
 import { chooseBody, copyBody } from './byzantine.ts';
-import { canTake, matchesType, resolveNodes } from './definition.ts';
+import { canTake, resolveNodes } from './definition.ts';
 import { unpackBody } from './faithful/keeper.ts';
 
 export interface Outgoing {
@@ -31,9 +32,10 @@ export function sendMessage(activation: Activation, who: unknown, message: Outgo
     const foreign = role && definition.foreignRoles.get(role.name)?.types;
     // The call lists its replies, and discards a late one.
     const isForCall = (role?.machine || !definition.hasOldRules) && request.startsWith(`${name}#`);
+    const ignoresOthers = role?.machine && !definition.hasOldRules;
     const isTaken = foreign
       ? matchesType(foreign, type)
-      : role && canTake(role, type, isReply || isForCall);
+      : role && (ignoresOthers || canTake(role, type, isReply || isForCall));
     if (!role || !(isTaken || (isReply && isForCall))) {
       if (!foreign && role?.waits?.replies.includes(type) && !activation.site.role.machine) {
         const problem = `${name} waits for “${type}” only as the reply to a call.`;

@@ -316,10 +316,8 @@ test.each([
   expect(search(scenario).findings[0]?.outcome).toBe('violated');
 });
 
-test.each([
-  [`me.send(m, 'og')`, /Line 5: m has no handler for “og”/],
-  [`me.send(m, 'go', { type: 'a' })`, /Line 4: A machine’s event has its own “type”/],
-])('%s violates no-errors in a handler', (code, error) => {
+test('a message to a machine cannot have a field “type”', () => {
+  const [code, error] = [`me.send(m, 'go', { type: 'a' })`, /Line 4: .* has its own “type”/];
   const source = write('{ on: { go: {} } }', '', `sim.role('c').onStart((me) => ${code});`);
   expect(record(load(source)).verdicts[0]?.sentence).toMatch(error);
 });

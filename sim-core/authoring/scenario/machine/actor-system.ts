@@ -24,6 +24,7 @@ import { cancelDelayed, takeMacrostep, type Environment } from './macrostep.ts';
 import { addRestored, readSaved, restoreState, storeActors, type Invocations } from './saved.ts';
 import type { MachineStep } from './step.ts';
 import { nameTimer, Ties, type Timer } from './ties.ts';
+import { explainUnknownEvent } from './unknown-events.ts';
 
 export interface Statecharts {
   readonly declared: MachineDeclaration;
@@ -277,13 +278,23 @@ export class ActorSystem implements ChartCalls, ActorLogic, Environment {
 
   private route(event: Input): void {
     const route = getOwn(this.charts.declared.routes, event.type);
-    if (route === undefined) return this.root.send(event);
+    if (route === undefined) return this.sendToRoot(event);
     const { type, paths } = route;
     const child = paths
       .map((path) => this.directory.findByName(this.root.name + path))
       .find((one) => one?.status === 'running');
     if (child) child.send({ ...event, type });
     else this.discard('that child machine is not running');
+  }
+
+  /** Even an unknown event makes XState try the eventless transitions. */
+  private sendToRoot(event: Input): void {
+    const { root, step, charts } = this;
+    const before = root.state;
+    root.send(event);
+    if (root.state !== before || charts.declared.hasOldRules) return;
+    const why = explainUnknownEvent(step.site.role, event.type);
+    if (why !== null) this.discard(why);
   }
 
   private discard(why: string): void {
