@@ -18,13 +18,13 @@ export interface NodeOptions<S> {
    * long as the nodes behave the same.
    */
   readonly symmetric?: boolean;
+  /** True if the role's script and requests may wait forever, which is then no deadlock. */
+  readonly mayWaitForever?: boolean;
 }
 
 export interface RoleOptions<S> extends NodeOptions<S> {
   /** The initial state of each node: an object or an instance of a class. */
   readonly state?: S;
-  /** True if the role's script and requests may wait forever, which is then no deadlock. */
-  readonly mayWaitForever?: boolean;
 }
 
 /** The nodes of a role. Only a claim can read their states. */

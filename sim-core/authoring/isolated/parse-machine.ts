@@ -61,6 +61,7 @@ const INVOKE = object<Declared.InvokeDeclaration>({
   actor: TITLE,
   systemId: z.nullable(TITLE),
   hasOnSnapshot: z.boolean(),
+  awaits: z.optional(list(INPUT_TYPE, MAX_EVENT_TYPES)),
   child: z.nullable(integer()),
   timer: z.nullable(TIMER),
   input: integer(),

@@ -18,10 +18,10 @@ const MAX_NODES = 64;
 
 const DEFAULT_SHOWN_FIELDS = 3;
 
-export const NODE_OPTIONS = ['count', 'names', 'durable', 'show', 'symmetric'];
+export const NODE_OPTIONS = ['count', 'names', 'durable', 'show', 'symmetric', 'mayWaitForever'];
 
 export function declareRole(definition: Definition, name: unknown, given: unknown): object {
-  const options = toOptions(given, 'sim.role', [...NODE_OPTIONS, 'state', 'mayWaitForever']);
+  const options = toOptions(given, 'sim.role', [...NODE_OPTIONS, 'state']);
   const role = addRole(
     definition,
     name,

@@ -188,8 +188,11 @@ function describeInvoke(
   }
   const binding = findBinding(source, actor);
   const timer = binding && 'timer' in binding ? binding.timer : null;
+  const replies = binding && 'to' in binding && written['onDone'] ? binding.replies : null;
+  const isAwaited = replies && [...replies.values()].every((kind) => /result|error/.test(kind));
   return {
     ...declared,
+    ...(isAwaited && { awaits: [...replies.keys()] }),
     timer,
     // Listed outcomes ignore the input, so it need not be data. It may change the context.
     input:

@@ -9,12 +9,13 @@ import { compareNames } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
 import { holds, violated, type Claim, type Monitor } from '../../checkers/claim.ts';
 import { NOT_STUCK } from '../../lesson/scenario.ts';
-import type { NodeView } from '../../trace/event.ts';
+import type { NodeView, TraceEvent } from '../../trace/event.ts';
 import { getScript, listRequests } from '../../trace/user-script.ts';
+import type { RoleDeclaration } from '../program/declaration.ts';
 import { RUNTIME_FIELD, SLEEP_TIMER, WAIT_TIMER, type Build } from '../program/program.ts';
 import { RestWatcher } from './at-rest.ts';
 import { describeWaits, listBlocked, listDeadlocked } from './deadlock.ts';
-import { MAY_WAIT_FOREVER, mayDeadlock } from './deadlock.ts';
+import { listReplies, MAY_WAIT_FOREVER, mayDeadlock, mayWait } from './deadlock.ts';
 
 /** A shorter wait is ordinary work, and not worth a look ahead. */
 const LEAST_WAIT = ms(400);
@@ -33,7 +34,7 @@ export function createStuckClaim(build: Build): Claim | null {
 
 interface Progress {
   readonly index: number;
-  /** The wait of the script, and that of each served request. */
+  /** The wait of the script and of each served request, or the calls of a machine. */
   waits: readonly Json[];
   movedAt: Micros;
   /** The longest wait without a timeout that has ended. */
@@ -41,6 +42,8 @@ interface Progress {
   lastStep: number;
   /** The keys of the sleeps and timeouts that are set. */
   readonly timers: Set<string>;
+  /** For a machine: the timers that have fired and not ended its waits, so are no timeouts. */
+  readonly beats: Set<string> | null;
 }
 
 function createMonitor(build: Build): Monitor {
@@ -48,10 +51,8 @@ function createMonitor(build: Build): Monitor {
   const names = roles.flatMap(({ nodes }) => nodes).sort(compareNames);
   const watcher = new RestWatcher(names.length);
   const nodes = new Map<string, Progress>();
-  for (const node of roles.flatMap((role) => (role.script || role.serves ? role.nodes : []))) {
-    const index = names.indexOf(node);
-    nodes.set(node, { index, waits: [], movedAt: 0, longest: 0, lastStep: 0, timers: new Set() });
-  }
+  for (const role of roles.filter(mayWait))
+    for (const node of role.nodes) nodes.set(node, createProgress(role, names.indexOf(node)));
   let now = 0;
   let hasMoved = false;
   let stepped: Progress | undefined;
@@ -69,23 +70,25 @@ function createMonitor(build: Build): Monitor {
   };
   return {
     see(event) {
-      const { kind, type, node, peerPart: key } = event;
+      const { kind, node } = event;
       watcher.see(event);
       now = event.at;
       const progress = nodes.get(node);
       if (kind === 'step') stepped = progress;
-      if (!kind.startsWith('timer') || (type !== SLEEP_TIMER && type !== WAIT_TIMER)) return;
-      if (kind === 'timerSet') progress?.timers.add(key);
-      else if (progress?.timers.delete(key)) progress.movedAt = now;
+      if (progress && kind.startsWith('timer')) seeTimer(progress, event);
     },
     seeSystem(event, system) {
       watcher.seeSystem(system);
       if (!stepped) return;
       const before = stepped.waits;
-      const waits = listWaits(system.getNode(stepped.index));
+      const node = system.getNode(stepped.index);
+      const waits = stepped.beats
+        ? listReplies(build, node).map(({ callId }) => callId)
+        : listWaits(node);
       const isSame = waits.length === before.length && waits.every((one, at) => one === before[at]);
       const longest = Math.max(stepped.longest, now - stepped.movedAt);
       if (!isSame) Object.assign(stepped, { waits, longest, movedAt: now, lastStep: event });
+      if (!isSame) stepped.beats?.clear();
       hasMoved ||= !isSame && before.length > 0;
       stepped = undefined;
     },
@@ -97,6 +100,20 @@ function createMonitor(build: Build): Monitor {
       return violated(`${start} ${describeWaits(build, stuck)} ${MAY_WAIT_FOREVER}`, witness);
     },
   };
+}
+
+function createProgress({ machine }: RoleDeclaration, index: number): Progress {
+  const beats = machine && new Set<string>();
+  return { index, waits: [], movedAt: 0, longest: 0, lastStep: 0, timers: new Set(), beats };
+}
+
+function seeTimer(progress: Progress, { kind, type, peerPart, at }: TraceEvent): void {
+  const { timers, beats } = progress;
+  const key = beats ? `${type}/${peerPart}` : peerPart;
+  if (beats ? beats.has(key) : type !== SLEEP_TIMER && type !== WAIT_TIMER) return;
+  if (kind === 'timerSet') timers.add(key);
+  else if (timers.delete(key)) progress.movedAt = at;
+  if (kind === 'timerFired') beats?.add(key);
 }
 
 /** A message that only joins the mailbox leaves these objects as they are. */

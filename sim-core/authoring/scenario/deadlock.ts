@@ -2,7 +2,8 @@
  * Deadlocks: runs that come to rest without a fault while scripts still wait. A server also waits
  * forever, so a script that waits for its next request is *idle*, and any other is *blocked*. One
  * blocked script is a deadlock. Idle scripts are one only if nothing shows that they had a client
- * or may be done. A served request that waits is always blocked.
+ * or may be done. A served request that waits is always blocked, and so is a machine that waits for
+ * a reply.
  */
 import { getFields, isObject } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
@@ -16,14 +17,25 @@ import { inLine } from '../program/errors.ts';
 import { PROBE, RUNTIME_FIELD, SLEEP_TIMER, WAIT_TIMER } from '../program/program.ts';
 import type { Build, WaitReport } from '../program/program.ts';
 import { RestWatcher, testAtRest } from './at-rest.ts';
+import { listAwaitedReplies, mayAwaitReply, type AwaitedReply } from './machine/awaited-replies.ts';
 
 const MAX_SENTENCES = 6;
 
 export const MAY_WAIT_FOREVER = 'If that is intended, give the role { mayWaitForever: true }.';
 
 export function mayDeadlock({ roles, hasOldRules, expectsWaits }: Declaration): boolean {
-  const mayBlock = roles.some((role) => (role.script || role.serves) && !role.mayWaitForever);
+  const mayBlock = roles.some((role) => mayWait(role) && !role.mayWaitForever);
   return mayBlock && !hasOldRules && !expectsWaits;
+}
+
+export function mayWait(role: RoleDeclaration): boolean {
+  return Boolean(role.script || role.serves) || mayAwaitReply(role);
+}
+
+/** Returns none for a role that may wait forever. */
+export function listReplies({ declaration: { roles } }: Build, node: NodeView): AwaitedReply[] {
+  const role = roles.find(({ machine, nodes }) => machine && nodes.includes(node.name));
+  return role && !role.mayWaitForever ? listAwaitedReplies(role, node) : [];
 }
 
 /** Returns the claim `no-errors`, which a deadlock then violates too. */
@@ -47,6 +59,12 @@ export function watchDeadlocks(noErrors: Claim, build: Build): Claim {
 
 function findBlocked(build: Build, node: NodeView, timers: readonly string[]): BlockedWaits | null {
   const runtime = node.fields[RUNTIME_FIELD] ?? null;
+  const replies = listReplies(build, node).filter((one) => !one.hasTimeout || timers.length === 0);
+  if (replies.length > 0)
+    return {
+      key: JSON.stringify(replies.map(({ actor }) => actor)),
+      types: replies.flatMap(({ types }) => types),
+    };
   const waits = listWaits(runtime).map(([, wait]) => wait);
   const isTimed = timers.some((label) =>
     [SLEEP_TIMER, WAIT_TIMER].some((name) => label.includes(`/${name}@`)),
@@ -138,7 +156,7 @@ function mayHaveSent(build: Build, nodes: readonly NodeView[]): boolean {
   return mayHaveStarted || waiting.some(({ node }) => explainWait(build, node)?.hasSent);
 }
 
-/** Returns the nodes whose script or served request is blocked, among those that pass the test. */
+/** Returns the nodes whose script, served request or machine is blocked, among the candidates. */
 export function listBlocked(
   build: Build,
   nodes: readonly NodeView[],
@@ -155,7 +173,8 @@ export function listBlocked(
         listRequests(fields[RUNTIME_FIELD]).length > 0 &&
         !roles.some((one) => one.mayWaitForever && one.nodes.includes(name)),
     );
-  return [...new Set([...serving, ...blocked.map(({ node }) => node)])];
+  const machines = nodes.filter((node) => isCandidate(node) && listReplies(build, node).length > 0);
+  return [...new Set([...serving, ...machines, ...blocked.map(({ node }) => node)])];
 }
 
 function listScripts({ declaration: { roles } }: Build, nodes: readonly NodeView[]) {
@@ -201,6 +220,8 @@ function findLine(build: Build, { name, fields }: NodeView, key: string): number
 export function describeWaits(build: Build, waiting: readonly NodeView[]): string {
   const waits = waiting.map((view) => {
     const { name: node, fields: context } = view;
+    const actors = [...new Set(listReplies(build, view).map(({ actor }) => actor))];
+    if (actors.length > 0) return { node, text: `waiting for a reply to ${formatList(actors)}` };
     const findPlace = (key: string) => inLine(findLine(build, view, key));
     return { node, text: describeScript(context[RUNTIME_FIELD], findPlace) };
   });

@@ -177,7 +177,7 @@ export class Actor {
   }
 }
 
-function listActive(state: StateDeclaration, value: Json): StateDeclaration[] {
+export function listActive(state: StateDeclaration, value: Json): StateDeclaration[] {
   const children = isObject(value) ? Object.entries(value) : [[String(value), {}] as const];
   const below = children.flatMap(([key, within]) => {
     const child = state.states[key];
