@@ -104,7 +104,6 @@ const ROLE = object<Declared.RoleDeclaration>({
       line,
       rounds: z.optional(z.enum(['endless', 'until'])),
       isSilent: z.optional(z.literal(true)),
-      hasLoop: z.optional(z.literal(true)),
     }),
   ),
   waitsFor: z.optional(list(INPUT_TYPE, MAX_EVENT_TYPES)),

@@ -104,8 +104,6 @@ export interface RoleDeclaration extends Located {
 export interface ScriptDeclaration extends Located {
   /** A `repeat` without or with `until`. */
   readonly rounds?: 'endless' | 'until';
-  /** Present if the function has a loop that may be endless. */
-  readonly hasLoop?: true;
   /** True if its text shows that it sends nothing. */
   readonly isSilent?: true;
 }

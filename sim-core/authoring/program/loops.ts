@@ -2,16 +2,40 @@
 import type { Tokens } from './tokens.ts';
 
 /**
- * A `counted` loop collects messages, and a `serving` one answers them until a flag changes. An
- * `open` one may do either.
+ * A `counted` loop collects messages, and a `serving` one answers them until other code changes a
+ * flag. An `ending` one answers them until one is the last. An `open` one may collect or answer.
  */
-export type LoopKind = 'endless' | 'serving' | 'open' | 'counted';
+export type LoopKind = 'endless' | 'serving' | 'ending' | 'open' | 'counted';
 
-export function classifyLoop(condition: Tokens, body: Tokens): LoopKind {
-  const isCounting = !condition.includes('now') && condition.some(isComparison);
-  if (maySend(body)) return isCounting ? 'open' : 'serving';
-  return isCounting ? 'counted' : 'open';
+export interface UnguardedLoop {
+  readonly kind: LoopKind;
+  /** True if an iteration may send before it reaches the wait. */
+  readonly sendsFirst: boolean;
 }
+
+/** Called in a wait. Lists the loops that it may begin, or returns null if no text has it. */
+export type LoopFinder = (script: object, types: readonly string[]) => UnguardedLoop[] | null;
+
+/** @param exits the tests of the `break` and `return` statements that leave the loop */
+export function classifyLoop(condition: Tokens, body: Tokens, exits: Tokens = []): LoopKind {
+  const tests = [...condition, ...exits];
+  const code = ` ${body.join(' ')} `.replaceAll('$guards . depth', '');
+  const names = tests.filter((one) => /^\w+$/.test(one) && one !== 'me' && one !== 'state');
+  const hasName = (pattern: string) => RegExp(pattern.replaceAll('#', `(${names.join('|')})`));
+  const isCompared = !condition.includes('now') && condition.some(isComparison);
+  const isCounting =
+    isCompared || tests.some((one) => TOTALS.test(one)) || hasName(STEP).test(code);
+  if (!maySend(body)) return isCounting ? 'counted' : 'open';
+  if (isCounting) return 'open';
+  return tests.includes('receive') || hasName(WRITE).test(code) ? 'ending' : 'serving';
+}
+
+const TOTALS = /^(?:size|length|every)$/;
+
+/** These match `n++`, `++state.n`, `n -= 1` and `n = n + 1`, and any write to the name `#`. */
+const STEP = String.raw` # (?:[+-] [+=-]|= (?:\w+ \. )*\1 [+-])| (?:\+ \+|- -) (?:\w+ \. )*# [^.]`;
+const ASSIGNMENT = String.raw`(?:\|\| |&& |\? \? )?= [^=]|(?:, \w+ )*\} = `;
+const WRITE = String.raw` # (?:${ASSIGNMENT}|\. (?:add|set|push|delete) )`;
 
 /** Compiled code also compares the depth of its calls. */
 function isComparison(token: string, index: number, tokens: Tokens): boolean {
@@ -28,6 +52,14 @@ export function maySend(code: Tokens): boolean {
     if (before === '.') return SENDS.test(token);
     return after === '(' ? !NOT_CALLED.test(token) : token === 'me' && after !== '.';
   });
+}
+
+/** True if the code sends to a role or a node that it names, and does not compute. */
+export function sendsByName(code: Tokens): boolean {
+  const isDeclared = (name = '') => /^(?:const|let|var)$/.test(code[code.indexOf(name) - 1] ?? '');
+  return code.some(
+    (one, at) => one === 'send' && code[at + 3] === ',' && !isDeclared(code[at + 2]),
+  );
 }
 
 /** Returns a function's tokens after its parameters. */

@@ -136,7 +136,7 @@ export interface WaitReport {
   readonly isMidway: boolean;
   /** True if this round has sent a message that is not a reply. */
   readonly hasSent: boolean;
-  /** False for an imported module, which has no guards in its loops. */
+  /** False for an imported module whose text does not show the wait. */
   readonly seesLoops: boolean;
 }
 

@@ -17,6 +17,7 @@ import {
 } from '../program/program.ts';
 import type { Site } from './activation.ts';
 import { toTitle } from './arguments.ts';
+import type { LoopFinder } from '../program/loops.ts';
 import type { ClosureReader } from './closures.ts';
 import { describeProtocol, type Described } from './describe.ts';
 import { evaluateClaim } from './evaluate.ts';
@@ -45,6 +46,7 @@ export interface ProtocolModule {
   /** The text of all its code, if Lightcone has compiled it. */
   readonly texts?: readonly string[];
   readonly readClosure?: ClosureReader;
+  readonly findLoops?: LoopFinder;
   /** Runs the file's top level and returns its default export. It is called once per build. */
   load(): unknown;
 }

@@ -8,6 +8,7 @@ import type {
   RoleDeclaration,
 } from '../program/declaration.ts';
 import { suggestName, UsageError } from '../program/errors.ts';
+import type { LoopFinder } from '../program/loops.ts';
 import { matchesType } from '../program/machine.ts';
 import type { ClaimSource, ForeignRole } from '../program/program.ts';
 import type { ClosureReader } from './closures.ts';
@@ -79,6 +80,7 @@ export interface Definition {
   readonly listsKeys: boolean;
   readonly isImported: boolean;
   readonly readClosure: ClosureReader | null;
+  readonly findLoops: LoopFinder | null;
   readonly roles: RoleDefinition[];
   readonly roleByNode: Map<string, RoleDefinition>;
   /** By name. */

@@ -45,6 +45,7 @@ export function describeProtocol(
     hasOldRules,
     isImported,
     readClosure: module.readClosure ?? null,
+    findLoops: module.findLoops ?? null,
     texts: texts ?? null,
     listsKeys: setup.listsKeys ?? true,
     roles: [],
@@ -313,9 +314,6 @@ function createVariantDeclarers(
   };
 }
 
-/** Matches `while (…)` and `for (;…)`. Only the test for deadlocks depends on it. */
-const OPEN_LOOP = /\bwhile\s*\(|\bfor\s*\(\s*;/;
-
 function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
   const { messages, timers, hooks, commands, isEndless, waits, hasTags: _, ...role } = definition;
   const script = hooks.get('script');
@@ -338,7 +336,6 @@ function toRoleDeclaration(definition: RoleDefinition): RoleDeclaration {
       ? {
           line: script.line,
           ...(hooks.has('until') && { rounds: isEndless ? 'endless' : 'until' }),
-          ...(OPEN_LOOP.test(String(script.call)) && { hasLoop: true }),
           ...(isSilent(String(script.call)) && { isSilent: true }),
         }
       : null,

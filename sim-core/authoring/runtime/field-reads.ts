@@ -174,9 +174,11 @@ function flatten(code: string): string {
   return last.flat;
 }
 
+const TESTS_ITEM = String.raw`(?:!!)?\1(?:!==?(?:null|undefined|void 0))?`;
+const TYPE_TESTS = String.raw`Defined|Present|No[nt](?:Null|Nil|Undefined)\w*|String|Number|Truthy`;
 const IS_SET = [
-  String.raw`\(?([\w$]+)\)?=>(?:(?:!!)?\1(?:!==?(?:null|undefined|void 0))?|typeof \1[!=]==?['"]\w+['"])`,
-  String.raw`Boolean|(?:[\w$]+\.)?is(?:Defined|Present|No[nt](?:Null|Nil|Undefined)\w*|String|Number|Truthy)`,
+  String.raw`\(?([\w$]+)\)?=>(?:${TESTS_ITEM}|typeof \1[!=]==?['"]\w+['"])`,
+  String.raw`Boolean|(?:[\w$]+\.)?is(?:${TYPE_TESTS})`,
 ];
 const KEEPS_PRESENT = new RegExp(String.raw`^\.filter\((?:${IS_SET.join('|')})\)`);
 const ITEMS = /(?<=[[,])[\w$.?]+(?=,|$)/g;

@@ -91,7 +91,7 @@ function explainWait(activation: Activation, script: ScriptState): WaitReport {
   } finally {
     Object.assign(guards, { watcher: null, log: null });
   }
-  return { ...watcher.report, seesLoops: classes.table.isCompiled };
+  return watcher.report(classes.table.isCompiled);
 }
 
 /** A message or a timer may have the same type. */

@@ -3,7 +3,7 @@
  * repeats the script up to its wait, and this follows its loops and messages. If the script has
  * just asked for something, it then runs ahead on made-up messages, without any effect.
  */
-import { classifyLoop, omitParameters, type LoopKind } from '../program/loops.ts';
+import { classifyLoop, omitParameters, sendsByName, type LoopKind } from '../program/loops.ts';
 import type { WaitReport } from '../program/program.ts';
 import { tokenize } from '../program/tokens.ts';
 import type { Activation } from './activation.ts';
@@ -13,8 +13,8 @@ import type { Wait } from './script-node.ts';
 /** The current iteration of a loop, or the round of a `repeat`. */
 interface Iteration {
   readonly kind: LoopKind;
-  /** True if the script had an unanswered message when the loop began. */
-  readonly followsRequest: boolean;
+  /** The nodes that had not answered a message of the script when the loop began. */
+  readonly asked: readonly string[];
   /** The numbers of waits that had got a message, and of sent messages, when it began. */
   readonly received: number;
   readonly sent: number;
@@ -28,6 +28,8 @@ interface Sent {
 }
 
 const ROUND = -1;
+/** Stands for the receiver of a message that `onStart` sends by name. */
+const NAMED = '';
 const MAX_WAITS_AHEAD = 20;
 
 export class WaitWatcher {
@@ -35,6 +37,8 @@ export class WaitWatcher {
   /** By the position of the loop in its file. */
   private readonly loops = new Map<number, Iteration>();
   private readonly sent: Sent[] = [];
+  private readonly asksAtStart: boolean;
+  private isFoundInText = false;
   private received = 0;
   /** The number of messages that the script had sent when it last got one. */
   private answered = 0;
@@ -47,8 +51,10 @@ export class WaitWatcher {
   constructor(activation: Activation) {
     this.activation = activation;
     const { hooks, isEndless } = activation.site.role;
+    const read = (hook: 'until' | 'script' | 'onStart') =>
+      omitParameters(tokenize(`${hooks.get(hook)?.call}`));
+    this.asksAtStart = sendsByName(read('onStart'));
     if (!hooks.has('until')) return;
-    const read = (hook: 'until' | 'script') => omitParameters(tokenize(`${hooks.get(hook)?.call}`));
     this.beginIteration(ROUND, isEndless ? 'endless' : classifyLoop(read('until'), read('script')));
   }
 
@@ -56,13 +62,14 @@ export class WaitWatcher {
     return this.waitsAhead > 0;
   }
 
-  get report(): Omit<WaitReport, 'seesLoops'> {
+  report(hasGuards: boolean): WaitReport {
     const isAtLoopStart = [...this.loops.values()].some((one) => this.isServing(one));
     const { replies, followsUp, asksAgain } = this.next;
     return {
       isAtLoopStart,
       isMidway: followsUp && asksAgain && !replies,
       hasSent: this.sent.length > 0,
+      seesLoops: hasGuards || this.isFoundInText,
     };
   }
 
@@ -70,8 +77,9 @@ export class WaitWatcher {
     const before = this.loops.get(loop);
     if (this.isAhead) return before && this.activation.stop('waiting');
     const [received, sent] = [this.received, this.sent.length];
-    const followsRequest = before?.followsRequest ?? sent > this.answered;
-    this.loops.set(loop, { kind, followsRequest, received, sent });
+    const unanswered = this.sent.slice(this.answered);
+    const asked = received > 0 ? unanswered.map(({ to }) => to) : this.addStart(unanswered);
+    this.loops.set(loop, { kind, asked: before?.asked ?? asked, received, sent });
   }
 
   endLoop(loop: number): void {
@@ -103,8 +111,9 @@ export class WaitWatcher {
   }
 
   /** Returns made-up messages for the script's own wait or a later one, or stops the script. */
-  runAhead({ types: [type], count, condition }: Wait): unknown[] {
-    const request = this.requests.at(-1);
+  runAhead({ types, count, condition }: Wait): unknown[] {
+    if (!this.isAhead) this.addUnguardedLoops(types);
+    const [[type], request] = [types, this.requests.at(-1)];
     if (!request || this.waitsAhead === MAX_WAITS_AHEAD) this.activation.stop('waiting');
     this.waitsAhead++;
     if (type !== undefined || condition) this.inputsAhead++;
@@ -117,9 +126,28 @@ export class WaitWatcher {
     return this.sent.slice(Math.max(this.answered, ...starts));
   }
 
-  private isServing({ kind, followsRequest, received, sent }: Iteration): boolean {
+  private addUnguardedLoops(types: readonly string[]): void {
+    const { definition, role } = this.activation.site;
+    const script = role.hooks.get('script')?.call;
+    const loops = script && definition.findLoops?.(script, types);
+    this.isFoundInText = Boolean(loops);
+    const asked = this.addStart(this.sent.filter(({ isOpening }) => isOpening));
+    loops?.forEach(({ kind, sendsFirst }, index) => {
+      const sent = sendsFirst ? this.answered : this.sent.length;
+      this.loops.set(index, { kind, asked, received: this.received, sent });
+    });
+  }
+
+  private addStart(sent: readonly Sent[]): string[] {
+    return [...sent.map(({ to }) => to), ...(this.asksAtStart ? [NAMED] : [])];
+  }
+
+  private isServing({ kind, asked, received, sent }: Iteration): boolean {
     if (received < this.received || kind === 'counted') return false;
-    if (kind === 'open' && followsRequest) return false;
+    if (kind === 'open' && asked.length > 0) return false;
+    // Of peers that pass messages on, as in an election, often only one leaves its loop.
+    const { nodes } = this.activation.site.role;
+    if (kind === 'ending' && asked.some((node) => !nodes.includes(node))) return false;
     return sent === this.sent.length || this.next.replies;
   }
 }

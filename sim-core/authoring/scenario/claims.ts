@@ -52,7 +52,7 @@ export function createClaims(build: Build, messageReaders = new Set<string>()): 
     ...aboutHistory,
     ...(aboutHistory.length > 0 ? [createOperationsReturn(allNodes.length)] : []),
   ];
-  return watchIdleness(all, build.declaration);
+  return watchIdleness(all, build);
 }
 
 function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {

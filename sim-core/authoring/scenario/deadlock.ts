@@ -12,7 +12,7 @@ import type { BlockedWaits } from '../../checkers/predicate.ts';
 import type { NodeView } from '../../trace/event.ts';
 import { describeProgress, describeScript, getScript } from '../../trace/user-script.ts';
 import { listRequests, listWaits } from '../../trace/user-script.ts';
-import type { Declaration, RoleDeclaration, ScriptDeclaration } from '../program/declaration.ts';
+import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import { inLine } from '../program/errors.ts';
 import { PROBE, RUNTIME_FIELD, SLEEP_TIMER, WAIT_TIMER } from '../program/program.ts';
 import type { Build, WaitReport } from '../program/program.ts';
@@ -164,7 +164,7 @@ export function listBlocked(
 ): NodeView[] {
   const { roles } = build.declaration;
   const blocked = listScripts(build, nodes).waiting.filter(
-    ({ node, script }) => isCandidate(node) && !isIdle(build, node, script),
+    ({ node }) => isCandidate(node) && !isIdle(build, node),
   );
   const serving = nodes
     .filter(isCandidate)
@@ -181,14 +181,14 @@ function listScripts({ declaration: { roles } }: Build, nodes: readonly NodeView
   const scripts = nodes.flatMap((node) => {
     const { script, mayWaitForever } = roles.find((one) => one.nodes.includes(node.name)) ?? {};
     const state = getScript(node.fields[RUNTIME_FIELD] ?? null);
-    return script ? [{ node, script, isOver: mayWaitForever ?? !('waiting' in state) }] : [];
+    return script ? [{ node, isOver: mayWaitForever ?? !('waiting' in state) }] : [];
   });
   const waiting = scripts.filter(({ isOver }) => !isOver);
   return { waiting, hasEnded: waiting.length < scripts.length };
 }
 
 /** True for a server that waits for its next request. */
-function isIdle(build: Build, node: NodeView, script: ScriptDeclaration): boolean {
+function isIdle(build: Build, node: NodeView): boolean {
   // This is a `ScriptState` (`runtime/script.ts`).
   const state = getScript(node.fields[RUNTIME_FIELD] ?? null);
   const { types, received = null, callId } = getFields(state['waiting'] ?? null);
@@ -196,13 +196,12 @@ function isIdle(build: Build, node: NodeView, script: ScriptDeclaration): boolea
   const wait = explainWait(build, node);
   if (!wait || wait.isMidway) return false;
   if (wait.isAtLoopStart || wait.seesLoops) return wait.isAtLoopStart;
-  // An imported module has no guards in its loops, so its text and its journal must do.
+  // Only the journal can tell whether the script has waited here before.
   const journal = Array.isArray(state['journal']) ? state['journal'] : [];
-  const hasServed = journal
+  return journal
     .filter(isObject)
     .flatMap((entry) => Object.values(getFields(entry['received'] ?? null)))
     .some((message) => Array.isArray(types) && types.includes(getFields(message)['type']));
-  return script.hasLoop === true || hasServed;
 }
 
 function explainWait(build: Build, { name, fields }: NodeView): WaitReport | undefined {

@@ -30,8 +30,13 @@ it.each([
   `a.repeat((me) => { ${HELLO} me.receive('m'); me.sleep(1); me.reply('r'); });`,
   run(`${HELLO} for (;;) switch (me.receive('m').type) { case 'm': me.state.n++; break; }`),
   run(`for (;;) if (me.receive(['m', 'stop']).type === 'stop') return;`),
+  run(`${HELLO} while (true) { if (me.state.stop) break; ${SERVES} me.state.n++; }`),
+  run(`while (true) { ${SERVES} if (++me.state.n === 9) break; }`),
+  run(`while (true) { if (me.state.stop) me.receive('x'); else { ${SERVES} } }`),
+  run(`const serve = () => { ${SERVES} }; while (true) serve();`),
+  `a.onStart((me) => { ${HELLO} }); a.repeat((me) => { ${SERVES} }, { until: (s) => s.stop });`,
 ])('accepts a server: %s', (server) => {
-  expect(judge(CLIENT + server)).toBe('holds');
+  for (const load of [loadBody, importBody]) expect(judge(CLIENT + server, load)).toBe('holds');
 });
 
 it.each([
@@ -45,8 +50,47 @@ it.each([
   `a.repeat((me) => { ${HELLO} me.waitUntil(() => me.state.stop); ${SERVES} });`,
   `a.repeat((me) => { ${HELLO} me.receive('grant'); ${SERVES} });`,
   run(`${HELLO} while (true) if (me.receive(['m', 'done']).type === 'done') break;`),
+  run(`me.receive('m'); me.receive('go'); while (true) { ${SERVES} }`),
 ])('fails a script that waits for an answer: %s', (script) => {
-  expect(judge(CLIENT + script)).toBe('deadlock');
+  for (const load of [loadBody, importBody]) expect(judge(CLIENT + script, load)).toBe('deadlock');
+});
+
+const TAKE = `const { body } = me.receive('part');`;
+const ACK = `me.reply('ack');`;
+const GET = `me.send(b, 'get');`;
+const START = `a.onStart((me) => { ${GET} });`;
+const until = (code, test) => `a.repeat((me) => { ${code} }, { until: (state) => ${test} });`;
+
+it.each([
+  run(`${GET} while (me.state.n !== 2) { ${TAKE} ${ACK} me.state.n += 1; }`),
+  run(`${GET} let left = 2; while (left) { ${TAKE} ${ACK} --left; }`),
+  run(`${GET} const got = new Set(); while (got.size !== 2) { ${TAKE} ${ACK} got.add(body.n); }`),
+  run(`${GET} while (!me.state.stop) { ${TAKE} ${ACK} me.state.stop = body.n === 2; }`),
+  run(`${GET} while (true) { ${TAKE} ${ACK} if (body.n === 2) break; }`),
+  run(`${GET} all: for (;;) { ${TAKE} ${ACK} switch (body.n) { case 2: break all; } }`),
+  START + run(`while (true) { ${TAKE} ${ACK} if (body.n === 2) return; }`),
+  START + run(`let n = 0; while (true) { ${TAKE} n = n + 1; if (n === 2) break; }`),
+  START + until(`${TAKE} me.state.n++;`, 'state.n === 2'),
+  START + until(`${TAKE} ${ACK} me.state.n |= body.n; me.state.stop = body.n > 1;`, 'state.stop'),
+  START + until(`${TAKE} me.state.n |= body.n;`, '[1, 2].every((bit) => state.n & bit)'),
+])('fails a download that lacks its last part: %s', (client) => {
+  const toServer = (parts) => `b.on('ack', () => {}); sim.network({ link: 'fifo' });
+    b.on('get', (me) => { for (const n of ${parts}) me.reply('part', { n }); });
+    sim.role('c').onStart((me) => me.send(b, 'ack'));`;
+  for (const load of [loadBody, importBody]) {
+    expect(judge(toServer('[1]') + client, load)).toBe('deadlock');
+    expect(judge(toServer('[1, 2]') + client, load)).toBe('holds');
+  }
+});
+
+it('accepts an election in which only the winner leaves its loop', () => {
+  const ring = `const n = sim.role('n', { count: 3, state: { hasWon: false } });
+    n.run((me) => { const next = 'N' + (((me.index + 1) % 3) + 1);
+      me.send(next, 'id', { id: me.index });
+      while (true) { const { id } = me.receive('id').body;
+        if (id === me.index) break;
+        if (id > me.index) me.send(next, 'id', { id }); } });`;
+  for (const load of [loadBody, importBody]) expect(judge(ring, load)).toBe('holds');
 });
 
 const toLock = (release) => `const lock = sim.role('lock', { state: { isHeld: true } });

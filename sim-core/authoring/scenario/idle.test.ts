@@ -10,8 +10,11 @@ const IDLE = `const bank = sim.role('bank', { state: { n: 0 } }), client = sim.r
   client.command('deposit', (me) => me.send(bank, 'deposit'));
   sim.always('at most ten', () => bank.state.n <= 10); sim.atEnd('even', () => bank.state.n < 9);`;
 
-it('is not exercised in a run, a search or a check', () => {
-  const idle = loadBody(IDLE);
+const serve = (start = '') =>
+  `sim.role('s', { state: { n: 0 } }).repeat((me) => { ${start} me.receive('m'); });`;
+
+it.each(['', serve()])('is not exercised in a run, a search or a check: %s', (server) => {
+  const idle = loadBody(IDLE + server);
   expect(idle.run().verdicts.map(isExercised)).toEqual([false, false, false]);
   for (const finding of idle.runJob('explore', { options: {} }).report.findings)
     expect(finding).toHaveProperty('vacuity');
@@ -22,6 +25,8 @@ it('is not exercised in a run, a search or a check', () => {
 it.each([
   `client.onStart((me) => me.send(bank, 'deposit'));`,
   `client.run(() => {});`,
+  serve('me.state.n = 1;'),
+  serve('me.sleep(1);'),
   `bank.onRestart((me) => void me.state.n++); sim.crash(bank, { at: 5, for: 5 });`,
 ])('is exercised by %s', (code) => {
   for (const row of loadBody(IDLE + code).check())

@@ -4,15 +4,19 @@
  */
 import { getOwn } from '../../base/fields.ts';
 import { holds, type Claim, type Monitor } from '../../checkers/claim.ts';
+import { getScript } from '../../trace/user-script.ts';
 import type { Declaration, RoleDeclaration } from '../program/declaration.ts';
 import type { StateDeclaration } from '../program/machine.ts';
+import { RUNTIME_FIELD, START, type Build } from '../program/program.ts';
 
 const NOTHING_RAN = 'No handler, script or command ran.';
 
+const results = new WeakMap<Declaration, boolean>();
+
 /** Returns the claims themselves if some code runs at the start. */
-export function watchIdleness(claims: Claim[], declaration: Declaration): Claim[] {
-  const { roles, faults, budgets, hasOldRules } = declaration;
-  if (hasOldRules || roles.some(runsAtStart)) return claims;
+export function watchIdleness(claims: Claim[], build: Build): Claim[] {
+  const { roles, faults, budgets, hasOldRules } = build.declaration;
+  if (hasOldRules || !startsIdle(build)) return claims;
   const restarting = roles.flatMap((role) => (role.restartLine === undefined ? [] : role.nodes));
   const mayRestart = faults.some(
     ({ type, nodes, lasts }) =>
@@ -25,9 +29,29 @@ export function watchIdleness(claims: Claim[], declaration: Declaration): Claim[
   }));
 }
 
-function runsAtStart({ script, hasOnStart, machine }: RoleDeclaration): boolean {
-  if (machine === null) return script !== null || hasOnStart === true;
+function startsIdle(build: Build): boolean {
+  const { declaration } = build;
+  if (declaration.roles.some(hasStartCode)) return false;
+  const isIdle =
+    results.get(declaration) ??
+    declaration.roles.every((role) => role.nodes.every((node) => onlyWaits(build, role, node)));
+  results.set(declaration, isIdle);
+  return isIdle;
+}
+
+function hasStartCode({ hasOnStart, machine }: RoleDeclaration): boolean {
+  if (machine === null) return hasOnStart === true;
   return machine.context !== null || actsOnEntry(machine.root);
+}
+
+/** A script that begins to wait at once, as a server does, has done nothing yet. */
+function onlyWaits(build: Build, { script, state }: RoleDeclaration, node: string): boolean {
+  if (script === null) return true;
+  const request = { node, context: state, input: { type: START }, tracesLines: false };
+  const { changes, effects } = build.step(request);
+  const isWaiting = 'waiting' in getScript(changes?.[RUNTIME_FIELD] ?? null);
+  const isChanged = Object.keys(changes ?? {}).some((field) => !field.startsWith('$'));
+  return isWaiting && !isChanged && effects.length === 0;
 }
 
 /** True if in doubt. A final state raises an event, and a history state leads to another state. */

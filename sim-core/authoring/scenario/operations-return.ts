@@ -52,7 +52,7 @@ export function watchOperations<Watched extends Cluster>(cluster: Watched, build
   if (build.declaration.expectsWaits || claims.some(({ name }) => name === CALLS_RETURN))
     return cluster;
   const claim = toStuckClaim(createOperationsReturn(nodes.length), nodes.length);
-  return { ...cluster, claims: [...claims, ...watchIdleness([claim], build.declaration)] };
+  return { ...cluster, claims: [...claims, ...watchIdleness([claim], build)] };
 }
 
 function hasOpenOperation({ fields }: NodeView): boolean {
