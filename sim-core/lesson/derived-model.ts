@@ -53,8 +53,11 @@ export interface DerivedModel {
   findDoubt(claim: string): string | null;
   /** The cluster of the model's seeded runs, which draws the declared faults. */
   readonly timed: Cluster;
-  /** Returns a timed run that confirms a counterexample's steps, or null if none is found. */
-  confirm(claim: Claim, spec: RunSpec): TimedRun | null;
+  /**
+   * Returns a timed run that confirms a counterexample's steps, or null if none is found.
+   * @param keepsLosses true if the run may lose only the messages that the steps lose
+   */
+  confirm(claim: Claim, spec: RunSpec, keepsLosses?: boolean): TimedRun | null;
   /** Lists timed runs that the model leaves out, because a long timer fires too early in them. */
   listOvertakingRuns(): readonly TimedRun[];
   readonly times: DeclaredTimes;

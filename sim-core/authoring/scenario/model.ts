@@ -55,7 +55,7 @@ export function createModel(plain: Build, tracer: LineTracer | null): MinimalMod
     exactCallers,
     ...(sorting && { sorting }),
     timed: createCluster(usage.watch(plain), tracer),
-    confirm: (claim, spec) => findTimedRun(plain, claim, spec),
+    confirm: (...args) => findTimedRun(plain, ...args),
     listOvertakingRuns: () => listOvertakingRuns(plain),
     times: getDeclaredTimes(declaration, budgets.crashes),
     createCopy: () => createModel(plain, tracer),

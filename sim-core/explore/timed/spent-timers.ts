@@ -1,23 +1,29 @@
 /**
  * Counterexamples that exist only because of a budget. Once a heartbeat has spent its budget, the
- * model lets a long timer fire, although the next heartbeat would have come first.
+ * model lets a long timer fire, although the next heartbeat would have come first. Such a
+ * counterexample stands if the heartbeat's further rounds make no difference to it.
  */
+import { getFields } from '../../base/fields.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import type { Gap } from '../../lesson/derived-model.ts';
 import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
+import { isPlainStart } from '../../run/steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
+import { listFurtherRounds, listLongTimers, type LongFiring } from './further-rounds.ts';
 import { testLongTimers, type Proof } from './overtaking.ts';
 import { toFoundSpec, type FoundCounterexample } from './readings.ts';
-import type { ZoneFinding } from './zone-findings.ts';
+import { TOO_MANY_ZONES, type ZoneFinding } from './zone-findings.ts';
 
-const SPENT_TIMER: Gap = {
-  why:
-    'The search violates this claim only when a long timer fires because another timer has spent ' +
-    'its budget. No run within the declared times and budgets confirms that.',
-  isDeclared: false,
+const SPENT_TIMER =
+  'In the only counterexample found, a long timer fires after another timer has spent its budget.';
+
+const REASONS = {
+  none: 'No run within the declared times and budgets violates the claim.',
+  tooLarge: 'No timed run confirms it, and the model is too large to search them all.',
+  other: 'No timed run confirms it, but the search cannot rule one out.',
 };
 
 /** A search reports its findings many times. */
@@ -32,39 +38,76 @@ export function judgeStarvation(
 ): ZoneFinding | null {
   const { derived, whenIdle = [] } = config;
   if (!derived || whenIdle.length === 0) return null;
-  const hasLosses = proof.budgets.losses > 0;
-  if (hasLosses && derived.hasOnlyRate('losses')) return null;
+  if (proof.budgets.losses > 0 && derived.hasOnlyRate('losses')) return null;
+  const { seed } = proof;
   const judge = (): ZoneFinding | null => {
-    if (!passesSpentTimer(config, proof.seed, found.steps)) return null;
-    // A timed run may add losses beyond the budget.
-    if (!hasLosses && derived.confirm(claim, toFoundSpec(proof.seed, found))) return null;
+    const firings = listEarlyFirings(config, seed, found.steps);
+    if (firings.length === 0 || survivesRounds(config, claim, seed, found, firings)) return null;
+    if (derived.confirm(claim, toFoundSpec(seed, found), true)) return null;
     const timed = testLongTimers(config, claim.name, { ...proof, openClaims: [claim.name] });
-    return timed && 'steps' in timed ? timed : SPENT_TIMER;
+    return timed && 'steps' in timed ? timed : explainGap(timed);
   };
   if (!results.has(found.steps)) results.set(found.steps, judge());
   return results.get(found.steps) ?? null;
 }
 
-/** True if a long timer fires while another timer is set that has fired before. */
-function passesSpentTimer(config: MinimalModel, seed: number, steps: readonly Step[]): boolean {
-  const long = new Set(config.whenIdle?.map((name) => name.slice(name.indexOf('/') + 1)));
+/** @param ofZones null if the search with the declared times was complete */
+function explainGap(ofZones: Gap | null): Gap {
+  const reason = !ofZones ? 'none' : ofZones === TOO_MANY_ZONES ? 'tooLarge' : 'other';
+  return { why: `${SPENT_TIMER} ${REASONS[reason]}`, isDeclared: false };
+}
+
+/** Lists the long timers that fire while another timer is set that has fired before. */
+function listEarlyFirings(config: MinimalModel, seed: number, all: readonly Step[]): LongFiring[] {
+  const long = listLongTimers(config);
   const [pending, fired] = [new Map<number, TraceEvent>(), new Set<string>()];
+  const early = new Map<number, Omit<LongFiring, 'step'>>();
   const toName = ({ node, type }: TraceEvent): string => `${node}/${type}`;
-  let isPassed = false;
+  let earlier = 0;
   const see = (event: TraceEvent): void => {
     const { kind, type, index, cause, node } = event;
+    const { length } = getFields(pending.get(cause)?.data ?? null);
     if (kind === 'timerSet') pending.set(index, event);
     else if (kind !== 'crash') pending.delete(cause);
     else for (const one of pending.values()) if (one.node === node) pending.delete(one.index);
     if (kind !== 'timerFired') return;
-    if (!long.has(type)) fired.add(toName(event));
-    else isPassed ||= [...pending.values()].some((one) => fired.has(toName(one)));
+    if (!long.includes(type)) return void fired.add(toName(event));
+    if ([...pending.values()].some((one) => fired.has(toName(one))))
+      early.set(index, { length: Number(length), earlier });
+    earlier++;
   };
   const recorder: Recorder = {
     eventKinds: ['timerSet', 'timerFired', 'timerCancelled', 'crash'],
     event: see,
   };
-  const spec = toFoundSpec(seed, { steps });
-  runCluster({ ...config, claims: [] }, spec, { skipFingerprint: true, recorder });
-  return isPassed;
+  const steps = all.filter((step) => !isPlainStart(step));
+  const options = { skipFingerprint: true, recorder };
+  const { followed } = runCluster({ ...config, claims: [] }, toFoundSpec(seed, { steps }), options);
+  return steps.flatMap((step, index) => {
+    const firing = early.get(followed?.taken[index]?.event ?? -1);
+    return firing ? { ...firing, step } : [];
+  });
+}
+
+/** True if the same timers fire after the rounds that were left out, and violate the claim. */
+function survivesRounds(
+  config: MinimalModel,
+  claim: Claim,
+  seed: number,
+  found: FoundCounterexample,
+  firings: readonly LongFiring[],
+): boolean {
+  let steps = found.steps.filter((step) => !isPlainStart(step));
+  for (const firing of firings) {
+    const index = steps.indexOf(firing.step);
+    const rounds = listFurtherRounds(config, seed, steps.slice(0, index), firing);
+    if (!rounds) return false;
+    steps = steps.toSpliced(index, 0, ...rounds);
+  }
+  const continuation = found.continuation && ({ goesOn: true } as const);
+  const spec = toFoundSpec(seed, { steps, continuation });
+  const cluster = { ...config, claims: [claim] };
+  const { verdicts, followed } = runCluster(cluster, spec, { skipFingerprint: true });
+  const isTaken = ({ step }: LongFiring) => Boolean(followed?.taken[steps.indexOf(step)]);
+  return verdicts[0]?.outcome === 'violated' && firings.every(isTaken);
 }

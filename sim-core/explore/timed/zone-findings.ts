@@ -31,6 +31,6 @@ export const UNDECIDED_IN_TIME: Gap = {
 
 /** Returns the timed run that repeats a violation, or `UNCONFIRMED`. */
 export function confirmInTime(derived: DerivedModel, claim: Claim, spec: RunSpec): ZoneFinding {
-  const run = derived.confirm(claim, spec);
+  const run = derived.confirm(claim, spec, !derived.hasOnlyRate('losses'));
   return (run && toTimedSteps(derived.timed, claim, run, derived.parameters)) ?? UNCONFIRMED;
 }

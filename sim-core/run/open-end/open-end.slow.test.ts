@@ -280,6 +280,21 @@ it.each([
   expect(runBody(body + DONE, 'done').outcome).toBe(outcome);
 });
 
+// A round has three events.
+it.each([
+  ['for good after 5,400 events', 'n < 1800', 'violated'],
+  ['for good after 10,000 events', 'n < 3333', 'violated'],
+  ['from 9,000 to 12,000 events', 'n < 3000 || n > 4000', 'holds'],
+])('sees a claim about the end that is false %s', (_, test, outcome) => {
+  const body = `${NODE} s.onStart((me) => me.setTimer('t', 100));
+    s.onTimer('t', (me) => {
+      const n = ++me.state.n;
+      me.state.done = ${test};
+      me.setTimer('t', 100);
+    });`;
+  expect(runBody(body + DONE, 'done').outcome).toBe(outcome);
+});
+
 it('reaches a user’s edit after its usual end, in an ordinary and in a live run', () => {
   const { scenario, spec } = loadBody(`${NODE} ${HEARTBEAT} ${DONE}
     s.command('go', (me) => { me.sleep(4000); me.state.done = true; });`);

@@ -242,8 +242,12 @@ function runProbe(openEnd: OpenEnd): Probe {
     (recorders) => createWorld([...recorders, ...safety.recorders, ...watchers]),
     {
       ...readPrecedents(() => undefined),
-      // A look ahead gives a run twice the events that it is expected to need.
-      probe: () => ({ eventsToRest: openEnd.maxEventsToRest / 2, violatesBy: 0, habits: null }),
+      // A look ahead gives a run twice the events that it is expected to need. A late fall of a
+      // claim prolongs it, to show whether the claim stays false.
+      probe: () => {
+        const eventsToRest = Math.max(openEnd.maxEventsToRest / 2, relapses.findLastFall());
+        return { eventsToRest, violatesBy: 0, habits: null };
+      },
     },
   );
   return {

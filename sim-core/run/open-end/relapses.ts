@@ -6,15 +6,27 @@ import type { EndClaim } from './end-planner.ts';
 /** The claims are evaluated whenever the run has grown by this factor. */
 const GROWTH = 1.05;
 
+interface Change {
+  readonly events: number;
+  readonly at: Micros;
+}
+
 export class Relapses {
   /** It must come after the recorder that feeds the claims. */
   readonly recorder: Recorder = {
     eventKinds: [],
     event: () => {},
-    changed: (event, system) => this.examine(event, system.getTime() ?? 0),
+    changed: (events, system) => {
+      this.latest = { events, at: system.getTime() ?? 0 };
+      if (events < this.due) return;
+      this.due = events * GROWTH;
+      this.examine();
+    },
   };
   /** For each claim that has been true: since when it is false, or null. */
-  private readonly falls = new Map<EndClaim, { events: number; at: Micros } | null>();
+  private readonly falls = new Map<EndClaim, Change | null>();
+  /** The latest change, unless it has been examined. */
+  private latest: Change | null = null;
   private due = 0;
 
   constructor(private readonly claims: readonly EndClaim[]) {}
@@ -26,9 +38,16 @@ export class Relapses {
     );
   }
 
-  private examine(events: number, at: Micros): void {
-    if (events < this.due) return;
-    this.due = events * GROWTH;
+  /** Returns the number of events at the last fall of a claim that is still false, or 0. */
+  findLastFall(): number {
+    this.examine();
+    return Math.max(0, ...[...this.falls.values()].map((fall) => fall?.events ?? 0));
+  }
+
+  private examine(): void {
+    if (!this.latest) return;
+    const { events, at } = this.latest;
+    this.latest = null;
     for (const one of this.claims) {
       const { outcome } = one.monitor.verdict({ events, cut: false });
       if (outcome !== 'violated') this.falls.set(one, null);

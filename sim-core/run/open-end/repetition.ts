@@ -50,10 +50,13 @@ export class Repetition {
     };
   }
 
-  /** True if this many events had nothing new, and every running timer was set among them. */
-  hasLasted({ events, nodes }: World, length: number): boolean {
+  /**
+   * True if this many events had nothing new, and every running timer was set among them.
+   * @param ignored the names of timers that may be older
+   */
+  hasLasted({ events, nodes }: World, length: number, ignored: readonly string[] = []): boolean {
     if (events - this.newAt < length) return false;
     const timers = nodes.flatMap(({ parts }) => parts.flatMap(armedTimers));
-    return timers.every(({ set }) => set > this.newAt);
+    return timers.every(({ name, set }) => set > this.newAt || ignored.includes(name));
   }
 }

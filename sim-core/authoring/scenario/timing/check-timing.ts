@@ -3,7 +3,8 @@
  *
  * A short counterexample leaves out whatever its violation does not need, so it often has an
  * overdue message or timer that does not matter. Such a step is added at its deadline. It gets the
- * blame only if the claim then holds. Steps that fit count only if a timed run confirms them.
+ * blame only if the claim then holds. A heartbeat may have too many rounds to add, and is then left
+ * to the timed run. Steps that fit count only if such a run confirms them.
  */
 import { getItem } from '../../../base/checked.ts';
 import { canonical, type LooseJson } from '../../../base/json.ts';
@@ -23,7 +24,7 @@ import type { Declaration } from '../../program/declaration.ts';
 import type { Build } from '../../program/program.ts';
 import { createCluster, type LineTracer } from '../cluster.ts';
 import { drawFaults } from '../draw-faults.ts';
-import { assess, type AssessedClaim, type Overdue } from './assess.ts';
+import { assess, type AssessedClaim, type Fit, type Overdue } from './assess.ts';
 import { confirmSchedule, type Target } from './confirm.ts';
 import { listCrashes } from './crashes.ts';
 import { listRounds, Schedule } from './schedule.ts';
@@ -39,6 +40,13 @@ const MAX_EVENTS = 10_000;
 
 const LOOSELY = { skipFingerprint: true, fuzzySteps: true };
 
+interface Example {
+  readonly spec: RunSpec;
+  readonly claim: string;
+  /** True if the timed run may lose only the messages that the steps lose. */
+  readonly keepsLosses?: boolean;
+}
+
 interface Attempt {
   readonly steps: readonly Step[];
   readonly timeline: Timeline;
@@ -48,7 +56,7 @@ interface Attempt {
 export function checkTiming(
   declaration: Declaration,
   build: (tracer: LineTracer) => Cluster,
-  example: { readonly spec: RunSpec; readonly claim: string },
+  example: Example,
 ): TimingResult | null {
   const given = findSteps(example.spec);
   if (isLiveSpec(example.spec) || example.spec.interventions.length === 0) return null;
@@ -64,9 +72,15 @@ export function checkTiming(
   return assessSteps(declaration, runner, cutToDamage(runner, given.steps));
 }
 
-export function findTimedRun(build: Build, claim: Claim, spec: RunSpec): TimedRun | null {
+export function findTimedRun(
+  build: Build,
+  claim: Claim,
+  spec: RunSpec,
+  keepsLosses = false,
+): TimedRun | null {
   const toCluster = (tracer: LineTracer) => ({ ...createCluster(build, tracer), claims: [claim] });
-  const timing = checkTiming(build.declaration, toCluster, { spec, claim: claim.name });
+  const example = { spec, claim: claim.name, keepsLosses };
+  const timing = checkTiming(build.declaration, toCluster, example);
   return timing?.isPossible ? timing.run : null;
 }
 
@@ -87,28 +101,42 @@ function assessSteps(
   steps: readonly Step[],
 ): TimingResult | null {
   const faults = listRounds(declaration);
-  const solver = new Solver(MAX_WORK);
-  const claim = { declaration: { ...declaration, faults }, solver, reads: runner.reads };
+  const network = declaration.network.map((one) => {
+    const { lossRate: _, ...lossless } = one;
+    return runner.keepsLosses ? lossless : one;
+  });
+  const claim: AssessedClaim = {
+    declaration: { ...declaration, faults, network },
+    solver: new Solver(MAX_WORK),
+    reads: runner.reads,
+  };
+  const confirm = (timeline: Timeline, fit: Fit): TimingResult | null => {
+    const schedule = new Schedule(declaration, faults, timeline, fit);
+    const run = runner.target && confirmSchedule(runner.target, timeline, schedule);
+    return run && { isPossible: true, run };
+  };
   const first = runner.follow(steps);
-  const ownNames = new Set(first?.timeline.waits.map(({ take }) => take));
+  if (!first) return null;
+  const ownNames = new Set(first.timeline.waits.map(({ take }) => take));
   let blame: TimingResult | null = null;
-  for (let attempt = first, added = 0; attempt && added <= MAX_ADDED_STEPS; added++) {
+  for (let attempt: Attempt | null = first, added = 0; added <= MAX_ADDED_STEPS; added++) {
     const result = assess(attempt.timeline, claim);
-    if (result === null) return null;
-    if (result.fits) {
-      const { timeline } = attempt;
-      const schedule = new Schedule(declaration, faults, timeline, result);
-      const run = runner.target && confirmSchedule(runner.target, timeline, schedule);
-      return run && { isPossible: true, run };
+    if (result === null) {
+      blame = null;
+      break;
     }
+    if (result.fits) return confirm(attempt.timeline, result);
     const { timing, overdue } = result;
     if (!overdue) return blame ?? timing;
     // The user sees only the given steps, so the blame must fall on something that they leave out.
     const isOwn = overdue.omission.steps.every((one) => 'fault' in one || ownNames.has(one.take));
     if (isOwn || blame === null) blame = timing;
     attempt = addStep(runner, attempt.steps, overdue);
+    if (!attempt) return blame;
   }
-  return blame;
+  if (!first.timeline.dropNextRounds()) return blame;
+  const result = assess(first.timeline, { ...claim, solver: new Solver(MAX_WORK) });
+  return (result?.fits ? confirm(first.timeline, result) : null) ?? blame;
 }
 
 /** Sorts the steps by time, and adds the overdue one. Returns null if the claim then holds. */
@@ -129,6 +157,7 @@ function addStep(runner: Runner, steps: readonly Step[], overdue: Overdue): Atte
 
 class Runner {
   readonly reads: AssessedClaim['reads'];
+  readonly keepsLosses: boolean;
   /** Null if the cluster lacks the claim. */
   readonly target: Target | null;
   private readonly cluster: Cluster;
@@ -139,13 +168,14 @@ class Runner {
   constructor(
     private readonly declaration: Declaration,
     build: (tracer: LineTracer) => Cluster,
-    { spec, claim: name }: { readonly spec: RunSpec; readonly claim: string },
+    { spec, claim: name, keepsLosses = false }: Example,
   ) {
     const cluster = build(this.timers.tracer);
     const claims = cluster.claims.filter((claim) => claim.name === name);
     this.cluster = { ...cluster, claims, bounds: { ...cluster.bounds, events: MAX_EVENTS } };
     this.claim = claims[0];
     this.spec = spec;
+    this.keepsLosses = keepsLosses;
     const usesHistory = declaration.claims.some((one) => one.id === name && one.usesHistory);
     this.reads = usesHistory ? 'marks' : this.claim?.historyModel ? 'operations' : 'states';
     this.target = this.claim ? this.createTarget({ ...cluster, claims }, this.claim) : null;
@@ -173,7 +203,7 @@ class Runner {
     const mayBeBusy = !steps || steps.goesOn || steps.loop !== undefined;
     return {
       cluster: {
-        ...(claim.kind === 'eventually' ? cluster : this.cluster),
+        ...(claim.kind === 'eventually' || cluster.openEnd ? cluster : this.cluster),
         drawFaults: (choices) => drawFaults(declaration, choices),
       },
       claim,

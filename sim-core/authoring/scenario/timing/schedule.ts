@@ -96,7 +96,7 @@ export class Schedule {
     this.undeclared.push({ do: kind === 'lose' ? 'drop' : 'duplicate', from, to, type, n, copy });
   }
 
-  /** What the steps leave out takes as long as it can, and a message is lost if it can be. */
+  /** What the steps leave out takes as long as it can, and a message is lost if it may be. */
   private addWait(draws: Map<string, number>, wait: Wait, due: Micros): void {
     const { kind, node, peer, setting, drawn, isDone } = wait;
     const length = due - this.getTime(wait.from);
@@ -114,7 +114,7 @@ export class Schedule {
     const isTail = getDistance(tail) < getDistance(latency);
     set('tail', isTail ? 0 : MAX_DRAW);
     set('latency', toDraw(length, isTail ? tail : latency));
-    if (!isDone) set('loss', 0);
+    if (!isDone && !this.fit.arrivals.has(wait)) set('loss', 0);
   }
 
   /** The purposes are those of `draw-faults.ts`. */

@@ -64,7 +64,7 @@ const NODE_EVENTS = new Set<TraceEvent['kind']>([
 export class Timeline {
   readonly end: Moment;
   /** In the order in which they end. */
-  readonly waits: Wait[] = [];
+  waits: Wait[] = [];
   readonly outages: Outage[] = [];
   readonly order: (readonly [Moment, Moment])[] = [];
   /** Each send, and each event that a claim about the history can see. */
@@ -99,6 +99,15 @@ export class Timeline {
     }
     for (const key of this.open.keys()) this.close(key, this.end, false);
     for (let moment = 1; moment < this.end; moment++) this.order.push([moment, this.end]);
+  }
+
+  /** Removes each running timer that has fired before. Returns false if there is none. */
+  dropNextRounds(): boolean {
+    const { waits } = this;
+    const toName = ({ kind, node, type }: Wait): string => `${kind} ${node} ${type}`;
+    const done = new Set(waits.filter((one) => one.kind === 'timer' && one.isDone).map(toName));
+    this.waits = waits.filter((one) => one.isDone || !done.has(toName(one)));
+    return this.waits.length < waits.length;
   }
 
   private keepOrder({ kind, node, why }: TraceEvent, at: Moment): void {
