@@ -42,7 +42,8 @@ export function judgeStarvation(
   const { seed } = proof;
   const judge = (): ZoneFinding | null => {
     const firings = listEarlyFirings(config, seed, found.steps);
-    if (firings.length === 0 || survivesRounds(config, claim, seed, found, firings)) return null;
+    const cluster = { ...config, claims: [claim] };
+    if (firings.length === 0 || survivesRounds(cluster, seed, found, firings)) return null;
     if (derived.confirm(claim, toFoundSpec(seed, found), true)) return null;
     const timed = testLongTimers(config, claim.name, { ...proof, openClaims: [claim.name] });
     return timed && 'steps' in timed ? timed : explainGap(timed);
@@ -91,8 +92,7 @@ function listEarlyFirings(config: MinimalModel, seed: number, all: readonly Step
 
 /** True if the same timers fire after the rounds that were left out, and violate the claim. */
 function survivesRounds(
-  config: MinimalModel,
-  claim: Claim,
+  cluster: MinimalModel,
   seed: number,
   found: FoundCounterexample,
   firings: readonly LongFiring[],
@@ -100,13 +100,12 @@ function survivesRounds(
   let steps = found.steps.filter((step) => !isPlainStart(step));
   for (const firing of firings) {
     const index = steps.indexOf(firing.step);
-    const rounds = listFurtherRounds(config, seed, steps.slice(0, index), firing);
+    const rounds = listFurtherRounds(cluster, seed, steps.slice(0, index), firing);
     if (!rounds) return false;
     steps = steps.toSpliced(index, 0, ...rounds);
   }
   const continuation = found.continuation && ({ goesOn: true } as const);
   const spec = toFoundSpec(seed, { steps, continuation });
-  const cluster = { ...config, claims: [claim] };
   const { verdicts, followed } = runCluster(cluster, spec, { skipFingerprint: true });
   const isTaken = ({ step }: LongFiring) => Boolean(followed?.taken[steps.indexOf(step)]);
   return verdicts[0]?.outcome === 'violated' && firings.every(isTaken);
