@@ -41,6 +41,23 @@ it.each([
   expect(check(withLongTimer(body, timer)).ok).toBe(isAccepted);
 });
 
+it.each([
+  ['server', 0.25, 125],
+  ['client', -0.5, 200],
+])('advises a length that allows for a drift of the %s', (node, rate, needed) => {
+  const body = (length) => `
+    const [server, client] = [sim.role('server'), sim.role('client')];
+    sim.network({ latency: 10 });
+    sim.drift(${node}, ${rate});
+    server.onStart((me) => { me.send(client, 'grant'); me.setTimer('expire', ${length}); });
+    server.onTimer('expire', () => {});
+    client.on('grant', (me) => me.setTimer('stop', ${node === 'server' ? 90 : 95}));
+    client.onTimer('stop', () => {});
+    sim.explore({ longTimers: ['expire'] });`;
+  expect(check(body(110)).error).toContain(`longer than ${needed} ms`);
+  expect(check(body(needed + 1)).ok).toBe(true);
+});
+
 it('proves the lease whose long timer is long enough', () => {
   const { rows } = check(withLongTimer(expireByTimers(500), 'expire')).value;
   expect(rows.at(-1)).toMatchObject({ ok: true, search: { outcome: 'holds', isComplete: true } });

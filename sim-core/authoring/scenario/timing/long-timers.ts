@@ -23,6 +23,7 @@ import { createCluster } from '../cluster.ts';
 import { drawFaults } from '../draw-faults.ts';
 import { listMessageFaults } from './message-faults.ts';
 import { Waits, type Overtaking } from './overtakings.ts';
+import { toNodeTime } from './rules.ts';
 import { TimerSettings } from './timer-settings.ts';
 import { describeWait } from './wording.ts';
 
@@ -36,8 +37,9 @@ const samples = new WeakMap<Build, Sample>();
 
 /** Returns true if the timed runs keep the assumption, and false if they break it by chance. */
 export function checkLongTimers(build: Build): Result<boolean> {
-  const { budgets } = build.declaration;
-  return budgets.longTimers.length === 0 ? ok(true) : judge(getSample(build), budgets.line);
+  const { declaration } = build;
+  if (declaration.budgets.longTimers.length === 0) return ok(true);
+  return judge(getSample(build), declaration);
 }
 
 /** Lists timed runs in which a long timer fires while another wait is not over. */
@@ -51,8 +53,10 @@ function getSample(build: Build): Sample {
   return sample;
 }
 
-function judge({ contradictions, runs }: Sample, line: number): Result<boolean> {
-  const getNeeded = ({ long, other }: Overtaking): Micros => other.due - long.event.at;
+function judge({ contradictions, runs }: Sample, declaration: Declaration): Result<boolean> {
+  const { line } = declaration.budgets;
+  const getNeeded = ({ long: { event }, other }: Overtaking): Micros =>
+    toNodeTime(declaration, event.node, other.due - event.at);
   const [worst] = contradictions.toSorted((a, b) => getNeeded(b) - getNeeded(a));
   if (!worst) return ok(runs.length === 0);
   const name = `“${formatTimer(worst.long.type ?? '')}”`;

@@ -6,7 +6,7 @@ import type { Micros } from '../../../base/time.ts';
 import { getMessageKey } from '../../../run/event-choice.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Declaration } from '../../program/declaration.ts';
-import { findLatency, type Declared } from './rules.ts';
+import { findLatency, toTrueTime, type Declared } from './rules.ts';
 import type { TimerSetting } from './timer-settings.ts';
 
 /** A message, a timer or a write that is not done yet. */
@@ -101,7 +101,8 @@ export class Waits {
     } else if (kind === 'timerSet') {
       const length = Number(getFields(event.data)['length']);
       const setting = this.settings.get(index) ?? { range: exactly(length), line: 0 };
-      add(index, { kind: 'timer', node, type, ...setting }, length);
+      const { high } = toTrueTime({ ...declaration, faults: [] }, node, exactly(length));
+      add(index, { kind: 'timer', node, type, ...setting }, high);
     } else if (kind === 'persist') {
       const range: Range = declaration.syncLatency ?? exactly(0);
       if (range.high > 0) add(index, { kind: 'write', node, range, line: 0 });

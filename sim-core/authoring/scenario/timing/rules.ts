@@ -186,11 +186,20 @@ export function findLatency(declaration: Declaration, from: string, to: string) 
   return { range, line: source?.line ?? 0 };
 }
 
-/** Converts a range on a node's clock to true time. */
-export function toTrueTime({ clocks, faults }: Declaration, node: string, range: Range): Range {
+function findDrift({ clocks }: Declaration, node: string): Range {
   const clock = clocks.find(({ type, nodes }) => type === 'drift' && nodes.includes(node));
-  const drift = clock?.range ?? { low: 0, high: 0 };
-  const jumps = faults.flatMap(({ jump, nodes }) =>
+  return clock?.range ?? { low: 0, high: 0 };
+}
+
+/** Returns the most that a node's clock advances in this much true time. */
+export function toNodeTime(declaration: Declaration, node: string, length: number): number {
+  return Math.ceil((length * (MILLION + findDrift(declaration, node).high)) / MILLION);
+}
+
+/** Converts a range on a node's clock to true time. */
+export function toTrueTime(declaration: Declaration, node: string, range: Range): Range {
+  const drift = findDrift(declaration, node);
+  const jumps = declaration.faults.flatMap(({ jump, nodes }) =>
     jump?.movesTimers && nodes.includes(node) ? [jump.by] : [],
   );
   const low = Math.max(0, range.low - sum(jumps.map((by) => Math.max(0, by.high))));
