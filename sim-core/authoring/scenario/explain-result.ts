@@ -227,7 +227,7 @@ function describeRecords({ data: { marks }, markEvents }: HistoryRecorder): Deta
   return [...new Set(records.map(({ text }) => text))]
     .map((text) => {
       const same = records.filter((one) => one.text === text);
-      const nodes = formatList(same.map(({ node }) => node).sort());
+      const nodes = formatList([...new Set(same.map(({ node }) => node))].sort());
       return {
         text: `${nodes} recorded ${text}`,
         event: Math.max(...same.map((one) => one.event)),
