@@ -1,7 +1,7 @@
 /** Builds the assets of the QuickJS sandbox, and inlines them into the page and the library. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import type { Plugin } from 'vite';
+import { minifySync, type Plugin } from 'vite';
 import type { QuickJSAssets } from '../quickjs/load.ts';
 import { addShippedFile } from './build/licences.ts';
 import { bundle } from './bundle.ts';
@@ -14,8 +14,8 @@ export function buildAssets(): Promise<QuickJSAssets> {
   addShippedFile(path);
   assets ??= bundle('sim-core/authoring/isolated/guest.ts', 'iife').then((guest) => ({
     wasm: readFileSync(path),
-    // QuickJS parses this at every start. A minifier would change the texts that the runtime reads.
-    guest: guest.replaceAll(/^\t+(?:\/\/ .*\n)?|\/\* @__PURE__ \*\/ /gm, ''),
+    // QuickJS parses this at every start. It keeps its names, because the runtime reads its text.
+    guest: minifySync('guest.js', guest, { compress: false, mangle: false }).code,
   }));
   return assets;
 }
