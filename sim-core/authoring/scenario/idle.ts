@@ -31,10 +31,13 @@ export function watchIdleness(claims: Claim[], build: Build): Claim[] {
 
 function startsIdle(build: Build): boolean {
   const { declaration } = build;
-  if (declaration.roles.some(hasStartCode)) return false;
+  const { roles } = declaration;
+  if (roles.some(hasStartCode)) return false;
+  // Without a command to wait for, a script that only waits is for the test of deadlocks.
+  if (roles.every(({ commands }) => !commands?.length)) return roles.every(({ script }) => !script);
   const isIdle =
     results.get(declaration) ??
-    declaration.roles.every((role) => role.nodes.every((node) => onlyWaits(build, role, node)));
+    roles.every((role) => role.nodes.every((node) => onlyWaits(build, role, node)));
   results.set(declaration, isIdle);
   return isIdle;
 }
