@@ -17,10 +17,19 @@ const EVENTS = { loop: 300, all: 30_000 };
 /** A step that fires a long timer. */
 export interface LongFiring {
   readonly step: Step;
+  readonly node: string;
+  readonly type: string;
   /** The length of the timer. */
   readonly length: Micros;
   /** The number of long timers that have fired before it. */
   readonly earlier: number;
+}
+
+export interface FurtherRounds {
+  /** Each begins with a short timer, except perhaps the first. */
+  readonly rounds: readonly (readonly Step[])[];
+  /** How many of them begin before the long timer is due. */
+  readonly due: number;
 }
 
 export function listLongTimers({ whenIdle = [] }: MinimalModel): string[] {
@@ -35,8 +44,8 @@ export function listFurtherRounds(
   config: MinimalModel,
   seed: number,
   steps: readonly Step[],
-  { length, earlier }: LongFiring,
-): Step[] | null {
+  { node, type, length, earlier }: LongFiring,
+): FurtherRounds | null {
   const long = listLongTimers(config);
   const isLong = ({ kind, type }: TraceEvent) => kind === 'timerFired' && long.includes(type);
   const repetition = new Repetition();
@@ -67,7 +76,14 @@ export function listFurtherRounds(
   if (!result.trace || getExceededBound(result)) return null;
   const trace = openTrace(result.trace);
   const last = result.followed?.taken.findLast((one) => one !== null)?.event ?? -1;
-  return extractSteps(trace).flatMap(({ step, event }) =>
-    event > last && !isLong(trace.event(event)) ? step : [],
-  );
+  const rounds: Step[][] = [[]];
+  let due: number | undefined;
+  for (const { step, event } of extractSteps(trace).filter((one) => one.event > last)) {
+    const happened = trace.event(event);
+    if (isLong(happened)) {
+      if (happened.node === node && happened.type === type) due ??= rounds.length;
+    } else if (happened.kind === 'timerFired') rounds.push([step]);
+    else rounds.at(-1)?.push(step);
+  }
+  return { rounds, due: due ?? rounds.length };
 }

@@ -70,3 +70,20 @@ it('adds no loss to confirm a counterexample', () => {
   const body = commit(fault, { beat: REPEATS_COMMIT, timeout: 100 });
   expect(loadBody(body).find('agree').outcome).toBe('not judged');
 });
+
+it.each([
+  [10, 1050, 1],
+  [7, 750, 1],
+  [40, 4050, 3],
+])('does not fail a batch of %i samples for too many rounds', (samples, timeout, budget) => {
+  const body = `const s = sim.role('s', { state: { n: 0, isRight: true } });
+    s.onStart((me) => { me.setTimer('sample', 100); me.setTimer('upload', ${timeout}); });
+    s.onTimer('sample', (me) => { me.state.n++; me.setTimer('sample', 100); });
+    s.onTimer('upload', (me) => {
+      me.cancelTimer('sample');
+      me.state.isRight = me.state.n === ${samples};
+    });
+    sim.explore({ longTimers: ['upload'], maxTimeouts: { sample: ${budget} } });
+    sim.always('right', () => s.state.isRight);`;
+  expect(loadBody(body).find('right').outcome).toBe('not judged');
+});

@@ -12,7 +12,8 @@ import type { MinimalModel } from '../../lesson/scenario.ts';
 import { runCluster } from '../../run/run.ts';
 import { isPlainStart } from '../../run/steps.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { listFurtherRounds, listLongTimers, type LongFiring } from './further-rounds.ts';
+import { listFurtherRounds, listLongTimers } from './further-rounds.ts';
+import type { FurtherRounds, LongFiring } from './further-rounds.ts';
 import { testLongTimers, type Proof } from './overtaking.ts';
 import { toFoundSpec, type FoundCounterexample } from './readings.ts';
 import { TOO_MANY_ZONES, type ZoneFinding } from './zone-findings.ts';
@@ -25,6 +26,8 @@ const REASONS = {
   tooLarge: 'No timed run confirms it, and the model is too large to search them all.',
   other: 'No timed run confirms it, but the search cannot rule one out.',
 };
+
+const MAX_SHIFTS = 12;
 
 /** A search reports its findings many times. */
 const results = new WeakMap<readonly Step[], ZoneFinding | null>();
@@ -74,7 +77,7 @@ function listEarlyFirings(config: MinimalModel, seed: number, all: readonly Step
     if (kind !== 'timerFired') return;
     if (!long.includes(type)) return void fired.add(toName(event));
     if ([...pending.values()].some((one) => fired.has(toName(one))))
-      early.set(index, { length: Number(length), earlier });
+      early.set(index, { node, type, length: Number(length), earlier });
     earlier++;
   };
   const recorder: Recorder = {
@@ -90,23 +93,37 @@ function listEarlyFirings(config: MinimalModel, seed: number, all: readonly Step
   });
 }
 
-/** True if the same timers fire after the rounds that were left out, and violate the claim. */
+/**
+ * True if the same timers fire after the rounds that were left out, and violate the claim. Too many
+ * rounds may violate a correct protocol too, so the numbers near the true one must do so as well.
+ */
 function survivesRounds(
   cluster: MinimalModel,
   seed: number,
   found: FoundCounterexample,
   firings: readonly LongFiring[],
 ): boolean {
-  let steps = found.steps.filter((step) => !isPlainStart(step));
-  for (const firing of firings) {
-    const index = steps.indexOf(firing.step);
-    const rounds = listFurtherRounds(cluster, seed, steps.slice(0, index), firing);
-    if (!rounds) return false;
-    steps = steps.toSpliced(index, 0, ...rounds);
-  }
+  const own = found.steps.filter((step) => !isPlainStart(step));
   const continuation = found.continuation && ({ goesOn: true } as const);
-  const spec = toFoundSpec(seed, { steps, continuation });
-  const { verdicts, followed } = runCluster(cluster, spec, { skipFingerprint: true });
-  const isTaken = ({ step }: LongFiring) => Boolean(followed?.taken[steps.indexOf(step)]);
-  return verdicts[0]?.outcome === 'violated' && firings.every(isTaken);
+  const known = new Map<string, FurtherRounds | null>();
+  const isViolated = (shift: number): boolean => {
+    let steps = own;
+    for (const firing of firings) {
+      const index = steps.indexOf(firing.step);
+      const key = `${firings.indexOf(firing)} ${index}`;
+      if (!known.has(key))
+        known.set(key, listFurtherRounds(cluster, seed, steps.slice(0, index), firing));
+      const further = known.get(key);
+      if (!further) return false;
+      const rounds = further.rounds.slice(0, Math.max(0, further.due + shift));
+      steps = [...steps.slice(0, index), ...rounds.flat(), ...steps.slice(index)];
+    }
+    const spec = toFoundSpec(seed, { steps, continuation });
+    const { verdicts, followed } = runCluster(cluster, spec, { skipFingerprint: true });
+    const isTaken = ({ step }: LongFiring) => Boolean(followed?.taken[steps.indexOf(step)]);
+    return verdicts[0]?.outcome === 'violated' && firings.every(isTaken);
+  };
+  // The counterexample's own rounds take no time, so the true number may be that much lower.
+  const shifts = own.slice(0, MAX_SHIFTS).map((_, index) => -index);
+  return [Infinity, ...shifts].every(isViolated);
 }
