@@ -40,6 +40,8 @@ export interface Ending {
 export interface Probe {
   /** Null if the run does not come to rest. */
   readonly eventsToRest: number | null;
+  /** Only for the probe itself: a loop ends it after no fewer events than this. */
+  readonly leastEvents?: number;
   /** The time by which it has violated each claim that it violates at all. */
   readonly violatesBy: Micros;
   /** Null while the probe itself runs. */
@@ -246,14 +248,16 @@ export class EndPlanner {
   }
 
   private waitForRest(world: World, now: Micros): Micros | Ending | null {
-    const toRest = this.skippedAt === null ? this.context.probe().eventsToRest : null;
+    const probe = this.skippedAt === null ? this.context.probe() : null;
+    const toRest = probe?.eventsToRest ?? null;
     if (toRest === null) return this.conclude(world, now);
     this.routine ??= this.work.describeRoutine(world);
     this.isEndless = true;
     if (this.context.isEndless(this.routine)) return this.conclude(world, now);
     if (!this.looksAhead) return null;
     const ahead = this.countAhead(world);
-    const isLoop = ahead >= LIMITS.least && this.repetition.hasLasted(world, LIMITS.least);
+    const mayLoop = ahead >= LIMITS.least && world.events > (probe?.leastEvents ?? 0);
+    const isLoop = mayLoop && this.repetition.hasLasted(world, LIMITS.least);
     const isOver = isLoop || ahead >= Math.max(LIMITS.short, 2 * toRest);
     return isOver ? this.conclude(world, now) : this.goOn(world, now);
   }

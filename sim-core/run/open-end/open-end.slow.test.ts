@@ -295,6 +295,16 @@ it.each([
   expect(runBody(body + DONE, 'done').outcome).toBe(outcome);
 });
 
+it.each([50, 100, 300, 600, 1000])('sees a claim fall before a loop, in round %i', (last) => {
+  const body = `${NODE} s.onStart((me) => me.setTimer('t', 100));
+    s.onTimer('t', (me) => {
+      me.state.n = Math.min(me.state.n + 1, ${last});
+      me.state.done = me.state.n < ${last};
+      me.setTimer('t', 100);
+    });`;
+  expect(runBody(body + DONE, 'done').outcome).toBe('violated');
+});
+
 it('reaches a user’s edit after its usual end, in an ordinary and in a live run', () => {
   const { scenario, spec } = loadBody(`${NODE} ${HEARTBEAT} ${DONE}
     s.command('go', (me) => { me.sleep(4000); me.state.done = true; });`);

@@ -245,8 +245,9 @@ function runProbe(openEnd: OpenEnd): Probe {
       // A look ahead gives a run twice the events that it is expected to need. A late fall of a
       // claim prolongs it, to show whether the claim stays false.
       probe: () => {
-        const eventsToRest = Math.max(openEnd.maxEventsToRest / 2, relapses.findLastFall());
-        return { eventsToRest, violatesBy: 0, habits: null };
+        const fall = relapses.findLastFall();
+        const eventsToRest = Math.max(openEnd.maxEventsToRest / 2, fall);
+        return { eventsToRest, leastEvents: 2 * fall, violatesBy: 0, habits: null };
       },
     },
   );
