@@ -154,6 +154,7 @@ export const VERDICT_CODES = [
   'pending',
   'stuck',
   'deadlock',
+  'maybe-deadlock',
 ] as const;
 
 export interface VerdictDetails {

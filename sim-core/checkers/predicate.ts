@@ -26,6 +26,8 @@ export interface BlockedWaits {
   readonly key: string;
   /** The types of message that they wait for. */
   readonly types: readonly string[];
+  /** Present if the node may be an idle server. */
+  describeDoubt?(): string;
 }
 
 /** @param memory the `state()` of the claim's monitor, as the same object for equal states */

@@ -50,6 +50,7 @@ export function createStepParser(declaration: Declaration, role: RoleDeclaration
     wait: z.optional(
       z.object({
         isAtLoopStart: z.boolean(),
+        mayEnd: z.boolean(),
         isMidway: z.boolean(),
         hasSent: z.boolean(),
         seesLoops: z.boolean(),

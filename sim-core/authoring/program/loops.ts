@@ -2,10 +2,18 @@
 import type { Tokens } from './tokens.ts';
 
 /**
- * A `counted` loop collects messages, and a `serving` one answers them until other code changes a
- * flag. An `ending` one answers them until one is the last. An `open` one may collect or answer.
+ * - `serving` answers messages, and `listening` takes them, until other code changes a flag.
+ * - `ending` answers them until one is the last, and `unclear` until a helper or a formula says so.
+ * - `counted` collects them, and `open` may collect or answer.
  */
-export type LoopKind = 'endless' | 'serving' | 'ending' | 'open' | 'counted';
+export type LoopKind =
+  | 'endless'
+  | 'serving'
+  | 'listening'
+  | 'ending'
+  | 'unclear'
+  | 'open'
+  | 'counted';
 
 export interface UnguardedLoop {
   readonly kind: LoopKind;
@@ -25,9 +33,13 @@ export function classifyLoop(condition: Tokens, body: Tokens, exits: Tokens = []
   const isCompared = !condition.includes('now') && condition.some(isComparison);
   const isCounting =
     isCompared || tests.some((one) => TOTALS.test(one)) || hasName(STEP).test(code);
-  if (!maySend(body)) return isCounting ? 'counted' : 'open';
-  if (isCounting) return 'open';
-  return tests.includes('receive') || hasName(WRITE).test(code) ? 'ending' : 'serving';
+  if (isCounting) return maySend(body) ? 'open' : 'counted';
+  const isEnding = tests.includes('receive') || hasName(WRITE).test(code);
+  const isComputed = tests.some((one, at) => one === '[' || isMethodCall(tests, at));
+  const isFlag = !isEnding && !isComputed && !callsHelper([...tests, ';', ...body]);
+  if (!maySend(body)) return isFlag ? 'listening' : 'open';
+  if (isEnding) return 'ending';
+  return isFlag ? 'serving' : 'unclear';
 }
 
 const TOTALS = /^(?:size|length|every)$/;
@@ -43,13 +55,22 @@ function isComparison(token: string, index: number, tokens: Tokens): boolean {
 }
 
 const SENDS = /^(?:send|broadcast|reply|replyTo|call|callMany)$/;
-const NOT_CALLED = /^(?:if|for|while|switch|catch|return|function)$|^[^\p{L}_$]/u;
+const NOT_CALLED =
+  /^(?:if|for|while|switch|catch|return|function|Boolean|Number|String)$|^[^\p{L}_$]/u;
 
-/** Any function that the code calls by its name, or passes `me` to, may send. */
 export function maySend(code: Tokens): boolean {
+  return callsHelper(code) || code.some((one, at) => code[at - 1] === '.' && SENDS.test(one));
+}
+
+function isMethodCall(code: Tokens, index: number): boolean {
+  return code[index - 1] === '.' && code[index + 1] === '(' && code[index - 2] !== '$guards';
+}
+
+/** Any function that the code calls by its name, or passes `me` to, may send or write. */
+function callsHelper(code: Tokens): boolean {
   return code.some((token, index) => {
     const [before, after] = [code[index - 1], code[index + 1]];
-    if (before === '.') return SENDS.test(token);
+    if (before === '.') return false;
     return after === '(' ? !NOT_CALLED.test(token) : token === 'me' && after !== '.';
   });
 }

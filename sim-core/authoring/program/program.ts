@@ -132,6 +132,8 @@ export interface StepReply extends CallIdReads {
 export interface WaitReport {
   /** True if the wait begins a round or an iteration that may be a server's. */
   readonly isAtLoopStart: boolean;
+  /** True if a message may end each such loop, so that the script may be no server. */
+  readonly mayEnd: boolean;
   /** True if it would send the node that it has asked another message, and then ask again. */
   readonly isMidway: boolean;
   /** True if this round has sent a message that is not a reply. */

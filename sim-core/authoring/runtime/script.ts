@@ -271,7 +271,7 @@ class Round {
     if (messages.length === 0) return messages;
     if (!this.saved.request)
       this.activation.replyTarget = messages.length === 1 ? (messages[0] ?? null) : null;
-    guards.watcher?.seeMessage();
+    guards.watcher?.seeMessages(messages);
     return messages;
   }
 

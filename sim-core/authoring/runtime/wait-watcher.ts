@@ -31,6 +31,7 @@ const ROUND = -1;
 /** Stands for the receiver of a message that `onStart` sends by name. */
 const NAMED = '';
 const MAX_WAITS_AHEAD = 20;
+const SERVERS: readonly LoopKind[] = ['endless', 'serving', 'listening'];
 
 export class WaitWatcher {
   private readonly activation: Activation;
@@ -38,6 +39,9 @@ export class WaitWatcher {
   private readonly loops = new Map<number, Iteration>();
   private readonly sent: Sent[] = [];
   private readonly asksAtStart: boolean;
+  private readonly senders = new Set<unknown>();
+  /** True if the script waits for one type of message. */
+  private awaitsOneType = false;
   private isFoundInText = false;
   private received = 0;
   /** The number of messages that the script had sent when it last got one. */
@@ -63,10 +67,11 @@ export class WaitWatcher {
   }
 
   report(hasGuards: boolean): WaitReport {
-    const isAtLoopStart = [...this.loops.values()].some((one) => this.isServing(one));
+    const serving = [...this.loops.values()].filter((one) => this.isServing(one));
     const { replies, followsUp, asksAgain } = this.next;
     return {
-      isAtLoopStart,
+      isAtLoopStart: serving.length > 0,
+      mayEnd: serving.every(({ kind }) => !SERVERS.includes(kind)),
       isMidway: followsUp && asksAgain && !replies,
       hasSent: this.sent.length > 0,
       seesLoops: hasGuards || this.isFoundInText,
@@ -86,8 +91,9 @@ export class WaitWatcher {
     if (!this.isAhead) this.loops.delete(loop);
   }
 
-  seeMessage(): void {
+  seeMessages(messages: readonly { readonly from?: unknown }[]): void {
     if (this.isAhead) return;
+    for (const { from } of messages) this.senders.add(from);
     this.received++;
     this.answered = this.sent.length;
   }
@@ -112,7 +118,10 @@ export class WaitWatcher {
 
   /** Returns made-up messages for the script's own wait or a later one, or stops the script. */
   runAhead({ types, count, condition }: Wait): unknown[] {
-    if (!this.isAhead) this.addUnguardedLoops(types);
+    if (!this.isAhead) {
+      this.awaitsOneType = types.length === 1;
+      this.addUnguardedLoops(types);
+    }
     const [[type], request] = [types, this.requests.at(-1)];
     if (!request || this.waitsAhead === MAX_WAITS_AHEAD) this.activation.stop('waiting');
     this.waitsAhead++;
@@ -131,11 +140,15 @@ export class WaitWatcher {
     const script = role.hooks.get('script')?.call;
     const loops = script && definition.findLoops?.(script, types);
     this.isFoundInText = Boolean(loops);
-    const asked = this.addStart(this.sent.filter(({ isOpening }) => isOpening));
+    const asked = this.listOpeningRequests();
     loops?.forEach(({ kind, sendsFirst }, index) => {
       const sent = sendsFirst ? this.answered : this.sent.length;
       this.loops.set(index, { kind, asked, received: this.received, sent });
     });
+  }
+
+  private listOpeningRequests(): string[] {
+    return this.addStart(this.sent.filter(({ isOpening }) => isOpening));
   }
 
   private addStart(sent: readonly Sent[]): string[] {
@@ -144,10 +157,20 @@ export class WaitWatcher {
 
   private isServing({ kind, asked, received, sent }: Iteration): boolean {
     if (received < this.received || kind === 'counted') return false;
-    if (kind === 'open' && asked.length > 0) return false;
-    // Of peers that pass messages on, as in an election, often only one leaves its loop.
-    const { nodes } = this.activation.site.role;
-    if (kind === 'ending' && asked.some((node) => !nodes.includes(node))) return false;
+    if ((kind === 'open' || kind === 'listening') && asked.length > 0) return false;
+    if (kind === 'ending' && this.awaitsRest([...asked, ...this.listOpeningRequests()]))
+      return false;
     return sent === this.sent.length || this.next.replies;
+  }
+
+  /**
+   * True if the script waits for the rest of an answer. A server that has said hello also hears
+   * from others, or waits for a stop as well. Of peers, as in an election, often only one ends.
+   */
+  private awaitsRest(asked: readonly string[]): boolean {
+    const { nodes } = this.activation.site.role;
+    const isAnswer = (from: unknown) => asked.some((node) => node === from || node === NAMED);
+    const isOfOthers = asked.some((node) => !nodes.includes(node));
+    return this.awaitsOneType && isOfOthers && [...this.senders].every(isAnswer);
   }
 }

@@ -3,11 +3,11 @@
  * forever, so a script that waits for its next request is *idle*, and any other is *blocked*. One
  * blocked script is a deadlock. Idle scripts are one only if nothing shows that they had a client
  * or may be done. A served request that waits is always blocked, and so is a machine that waits for
- * a reply.
+ * a reply. An idle script whose loop a message may end is *doubtful*, and leaves the claim unknown.
  */
 import { getFields, isObject } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
-import { violated, type Claim, type Monitor } from '../../checkers/claim.ts';
+import { unknown, violated, type Claim, type Monitor } from '../../checkers/claim.ts';
 import type { BlockedWaits } from '../../checkers/predicate.ts';
 import type { NodeView } from '../../trace/event.ts';
 import { describeProgress, describeScript, getScript } from '../../trace/user-script.ts';
@@ -69,9 +69,24 @@ function findBlocked(build: Build, node: NodeView, timers: readonly string[]): B
   const isTimed = timers.some((label) =>
     [SLEEP_TIMER, WAIT_TIMER].some((name) => label.includes(`/${name}@`)),
   );
-  if (waits.length === 0 || isTimed || listBlocked(build, [node]).length === 0) return null;
+  if (waits.length === 0 || isTimed) return null;
+  const isBlocked = listBlocked(build, [node]).length > 0;
+  if (!isBlocked && listDoubtful(build, [node]).length === 0) return null;
   const types = waits.flatMap(({ types: one }) => (Array.isArray(one) ? one.map(String) : []));
-  return { key: JSON.stringify([describeProgress(runtime), waits]), types };
+  const key = JSON.stringify([describeProgress(runtime), waits]);
+  return { key, types, ...(!isBlocked && { describeDoubt: () => describeDoubt(build, [node]) }) };
+}
+
+/** Call this only for nodes that are not blocked. A later command may end any loop. */
+function listDoubtful(build: Build, nodes: readonly NodeView[]): NodeView[] {
+  if (build.declaration.roles.some(({ commands }) => commands)) return [];
+  const { waiting } = listScripts(build, nodes);
+  return waiting.flatMap(({ node }) => (explainWait(build, node)?.mayEnd ? node : []));
+}
+
+function describeDoubt(build: Build, waiting: readonly NodeView[]): string {
+  const doubt = 'That loop can end, so Lightcone cannot tell a deadlock from an idle server.';
+  return `${describeWaits(build, waiting)} ${doubt} ${MAY_WAIT_FOREVER}`;
 }
 
 /**
@@ -105,7 +120,11 @@ function createMonitor(errors: Monitor, build: Build, nodeCount: number): Monito
       const judgement = errors.verdict(run);
       if (judgement.outcome !== 'holds' || !watcher.restsWithoutFault(run)) return judgement;
       const waiting = listDeadlocked(build, watcher.nodes, hasWork);
-      if (waiting.length === 0) return judgement;
+      if (waiting.length === 0) {
+        const doubtful = listDoubtful(build, watcher.nodes);
+        if (doubtful.length === 0) return judgement;
+        return { ...unknown(describeDoubt(build, doubtful)), code: 'maybe-deadlock' };
+      }
       const steps = waiting.flatMap(({ name }) => lastSteps.get(name) ?? []);
       // Only the whole run shows that nothing else happens.
       const witness = [...new Set([...steps, run.events - 1])].sort((a, b) => a - b);

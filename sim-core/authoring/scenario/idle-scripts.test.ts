@@ -17,9 +17,7 @@ it.each([
   run(`let isUp = true; while (isUp) { ${SERVES} }`),
   run(`do { ${SERVES} } while (!me.state.stop);`),
   run(`for (let n = 0; !me.state.stop; n++) { ${SERVES} }`),
-  run(`while (me.state.n < 9) { ${SERVES} }`),
   run(`while (!me.state.stop) me.receive('m');`),
-  run(`while (me.receive(['m', 'stop']).type !== 'stop') me.reply('r');`),
   run(`${HELLO} while (!me.state.stop) { ${SERVES} }`),
   run(`while (!me.state.stop) { ${HELLO} ${SERVES} }`),
   run(`outer: while (!me.state.stop) { while (me.state.n > 0) continue outer; ${SERVES} }`),
@@ -29,14 +27,39 @@ it.each([
   `a.repeat((me) => { ${HELLO} ${SERVES} me.send(b, 'r'); });`,
   `a.repeat((me) => { ${HELLO} me.receive('m'); me.sleep(1); me.reply('r'); });`,
   run(`${HELLO} for (;;) switch (me.receive('m').type) { case 'm': me.state.n++; break; }`),
-  run(`for (;;) if (me.receive(['m', 'stop']).type === 'stop') return;`),
   run(`${HELLO} while (true) { if (me.state.stop) break; ${SERVES} me.state.n++; }`),
-  run(`while (true) { ${SERVES} if (++me.state.n === 9) break; }`),
   run(`while (true) { if (me.state.stop) me.receive('x'); else { ${SERVES} } }`),
   run(`const serve = () => { ${SERVES} }; while (true) serve();`),
   `a.onStart((me) => { ${HELLO} }); a.repeat((me) => { ${SERVES} }, { until: (s) => s.stop });`,
 ])('accepts a server: %s', (server) => {
   for (const load of [loadBody, importBody]) expect(judge(CLIENT + server, load)).toBe('holds');
+});
+
+it.each([
+  run(`while (me.state.n < 9) { ${SERVES} }`),
+  run(`while (me.receive(['m', 'stop']).type !== 'stop') me.reply('r');`),
+  run(`for (;;) if (me.receive(['m', 'stop']).type === 'stop') return;`),
+  run(`while (true) { ${SERVES} if (++me.state.n === 9) break; }`),
+  run(`${HELLO} while (me.receive(['m', 'stop']).type !== 'stop') me.reply('r');`),
+  run(`me.send(c, 'hello');
+    while (true) { const { body } = me.receive('m'); if (body.term) break; me.reply('r'); }`),
+  run(`const isDone = () => me.state.n > 1; ${HELLO} while (!isDone()) { ${SERVES} }`),
+  run(`const got = {}; ${HELLO}
+    while (!got['c']) { got[me.receive('m').from] = true; me.reply('r'); }`),
+  run(`const take = () => { me.state.stop = me.state.n++ > 0; };
+    while (!me.state.stop) { ${SERVES} take(); }`),
+])('cannot tell a server from a blocked script: %s', (script) => {
+  const body = `const c = sim.role('c'); c.on('hello', () => {}); ${CLIENT} ${script}`;
+  const heartbeat = `const beat = (me) => { me.setTimer('t', 100); };
+    c.onStart(beat); c.onTimer('t', beat);`;
+  for (const load of [loadBody, importBody]) expect(judge(body, load)).toBe('maybe-deadlock');
+  for (const more of ['', heartbeat])
+    expect(loadBody(ROLES + body + more).find('no-errors')).toMatchObject({
+      outcome: 'not judged',
+      why: expect.stringContaining('cannot tell a deadlock from an idle server'),
+    });
+  const allowed = ROLES.replace('state', 'mayWaitForever: true, state');
+  expect(loadBody(allowed + body).find('no-errors').outcome).toBe('holds');
 });
 
 it.each([
@@ -68,6 +91,8 @@ it.each([
   run(`${GET} while (!me.state.stop) { ${TAKE} ${ACK} me.state.stop = body.n === 2; }`),
   run(`${GET} while (true) { ${TAKE} ${ACK} if (body.n === 2) break; }`),
   run(`${GET} all: for (;;) { ${TAKE} ${ACK} switch (body.n) { case 2: break all; } }`),
+  run(`me.call(b, 'get', {}, { reply: 'ok' });
+    while (true) { ${TAKE} ${ACK} if (body.n === 2) break; }`),
   START + run(`while (true) { ${TAKE} ${ACK} if (body.n === 2) return; }`),
   START + run(`let n = 0; while (true) { ${TAKE} n = n + 1; if (n === 2) break; }`),
   START + until(`${TAKE} me.state.n++;`, 'state.n === 2'),
@@ -75,22 +100,24 @@ it.each([
   START + until(`${TAKE} me.state.n |= body.n;`, '[1, 2].every((bit) => state.n & bit)'),
 ])('fails a download that lacks its last part: %s', (client) => {
   const toServer = (parts) => `b.on('ack', () => {}); sim.network({ link: 'fifo' });
-    b.on('get', (me) => { for (const n of ${parts}) me.reply('part', { n }); });
+    b.on('get', (me, _, { callId }) => { if (callId) me.reply('ok');
+      for (const n of ${parts}) me.send(a, 'part', { n }); });
     sim.role('c').onStart((me) => me.send(b, 'ack'));`;
   for (const load of [loadBody, importBody]) {
     expect(judge(toServer('[1]') + client, load)).toBe('deadlock');
     expect(judge(toServer('[1, 2]') + client, load)).toBe('holds');
   }
+  expect(loadBody(ROLES + toServer('[1, 2]') + client).find('no-errors').outcome).toBe('holds');
 });
 
-it('accepts an election in which only the winner leaves its loop', () => {
+it('does not fail an election in which only the winner leaves its loop', () => {
   const ring = `const n = sim.role('n', { count: 3, state: { hasWon: false } });
     n.run((me) => { const next = 'N' + (((me.index + 1) % 3) + 1);
       me.send(next, 'id', { id: me.index });
       while (true) { const { id } = me.receive('id').body;
         if (id === me.index) break;
         if (id > me.index) me.send(next, 'id', { id }); } });`;
-  for (const load of [loadBody, importBody]) expect(judge(ring, load)).toBe('holds');
+  for (const load of [loadBody, importBody]) expect(judge(ring, load)).toBe('maybe-deadlock');
 });
 
 const toLock = (release) => `const lock = sim.role('lock', { state: { isHeld: true } });

@@ -19,19 +19,31 @@ export class BlockedScripts {
 
   /** True if each script that is blocked in this state goes on in a calm run. */
   goesOn(row: Row, style?: CalmStyle): boolean {
+    return !this.findStuck(row, false, style);
+  }
+
+  /** Describes a script that does not go on, but may be an idle server. */
+  findDoubt(row: Row): string | undefined {
+    const isStuck = this.findStuck(row, true) !== undefined;
+    return isStuck
+      ? this.findStuck(row, true, { isImpatient: true })?.describeDoubt?.()
+      : undefined;
+  }
+
+  private findStuck(row: Row, isDoubtful: boolean, style?: CalmStyle): BlockedWaits | undefined {
     const { run } = this;
     let blocked: (readonly [node: number, waits: BlockedWaits])[] = [];
     for (let node = 0; node < run.space.surroundings; node++) {
       const waits = this.getWaits(row, node);
-      if (waits) blocked.push([node, waits]);
+      if (waits && 'describeDoubt' in waits === isDoubtful) blocked.push([node, waits]);
     }
     if (blocked.length > 0) run.start({ row }, style);
     while (blocked.length > 0) {
       const taken = run.length < MAX_CALM_STEPS && run.advance();
-      if (!taken) return false;
+      if (!taken) break;
       blocked = blocked.filter(([node, waits]) => !this.hasMoved(node, waits, taken));
     }
-    return true;
+    return blocked[0]?.[1];
   }
 
   /** A round of a `repeat` may end in the same wait, so an awaited message also counts. */

@@ -1,7 +1,8 @@
 /**
  * Deadlocks behind a heartbeat, which no state at rest shows. A stuck script stays stuck, so it is
  * enough to test the states in which the runs of a complete search end or loop. A calm run usually
- * lets each blocked script go on. If it does not, a timed run decides.
+ * lets each blocked script go on. If it does not, a timed run decides. Nothing decides if the
+ * script may be an idle server, so that is a gap, also in a state at rest.
  */
 import { getItem } from '../../base/checked.ts';
 import type { Claim } from '../../checkers/claim.ts';
@@ -42,15 +43,18 @@ export class StuckScripts {
   find(cycles: ReadonlySet<number>): FoundRun | Gap | null {
     const { graph, paths } = this.context;
     let timedRuns = 0;
-    for (const [state, row] of listEnds(graph, cycles)) {
-      if (graph.space.hasFault(row) || this.scripts.goesOn(row)) continue;
+    let why: string | undefined;
+    for (const [state, row] of listEnds(graph, cycles, true)) {
+      if (graph.space.hasFault(row)) continue;
+      why ??= this.scripts.findDoubt(row);
+      if (this.scripts.goesOn(row)) continue;
       // A timed run has shown that a script may wait for a long timer.
       if (timedRuns > 0 && this.scripts.goesOn(row, { isImpatient: true })) continue;
       if (++timedRuns > MAX_TIMED_RUNS) return MAY_BE_STUCK;
       const found = this.confirm(paths.violationAt(state));
       if (found) return found;
     }
-    return null;
+    return why === undefined ? null : { why, isDeclared: false };
   }
 
   private confirm({ moves, steps }: FoundRun): FoundRun | Gap | null {

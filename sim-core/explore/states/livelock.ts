@@ -75,6 +75,7 @@ const FINISHED = -1;
 export function* listEnds(
   { space, rows }: StateGraph,
   cycles: ReadonlySet<number>,
+  includesRest = false,
 ): Generator<readonly [state: number, row: Row]> {
   const [row, scratch] = [newRow(), createMoveList()];
   for (let n = 0, state = 0; n < rows.count; n++) {
@@ -83,6 +84,7 @@ export function* listEnds(
     const isEnd =
       cycles.has(state) ||
       space.isCutOff(row, scratch) ||
+      (includesRest && space.isAtRest(row, scratch)) ||
       space.constraints?.stopsRun(row, scratch);
     if (isEnd) yield [state, row];
   }

@@ -175,6 +175,8 @@ export class Checks {
   private note(verdict: Verdict): void {
     const { claim, outcome } = verdict;
     if (outcome === (claim === CALLS_RETURN ? 'holds' : 'violated')) this.missing.delete(claim);
+    // The assignment's own claims tell whether a waiting script has done its work.
+    if (verdict.code === 'maybe-deadlock') return;
     if (outcome === 'unknown' && this.isRequired(claim)) this.unknown ??= verdict;
   }
 
