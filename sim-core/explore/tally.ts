@@ -70,7 +70,7 @@ export function tallyVerdicts(seed: number, verdicts: readonly Verdict[]): Tally
     const { claim, outcome, code } = verdict;
     const once = { times: 1, first: seed };
     const isFatal = code === 'claim-error' || code === 'stuck';
-    const early = code === 'ended-early' && { endedEarly: 1 };
+    const early = (code === 'ended-early' || code === 'maybe-deadlock') && { endedEarly: 1 };
     const tested = isExercised(verdict) ? 1 : 0;
     return [
       claim,

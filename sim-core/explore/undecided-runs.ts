@@ -1,6 +1,7 @@
 /**
- * Seeds in which a claim is unknown only because Lightcone has ended a busy run. They show no bug,
- * so they fail no row of a protocol's check. The search decides whether the row is checked.
+ * Seeds in which a claim is unknown only because Lightcone has ended a busy run, or because a
+ * waiting script may be a server. They show no bug, so they fail no row of a protocol's check. The
+ * search decides whether the row is checked.
  */
 import { count } from '../base/format.ts';
 import type { CheckRow } from '../lesson/check-row.ts';

@@ -85,8 +85,9 @@ function listDoubtful(build: Build, nodes: readonly NodeView[]): NodeView[] {
 }
 
 function describeDoubt(build: Build, waiting: readonly NodeView[]): string {
-  const doubt = 'That loop can end, so Lightcone cannot tell a deadlock from an idle server.';
-  return `${describeWaits(build, waiting)} ${doubt} ${MAY_WAIT_FOREVER}`;
+  const doubt = 'Its loop can end, so Lightcone cannot tell a deadlock from an idle server.';
+  const advice = 'If it is a server, give the role { mayWaitForever: true }.';
+  return `${describeWaits(build, waiting)} ${doubt} ${advice}`;
 }
 
 /**

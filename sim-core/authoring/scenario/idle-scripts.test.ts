@@ -58,6 +58,7 @@ it.each([
       outcome: 'not judged',
       why: expect.stringContaining('cannot tell a deadlock from an idle server'),
     });
+  expect(loadBody(ROLES + body).check(2)).toMatchObject([{ ok: true, unknown: 2 }]);
   const allowed = ROLES.replace('state', 'mayWaitForever: true, state');
   expect(loadBody(allowed + body).find('no-errors').outcome).toBe('holds');
 });

@@ -13,7 +13,9 @@ const IDLE = `const bank = sim.role('bank', { state: { n: 0 } }), client = sim.r
 const serve = (start = '') =>
   `sim.role('s', { state: { n: 0 } }).repeat((me) => { ${start} me.receive('m'); });`;
 
-it.each(['', serve()])('is not exercised in a run, a search or a check: %s', (server) => {
+const SERVERS = ['', serve(), serve(`console.log('listening');`)];
+
+it.each(SERVERS)('is not exercised in a run, a search or a check: %s', (server) => {
   const idle = loadBody(IDLE + server);
   expect(idle.run().verdicts.map(isExercised)).toEqual([false, false, false]);
   for (const finding of idle.runJob('explore', { options: {} }).report.findings)

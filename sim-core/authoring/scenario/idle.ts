@@ -54,7 +54,7 @@ function onlyWaits(build: Build, { script, state }: RoleDeclaration, node: strin
   const { changes, effects } = build.step(request);
   const isWaiting = 'waiting' in getScript(changes?.[RUNTIME_FIELD] ?? null);
   const isChanged = Object.keys(changes ?? {}).some((field) => !field.startsWith('$'));
-  return isWaiting && !isChanged && effects.length === 0;
+  return isWaiting && !isChanged && effects.every(({ type }) => type === 'note');
 }
 
 /** True if in doubt. A final state raises an event, and a history state leads to another state. */
