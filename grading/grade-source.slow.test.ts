@@ -68,6 +68,18 @@ test.each(chooseShare('alternatives', ALTERNATIVES))(
   },
 );
 
+test('a right answer may wait in a loop that can end', async () => {
+  const handler = "replica.on('remove', (me) => {\n    me.state.tags = [];";
+  const script = `replica.repeat((me) => {
+    me.receive('remove');
+    me.state.tags = [];`;
+  const ending = "me.reply('state', me.state);\n  });\n  // `other`";
+  const until = "me.reply('state', me.state); }, { until: (s) => s.seen[0] === 999 }); //";
+  const source = edit(edit(solve('crdts'), handler, script), ending, until);
+  const graded = await grade('crdts', source, { seeds: 100, states: 6000 });
+  expect(graded).toMatchObject({ mark: 'right' });
+});
+
 /** Almost only the long runs. */
 const LONG = { seeds: 1, states: 0 };
 
