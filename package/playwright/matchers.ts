@@ -190,7 +190,8 @@ function checkDecided(verdict: Verdict, all: readonly Verdict[], { soFar }: Hold
         ? 'Fix the protocol’s code.'
         : 'Let the run go on for longer, with “advance” and “finish”.';
   const { sentence } = failure ?? verdict;
-  throw new Error(`The claim “${claim}” is not decided. ${sentence} ${advice}`);
+  const start = `The claim “${claim}” is not decided. ${sentence}`;
+  throw new Error(code === 'maybe-deadlock' ? start : `${start} ${advice}`);
 }
 
 function findBlindSpot(run: TestRun, verdicts: readonly Verdict[], options: HoldOptions): Doubt {

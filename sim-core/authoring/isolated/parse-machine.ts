@@ -62,6 +62,7 @@ const INVOKE = object<Declared.InvokeDeclaration>({
   systemId: z.nullable(TITLE),
   hasOnSnapshot: z.boolean(),
   awaits: z.optional(list(INPUT_TYPE, MAX_EVENT_TYPES)),
+  isStream: z.optional(z.boolean()),
   child: z.nullable(integer()),
   timer: z.nullable(TIMER),
   input: integer(),

@@ -36,17 +36,40 @@ export function classifyLoop(condition: Tokens, body: Tokens, exits: Tokens = []
   if (isCounting) return maySend(body) ? 'open' : 'counted';
   const isEnding = tests.includes('receive') || hasName(WRITE).test(code);
   const isComputed = tests.some((one, at) => one === '[' || isMethodCall(tests, at));
-  const isFlag = !isEnding && !isComputed && !callsHelper([...tests, ';', ...body]);
+  const isFlag =
+    !isEnding &&
+    !isComputed &&
+    !callsHelper([...tests, ';', ...body]) &&
+    !mayChangeHolder(tests, exits, body);
   if (!maySend(body)) return isFlag ? 'listening' : 'open';
   if (isEnding) return 'ending';
   return isFlag ? 'serving' : 'unclear';
 }
 
+/**
+ * True if the body may change an object of which the tests read a field, without naming the field.
+ * Only `state.other` is safe. A write to a computed key of a variable may go through an alias.
+ */
+function mayChangeHolder(tests: Tokens, exits: Tokens, body: Tokens): boolean {
+  const isHolder = (name: string, at: number) =>
+    /^\??\.$/.test(tests[at + 1] ?? '') && /^\w+$/.test(name) && name !== 'me';
+  const holders = tests.filter(isHolder);
+  const isField = (code: Tokens, at: number) =>
+    code[at] === 'state' && code[at + 1] === '.' && code[at + 3] !== '(';
+  const countUses = (code: Tokens) =>
+    code.filter((one, at) => holders.includes(one) && !isField(code, at)).length;
+  return (
+    countUses(body) > countUses(exits) || (holders.length > 0 && INDIRECT.test(body.join(' ')))
+  );
+}
+
+const INDIRECT = /(?<!\. )\b\w+ \[ .*? \] (?:[^\w\s=!<>)] )*= [^=]|\b(?:Object \. assign|Reflect) /;
+
 const TOTALS = /^(?:size|length|every)$/;
 
 /** These match `n++`, `++state.n`, `n -= 1` and `n = n + 1`, and any write to the name `#`. */
 const STEP = String.raw` # (?:[+-] [+=-]|= (?:\w+ \. )*\1 [+-])| (?:\+ \+|- -) (?:\w+ \. )*# [^.]`;
-const ASSIGNMENT = String.raw`(?:\|\| |&& |\? \? )?= [^=]|(?:, \w+ )*\} = `;
+const ASSIGNMENT = String.raw`(?:[|&^*/%?+-]+ )*= [^=]|(?:, \w+ )*[}\]] = `;
 const WRITE = String.raw` # (?:${ASSIGNMENT}|\. (?:add|set|push|delete) )`;
 
 /** Compiled code also compares the depth of its calls. */

@@ -75,8 +75,10 @@ export interface InvokeDeclaration {
   readonly actor: string;
   readonly systemId: string | null;
   readonly hasOnSnapshot: boolean;
-  /** Present if it has `onDone`, and is a request that any reply ends: the types of reply. */
+  /** Present if it has `onDone`, and is a request: the types of reply. */
   readonly awaits?: readonly string[];
+  /** True if some of those replies do not end the request. */
+  readonly isStream?: boolean;
   /** An index into `children`, or null if the actor is bound. */
   readonly child: number | null;
   /** The timer of an actor with listed outcomes. */

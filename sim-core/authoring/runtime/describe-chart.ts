@@ -188,11 +188,12 @@ function describeInvoke(
   }
   const binding = findBinding(source, actor);
   const timer = binding && 'timer' in binding ? binding.timer : null;
-  const replies = binding && 'to' in binding && written['onDone'] ? binding.replies : null;
-  const isAwaited = replies && [...replies.values()].every((kind) => /result|error/.test(kind));
+  const expectsEnd = written['onDone'] || chart.machine.events.includes(`xstate.done.actor.${id}`);
+  const replies = binding && 'to' in binding && expectsEnd ? binding.replies : null;
+  const isStream = [...(replies?.values() ?? [])].some((kind) => !/result|error/.test(kind));
   return {
     ...declared,
-    ...(isAwaited && { awaits: [...replies.keys()] }),
+    ...(replies && { awaits: [...replies.keys()], isStream }),
     timer,
     // Listed outcomes ignore the input, so it need not be data. It may change the context.
     input:

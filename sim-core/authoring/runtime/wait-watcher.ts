@@ -31,7 +31,11 @@ const ROUND = -1;
 /** Stands for the receiver of a message that `onStart` sends by name. */
 const NAMED = '';
 const MAX_WAITS_AHEAD = 20;
-const SERVERS: readonly LoopKind[] = ['endless', 'serving', 'listening'];
+
+/** A script that has asked and then only listens may wait for a handler to see the answer. */
+function isLasting({ kind, asked }: Iteration): boolean {
+  return kind === 'endless' || kind === 'serving' || (kind === 'listening' && asked.length === 0);
+}
 
 export class WaitWatcher {
   private readonly activation: Activation;
@@ -71,7 +75,7 @@ export class WaitWatcher {
     const { replies, followsUp, asksAgain } = this.next;
     return {
       isAtLoopStart: serving.length > 0,
-      mayEnd: serving.every(({ kind }) => !SERVERS.includes(kind)),
+      mayEnd: !serving.some(isLasting),
       isMidway: followsUp && asksAgain && !replies,
       hasSent: this.sent.length > 0,
       seesLoops: hasGuards || this.isFoundInText,
@@ -157,7 +161,7 @@ export class WaitWatcher {
 
   private isServing({ kind, asked, received, sent }: Iteration): boolean {
     if (received < this.received || kind === 'counted') return false;
-    if ((kind === 'open' || kind === 'listening') && asked.length > 0) return false;
+    if (kind === 'open' && asked.length > 0) return false;
     if (kind === 'ending' && this.awaitsRest([...asked, ...this.listOpeningRequests()]))
       return false;
     return sent === this.sent.length || this.next.replies;

@@ -3,7 +3,8 @@
  * forever, so a script that waits for its next request is *idle*, and any other is *blocked*. One
  * blocked script is a deadlock. Idle scripts are one only if nothing shows that they had a client
  * or may be done. A served request that waits is always blocked, and so is a machine that waits for
- * a reply. An idle script whose loop a message may end is *doubtful*, and leaves the claim unknown.
+ * a reply. An idle script whose loop a message may end is *doubtful*, and so is a machine that
+ * waits for the end of a stream. They leave the claim unknown.
  */
 import { getFields, isObject } from '../../base/fields.ts';
 import { count, formatList } from '../../base/format.ts';
@@ -32,8 +33,13 @@ export function mayWait(role: RoleDeclaration): boolean {
   return Boolean(role.script || role.serves) || mayAwaitReply(role);
 }
 
+/** Leaves out the streams, which are only doubtful. */
+export function listReplies(build: Build, node: NodeView): AwaitedReply[] {
+  return listOpenRequests(build, node).filter(({ isStream }) => !isStream);
+}
+
 /** Returns none for a role that may wait forever. */
-export function listReplies({ declaration: { roles } }: Build, node: NodeView): AwaitedReply[] {
+function listOpenRequests({ declaration: { roles } }: Build, node: NodeView): AwaitedReply[] {
   const role = roles.find(({ machine, nodes }) => machine && nodes.includes(node.name));
   return role && !role.mayWaitForever ? listAwaitedReplies(role, node) : [];
 }
@@ -59,11 +65,15 @@ export function watchDeadlocks(noErrors: Claim, build: Build): Claim {
 
 function findBlocked(build: Build, node: NodeView, timers: readonly string[]): BlockedWaits | null {
   const runtime = node.fields[RUNTIME_FIELD] ?? null;
-  const replies = listReplies(build, node).filter((one) => !one.hasTimeout || timers.length === 0);
+  const doubt = { describeDoubt: () => describeDoubt(build, [node]) };
+  const open = listOpenRequests(build, node).filter((one) => !one.hasTimeout || !timers.length);
+  const plain = open.filter(({ isStream }) => !isStream);
+  const replies = plain.length > 0 || listDoubtful(build, [node]).length === 0 ? plain : open;
   if (replies.length > 0)
     return {
       key: JSON.stringify(replies.map(({ actor }) => actor)),
       types: replies.flatMap(({ types }) => types),
+      ...(plain.length === 0 && doubt),
     };
   const waits = listWaits(runtime).map(([, wait]) => wait);
   const isTimed = timers.some((label) =>
@@ -74,19 +84,23 @@ function findBlocked(build: Build, node: NodeView, timers: readonly string[]): B
   if (!isBlocked && listDoubtful(build, [node]).length === 0) return null;
   const types = waits.flatMap(({ types: one }) => (Array.isArray(one) ? one.map(String) : []));
   const key = JSON.stringify([describeProgress(runtime), waits]);
-  return { key, types, ...(!isBlocked && { describeDoubt: () => describeDoubt(build, [node]) }) };
+  return { key, types, ...(!isBlocked && doubt) };
 }
 
 /** Call this only for nodes that are not blocked. A later command may end any loop. */
 function listDoubtful(build: Build, nodes: readonly NodeView[]): NodeView[] {
   if (build.declaration.roles.some(({ commands }) => commands)) return [];
   const { waiting } = listScripts(build, nodes);
-  return waiting.flatMap(({ node }) => (explainWait(build, node)?.mayEnd ? node : []));
+  const isOpen = (node: NodeView): boolean =>
+    waiting.some((one) => one.node === node)
+      ? explainWait(build, node)?.mayEnd === true
+      : listOpenRequests(build, node).some(({ isStream }) => isStream);
+  return nodes.filter(isOpen);
 }
 
 function describeDoubt(build: Build, waiting: readonly NodeView[]): string {
-  const doubt = 'Its loop can end, so Lightcone cannot tell a deadlock from an idle server.';
-  const advice = 'If it is a server, give the role { mayWaitForever: true }.';
+  const doubt = 'That may be meant to end, so Lightcone cannot tell a deadlock from an idle node.';
+  const advice = 'If it is only idle, give the role { mayWaitForever: true }.';
   return `${describeWaits(build, waiting)} ${doubt} ${advice}`;
 }
 
@@ -239,7 +253,7 @@ function findLine(build: Build, { name, fields }: NodeView, key: string): number
 export function describeWaits(build: Build, waiting: readonly NodeView[]): string {
   const waits = waiting.map((view) => {
     const { name: node, fields: context } = view;
-    const actors = [...new Set(listReplies(build, view).map(({ actor }) => actor))];
+    const actors = [...new Set(listOpenRequests(build, view).map(({ actor }) => actor))];
     if (actors.length > 0) return { node, text: `waiting for a reply to ${formatList(actors)}` };
     const findPlace = (key: string) => inLine(findLine(build, view, key));
     return { node, text: describeScript(context[RUNTIME_FIELD], findPlace) };

@@ -15,6 +15,7 @@ const run = (code) => `a.run((me) => { ${code} });`;
 
 it.each([
   run(`let isUp = true; while (isUp) { ${SERVES} }`),
+  run(`me.state.n = {}; while (!me.state.stop) { ${SERVES} me.state.n['k'] = 1; }`),
   run(`do { ${SERVES} } while (!me.state.stop);`),
   run(`for (let n = 0; !me.state.stop; n++) { ${SERVES} }`),
   run(`while (!me.state.stop) me.receive('m');`),
@@ -46,6 +47,13 @@ it.each([
   run(`const isDone = () => me.state.n > 1; ${HELLO} while (!isDone()) { ${SERVES} }`),
   run(`const got = {}; ${HELLO}
     while (!got['c']) { got[me.receive('m').from] = true; me.reply('r'); }`),
+  run(`${HELLO} while (!me.state.stop) me.receive('m');`),
+  run(`const got = {}; while (!(got.b && got.c)) got[me.receive('m').from] = true;`),
+  run(`while (!me.state.stop) me.state[me.receive('m').body.key ?? 'n'] = 1;`),
+  run(`const s = me.state; while (!me.state.stop) s[me.receive('m').body.key ?? 'n'] = 1;`),
+  run(`while (!me.state.stop) Object.assign(me.state, me.receive('m').body);`),
+  run(`const job = { isDone: false, add() {} }; while (!job.isDone) { ${SERVES} job.add(); }`),
+  run(`while (me.state.n !== 3) me.state.n |= me.receive('m').body.bit ?? 0;`),
   run(`const take = () => { me.state.stop = me.state.n++ > 0; };
     while (!me.state.stop) { ${SERVES} take(); }`),
 ])('cannot tell a server from a blocked script: %s', (script) => {
@@ -56,7 +64,7 @@ it.each([
   for (const more of ['', heartbeat])
     expect(loadBody(ROLES + body + more).find('no-errors')).toMatchObject({
       outcome: 'not judged',
-      why: expect.stringContaining('cannot tell a deadlock from an idle server'),
+      why: expect.stringContaining('cannot tell a deadlock from an idle node'),
     });
   expect(loadBody(ROLES + body).check(2)).toMatchObject([{ ok: true, unknown: 2 }]);
   const allowed = ROLES.replace('state', 'mayWaitForever: true, state');

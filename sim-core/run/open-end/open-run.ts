@@ -106,7 +106,8 @@ export class OpenRun implements OpenEndedRun {
   }
 }
 
-const STAYS_FALSE = 'The run never comes to rest, and the claim stays false if it goes on.';
+const STAYS_FALSE =
+  'The run never comes to rest, and the claim stays false as far as Lightcone can look ahead.';
 
 const MAY_BE_STUCK =
   'The run never comes to rest, and Lightcone cannot tell whether a waiting script ever goes on. ' +

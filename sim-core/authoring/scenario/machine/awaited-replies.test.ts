@@ -13,6 +13,9 @@ const HEARTBEAT = `const h = sim.role('h'), beat = (me) => { me.setTimer('t', 10
   h.onStart(beat); h.onTimer('t', beat);`;
 const OWN_BEAT = `{ type: 'parallel', states: { work: ${ASKS},
   beat: { initial: 'z', states: { z: { after: { 100: { target: 'z', reenter: true } } } } } } }`;
+const toStream = (kind) => `actors: { get: { to: 's', ${kind}: 'news' } }`;
+const NAMES_EVENT = `{ initial: 'a', states: { b: {},
+  a: { invoke: { id: 'get', src: 'get' }, on: { 'xstate.done.actor.get': 'b' } } } }`;
 const GROWTH = { states: 1000, fixed: [] };
 
 function judge(machine) {
@@ -23,6 +26,7 @@ function judge(machine) {
 
 it.each([
   ['alone', ASKS, ''],
+  ['without the key onDone', NAMES_EVENT, ''],
   ['in a child', `{ invoke: { src: x.createMachine(${ASKS}) } }`, ''],
   ['after a timer that changes nothing', toMachine('after: { 50: {} }'), ''],
   ['beside a heartbeat', ASKS, HEARTBEAT],
@@ -33,6 +37,14 @@ it.each([
   );
   expect(judge(broken)).toEqual(['deadlock', 'violated']);
   expect(judge(correct)).toEqual(['holds', 'holds']);
+});
+
+it.each(['events', 'snapshots'])('is unknown for a stream of %s that does not end', (kind) => {
+  const load = (isAnswered, rest = '') =>
+    loadMachine(ASKS, toStream(kind), serve(isAnswered) + rest);
+  expect(judge(load(false))).toEqual(['maybe-deadlock', 'not judged']);
+  expect(judge(load(false, HEARTBEAT))[1]).toBe('not judged');
+  expect(judge(load(true, HEARTBEAT))).toEqual(['holds', 'holds']);
 });
 
 it('is found by a search, and holds in an old link', () => {
@@ -47,8 +59,7 @@ it('is found by a search, and holds in an old link', () => {
 
 it.each([
   ['mayWaitForever', ASKS, `${BOUND}, mayWaitForever: true`, ''],
-  ['a subscription', ASKS, `actors: { get: { to: 's', events: 'news' } }`, ''],
-  ['snapshots', ASKS, `actors: { get: { to: 's', snapshots: 'news' } }`, ''],
+  ['a subscription', `{ invoke: { src: 'get' } }`, toStream('events'), ''],
   ['no outcome', ASKS, `actors: { get: { results: [] } }`, ''],
   ['no onDone', `{ invoke: { src: 'get' } }`, BOUND, ''],
   ['a timeout', toMachine(`after: { 60000: 'b' }`), BOUND, HEARTBEAT],

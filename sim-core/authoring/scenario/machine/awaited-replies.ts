@@ -14,6 +14,8 @@ export interface AwaitedReply {
   readonly types: readonly string[];
   /** True if an `after` of the invoking state, or of a state around it, may end the wait. */
   readonly hasTimeout: boolean;
+  /** True if the request also gets events or snapshots, so it may be meant to last. */
+  readonly isStream: boolean;
 }
 
 export function mayAwaitReply({ machine }: RoleDeclaration): boolean {
@@ -29,14 +31,17 @@ export function listAwaitedReplies({ machine }: RoleDeclaration, node: NodeView)
   const list = ({ root }: ChartDeclaration, parent: string, value: Json, isTimed: boolean) => {
     const active = listActive(root, value);
     return active.flatMap((state) =>
-      state.invoke.flatMap(({ id, actor, child, awaits: types }): AwaitedReply[] => {
-        const name = nameChild(parent, id);
-        const { callId, value: inner } = getFields(getOwn(invoked, name) ?? null);
-        const hasTimeout = isTimed || active.some((one) => limitsTime(one, state));
-        const chart = child === null ? undefined : machine.children[child];
-        if (chart && inner !== undefined) return list(chart, name, inner, hasTimeout);
-        return types && typeof callId === 'string' ? [{ actor, callId, types, hasTimeout }] : [];
-      }),
+      state.invoke.flatMap(
+        ({ id, actor, child, awaits: types, isStream = false }): AwaitedReply[] => {
+          const name = nameChild(parent, id);
+          const { callId, value: inner } = getFields(getOwn(invoked, name) ?? null);
+          const hasTimeout = isTimed || active.some((one) => limitsTime(one, state));
+          const chart = child === null ? undefined : machine.children[child];
+          if (chart && inner !== undefined) return list(chart, name, inner, hasTimeout);
+          if (!types || typeof callId !== 'string') return [];
+          return [{ actor, callId, types, hasTimeout, isStream }];
+        },
+      ),
     );
   };
   return list(machine, node.name, node.value, false);

@@ -180,9 +180,11 @@ describe('a child machine', () => {
       expect(listEvents(result, 'note')[0].data).toBe('{from: "m", n: 4, type: "go"}');
     });
 
-    test.each([`m, 'go'`, `'m/kid', 'go'`])('me.send(%s) says how to reach it', (args) => {
-      const rest = `sim.role('c').onStart((me) => me.send(${args}));`;
-      expect(() => loadMachine(config, '', rest).listNotes()).toThrow(/“kid\/(go|RETRY)”/);
+    test('a send that misses it says how to reach it', () => {
+      const load = (to) =>
+        loadMachine(config, '', `sim.role('c').onStart((me) => me.send(${to}, 'go'));`);
+      expect(() => load(`'m/kid'`).listNotes()).toThrow(/“kid\/RETRY”/);
+      expect(load('m').listNotes().join()).toContain('Did you mean “kid/go”?');
     });
   });
 
