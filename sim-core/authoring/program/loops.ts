@@ -35,7 +35,9 @@ export function classifyLoop(condition: Tokens, body: Tokens, exits: Tokens = []
     isCompared || tests.some((one) => TOTALS.test(one)) || hasName(STEP).test(code);
   if (isCounting) return maySend(body) ? 'open' : 'counted';
   const isEnding = tests.includes('receive') || hasName(WRITE).test(code);
-  const isComputed = tests.some((one, at) => one === '[' || isMethodCall(tests, at));
+  const isComputed = tests.some(
+    (one, at) => one === '[' || one === 'in' || isMethodCall(tests, at),
+  );
   const isFlag =
     !isEnding &&
     !isComputed &&

@@ -63,7 +63,9 @@ export class WaitWatcher {
       omitParameters(tokenize(`${hooks.get(hook)?.call}`));
     this.asksAtStart = sendsByName(read('onStart'));
     if (!hooks.has('until')) return;
-    this.beginIteration(ROUND, isEndless ? 'endless' : classifyLoop(read('until'), read('script')));
+    // The test reads fields of the state, whatever it calls its parameter.
+    const until = [...read('until'), ';', 'state', '.'];
+    this.beginIteration(ROUND, isEndless ? 'endless' : classifyLoop(until, read('script')));
   }
 
   get isAhead(): boolean {

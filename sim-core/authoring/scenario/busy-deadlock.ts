@@ -96,7 +96,7 @@ function createMonitor(build: Build): Monitor {
       const stuck = watcher.isFaultFree ? listStuck() : [];
       if (stuck.length === 0) return holds('', 1);
       const witness = stuck.map(({ name }) => nodes.get(name)?.lastStep ?? 0).sort((a, b) => a - b);
-      const start = 'The run stays busy, but it has a deadlock.';
+      const start = 'The run stays busy, but it has a deadlock as far as Lightcone can look ahead.';
       return violated(`${start} ${describeWaits(build, stuck)} ${MAY_WAIT_FOREVER}`, witness);
     },
   };

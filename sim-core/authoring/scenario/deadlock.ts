@@ -87,9 +87,8 @@ function findBlocked(build: Build, node: NodeView, timers: readonly string[]): B
   return { key, types, ...(!isBlocked && doubt) };
 }
 
-/** Call this only for nodes that are not blocked. A later command may end any loop. */
+/** Call this only for nodes that are not blocked. */
 function listDoubtful(build: Build, nodes: readonly NodeView[]): NodeView[] {
-  if (build.declaration.roles.some(({ commands }) => commands)) return [];
   const { waiting } = listScripts(build, nodes);
   const isOpen = (node: NodeView): boolean =>
     waiting.some((one) => one.node === node)
@@ -136,6 +135,8 @@ function createMonitor(errors: Monitor, build: Build, nodeCount: number): Monito
       if (judgement.outcome !== 'holds' || !watcher.restsWithoutFault(run)) return judgement;
       const waiting = listDeadlocked(build, watcher.nodes, hasWork);
       if (waiting.length === 0) {
+        // A later command may end any loop.
+        if (build.declaration.roles.some(({ commands }) => commands)) return judgement;
         const doubtful = listDoubtful(build, watcher.nodes);
         if (doubtful.length === 0) return judgement;
         return { ...unknown(describeDoubt(build, doubtful)), code: 'maybe-deadlock' };

@@ -54,6 +54,8 @@ it.each([
   run(`while (!me.state.stop) Object.assign(me.state, me.receive('m').body);`),
   run(`const job = { isDone: false, add() {} }; while (!job.isDone) { ${SERVES} job.add(); }`),
   run(`while (me.state.n !== 3) me.state.n |= me.receive('m').body.bit ?? 0;`),
+  run(`const got = {}; while (!('c' in got)) got[me.receive('m').from] = true;`),
+  `a.repeat((me) => { me.state[me.receive('m').body.key ?? 'n'] = 1; }, { until: (s) => s.stop });`,
   run(`const take = () => { me.state.stop = me.state.n++ > 0; };
     while (!me.state.stop) { ${SERVES} take(); }`),
 ])('cannot tell a server from a blocked script: %s', (script) => {
@@ -61,7 +63,7 @@ it.each([
   const heartbeat = `const beat = (me) => { me.setTimer('t', 100); };
     c.onStart(beat); c.onTimer('t', beat);`;
   for (const load of [loadBody, importBody]) expect(judge(body, load)).toBe('maybe-deadlock');
-  for (const more of ['', heartbeat])
+  for (const more of ['', heartbeat, `c.command('go', () => {});`])
     expect(loadBody(ROLES + body + more).find('no-errors')).toMatchObject({
       outcome: 'not judged',
       why: expect.stringContaining('cannot tell a deadlock from an idle node'),
