@@ -45,7 +45,7 @@ export default defineConfig({
     maxWorkers: '100%',
     sequence: { sequencer: SweepsFirst },
     // Compile each source once for all projects and tiers. The key is the source's content.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     testTimeout: HANG_MILLISECONDS,
     hookTimeout: HANG_MILLISECONDS,
     projects: [

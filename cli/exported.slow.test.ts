@@ -1,5 +1,5 @@
 /** The history that `--history` prints gets the same verdict as the run itself. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { canonical } from '../sim-core/base/json.ts';
@@ -40,9 +40,9 @@ function arbitraryEdit(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
     });
 }
 
-test("an exported store history gets the verdict of the run's own claim", () => {
+test("an exported store history gets the verdict of the run's own claim", async () => {
   for (const ofVariant of arbitrarySpecs(STORES))
-    fc.assert(
+    await fc.assert(
       fc.property(ofVariant, ({ scenario, spec }) => {
         const { verdicts } = runScenario(scenario, spec);
         const runVerdict = verdicts.find(({ claim }) => claim === 'store-is-linearizable');
@@ -78,10 +78,10 @@ test('a run with a late duplicate is not linearizable after export either', () =
   );
 });
 
-test('exporting a history preserves every operation', () => {
+test('exporting a history preserves every operation', async () => {
   // Each handle of a client is exported as a separate process with its own numbering.
   for (const ofVariant of arbitrarySpecs(STORES, hasOneHandle))
-    fc.assert(
+    await fc.assert(
       fc.property(ofVariant, ({ scenario, spec }) => {
         const history = createHistoryRecorder();
         runScenario(scenario, spec, { recorder: { event: (event) => void history.see(event) } });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Instant } from '../../sim-core/base/time.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
@@ -75,11 +75,11 @@ it('widens busy periods and narrows idle ones on the compressed axis', () => {
   expect(dots(warped)).toBeGreaterThan(400);
 });
 
-it('is monotonic and invertible on every axis', () => {
+it('is monotonic and invertible on every axis', async () => {
   const traceIndex = LONG;
   const axis = fc.constantFrom(...AXES);
   const { ends, length } = traceIndex.trace;
-  fc.assert(
+  await fc.assert(
     fc.property(axis, fc.nat(ends), fc.nat(5000), fc.nat(length - 2), (along, at, by, event) => {
       const timeScale = getTimeScale(traceIndex.trace, along);
       const { x, at: back, xOf } = createPlot(traceIndex, plotOptions(traceIndex, along));
@@ -107,11 +107,11 @@ it('extends the axis evenly when a run continues after its last event', () => {
   }
 });
 
-it('limits the number of arrows, dots and bars at any zoom and pan', () => {
+it('limits the number of arrows, dots and bars at any zoom and pan', async () => {
   const traceIndex = LONG;
   const axis = fc.constantFrom(...AXES);
   const fraction = fc.double({ min: -1, max: 1, noNaN: true });
-  fc.assert(
+  await fc.assert(
     fc.property(
       axis,
       fc.double({ min: 0.0005, max: 1, noNaN: true }),

@@ -128,8 +128,8 @@ it('outlines the visible part of the bar that cannot come next', () => {
   expect(near.order?.stuck?.right).toBeLessThanOrEqual(right + 10);
 });
 
-it('moves forward in time and stays inside the bars for any valid order', () => {
-  fc.assert(
+it('moves forward in time and stays inside the bars for any valid order', async () => {
+  await fc.assert(
     fc.property(fc.array(callTiming(), { minLength: 1, maxLength: 14 }), (calls) => {
       const { survey: traceIndex, places } = buildOrderedHistory(calls);
       const scene = draw(traceIndex, buildOrder(traceIndex, places));

@@ -16,8 +16,8 @@ it.each(Object.entries(NODE_PROBES))('gives the results of real Node for %s', (_
   expectSameRun(writeProgram(toProbeProgram(probes))),
 );
 
-it.each(SEEDS)('runs the callbacks of random program %i in the order of real Node', (seed) =>
-  expectSameRun(writeProgram(generateProgram(seed, 40))),
+it.each(SEEDS)('runs the callbacks of random program %i in the order of real Node', async (seed) =>
+  expectSameRun(writeProgram(await generateProgram(seed, 40))),
 );
 
 async function expectSameRun(path: string) {

@@ -1,4 +1,5 @@
 /** Vitest's JSON reporter, with progress, and with the CPU times of `cpu-setup.ts`. */
+import { readFile, writeFile } from 'node:fs/promises';
 import { JsonReporter, type TestModule, type TestSpecification } from 'vitest/node';
 
 export default class CpuReporter extends JsonReporter {
@@ -17,8 +18,10 @@ export default class CpuReporter extends JsonReporter {
     if ('cpuSeconds' in meta) this.#cpuSeconds[file.relativeModuleId] = meta.cpuSeconds;
   }
 
-  override writeReport(report: string): Promise<void> {
-    const cpuSeconds = this.#cpuSeconds;
-    return super.writeReport(JSON.stringify({ ...JSON.parse(report), cpuSeconds }));
+  override async onTestRunEnd(files: readonly TestModule[]): Promise<void> {
+    await super.onTestRunEnd(files);
+    const path: string = Object(this.ctx.config.outputFile).json;
+    const report: object = JSON.parse(await readFile(path, 'utf8'));
+    await writeFile(path, JSON.stringify({ ...report, cpuSeconds: this.#cpuSeconds }));
   }
 }

@@ -10,13 +10,18 @@ import { interceptNondeterminism } from '../../cli/nondeterminism.ts';
 /** The file that steps state machines. It is on the call stack whenever a rule is running. */
 const STEPPER = ['sim-core', 'kernel', 'stepper.ts'].join(sep);
 
+/** Its top level has no name. Vitest reads the clock while that imports a module. */
+function isInStepper(call: NodeJS.CallSite): boolean {
+  return Boolean(call.getFileName()?.endsWith(STEPPER) && call.getFunctionName());
+}
+
 /** Test files in one process share globals, so only the first installs the guard. */
 const INSTALLED = Symbol.for('lightcone.poisoned');
 
 if (!(INSTALLED in globalThis)) {
   Object.defineProperty(globalThis, INSTALLED, { value: true });
   interceptNondeterminism(({ name, stack }) => {
-    if (!stack.some((call) => call.getFileName()?.endsWith(STEPPER))) return;
+    if (!stack.some(isInStepper)) return;
     throw new Error(`${name} was called during a state machine step.`);
   });
 }

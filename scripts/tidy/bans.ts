@@ -62,6 +62,13 @@ const joinHalves = (first: string, second: string) => first + second;
 
 export const BANS: readonly Ban[] = [
   {
+    sentence: 'its test would end before the property fails; await it',
+    pattern: /(?<!(?:await|return|=>)\s+)\bfc\.assert\(/g,
+    scope: 'code',
+    appliesTo: isSource,
+    example: ['sim-core/base/a.test.ts', 'fc.assert(property);'],
+  },
+  {
     sentence: 'its last bits differ between JavaScript engines; use multiplication',
     pattern: /\*\*/g,
     scope: 'code',

@@ -1,5 +1,5 @@
 /** Runs, steps, searches and traces of the same protocols must agree with each other. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical } from '../base/json.ts';
 import { shrink } from '../explore/shrink.ts';
@@ -260,7 +260,7 @@ it('each event has the line that caused it', () => {
   expect(events.map(({ index }) => lines[index])).toEqual([3, 6, 7, 4]);
 });
 
-it('a script behaves like a plain loop over its inbox', () => {
+it('a script behaves like a plain loop over its inbox', async () => {
   const type = fc.constantFrom('x', 'y', 'z');
   const waits = fc.array(fc.uniqueArray(type, { minLength: 1 }), { maxLength: 8 });
   const property = fc.property(fc.array(type, { maxLength: 8 }), waits, (sent, wanted) => {
@@ -281,5 +281,5 @@ it('a script behaves like a plain loop over its inbox', () => {
     });
     expect(notes).toEqual([expected.join()]);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

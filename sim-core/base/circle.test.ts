@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sortClockwise, hashToId, ID_COUNT, isBetween, isOnArc, nextId } from './circle.ts';
 
@@ -21,8 +21,8 @@ describe('an arc', () => {
     expect(isOnArc({ after, upto }, position)).toBe(expected);
   });
 
-  it('and its reverse partition the circle', () => {
-    fc.assert(
+  it('and its reverse partition the circle', async () => {
+    await fc.assert(
       fc.property(id, id, id, (one, other, position) => {
         fc.pre(one !== other);
         const [there, back] = [

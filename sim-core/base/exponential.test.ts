@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { exponential } from './exponential.ts';
 import { LOG2 } from './log2-table.ts';
@@ -14,8 +14,8 @@ describe('the log2 table', () => {
 });
 
 describe('an exponential duration', () => {
-  it('is within 0.1% of the mean of the exact -mean ln(u)', () => {
-    fc.assert(
+  it('is within 0.1% of the mean of the exact -mean ln(u)', async () => {
+    await fc.assert(
       fc.property(u32, (draw) => {
         const exact = -1_000_000 * Math.log((draw + 1) / 2 ** 32);
         expect(Math.abs(exponential(1_000_000, draw) - Math.min(exact, 16e6))).toBeLessThan(1000);
@@ -24,8 +24,8 @@ describe('an exponential duration', () => {
     );
   });
 
-  it('never increases with the draw', () => {
-    fc.assert(
+  it('never increases with the draw', async () => {
+    await fc.assert(
       fc.property(u32, u32, fc.nat(10_000_000), (a, b, mean) => {
         const [smaller, larger] = [Math.min(a, b), Math.max(a, b)];
         expect(exponential(mean, smaller)).toBeGreaterThanOrEqual(exponential(mean, larger));
@@ -41,8 +41,8 @@ describe('an exponential duration', () => {
     }
   });
 
-  it('is an integer from 0 to 16 times the mean', () => {
-    fc.assert(
+  it('is an integer from 0 to 16 times the mean', async () => {
+    await fc.assert(
       fc.property(u32, fc.integer({ min: 0, max: 2 ** 32 }), (draw, mean) => {
         const length = exponential(mean, draw);
         expect(Number.isSafeInteger(length)).toBe(true);

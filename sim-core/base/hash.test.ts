@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Hash64, hashName, hashText } from './hash.ts';
 
@@ -13,8 +13,8 @@ describe('the rolling hash', () => {
     expect(hashText('put')).toMatchInlineSnapshot(`2071827952`);
   });
 
-  it('is sixteen hexadecimal digits', () => {
-    fc.assert(
+  it('is sixteen hexadecimal digits', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer()), (words) => {
         expect(digest((hash) => words.forEach((word) => hash.word(word)))).toMatch(
           /^[0-9a-f]{16}$/,

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Heap } from './heap.ts';
 
-it('behaves like a sorted list under any sequence of operations', () => {
-  fc.assert(
+it('behaves like a sorted list under any sequence of operations', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.option(fc.integer(), { nil: null })), (operations) => {
       const heap = new Heap<number>((a, b) => a - b);
       let sorted: number[] = [];

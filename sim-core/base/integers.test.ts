@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { uniformBelow, uniformBetween, isDrawHit, multiplyHigh, ratio } from './integers.ts';
 import { keyedRng } from './rng.ts';
 
 describe('the upper half of a 64-bit product', () => {
-  it('matches BigInt arithmetic', () => {
-    fc.assert(
+  it('matches BigInt arithmetic', async () => {
+    await fc.assert(
       fc.property(u32, u32, (a, b) => {
         expect(multiplyHigh(a, b)).toBe(Number((BigInt(a) * BigInt(b)) >> 32n));
       }),
@@ -24,8 +24,8 @@ describe('the upper half of a 64-bit product', () => {
 });
 
 describe('a uniform integer below a count', () => {
-  it('stays in range and is monotonic in the draw', () => {
-    fc.assert(
+  it('stays in range and is monotonic in the draw', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 32 }), u32, u32, (count, a, b) => {
         const [low, high] = [
           uniformBelow(count, Math.min(a, b)),
@@ -59,8 +59,8 @@ describe('a uniform integer below a count', () => {
 });
 
 describe('a uniform duration in a range', () => {
-  it('reaches both bounds and stays within them', () => {
-    fc.assert(
+  it('reaches both bounds and stays within them', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(), u32, (low, width, draw) => {
         const range = { low, high: low + width };
         expect(uniformBetween(range, 0)).toBe(low);
@@ -77,8 +77,8 @@ describe('a uniform duration in a range', () => {
 });
 
 describe('a probability', () => {
-  it('of 0 never hits, and of 1 always hits', () => {
-    fc.assert(
+  it('of 0 never hits, and of 1 always hits', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), u32, (of, draw) => {
         expect(isDrawHit(ratio(0, of), draw)).toBe(false);
         expect(isDrawHit(ratio(of, of), draw)).toBe(true);
@@ -93,8 +93,8 @@ describe('a probability', () => {
     expect(isDrawHit(ratio(1, 4), 0x40000000)).toBe(false);
   });
 
-  it('hits whenever a smaller one does', () => {
-    fc.assert(
+  it('hits whenever a smaller one does', async () => {
+    await fc.assert(
       fc.property(fc.nat(1000), fc.nat(1000), u32, (a, b, draw) => {
         const [small, large] = [ratio(Math.min(a, b), 1000), ratio(Math.max(a, b), 1000)];
         expect(isDrawHit(small, draw) && !isDrawHit(large, draw)).toBe(false);

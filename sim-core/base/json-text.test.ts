@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
 import { MAX_DEPTH, readJson, readJsonLog } from './json-text.ts';
 
 describe('valid JSON', () => {
-  it('parses like JSON.parse', () => {
-    fc.assert(
+  it('parses like JSON.parse', async () => {
+    await fc.assert(
       fc.property(anyJson, fc.constantFrom(undefined, 1, '\t'), (value, space) => {
         const text = JSON.stringify(value, null, space);
         expect(read(text)).toEqual(JSON.parse(text));
@@ -14,8 +14,8 @@ describe('valid JSON', () => {
     );
   });
 
-  it('agrees with JSON.parse after one character is changed or removed', () => {
-    fc.assert(
+  it('agrees with JSON.parse after one character is changed or removed', async () => {
+    await fc.assert(
       fc.property(anyJson, fc.nat(), fc.constantFrom(...CHARACTERS), (value, index, character) => {
         const text = JSON.stringify(value);
         const at = index % text.length;

@@ -1,27 +1,27 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cacheCanonical, canonical, type Json } from './json.ts';
 
 describe('the canonical text of a value', () => {
-  it('parses back to the value', () => {
-    fc.assert(
+  it('parses back to the value', async () => {
+    await fc.assert(
       fc.property(json, (value) => {
         expect(JSON.parse(canonical(value))).toEqual(value);
       }),
     );
   });
 
-  it('does not depend on field order', () => {
-    fc.assert(
+  it('does not depend on field order', async () => {
+    await fc.assert(
       fc.property(json, (value) => {
         expect(canonical(reverseFields(value))).toBe(canonical(value));
       }),
     );
   });
 
-  it('is the same for a list that caches its text, as are the items', () => {
-    fc.assert(
+  it('is the same for a list that caches its text, as are the items', async () => {
+    await fc.assert(
       fc.property(fc.array(json), (list) => {
         const cached = cacheCanonical(list);
         expect(canonical({ cached })).toBe(canonical({ cached: list }));
@@ -30,8 +30,8 @@ describe('the canonical text of a value', () => {
     );
   });
 
-  it('is equal exactly when the values are equal', () => {
-    fc.assert(
+  it('is equal exactly when the values are equal', async () => {
+    await fc.assert(
       fc.property(json, json, (a, b) => {
         const same = canonical(a) === canonical(b);
         expect(same).toBe(isDeepStrictEqual(a, b));

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { address, compareNames, parseAddress, sortedByName } from './names.ts';
 
 describe('the order of names', () => {
-  it('is total', () => {
-    fc.assert(
+  it('is total', async () => {
+    await fc.assert(
       fc.property(name, name, name, (a, b, c) => {
         expect(Math.sign(compareNames(a, b))).toBe(0 - Math.sign(compareNames(b, a)));
         expect(compareNames(a, b) === 0).toBe(a === b);

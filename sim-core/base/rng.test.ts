@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_SEED, keyedRng, philoxBlock } from './rng.ts';
 
@@ -28,8 +28,8 @@ describe('Philox4x32-10', () => {
 });
 
 describe('the keyed RNG', () => {
-  it('returns the same values regardless of the order of the draws', () => {
-    fc.assert(
+  it('returns the same values regardless of the order of the draws', async () => {
+    await fc.assert(
       fc.property(seed, fc.array(drawArgs, { maxLength: 20 }), (seed, draws) => {
         const rng = keyedRng(seed);
         const inOrder = draws.map((args) => rng.u32(...args));
@@ -39,8 +39,8 @@ describe('the keyed RNG', () => {
     );
   });
 
-  it('returns unsigned 32-bit integers', () => {
-    fc.assert(
+  it('returns unsigned 32-bit integers', async () => {
+    await fc.assert(
       fc.property(seed, drawArgs, (seed, args) => {
         const draw = keyedRng(seed).u32(...args);
         expect(draw).toBe(draw >>> 0);

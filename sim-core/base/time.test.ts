@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatRoundedTime, START, at, formatTime, later, ms, seconds } from './time.ts';
 
@@ -29,8 +29,8 @@ describe('a duration', () => {
     expect(formatTime(micros)).toBe(text);
   });
 
-  it('is formatted without rounding', () => {
-    fc.assert(
+  it('is formatted without rounding', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 2 ** 31 - 1 }), (micros) => {
         const [text = '', unit] = formatTime(micros).split(' ');
         expect(Math.round(Number(text) * (unit === 's' ? 1_000_000 : 1000))).toBe(micros);

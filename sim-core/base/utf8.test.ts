@@ -1,18 +1,18 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from './utf8.ts';
 
 describe('UTF-8', () => {
-  it('matches TextEncoder, including lone surrogates', () => {
-    fc.assert(
+  it('matches TextEncoder, including lone surrogates', async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         expect(encodeUtf8(text)).toEqual(new TextEncoder().encode(text));
       }),
     );
   });
 
-  it('round-trips, with a lone surrogate as U+FFFD', () => {
-    fc.assert(
+  it('round-trips, with a lone surrogate as U+FFFD', async () => {
+    await fc.assert(
       fc.property(anyText, (text) => {
         expect(decodeUtf8(encodeUtf8(text))).toBe(text.replace(/\p{Cs}/gu, '\ufffd'));
       }),
@@ -39,8 +39,8 @@ describe('UTF-8', () => {
  * sequences decode identically.
  */
 describe('decoding arbitrary bytes', () => {
-  it('matches TextDecoder except for the number of U+FFFD', () => {
-    fc.assert(
+  it('matches TextDecoder except for the number of U+FFFD', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 24 }), (bytes) => {
         expect(collapseReplacements(decodeUtf8(bytes))).toBe(
           collapseReplacements(platform.decode(bytes)),
@@ -50,9 +50,9 @@ describe('decoding arbitrary bytes', () => {
     );
   });
 
-  it('also matches it for nearly valid sequences', () => {
+  it('also matches it for nearly valid sequences', async () => {
     const nearly = fc.array(fc.constantFrom(...NEAR_EDGES), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(nearly, (bytes) => {
         const text = decodeUtf8(Uint8Array.from(bytes));
         expect(collapseReplacements(text)).toBe(

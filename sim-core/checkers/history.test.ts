@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyGossip } from '../testing/gossip.ts';
 import { runTiny } from '../testing/tiny.ts';
@@ -8,8 +8,8 @@ import { holds, createMonitors, unknown, violated, type Claim } from './claim.ts
 import { createHistoryRecorder } from './history.ts';
 
 describe('a history', () => {
-  it('recorded during the run matches the operations in the trace', () => {
-    fc.assert(
+  it('recorded during the run matches the operations in the trace', async () => {
+    await fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { events, trace } = runTinyTwice(tiny);
         const history = createHistoryRecorder();
@@ -27,8 +27,8 @@ describe('a history', () => {
     );
   });
 
-  it('leaves a call with an unknown outcome open forever', () => {
-    const [tiny] = fc.sample(anyGossip(3), 1);
+  it('leaves a call with an unknown outcome open forever', async () => {
+    const [tiny] = await fc.sample(anyGossip(3), 1);
     const silent = { ...tiny!, network: { links: 'unordered', rules: [] } as const };
     const partitioned = [
       {
@@ -47,8 +47,8 @@ describe('a history', () => {
   });
 });
 
-describe('monitors for several claims', () => {
-  const [tiny] = fc.sample(anyGossip(2), 1);
+describe('monitors for several claims', async () => {
+  const [tiny] = await fc.sample(anyGossip(2), 1);
   const { events } = runTiny(tiny!);
 
   it('see every event, including facts, and return one verdict each', () => {

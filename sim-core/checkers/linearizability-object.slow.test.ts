@@ -1,5 +1,5 @@
 /** Checks one object with no budget for the first search, so the other methods must decide. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyHistory, SMALL, type HistoryStyle } from '../testing/any-history.ts';
 import {
@@ -25,7 +25,7 @@ describe.each(models)('a %s checked without the first search', (_, model) => {
     ['few values', CROWDED],
     ['few values and no losses', { ...CROWDED, losses: 0 }],
     ['unique values', { ...CROWDED, values: 'unique' }],
-  ] as const)('agrees with brute force, with %s', (_name, style) => {
+  ] as const)('agrees with brute force, with %s', async (_name, style) => {
     const answers = new Set<string>();
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const objects = { model, initial };
@@ -59,7 +59,7 @@ describe.each(models)('a %s checked without the first search', (_, model) => {
         for (const one of order) expect(operations).toContain(one);
       }
     });
-    fc.assert(property, { numRuns: RUNS });
+    await fc.assert(property, { numRuns: RUNS });
     expect(answers.size).toBe(2);
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
 import { anyHistory, LARGE, SMALL, type GeneratedHistory } from '../testing/any-history.ts';
@@ -37,7 +37,7 @@ describe.each(models)('agrees with brute force on small histories of a %s', (_, 
     ['unique values and correct points', { ...SMALL, values: 'unique', points: 'right' }, 30],
     ['wrong execution points', { ...SMALL, wrongResults: 30, points: 'wrong' }, 40],
     ['unique values and wrong points', { ...SMALL, values: 'unique', points: 'wrong' }, 30],
-  ] as const)('with %s', (_name, style, numRuns) => {
+  ] as const)('with %s', async (_name, style, numRuns) => {
     let violated = 0;
     const property = fc.property(anyHistory(model, style), (generated) => {
       const { history, initial } = generated;
@@ -48,14 +48,14 @@ describe.each(models)('agrees with brute force on small histories of a %s', (_, 
       expectEvidence(objects, generated, found);
       if (!isValid) violated++;
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
     // A generator of only valid or only invalid histories would test nothing.
     expect(violated).toBeGreaterThan(0);
     expect(violated).toBeLessThan(numRuns);
   });
 });
 
-it.each(models)('with no budget, the result for a %s is unknown or correct', (_, model) => {
+it.each(models)('with no budget, the result for a %s is unknown or correct', async (_, model) => {
   const style = { ...SMALL, values: 'unique', losses: 5 } as const;
   const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
     const found = checkLinearizability(model, history, { initial, budget: 0 });
@@ -63,7 +63,7 @@ it.each(models)('with no budget, the result for a %s is unknown or correct', (_,
     const isValid = isLinearizable({ model, initial }, history);
     expect(found.answer).toBe(isValid ? 'linearizable' : 'not linearizable');
   });
-  fc.assert(property, { numRuns: 150 });
+  await fc.assert(property, { numRuns: 150 });
 });
 
 describe.each(models)('200 operations by many clients on a %s', (name, model) => {
@@ -73,7 +73,7 @@ describe.each(models)('200 operations by many clients on a %s', (name, model) =>
     ['few values', large],
     ['unique values', { ...LARGE, values: 'unique' }],
     ['few values and correct points', { ...large, points: 'right' }],
-  ] as const)('finds a linearization of a real execution with %s', (_, style) => {
+  ] as const)('finds a linearization of a real execution with %s', async (_, style) => {
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const found = checkLinearizability(model, history, { initial });
       expect(found.answer).toBe('linearizable');
@@ -83,12 +83,12 @@ describe.each(models)('200 operations by many clients on a %s', (name, model) =>
         expect(isLinearization(objects, order, selectByKey(objects, history, key))).toBe(true);
       }
     });
-    fc.assert(property, { numRuns: 4, endOnFailure: true });
+    await fc.assert(property, { numRuns: 4, endOnFailure: true });
   });
 
   const never = IMPOSSIBLE_RESULTS[name];
   const answers = never === undefined ? [] : [[name, never] as const];
-  it.each(answers)('finds an impossible result in a %s', (_, value) => {
+  it.each(answers)('finds an impossible result in a %s', async (_, value) => {
     const style = { ...large, points: 'right' } as const;
     const property = fc.property(anyHistory(model, style), fc.nat(99), (generated, index) => {
       const { history, initial } = generated;
@@ -104,12 +104,12 @@ describe.each(models)('200 operations by many clients on a %s', (name, model) =>
       // For a mutation, an operation that depends on it may be the first to fail.
       if (model.operations[victim.name]?.reads) expect(found).toMatchObject({ culprit: corrupted });
     });
-    fc.assert(property, { numRuns: 4, endOnFailure: true });
+    await fc.assert(property, { numRuns: 4, endOnFailure: true });
   });
 });
 
 describe.each(models.filter(([, { plain }]) => plain))('a %s', (_, model) => {
-  it('gets the same result from unique values as from search, on longer histories', () => {
+  it('gets the same result from unique values as from search, on longer histories', async () => {
     const { plain: _quick, ...searched } = model;
     const operations = { min: 8, max: 25 };
     // Few wrong results, or every history would be invalid. Half the keys are registers or queues.
@@ -129,7 +129,7 @@ describe.each(models.filter(([, { plain }]) => plain))('a %s', (_, model) => {
         }
       },
     );
-    fc.assert(property, { numRuns: 120 });
+    await fc.assert(property, { numRuns: 120 });
     expect([...methods]).toEqual(expect.arrayContaining(['unique values', 'not linearizable']));
   });
 });

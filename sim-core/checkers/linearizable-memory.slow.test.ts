@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from '../base/json.ts';
 import type { Instant } from '../base/time.ts';
@@ -21,7 +21,7 @@ describe.each(MODELS)('the online monitor for a $name', (model) => {
     ['many calls with unknown outcomes', { ...SMALL, losses: 20 }],
     ['one key', SMALL],
     ['three keys', { ...SMALL, keys: 3, operations: { min: 6, max: 9 } }],
-  ] as const)('agrees with the offline checker: %s', (_, style) => {
+  ] as const)('agrees with the offline checker: %s', async (_, style) => {
     const outcomes = new Set<string>();
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const claim = linearizable(WORDS, model, { initial });
@@ -33,7 +33,7 @@ describe.each(MODELS)('the online monitor for a $name', (model) => {
       expect(new MemoryChecker(claim, memory).findProblem(events, false)).toBeNull();
       outcomes.add(outcome);
     });
-    fc.assert(property, { numRuns: byDepth(60, 200) });
+    await fc.assert(property, { numRuns: byDepth(60, 200) });
     expect(outcomes).toEqual(new Set(['holds', 'violated']));
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { event, judgeEvents, type EventBuilder } from '../testing/event-builder.ts';
 import type { ClaimInfo } from './claim.ts';
@@ -46,9 +46,9 @@ describe('an update', () => {
     expect(verdict(story).outcome).toBe('holds');
   });
 
-  it('is lost exactly when the total is less than the number of increments', () => {
+  it('is lost exactly when the total is less than the number of increments', async () => {
     // Each client reads, and later writes the value that it read plus one.
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray([0, 0, 1, 1, 2, 2], { minLength: 6 }), (turns) => {
         const [seen, story] = [new Map<number, number>(), [] as EventBuilder[]];
         let [version, held] = [1, 0];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyGossip } from '../testing/gossip.ts';
 import { runTiny } from '../testing/tiny.ts';
@@ -43,8 +43,8 @@ describe('the request ledger', () => {
     expect(other?.executed).toMatchObject([{ node: 'S', trigger: null }]);
   });
 
-  it('agrees with the event counts of random gossip runs', () => {
-    fc.assert(
+  it('agrees with the event counts of random gossip runs', async () => {
+    await fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { events } = runTiny(tiny);
         const requests = new RequestLedger();

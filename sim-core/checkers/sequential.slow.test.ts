@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyHistory, LARGE, SMALL, type GeneratedHistory } from '../testing/any-history.ts';
 import {
@@ -87,7 +87,7 @@ describe.each(models)('agrees with brute force on small histories of a %s', (_, 
     ['two keys', { ...SMALL, keys: 2, clients: 2, operations: six }, 60],
     ['unique values', { ...SMALL, values: 'unique' }, 40],
     ['wrong execution points', { ...SMALL, points: 'wrong' }, 30],
-  ] as const)('with %s', (_name, style, numRuns) => {
+  ] as const)('with %s', async (_name, style, numRuns) => {
     let violated = 0;
     const property = fc.property(anyHistory(model, style), (generated) => {
       const { history, initial } = generated;
@@ -97,21 +97,24 @@ describe.each(models)('agrees with brute force on small histories of a %s', (_, 
       expectEvidence({ model, initial }, generated, found);
       if (!isValid) violated++;
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
     expect(violated).toBeGreaterThan(0);
     expect(violated).toBeLessThan(numRuns);
   });
 });
 
-it.each(models)('finds an order for 200 executed operations on three keys of a %s', (_, model) => {
-  const style = { ...LARGE, keys: 3, clients: 3 };
-  const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
-    const found = checkSequential(model, history, { initial });
-    expect(found.answer).toBe(YES);
-    if (found.answer === YES) expectOrder({ model, initial }, history, found.order);
-  });
-  fc.assert(property, { numRuns: 2, endOnFailure: true });
-});
+it.each(models)(
+  'finds an order for 200 executed operations on three keys of a %s',
+  async (_, model) => {
+    const style = { ...LARGE, keys: 3, clients: 3 };
+    const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
+      const found = checkSequential(model, history, { initial });
+      expect(found.answer).toBe(YES);
+      if (found.answer === YES) expectOrder({ model, initial }, history, found.order);
+    });
+    await fc.assert(property, { numRuns: 2, endOnFailure: true });
+  },
+);
 
 describe('for a client with concurrent calls', () => {
   it('those calls are unordered', () => {
@@ -132,7 +135,7 @@ describe('for a client with concurrent calls', () => {
     expect(checkSequential(findModel('register'), history).answer).toBe(YES);
   });
 
-  it('the result agrees with brute force', () => {
+  it('the result agrees with brute force', async () => {
     const [, model] = models[0]!;
     const style = { ...SMALL, keys: 2, operations: { min: 5, max: 6 } };
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
@@ -140,7 +143,7 @@ describe('for a client with concurrent calls', () => {
       const isValid = isSequentiallyConsistent({ model, initial }, two);
       expect(checkSequential(model, two, { initial }).answer).toBe(isValid ? YES : NO);
     });
-    fc.assert(property, { numRuns: 150 });
+    await fc.assert(property, { numRuns: 150 });
   });
 });
 

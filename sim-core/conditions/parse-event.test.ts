@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseEvent, formatEvent } from './parse-event.ts';
 
@@ -43,16 +43,16 @@ const { event } = fc.letrec((tie) => ({
     .map(([parts, operation]) => [...parts, operation]),
 }));
 
-test('parses a formatted event back into the same event', () => {
-  fc.assert(
+test('parses a formatted event back into the same event', async () => {
+  await fc.assert(
     fc.property(event, (one) => {
       expect(parseEvent(formatEvent(one))).toEqual({ ok: true, value: one });
     }),
   );
 });
 
-test('returns an event or an error message for any text', () => {
-  fc.assert(
+test('returns an event or an error message for any text', async () => {
+  await fc.assert(
     fc.property(fc.string({ maxLength: 200, unit: 'grapheme' }), (text) => {
       const read = parseEvent(text);
       expect(read.ok || read.error.length > 10).toBe(true);

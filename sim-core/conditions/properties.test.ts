@@ -1,5 +1,5 @@
 /** Property tests of the register table, over arbitrary message sequences. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseAmount } from './amount.ts';
 import { poll, emptyTable, push, register, DEFAULT_RULES } from './register-table.ts';
@@ -22,8 +22,8 @@ function pushAll(unit, senders, overrides) {
   return { batches, waiting: table.events[0].queues[unit] };
 }
 
-test('every matching message is either in exactly one batch or still queued', () => {
-  fc.assert(
+test('every matching message is either in exactly one batch or still queued', async () => {
+  await fc.assert(
     fc.property(units, messages, rules, (unit, senders, overrides) => {
       const { batches, waiting } = pushAll(unit, senders, overrides);
       const [source] = unit.split(':');
@@ -36,8 +36,8 @@ test('every matching message is either in exactly one batch or still queued', ()
   );
 });
 
-test('a batch has no sender twice if the table counts senders', () => {
-  fc.assert(
+test('a batch has no sender twice if the table counts senders', async () => {
+  await fc.assert(
     fc.property(units, messages, (unit, senders) => {
       for (const batch of pushAll(unit, senders, { counts: 'senders' }).batches) {
         const from = batch.map(({ source }) => source);
@@ -47,8 +47,8 @@ test('a batch has no sender twice if the table counts senders', () => {
   );
 });
 
-test('a second event never changes the batches of the first', () => {
-  fc.assert(
+test('a second event never changes the batches of the first', async () => {
+  await fc.assert(
     fc.property(units, units, messages, (one, other, senders) => {
       const alone = pushAll(one, senders, {}).batches;
       let table = register(emptyTable(PEERS), 'other', other).value;

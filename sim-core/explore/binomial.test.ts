@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { computeUpperTail, testRate } from './binomial.ts';
 
@@ -13,8 +13,8 @@ function computeExactTail(count: number, runs: number, percent: number): number 
   return Number(sum) / Number(100n ** n);
 }
 
-test('the tail equals the exact sum, however small it is', () => {
-  fc.assert(
+test('the tail equals the exact sum, however small it is', async () => {
+  await fc.assert(
     fc.property(
       fc.nat(60),
       fc.nat(60),

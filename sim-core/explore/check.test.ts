@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import type { Verdict } from '../checkers/claim.ts';
@@ -99,8 +99,8 @@ describe('the sum of tallies', () => {
     );
   const sum = (tallies: readonly Tally[]) => tallies.reduce(addTallies, NO_RUNS);
 
-  test('does not depend on how the seeds are split or ordered', () => {
-    fc.assert(
+  test('does not depend on how the seeds are split or ordered', async () => {
+    await fc.assert(
       fc.property(runs, fc.nat(), (tallies, cut) => {
         const index = cut % tallies.length;
         const [early, late] = [tallies.slice(0, index), tallies.slice(index)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { at, later } from '../base/time.ts';
 import {
@@ -52,8 +52,8 @@ describe('a node’s clock', () => {
     expect(timeWhenClockReads(clock, 4_000)).toBe(4_000);
   });
 
-  it('never runs backwards, and agrees with timeWhenClockReads', () => {
-    fc.assert(
+  it('never runs backwards, and agrees with timeWhenClockReads', async () => {
+    await fc.assert(
       fc.property(
         ppms,
         fc.nat(10_000_000),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runTiny, type TinyWorld } from '../testing/tiny.ts';
 import { defineMachine, send } from './machine.ts';
@@ -20,8 +20,8 @@ describe('the interleavings of', () => {
     expect(new Set(result.seen).size).toBe(orders);
   });
 
-  it('independent chains number the multinomial coefficient', () => {
-    fc.assert(
+  it('independent chains number the multinomial coefficient', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(3), { maxLength: 3 }), (chains) => {
         expect(enumerate(connections(chains)).orders).toBe(multinomial(chains));
       }),

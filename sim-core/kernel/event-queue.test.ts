@@ -1,20 +1,20 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { at } from '../base/time.ts';
 import { EventQueue, type QueueEntry } from './event-queue.ts';
 import { ACTION_CLASS } from './scheduler.ts';
 
 describe('the event queue', () => {
-  it('returns entries in the same order regardless of insertion order', () => {
-    fc.assert(
-      fc.property(entries, fc.infiniteStream(fc.nat()), (items, rng) => {
+  it('returns entries in the same order regardless of insertion order', async () => {
+    await fc.assert(
+      fc.property(entries, fc.iterator(fc.nat()), (items, rng) => {
         expect(takeAll(shuffle(items, rng))).toEqual(takeAll(items));
       }),
     );
   });
 
-  it('returns every entry once, in time order', () => {
-    fc.assert(
+  it('returns every entry once, in time order', async () => {
+    await fc.assert(
       fc.property(entries, (items) => {
         const order = takeAll(items);
         expect(order.toSorted()).toEqual(items.map(({ name }) => name).toSorted());
@@ -24,8 +24,8 @@ describe('the event queue', () => {
     );
   });
 
-  it('lists pending entries in the order that take returns them', () => {
-    fc.assert(
+  it('lists pending entries in the order that take returns them', async () => {
+    await fc.assert(
       fc.property(entries, (items) => {
         const queue = createQueue(items);
         expect(queue.pending().map(({ name }) => name)).toEqual(takeAll(items));
@@ -34,8 +34,8 @@ describe('the event queue', () => {
     );
   });
 
-  it('skips cancelled and removed entries', () => {
-    fc.assert(
+  it('skips cancelled and removed entries', async () => {
+    await fc.assert(
       fc.property(entries, fc.nat(), fc.nat(), (items, first, second) => {
         fc.pre(items.length > 1);
         const fresh = items.map((entry) => ({ ...entry }));

@@ -1,5 +1,5 @@
 /** Tests of link capacity and bandwidth. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../base/time.ts';
 import { crash, type Fault } from '../network/faults.ts';
@@ -20,8 +20,8 @@ const anyLetters = fc.array(letter, { maxLength: 6 });
 describe('a link with limited capacity', () => {
   const anyFull = fc.constantFrom<WhenFull>('drop newest', 'drop oldest', 'block sender');
 
-  it('never has more messages in flight than its capacity', () => {
-    fc.assert(
+  it('never has more messages in flight than its capacity', async () => {
+    await fc.assert(
       fc.property(
         anyFull,
         links,
@@ -49,8 +49,8 @@ describe('a link with limited capacity', () => {
     );
   });
 
-  it('that blocks its sender loses nothing and preserves send order', () => {
-    fc.assert(
+  it('that blocks its sender loses nothing and preserves send order', async () => {
+    await fc.assert(
       fc.property(links, fc.integer({ min: 1, max: 4 }), anyLetters, (links, messages, letters) => {
         const capacity: Rule = { type: 'capacity', messages, whenFull: 'block sender' };
         const nodes = [pal('A', letters), pal('B')];
@@ -86,8 +86,8 @@ describe('a link with limited capacity', () => {
 });
 
 describe('a link with limited bandwidth', () => {
-  it('transmits messages one at a time', () => {
-    fc.assert(
+  it('transmits messages one at a time', async () => {
+    await fc.assert(
       fc.property(anyLetters, fc.integer({ min: 1, max: 9 }), (letters, kilobytes) => {
         const bandwidth: Rule = { type: 'bandwidth', bytesPerSecond: kilobytes * 1000 };
         const nodes = [pal('A', letters), pal('B')];

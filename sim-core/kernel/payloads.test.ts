@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { canonical } from '../base/json.ts';
 import { estimateBytes } from './emit.ts';
@@ -7,8 +7,8 @@ import { PayloadSummary } from './payloads.ts';
 const values = fc.constantFrom(0, 1, '', '1', null, undefined, true, [], {}, [1], { a: 1 });
 const payloads = fc.dictionary(fc.constantFrom('a', 'b'), values, { maxKeys: 2 });
 
-it('gives each payload its own text and size, whatever preceded it', () => {
-  fc.assert(
+it('gives each payload its own text and size, whatever preceded it', async () => {
+  await fc.assert(
     fc.property(fc.array(payloads, { minLength: 100, maxLength: 100 }), (sent) => {
       const summary = new PayloadSummary();
       const actual = sent.map((payload) => {

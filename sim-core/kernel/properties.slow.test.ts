@@ -1,7 +1,7 @@
 /**
  * Property tests of the kernel over random worlds that use every feature. Each world runs twice.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyedRng } from '../base/rng.ts';
 import { canonical } from '../base/json.ts';
@@ -20,8 +20,8 @@ import { BOUNDS } from './world.ts';
 const options = { numRuns: byDepth(10, 25) };
 
 describe('a run', () => {
-  it('with interventions is deterministic, and the same under both steppers', () => {
-    fc.assert(
+  it('with interventions is deterministic, and the same under both steppers', async () => {
+    await fc.assert(
       fc.property(anyEditedWorld(), (config) => {
         const run = runTinyTwice(config);
         const reference = runTiny({ ...config, stepper: referenceStepper() });
@@ -32,15 +32,15 @@ describe('a run', () => {
     );
   });
 
-  it('has the same fingerprint and states under both steppers', () => {
-    checkProperty((config, run) => {
+  it('has the same fingerprint and states under both steppers', async () => {
+    await checkProperty((config, run) => {
       const reference = runTiny({ ...config, stepper: referenceStepper() });
       expect(reference.fingerprint).toBe(run.fingerprint);
       expect(reference.states).toEqual(run.states);
     });
   });
 
-  it('never has two pending actions with the same name', () => {
+  it('never has two pending actions with the same name', async () => {
     const order: Scheduler = {
       next(pending) {
         const names = pending.map(({ name }) => name);
@@ -49,7 +49,7 @@ describe('a run', () => {
       },
     };
     const interventions = [0, 1].map((n) => ({ ...NO_OP_INTERVENTIONS[2]!, n }) as Intervention);
-    fc.assert(
+    await fc.assert(
       fc.property(anyEditedWorld(), (config) => {
         runTiny({
           ...config,
@@ -61,14 +61,14 @@ describe('a run', () => {
     );
   });
 
-  it('has the same outcome without a recorder', () => {
-    checkProperty((config, { outcome: watched }) =>
+  it('has the same outcome without a recorder', async () => {
+    await checkProperty((config, { outcome: watched }) =>
       expect(runWithoutRecorder(config)).toEqual(watched),
     );
   });
 
-  it('reports node states in event order', () => {
-    checkProperty((_, { states }) => {
+  it('reports node states in event order', async () => {
+    await checkProperty((_, { states }) => {
       for (const node of new Set(states.map((one) => one.node))) {
         const steps = states.filter((one) => one.node === node).map(({ step }) => step);
         expect(steps).toEqual(steps.toSorted((a, b) => a - b));
@@ -78,8 +78,8 @@ describe('a run', () => {
 });
 
 describe('a node', () => {
-  it('does nothing between a crash and its restart', () => {
-    checkProperty((_, { events }) => {
+  it('does nothing between a crash and its restart', async () => {
+    await checkProperty((_, { events }) => {
       const down = new Set<string>();
       for (const { kind, node } of events) {
         if (kind === 'crash') down.add(node);
@@ -89,8 +89,8 @@ describe('a node', () => {
     });
   });
 
-  it('takes no steps while paused, though timers fire and the disk syncs', () => {
-    checkProperty((_, { events }) => {
+  it('takes no steps while paused, though timers fire and the disk syncs', async () => {
+    await checkProperty((_, { events }) => {
       const paused = new Set<string>();
       for (const { kind, node } of events) {
         if (kind === 'pause') paused.add(node);
@@ -101,16 +101,16 @@ describe('a node', () => {
     });
   });
 
-  it('finds on disk what it persisted, plus at most a prefix of the changes', () => {
-    checkProperty((_, run) => {
+  it('finds on disk what it persisted, plus at most a prefix of the changes', async () => {
+    await checkProperty((_, run) => {
       for (const [found, allowed] of collectDiskImages(run)) expect(allowed).toContain(found);
     });
   });
 });
 
 describe('a timer', () => {
-  it('fires once per setting, and never early by the node’s clock', () => {
-    checkProperty((_, { events }) => {
+  it('fires once per setting, and never early by the node’s clock', async () => {
+    await checkProperty((_, { events }) => {
       const clocks = collectClocks(events);
       const fired = new Set<number>();
       for (const { kind, cause, node, at } of events) {
@@ -125,8 +125,8 @@ describe('a timer', () => {
     });
   });
 
-  it('that was cancelled causes no step', () => {
-    checkProperty((_, { events }) => {
+  it('that was cancelled causes no step', async () => {
+    await checkProperty((_, { events }) => {
       const cancelled = new Set(
         events.filter(({ kind }) => kind === 'timerCancelled').map((e) => e.cause),
       );
@@ -140,8 +140,8 @@ describe('a timer', () => {
 });
 
 describe('a message', () => {
-  it('is delivered or lost at most once per copy, and only after it is sent', () => {
-    checkProperty((_, { events }) => {
+  it('is delivered or lost at most once per copy, and only after it is sent', async () => {
+    await checkProperty((_, { events }) => {
       const begun = new Set(
         events.flatMap((e) => (CREATES_MESSAGE.has(e.kind) ? [messageId(e)] : [])),
       );
@@ -154,8 +154,8 @@ describe('a message', () => {
 });
 
 describe('a thread', () => {
-  it('serves one input at a time', () => {
-    checkProperty((_, { events }) => {
+  it('serves one input at a time', async () => {
+    await checkProperty((_, { events }) => {
       const busy = new Map<string, number>();
       for (const { kind, node, part, index, cause } of events) {
         const thread = `${node} ${part === 'diary' ? 'paper' : ''}`;
@@ -174,16 +174,16 @@ describe('a thread', () => {
 });
 
 describe('an intervention', () => {
-  it('that matches nothing has no effect', () => {
-    checkProperty((config, run) => {
+  it('that matches nothing has no effect', async () => {
+    await checkProperty((config, run) => {
       const other = runTiny({ ...config, interventions: NO_OP_INTERVENTIONS });
       expect([...other.outcome.acted]).toEqual([]);
       expect(other.fingerprint).toBe(run.fingerprint);
     });
   });
 
-  it('does not change earlier events', () => {
-    fc.assert(
+  it('does not change earlier events', async () => {
+    await fc.assert(
       fc.property(anyFaultyWorld(), nodeFault, fc.nat(60_000), (config, fault, at) => {
         const before = runTinyTwice(config);
         const after = runTiny({ ...config, interventions: [{ do: 'fault', at, fault }] });
@@ -193,8 +193,8 @@ describe('an intervention', () => {
     );
   });
 
-  it('that fires a timer early does not change earlier events', () => {
-    fc.assert(
+  it('that fires a timer early does not change earlier events', async () => {
+    await fc.assert(
       fc.property(anyFaultyWorld(), fc.nat(3), fc.nat(40_000), (config, n, at) => {
         const timer = { node: 'A', part: 'mouth', timer: 'tick', key: 'mouth.talking', n };
         const before = runTinyTwice(config);
@@ -207,8 +207,8 @@ describe('an intervention', () => {
   });
 });
 
-function checkProperty(check: (config: TinyWorld, run: ObservedRun) => void): void {
-  fc.assert(
+async function checkProperty(check: (config: TinyWorld, run: ObservedRun) => void): Promise<void> {
+  await fc.assert(
     fc.property(anyFaultyWorld(), (config) => void check(config, runTinyTwice(config))),
     options,
   );

@@ -1,5 +1,5 @@
 /** Tests of message transport: general properties first, then special cases. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ratio } from '../base/integers.ts';
 import { MAX_SEED, keyedRng } from '../base/rng.ts';
@@ -26,8 +26,8 @@ import { BOUNDS } from './world.ts';
 const slow: Rule = { type: 'latency', latency: { shape: 'fixed', micros: ms(5) } };
 
 describe('under any faults, a message', () => {
-  it('is delivered once, lost once or still in flight', () => {
-    fc.assert(
+  it('is delivered once, lost once or still in flight', async () => {
+    await fc.assert(
       fc.property(anyWorld(), (config) => {
         const { events } = runTinyTwice(config);
         const ends = new Map<string, string[]>();
@@ -44,8 +44,8 @@ describe('under any faults, a message', () => {
     );
   });
 
-  it('keeps its order on a connection', () => {
-    fc.assert(
+  it('keeps its order on a connection', async () => {
+    await fc.assert(
       fc.property(anyWorld('ordered'), (config) => {
         const { events } = runTinyTwice(config);
         const sent = events.filter(({ kind }) => kind === 'send');
@@ -62,8 +62,8 @@ describe('under any faults, a message', () => {
     );
   });
 
-  it('is not delivered over a broken connection or to a crashed node', () => {
-    fc.assert(
+  it('is not delivered over a broken connection or to a crashed node', async () => {
+    await fc.assert(
       fc.property(anyWorld(), (config) => {
         const down = new Set<string>();
         for (const { kind, node, peer } of runTinyTwice(config).events) {
@@ -80,8 +80,8 @@ describe('under any faults, a message', () => {
     );
   });
 
-  it('has the same outcome without a recorder', () => {
-    fc.assert(
+  it('has the same outcome without a recorder', async () => {
+    await fc.assert(
       fc.property(anyWorld(), (config) => {
         const { outcome } = runTinyTwice(config);
         const unrecorded = runWorld({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import {
   assign,
@@ -157,8 +157,8 @@ describe('validation accepts a machine', () => {
 });
 
 describe('a run', () => {
-  it('does not use the platform’s clocks or Math.random', () => {
-    const [config] = fc.sample(anyGossip(), 1);
+  it('does not use the platform’s clocks or Math.random', async () => {
+    const [config] = await fc.sample(anyGossip(), 1);
     const poisoned = withThrowingGlobals(() => runTiny(config!));
     expect(poisoned.fingerprint).toBe(runTiny(config!).fingerprint);
   });

@@ -1,5 +1,5 @@
 /** Tests of whole runs: determinism, termination and operations. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
 import { compareNames } from '../base/names.ts';
@@ -16,8 +16,8 @@ type EmptyContext = Record<never, never>;
 const machineSetup = defineMachine<EmptyContext, AnyInput>()('soon');
 
 describe('the same spec', () => {
-  it('gives the same run', () => {
-    fc.assert(
+  it('gives the same run', async () => {
+    await fc.assert(
       fc.property(anyGossip(), (config) => {
         const [one, other] = [runTiny(config), runTiny(config)];
         expect(other.fingerprint).toBe(one.fingerprint);
@@ -27,8 +27,8 @@ describe('the same spec', () => {
     );
   });
 
-  it('with its nodes in another order gives the same run except for lanes', () => {
-    fc.assert(
+  it('with its nodes in another order gives the same run except for lanes', async () => {
+    await fc.assert(
       fc.property(anyGossip(), (config) => {
         const one = runTinyTwice(config);
         const other = runTiny({ ...config, nodes: config.nodes.toReversed() });
@@ -41,16 +41,16 @@ describe('the same spec', () => {
     );
   });
 
-  it('with another seed gives another run', () => {
-    const [config] = fc.sample(anyGossip(), 1);
+  it('with another seed gives another run', async () => {
+    const [config] = await fc.sample(anyGossip(), 1);
     const prints = [1, 2, 3, 4].map((seed) => runTiny({ ...config!, seed }).fingerprint);
     expect(new Set(prints).size).toBe(4);
   });
 });
 
 describe('a run', () => {
-  it('never goes back in time, and numbers its events from 0', () => {
-    fc.assert(
+  it('never goes back in time, and numbers its events from 0', async () => {
+    await fc.assert(
       fc.property(anyGossip(), (config) => {
         const { events, outcome } = runTinyTwice(config);
         const disordered = events.filter(

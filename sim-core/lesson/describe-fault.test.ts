@@ -1,5 +1,5 @@
 /** User-facing descriptions of faults and interventions. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ms, seconds } from '../base/time.ts';
 import type { Intervention } from '../kernel/interventions.ts';
@@ -146,8 +146,8 @@ test.each<readonly [string, Intervention]>([
   expect(describeIntervention(one)).toBe(words);
 });
 
-test('describes every possible intervention', () => {
-  fc.assert(
+test('describes every possible intervention', async () => {
+  await fc.assert(
     fc.property(anyIntervention, (one) => {
       expect(describeIntervention(one)).not.toMatch(/undefined|NaN|\[object|\$node/);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Choices } from '../base/choices.ts';
 import { ratio } from '../base/integers.ts';
@@ -273,8 +273,8 @@ describe('the RNG', () => {
     expect(times.filter((time) => time > 10 && time < 100)).toEqual([]);
   });
 
-  it('draws latencies within the bounds of their distribution', () => {
-    fc.assert(
+  it('draws latencies within the bounds of their distribution', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(10_000), fc.nat(10_000), (n, low, more) => {
         const uniform = { shape: 'uniform', low, high: low + more } as const;
         const tail = { shape: 'exponential', least: low, mean: more } as const;

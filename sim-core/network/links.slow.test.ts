@@ -1,5 +1,5 @@
 /** Tests of links in running worlds: delivery outcomes over time, and ordering. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ratio } from '../base/integers.ts';
 import { compareNames } from '../base/names.ts';
@@ -64,8 +64,8 @@ describe('a duplicate', () => {
 });
 
 describe('a connection', () => {
-  it('is FIFO under any network rules', () => {
-    fc.assert(
+  it('is FIFO under any network rules', async () => {
+    await fc.assert(
       fc.property(fc.array(letter, { maxLength: 12 }), anyNetwork, fc.nat(), (types, net, seed) => {
         const network: Network = { ...net, links: 'ordered' };
         const run = runTinyTwice({ nodes: letters(...types), network, seed });
@@ -74,14 +74,14 @@ describe('a connection', () => {
     );
   });
 
-  it('keeps order and loses nothing if all partitions heal', () => {
+  it('keeps order and loses nothing if all partitions heal', async () => {
     const healed = anyGossip().map((config) => ({
       ...config,
       interventions: [],
       network: { ...(config.network ?? { rules: [] }), links: 'ordered' as const },
       script: [...(config.script ?? []), at(90_000, heal())],
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(healed, (config) => {
         const { events, outcome } = runTinyTwice(config);
         expect(outcome.ended).toBe('quiet');
@@ -184,8 +184,8 @@ describe('an intervention', () => {
 });
 
 describe('the n-th `a` on a link', () => {
-  it('has the same latency however many `b` were sent', () => {
-    fc.assert(
+  it('has the same latency however many `b` were sent', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.array(fc.nat(5), { minLength: 4, maxLength: 4 }), (seed, counts) => {
         const types = counts.flatMap((b) => [...new Array<string>(b).fill('b'), 'a']);
         const some = runTinyTwice({ nodes: letters(...types), network: datagrams(uniform), seed });
@@ -199,8 +199,8 @@ describe('the n-th `a` on a link', () => {
     );
   });
 
-  it('has the same outcome however many `b` were sent', () => {
-    fc.assert(
+  it('has the same outcome however many `b` were sent', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(6), (seed, b) => {
         const network = datagrams(loss(50), slow);
         const types = [...new Array<string>(b).fill('b'), 'a', 'a', 'a'];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyedRng } from '../base/rng.ts';
 import { shuffleNodes } from './random-order.ts';
@@ -73,8 +73,8 @@ describe('a partition', () => {
 });
 
 describe('a random partition', () => {
-  it('has the requested shape and covers its nodes', () => {
-    fc.assert(
+  it('has the requested shape and covers its nodes', async () => {
+    await fc.assert(
       fc.property(names, fc.nat(), (of, seed) => {
         const draw = (shape: RandomPartition['shape']) => drawWithSeed({ shape, of }, seed);
         const halves = draw('halves');
@@ -103,8 +103,8 @@ describe('a random partition', () => {
     expect([...new Set(reached)].toSorted()).toEqual([0, 1, 2, 3]);
   });
 
-  it('does not depend on the order in which its nodes are listed', () => {
-    fc.assert(
+  it('does not depend on the order in which its nodes are listed', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray(FIVE, { minLength: 5 }), shape, fc.nat(), (of, one, seed) => {
         expect(drawWithSeed({ shape: one, of }, seed)).toEqual(
           drawWithSeed({ shape: one, of: FIVE }, seed),
@@ -121,8 +121,8 @@ describe('a random partition', () => {
 });
 
 describe('a random node order', () => {
-  it('is preserved when a name is omitted', () => {
-    fc.assert(
+  it('is preserved when a name is omitted', async () => {
+    await fc.assert(
       fc.property(fc.subarray(FIVE), fc.nat(), (some, seed) => {
         const order = (of: readonly string[]) =>
           shuffleNodes(of, keyedRng(seed), { domain: 'wall', key: 'k', n: 0 });

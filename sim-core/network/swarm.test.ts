@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ratio } from '../base/integers.ts';
 import { MAX_SEED, keyedRng } from '../base/rng.ts';
@@ -10,8 +10,8 @@ const NODES = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const all: Swarm = { kinds: SWARM_KINDS, on: ratio(1, 1), until: seconds(10) };
 
 describe('a swarm', () => {
-  it('depends on the seed but not on the order of nodes and kinds', () => {
-    fc.assert(
+  it('depends on the seed but not on the order of nodes and kinds', async () => {
+    await fc.assert(
       fc.property(
         seed,
         fc.shuffledSubarray(NODES, { minLength: 5 }),
@@ -43,8 +43,8 @@ describe('a swarm', () => {
     expect(keys).toEqual([...SWARM_KINDS]);
   });
 
-  it('lists its faults in time order, with none after its end', () => {
-    fc.assert(
+  it('lists its faults in time order, with none after its end', async () => {
+    await fc.assert(
       fc.property(seed, fc.integer({ min: 1, max: seconds(60) }), (seed, until) => {
         const { faults } = drawSwarm({ ...all, until }, keyedRng(seed), NODES);
         const times = faults.map(({ at }) => at);
@@ -58,8 +58,8 @@ describe('a swarm', () => {
     );
   });
 
-  it('has only applicable faults, and undoes all of them', () => {
-    fc.assert(
+  it('has only applicable faults, and undoes all of them', async () => {
+    await fc.assert(
       fc.property(seed, (seed) => {
         const broken = new Set<string>();
         for (const { fault } of drawSwarm(all, keyedRng(seed), NODES).faults)

@@ -1,5 +1,5 @@
 /** Property test: the choices extracted from a trace are enough to replay its run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { standardStepper, type Stepper } from '../kernel/stepper.ts';
 import { anyEditedWorld } from '../kernel/testing/random-worlds.ts';
@@ -7,8 +7,8 @@ import { replayOrder } from '../testing/replay-order.ts';
 import { runTiny, type ObservedRun } from '../testing/tiny.ts';
 import { findChoice } from './event-choice.ts';
 
-it('replaying a run’s choices takes every node through the same states', () => {
-  fc.assert(
+it('replaying a run’s choices takes every node through the same states', async () => {
+  await fc.assert(
     fc.property(anyEditedWorld(), (world) => {
       const tiny = { ...world, stepper: withoutClocks(standardStepper()) };
       const recorded = runTiny(tiny);

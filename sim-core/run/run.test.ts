@@ -1,5 +1,5 @@
 /** End-to-end tests of running a spec. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_SEED } from '../base/rng.ts';
 import { ms } from '../base/time.ts';
@@ -14,8 +14,8 @@ import type { Cluster, Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
 
 describe('a run', () => {
-  it('is the same with or without a trace and a recorder', () => {
-    fc.assert(
+  it('is the same with or without a trace and a recorder', async () => {
+    await fc.assert(
       fc.property(seeds, anyNetwork, (seed, network) => {
         const withNetwork = { ...cluster, network };
         const { trace, ...recorded } = runCluster(withNetwork, { ...spec, seed }, { record: true });
@@ -28,8 +28,8 @@ describe('a run', () => {
     );
   });
 
-  it('is identical with the standard and the reference stepper', () => {
-    fc.assert(
+  it('is identical with the standard and the reference stepper', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const standard = run(scenario, { ...spec, seed });
         const reference = run(scenario, { ...spec, seed }, { stepper: referenceStepper() });

@@ -1,5 +1,5 @@
 /** Step-by-step runs: their events, timing, end reason and links. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/store/scenarios.ts';
 import { ms } from '../base/time.ts';
@@ -166,8 +166,8 @@ describe('the verdicts of a step-by-step run', () => {
 });
 
 describe('untrusted steps', () => {
-  it('round-trip through a link', () => {
-    fc.assert(
+  it('round-trip through a link', async () => {
+    await fc.assert(
       fc.property(anySteps, (steps) => {
         const link = { spec: { ...spec, interventions: [steps] }, view: {} };
         expect(parseLink(writeLink(link))).toEqual({ ok: true, value: link });

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { repairLink, trimPunctuation } from '../spec/repair-link.ts';
 import { readSketchLink, writeSketchLink } from './link.ts';
 
 const follow = (link) => readSketchLink(repairLink(trimPunctuation(link)).replace(/^.*?\?/, ''));
 
-test('a link keeps any text, also after the repairs that every link gets', () => {
+test('a link keeps any text, also after the repairs that every link gets', async () => {
   const pieces = fc.constantFrom(...'\n\r\t +%&#?=>|:.)-é😀', '%0A', '&amp;', '\\u0026', 'text=');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pieces), (parts) => {
       const link = {
         text: parts.join(''),

@@ -1,12 +1,12 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { deflate, inflate } from './deflate.ts';
 
 const bytes = fc.uint8Array({ maxLength: 3000 });
 
-test('round-trips, and zlib can inflate the output', () => {
-  fc.assert(
+test('round-trips, and zlib can inflate the output', async () => {
+  await fc.assert(
     fc.property(bytes, (plain) => {
       const small = deflate(plain);
       expect(inflate(small, 3000)).toEqual(plain);
@@ -36,8 +36,8 @@ test('reports truncated input as damaged', () => {
   }
 });
 
-test('never throws on arbitrary input', () => {
-  fc.assert(
+test('never throws on arbitrary input', async () => {
+  await fc.assert(
     fc.property(bytes, (noise) => {
       const out = inflate(noise, 1000);
       expect(typeof out === 'string' || out.length <= 1000).toBe(true);

@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Intervention } from '../kernel/interventions.ts';
 import { crash, heal, partition, restart } from '../network/faults.ts';
@@ -104,8 +104,8 @@ function expectLinkOrError(text: string): void {
 }
 
 describe('a link round-trips', () => {
-  test('for any content', () => {
-    fc.assert(
+  test('for any content', async () => {
+    await fc.assert(
       fc.property(link, (link) => {
         const text = writeLink(link);
         fc.pre(text.length <= MAX_LINK_LENGTH);
@@ -114,9 +114,9 @@ describe('a link round-trips', () => {
     );
   });
 
-  test('and never ends in punctuation', () => {
+  test('and never ends in punctuation', async () => {
     const withSeed = link.filter(({ spec }) => spec.seed !== undefined);
-    fc.assert(
+    await fc.assert(
       fc.property(withSeed, (one) => {
         expect(writeLink(one)).toMatch(/[A-Za-z0-9]$/);
       }),
@@ -127,9 +127,9 @@ describe('a link round-trips', () => {
     );
   });
 
-  test('using only characters that are safe in email and in double-quoted shell words', () => {
+  test('using only characters safe in email and in double-quoted shell words', async () => {
     // Special characters: $ ` ! \ " in bash, $ ` " in PowerShell, and ^ " and %name% in cmd.
-    fc.assert(
+    await fc.assert(
       fc.property(link, (link) => {
         expect(writeLink(link)).toMatch(/^#\/(?:[A-Za-z0-9/?&=._-]|%[0-9A-F]{2})+$/);
       }),
@@ -232,11 +232,11 @@ describe('a link round-trips', () => {
 });
 
 describe('any input yields a link or an error message', () => {
-  test('random text', () => {
-    fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 300 }), expectLinkOrError));
+  test('random text', async () => {
+    await fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 300 }), expectLinkOrError));
   });
 
-  test('random queries', () => {
+  test('random queries', async () => {
     const key = fc.oneof(fc.constantFrom(...RESERVED), parameterName, fc.string());
     const value = fc.oneof(
       fc.string({ unit: 'binary' }),
@@ -244,7 +244,7 @@ describe('any input yields a link or an error message', () => {
       fc.base64String(),
     );
     const query = fc.array(fc.tuple(key, value), { maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(scenario, query, (scenario, query) => {
         expectLinkOrError(`#/${scenario}?${query.map((pair) => pair.join('=')).join('&')}`);
       }),
@@ -252,8 +252,8 @@ describe('any input yields a link or an error message', () => {
     );
   });
 
-  test('valid links, truncated or with one character changed', () => {
-    fc.assert(
+  test('valid links, truncated or with one character changed', async () => {
+    await fc.assert(
       fc.property(link, fc.nat(), fc.string({ unit: 'binary', maxLength: 1 }), (link, at, put) => {
         const text = writeLink(link);
         const index = at % text.length;
@@ -264,8 +264,8 @@ describe('any input yields a link or an error message', () => {
     );
   });
 
-  test('arbitrary JSON in place of the interventions', () => {
-    fc.assert(
+  test('arbitrary JSON in place of the interventions', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) =>
         expectLinkOrError(`#/a?x=${pack(JSON.stringify(value))}`),
       ),
@@ -275,8 +275,8 @@ describe('any input yields a link or an error message', () => {
 });
 
 describe('interventions in a link', () => {
-  test('round-trip for every kind, with one spelling', () => {
-    fc.assert(
+  test('round-trip for every kind, with one spelling', async () => {
+    await fc.assert(
       fc.property(anyIntervention, (one) => {
         const text = packInterventions([one]);
         const back = unpackInterventions(text, parseInterventions);

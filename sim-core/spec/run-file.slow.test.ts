@@ -1,5 +1,5 @@
 /** A run file round-trips, and any other input is rejected with an error message. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import { anyText } from '../testing/any-text.ts';
@@ -39,8 +39,8 @@ const link: fc.Arbitrary<Link> = fc.record(
   { requiredKeys: ['spec', 'view'] },
 );
 
-it('round-trips', () => {
-  fc.assert(
+it('round-trips', async () => {
+  await fc.assert(
     fc.property(link, fc.string(), (written, title) => {
       fc.pre(writeLink(written).length <= MAX_LINK_LENGTH);
       expect(readRunFile(writeRunFile(written, title))).toEqual({ ok: true, value: written });
@@ -49,12 +49,12 @@ it('round-trips', () => {
   );
 });
 
-it('returns a run or an error message for any text or JSON', () => {
+it('returns a run or an error message for any text or JSON', async () => {
   const data = fc.oneof(
     fc.jsonValue(),
     fc.jsonValue().map((spec) => ({ ...VALID_FILE, spec })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         fc.string(),
@@ -66,9 +66,9 @@ it('returns a run or an error message for any text or JSON', () => {
   );
 });
 
-it('handles a file that is truncated or has one character changed', () => {
+it('handles a file that is truncated or has one character changed', async () => {
   const text = JSON.stringify(VALID_FILE);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(text.length), fc.string({ maxLength: 1 }), (at, put) => {
       expectRunOrError(text.slice(0, at));
       expectRunOrError(text.slice(0, at) + put + text.slice(at + 1));
@@ -111,8 +111,8 @@ test.each<readonly [string, string]>([
   expect(readRunFile(text)).toEqual(VALID_RESULT);
 });
 
-it('accepts quoted numbers and booleans, and leaves strings unchanged', () => {
-  fc.assert(
+it('accepts quoted numbers and booleans, and leaves strings unchanged', async () => {
+  await fc.assert(
     fc.property(link, (written) => {
       fc.pre(writeLink(written).length <= MAX_LINK_LENGTH);
       const text = JSON.stringify(quoteAll(JSON.parse(writeRunFile(written, ''))));

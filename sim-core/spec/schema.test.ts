@@ -1,11 +1,11 @@
 /** Valid faults are accepted. The error for an invalid fault names the offending field. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import { parseInterventions } from './schema.ts';
 
-test('every well-typed intervention is accepted unchanged', () => {
-  fc.assert(
+test('every well-typed intervention is accepted unchanged', async () => {
+  await fc.assert(
     fc.property(anyIntervention, (one) => {
       expect(parseInterventions([one])).toEqual({ ok: true, value: [one] });
     }),
@@ -13,9 +13,9 @@ test('every well-typed intervention is accepted unchanged', () => {
   );
 });
 
-test('an extra or mistyped field is rejected with an error message', () => {
+test('an extra or mistyped field is rejected with an error message', async () => {
   const badValues = fc.oneof(fc.constant(-1), fc.constant(0.5), fc.constant([]), fc.constant('\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(anyIntervention, fc.nat(), badValues, (one, which, value) => {
       const fields = Object.keys(one);
       const field = fields[which % fields.length] ?? 'do';
@@ -29,8 +29,10 @@ test('an extra or mistyped field is rejected with an error message', () => {
   );
 });
 
-test('any input yields a list or an error message', () => {
-  fc.assert(fc.property(fc.array(fc.jsonValue()), (noise) => expectReadableError(parse(noise))));
+test('any input yields a list or an error message', async () => {
+  await fc.assert(
+    fc.property(fc.array(fc.jsonValue()), (noise) => expectReadableError(parse(noise))),
+  );
 });
 
 describe('a fault is rejected', () => {

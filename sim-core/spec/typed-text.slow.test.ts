@@ -1,7 +1,7 @@
 /**
  * Text parameters: which values are valid, and how they survive email, chat programs and shells.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { anyText } from '../testing/any-text.ts';
 import { writeLink, type ParsedLink } from './link.ts';
@@ -21,8 +21,8 @@ test.each([
   expect(readText(written)).toBe(text);
 });
 
-it('round-trips, and is encoded with safe characters only', () => {
-  fc.assert(
+it('round-trips, and is encoded with safe characters only', async () => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       expect(writeText(text)).toMatch(/^t(?:\.[A-Za-z0-9._-]*[A-Za-z0-9])?$/);
       // Some programs turn repeated hyphens or dots into a dash or an ellipsis.
@@ -33,7 +33,7 @@ it('round-trips, and is encoded with safe characters only', () => {
   );
 });
 
-it('round-trips through a link that other programs have rewritten', () => {
+it('round-trips through a link that other programs have rewritten', async () => {
   const rewrites: Readonly<Record<string, (link: string) => string>> = {
     'percent signs for all that is no letter': (link) => `#${encodeURIComponent(link.slice(1))}`,
     'percent signs for some': (link) =>
@@ -44,7 +44,7 @@ it('round-trips through a link that other programs have rewritten', () => {
     'the end of a sentence': (link) => `${link}”).`,
     'a newsletter': (link) => `${link}&utm_source=course&mc_cid=0a1b`,
   };
-  fc.assert(
+  await fc.assert(
     fc.property(anyText, fc.boolean(), (text, isLast) => {
       const parameters = isLast ? { a: 7, condition: text } : { condition: text, think: 7 };
       const link: ParsedLink = {

@@ -2,7 +2,7 @@
  * Random histories for any model. Clients make concurrent calls, and a reference object executes
  * each call at some moment within its interval. Some results are then replaced with wrong ones.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
 import type { AnyModel } from '../checkers/models/all.ts';

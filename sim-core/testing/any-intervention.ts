@@ -1,5 +1,5 @@
 /** Arbitrary interventions of every kind, for property tests of links and lists. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Range, Ratio } from '../base/integers.ts';
 import type { Intervention, TimerName } from '../kernel/interventions.ts';
 import type { Pattern } from '../kernel/pattern.ts';

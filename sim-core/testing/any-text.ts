@@ -1,5 +1,5 @@
 /** Arbitrary valid text parameters, often with characters that are special in links or shells. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { MAX_TEXT_LENGTH, validateText } from '../spec/typed-text.ts';
 
 const character = fc.constantFrom(

@@ -3,7 +3,7 @@
  * and shares the unchanged parts. Logs grow by one or many entries, are truncated, overwritten and
  * nested.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isObject } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 

@@ -8,7 +8,7 @@
  *                                   |  patience / end (info)    ^
  *                                   +---------------------------+
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ratio } from '../base/integers.ts';
 import { MAX_SEED } from '../base/rng.ts';
 import {

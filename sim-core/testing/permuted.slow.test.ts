@@ -1,5 +1,5 @@
 /** Declaration order must not affect a run, and the permutations detect code that depends on it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { defineMachine, send } from '../kernel/machine.ts';
 import { defineNode, definePart } from '../kernel/part.ts';
@@ -19,8 +19,8 @@ function permuteWorld(tiny: TinyWorld, rotation: number): TinyWorld {
 }
 
 describe('a run', () => {
-  it('is the same with its nodes, parts and keys in another order', () => {
-    fc.assert(
+  it('is the same with its nodes, parts and keys in another order', async () => {
+    await fc.assert(
       fc.property(anyGossip(3), fc.nat(4), (tiny, rotation) => {
         const one = runTinyTwice(tiny);
         const other = runTinyTwice(permuteWorld(tiny, rotation));
@@ -32,8 +32,8 @@ describe('a run', () => {
     );
   });
 
-  it('is also the same with threads, instances, faults and interventions', () => {
-    fc.assert(
+  it('is also the same with threads, instances, faults and interventions', async () => {
+    await fc.assert(
       fc.property(anyEditedWorld(), fc.nat(4), (tiny, rotation) => {
         const one = runTinyTwice(tiny);
         const other = runTiny(permuteWorld(tiny, rotation));

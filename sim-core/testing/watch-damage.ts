@@ -1,5 +1,5 @@
 /** Single faults in a watch stream: a change is dropped, repeated, swapped, split or invented. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Fact } from '../kernel/facts.ts';
 import type { Observed } from './watch-stream.ts';
 

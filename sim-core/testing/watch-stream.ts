@@ -1,5 +1,5 @@
 /** Builders and generators for watch facts: store histories, correct watch streams and noise. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json } from '../base/json.ts';
 import type { Fact } from '../kernel/facts.ts';
 import { event, type EventBuilder } from './event-builder.ts';

@@ -1,5 +1,5 @@
 /** Light cones, compared with a brute-force transitive closure of happens-before. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { at } from '../kernel/script.ts';
 import { crash } from '../network/faults.ts';
@@ -12,8 +12,8 @@ import { isInTransit } from './event.ts';
 import type { Trace } from './trace.ts';
 
 describe('the light cone of an event', () => {
-  it('agrees with the transitive closure for every other event', () => {
-    fc.assert(
+  it('agrees with the transitive closure for every other event', async () => {
+    await fc.assert(
       fc.property(anyGossip(2), fc.nat(), (tiny, pick) => {
         const { trace } = runTinyTwice(tiny);
         const before = closure(trace);
@@ -27,8 +27,8 @@ describe('the light cone of an event', () => {
     );
   });
 
-  it('has an event in its past exactly if it is in that event’s future', () => {
-    fc.assert(
+  it('has an event in its past exactly if it is in that event’s future', async () => {
+    await fc.assert(
       fc.property(anyGossip(2), fc.nat(), fc.nat(), (tiny, first, second) => {
         const { trace } = runTinyTwice(tiny);
         const [a, b] = [first % trace.length, second % trace.length];

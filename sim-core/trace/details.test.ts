@@ -1,5 +1,5 @@
 /** Round trip of all event fields through a trace. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json, type LooseJson } from '../base/json.ts';
 import { EVENT_KINDS, type TraceEvent } from '../kernel/event.ts';
@@ -30,8 +30,8 @@ const anyEvent: fc.Arbitrary<ScriptedEvent> = fc.record({
 });
 
 describe('the details of an event', () => {
-  it('are read as they were recorded', () => {
-    fc.assert(
+  it('are read as they were recorded', async () => {
+    await fc.assert(
       fc.property(fc.array(anyEvent, { maxLength: 80, size: 'max' }), (events) => {
         const trace = buildTrace(['A', 'B'], events);
         const read = events.map((_, index) => trace.event(index));

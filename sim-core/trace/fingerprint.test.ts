@@ -1,5 +1,5 @@
 /** Tests of what the fingerprint covers, and of finding where two runs diverge. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyGossip } from '../testing/gossip.ts';
 import { flight, pingPong } from '../testing/ping-pong.ts';
@@ -101,8 +101,8 @@ describe('two runs', () => {
     check(cut, runTiny(pingPong(200)));
   });
 
-  it('diverge at the event that a linear scan finds, for random runs', () => {
-    fc.assert(
+  it('diverge at the event that a linear scan finds, for random runs', async () => {
+    await fc.assert(
       fc.property(anyGossip(4), fc.nat(4), (tiny, n) => {
         const drop = { do: 'drop', from: 'B', to: 'A', type: 'ask', n, copy: 0 } as const;
         const { interventions = [] } = tiny;

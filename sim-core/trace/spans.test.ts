@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { at } from '../kernel/script.ts';
 import { heal, partition } from '../network/faults.ts';
@@ -9,8 +9,8 @@ import { runTinyTwice } from '../testing/twice.ts';
 import { computeSpans } from './spans.ts';
 
 describe('a message span', () => {
-  it('exists for every copy, starts where the copy did and ends at most once', () => {
-    fc.assert(
+  it('exists for every copy, starts where the copy did and ends at most once', async () => {
+    await fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace, events } = runTinyTwice(tiny);
         const { messages } = computeSpans(trace);
@@ -26,8 +26,8 @@ describe('a message span', () => {
     );
   });
 
-  it('records its delivery outcome', () => {
-    fc.assert(
+  it('records its delivery outcome', async () => {
+    await fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace } = runTinyTwice(tiny);
         for (const { sent, from, until, fate, why, copy } of computeSpans(trace).messages) {
@@ -43,8 +43,8 @@ describe('a message span', () => {
 });
 
 describe('an operation', () => {
-  it('ends after it began, one at a time on each node', () => {
-    fc.assert(
+  it('ends after it began, one at a time on each node', async () => {
+    await fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace, events } = runTinyTwice(tiny);
         const { operations } = computeSpans(trace);
@@ -74,8 +74,8 @@ describe('partition and timer spans', () => {
     ]);
   });
 
-  it('timers last until they fire or are cancelled', () => {
-    fc.assert(
+  it('timers last until they fire or are cancelled', async () => {
+    await fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace } = runTinyTwice(tiny);
         for (const { set, ended, name } of computeSpans(trace).timers) {

@@ -1,5 +1,5 @@
 /** Node states compared with a plain list of copies, as parts and fields are added and removed. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { START } from '../base/time.ts';
 import { applyEdit, anyEdit, type EditedData } from '../testing/edits.ts';
@@ -29,8 +29,8 @@ const anyStep = fc.record({
 type Step = typeof anyStep extends fc.Arbitrary<infer T> ? T : never;
 
 describe('the state of a node', () => {
-  it('equals a plain copy at every event', () => {
-    fc.assert(
+  it('equals a plain copy at every event', async () => {
+    await fc.assert(
       fc.property(fc.array(anyStep, { minLength: 1, maxLength: 120, size: 'max' }), (steps) => {
         const events = toEvents(steps);
         const trace = buildTrace(NODES, events);

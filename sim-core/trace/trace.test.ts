@@ -1,5 +1,5 @@
 /** Recorded events, states and snapshots, read back and compared with plain lists. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type LooseJson } from '../base/json.ts';
 import type { TraceEvent } from '../kernel/event.ts';
@@ -14,8 +14,8 @@ import { computeSpans, type MessageSpan } from './spans.ts';
 import { openTrace } from './trace.ts';
 
 describe('a trace', () => {
-  it('returns every event as it was recorded', () => {
-    fc.assert(
+  it('returns every event as it was recorded', async () => {
+    await fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace, events } = runTinyTwice(tiny);
         const read = Array.from({ length: trace.length }, (_, index) => trace.event(index));
@@ -39,8 +39,8 @@ describe('a trace', () => {
     }
   });
 
-  it('returns each step’s resulting state until the next step', () => {
-    fc.assert(
+  it('returns each step’s resulting state until the next step', async () => {
+    await fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const run = runTinyTwice(tiny);
         for (const lane of run.trace.nodes.keys()) {
@@ -96,8 +96,8 @@ describe('a trace', () => {
 });
 
 describe('the snapshot at an event', () => {
-  it('agrees with a direct count of the events', () => {
-    fc.assert(
+  it('agrees with a direct count of the events', async () => {
+    await fc.assert(
       fc.property(anyGossip(2), fc.nat(), (tiny, pick) => {
         const run = runTinyTwice(tiny);
         const moments = openMoments(run.trace, computeSpans(run.trace));

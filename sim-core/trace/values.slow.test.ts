@@ -1,5 +1,5 @@
 /** Interned values round-trip, and equal values have the same reference. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from '../base/json.ts';
 import { anyEdits, applyEdits } from '../testing/edits.ts';
@@ -9,8 +9,8 @@ import { Values } from './values.ts';
 import { openValues } from './open-values.ts';
 
 describe('values', () => {
-  it('round-trip through any sequence of edits', () => {
-    fc.assert(
+  it('round-trip through any sequence of edits', async () => {
+    await fc.assert(
       fc.property(anyEdits(60), (edits) => {
         const stages = applyEdits(edits);
         const { refs, read } = stored(stages);
@@ -20,8 +20,8 @@ describe('values', () => {
     );
   });
 
-  it('have the same reference exactly if they are equal, however they were built', () => {
-    fc.assert(
+  it('have the same reference exactly if they are equal, however they were built', async () => {
+    await fc.assert(
       fc.property(anyEdits(40), (edits) => {
         const stages = applyEdits(edits);
         const copies = stages.map(rebuilt);

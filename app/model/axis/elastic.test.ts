@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { computeEase, solveElastic, type Demand } from './elastic.ts';
 import { interpolate } from './line.ts';
@@ -36,10 +36,10 @@ it('takes room from ordinary messages before key messages', () => {
   expect(measure(500_000, 500_010)).toBeGreaterThan(18);
 });
 
-it('is strictly increasing, fits the width, and meets the demands as far as it says', () => {
+it('is strictly increasing, fits the width, and meets the demands as far as it says', async () => {
   const time = fc.integer({ min: 0, max: ENDS - 5000 });
   const messages = fc.array(fc.tuple(time, fc.integer({ min: 1, max: 5000 })), { maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(messages, (pairs) => {
       const demands = pairs.map(([from, duration]) => message(from, from + duration));
       const problem = { demands, window, width: WIDTH };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { addHistogram, indexIntervals } from './intervals.ts';
 
@@ -7,8 +7,8 @@ const interval = fc
   .map(([start, length]) => [start, start + length]);
 const intervalList = fc.array(interval as fc.Arbitrary<[number, number]>, { maxLength: 60 });
 
-it('finds and counts the intervals that overlap a window', () => {
-  fc.assert(
+it('finds and counts the intervals that overlap a window', async () => {
+  await fc.assert(
     fc.property(intervalList, fc.nat(1200), fc.nat(500), (pairs, from, length) => {
       const until = from + length;
       const expected = findOverlapping(pairs, from, until);
@@ -19,8 +19,8 @@ it('finds and counts the intervals that overlap a window', () => {
   );
 });
 
-it('returns the longest intervals up to the limit, and none that is too short', () => {
-  fc.assert(
+it('returns the longest intervals up to the limit, and none that is too short', async () => {
+  await fc.assert(
     fc.property(intervalList, fc.nat(200), fc.nat(8), (pairs, minLength, limit) => {
       const lengthOf = (member: number): number =>
         (pairs[member]?.[1] ?? 0) - (pairs[member]?.[0] ?? 0);

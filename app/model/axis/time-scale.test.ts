@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { getTimeScale, createScaleWithBreaks } from './time-scale.ts';
 import { buildTrace, type EventSpec } from '../../timeline/testing/build-trace.ts';
@@ -25,12 +25,12 @@ it('has no breaks when all gaps are long', () => {
   expect(getTimeScale(at(0)).breaks).toEqual([]);
 });
 
-it('is monotonic and invertible', () => {
+it('is monotonic and invertible', async () => {
   const timeScale = createScaleWithBreaks(1_000_000, [
     { from: 100, until: 400_000 },
     { from: 500_000, until: 900_000 },
   ]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: -9000, max: 1_009_000 }), fc.nat(1000), (moment, by) => {
       expect(timeScale.at(timeScale.toAxis(moment))).toBeCloseTo(moment, 3);
       expect(timeScale.toAxis(moment + by + 1)).toBeGreaterThan(timeScale.toAxis(moment));
@@ -44,9 +44,9 @@ it('stays linear before a run that starts with an idle period', () => {
   expect(timeScale.toAxis(60_100) - timeScale.toAxis(60_000)).toBeCloseTo(100);
 });
 
-it('finds the first event at a position, to the microsecond', () => {
+it('finds the first event at a position, to the microsecond', async () => {
   const times = fc.uniqueArray(fc.nat(900_000), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(times, (eventTimes) => {
       const sorted = Uint32Array.from(eventTimes).sort();
       const timeScale = createScaleWithBreaks(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createScaleWithBreaks } from './time-scale.ts';
 import { clamp, fit, fitTo, isWhole, pan, reveal, zoom } from './view.ts';
@@ -58,7 +58,7 @@ it('zooms in axis units, so an idle minute does not get in the way', () => {
   expect(until).toBeLessThan(61_000);
 });
 
-it('stays within the run and non-empty after any sequence of zooms and pans', () => {
+it('stays within the run and non-empty after any sequence of zooms and pans', async () => {
   const timeScale = fc.constantFrom(
     RUN,
     QUIET,
@@ -69,7 +69,7 @@ it('stays within the run and non-empty after any sequence of zooms and pans', ()
     fc.record({ zoom: fc.double({ min: 0.01, max: 100, noNaN: true }), about: fc.nat(100_000) }),
     fc.record({ pan: fc.double({ min: -10, max: 10, noNaN: true }) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(timeScale, fc.array(edit, { maxLength: 30 }), (scale, edits) => {
       let view = fit(scale);
       for (const action of edits) {

@@ -1,5 +1,5 @@
 /** Property tests and examples of run comparison. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
@@ -9,8 +9,8 @@ import { sampleRun } from '../../testing/sample-run.ts';
 import { ABSENT, CHANGED, compareRuns, SAME, type Comparison } from './comparison.ts';
 
 describe('comparing two runs', () => {
-  it('finds no difference between a run and itself', () => {
-    fc.assert(
+  it('finds no difference between a run and itself', async () => {
+    await fc.assert(
       fc.property(specs(), (spec) => {
         const { first, differsA, differsB, pairs } = compareRuns(runTrace(spec), runTrace(spec));
         expect(first).toBeNull();
@@ -21,8 +21,8 @@ describe('comparing two runs', () => {
     );
   });
 
-  it('is symmetric', () => {
-    fc.assert(
+  it('is symmetric', async () => {
+    await fc.assert(
       fc.property(specs(), specs(), (one, other) => {
         const [a, b] = [
           runTrace(one),
@@ -38,8 +38,8 @@ describe('comparing two runs', () => {
     );
   });
 
-  it('marks the first difference and nothing before it', () => {
-    fc.assert(
+  it('marks the first difference and nothing before it', async () => {
+    await fc.assert(
       fc.property(specs(), fc.nat(99), (spec, seed) => {
         const [a, b] = [runTrace(spec), runTrace({ ...spec, seed })];
         const { first, differsA, differsB } = compareRuns(a, b);
@@ -52,8 +52,8 @@ describe('comparing two runs', () => {
     );
   });
 
-  it('pairs events one to one, and only events of the same kind', () => {
-    fc.assert(
+  it('pairs events one to one, and only events of the same kind', async () => {
+    await fc.assert(
       fc.property(specs(), fc.nat(99), (spec, seed) => {
         const [a, b] = [runTrace(spec), runTrace({ ...spec, seed })];
         const { pairs } = compareRuns(a, b);
@@ -67,8 +67,8 @@ describe('comparing two runs', () => {
     );
   });
 
-  it('confines the effects of a dropped message to its future cone', () => {
-    fc.assert(
+  it('confines the effects of a dropped message to its future cone', async () => {
+    await fc.assert(
       fc.property(specs(), fc.nat(), (spec, choice) => {
         const before = runTrace(spec);
         const dropped = findDeliveries(before)[choice % findDeliveries(before).length]!;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { read } from './shape.ts';
@@ -24,9 +24,9 @@ test('a mistyped value becomes empty, and its neighbours are kept', () => {
   });
 });
 
-test('any data is read as the shape’s type', () => {
+test('any data is read as the shape’s type', async () => {
   const json = fc.jsonValue({ maxDepth: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(json, fc.record({ term: json, voters: json, next: json })), (data) => {
       const { term, voters, next } = readExample(data);
       expect(term).toBeTypeOf('number');

@@ -1,5 +1,5 @@
 /** Tests that a context diff contains both states and marks only what differs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { rebuildAfter, rebuildBefore, diffValues, type DifferenceBranch } from './difference.ts';
@@ -17,8 +17,8 @@ const context = fc.dictionary(
   })).json,
 ) as fc.Arbitrary<Json>;
 
-it('can rebuild both states from the leaves', () => {
-  fc.assert(
+it('can rebuild both states from the leaves', async () => {
+  await fc.assert(
     fc.property(context, context, (before, after) => {
       const branch = diffValues('context', before, after);
       expect(rebuildAfter(branch)).toEqual(after);
@@ -28,8 +28,8 @@ it('can rebuild both states from the leaves', () => {
   );
 });
 
-it('marks nothing between equal states', () => {
-  fc.assert(
+it('marks nothing between equal states', async () => {
+  await fc.assert(
     fc.property(context, (state) => {
       expect(listChanges(diffValues('context', state, structuredClone(state)))).toEqual([]);
     }),

@@ -1,5 +1,5 @@
 /** Tests of the query parser and its error messages. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
@@ -48,15 +48,15 @@ const term: fc.Arbitrary<Term> = fc.oneof(
 );
 
 describe('the search field', () => {
-  it('parses every term that it formats', () => {
-    fc.assert(
+  it('parses every term that it formats', async () => {
+    await fc.assert(
       fc.property(fc.array(term, { maxLength: 5 }), (terms) => {
         expect(parseQuery(terms.map(writeTerm).join(' '))).toEqual({ terms, errors: [] });
       }),
     );
   });
 
-  it('returns terms and error messages for any input, and never throws', () => {
+  it('returns terms and error messages for any input, and never throws', async () => {
     const piece = fc.constantFrom(
       'node',
       'at',
@@ -84,7 +84,7 @@ describe('the search field', () => {
       '\\',
     );
     const typed = fc.array(piece, { maxLength: 12 }).map((pieces) => pieces.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(typed, (text) => {
         const { terms, errors } = parseQuery(text);
         expect(terms.length + errors.length).toBe(tokenize(text).length);

@@ -1,5 +1,5 @@
 /** Tests that the columnar, incremental search agrees with a naive scan. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
@@ -64,10 +64,10 @@ it('includes internal events if their kind or number is given', () => {
   expect(findEvents('node=A').some((index) => trace.kind(index) === 'step')).toBe(false);
 });
 
-it('gives the same result for any slice size and reports progress', () => {
+it('gives the same result for any slice size and reports progress', async () => {
   const question = { find: parseQuery('server -"reply"'), all: true, selected: null };
   const whole = findEvents('server -"reply"', trace, { all: true });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 60 }), (slice) => {
       const search = startSearch(trace, question);
       let before = -1;

@@ -4,9 +4,12 @@ import styles from './lab.module.css';
 
 let drawable: boolean | null = null;
 
+function hasCanvas(): boolean {
+  return (drawable ??= document.createElement('canvas').getContext('2d') !== null);
+}
+
 export function Drawable({ children }: { readonly children: ReactNode }) {
-  drawable ??= document.createElement('canvas').getContext('2d') !== null;
-  if (drawable) return children;
+  if (hasCanvas()) return children;
   return (
     <div className={styles['undrawn']} role="note">
       <p>The diagram needs canvas, which this browser does not provide.</p>

@@ -1,5 +1,5 @@
 /** Property tests of the shared time scale of two runs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isSilent } from '../../../sim-core/trace/event.ts';
 import { getFigure } from '../../model/figure/figure.ts';
@@ -16,8 +16,8 @@ import { AXES, type Axis } from '../../model/axis/axis.ts';
 const HALVES = ['upper', 'lower'] as const;
 
 describe.each(AXES)('the %s axis of two runs', (axis) => {
-  it('gives a time the same position in both runs, and is monotonic', () => {
-    fc.assert(
+  it('gives a time the same position in both runs, and is monotonic', async () => {
+    await fc.assert(
       fc.property(pairs, (pair) => {
         const [above, below] = HALVES.map((half) => sharedTimeScale(pair, half, axis));
         const times = [...getMergedRun(pair).data.at];
@@ -30,8 +30,8 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
     );
   });
 
-  it('keeps events in order, and aligns identical events', () => {
-    fc.assert(
+  it('keeps events in order, and aligns identical events', async () => {
+    await fc.assert(
       fc.property(pairs, (pair) => {
         const [above, below] = HALVES.map((half) => positionsOn(pair, half, axis));
         for (const positions of [above!, below!]) {
@@ -49,8 +49,8 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
     );
   });
 
-  it('finds the first event at or after a position', () => {
-    fc.assert(
+  it('finds the first event at or after a position', async () => {
+    await fc.assert(
       fc.property(pairs, fc.nat(), (pair, choice) => {
         for (const half of HALVES) {
           const scale = sharedTimeScale(pair, half, axis);

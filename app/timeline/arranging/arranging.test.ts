@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   plainArrangement,
@@ -22,8 +22,8 @@ it('moves a lane past the next visible lane, within its pinned or unpinned group
   expect(move('0-1-2', 2, 1)).toBeNull();
 });
 
-it('moves a lane before another or to the end, and loses no lane', () => {
-  fc.assert(
+it('moves a lane before another or to the end, and loses no lane', async () => {
+  await fc.assert(
     fc.property(fc.nat(4), fc.option(fc.nat(4)), (lane, before) => {
       const lanes = moveLaneBefore(plainArrangement(5), lane, before).lanes.map((one) => one.lane);
       expect([...lanes].sort()).toEqual([0, 1, 2, 3, 4]);

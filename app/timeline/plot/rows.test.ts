@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readArrangement } from '../../model/run/arrangement.ts';
 import { computeLayout } from '../layout.ts';
@@ -51,13 +51,13 @@ it('keeps pinned rows on top when scrolled, and hides the rows behind them', () 
   expect(scrolled.rowsOf(0)).toEqual([]);
 });
 
-it('keeps rows ordered, separate and inside the plot for any arrangement', () => {
+it('keeps rows ordered, separate and inside the plot for any arrangement', async () => {
   const flags = fc.constantFrom('', 'p', 'f', 'u', 'pf', 'h');
   const order = fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 5 });
   const text = fc
     .tuple(order, fc.array(flags, { minLength: 5, maxLength: 5 }))
     .map(([lanes, of]) => lanes.map((lane, i) => `${lane}${of[i] ?? ''}`).join('-'));
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.nat(500), (written, more) => {
       const { arrangement } = arranged(written);
       const height = computeMinHeight(traceIndex, arrangement) + more;

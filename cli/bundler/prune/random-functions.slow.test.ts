@@ -3,7 +3,7 @@
  * something else, they still do, or the edit is refused.
  */
 import { createContext, runInContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkEdit, PRUNED } from '../../../sim-core/authoring/source/usage/edits.ts';
 import { byDepth } from '../../../sim-core/testing/depth.ts';
@@ -138,7 +138,7 @@ function isRefused(read, { text, gaps }) {
   }
 }
 
-test('pruning changes no result of a function, and an edit gets the true result or none', () => {
+test('pruning changes no result, and an edit gets the true result or none', async () => {
   const check = (numbers, length) => {
     const write = createWriter(numbers);
     const [read, edit, text] = [write(READS, 0), write(READS, 0), writeFile(write, length)];
@@ -153,5 +153,5 @@ test('pruning changes no result of a function, and an edit gets the true result 
   };
   const numbers = fc.array(fc.noBias(fc.nat(99_999)), { minLength: 200, maxLength: 200 });
   const property = fc.property(numbers, fc.integer({ min: 1, max: 8 }), check);
-  fc.assert(property, { numRuns: byDepth(200, 10_000) });
+  await fc.assert(property, { numRuns: byDepth(200, 10_000) });
 });

@@ -1,5 +1,5 @@
 /** Random files whose objects alias and change each other give the same value when pruned. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { byDepth } from '../../../sim-core/testing/depth.ts';
 import { pruneFiles } from './prune.ts';
@@ -71,7 +71,7 @@ function evaluate(text) {
   }
 }
 
-test('pruning never changes the value that a protocol reads', () => {
+test('pruning never changes the value that a protocol reads', async () => {
   const line = fc.array(fc.noBias(fc.nat(9999)), { minLength: 7, maxLength: 7 });
   const main = {
     name: '',
@@ -85,7 +85,10 @@ test('pruning never changes the value that a protocol reads', () => {
     const pruned = pruneFiles([main, { name: 'a.js', text, imports: new Map() }]).get('a.js').text;
     expect(evaluate(pruned), `${text}\n${pruned}`).toEqual(expected);
   };
-  fc.assert(fc.property(fc.array(line, { minLength: 2, maxLength: 10, size: 'max' }), check), {
-    numRuns: byDepth(200, 10_000),
-  });
+  await fc.assert(
+    fc.property(fc.array(line, { minLength: 2, maxLength: 10, size: 'max' }), check),
+    {
+      numRuns: byDepth(200, 10_000),
+    },
+  );
 });

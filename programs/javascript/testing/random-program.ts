@@ -5,7 +5,7 @@
  * In real Node, a timer races with an immediate and with a timer of another delay. A round
  * therefore has only immediates, or only timers of one delay, or it waits until its timers are due.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const PRELUDE = `
   const { EventEmitter, once } = require('events');
@@ -67,16 +67,17 @@ const TIMERS = [
   'setTimeout(() => handles.splice(#, 1)[0]?.refresh(), 2)',
 ];
 
-export function generateProgram(seed: number, roundCount: number): string {
+export async function generateProgram(seed: number, roundCount: number): Promise<string> {
   const withImmediates = block([...ANYWHERE, ...IMMEDIATES, ...IMMEDIATES], 3);
   const dueTimers = fc
     .array(withImmediates, { minLength: 2, maxLength: 4 })
     .map(([first, ...rest]) => `${first} ${rest.map(toTimeout).join(' ')} spin();`);
   const round = fc.oneof(withImmediates, block([...ANYWHERE, ...TIMERS, ...TIMERS], 3), dueTimers);
   let label = 0;
-  const rounds = fc
-    .sample(round, { seed, numRuns: roundCount })
-    .map((text) => `() => { log('round @'); ${text} },`.replaceAll('@', () => String(label++)));
+  const texts = await fc.sample(round, { seed, numRuns: roundCount });
+  const rounds = texts.map((text) =>
+    `() => { log('round @'); ${text} },`.replaceAll('@', () => String(label++)),
+  );
   return `${PRELUDE}
     const rounds = [\n${rounds.join('\n')}\n];
     process.on('beforeExit', () => rounds.length > 0 && (reset(), setImmediate(rounds.shift())));`;

@@ -1,6 +1,6 @@
 /** The known answers about snapshot isolation. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { HistoryOperation } from '../../../sim-core/checkers/history.ts';
 import { checkSerializable } from '../../../sim-core/checkers/transactions/serializable.ts';
@@ -21,7 +21,7 @@ it('both doctors go home exactly if two antidependencies form a cycle', () => {
   expect(new Set(outcomes)).toEqual(new Set(['holds', 'violated']));
 });
 
-it('every cycle under snapshot isolation has two adjacent antidependencies', () => {
+it('every cycle under snapshot isolation has two adjacent antidependencies', async () => {
   const key = fc.constantFrom('x', 'y', 'z');
   const transaction = fc.record({ read: key, write: key, age: fc.nat(3) });
   let cycles = 0;
@@ -32,7 +32,7 @@ it('every cycle under snapshot isolation has two adjacent antidependencies', () 
     expect([...kinds, kinds[0]].join()).toContain('rw,rw');
     cycles++;
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
   expect(cycles).toBeGreaterThan(0);
 });
 

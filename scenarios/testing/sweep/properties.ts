@@ -1,5 +1,5 @@
 /** Property tests of runs, over random specs of a lesson. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Choices } from '../../../sim-core/base/choices.ts';
 import { keyedRng } from '../../../sim-core/base/rng.ts';
@@ -78,8 +78,8 @@ function ignoresLinkDown({ nodes }: Cluster): boolean {
 }
 
 function checkDeterminism(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): void {
-  it('properties: a run is identical for the same spec', () => {
-    fc.assert(
+  it('properties: a run is identical for the same spec', async () => {
+    await fc.assert(
       fc.property(specs, (spec) => {
         runTwice(scenario, spec);
       }),
@@ -87,8 +87,8 @@ function checkDeterminism(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): voi
     );
   });
 
-  it('properties: the declaration order of nodes, parts and keys changes nothing', () => {
-    fc.assert(
+  it('properties: the declaration order of nodes, parts and keys changes nothing', async () => {
+    await fc.assert(
       fc.property(specs, fc.nat(5), (spec, rotation) => {
         const cluster = buildCluster(scenario, spec);
         const other = { ...cluster, nodes: permuteNodes(cluster.nodes, rotation) };
@@ -103,8 +103,8 @@ function checkDeterminism(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): voi
 }
 
 function checkOverriddenDraw(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): void {
-  it('properties: overriding one draw moves that delivery and nothing before it', () => {
-    fc.assert(
+  it('properties: overriding one draw moves that delivery and nothing before it', async () => {
+    await fc.assert(
       fc.property(specs, fc.nat(), (drawn, choice) => {
         const spec = { ...drawn, interventions: [] };
         const before = recordRun(scenario, spec);
@@ -137,8 +137,8 @@ function getMaxLatency(scenario: Scenario, spec: RunSpec, link: Required<LinkFil
 }
 
 function checkDrop(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): void {
-  it('properties: dropping one message changes only its future cone', () => {
-    fc.assert(
+  it('properties: dropping one message changes only its future cone', async () => {
+    await fc.assert(
       fc.property(specs, fc.nat(), (drawn, choice) => {
         // A duplicate would be in flight on the connection that the drop breaks, and be lost too.
         const single = drawn.interventions.filter((one) => one.do !== 'duplicate');
@@ -155,8 +155,8 @@ function checkDrop(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): void {
 }
 
 function checkAddedMessage(scenario: Scenario, specs: fc.Arbitrary<RunSpec>): void {
-  it('properties: a message of a new type that gets no reply changes no other delivery', () => {
-    fc.assert(
+  it('properties: an unanswered message of a new type changes no other delivery', async () => {
+    await fc.assert(
       fc.property(specs, (spec) => {
         const cluster = withDatagrams(buildCluster(scenario, { ...spec, parameters: {} }));
         const plain = runDeliveries(cluster, keyedRng(spec.seed));

@@ -1,5 +1,5 @@
 /** Any argument gives a run, a verdict or an error message, and never throws out of the engine. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { replayLink, TestProtocol, toLink, toSource } from '../../testing/user-protocol.ts';
 import { loadTrustedScenario } from '../source/load-trusted.ts';
@@ -50,7 +50,7 @@ function damage(call: string, position: number, given: string): string {
   return `${call.slice(0, start)}${args.join(', ')})`;
 }
 
-it('survives any argument of any method', () => {
+it('survives any argument of any method', async () => {
   const call = fc.tuple(fc.constantFrom(...CALLS), fc.nat(3), value).map((all) => damage(...all));
   const property = fc.property(call, (code) => {
     const isAction = code.startsWith('me.');
@@ -71,5 +71,5 @@ it('survives any argument of any method', () => {
       if (finding.outcome === 'violated') protocol.replayCounterexample(finding.claim, finding);
     }
   });
-  fc.assert(property, { numRuns: 600 });
+  await fc.assert(property, { numRuns: 600 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseDrawing } from '../../testing/drawing.ts';
 import type { HistoryOperation } from '../history.ts';
@@ -34,7 +34,7 @@ it('answers unknown when its budget is used up', () => {
   expect(checkCausal(register, history, { budget: 8 }).answer).toBe('unknown');
 });
 
-it('agrees with a search over all partial orders', () => {
+it('agrees with a search over all partial orders', async () => {
   const call = fc.record({
     node: fc.constantFrom('A', 'B'),
     key: fc.constantFrom('x', 'x', 'y'),
@@ -57,7 +57,7 @@ it('agrees with a search over all partial orders', () => {
     answers.add(expected);
     expect(checkCausal(register, history).answer).toBe(expected ? YES : `not ${YES}`);
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
   expect(answers.size).toBe(2);
 });
 

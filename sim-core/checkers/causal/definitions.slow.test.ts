@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byDepth } from '../../testing/depth.ts';
 import { createOperation, parseDrawing } from '../../testing/drawing.ts';
@@ -65,7 +65,7 @@ it('explains a read that only another read makes stale', () => {
   expect(describeDifference(register, decide(INDIRECT))).toContain("B's read of 2 at x puts");
 });
 
-it('agrees with the definitions, and returns orders that satisfy them', () => {
+it('agrees with the definitions, and returns orders that satisfy them', async () => {
   const call = fc.record({
     node: fc.constantFrom('A', 'B', 'B', 'C'),
     key: fc.constantFrom('x', 'x', 'x', 'y'),
@@ -88,7 +88,7 @@ it('agrees with the definitions, and returns orders that satisfy them', () => {
     expectValidOrders(history, found);
     seen.add(expected.join(' '));
   });
-  fc.assert(property, { numRuns: byDepth(400, 30_000), seed: 1 });
+  await fc.assert(property, { numRuns: byDepth(400, 30_000), seed: 1 });
   expect([...seen]).toEqual(expect.arrayContaining(['yes yes yes', 'yes no no', 'no no no']));
 }, 600_000);
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from '../../base/json.ts';
 import {
@@ -18,8 +18,8 @@ const models = MODELS.map((model) => [model.name, model] as const);
 describe.each(models)('a %s', (_, model) => {
   it.each(['few', 'unique'] as const)(
     'accepts the results of the reference object, with %s values',
-    (values) => {
-      forAll(model, { values }, (generated) => {
+    async (values) => {
+      await forAll(model, { values }, (generated) => {
         for (const { one, before, after } of walk(model, generated)) {
           expect(after, canonical([before, one.args, one.value])).not.toBeNull();
         }
@@ -27,8 +27,8 @@ describe.each(models)('a %s', (_, model) => {
     },
   );
 
-  it('rejects results from other states and wrong rejections', () => {
-    forAll(model, {}, (generated) => {
+  it('rejects results from other states and wrong rejections', async () => {
+    await forAll(model, {}, (generated) => {
       for (const { one, before, truth } of walk(model, generated)) {
         for (const result of listOtherResults(model, generated, one, truth)) {
           const accepted = model.apply(before, { ...one, ...result }) !== null;
@@ -41,8 +41,8 @@ describe.each(models)('a %s', (_, model) => {
     });
   });
 
-  it('applies an operation with an unknown outcome, whatever its result', () => {
-    forAll(model, {}, (generated) => {
+  it('applies an operation with an unknown outcome, whatever its result', async () => {
+    await forAll(model, {}, (generated) => {
       for (const { one, before, after } of walk(model, generated)) {
         const lost = { ...one, outcome: 'info', value: null, error: '' } as const;
         expect(model.apply(before, lost)).toEqual(after);
@@ -50,8 +50,8 @@ describe.each(models)('a %s', (_, model) => {
     });
   });
 
-  it('keeps its state on reads and rejected calls', () => {
-    forAll(model, {}, (generated) => {
+  it('keeps its state on reads and rejected calls', async () => {
+    await forAll(model, {}, (generated) => {
       for (const { one, before, after } of walk(model, generated)) {
         const isIdle = model.operations[one.name]?.reads === true || one.outcome === 'fail';
         if (isIdle) expect(after?.state).toEqual(before);
@@ -59,9 +59,9 @@ describe.each(models)('a %s', (_, model) => {
     });
   });
 
-  it('reaches only valid states, and describes its states and operations', () => {
+  it('reaches only valid states, and describes its states and operations', async () => {
     expect(model.holds(model.initial)).toBe(true);
-    forAll(model, {}, (generated) => {
+    await forAll(model, {}, (generated) => {
       for (const { one, before } of walk(model, generated)) {
         expect(model.holds(before)).toBe(true);
         expect(model.words(before)).toMatch(/^(?:holds|is|has) ./);
@@ -120,14 +120,14 @@ interface WalkStep {
 type CallResult = Pick<HistoryOperation, 'outcome' | 'value' | 'error'>;
 
 /** Generates histories of one client, with sequential calls and correct results. */
-function forAll(
+async function forAll(
   model: AnyModel,
   style: { readonly values?: 'few' | 'unique' },
   property: (generated: GeneratedHistory) => void,
-): void {
+): Promise<void> {
   const operations = { min: 1, max: 15 };
   const alone = { ...SMALL, operations, clients: 1, wrongResults: 0, losses: 0, ...style };
-  fc.assert(fc.property(anyHistory(model, alone), property), { numRuns: 50 });
+  await fc.assert(fc.property(anyHistory(model, alone), property), { numRuns: 50 });
 }
 
 /** Returns each operation with the state before and after it. */

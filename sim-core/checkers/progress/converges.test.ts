@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import type { ScriptedFault, TimedFault } from '../../kernel/script.ts';
@@ -95,8 +95,8 @@ describe('convergence of a healed core', () => {
 });
 
 describe('tiny worlds', () => {
-  it('converge in gossip once all nodes are healed, whatever happened before', () => {
-    fc.assert(
+  it('converge in gossip once all nodes are healed, whatever happened before', async () => {
+    await fc.assert(
       fc.property(anyGossip(6), (tiny) => {
         const names = tiny.nodes.map(({ name }) => name);
         const heal: TimedFault = { at: ms(20), fault: { type: 'liveness', core: names } };

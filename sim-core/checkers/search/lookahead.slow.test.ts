@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyHistory, SMALL, type HistoryStyle } from '../../testing/any-history.ts';
 import { listOrders, isLinearizable, mayHaveHappened } from '../../testing/brute-force.ts';
@@ -28,7 +28,7 @@ describe.each(models)('the lookahead search on a %s', (_, model) => {
     ['few values', CROWDED],
     ['few values and few losses', { ...CROWDED, losses: 5, clients: 3 }],
     ['unique values', { ...CROWDED, values: 'unique' }],
-  ] as const)('agrees with brute force, with %s', (_name, style) => {
+  ] as const)('agrees with brute force, with %s', async (_name, style) => {
     const answers = new Set<string>();
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const operations = filterInformative(model, history);
@@ -38,7 +38,7 @@ describe.each(models)('the lookahead search on a %s', (_, model) => {
       if (answer === 'yes') expect(isValidOrder(asked, order)).toBe(true);
       answers.add(answer);
     });
-    fc.assert(property, { numRuns: RUNS });
+    await fc.assert(property, { numRuns: RUNS });
     expect(answers.size).toBe(2);
   });
 });
@@ -46,10 +46,10 @@ describe.each(models)('the lookahead search on a %s', (_, model) => {
 describe.each(models)('the search hints of a %s', (_, model) => {
   const style = { ...CROWDED, operations: { min: 4, max: 5 } };
 
-  it('never rule out a result that some order produces', () => {
+  it('never rule out a result that some order produces', async () => {
     let ruledOut = 0;
     const unique = { ...style, values: 'unique' } as const;
-    forAll(model, unique, (state, calls) => {
+    await forAll(model, unique, (state, calls) => {
       // One call is omitted, so the value that it wrote is missing.
       const [, asked, ...others] = calls;
       if (!asked) return;
@@ -65,8 +65,8 @@ describe.each(models)('the search hints of a %s', (_, model) => {
     expect(ruledOut).toBeGreaterThan(0);
   });
 
-  it('merge states only if no sequence of calls distinguishes them', () => {
-    forAll(model, style, (state, calls) => {
+  it('merge states only if no sequence of calls distinguishes them', async () => {
+    await forAll(model, style, (state, calls) => {
       const merge = model.mergeStates?.(calls);
       if (!merge) return;
       const first = merge(state);
@@ -119,14 +119,14 @@ function applyAll(
 }
 
 /** Checks a property for the calls and initial state of random histories. */
-function forAll(
+async function forAll(
   model: AnyModel,
   style: HistoryStyle,
   check: (state: HistoryOperation['value'], calls: readonly HistoryOperation[]) => void,
-): void {
+): Promise<void> {
   const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
     const calls = history.filter((one) => mayHaveHappened({ model }, one));
     check(getInitialState(model, 'x', { initial }), filterInformative(model, calls));
   });
-  fc.assert(property, { numRuns: RUNS });
+  await fc.assert(property, { numRuns: RUNS });
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { anyHistory, SMALL } from '../../testing/any-history.ts';
 import { isLinearizable } from '../../testing/brute-force.ts';
@@ -9,7 +9,7 @@ import { searchSparse } from './sparse.ts';
 
 it.each(MODELS.map((model) => [model.name, model] as const))(
   'the sparse search on a %s returns only valid orders, and finds most',
-  (_, model) => {
+  async (_, model) => {
     const counts = { valid: 0, found: 0 };
     const style = { ...SMALL, losses: 0, wrongResults: 40 };
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
@@ -25,7 +25,7 @@ it.each(MODELS.map((model) => [model.name, model] as const))(
         ({ state } = model.apply(state, one)!);
       });
     });
-    fc.assert(property, { numRuns: 40 });
+    await fc.assert(property, { numRuns: 40 });
     expect(counts.found).toBeGreaterThan(counts.valid / 2);
   },
 );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyHistory, SMALL, type HistoryStyle } from '../../testing/any-history.ts';
 import type { HistoryOperation } from '../history.ts';
@@ -22,8 +22,8 @@ const RUNS = Number(process.env['LIGHTCONE_AHEAD'] ?? 60);
 
 // Other tests compare the plain search with brute force.
 describe.each(MODELS.map((model) => [model.name, model] as const))('on a %s', (_, model) => {
-  it('narrowing and pooling unknown outcomes keep the verdict and the culprit', () => {
-    forAll(model, (input) => {
+  it('narrowing and pooling unknown outcomes keep the verdict and the culprit', async () => {
+    await forAll(model, (input) => {
       const { operations, originals } = narrowUnknownOutcomes(input);
       const found = search(createLookaheadProblem({ ...input, operations }, true), Infinity);
       const expected = searchPlainly(input);
@@ -36,8 +36,8 @@ describe.each(MODELS.map((model) => [model.name, model] as const))('on a %s', (_
     });
   });
 
-  it('a window refutes only a history that has no order', () => {
-    forAll(model, (input) => {
+  it('a window refutes only a history that has no order', async () => {
+    await forAll(model, (input) => {
       input.operations.forEach((_due, number) => {
         const last = input.operations[findImpassable(input, number)];
         if (!last) return;
@@ -59,7 +59,7 @@ const anyCall = fc.record({
 
 it.each(['key-value', 'register'])(
   'a valid %s history with ambiguous results stays valid',
-  (name) => {
+  async (name) => {
     const model = MODELS.find((one) => one.name === name)!;
     const property = fc.property(fc.array(anyCall, { minLength: 5, maxLength: 9 }), (calls) => {
       let state = model.initial;
@@ -90,7 +90,7 @@ it.each(['key-value', 'register'])(
       const first = history.reduce((a, b) => (b.ended < a.ended ? b : a));
       expect(findImpassable(input, history.indexOf(first))).toBe(-1);
     });
-    fc.assert(property, { numRuns: 25 * RUNS });
+    await fc.assert(property, { numRuns: 25 * RUNS });
   },
 );
 
@@ -98,7 +98,7 @@ function searchPlainly(input: SearchInput) {
   return search(createProblem(input, buildRealTimeChains(input.operations)), Infinity);
 }
 
-function forAll(model: AnyModel, check: (input: SearchInput) => void): void {
+async function forAll(model: AnyModel, check: (input: SearchInput) => void): Promise<void> {
   const histories = fc.oneof(
     anyHistory(model, LOSSY),
     anyHistory(model, { ...LOSSY, values: 'unique' }),
@@ -107,5 +107,5 @@ function forAll(model: AnyModel, check: (input: SearchInput) => void): void {
     const operations = filterInformative(model, history);
     check({ model, operations, initial: getInitialState(model, 'x', { initial }) });
   });
-  fc.assert(property, { numRuns: RUNS });
+  await fc.assert(property, { numRuns: RUNS });
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { storeReads, begins, crash, ends, storeWrites } from '../../testing/session.ts';
 import type { EventBuilder } from '../../testing/event-builder.ts';
@@ -14,8 +14,8 @@ import { createSessionRecorder } from './record.ts';
 const SCOPES: readonly VersionScope[] = ['each key', 'the store'];
 
 describe('the session guarantees', () => {
-  it.each(SCOPES)('agree with their definitions, for %s', (scope) => {
-    fc.assert(
+  it.each(SCOPES)('agree with their definitions, for %s', async (scope) => {
+    await fc.assert(
       fc.property(anyActs, (acts) => {
         const events = toStory(acts).map((item, index) => withNumber(item(index), index));
         const { operations, see } = createSessionRecorder();
@@ -32,8 +32,8 @@ describe('the session guarantees', () => {
     );
   });
 
-  it('are each violated by some generated histories and satisfied by others', () => {
-    const samples = fc.sample(anyActs, 200).map((acts) => {
+  it('are each violated by some generated histories and satisfied by others', async () => {
+    const samples = (await fc.sample(anyActs, 200)).map((acts) => {
       return toStory(acts).map((item, index) => withNumber(item(index), index));
     });
     for (const guarantee of SESSION_GUARANTEES) {
@@ -45,8 +45,8 @@ describe('the session guarantees', () => {
     }
   });
 
-  it('report two operations, of which one ended before the other began', () => {
-    fc.assert(
+  it('report two operations, of which one ended before the other began', async () => {
+    await fc.assert(
       fc.property(anyActs, (acts) => {
         const { operations, see } = createSessionRecorder();
         toStory(acts).forEach((item, index) => see(withNumber(item(index), index)));

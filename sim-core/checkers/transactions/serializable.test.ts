@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { HistoryOperation } from '../history.ts';
 import type { Dependency } from './dependencies.ts';
@@ -35,7 +35,7 @@ it('answers unknown when its budget is used up', () => {
   expect(checkSerializable(history, { initial, budget: 3 }).answer).toBe('unknown');
 });
 
-it('agrees with running every serial order', () => {
+it('agrees with running every serial order', async () => {
   const transaction = fc.stringMatching(/^([rw][xy][01] ){1,3}[.,;?!]$/);
   const seen = new Set<string>();
   const property = fc.property(fc.array(transaction, { minLength: 3, maxLength: 5 }), (texts) => {
@@ -49,7 +49,7 @@ it('agrees with running every serial order', () => {
     seen.add(anomaly === null ? 'order' : 'cycle' in anomaly ? 'cycle' : 'read');
     if (anomaly && 'cycle' in anomaly) expectCycle(anomaly.cycle);
   });
-  fc.assert(property, { numRuns: 600 });
+  await fc.assert(property, { numRuns: 600 });
   expect(seen.size).toBe(3);
 });
 

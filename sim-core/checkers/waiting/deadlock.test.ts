@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crashes, executes, reports } from '../../testing/request-events.ts';
 import { event, judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
@@ -254,8 +254,8 @@ describe('a deadlock', () => {
 describe('for any sequence of facts', () => {
   it.each<WaitForOptions>([{}, { queue: 'first come, first served' }])(
     'a cycle is found at the fact that closes it: $queue',
-    (options) => {
-      fc.assert(
+    async (options) => {
+      await fc.assert(
         fc.property(fc.array(anyFact, { maxLength: 40 }), (story) => {
           const graph = new WaitForGraph(options);
           story.every((build, index) => {
@@ -298,9 +298,9 @@ describe('dining philosophers', () => {
     .array(fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 3 }), { maxLength: 16 })
     .map((rounds) => rounds.flat());
 
-  it('are reported as deadlocked exactly when there is a cycle', () => {
+  it('are reported as deadlocked exactly when there is a cycle', async () => {
     let cycles = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyOrder, (order) => {
         const story = dine(order, (seat) => [seat, (seat + 1) % FORKS]);
         const graph = new WaitForGraph();
@@ -327,8 +327,8 @@ describe('dining philosophers', () => {
     expect(witness.length).toBe(2 * FORKS);
   });
 
-  it('never deadlock if each takes the lower-numbered fork first', () => {
-    fc.assert(
+  it('never deadlock if each takes the lower-numbered fork first', async () => {
+    await fc.assert(
       fc.property(anyOrder, (order) => {
         const story = dine(order, (seat) => [
           Math.min(seat, (seat + 1) % FORKS),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crashes } from '../../testing/request-events.ts';
 import { judgeEvents, type EventBuilder } from '../../testing/event-builder.ts';
@@ -36,9 +36,9 @@ describe('mutual exclusion', () => {
     expect(verdict(story).outcome).toBe('holds');
   });
 
-  it('agrees with counting the holders at every moment', () => {
+  it('agrees with counting the holders at every moment', async () => {
     const edit = fc.tuple(fc.constantFrom('A', 'B', 'C'), fc.constantFrom('x', 'y'), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { maxLength: 8 }), (changes) => {
         const story = changes.map(([who, what, takes]) => (takes ? has : releases)(who, what));
         const isExclusive = changes.every((_, last) =>

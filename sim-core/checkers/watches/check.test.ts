@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fact } from '../../kernel/facts.ts';
 import { violatedByDefinition } from '../../testing/watch-definitions.ts';
@@ -9,15 +9,15 @@ import { checkWatches, countPremises } from './check.ts';
 import { createWatchRecorder } from './record.ts';
 
 describe('the nine watch guarantees', () => {
-  it('hold for every correct watch', () => {
-    fc.assert(
+  it('hold for every correct watch', async () => {
+    await fc.assert(
       fc.property(anyCorrectWatch, (facts) => void expect(findViolations(facts)).toEqual([])),
       { numRuns: 80 },
     );
   });
 
-  it('agree with their definitions on arbitrary events', () => {
-    fc.assert(
+  it('agree with their definitions on arbitrary events', async () => {
+    await fc.assert(
       fc.property(
         anyNoise,
         (facts) => void expect(listViolated(facts)).toEqual(violatedByDefinition(facts)),
@@ -26,11 +26,11 @@ describe('the nine watch guarantees', () => {
     );
   });
 
-  it('agree with their definitions on nearly correct watches', () => {
+  it('agree with their definitions on nearly correct watches', async () => {
     const nearly = fc.tuple(anyCorrectWatch, anyDamage, anyDamage).map(([facts, one, other]) => {
       return applyDamage(applyDamage(facts, one), other);
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         nearly,
         (facts) => void expect(listViolated(facts)).toEqual(violatedByDefinition(facts)),
@@ -39,12 +39,12 @@ describe('the nine watch guarantees', () => {
     );
   });
 
-  it('are each violated by some of the generated cases', () => {
+  it('are each violated by some of the generated cases', async () => {
     const samples = [
-      ...fc.sample(anyNoise, 150).map(listViolated),
-      ...fc
-        .sample(fc.tuple(anyCorrectWatch, anyDamage), 150)
-        .map(([f, d]) => listViolated(applyDamage(f, d))),
+      ...(await fc.sample(anyNoise, 150)).map(listViolated),
+      ...(await fc.sample(fc.tuple(anyCorrectWatch, anyDamage), 150)).map(([f, d]) =>
+        listViolated(applyDamage(f, d)),
+      ),
     ];
     for (const guarantee of WATCH_GUARANTEES) {
       const violated = samples.filter((names) => names.includes(guarantee));
@@ -52,8 +52,8 @@ describe('the nine watch guarantees', () => {
     }
   });
 
-  it('give the same violations separately and together', () => {
-    fc.assert(
+  it('give the same violations separately and together', async () => {
+    await fc.assert(
       fc.property(anyNoise, (facts) => {
         const { record } = recordFacts(facts);
         const alone = WATCH_GUARANTEES.flatMap((one) => checkWatches(record, [one]));
@@ -63,8 +63,8 @@ describe('the nine watch guarantees', () => {
     );
   });
 
-  it('report the version, the key, the watch event and a sorted witness', () => {
-    fc.assert(
+  it('report the version, the key, the watch event and a sorted witness', async () => {
+    await fc.assert(
       fc.property(anyNoise, (facts) => {
         for (const { event, witness, sentence, version, key } of findViolations(facts)) {
           expect(['observed', 'bookmarked']).toContain(facts[event]?.fact);

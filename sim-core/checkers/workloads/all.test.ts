@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
 import { WORKLOADS } from './all.ts';
@@ -67,9 +67,9 @@ it('names both clients that received an id', () => {
 const anyValue = fc.constantFrom<Json>(1, '1', [1], '[1]', null, { a: 1 });
 const isSame = (a: Json, b: Json): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-it('finds the duplicate ids that comparing all pairs finds', () => {
+it('finds the duplicate ids that comparing all pairs finds', async () => {
   const calls = fc.array(anyCall(anyValue.map((id) => call('generate', null, id))));
-  compareVerdicts(uniqueIds, calls, (history) => {
+  await compareVerdicts(uniqueIds, calls, (history) => {
     const ids = select(history, 'generate', 'ok');
     return ids.every((a) => ids.every((b) => a === b || !isSame(a.value, b.value)));
   });
@@ -86,13 +86,13 @@ it('reads the payload of an echo from the body of the reply', () => {
   });
 });
 
-it('finds the wrong echoes that comparing texts finds', () => {
+it('finds the wrong echoes that comparing texts finds', async () => {
   const pairs = fc.oneof(
     anyValue.map((one) => [one, one] as const),
     fc.tuple(anyValue, anyValue),
   );
   const calls = pairs.map(([sent, payload]) => call('echo', sent, { echo: payload }));
-  compareVerdicts(echo, fc.array(anyCall(calls), { maxLength: 5 }), (history) =>
+  await compareVerdicts(echo, fc.array(anyCall(calls), { maxLength: 5 }), (history) =>
     select(history, 'echo', 'ok').every(({ input, value }) => isSame({ echo: input }, value)),
   );
 });

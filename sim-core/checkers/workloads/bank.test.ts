@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { getFields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
@@ -96,7 +96,7 @@ const anyCalls = fc.array(
 
 it.each([undefined, [2, 2, 2]])(
   'agrees with trying every subset of transfers from %j',
-  (initial) => {
+  async (initial) => {
     const isCorrect = (history: readonly WorkloadOperation[]): boolean => {
       const reads = select(history, 'read', 'ok').map(({ value, ended }) => ({
         balances: Object.values(value ?? {}).map(Number),
@@ -117,6 +117,6 @@ it.each([undefined, [2, 2, 2]])(
         ACCOUNTS.every((account) => starts.some((start) => canStartWith(account, start)))
       );
     };
-    compareVerdicts(bank, anyCalls, isCorrect, initial);
+    await compareVerdicts(bank, anyCalls, isCorrect, initial);
   },
 );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { sum } from '../../base/lists.ts';
 import { boundedCounter, pnCounter } from './counters.ts';
@@ -104,8 +104,8 @@ function listSums(
     .map((applied) => sum(applied.map(({ input }) => Number(input))));
 }
 
-it.each([FINAL, {}])('agrees with trying every subset of the adds, with marks %j', (mark) => {
-  compareVerdicts(pnCounter, anyCalls(mark), (history) => {
+it.each([FINAL, {}])('agrees with trying every subset of the adds, with marks %j', async (mark) => {
+  await compareVerdicts(pnCounter, anyCalls(mark), (history) => {
     const isMarked = history.some(({ details }) => details['final?']);
     const awaited = select(history, 'add', 'ok', 'info');
     const isFinal = (one: WorkloadOperation): boolean =>
@@ -121,8 +121,8 @@ it.each([FINAL, {}])('agrees with trying every subset of the adds, with marks %j
   });
 });
 
-it('bounds a read by the least and the greatest possible sum', () => {
-  compareVerdicts(boundedCounter, anyCalls({}), (history) =>
+it('bounds a read by the least and the greatest possible sum', async () => {
+  await compareVerdicts(boundedCounter, anyCalls({}), (history) =>
     select(history, 'read', 'ok').every((one) => {
       const sums = listSums(
         history,

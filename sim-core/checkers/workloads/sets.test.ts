@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isList } from '../models/model.ts';
 import { expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
@@ -98,8 +98,8 @@ function listLacking(history: readonly WorkloadOperation[], last: WorkloadOperat
   return [0, 1].filter((item) => isShown(item) && !has(last, item));
 }
 
-it('agrees with trying every outcome of the unknown adds', () => {
-  compareVerdicts(growOnlySet, anyCalls, (history) => {
+it('agrees with trying every outcome of the unknown adds', async () => {
+  await compareVerdicts(growOnlySet, anyCalls, (history) => {
     const reads = select(history, 'read', 'ok');
     const isExplained = listSubsets(select(history, 'add', 'info')).some((applied) => {
       const adds = [...applied, ...select(history, 'add', 'ok')];
@@ -113,8 +113,8 @@ it('agrees with trying every outcome of the unknown adds', () => {
   });
 });
 
-it('counts the values that any final read lacks', () => {
-  fc.assert(
+it('counts the values that any final read lacks', async () => {
+  await fc.assert(
     fc.property(anyCalls, (calls) => {
       const history = buildHistory(calls);
       const lacking = select(history, 'read', 'ok').flatMap((one) => listLacking(history, one));

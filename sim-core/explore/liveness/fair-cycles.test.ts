@@ -1,5 +1,5 @@
 /** The search for fair cycles, compared with an enumeration of all sets of edges. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findFairComponents, findFairLoop } from './fair-cycles.ts';
 import type { Edge, Graph } from './graph.ts';
@@ -41,7 +41,7 @@ function isStronglyConnected(arcs: readonly Arc[]): boolean {
   });
 }
 
-it('finds exactly the states on fair cycles, and a fair loop through each', () => {
+it('finds exactly the states on fair cycles, and a fair loop through each', async () => {
   const seen = { fair: 0, unfair: 0 };
   const property = fc.property(anyCase, ({ arcs, pending, among }) => {
     const inside = arcs.filter(({ from, to }) => among.includes(from) && among.includes(to));
@@ -62,7 +62,7 @@ it('finds exactly the states on fair cycles, and a fair loop through each', () =
     }
     if (cycles.length > 0) seen[fair.length > 0 ? 'fair' : 'unfair']++;
   });
-  fc.assert(property, { numRuns: 1500 });
+  await fc.assert(property, { numRuns: 1500 });
   expect(Math.min(seen.fair, seen.unfair)).toBeGreaterThan(100);
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
 import { MODELS } from '../../checkers/models/all.ts';
@@ -363,13 +363,13 @@ describe('optional and repeated fields are accepted', () => {
   });
 });
 
-it('never throws, and rejects invalid events with a message', () => {
+it('never throws, and rejects invalid events with a message', async () => {
   const junk = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<Json>;
   const field = fc.constantFrom('process', 'type', 'operation', 'key', 'args', 'value', 'x');
   const some = fc.oneof(fc.constantFrom<Json>('A', 'invoke', 'ok', 'read', 'write', 0, {}), junk);
   const event = fc.dictionary(field, some) as fc.Arbitrary<Event>;
   const model = fc.constantFrom(...MODELS.map(({ name }) => name));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(event, { maxLength: 4 }), model, (events, name) => {
       const result = parseHistory(file(events, { model: name }));
       if (result.ok) expect(result.value.operations.length).toBeLessThanOrEqual(events.length);

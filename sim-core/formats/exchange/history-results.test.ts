@@ -2,7 +2,7 @@
  * Validation of results in a history. Every result that a model can return is accepted, and
  * meaningless results are rejected.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../../checkers/history.ts';
@@ -52,9 +52,9 @@ describe('a failure has a value only if its error returns one:', () => {
 });
 
 describe('every result of a model is accepted and preserved:', () => {
-  it.each(MODELS.map((model) => [model.name, model] as const))('%s', (name, model) => {
+  it.each(MODELS.map((model) => [model.name, model] as const))('%s', async (name, model) => {
     const honest = { ...SMALL, operations: { min: 1, max: 20 }, wrongResults: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(anyHistory(model, honest), ({ history }) => {
         const result = parse(name, toEvents(history));
         expect(result.ok && result.value.operations.map(pickResult)).toEqual(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseTimestamp, TICKS_PER_UNIT } from './timestamp.ts';
 
@@ -36,9 +36,9 @@ it.each([
   expect(parseTimestamp(written)).toBe(null);
 });
 
-it('agrees with the platform on dates', () => {
+it('agrees with the platform on dates', async () => {
   const dates = fc.date({ noInvalidDate: true }).filter((date) => /^\d/.test(date.toISOString()));
-  fc.assert(
+  await fc.assert(
     fc.property(dates, (date) => {
       const ticks = BigInt(date.getTime()) * 1_000_000n * NANO;
       expect(parseTimestamp(date.toISOString())).toEqual({ ticks, isDate: true });

@@ -2,7 +2,7 @@
  * Generators of random worlds made of `busybody.ts` nodes. `anyFaultyWorld` has every kind of
  * scripted fault, and `anyEditedWorld` adds user interventions.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ratio } from '../../base/integers.ts';
 import { MAX_SEED } from '../../base/rng.ts';
 import type { Fault } from '../../network/faults.ts';

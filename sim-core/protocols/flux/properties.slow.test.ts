@@ -2,7 +2,7 @@
  * Property tests of the guarantees in RFC 3 and RFC 6, over random trees, requests, latencies and
  * faults.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyedRng } from '../../base/rng.ts';
 import { ms } from '../../base/time.ts';
@@ -25,8 +25,8 @@ const anyTree = fc.record({
 });
 
 describe('a tree', () => {
-  it('gives every non-root rank one parent and reaches every descendant', () => {
-    fc.assert(
+  it('gives every non-root rank one parent and reaches every descendant', async () => {
+    await fc.assert(
       fc.property(anyTree, (tree) => {
         const ranks = Array.from({ length: tree.size }, (_, rank) => rank);
         expect(ranks.flatMap((rank) => childrenOf(tree, rank))).toEqual(ranks.slice(1));
@@ -114,8 +114,8 @@ function listResponses(events: readonly TraceEvent[]): string[] {
 }
 
 describe('an RPC', () => {
-  it('gets exactly one response, which echoes the request', () => {
-    fc.assert(
+  it('gets exactly one response, which echoes the request', async () => {
+    await fc.assert(
       fc.property(anyRun, (run) => {
         const { events, requests } = simulate(run);
         const expected = requests.map(({ words }) => `${words}: 0, ${words}`);
@@ -125,8 +125,8 @@ describe('an RPC', () => {
     );
   });
 
-  it('reaches its service in the order in which the client sent it', () => {
-    fc.assert(
+  it('reaches its service in the order in which the client sent it', async () => {
+    await fc.assert(
       fc.property(anyRun, (run) => {
         const { events, requests } = simulate(run);
         const served = events.filter(
@@ -153,10 +153,10 @@ describe('an RPC', () => {
     );
   });
 
-  it('gets exactly one response or error despite crashes and broken connections', () => {
+  it('gets exactly one response or error despite crashes and broken connections', async () => {
     const anyFault = fc.record({ rank: fc.nat(), at: fc.nat(60), reset: fc.boolean() });
     let errors = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyRun, fc.array(anyFault, { maxLength: 4 }), (run, faults) => {
         const { events, requests } = simulate(
           run,

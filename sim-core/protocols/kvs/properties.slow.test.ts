@@ -2,7 +2,7 @@
  * Property tests. One compares the KVS with a plain map over random single-client histories. The
  * other checks the contract over random clients, trees and faults that lose no messages.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { createMonitors } from '../../checkers/claim.ts';
@@ -39,7 +39,7 @@ const anyEdit: fc.Arbitrary<StepOrWait> = fc.oneof(
 const anyEdits = fc.array(anyEdit, { minLength: 1, maxLength: 15 });
 
 describe('one client', () => {
-  it('gets the same results on any rank as from a plain versioned map', () => {
+  it('gets the same results on any rank as from a plain versioned map', async () => {
     const property = fc.property(fc.nat(4), anySteps, fc.nat(), (rank, steps, seed) => {
       const { events } = runTiny({
         nodes: [
@@ -60,7 +60,7 @@ describe('one client', () => {
         modelSteps.map(plainStore()),
       );
     });
-    fc.assert(property, { numRuns: 30 });
+    await fc.assert(property, { numRuns: 30 });
   });
 });
 
@@ -111,7 +111,7 @@ const anyRun = fc.record({
 });
 
 describe('many clients', () => {
-  it('never see the contract violated, however messages are delayed', () => {
+  it('never see the contract violated, however messages are delayed', async () => {
     const property = fc.property(anyRun, ({ size, fanout, clients, watcher, options, ...run }) => {
       const { events, outcome } = runTiny({
         nodes: [
@@ -131,6 +131,6 @@ describe('many clients', () => {
       const verdicts = monitors.verdicts({ events: events.length, cut: false });
       expect(verdicts.filter((one) => one.outcome !== 'holds')).toEqual([]);
     });
-    fc.assert(property, { numRuns: 30 });
+    await fc.assert(property, { numRuns: 30 });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ERRNO } from '../flux/index.ts';
 import { lookup } from './lookup.ts';
@@ -136,8 +136,8 @@ describe('the tree', () => {
     key.map(unlink),
   );
 
-  it('holds what a plain map of keys and values would hold', () => {
-    fc.assert(
+  it('holds what a plain map of keys and values would hold', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(op, { minLength: 1, maxLength: 4 })), (transactions) => {
         const store = transactions.reduce((before, ops) => commit(before, ...ops), NEW);
         const model = transactions.flat().reduce(applyToModel, new Map<string, string>());
@@ -148,8 +148,8 @@ describe('the tree', () => {
     );
   });
 
-  it('never changes a stored object', () => {
-    fc.assert(
+  it('never changes a stored object', async () => {
+    await fc.assert(
       fc.property(fc.array(op, { minLength: 1 }), (ops) => {
         const { cache } = ops.reduce((before, each) => commit(before, each), NEW);
         for (const [ref, object] of Object.entries(cache)) expect(computeBlobref(object)).toBe(ref);

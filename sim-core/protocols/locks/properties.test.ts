@@ -1,5 +1,5 @@
 /** Lock properties: the guarantees of every lock under correct use, and how the kinds differ. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { acquire, release } from './index.ts';
 import { runSteps } from './testing/threads.ts';
@@ -81,8 +81,8 @@ describe('for any sequence of requests', () => {
 
   it.each(['RWLock', 'readers first', 'fair', 'reentrant reads', 'one upgrader'])(
     '%s has one writer or readers, and is never idle while a thread waits',
-    (kind) => {
-      fc.assert(
+    async (kind) => {
+      await fc.assert(
         fc.property(anyTurns, (turns) => {
           for (const { lock, waits } of playTurns(kind, turns)) {
             const writers = lock.holders.filter(({ mode }) => mode === 'exclusive');

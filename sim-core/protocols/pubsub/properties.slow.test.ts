@@ -2,7 +2,7 @@
  * Property tests of publishers and subscribers, for any speed, queue size and number of
  * subscribers.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { readFact } from '../../checkers/stated.ts';
@@ -68,9 +68,9 @@ function createNodes({ news, gap, work, mark }, { nodrop = false, onCredit = fal
 }
 
 describe('a queue', () => {
-  it('delivers each message in order or reports it as dropped', () => {
+  it('delivers each message in order or reports it as dropped', async () => {
     let gaps = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyWorkload, (workload) => {
         const { published, got, dropped } = runNodes(createNodes(workload), workload.seed);
         expect(published).toBe(workload.news);
@@ -90,8 +90,8 @@ describe('a queue', () => {
     expect(gaps).toBeGreaterThan(5);
   });
 
-  it.each([{ nodrop: true }, { onCredit: true }])('with %o loses no messages', (how) => {
-    fc.assert(
+  it.each([{ nodrop: true }, { onCredit: true }])('with %o loses no messages', async (how) => {
+    await fc.assert(
       fc.property(anyWorkload, (workload) => {
         const { got, dropped } = runNodes(createNodes(workload, how), workload.seed);
         for (const name of ['A', 'B']) {
@@ -132,16 +132,16 @@ describe('a handshake', () => {
 
   it.each(['sleep', 'hello', 'subscriptions'])(
     'by %s lets every subscriber receive every message',
-    (by) => {
-      fc.assert(
+    async (by) => {
+      await fc.assert(
         fc.property(anyStart, (one) => void expect(missed(by, one)).toEqual([])),
         options,
       );
     },
   );
 
-  it('by requests alone sometimes loses messages', () => {
-    const starts = fc.sample(anyStart, options);
+  it('by requests alone sometimes loses messages', async () => {
+    const starts = await fc.sample(anyStart, options);
     const failures = starts.filter((one) => missed('requests', one).length > 0);
     expect(failures.length).toBeGreaterThan(5);
     expect(failures.length).toBeLessThan(starts.length);

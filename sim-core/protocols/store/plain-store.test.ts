@@ -3,7 +3,7 @@
  * history of every entry match the map's. It runs on a single server and on a hive of three, with
  * and without replicas.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeSpec, Part } from '../../kernel/part.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
@@ -29,8 +29,8 @@ describe.each<[string, Setup]>([
   ['a hive of three with replicas', hiveOfThree({ replication: 2 })],
   ['a hive of three that writes by majority', hiveOfThree({ byMajority: true })],
 ])('%s', (_, [nodes, client]) => {
-  it('gives the same replies and entry histories as a map', () => {
-    fc.assert(
+  it('gives the same replies and entry histories as a map', async () => {
+    await fc.assert(
       fc.property(fc.array(request(), { minLength: 1, maxLength: 25 }), (requests) => {
         const plain = plainStore(CONTENTS);
         const expected = requests.map((one) => plain.call(one));

@@ -1,5 +1,5 @@
 /** Tests stream chunks, and that no stream mixes two versions without reporting a conflict. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { runTiny } from '../../testing/tiny.ts';
@@ -32,8 +32,8 @@ describe('a chunk of a stream', () => {
 });
 
 describe('an entry that changes while it is streamed', () => {
-  it('is never mixed by a player that stops or starts over on a conflict', () => {
-    fc.assert(
+  it('is never mixed by a player that stops or starts over on a conflict', async () => {
+    await fc.assert(
       fc.property(anyPlayback, fc.constantFrom('stops', 'starts over'), (show, afterConflict) => {
         const { taken, contents, conflicts } = runPlayer(show, afterConflict);
         expect(taken.filter((content) => !contents.includes(content))).toEqual([]);
@@ -43,8 +43,10 @@ describe('an entry that changes while it is streamed', () => {
     );
   });
 
-  it('is only mixed if the player got a conflict', () => {
-    const shows = fc.sample(anyPlayback, 60).map((show) => runPlayer(show, 'goes on where it was'));
+  it('is only mixed if the player got a conflict', async () => {
+    const shows = (await fc.sample(anyPlayback, 60)).map((show) =>
+      runPlayer(show, 'goes on where it was'),
+    );
     const mixed = shows.filter(({ taken, contents }) =>
       taken.some((content) => !contents.includes(content)),
     );

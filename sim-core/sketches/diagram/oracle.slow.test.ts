@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chooseShare } from '../../testing/depth.ts';
 import { listCells } from '../answer-key.ts';
@@ -57,7 +57,7 @@ test.each([1, 2, 3])('generated diagrams of level %i have true and balanced keys
   }
 });
 
-test('any text gives a key, or a mistake that is inside the text', () => {
+test('any text gives a key, or a mistake that is inside the text', async () => {
   const pieces = fc.constantFrom(
     ...['\nP: ', '\nQ: ', '\nask: ', '\ncut: ', '\n', ' ', ' ', '\t', '|', '|1', '*', '-', ':'],
     ...['a', 'b', 'c', '>m', '<m', '>n', '<n', '->', '<-', 'concurrent ', '__proto__', '😀'],
@@ -74,5 +74,5 @@ test('any text gives a key, or a mistake that is inside the text', () => {
       expect(read.column).toBeLessThanOrEqual(text.split('\n')[read.line - 1].length + 1);
     }
   });
-  fc.assert(property, { numRuns: 250 * ROUNDS.length, seed: ROUNDS[0] });
+  await fc.assert(property, { numRuns: 250 * ROUNDS.length, seed: ROUNDS[0] });
 });

@@ -1,6 +1,6 @@
 /** The live cluster's geometry, for each system and size under random partitions, in real cells. */
 import { groups } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byDepth } from '../../../../sim-core/testing/depth.ts';
 import { limit } from '../../topology/scene/seats.ts';
@@ -37,42 +37,48 @@ function listCells(system: string, nodes: number): StageSize[] {
 /** The side of each lane, for up to three sides. */
 const splits = fc.nat(2).chain((most) => fc.array(fc.nat(most), { minLength: 12, maxLength: 12 }));
 
-it.each(SYSTEMS)('nothing overlaps or is clipped in the %s', (system, min, max, first, second) => {
-  const property = fc.property(
-    fc.integer({ min, max }),
-    fc.boolean(),
-    splits,
-    fc.nat(2),
-    (size, hasStarted, split, omitted) => {
-      const { play, draw } = startCluster(system, { size });
-      const { names } = hasStarted ? play(first, 500) : play();
-      // The partition can omit Raft's clients, which are its first lanes.
-      const named = [...names.keys()].slice(system === 'raft' ? omitted : 0);
-      const sides = groups(named, (lane) => split[lane]).map(([, lanes]) =>
-        lanes.map((lane) => names[lane]).join(' '),
-      );
-      play(...(sides.length > 1 ? [`partition ${sides.join(' | ')}`] : []), second, 55);
-      for (const room of listCells(system, names.length))
-        expect(listFaults(draw(room)), JSON.stringify(room)).toEqual([]);
-    },
-  );
-  fc.assert(property, { numRuns: byDepth(10, 120), endOnFailure: true });
-});
-
-it.each(SYSTEMS)('five sides in any cell only shrink the %s', (system, min, max, _, command) => {
-  const cells = fc.record({
-    width: fc.integer({ min: 300, max: 800 }),
-    height: fc.integer({ min: 280, max: 900 }),
-  });
-  const fives = fc.array(fc.nat(4), { minLength: 12, maxLength: 12 });
-  const property = fc.property(fc.integer({ min, max }), fives, cells, (size, split, room) => {
-    const { play, draw } = startCluster(system, { size });
-    const sides = groups(play().names, (__, lane) => split[lane]).map(([, one]) => one.join(' '));
-    fc.pre(sides.length > 1);
-    play(`partition ${sides.join(' | ')}`, command, 55);
-    expect(listFaults(draw(room)).filter((fault) => !/too small|no dial|held/.test(fault))).toEqual(
-      [],
+it.each(SYSTEMS)(
+  'nothing overlaps or is clipped in the %s',
+  async (system, min, max, first, second) => {
+    const property = fc.property(
+      fc.integer({ min, max }),
+      fc.boolean(),
+      splits,
+      fc.nat(2),
+      (size, hasStarted, split, omitted) => {
+        const { play, draw } = startCluster(system, { size });
+        const { names } = hasStarted ? play(first, 500) : play();
+        // The partition can omit Raft's clients, which are its first lanes.
+        const named = [...names.keys()].slice(system === 'raft' ? omitted : 0);
+        const sides = groups(named, (lane) => split[lane]).map(([, lanes]) =>
+          lanes.map((lane) => names[lane]).join(' '),
+        );
+        play(...(sides.length > 1 ? [`partition ${sides.join(' | ')}`] : []), second, 55);
+        for (const room of listCells(system, names.length))
+          expect(listFaults(draw(room)), JSON.stringify(room)).toEqual([]);
+      },
     );
-  });
-  fc.assert(property, { numRuns: byDepth(10, 120), endOnFailure: true });
-});
+    await fc.assert(property, { numRuns: byDepth(10, 120), endOnFailure: true });
+  },
+);
+
+it.each(SYSTEMS)(
+  'five sides in any cell only shrink the %s',
+  async (system, min, max, _, command) => {
+    const cells = fc.record({
+      width: fc.integer({ min: 300, max: 800 }),
+      height: fc.integer({ min: 280, max: 900 }),
+    });
+    const fives = fc.array(fc.nat(4), { minLength: 12, maxLength: 12 });
+    const property = fc.property(fc.integer({ min, max }), fives, cells, (size, split, room) => {
+      const { play, draw } = startCluster(system, { size });
+      const sides = groups(play().names, (__, lane) => split[lane]).map(([, one]) => one.join(' '));
+      fc.pre(sides.length > 1);
+      play(`partition ${sides.join(' | ')}`, command, 55);
+      expect(
+        listFaults(draw(room)).filter((fault) => !/too small|no dial|held/.test(fault)),
+      ).toEqual([]);
+    });
+    await fc.assert(property, { numRuns: byDepth(10, 120), endOnFailure: true });
+  },
+);

@@ -1,5 +1,5 @@
 /** SVG brush output: a snapshot of every stroke, and hostile names. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   fillBox,
@@ -42,7 +42,7 @@ it('closes every clip group at any save depth', () => {
   expect(svg.match(/<\/g>/g)).toHaveLength(6);
 });
 
-it('escapes any name as plain text', () => {
+it('escapes any name as plain text', async () => {
   const piece = fc.constantFrom(
     '</text>',
     '<script>',
@@ -65,7 +65,7 @@ it('escapes any name as plain text', () => {
     '\uffff',
   );
   const hostile = fc.array(piece, { maxLength: 8 }).map((pieces) => pieces.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(hostile, (name) => {
       const { brush, finish } = svgBrush({ width: 9, height: 9 });
       brush.fillText(name, 1, 1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { distance } from '../../../model/canvas/geometry.ts';
 import { computeTraffic } from './scene.ts';
@@ -13,8 +13,8 @@ const RUNS = [
 ];
 
 describe('a message', () => {
-  it('advances monotonically from rim to rim', () => {
-    fc.assert(
+  it('advances monotonically from rim to rim', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...RUNS), fc.nat(), fc.nat(), fc.nat(), (run, n, a, b) => {
         const { trace, spans } = run;
         const span = spans.messages[n % spans.messages.length]!;

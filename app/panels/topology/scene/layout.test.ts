@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { distance, type Point } from '../../../model/canvas/geometry.ts';
 import {
@@ -33,8 +33,8 @@ describe('the shape', () => {
 });
 
 describe('nodes', () => {
-  it('never overlap or leave the diagram, for up to sixteen nodes', () => {
-    fc.assert(
+  it('never overlap or leave the diagram, for up to sixteen nodes', async () => {
+    await fc.assert(
       fc.property(layoutInputs(), ({ who, pairs, shape, room }) => {
         const layout = layOutNodes(who, { pairs, callers: new Set([0]) }, shape, room);
         expect(layout.at).toHaveLength(who.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SeedSample, SeedSamples } from '../../../../sim-core/reports/sample.ts';
 import { formatPercent } from '../percent.ts';
@@ -54,13 +54,13 @@ it('splits groups of times at 0 and puts violating runs first', () => {
   expect(groups[0]?.runs.map(({ seed }) => seed)).toEqual([2, 4, 6, 8, 10, 1, 3, 5, 7, 9]);
 });
 
-it('gives every run one dot that the pointer and the keys can reach', () => {
+it('gives every run one dot that the pointer and the keys can reach', async () => {
   const measures = fc.array(fc.option(fc.integer({ min: -9000, max: 50_000 })), {
     minLength: 1,
     maxLength: 300,
     size: 'max',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(measures, fc.integer({ min: 280, max: 1900 }), (values, width) => {
       const field = layOutField(groupRuns(measured(values)), width, values.length);
       const seeds = new Set<number | undefined>();

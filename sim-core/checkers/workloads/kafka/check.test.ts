@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { getFields } from '../../../base/fields.ts';
 import type { Json } from '../../../base/json.ts';
@@ -261,8 +261,8 @@ function canPoll(history: readonly WorkloadOperation[], log: readonly (number | 
   });
 }
 
-it('agrees with trying every log', () => {
-  compareVerdicts(kafka, anyTraffic, hasLog);
+it('agrees with trying every log', async () => {
+  await compareVerdicts(kafka, anyTraffic, hasLog);
 });
 
 /** Returns every order of the operations that respects real time. Unknown outcomes never end. */
@@ -277,7 +277,7 @@ function listOrders(operations: readonly WorkloadOperation[]): WorkloadOperation
     );
 }
 
-it('accepts a listed offset if a commit of it may precede the list, and no higher one', () => {
+it('accepts a listed offset if its commit may precede the list, and no higher one', async () => {
   const commits = fc.array(anyCall(fc.integer({ min: 1, max: 3 }).map(commit)), {
     minLength: 1,
     maxLength: 4,
@@ -287,7 +287,7 @@ it('accepts a listed offset if a commit of it may precede the list, and no highe
     .tuple(commits, lists, fc.nat(6))
     .map(([all, one, at]) => all.toSpliced(at, 0, one));
   const getOffset = (offsets: Json): number => Number(getFields(offsets)['k'] ?? 0);
-  compareVerdicts(kafka, calls, (history) =>
+  await compareVerdicts(kafka, calls, (history) =>
     select(history, 'list-committed-offsets', 'ok').every((listing) =>
       listSubsets(select(history, 'commit_offsets', 'info'))
         .flatMap((applied) =>

@@ -1,5 +1,5 @@
 /** Small histories for the tests of workloads, and their comparison with a reference. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import type { Json } from '../../../base/json.ts';
 import type { Workload, WorkloadOperation, WorkloadResult } from '../workload.ts';
@@ -58,19 +58,19 @@ export function anyCall(call: fc.Arbitrary<Call>): fc.Arbitrary<Call> {
 const RUNS = 500;
 
 /** Compares a workload with a reference, and requires each verdict in a tenth of the cases. */
-export function compareVerdicts(
+export async function compareVerdicts(
   workload: Workload,
   anyCalls: fc.Arbitrary<readonly Call[]>,
   isCorrect: (history: readonly WorkloadOperation[]) => boolean,
   initial?: Json,
-): void {
+): Promise<void> {
   let violated = 0;
   const agrees = (calls: readonly Call[]): boolean => {
     const isViolated = check(workload, calls, initial).outcome === 'violated';
     if (isViolated) violated++;
     return isViolated !== isCorrect(buildHistory(calls));
   };
-  fc.assert(fc.property(anyCalls, agrees), { numRuns: RUNS });
+  await fc.assert(fc.property(anyCalls, agrees), { numRuns: RUNS });
   expect(Math.min(violated, RUNS - violated)).toBeGreaterThan(RUNS / 10);
 }
 

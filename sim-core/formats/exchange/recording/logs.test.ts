@@ -1,5 +1,5 @@
 /** Logs of real systems: unsorted, truncated at both ends, and written with skewed clocks. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../base/json.ts';
 import {
@@ -65,9 +65,9 @@ describe('the order of events', () => {
     note(2000, 'A', 'done'),
   ];
 
-  it('does not depend on the order of the lines', () => {
+  it('does not depend on the order of the lines', async () => {
     const lines = readLog(baseline).lines;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(baseline, { minLength: baseline.length }), (shuffled) => {
         expect(readLog(shuffled).lines).toEqual(lines);
       }),
@@ -113,8 +113,8 @@ describe('the order of events', () => {
     ]);
   });
 
-  it('respects causality for any clock offsets', () => {
-    fc.assert(
+  it('respects causality for any clock offsets', async () => {
+    await fc.assert(
       fc.property(fc.array(message, { maxLength: 30 }), offsets, (messages, clocks) => {
         const events = messages.flatMap(({ from, to, at, took }, number) => [
           earlier(send(at, from, to, number), clocks[from] ?? 0),
@@ -184,13 +184,13 @@ describe('a node', () => {
   });
 });
 
-it('payloads survive a round trip: numbers, nested objects and any key', () => {
+it('payloads survive a round trip: numbers, nested objects and any key', async () => {
   const odd = { '10': 1, '9': -0.5, __proto__: null, constructor: [1e300, '\ud800', '\u2028'] };
   const values = fc.oneof(
     fc.jsonValue({ maxDepth: 4 }).map((value) => value as Json),
     fc.constant(JSON.parse(`{"__proto__":${JSON.stringify(odd)},"2":{"1":null}}`) as Json),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(values, values, (payload, held) => {
       const event = { ...note(0, 'A', payload), variables: { held }, disk: held };
       const recording = openRecording(buildRecordingFile([event]));

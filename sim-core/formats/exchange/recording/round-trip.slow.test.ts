@@ -1,5 +1,5 @@
 /** Round-trip property: a run that is written to a file and read back looks exactly the same. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../../scenarios/all.ts';
 import { withCachedBuilds } from '../../../../scenarios/testing/cached-builds.ts';
@@ -22,10 +22,10 @@ const DEEP = chooseLessons(SCENARIOS, ({ lesson }) => lesson.id);
 
 it.each(DEEP.map((scenario) => [scenario.lesson.id, scenario] as const))(
   'a recording of %s survives a round trip unchanged',
-  (_, original) => {
+  async (_, original) => {
     const scenario = withCachedBuilds(original);
     const spec = fc.nat().map((seed) => randomSpec(scenario, createPicker(seed, 'recording')));
-    fc.assert(
+    await fc.assert(
       fc.property(spec, fc.nat(), (one, event) => {
         const recording = recordRun(scenario, one);
         const text = write(recording);

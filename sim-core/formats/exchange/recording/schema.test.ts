@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { format } from 'oxfmt';
 import { describe, expect, it, test } from 'vitest';
 import { fromJSONSchema } from 'zod';
@@ -132,7 +132,7 @@ describe('the schema accepts', () => {
     expect([accepts(example), text.ok && accepts(text.value)]).toEqual([true, true]);
   });
 
-  it('everything that the reader accepts when a value is changed or omitted', () => {
+  it('everything that the reader accepts when a value is changed or omitted', async () => {
     const whole = JSON.parse(example) as { readonly events: readonly object[] };
     const values = fc.constantFrom<Json | undefined>(
       undefined,
@@ -146,7 +146,7 @@ describe('the schema accepts', () => {
       [],
     );
     let rejected = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(), values, (event, field, value) => {
         const { events } = whole;
         const chosen = events[event % events.length] ?? {};

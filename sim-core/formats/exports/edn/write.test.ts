@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toInputFile } from '../../imports/given.ts';
 import { openFiles } from '../../imports/open.ts';
@@ -85,7 +85,7 @@ test('a counter says which setting it needs', () => {
   ).toBe(false);
 });
 
-test('random concurrent histories read back to as many failing keys', () => {
+test('random concurrent histories read back to as many failing keys', async () => {
   const value = fc.constantFrom(null, 0, 1, 'empty', [1, 2]);
   const step = fc.record({
     process: fc.nat(2),
@@ -120,6 +120,6 @@ test('random concurrent histories read back to as many failing keys', () => {
       seen.add(countFailures(original));
     },
   );
-  fc.assert(property, { numRuns: 80 });
+  await fc.assert(property, { numRuns: 80 });
   expect([...seen].sort()).toEqual([0, 1, 2]);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseMermaid, toShownText } from '../../../testing/mermaid.ts';
 import { buildRecordingFile, openRecording } from '../../../testing/recording-file.ts';
@@ -168,7 +168,7 @@ test('text from a file stays text for Mermaid’s parser', async () => {
   const awkward = fc
     .array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 3 })
     .map((some) => some.join(''));
-  const property = fc.asyncProperty(awkward, async (text) => {
+  const property = fc.property(awkward, async (text) => {
     const name = text.replace(/[\n\r]/g, ' ');
     const recording = open(
       [

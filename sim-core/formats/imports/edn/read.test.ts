@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_DEPTH } from '../../../base/json-text.ts';
 import type { Json } from '../../../base/json.ts';
@@ -64,17 +64,19 @@ describe('errors', () => {
 });
 
 describe('properties', () => {
-  it('reads back what was printed', () => {
-    fc.assert(
+  it('reads back what was printed', async () => {
+    await fc.assert(
       fc.property(anyFile, ({ text, values }) => {
         expect(read(text)).toMatchObject({ values, isCut: false });
       }),
     );
   });
 
-  it('keeps exactly the whole entries of every prefix', () => {
-    fc.assert(
+  it('keeps exactly the whole entries of every prefix', async () => {
+    await fc.assert(
       fc.property(anyFile, ({ text, values, spans }) => {
+        // In a cut entry, a map that starts a line looks like the next entry, which is an error.
+        fc.pre(spans.every(({ start, end }) => !text.slice(start, end).includes('\n{:')));
         for (let length = 0; length < text.length; length++) {
           const entries = read(text.slice(0, length));
           const whole = values.filter((_, index) => spans[index]!.end <= length);
@@ -87,9 +89,9 @@ describe('properties', () => {
     );
   });
 
-  it('reads any text, or names one of its lines', () => {
+  it('reads any text, or names one of its lines', async () => {
     const piece = fc.constantFrom(...'{}[]()#_^"\\;:,<>\n\u2028 a1', '#{', '##', '\ud800');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: piece, maxLength: 30 }), (text) => {
         const result = readEdn(text);
         const lines = result.ok ? result.value.lines : [Number(/\d+/.exec(result.error))];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../base/json.ts';
 import { FressianWriter } from '../../../testing/fressian-writer.ts';
@@ -28,16 +28,16 @@ const { json } = fc.letrec<{ json: Json }>((tie) => ({
 const values = fc.array(json, { maxLength: 5 });
 
 describe('the Fressian reader', () => {
-  it('reads back what was written', () => {
-    fc.assert(
+  it('reads back what was written', async () => {
+    await fc.assert(
       fc.property(values, (written) => {
         expect(read(write(written).bytes)).toEqual({ values: written, isCut: false });
       }),
     );
   });
 
-  it('keeps the whole values of every prefix, and says if the last was cut off', () => {
-    fc.assert(
+  it('keeps the whole values of every prefix, and says if the last was cut off', async () => {
+    await fc.assert(
       fc.property(values, (written) => {
         const { bytes, ends } = write(written);
         for (let length = 0; length <= Math.min(bytes.length, 150); length++) {
@@ -50,13 +50,13 @@ describe('the Fressian reader', () => {
     );
   });
 
-  it('gives values or an offset for damaged and arbitrary bytes', () => {
+  it('gives values or an offset for damaged and arbitrary bytes', async () => {
     const damaged = fc.tuple(values, fc.nat(), fc.nat(255)).map(([written, at, byte]) => {
       const { bytes } = write([...written, 0]);
       return bytes.with(at % bytes.length, byte);
     });
     const codes = fc.array(fc.integer({ min: 0xa0, max: 0xff }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(damaged, codes, fc.array(fc.nat(255))), (bytes) => {
         const result = read(bytes);
         const size =

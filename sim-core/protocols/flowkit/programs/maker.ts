@@ -96,10 +96,8 @@ function getPiece(event: QueryEvent): MachinePiece {
 }
 
 function hashFor(query: string, event: QueryEvent): readonly Command[] {
-  return (
-    Object.entries(TRANSITIONS[event])
-      // The state `reset_failed` was added in a later version.
-      .filter((transition) => !transition.includes('reset_failed'))
-      .map(([field, value]) => ({ type: 'HSET', key: eventKey(query, event), field, value }))
-  );
+  return Object.entries(TRANSITIONS[event])
+    // The state `reset_failed` was added in a later version.
+    .filter((transition) => !transition.includes('reset_failed'))
+    .map(([field, value]) => ({ type: 'HSET', key: eventKey(query, event), field, value }));
 }
