@@ -1,8 +1,8 @@
 /**
  * The number of worker threads that fit this process's CPU and memory limits.
  *
- * Node 20 counts the host's cores, because libuv reads a container's CPU quota only from version
- * 1.49. Many containers limit only memory, and the kernel kills a process that exceeds the limit.
+ * A pod or a job may set its limits on a parent control group, so this reads those groups too.
+ * Many containers limit only memory, and the kernel kills a process that exceeds the limit.
  */
 import { readFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';

@@ -6,7 +6,6 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { USER_NODE } from '../cli/testing/command.ts';
 import { BROWSER_ARGS } from '../scripts/browser.ts';
 import { ROOT, tool } from '../scripts/command.ts';
 import { copyReleasedFiles } from './testing/released-folder.ts';
@@ -26,7 +25,10 @@ test('the saved test of a live cluster passes without “strict”', () => {
   symlinkSync(ROOT, join(folder, 'node_modules/lightcone'), 'junction');
 
   const { args } = tool('playwright', 'test');
-  const { status, stdout, stderr } = spawnSync(USER_NODE, args, { cwd: folder, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    cwd: folder,
+    encoding: 'utf8',
+  });
   expect(status, stdout + stderr).toBe(0);
   expect(JSON.parse(stdout).stats).toMatchObject({ expected: 1, skipped: 0 });
 });

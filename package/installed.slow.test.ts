@@ -4,11 +4,10 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { USER_NODE } from '../cli/testing/command.ts';
 import manifest from '../package.json' with { type: 'json' };
 import { raft } from '../scenarios/live/raft.ts';
 import { toScenario } from '../scenarios/live/system.ts';
@@ -122,7 +121,11 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
       "import { testNodes } from 'lightcone'; " +
       "const options = { bin: 'echo.mjs', workload: 'echo', timeLimit: 1, testCount: 1 }; " +
       'console.log(JSON.stringify(await testNodes(options)));';
-    const { out } = await runProgram(USER_NODE, ['--input-type=module', '--eval', script], home);
+    const { out } = await runProgram(
+      process.execPath,
+      ['--input-type=module', '--eval', script],
+      home,
+    );
     expect(JSON.parse(out)).toMatchObject({ outcome: 'holds', fingerprints });
   });
 
@@ -142,7 +145,7 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
   });
 
   test('its command serves the page', async () => {
-    const server = spawn(USER_NODE, [join(packageFolder, 'lightcone.js'), 'serve']);
+    const server = spawn(process.execPath, [join(packageFolder, 'lightcone.js'), 'serve']);
     const [line] = (await once(server.stdout, 'data')) as [Buffer];
     const [address = ''] = /http:\S+/.exec(line.toString()) ?? [];
     const page = await fetch(address);
@@ -153,7 +156,7 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
 
     const { port } = new URL(address);
     const args = ['serve', '--host', '127.0.0.1', '--port', port];
-    const second = spawn(USER_NODE, [join(packageFolder, 'lightcone.js'), ...args]);
+    const second = spawn(process.execPath, [join(packageFolder, 'lightcone.js'), ...args]);
     const warning = text(second.stderr);
     expect(String(await once(second.stdout, 'data'))).toContain('http://127.0.0.1:');
     second.kill('SIGINT');
@@ -170,7 +173,7 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
     const { out: generated } = await lightcone('shrink', './mine.ts', '--test');
     const runTest = async (code: string) => {
       writeFileSync(join(home, 'mine.test.mjs'), code);
-      return (await runProgram(USER_NODE, ['--test', 'mine.test.mjs'], home)).exit;
+      return (await runProgram(process.execPath, ['--test', 'mine.test.mjs'], home)).exit;
     };
     expect(documented).toContain('loadProtocol');
     expect(await runTest(documented)).toBe(0);
@@ -195,7 +198,7 @@ describe.concurrent.each(SOURCES)('installed from %s', (_, source) => {
   test('the documented library example runs and type-checks', async () => {
     const print = 'console.log(link, events.length, rows.every(({ ok }) => ok), verdict);';
     writeFileSync(join(home, 'example.mjs'), `${example}${print}`);
-    const { out, error } = await runProgram(USER_NODE, [join(home, 'example.mjs')]);
+    const { out, error } = await runProgram(process.execPath, [join(home, 'example.mjs')]);
     expect(error).toBe('');
     expect(out).toMatch(/^#\/store\/counter\?\S+ \d+ true not linearizable\n$/);
 
@@ -222,7 +225,7 @@ test('a saved test passes in an outside project, and fails if its claim is inver
     'search.spec.ts': extract('docs/guide/playwright.md', /^```ts search\.spec\.ts\n(.*?)^```$/ms),
   });
   const playwright = tool('playwright', 'test', '--reporter=json');
-  const { out, exit } = await runProgram(USER_NODE, playwright.args, home);
+  const { out, exit } = await runProgram(process.execPath, playwright.args, home);
   const { suites, errors } = JSON.parse(out);
   const results = suites.map(({ specs }) => specs[0].tests[0].results[0]);
   const failure = expect.stringContaining('The claim “leader-completeness” holds.');
@@ -268,7 +271,9 @@ test('the manual’s tests need no browser, and “strict: false” allows an ac
     'deposit.ts': readFileSync(join(root, 'examples/starter.ts'), 'utf8'),
   });
   const playwright = tool('playwright', 'test', '--reporter=json');
-  const { suites, errors } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
+  const { suites, errors } = JSON.parse(
+    (await runProgram(process.execPath, playwright.args, home)).out,
+  );
   expect(errors).toEqual([]);
   const list = (suite) => [...suite.specs, ...(suite.suites ?? []).flatMap(list)];
   const [hasty, lax, strict, bug, ...documented] = suites
@@ -294,7 +299,7 @@ test('the README’s search needs no browser, and fails as the guide says', asyn
     'search.spec.ts': extract(guide, /^```ts search\.spec\.ts\n(.*?)^```$/ms),
   });
   const playwright = tool('playwright', 'test', '--reporter=json');
-  const { suites } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
+  const { suites } = JSON.parse((await runProgram(process.execPath, playwright.args, home)).out);
   const [correct, wrong] = suites.map(({ specs }) => specs[0].tests[0].results[0]);
   const description = expect.stringContaining('is model-checked');
   expect(correct).toMatchObject({ errors: [], annotations: [{ type: 'search', description }] });
@@ -320,7 +325,7 @@ test('the XState guide’s test passes with the fix, and fails with the bug', as
     'undisturbed.spec.ts': withBug.replace(/await .*drop.*/, '').replace('ts: 2', 'ts: 1'),
   });
   const playwright = tool('playwright', 'test', '--reporter=json');
-  const { suites } = JSON.parse((await runProgram(USER_NODE, playwright.args, home)).out);
+  const { suites } = JSON.parse((await runProgram(process.execPath, playwright.args, home)).out);
   const messages = suites.map(({ specs }) => specs[0].tests[0].results[0].error?.message);
   expect(messages).toEqual([undefined, expect.stringContaining(failure.trim()), undefined]);
   // The link has the protocol's code, so it is too long for Playwright to print.
@@ -406,9 +411,6 @@ async function install(method: string, source: string): Promise<void> {
 /** On Windows, npm and installed commands are shell scripts. */
 const shell = process.platform === 'win32';
 
-/** npm and the installed command find Node on the PATH. */
-const env = { ...process.env, PATH: `${dirname(USER_NODE)}${delimiter}${process.env['PATH']}` };
-
 async function runOrThrow(program: string, args: readonly string[], cwd: string): Promise<void> {
   const { exit, out, error } = await runProgram(program, args, cwd);
   if (exit !== 0) throw new Error(`${program} ${args[0]} failed.\n${out}${error}`);
@@ -420,7 +422,7 @@ function runProgram(
   cwd = folder,
 ): Promise<ProcessOutput> {
   return new Promise((resolve) => {
-    execFile(program, args, { cwd, env, shell }, (failure, out, error) => {
+    execFile(program, args, { cwd, shell }, (failure, out, error) => {
       resolve({ exit: failure?.code ?? 0, out, error });
     });
   });

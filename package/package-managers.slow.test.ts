@@ -5,15 +5,14 @@
 import { exec } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import playwright from '@playwright/test/package.json' with { type: 'json' };
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { USER_NODE } from '../cli/testing/command.ts';
 import { ROOT } from '../scripts/command.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-managers-'));
-const env = { ...process.env, PATH: `${dirname(USER_NODE)}${delimiter}${process.env['PATH']}` };
+const env = { ...process.env };
 const run = async (line, cwd) => (await promisify(exec)(line, { cwd, env })).stdout.trim();
 
 const BODY = `

@@ -15,17 +15,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { script: test, node: 20 }
-          - { script: 'test:slow', node: 26 }
+        script: [test, 'test:slow']
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 20, cache: npm }
-      - name: Keep the oldest Node for the installed package and the released commands
-        run: echo "LIGHTCONE_USER_NODE=$(command -v node)" >> "$GITHUB_ENV"
-      - uses: actions/setup-node@v7
-        with:
-          node-version: ${{ matrix.node }}
+        with: { node-version: 26, cache: npm }
       - run: npm ci
       - run: npm run ${{ matrix.script }}

@@ -149,13 +149,11 @@ async function runOnThreads(
 
 /**
  * Messages die young, so a larger young generation copies fewer. Long ones are promoted anyway, and
- * V8 would let the heap grow to four times its live data. Every node's realm optimises its own copy
- * of the code, which the V8 of Node 20 does too early to repay.
+ * V8 would let the heap grow to four times its live data.
  */
 function tuneV8(): void {
   setFlagsFromString('--min-semi-space-size=16');
   setFlagsFromString('--heap-growing-percent=100');
-  if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=400000');
 }
 
 async function showFigure(

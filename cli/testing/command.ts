@@ -16,12 +16,6 @@ export interface ProcessOutput {
  */
 export const COMMAND = join(ROOT, isFresh(ROOT, LIBRARY) ? 'lib/command.js' : 'lightcone.js');
 
-/**
- * The Node that runs the installed package and the released commands. CI runs the slow tier on the
- * newest Node, and names the machine's own here.
- */
-export const USER_NODE = process.env['LIGHTCONE_USER_NODE'] ?? process.execPath;
-
 /** Node parses extra certificates at every start, and the command opens no TLS connection. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 

@@ -139,7 +139,7 @@ export function findWorker(name: string): URL {
 }
 
 /**
- * In Node 20, worker threads do not inherit the TypeScript loader, so a checkout starts each worker
+ * Worker threads do not inherit the TypeScript loader, so a checkout starts each worker
  * with a script that registers it. The URLs are absolute, so any working directory will do.
  */
 export function startWorker(worker: URL, maxHeapMb?: number): Worker {

@@ -1,6 +1,6 @@
 /** A released command line as a child process, on the user's Node. */
 import { execFile } from 'node:child_process';
-import { COMMAND, USER_NODE } from '../../cli/testing/command.ts';
+import { COMMAND } from '../../cli/testing/command.ts';
 
 interface LineResult {
   readonly exit: number | string;
@@ -13,7 +13,7 @@ interface LineResult {
 export function runLine(line: string, cwd: string): Promise<LineResult> {
   return new Promise((resolve) => {
     const args = [COMMAND, ...line.split(' ')];
-    const child = execFile(USER_NODE, args, { cwd }, (failure, out, error) => {
+    const child = execFile(process.execPath, args, { cwd }, (failure, out, error) => {
       const exit = failure?.code ?? failure?.signal ?? 0;
       const text = exit === 2 && out === '' ? error.trimEnd().split('\n').at(-1) : out;
       resolve({ exit, json: parseJson(text), error });

@@ -94,6 +94,7 @@ async function bundle(path: string, format: Format): Promise<Bundle> {
       outfile: 'lightcone-bundle.js',
       format,
       platform: 'node',
+      // The version that a program sees. Another target could change a stored run.
       target: 'node20.19',
       // The promise tracker cannot see the handlers that a native `for await` adds to an array's
       // promises. A native `import()` would use the host's loader.

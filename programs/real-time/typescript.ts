@@ -1,6 +1,6 @@
 /**
- * TypeScript for a child process. Node 20 cannot run it, and later versions lack enums, so esbuild
- * bundles the program's own files. Packages stay where they are, because some load native code.
+ * TypeScript for a child process. Node cannot run enums, so esbuild bundles the program's own
+ * files. Packages stay where they are, because some load native code.
  */
 import { build, type BuildFailure, type BuildOptions, type Plugin } from 'esbuild';
 import { readFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-/** The standard methods of sets and maps that QuickJS has and Node 20 lacks. */
+/** The standard methods of sets and maps that QuickJS has and older browsers lack. */
 
 type Items = Set<unknown>;
 

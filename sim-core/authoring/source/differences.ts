@@ -119,7 +119,7 @@ function isDifferent(node: AnyNode, path: Path): boolean {
     case 'CatchClause':
       return readsError(node);
     case 'Literal':
-      // Node 20 has no modifiers, and no two groups with one name.
+      // Older browsers have no modifiers, and no two groups with one name.
       return /\(\?[ims-]+:|\(\?<(\w+)>.*\(\?<\1>/.test(node.raw ?? '');
     default:
       return false;
