@@ -45,12 +45,10 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
   // used in their own file.
   ...(production ? { exclude: ['types'], ignoreExportsUsedInFile: true } : {}),
   compilers: { css: extractCssImports },
-  // `scripts/command.ts` starts oxlint by name, and tests read Mermaid's bundle as a file.
-  ignoreDependencies: ['oxlint', '@mermaid-js/tiny'],
+  // `scripts/command.ts` starts oxlint by name.
+  ignoreDependencies: ['oxlint'],
   // The compiler appends `/jsx-runtime` to this `jsxImportSource`, which knip cannot see.
   ignoreUnresolved: ['#jsx'],
-  // `scripts/record-postgres.ts` drives the system's PostgreSQL client.
-  ignoreBinaries: ['psql'],
   ignoreIssues: { 'package.json': ['subpaths'] },
 });
 

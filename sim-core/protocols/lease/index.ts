@@ -11,7 +11,7 @@ import { holder, type HolderConfig, type HolderTimings } from './programs/holder
 import { storageClientMachine } from './storage-client.machine.ts';
 import { storageMachine, type TokenChecks } from './storage.machine.ts';
 
-export type { HolderConfig, HolderTimings } from './programs/holder.ts';
+export type { HolderConfig } from './programs/holder.ts';
 export type { TokenChecks } from './storage.machine.ts';
 
 export interface HolderOptions extends HolderConfig {

@@ -6,7 +6,6 @@ import type { BroadcastCall, Draft, ScatterCall } from './calling.ts';
 import type { Message, Reply } from './messages.ts';
 
 export type { Result } from './results.ts';
-export type { Draft } from './calling.ts';
 export type { Message, Reply } from './messages.ts';
 
 function callProxy(type: string, payload: object = {}): PartCall {

@@ -13,7 +13,7 @@ import type { Statement } from './messages.ts';
 import { postgresMachine } from './postgres.machine.ts';
 import { queriesMachine, queryMachine, type Query } from './queries.machine.ts';
 
-export { CONNECTION_LOST, type Statement } from './messages.ts';
+export { CONNECTION_LOST } from './messages.ts';
 
 const PART_DEFAULTS = { timers: {}, durable: [] };
 

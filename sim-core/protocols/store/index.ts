@@ -23,8 +23,7 @@ export type { ReadsReplicas } from './hive-server.ts';
 export type { StorageOptions } from './durability.ts';
 export type { Increment } from './programs/increment.ts';
 export type { AfterConflict } from './programs/play.ts';
-export type { Ticker } from './programs/tick.ts';
-export type { Write, WriteThenRead } from './programs/write-then-read.ts';
+export type { Write } from './programs/write-then-read.ts';
 
 export function storeServer(
   name: string,

@@ -21,7 +21,6 @@ import {
 import { getSocketMachine } from './socket.machine.ts';
 
 export type { Received, SentInput, SocketError } from './messages.ts';
-export type { SocketType } from './socket.ts';
 
 /** `thread` is the thread on which the socket runs. It can be omitted if the node has only one. */
 export type SocketOptions = Partial<Options> & { readonly thread?: string };
