@@ -66,9 +66,8 @@ function defineTier(name: string, files: string, others: string[]): TestProjectC
   const shared = { name, include: [files], exclude: [...exclude, ...alone], isolate: false };
   const isolated = { name: `${name}-isolated`, include: alone, exclude };
   const execArgv = name === 'quick' ? [...GC_FLAGS, ...QUICK_FLAGS] : GC_FLAGS;
-  // Zero defers to the top level, where `--maxWorkers` applies.
   return [shared, isolated].map((test) => ({
     extends: true,
-    test: { ...test, execArgv, maxWorkers: 0 },
+    test: { ...test, execArgv },
   }));
 }
