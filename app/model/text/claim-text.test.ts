@@ -5,6 +5,7 @@ import {
   labelVerdict,
   formatMarkLabel,
   splitVerdict,
+  describeAsSentence,
   describeVerdict,
   describeVerdictFully,
 } from './claim-text.ts';
@@ -97,4 +98,10 @@ it('calls the store correct if it is linearizable and only never claims fail', (
   expect(describeCorrectStore([twice])).toBe(null);
   expect(describeCorrectStore([twice, { ...linearizable, tone: 'untested' }])).toBe(null);
   expect(describeCorrectStore([twice, createVerdict({ kind: 'always' }), linearizable])).toBe(null);
+});
+
+it('ends a sentence with a full stop, unless it is a question', () => {
+  const verdict = { claim: 'no-errors', kind: 'always', premises: 1, sentence: '' };
+  expect(describeAsSentence({ ...verdict, outcome: 'holds' })).toBe('no errors.');
+  expect(describeAsSentence({ ...verdict, outcome: 'unknown' })).toBe('no errors?');
 });

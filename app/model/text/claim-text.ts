@@ -26,6 +26,12 @@ export function describeVerdict(verdict: VerdictText): string {
   return isNounPhrase ? `Observed: ${words}` : words;
 }
 
+/** Adds a full stop, except to an unknown verdict, which is a question. */
+export function describeAsSentence(verdict: VerdictText): string {
+  const words = describeVerdict(verdict);
+  return words.endsWith('?') ? words : `${words}.`;
+}
+
 /** Returns the verdict as a label for its mark in the diagram, without the "Observed:" prefix. */
 export function formatMarkLabel(verdict: VerdictText): string {
   const { claim, kind, outcome, premises, sentence, happened, title } = verdict;

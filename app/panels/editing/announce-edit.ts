@@ -3,7 +3,7 @@ import { interventionKey } from '../../../sim-core/spec/intervention-key.ts';
 import type { LinkKind } from '../../../sim-core/spec/spec.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Interventions } from '../../session/undo/history.ts';
-import { describeSolution, describeVerdict } from '../../model/text/claim-text.ts';
+import { describeAsSentence, describeSolution } from '../../model/text/claim-text.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
 import { findChangedVerdicts } from './previous-run.ts';
 import { formatIntervention } from './offers/format-intervention.ts';
@@ -44,7 +44,7 @@ function describeRunChange(before: OpenRun, now: OpenRun): string {
   if (before.fingerprint === now.fingerprint) return 'The run did not change.';
   const changed = findChangedVerdicts(before, now).map((verdict) => {
     const nowHolds = verdict.outcome === 'holds' && verdict.kind === 'always';
-    return `${nowHolds ? 'Now holds' : 'Now'}: ${describeVerdict(verdict)}.`;
+    return `${nowHolds ? 'Now holds' : 'Now'}: ${describeAsSentence(verdict)}`;
   });
   return changed.length > 0 ? changed.join(' ') : 'No verdict changed.';
 }

@@ -4,7 +4,12 @@ import { isLiveSpec } from '../../../sim-core/lesson/live.ts';
 import { CounterexampleButton, SearchHarderButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import { goToEvidence, player } from '../../session/player.ts';
-import { LINEARIZABLE, describeVerdict, omitTitle } from '../../model/text/claim-text.ts';
+import {
+  LINEARIZABLE,
+  describeAsSentence,
+  describeVerdict,
+  omitTitle,
+} from '../../model/text/claim-text.ts';
 import { describeCorrectStore } from '../../model/text/correct-store.ts';
 import { hasSpec, type OpenRecording } from '../../model/run/open-run.ts';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
@@ -57,7 +62,7 @@ export function VerdictDetails({ run }: { readonly run: OpenRecording }) {
       )}
       {correctStoreText !== null && LINEARIZABLE.test(verdict.claim) && worst && (
         <p className={styles['sentence']}>
-          {correctStoreText}. {describeVerdict(worst)}.
+          {correctStoreText}. {describeAsSentence(worst)}
         </p>
       )}
       {tone === 'violated' && claimed && hasSpec(run) && (

@@ -9,7 +9,7 @@ import {
   type Step,
 } from '../../model/figure/steps.ts';
 import type { OpenRecording } from '../../model/run/open-run.ts';
-import { describeVerdict } from '../../model/text/claim-text.ts';
+import { describeAsSentence } from '../../model/text/claim-text.ts';
 import { player } from '../../session/player.ts';
 import { showStep } from '../../session/story-steps.ts';
 import { StepNumber } from '../story/StepNumber.tsx';
@@ -86,5 +86,5 @@ function Summary({ run, steps }: Pick<StepperProps, 'run'> & { steps: number }) 
 function summarise({ verdicts: [worst] }: OpenRecording, steps: number): string {
   const length = `This run has ${count(steps, 'step')}.`;
   const isNotable = worst && !['holds', 'absent', 'untested'].includes(worst.tone);
-  return isNotable ? `${length} ${capitalise(describeVerdict(worst))}.` : length;
+  return isNotable ? `${length} ${capitalise(describeAsSentence(worst))}` : length;
 }
