@@ -33,7 +33,7 @@ export async function runTests(
     '--reporter=json',
     `--outputFile.json=${report}`,
     // By default both caches are in `node_modules`, which the copy shares with the working tree.
-    `--experimental.fsModuleCachePath=${join(root, '.cache/modules')}`,
+    `--fsModuleCachePath=${join(root, '.cache/modules')}`,
     '--no-cache',
   ];
   const { code, output, late } = await runCommand({
@@ -49,7 +49,9 @@ export async function runTests(
   const tests = testResults.flatMap(({ name, assertionResults }) =>
     assertionResults
       .filter(({ status }) => status === 'passed' || status === 'failed')
-      .map(({ status, fullName }) => {
+      .map(({ status, ancestorTitles, title }) => {
+        // This is the name that `--testNamePattern` matches.
+        const fullName = [...ancestorTitles, title].join(' > ');
         return { file: relative(root, name), name: fullName, hasPassed: status === 'passed' };
       }),
   );

@@ -22,6 +22,7 @@ function complete(stream: Library): Library {
   stream.setDefaultHighWaterMark(false, HIGH_WATER_MARK);
   for (const name of ['Readable', 'Writable', 'Duplex'] as const)
     refuseMembers(name, stream[name], 'fromWeb() toWeb()');
+  refuseMembers('Writable', stream.Writable, 'writeKnownBuffer()');
   Reflect.set(stream.Writable.prototype, ASYNC_DISPOSE, () => refuse('await using a Writable'));
   return addStubs('stream', stream, host.load('stream'));
 }

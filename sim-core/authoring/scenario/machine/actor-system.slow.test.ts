@@ -46,7 +46,7 @@ function writeProtocol({ source, actors, events, crash }) {
     export default protocol('Random', (sim) => {
       const actors = {};
       const m = sim.machine('m', ${source}, {
-        input: { n: 1 }, durable: true, actors: { ${bindings} } });
+        input: { n: 1 }, durable: true, mayWaitForever: true, actors: { ${bindings} } });
       const server = sim.role('server');
       ${handlers.join('\n')}
       ${EVENTS.map((type) => `server.on('${type}', () => {});`).join('')}
