@@ -18,6 +18,7 @@ export default defineConfig({
   base: './',
   plugins: [
     react({ jsxImportSource: '#jsx' }),
+    dropRadixNames(),
     inlineCatalogue(),
     bundleWorkers(),
     bundleScripts(),
@@ -57,6 +58,19 @@ export default defineConfig({
     },
   },
 });
+
+/** Radix names each function with a call, which keeps the unused ones in the bundle. */
+function dropRadixNames(): Plugin {
+  const pure = '/* @__NO_SIDE_EFFECTS__ */ function __name(target) { return target; }';
+  return {
+    name: 'lightcone:radix-names',
+    apply: 'build',
+    transform: {
+      filter: { id: /\/@radix-ui\// },
+      handler: (code) => code.replace(/^var __name = .*$/m, pure),
+    },
+  };
+}
 
 /**
  * Asks Chromium to compile these chunks in the background while they load. Otherwise it compiles
