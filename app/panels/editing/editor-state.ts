@@ -8,7 +8,7 @@ export interface EditorState {
   readonly menu: OpenMenu | null;
   /** True while the command palette is open. */
   readonly commands: boolean;
-  /** Text typed before the command palette had loaded. */
+  /** The palette's text. Keys that are pressed while it loads go here too. */
   readonly typed: string;
 }
 

@@ -1,7 +1,7 @@
 /** Command palette: a searchable list of edits, views, runs and verdicts. Loaded on first use. */
 import { Command } from 'cmdk';
 import { Dialog } from 'radix-ui';
-import { useState } from 'react';
+import { useStore } from 'zustand';
 import { useRestoreFocus } from '../../../ui/page/restore-focus.ts';
 import { Window } from '../../../ui/controls/Window.tsx';
 import type { OpenRecording } from '../../../model/run/open-run.ts';
@@ -22,7 +22,7 @@ export default function Commands({ run }: { readonly run: OpenRecording }) {
 }
 
 function Palette({ run }: { readonly run: OpenRecording }) {
-  const [typed, type] = useState(() => editorStore.getState().typed);
+  const typed = useStore(editorStore, (state) => state.typed);
   const typedMatch = typedCommand(run, typed);
   const groups: readonly CommandGroup[] = typedMatch
     ? [{ name: 'From your input', commands: [typedMatch] }, ...listCommands(run)]
@@ -34,7 +34,7 @@ function Palette({ run }: { readonly run: OpenRecording }) {
         autoFocus
         placeholder="crash S2, seed 12, events …"
         value={typed}
-        onValueChange={type}
+        onValueChange={(text) => editorStore.setState({ typed: text })}
       />
       <Command.List className={styles['list'] ?? ''} label="Commands">
         <Command.Empty className={styles['empty'] ?? ''}>No matching command.</Command.Empty>
