@@ -28,27 +28,23 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
   const alarms = run.verdicts.filter(
     ({ tone, code }) => tone === 'violated' || (tone === 'unknown' && code !== 'pending'),
   ).length;
+  // The name contains the visible words in their order, for those who use their voice.
+  const [headline, rest] = splitVerdict(words, worst);
+  const more = alarms > 1 ? ` (+${alarms - 1} more)` : '';
+  const name = `${headline.replace(/^Holds: /, '')}${more}${rest}`;
   return (
     <button
       type="button"
       className={styles['verdict']}
       data-tone={worst.tone}
       title={solved ?? worst.sentence}
-      aria-label={[
-        'Verdict:',
-        splitVerdict(words, worst)
-          .join('')
-          .replace(/^Holds: /, ''),
-        solved,
-      ]
-        .filter(Boolean)
-        .join(' ')}
+      aria-label={`Verdict: ${solved === null ? name : `Solved: ${name} ${solved}`}`}
       onClick={() => showVerdict(worst)}
     >
       {solved !== null && <strong className={styles['solved']}>Solved</strong>}
       <ToneIcon tone={worst.tone} />
       <span>{words}</span>
-      {alarms > 1 && `+${alarms - 1}`}
+      {alarms > 1 && ` +${alarms - 1}`}
     </button>
   );
 }

@@ -18,7 +18,7 @@ import {
 import type { SocketState, SocketsSnapshot } from '../../../model/trace-index/sockets.ts';
 import { computeCells, type Cell } from './cells.ts';
 import { summarizeSockets } from './summary.ts';
-import { formatCaption, describeQueue, describeSocket, formatLinkStatus } from './socket-text.ts';
+import { formatCaption, describeQueue, formatLinkStatus } from './socket-text.ts';
 import styles from './sockets.module.css';
 
 export interface SocketsPanelProps {
@@ -103,7 +103,6 @@ function Box({ at, socket, rows = 0 }: BoxProps) {
       className={styles['socket']}
       style={style}
       data-state={state}
-      aria-label={describeSocket(socket, dropped.length)}
       {...jumpTo(trace, () => dropped.at(-1)?.event ?? findLastChange(trace, socket, '', until))}
     >
       <span>

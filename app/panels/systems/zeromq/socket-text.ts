@@ -1,7 +1,7 @@
 /** Captions and screen reader text for the sockets panel. */
 import { count } from '../../../../sim-core/base/format.ts';
 import { isFilled, type Queue, type QueuedMessage } from '../../../model/trace-index/sockets.ts';
-import type { SocketLink, SocketState } from '../../../model/trace-index/sockets.ts';
+import type { SocketLink } from '../../../model/trace-index/sockets.ts';
 
 const STAGES: readonly QueuedMessage['stage'][] = ['to be sent', 'underway', 'to be read'];
 
@@ -30,10 +30,4 @@ export function describeQueue(queue: Queue, link: SocketLink): string {
   const room = places === 0 ? 'no limit' : `room for ${count(places, 'message')}`;
   const parts = [formatCaption(queue) || 'empty', room, formatLinkStatus(link)];
   return `From ${from.node} to ${to.node}: ${parts.filter((one) => one !== '').join(', ')}`;
-}
-
-/** "C/req: REQ, waiting" */
-export function describeSocket({ address, type, state }: SocketState, dropped: number): string {
-  const lost = dropped === 0 ? '' : `, ${count(dropped, 'message')} dropped`;
-  return `${address}: ${type}, ${state}${lost}`;
 }
