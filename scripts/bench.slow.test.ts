@@ -39,7 +39,7 @@ const EXPECTED: Record<string, object> = {
     'explore.pairs.pairs': 192,
   },
   bugs: {
-    'bugs.redlock.clock-jump.seeds.seconds': MEASURED,
+    'bugs.redlock.clock-jump.guided.found': MEASURED,
     'bugs.three-phase.no-quorum.guided.foundByDefault': 1,
     'bugs.three-phase.no-quorum.guided.medianSeconds': MEASURED,
     'bugs.three-phase.no-quorum.swarm.found': MEASURED,

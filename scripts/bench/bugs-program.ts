@@ -1,7 +1,7 @@
 /**
  * Time to each published bug in a folder, in CPU seconds of one thread: for the model checker with
  * the limit of `check`, and for the guided search and the swarm with five search seeds each. A
- * timed claim is found only by seeds.
+ * claim that the guided search cannot test is left to seeds.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
