@@ -65,7 +65,7 @@ test('a user sees queued messages and jumps to where one was queued', async ({ p
   await expect(inspector(page)).toContainText('C’s req handles send');
   await page.keyboard.press('End');
   await expect(sockets.getByRole('heading')).toHaveText('All queues are empty');
-  await expect(sockets.getByRole('button', { name: 'S/rep: REP, ready' })).toBeVisible();
+  await expect(sockets.getByRole('button', { name: 'S REP ready' })).toBeVisible();
 });
 
 test('a user sees two lists in use and jumps to a job that ran twice', async ({ page }) => {
