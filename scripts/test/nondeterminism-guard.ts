@@ -10,7 +10,7 @@ import { interceptNondeterminism } from '../../cli/nondeterminism.ts';
 /** The file that steps state machines. It is on the call stack whenever a rule is running. */
 const STEPPER = ['sim-core', 'kernel', 'stepper.ts'].join(sep);
 
-/** Its top level has no name. Vitest reads the clock while that imports a module. */
+/** Skips the file's unnamed top level, where Vitest reads the clock during each import. */
 function isInStepper(call: NodeJS.CallSite): boolean {
   return Boolean(call.getFileName()?.endsWith(STEPPER) && call.getFunctionName());
 }

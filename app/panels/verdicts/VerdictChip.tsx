@@ -28,7 +28,7 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
   const alarms = run.verdicts.filter(
     ({ tone, code }) => tone === 'violated' || (tone === 'unknown' && code !== 'pending'),
   ).length;
-  // The name contains the visible words in their order, for those who use their voice.
+  // Voice control needs the accessible name to contain the visible label.
   const [headline, rest] = splitVerdict(words, worst);
   const more = alarms > 1 ? ` (+${alarms - 1} more)` : '';
   const name = `${headline.replace(/^Holds: /, '')}${more}${rest}`;
