@@ -4,7 +4,8 @@ import type { Tokens } from './tokens.ts';
 /**
  * - `serving` answers messages, and `listening` takes them, until other code changes a flag.
  * - `ending` answers them until one is the last, and `unclear` until a helper or a formula says so.
- * - `counted` collects them, and `open` may collect or answer.
+ * - `taking` takes them without an answer, until one is the last or a formula says so.
+ * - `counted` collects them, and `open` counts them, but may also answer.
  */
 export type LoopKind =
   | 'endless'
@@ -12,6 +13,7 @@ export type LoopKind =
   | 'listening'
   | 'ending'
   | 'unclear'
+  | 'taking'
   | 'open'
   | 'counted';
 
@@ -43,7 +45,7 @@ export function classifyLoop(condition: Tokens, body: Tokens, exits: Tokens = []
     !isComputed &&
     !callsHelper([...tests, ';', ...body]) &&
     !mayChangeHolder(tests, exits, body);
-  if (!maySend(body)) return isFlag ? 'listening' : 'open';
+  if (!maySend(body)) return isFlag ? 'listening' : 'taking';
   if (isEnding) return 'ending';
   return isFlag ? 'serving' : 'unclear';
 }

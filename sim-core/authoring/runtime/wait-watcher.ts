@@ -164,6 +164,8 @@ export class WaitWatcher {
   private isServing({ kind, asked, received, sent }: Iteration): boolean {
     if (received < this.received || kind === 'counted') return false;
     if (kind === 'open' && asked.length > 0) return false;
+    // A subscriber waits for an event or for the end, and the end may never come.
+    if (kind === 'taking' && asked.length > 0 && this.awaitsOneType) return false;
     if (kind === 'ending' && this.awaitsRest([...asked, ...this.listOpeningRequests()]))
       return false;
     return sent === this.sent.length || this.next.replies;

@@ -48,6 +48,10 @@ it.each([
   run(`const got = {}; ${HELLO}
     while (!got['c']) { got[me.receive('m').from] = true; me.reply('r'); }`),
   run(`${HELLO} while (!me.state.stop) me.receive('m');`),
+  run(
+    `${HELLO} while (true) { if (me.receive(['m', 'close']).type === 'close') break; me.state.n++; }`,
+  ),
+  run(`${HELLO} while (me.receive(['m', 'close']).type !== 'close') me.note('event');`),
   run(`const got = {}; while (!(got.b && got.c)) got[me.receive('m').from] = true;`),
   run(`while (!me.state.stop) me.state[me.receive('m').body.key ?? 'n'] = 1;`),
   run(`const s = me.state; while (!me.state.stop) s[me.receive('m').body.key ?? 'n'] = 1;`),
@@ -83,7 +87,8 @@ it.each([
   `a.repeat((me) => { ${HELLO} me.receive('m'); }, { until: (state) => state.stop });`,
   `a.repeat((me) => { ${HELLO} me.waitUntil(() => me.state.stop); ${SERVES} });`,
   `a.repeat((me) => { ${HELLO} me.receive('grant'); ${SERVES} });`,
-  run(`${HELLO} while (true) if (me.receive(['m', 'done']).type === 'done') break;`),
+  run(`${HELLO} while (true) if (me.receive('m').body.isLast) break;`),
+  run(`${HELLO} while (me.state.n < 2) if (me.receive(['m', 'no']).type === 'm') me.state.n++;`),
   run(`me.receive('m'); me.receive('go'); while (true) { ${SERVES} }`),
 ])('fails a script that waits for an answer: %s', (script) => {
   for (const load of [loadBody, importBody]) expect(judge(CLIENT + script, load)).toBe('deadlock');
