@@ -9,6 +9,7 @@ import type { Measure } from '../checkers/measure.ts';
 import type { NodeSpec } from '../kernel/part.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 import type { FaultDrawer, ScriptedFault } from '../kernel/script.ts';
+import type { Stepper } from '../kernel/stepper.ts';
 import type { Bounds, WorldSpec } from '../kernel/world.ts';
 import type { Network } from '../network/rules.ts';
 import type { NodeView, TraceEvent } from '../trace/event.ts';
@@ -244,6 +245,8 @@ export interface Cluster {
   readonly openEnd?: OpenEnd | undefined;
   /** If `ends` is a deadline: what tells a deadlock from a wait that would end after it. */
   readonly beyondEnd?: OpenEnd | undefined;
+  /** For a user's protocol: tells a slow job from a counter that only counts (`run/growth/`). */
+  readonly watchGrowth?: () => GrowthWatcher;
   /** Minimum duration. The run continues even if it is idle, and blocked callers keep waiting. */
   readonly lasts?: Micros;
   /** Duration of a disk sync. Defaults to zero. */
@@ -254,6 +257,12 @@ export interface Cluster {
   readonly guide?: Guide;
   /** How the cluster behaves on the live screen. */
   readonly live?: LiveOptions;
+}
+
+export interface GrowthWatcher {
+  watch(stepper: Stepper): Stepper;
+  /** True if a value that has grown or shrunk in the watched steps may lead to something new. */
+  mayProgress(): boolean;
 }
 
 /** A claim that has no verdict of its own. If it stays false, a busy run has a deadlock. */

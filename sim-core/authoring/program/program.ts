@@ -16,6 +16,7 @@ import type { Input } from '../../kernel/stepper.ts';
 import type { MessageView, NodeView } from '../../kernel/system-view.ts';
 import type { Declaration } from './declaration.ts';
 import type { MachineReply, MachineRequest } from './machine.ts';
+import type { Tokens } from './tokens.ts';
 
 export interface Program {
   readonly title: string;
@@ -55,6 +56,8 @@ export interface Build {
   callMachine(request: MachineRequest): MachineReply;
   /** @param claim an index into the declaration's claims, then its constraints and outcomes */
   evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
+  /** Returns the tokens of all its code, or null if they are not known. */
+  readonly readTokens?: () => Tokens | null;
   /**
    * Present if the code has packages: returns a copy that keeps what calls change in them.
    * @param isWatched false if a record of the packages is too large for the sandbox

@@ -22,6 +22,7 @@ import type { ClosureReader } from './closures.ts';
 import { describeProtocol, type Described } from './describe.ts';
 import { evaluateClaim } from './evaluate.ts';
 import { freezeVariables, watchDeclarations } from './guards.ts';
+import { readImportedCode } from './imported-code.ts';
 import { LoadedFile, type Caller, type Instance } from './loaded-file.ts';
 import { callMachine } from './machine-call.ts';
 import { PackageState, type Slot } from './package-state.ts';
@@ -127,6 +128,9 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
   return ok({
     declaration: first.value.declaration,
     ...createCode((call) => file.call(call)),
+    ...(module.readClosure && {
+      readTokens: () => readImportedCode(first.value.definition, loadProtocol(module).describe),
+    }),
     ...(module.hidesState && { createKeepingCopy }),
   });
 }

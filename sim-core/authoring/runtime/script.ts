@@ -256,7 +256,9 @@ class Round {
   private finish(entry: WaitEntry): readonly MessageData[] {
     const { journal } = this;
     journal.position = journal.entries.push(entry);
-    if (journal.position <= MAX_JOURNAL_LENGTH) return this.deliver(entry);
+    // Only a made-up step has a journal that is beyond the limit already (`run/growth/`).
+    if (journal.position <= MAX_JOURNAL_LENGTH || this.saved.journal.length > MAX_JOURNAL_LENGTH)
+      return this.deliver(entry);
     throw new UsageError(
       `A ${this.saved.request ? 'request' : 'script'} can wait and choose 1,000 times. ` +
         'For an endless loop, use repeat.',

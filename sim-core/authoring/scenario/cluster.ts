@@ -5,6 +5,7 @@ import { MAX_RUN_TIME, ms } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import { defineNode, type CrashPoints, type NodeSpec } from '../../kernel/part.ts';
 import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
+import { Growth } from '../../run/growth/growth.ts';
 import { OpenRun } from '../../run/open-end/open-run.ts';
 import { getScript } from '../../trace/user-script.ts';
 import type { Declaration } from '../program/declaration.ts';
@@ -13,6 +14,7 @@ import { RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts
 import { createStuckClaim } from './busy-deadlock.ts';
 import { watchRuns } from './call-log.ts';
 import { createClaims } from './claims.ts';
+import { readLimits } from './code-limits.ts';
 import { mayDeadlock } from './deadlock.ts';
 import { hasDeclaredClocks } from './declared-clocks.ts';
 import { drawFaults } from './draw-faults.ts';
@@ -59,6 +61,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     ...(declaration.isOpenEnded
       ? { openEnd: createOpenEnd(build, claims) }
       : looksBeyondEnd && { beyondEnd: createOpenEnd(build, []) }),
+    ...(!declaration.hasOldRules && { watchGrowth: () => new Growth(() => readLimits(build)) }),
     // A typical message then takes half a second.
     live: { pace: Math.max(low + high, MIN_PACE), settles: duration },
     ...(syncLatency && { disks: syncLatency }),

@@ -17,8 +17,9 @@ import type { LassoCluster } from './repeat-loop.ts';
 export interface LongRun {
   /**
    * If the claim is still false, the run's second half may suggest a recovery: a field that the
-   * claim reads `changes`, or the run `waits` for one timer, or for more rounds of a rare one. An
-   * `invalid` run cannot take its steps, or ends with an error in the claim's code.
+   * claim reads `changes`, or a counter does on its way to a limit. Or the run `waits` for one
+   * timer, or for more rounds of a rare one. An `invalid` run cannot take its steps, or ends with
+   * an error in the claim's code.
    */
   readonly result: 'recovers' | 'stays false' | 'changes' | 'waits' | 'invalid';
   readonly events: number;
@@ -40,8 +41,11 @@ export function runLong(
   const monitors = createMonitors(cluster.claims);
   const watcher = new Watcher(monitors, length);
   const recorder = combineRecorders([monitors.recorder, watcher.rareTimers.recorder]);
+  const growth = cluster.watchGrowth?.();
+  const spec = createWorldSpec(cluster, seed, monitors);
   const { events, followed, ended } = runWorld({
-    ...createWorldSpec(cluster, seed, monitors),
+    ...spec,
+    stepper: growth?.watch(spec.stepper) ?? spec.stepper,
     recorder,
     interventions: [{ do: 'steps', steps, goesOn: true }],
     afterStep: (world) => watcher.see(world),
@@ -52,7 +56,9 @@ export function runLong(
   if (outcome === 'holds') return { result: 'recovers', events };
   if (ended !== 'quiet' && (ended !== 'order' || !watcher.isSteady))
     return { result: 'changes', events };
-  return { result: watcher.isWaiting ? 'waits' : 'stays false', events };
+  if (watcher.isWaiting) return { result: 'waits', events };
+  const mayProgress = ended !== 'quiet' && growth?.mayProgress();
+  return { result: mayProgress ? 'changes' : 'stays false', events };
 }
 
 class Watcher {

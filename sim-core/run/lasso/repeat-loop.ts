@@ -62,7 +62,9 @@ export function repeatLoop(
   if (loop.length > MAX_LOOP_STEPS) return err(`a loop has at most ${MAX_LOOP_STEPS} steps`);
   if (loop.some((step) => isFault(cluster, step))) return err('the loop contains a fault');
   const seen = { hasDraw: false, hasClock: false };
-  const world = newWorld(withoutRandomFaults(watchReadings(spec, seen)));
+  const growth = cluster.watchGrowth?.();
+  const stepper = growth?.watch(spec.stepper) ?? spec.stepper;
+  const world = newWorld(withoutRandomFaults(watchReadings({ ...spec, stepper }, seen)));
   const { taken, pending, met } = followSteps(world, { do: 'steps', steps: stem });
   if (met !== null || taken.includes(null)) return err('a step before the loop does not apply');
   const standing = findStandingFault(cluster, world, stem);
@@ -83,6 +85,7 @@ export function repeatLoop(
   const starved = findStarved(cluster, world, pending);
   if (starved !== undefined) return err(`the loop is unfair: it postpones ${starved} forever`);
   if (rounds.hasUnusedOption) return err('the loop is unfair: it never picks one of its options');
+  if (!isExact() && growth?.mayProgress()) return err('a counter in the loop may reach a limit');
   const fields = new Set(listChanged().map(([key]) => key.slice(key.indexOf('\n') + 1)));
   return ok({
     isExact: isExact(),

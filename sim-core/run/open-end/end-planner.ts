@@ -8,15 +8,15 @@
  * Otherwise a copy of the run looks ahead, so that the run itself stays short. The copy applies the
  * model checker's rules of recovery (`explore/recovery/`). A claim that it leaves false is violated
  * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads only steady values,
- * if neither a long timer nor a long pause makes it true, and no rare timer is making progress
- * (`rare-timers.ts`).
+ * if neither a long timer nor a long pause makes it true, no rare timer is making progress
+ * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`).
  */
 import { canonical } from '../../base/json.ts';
 import { DAY, ms, type Micros } from '../../base/time.ts';
 import type { Claim, Monitor } from '../../checkers/claim.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
-import type { OpenEnd } from '../../lesson/scenario.ts';
+import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
@@ -56,6 +56,8 @@ export interface Precedents {
   /** The outlook after a long run, in the first seed that leaves the claim false. */
   findOutlook(claim: string): Outlook | undefined;
 }
+
+type Progress = Pick<GrowthWatcher, 'mayProgress'>;
 
 export interface EndClaim {
   readonly claim: Claim;
@@ -117,12 +119,14 @@ export class EndPlanner {
   /** Only the probe collects these. */
   private readonly activities = new Set<string>();
   private rounds = 0;
+  /** The last answer of `mayProgress`, and the number of events at which it was given. */
+  private progress = { isPossible: false, events: -1 };
 
   /** @param planned no run that is still busy ends earlier */
   constructor(
     private readonly planned: Micros,
     private readonly claims: readonly EndClaim[],
-    private readonly context: Pick<OpenEnd, 'isFull'> & Precedents,
+    private readonly context: Pick<OpenEnd, 'isFull'> & Precedents & Progress,
     private readonly looksAhead: boolean,
   ) {
     this.first = Math.max(0, planned - WINDOW);
@@ -275,7 +279,8 @@ export class EndPlanner {
     if (round !== null) return round;
     const known = this.falseClaims.map((name) => this.context.findOutlook(name));
     const isKnown = known.every((one) => one === 'stays false' || one === 'undecided');
-    if (isKnown) {
+    // Another seed's deadlock says nothing about a job that is still counting in this one.
+    if (isKnown && (known.includes('undecided') || !this.mayProgress(world))) {
       const ending = this.conclude(world, now);
       const doubtful = this.falseClaims.filter((_, index) => known[index] === 'undecided');
       const lasting = doubtful.filter((name) => ending.outlooks.get(name) === 'stays false');
@@ -287,6 +292,14 @@ export class EndPlanner {
     this.beforePause = this.conclude(world, now).outlooks;
     this.rounds = 0;
     return this.skip(world, now, now + A_MONTH);
+  }
+
+  /** The test repeats many steps, so a yes stands until the run is half as long again. */
+  private mayProgress({ events }: World, isFinal = false): boolean {
+    const { isPossible, events: tested } = this.progress;
+    if (events !== tested && (isFinal || !isPossible || events >= 1.5 * tested))
+      this.progress = { isPossible: this.context.mayProgress(), events };
+    return this.progress.isPossible;
   }
 
   /** Skips to a rare timer. Returns the next time at which to ask, or null if there is none. */
@@ -336,8 +349,8 @@ export class EndPlanner {
     const outlooks = new Map<string, Outlook>();
     for (const [name, { changed, held }] of this.courses) {
       const before = this.beforePause?.get(name);
-      const isSteady = maySettle && changed < middle;
-      const own = held >= middle ? 'recovers' : isSteady ? 'stays false' : 'undecided';
+      const isSteady = () => maySettle && changed < middle && !this.mayProgress(world, true);
+      const own = held >= middle ? 'recovers' : isSteady() ? 'stays false' : 'undecided';
       // No real run has such a pause, so it proves no recovery.
       const isDoubted = before === 'stays false' && own === 'recovers';
       outlooks.set(name, isDoubted ? 'undecided' : (before ?? own));

@@ -7,6 +7,7 @@ import type { Recorder } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import type { World, WorldSpec } from '../../kernel/world.ts';
 import { NOT_STUCK, type Cluster, type OpenEnd, type OpenEndedRun } from '../../lesson/scenario.ts';
+import type { GrowthWatcher } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { createWorldSpec } from '../run.ts';
 import type { Habits } from './aftermath.ts';
@@ -44,7 +45,7 @@ export class OpenRun implements OpenEndedRun {
     this.precedents = isTrial ? { ...seeds, findOutlook } : seeds;
     this.trials = trials;
     this.stuck = watched.find(({ claim }) => claim.name === NOT_STUCK)?.monitor;
-    this.planner = createPlanner(cluster, watched, this.precedents, false);
+    this.planner = createPlanner(cluster, watched, this.precedents, null);
     this.claims = claims.map((claim) => {
       const { monitor } = watched.find((one) => one.claim === claim) ?? {};
       return monitor ? { ...claim, monitor: () => monitor } : claim;
@@ -127,13 +128,15 @@ function createEndClaims({ claims }: OpenEnd): EndClaim[] {
   return claims.map((claim) => ({ claim, monitor: claim.monitor() }));
 }
 
+/** @param copy null for the run itself, which does not look ahead */
 function createPlanner(
   { ends = 0, openEnd: { isFull } }: OpenCluster,
   claims: readonly EndClaim[],
   precedents: Precedents,
-  looksAhead: boolean,
+  copy: { readonly growth: GrowthWatcher | undefined } | null,
 ): EndPlanner {
-  return new EndPlanner(ends, claims, { ...precedents, isFull }, looksAhead);
+  const mayProgress = () => copy?.growth?.mayProgress() ?? false;
+  return new EndPlanner(ends, claims, { ...precedents, isFull, mayProgress }, copy !== null);
 }
 
 function toRecorder({ work }: EndPlanner, claims: readonly EndClaim[]): Recorder {
@@ -160,7 +163,8 @@ function lookAhead(
   precedents: Precedents,
 ): { readonly ending: Ending; readonly events: number; readonly habits: Habits } {
   const claims = createEndClaims(cluster.openEnd);
-  const planner = createPlanner(cluster, claims, precedents, true);
+  const growth = claims.length > 0 ? cluster.watchGrowth?.() : undefined;
+  const planner = createPlanner(cluster, claims, precedents, { growth });
   const { repetition, rareTimers } = planner;
   const spec = createWorld([
     toRecorder(planner, claims),
@@ -171,7 +175,7 @@ function lookAhead(
   const { ended, events } = runWorld({
     ...spec,
     bounds: { ...spec.bounds, events: MAX_COPY_EVENTS },
-    stepper: repetition.watch(spec.stepper),
+    stepper: repetition.watch(growth?.watch(spec.stepper) ?? spec.stepper),
     ends: planner.first,
     postponeEnd(world, now) {
       const next = planner.plan(world, now);

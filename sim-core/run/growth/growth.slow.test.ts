@@ -1,0 +1,186 @@
+/** A slow job beside a heartbeat is no deadlock, and a counter that only counts hides none. */
+import { expect, it } from 'vitest';
+import { readClosure } from '../../../package/read-closure.ts';
+import { chooseShare } from '../../testing/depth.ts';
+import { getVerdict, importBody, loadBody, loadSource } from '../../testing/user-protocol.ts';
+
+/** The heartbeat makes the look ahead end before step 1,500 of the job. */
+const toProtocol = (state, job) => `
+  const client = sim.role('client', { state: { done: false } });
+  const worker = sim.role('worker', { state: { beats: 0, n: 0, ${state} } });
+  const monitor = sim.role('monitor', { state: { last: 0, seenAt: 0, isLate: false } });
+  client.run((me) => { me.send(worker, 'job', { steps: 7654 }); me.receive('finished');
+    me.state.done = true; });
+  sim.role('pulse', { state: { seq: 0 } }).repeat((me) => {
+    me.send(monitor, 'beat', { seq: ++me.state.seq }); me.sleep(100); });
+  monitor.on('beat', (me, { seq }) => { if (seq > me.state.last) me.state.last = seq; });
+  const finish = (me) => me.send(client, 'finished');
+  ${job}
+  sim.atEnd('done', () => client.state.done);`;
+
+const onStep = (code, start = '') => `
+  worker.on('job', (me, { steps }) => { ${start}; me.setTimer('step', 1000); });
+  worker.onTimer('step', (me) => { me.setTimer('step', 1000); ${code} });`;
+
+const script = (code) => `worker.run((me) => { me.receive('job'); ${code} });`;
+
+function judge(protocol, seed = 1) {
+  const result = protocol.run(seed, { record: false });
+  return ['no-errors', 'done'].map((claim) => getVerdict(result, claim).outcome);
+}
+
+const JOBS = [
+  ['counts to a limit', '', onStep('if (++me.state.n >= 1e7) finish(me)')],
+  ['tests for equality', '', onStep('if (++me.state.n === 54_321) finish(me)')],
+  ['has a computed limit', '', onStep('if (me.state.n++ === 24 * 60 * 60 - 1) finish(me)')],
+  [
+    'gets its limit in a message',
+    'goal: 0',
+    onStep('if (++me.state.n === me.state.goal) finish(me)', 'me.state.goal = steps + 17'),
+  ],
+  ['counts down', 'left: 9000', onStep('if (!--me.state.left) finish(me)')],
+  ['counts in a bigint', 'big: 0n', onStep('if (++me.state.big === 9000n) finish(me)')],
+  [
+    'counts in a map',
+    `sums: new Map([['b', 0], ['a', 0]])`,
+    onStep(`me.state.sums.set('a', me.state.sums.get('a') + 5);
+      if (me.state.sums.get('a') === 90_000) finish(me)`),
+  ],
+  [
+    'counts minutes and seconds',
+    'minutes: 0',
+    onStep(
+      'if (++me.state.n === 60) { me.state.n = 0; if (++me.state.minutes === 90) finish(me) }',
+    ),
+  ],
+  [
+    'lets another node test its count',
+    '',
+    `${onStep(`me.send(monitor, 'count', { n: ++me.state.n })`)}
+    monitor.on('count', (me, { n }) => { if (n === 9000) finish(me); });`,
+  ],
+  [
+    'only sets a flag for a later step',
+    'phase: 0',
+    onStep('if (me.state.phase === 1) finish(me); if (++me.state.n > 9000) me.state.phase = 1'),
+  ],
+  [
+    'fills a set',
+    'ids: new Set()',
+    onStep('if (me.state.ids.add(me.state.n++).size > 1900) finish(me)'),
+  ],
+  [
+    'empties a queue',
+    'queue: Array(1900).fill(0)',
+    onStep('if (me.state.queue.pop() === undefined) finish(me)'),
+  ],
+  ['waits for a year', '', onStep('if (me.now() > 365 * 86_400_000) finish(me)')],
+  ['loops in a script', '', script('for (let i = 0; i < 900; i++) me.sleep(1000); finish(me);')],
+  [
+    'counts in an endless script',
+    '',
+    script('let n = 0; for (;;) { me.sleep(1000); if (++n === 950) finish(me); }'),
+  ],
+  [
+    'repeats a script',
+    '',
+    `worker.on('job', () => {});
+    worker.repeat((me) => { me.sleep(1000); if (++me.state.n === 9000) finish(me); });`,
+  ],
+];
+
+it.each(chooseShare('slow jobs', JOBS))('cannot decide a job that %s', (_, state, job) => {
+  expect(judge(loadBody(toProtocol(state, job)))).toEqual(['unknown', 'unknown']);
+});
+
+const ROUTINES = [
+  ['only counts', '', onStep('me.state.n++')],
+  [
+    'has passed its limit',
+    '',
+    onStep(`if (++me.state.n > 3) me.send(monitor, 'beat', { seq: 0 })`),
+  ],
+  ['acts in a cycle', '', onStep(`if (++me.state.n % 7 === 0) me.note('round')`)],
+  ['keeps a log', 'log: []', onStep('me.state.log.push(me.state.n++)')],
+  [
+    'compares a clock with its last reading',
+    'seenAt: 0',
+    onStep(
+      `if (me.state.seenAt && me.now() - me.state.seenAt > 5000) me.note('late');
+      me.state.seenAt = me.now()`,
+    ),
+  ],
+  ['loops forever', '', script(`for (let n = 0; ; n++) { me.sleep(1000); me.note('at ' + n); }`)],
+  [
+    'retries forever',
+    '',
+    `monitor.on('ask', () => {}); ${script(`for (let i = 0; i < 3; i++)
+      while (!me.call(monitor, 'ask', {}, { reply: 'ok', timeout: 500 })) me.sleep(500);
+      finish(me);`)}`,
+  ],
+];
+
+it.each(chooseShare('routines', ROUTINES))(
+  'fails a deadlock beside a worker that %s',
+  (_, state, job) => {
+    expect(judge(loadBody(toProtocol(state, job)))).toEqual(['violated', 'violated']);
+  },
+);
+
+it.each([
+  ['STEPS', 'unknown'],
+  ['-STEPS', 'violated'],
+])('reads the limit %s from an imported protocol’s module', (limit, outcome) => {
+  const body = toProtocol('', onStep(`if (++me.state.n === ${limit}) finish(me)`));
+  expect(judge(importBody(body, `const STEPS = Number('54321')`, readClosure))[1]).toBe(outcome);
+});
+
+it.each(
+  chooseShare('machines', [
+    [54_321, 'unknown'],
+    [-1, 'violated'],
+  ]),
+)('follows the count of a machine to %i', (limit, outcome) => {
+  const source = `import { protocol } from 'lightcone'; import { assign, createMachine } from 'xstate';
+    const job = createMachine({ context: { n: 0 }, initial: 'busy', states: { done: {}, busy: {
+      always: { guard: ({ context }) => context.n === ${limit}, target: 'done' },
+      after: { 1000: { target: 'busy', reenter: true,
+        actions: assign({ n: ({ context }) => context.n + 1 }) } } } } });
+    export default protocol('Test', (sim) => { const worker = sim.machine('worker', job);
+      sim.atEnd('done', () => worker.state.matches('done')); });`;
+  expect(judge(loadSource(source))[1]).toBe(outcome);
+});
+
+it('does not give a seed with a slow job the deadlock of another seed', () => {
+  const job = onStep(
+    'if (me.state.isLost) return; if (++me.state.n === 200) finish(me)',
+    'me.state.isLost = me.chance(0.5)',
+  );
+  const protocol = loadBody(toProtocol('isLost: false', job));
+  const outcomes = [1, 2, 3, 4, 5, 6].map((seed) => judge(protocol, seed).join());
+  expect(new Set(outcomes)).toEqual(new Set(['holds,holds', 'violated,violated']));
+});
+
+const toCounter = (limit) => `const s = sim.role('s', { state: { n: 0, done: false } });
+  s.repeat((me) => { me.sleep(100); me.state.done ||= ++me.state.n === ${limit}; });
+  sim.atEnd('done', () => s.state.done);`;
+
+it.each(
+  chooseShare('searched counters', [
+    [900_000, 'not judged'],
+    [-1, 'violated'],
+  ]),
+)('applies the same rule to a state of a search, with a limit of %i', (limit, outcome) => {
+  const request = { states: 100, options: { claims: ['done'] } };
+  const { report } = loadBody(toCounter(limit)).runJob('explore', request);
+  expect(report.findings[0].outcome).toBe(outcome);
+});
+
+it.each([
+  [900_000, []],
+  [-1, ['done']],
+])('takes a loop for a livelock only if its counter has no limit: %i', (limit, claims) => {
+  const protocol = loadBody(toCounter(limit));
+  const { examples } = protocol.runJob('liveness', { options: { maxStates: 200 } });
+  expect(examples.map(({ claim }) => claim)).toEqual(claims);
+});

@@ -1,0 +1,135 @@
+/**
+ * Steps that a node would take much later, if its trends went on. One step far ahead passes any
+ * test such as `n >= limit`. A test for equality needs the exact value, so other steps aim at the
+ * numbers in the code and in the node's data.
+ */
+import { getFields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import { readState, withContext, type Input } from '../../kernel/stepper.ts';
+import { toData, type NodeHistory, type SampledStep } from './node-history.ts';
+import { extrapolate, listNumbers, listSizes, replace } from './trends.ts';
+
+/** What a protocol's text says about the limits that it may test. */
+export interface CodeLimits {
+  /** The likeliest first. */
+  readonly numbers: readonly number[];
+  /** True if it reads the size of any collection. */
+  readonly readsSizes: boolean;
+}
+
+export interface LaterStep {
+  readonly history: NodeHistory;
+  readonly sample: SampledStep;
+  /** Replaces the sample's data. */
+  readonly data: Json;
+  /** In ordinary steps. */
+  readonly cost: number;
+  /** True if the step fails where the script would have left its loop. */
+  readonly isFailureNews: boolean;
+}
+
+/** No number is shifted by more than this, so that it stays exact. */
+const FAR = Number.MAX_SAFE_INTEGER / 2;
+
+/** The longest journal that a script replays, and the entries that cost as much as one step. */
+const JOURNAL = { entries: 10_000, perStep: 50 };
+
+/** Returns one queue of steps for each kind of step and each value that grows. */
+export function listLaterSteps(
+  history: NodeHistory,
+  readLimits: () => CodeLimits,
+): Iterator<LaterStep>[] {
+  return history.kinds.flatMap((samples) => [
+    listLaterNumbers(history, samples, readLimits),
+    ...history.journals.map((path) => listLaterRounds(history, samples, path, readLimits)),
+  ]);
+}
+
+export function hasNews({ history, sample, data, isFailureNews }: LaterStep): boolean {
+  const { stepper, machine, state } = sample;
+  const { context = null, input = null } = getFields(data);
+  const { $ghost } = readState(state).context;
+  const later = withContext(state, { ...getFields(context), $ghost: $ghost ?? null });
+  // Only the numbers of the sample's input have changed.
+  const result = stepper.step(machine, later, Object.values(getFields(input))[0] as Input);
+  const failure = result.effects
+    .flatMap((effect) => (effect.type === 'fact' ? effect.params : []))
+    .find((fact) => fact.fact === 'failed');
+  if (!failure) return history.isNew(result);
+  // Values that do not fit together may cause an error, and no error is a recovery.
+  return isFailureNews && failure.code !== 'script-limit';
+}
+
+function* listLaterNumbers(
+  history: NodeHistory,
+  samples: readonly SampledStep[],
+  readLimits: () => CodeLimits,
+): Generator<LaterStep> {
+  const sample = samples.at(-1);
+  if (!sample || history.trends.size === 0) return;
+  const data = toData(sample);
+  const before = listNumbers(data);
+  const after = listNumbers(toData({ ...sample, state: sample.result.state }));
+  const counters = [...before].flatMap(([path, value]) => {
+    const rate = history.trends.get(path)?.rate;
+    return rate ? { value, rate, increment: (after.get(path) ?? value) - value } : [];
+  });
+  const most = FAR / Math.max(...counters.map(({ rate }) => Math.abs(rate)));
+  const tried = new Set<number>();
+  for (const limit of listLimits(before, readLimits)) {
+    for (const { value, rate, increment } of counters) {
+      // The code may test the counter before or after it counts, and may count from 0 or from 1.
+      for (const target of [limit - increment, limit, limit - increment - 1, limit - 1]) {
+        const steps = Math.min((target - value) / rate, most);
+        if (steps <= 0 || tried.has(steps)) continue;
+        tried.add(steps);
+        const later = extrapolate(data, history.trends, steps);
+        yield { history, sample, data: later, cost: 1, isFailureNews: false };
+      }
+    }
+  }
+}
+
+function* listLimits(
+  own: ReadonlyMap<string, number>,
+  readLimits: () => CodeLimits,
+): Generator<number> {
+  yield* [Infinity, -Infinity, 0];
+  yield* new Set([...own.values(), ...readLimits().numbers]);
+}
+
+/**
+ * A script's own variables are in no state. It gets them back by replaying its journal, so a later
+ * step has a journal in which the entries of the last iteration repeat.
+ */
+function* listLaterRounds(
+  history: NodeHistory,
+  samples: readonly SampledStep[],
+  path: string,
+  readLimits: () => CodeLimits,
+): Generator<LaterStep> {
+  const [previous, sample] = samples.slice(-2);
+  if (!previous || !sample) return;
+  const data = toData(sample);
+  const length = listSizes(data).get(path) ?? 0;
+  const period = length - (listSizes(toData(previous)).get(path) ?? length);
+  if (period <= 0) return;
+  const most = Math.floor((JOURNAL.entries - length) / period);
+  const done = Math.floor(length / period);
+  const repeats = readLimits().numbers.flatMap((limit) =>
+    [-1, 0, -2].map((offset) => limit - done + offset),
+  );
+  for (const times of new Set([most, ...repeats])) {
+    if (!Number.isInteger(times) || times <= 0 || times > most) continue;
+    const later = replace(data, '', (value, at) =>
+      at === path && Array.isArray(value) ? repeatTail(value, period, times) : value,
+    );
+    const cost = (length + times * period) / JOURNAL.perStep;
+    yield { history, sample, data: later, cost, isFailureNews: true };
+  }
+}
+
+function repeatTail(list: readonly Json[], length: number, times: number): Json[] {
+  const tail = list.slice(-length);
+  return [...list, ...Array.from({ length: times }, () => tail).flat()];
+}
