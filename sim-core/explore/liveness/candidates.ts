@@ -7,7 +7,8 @@ import { Traversal } from './graph.ts';
 import type { MoveEdge, StateGraph } from './state-graph.ts';
 
 export interface Candidate {
-  readonly stem: readonly MoveEdge[];
+  /** The state in which the loop begins. Most candidates are dropped without a path to it. */
+  readonly start: number;
   readonly loop: readonly MoveEdge[];
 }
 
@@ -26,7 +27,7 @@ export function* listExactLassos({ graph, unmet, stems }: Region): Generator<Can
     return { component, start };
   });
   for (const { component, start } of entries.sort((a, b) => byDepth(a.start, b.start))) {
-    yield { stem: stems.getPath(start), loop: findFairLoop(graph, component, start) };
+    yield { start, loop: findFairLoop(graph, component, start) };
   }
 }
 
@@ -39,7 +40,7 @@ const [EDGES_PER_START, EDGES_PER_STATE] = [30_000, 100];
  * so that the caller can report progress.
  */
 export function* listGrowingLassos(region: Region): Generator<Candidate | null> {
-  const { graph, unmet, stems } = region;
+  const { graph, unmet } = region;
   const starts = graph.expanded.filter((state) => unmet.has(state));
   const shapes = hashShapes(graph, starts);
   const remaining = new Map<number | undefined, number>();
@@ -64,7 +65,7 @@ export function* listGrowingLassos(region: Region): Generator<Candidate | null> 
       if (compareStates(describe(start), describe(to)) !== 'higher') continue;
       const loop = makeFair(graph, components, start, traversal.getPath(to));
       if (!loop) continue;
-      yield { stem: stems.getPath(start), loop };
+      yield { start, loop };
       break;
     }
     if (budget <= 0) return;

@@ -131,7 +131,7 @@ export class LivenessSearch {
         // Growing loops that differ only in their counters would fail alike.
         const shape = describeShape(candidate);
         if (improbable.has(shape) || (!isExact && rejected.includes(shape))) continue;
-        const result = this.confirm(claim, candidate);
+        const result = this.confirm(claim, region.stems.getPath(candidate.start), candidate.loop);
         if (typeof result === 'string') {
           rejected.push(shape);
           if (isExact) this.rejections.set(claim, result);
@@ -153,7 +153,11 @@ export class LivenessSearch {
   }
 
   /** Returns the finding, or the reason why the kernel rejects the lasso. */
-  private confirm(claim: Claim, { stem, loop }: Candidate): LivenessFinding | string {
+  private confirm(
+    claim: Claim,
+    stem: readonly MoveEdge[],
+    loop: readonly MoveEdge[],
+  ): LivenessFinding | string {
     const { config, stepper } = this;
     const { seed = 0 } = this.options;
     const toMove = ({ move }: MoveEdge): Move =>
