@@ -116,6 +116,8 @@ export interface Monitor extends RecorderNeeds {
   state?(): Json;
   /** For a violated claim about states: what its condition read. Called after `verdict`. */
   listReads?(): readonly ClaimRead[];
+  /** Returns null if that condition did not read the history. Called after `verdict`. */
+  findHistoryChange?(): HistoryChange | null;
   /** For a user's claim: what it reads, or null if that has ever changed. */
   findUnchangedSubjects?(): Subjects | null;
 }
@@ -222,6 +224,13 @@ export function isExercised({
   premises,
 }: Pick<Judgement, 'outcome' | 'premises'>): boolean {
   return outcome !== 'holds' || premises > 0;
+}
+
+export interface HistoryChange {
+  /** The last event that has changed the operations or the marks. */
+  readonly event: number;
+  /** True if the claim may count them to a limit that no run reaches. */
+  readonly hasFarLimit: boolean;
 }
 
 export interface Monitors {

@@ -18,8 +18,6 @@ const [MAX_FUNCTIONS, MAX_OBJECTS] = [40, 1000];
 export class Closures {
   /** One assignment for each helper and each table that the functions reach. */
   readonly definitions: string[] = [];
-  /** The numbers among the constants that the functions reach. */
-  readonly numbers: number[] = [];
   /** False if the definitions leave out a value that the functions reach. */
   isComplete = true;
   private readonly read: ClosureReader;
@@ -69,7 +67,7 @@ export class Closures {
 
   private print(value: unknown): Tokens {
     if (isText(value)) return [JSON.stringify(value)];
-    if (typeof value === 'number') this.numbers.push(value);
+    if (typeof value === 'number') return [String(Math.abs(value))];
     if (!isData(value)) return [];
     if (typeof value === 'function') return [this.nameHelper(value)];
     const isList = Array.isArray(value) || value instanceof Set || value instanceof Map;

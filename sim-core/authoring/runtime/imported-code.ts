@@ -13,5 +13,5 @@ export function readImportedCode(
   const closures = new Closures(readClosure);
   const ofMachines = roles.flatMap(({ machine }) => machine?.functions.flatMap(listCode) ?? []);
   const code = [describe, ...ofMachines].flatMap((one) => closures.expand(one));
-  return [...closures.numbers.map(String), ...code, ...closures.definitions];
+  return [...code, ...closures.definitions];
 }

@@ -6,7 +6,7 @@ import { formatKey, isOwnKey } from '../../base/packed.ts';
 import { getDetails } from '../../base/result.ts';
 import { formatTime } from '../../base/time.ts';
 import { holds, unknown } from '../../checkers/claim.ts';
-import type { Judgement, Monitor, RunEnd, Subjects } from '../../checkers/claim.ts';
+import type { HistoryChange, Judgement, Monitor, RunEnd, Subjects } from '../../checkers/claim.ts';
 import type { ClaimRead } from '../../trace/columns.ts';
 import type { NodeView, SystemView, TraceEvent } from '../../trace/event.ts';
 import type { HistoryData } from '../program/program.ts';
@@ -20,6 +20,7 @@ import {
 } from './ask-claim.ts';
 import type { Answer, Subject, UserClaim } from './ask-claim.ts';
 import { listBookkeeping } from './bookkeeping.ts';
+import { readLimits } from './code-limits.ts';
 import { explainResult, type NodeChange } from './explain-result.ts';
 import { HistoryRecorder } from './history.ts';
 
@@ -110,6 +111,14 @@ export class ClaimMonitor implements Monitor {
       // The diagram has marks of its own for a crash and for a traitor.
       return isOwnKey(field) ? { claim, node, part, field, name: formatKey(field) } : [];
     });
+  }
+
+  findHistoryChange(): HistoryChange | null {
+    const { build } = this.claim;
+    const readsHistory = this.explained?.reads.includes(HISTORY);
+    if (!this.history || !readsHistory || build.declaration.hasOldRules) return null;
+    const { claimsHaveLimit } = readLimits(build);
+    return { event: this.history.lastEvent, hasFarLimit: claimsHaveLimit };
   }
 
   /** If nothing that the last evaluation reads has changed, every evaluation has read the same. */

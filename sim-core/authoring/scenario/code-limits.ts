@@ -2,20 +2,28 @@
 import type { CodeLimits } from '../../run/growth/later-steps.ts';
 import type { Declaration } from '../program/declaration.ts';
 import type { Build } from '../program/program.ts';
-import type { Tokens } from '../program/tokens.ts';
+import { findClosing, readList, type Tokens } from '../program/tokens.ts';
+
+interface ProtocolLimits extends CodeLimits {
+  /** True if an `atEnd` claim, or a definition that it uses, has a large number. */
+  readonly claimsHaveLimit: boolean;
+}
+
+/** A look ahead reaches a smaller count by itself. */
+const LARGE = 20;
 
 /** Only this many numbers are combined in pairs. Those of the main file come first. */
 const MAX_FACTORS = 30;
 
-const known = new WeakMap<Declaration, CodeLimits>();
+const known = new WeakMap<Declaration, ProtocolLimits>();
 
-export function readLimits(build: Build): CodeLimits {
+export function readLimits(build: Build): ProtocolLimits {
   const limits = known.get(build.declaration) ?? findLimits(build);
   known.set(build.declaration, limits);
   return limits;
 }
 
-function findLimits({ declaration, readTokens }: Build): CodeLimits {
+function findLimits({ declaration, readTokens }: Build): ProtocolLimits {
   const tokens = readTokens?.() ?? null;
   const parameters = declaration.parameters.map(({ value }) => value);
   const written = [...new Set([...parameters, ...listWritten(tokens ?? [])])];
@@ -24,6 +32,7 @@ function findLimits({ declaration, readTokens }: Build): CodeLimits {
   return {
     numbers: [...new Set([...written, ...computed])],
     readsSizes: tokens?.some((token) => token === 'length' || token === 'size') ?? true,
+    claimsHaveLimit: !tokens || listWritten(readClaims(tokens)).some((one) => one >= LARGE),
   };
 }
 
@@ -37,4 +46,30 @@ function listWritten(tokens: Tokens): number[] {
     product = isFactor ? product * number : number;
     return [number, product];
   });
+}
+
+/** Returns the code of the `atEnd` claims, and of each constant and function that they name. */
+function readClaims(tokens: Tokens): Tokens {
+  const code = tokens.flatMap((token, at) =>
+    token === 'atEnd' ? readList(tokens, at + 2).flat() : [],
+  );
+  const seen = new Set(['sim']);
+  // The loop also reaches the tokens that it adds.
+  for (const [index, name] of code.entries()) {
+    if (seen.has(name) || !/^[\p{L}_$]/u.test(name) || code[index - 1] === '.') continue;
+    seen.add(name);
+    code.push(...tokens.flatMap((token, at) => (token === name ? readDefinition(tokens, at) : [])));
+  }
+  return code;
+}
+
+/** Returns nothing if the name at this position is only used. */
+function readDefinition(tokens: Tokens, at: number): Tokens {
+  if (tokens[at - 1] === 'function')
+    return readList(tokens, tokens.indexOf('{', findClosing(tokens, at + 1)) + 1).flat();
+  if (tokens[at - 1] === '.' || tokens[at + 1] !== '=' || tokens[at + 2] === '=') return [];
+  let end = at + 2;
+  while (end < tokens.length && !/^(?:[;,)\]}]|const|let)$/.test(tokens[end] ?? ''))
+    end = (/^[([{]$/.test(tokens[end] ?? '') ? findClosing(tokens, end) : end) + 1;
+  return tokens.slice(at + 2, end);
 }

@@ -68,12 +68,13 @@ function actsOnEntry(state: StateDeclaration): boolean {
 
 /** @param restarting the nodes that have an `onRestart` */
 function watchMonitor(monitor: Monitor, restarting: readonly string[]): Monitor {
-  const { seeSystem, state, listReads, findUnchangedSubjects } = monitor;
+  const { seeSystem, state, listReads, findHistoryChange, findUnchangedSubjects } = monitor;
   let hasRun = false;
   return {
     ...(seeSystem && { seeSystem: seeSystem.bind(monitor) }),
     ...(state && { state: state.bind(monitor) }),
     ...(listReads && { listReads: listReads.bind(monitor) }),
+    ...(findHistoryChange && { findHistoryChange: findHistoryChange.bind(monitor) }),
     ...(findUnchangedSubjects && { findUnchangedSubjects: findUnchangedSubjects.bind(monitor) }),
     see(event) {
       const { kind, node } = event;

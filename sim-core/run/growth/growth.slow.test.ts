@@ -161,6 +161,24 @@ it('does not give a seed with a slow job the deadlock of another seed', () => {
   expect(new Set(outcomes)).toEqual(new Set(['holds,holds', 'violated,violated']));
 });
 
+it.each(
+  chooseShare('counted marks', [
+    ['marks.length >= 15', 'holds', []],
+    ['marks.length >= LIMIT', 'unknown', []],
+    ['isEnough(marks)', 'unknown', []],
+    [`marks.filter(({ label }) => label === 'won').length > 0`, 'violated', ['done']],
+  ]),
+)('follows the claim %s beside a loop that adds marks', (condition, outcome, livelocks) => {
+  const protocol = loadBody(`const LIMIT = 300 * 300;
+    function isEnough({ length }) { return length === LIMIT; }
+    sim.role('s').repeat((me) => { me.sleep(250); me.mark('step'); });
+    sim.role('pulse').repeat((me) => me.sleep(5));
+    sim.atEnd('done', ({ marks }) => ${condition});`);
+  expect(judge(protocol)[1]).toBe(outcome);
+  const { examples } = protocol.runJob('liveness', { options: { maxStates: 30 } });
+  expect(examples.map(({ claim }) => claim)).toEqual(livelocks);
+});
+
 const toCounter = (limit) => `const s = sim.role('s', { state: { n: 0, done: false } });
   s.repeat((me) => { me.sleep(100); me.state.done ||= ++me.state.n === ${limit}; });
   sim.atEnd('done', () => s.state.done);`;

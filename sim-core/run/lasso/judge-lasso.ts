@@ -8,12 +8,12 @@ import { formatList, formatNumber } from '../../base/format.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { keyedRng } from '../../base/rng.ts';
 import { createMonitors, unknown } from '../../checkers/claim.ts';
-import type { Claim, Lasso, Monitors, Verdict } from '../../checkers/claim.ts';
+import type { Claim, Lasso, Monitor, Monitors, Verdict } from '../../checkers/claim.ts';
 import { closeOperations } from '../../kernel/emit.ts';
 import type { Step, Steps } from '../../kernel/interventions.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
-import { BOUNDS, type RunOutcome, type WorldSpec } from '../../kernel/world.ts';
+import { BOUNDS, type RunOutcome, type World, type WorldSpec } from '../../kernel/world.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { findSteps } from '../steps.ts';
 import { repeatLoop, type LassoCluster } from './repeat-loop.ts';
@@ -53,14 +53,16 @@ export function verifyLasso(
   { steps, loop }: LassoSteps,
 ): Result<Livelock[]> {
   const all = cluster.claims.filter(({ kind }) => kind === 'eventually');
-  const monitors = createMonitors(all);
+  const watched = all.map((claim) => ({ claim, monitor: claim.monitor() }));
+  const monitors = createMonitors(
+    watched.map(({ claim, monitor }) => ({ ...claim, monitor: () => monitor })),
+  );
   const spec = createWorldSpec(cluster, seed, monitors);
   const repeated = repeatLoop(cluster, spec, steps.slice(0, loop), steps.slice(loop));
   if (!repeated.ok) return repeated;
   const { world, isExact, counters, rounds, isRandom } = repeated.value;
   closeOperations(world);
-  const last = monitors.verdicts({ events: world.events, cut: false });
-  let claims = all.filter((_, index) => last[index]?.outcome === 'violated');
+  let claims = watched.flatMap(({ claim, monitor }) => (staysUnmet(monitor, world) ? claim : []));
   let events = 0;
   for (let length = loop; length < steps.length && claims.length > 0; length++) {
     const run = judgeAsEnded({ ...cluster, claims }, seed, { steps: steps.slice(0, length + 1) });
@@ -118,6 +120,13 @@ export function addLassoVerdicts(
       lasso: mark,
     };
   });
+}
+
+/** A claim that counts the marks of each round may be met by a later one. */
+function staysUnmet(monitor: Monitor, { events }: World): boolean {
+  if (monitor.verdict({ events, cut: false }).outcome !== 'violated') return false;
+  const history = monitor.findHistoryChange?.();
+  return !history?.hasFarLimit || history.event < events / 2;
 }
 
 /** "steps 7 to 18 repeat forever" */

@@ -2,14 +2,14 @@
  * A timed run that continues from some steps, far beyond its planned end. It tells lasting damage
  * from a slow recovery where no loop repeats exactly, as when each heartbeat has a higher number.
  */
-import { canonical } from '../../base/json.ts';
-import { createMonitors, type Monitors } from '../../checkers/claim.ts';
+import { getItem } from '../../base/checked.ts';
+import { createMonitors, type Monitor } from '../../checkers/claim.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import { combineRecorders } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import { armedTimers } from '../../kernel/timers.ts';
-import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
+import { describeReads } from '../open-end/describe-reads.ts';
 import { RareTimers } from '../open-end/rare-timers.ts';
 import { createWorldSpec } from './judge-lasso.ts';
 import type { LassoCluster } from './repeat-loop.ts';
@@ -38,8 +38,10 @@ export function runLong(
   steps: readonly Step[],
   length: number,
 ): LongRun {
-  const monitors = createMonitors(cluster.claims);
-  const watcher = new Watcher(monitors, length);
+  const claim = getItem(cluster.claims, 0);
+  const monitor = claim.monitor();
+  const monitors = createMonitors([{ ...claim, monitor: () => monitor }]);
+  const watcher = new Watcher(monitor, length);
   const recorder = combineRecorders([monitors.recorder, watcher.rareTimers.recorder]);
   const growth = cluster.watchGrowth?.();
   const spec = createWorldSpec(cluster, seed, monitors);
@@ -50,7 +52,7 @@ export function runLong(
     interventions: [{ do: 'steps', steps, goesOn: true }],
     afterStep: (world) => watcher.see(world),
   });
-  const { outcome, code } = monitors.verdicts({ events, cut: false })[0] ?? {};
+  const { outcome, code } = monitor.verdict({ events, cut: false });
   if (followed?.taken.includes(null) || code === 'claim-error')
     return { result: 'invalid', events };
   if (outcome === 'holds') return { result: 'recovers', events };
@@ -71,20 +73,20 @@ class Watcher {
   private middle: string | null = null;
 
   constructor(
-    private readonly monitors: Monitors,
+    private readonly monitor: Monitor,
     private readonly length: number,
   ) {}
 
   /** Returns false to end the run. */
   see(world: World): boolean {
-    const { monitors, length } = this;
+    const { monitor, length } = this;
     const { events, nodes } = world;
     const done = events - (this.first ??= events);
     if (done < this.due) return true;
     this.due = Math.min(length, done * GROWTH + 1);
-    if (monitors.verdicts({ events, cut: false })[0]?.outcome === 'holds') return false;
+    if (monitor.verdict({ events, cut: false }).outcome === 'holds') return false;
     if (done < length / 2) return true;
-    const values = describeReads(world, monitors);
+    const values = describeReads(world, monitor);
     this.isSteady &&= values === (this.middle ??= values);
     if (done < length) return true;
     const timers = nodes.flatMap(({ parts }) => parts.flatMap(armedTimers));
@@ -92,13 +94,4 @@ class Watcher {
     this.isWaiting ||= this.rareTimers.isProgressing(world);
     return false;
   }
-}
-
-function describeReads({ byName }: World, monitors: Monitors): string {
-  const values = monitors.listReads().map(({ node, field }) => {
-    const state = byName.get(node);
-    const view = state && viewNode(state);
-    return [node, field, field === '' ? view?.value : view?.fields[field]];
-  });
-  return canonical(values);
 }

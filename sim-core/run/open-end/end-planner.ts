@@ -11,13 +11,13 @@
  * if neither a long timer nor a long pause makes it true, no rare timer is making progress
  * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`).
  */
-import { canonical } from '../../base/json.ts';
 import { DAY, ms, type Micros } from '../../base/time.ts';
 import type { Claim, Monitor } from '../../checkers/claim.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import { Sample, type Habits } from './aftermath.ts';
+import { describeReads } from './describe-reads.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
@@ -274,7 +274,8 @@ export class EndPlanner {
     if (this.beforePause) return this.skipToRound(world, now) ?? this.conclude(world, now);
     const [due] = this.work.listDue(world, now);
     if (due) return this.skip(world, now, due.at);
-    if (this.repetition.hasLasted(world, LIMITS.short)) return this.conclude(world, now);
+    const isLoop = this.repetition.hasLasted(world, LIMITS.short);
+    if (isLoop && !this.readsNewHistory(world)) return this.conclude(world, now);
     const round = this.skipToRound(world, now);
     if (round !== null) return round;
     const known = this.falseClaims.map((name) => this.context.findOutlook(name));
@@ -292,6 +293,14 @@ export class EndPlanner {
     this.beforePause = this.conclude(world, now).outlooks;
     this.rounds = 0;
     return this.skip(world, now, now + A_MONTH);
+  }
+
+  /** Equal steps still add operations and marks, which a false claim may count. */
+  private readsNewHistory({ events }: World): boolean {
+    return this.claims.some(({ claim, monitor }) => {
+      const change = this.falseClaims.includes(claim.name) && monitor.findHistoryChange?.();
+      return change && change.event > events / 2;
+    });
   }
 
   /** The test repeats many steps, so a yes stands until the run is half as long again. */
@@ -357,13 +366,4 @@ export class EndPlanner {
     }
     return { at: this.findEnd(now), outlooks, routine: this.routine, isEndless: this.isEndless };
   }
-}
-
-function describeReads({ byName }: World, monitor: Monitor): string {
-  const values = (monitor.listReads?.() ?? []).map(({ node, field }) => {
-    const state = byName.get(node);
-    const view = state && viewNode(state);
-    return [node, field, (field === '' ? view?.value : view?.fields[field]) ?? null];
-  });
-  return canonical(values);
 }
