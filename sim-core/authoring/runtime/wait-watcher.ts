@@ -8,6 +8,7 @@ import type { WaitReport } from '../program/program.ts';
 import { tokenize } from '../program/tokens.ts';
 import type { Activation } from './activation.ts';
 import { resolveNodes } from './definition.ts';
+import { isSent } from './sent-types.ts';
 import type { Wait } from './script-node.ts';
 
 /** The current iteration of a loop, or the round of a `repeat`. */
@@ -44,8 +45,8 @@ export class WaitWatcher {
   private readonly sent: Sent[] = [];
   private readonly asksAtStart: boolean;
   private readonly senders = new Set<unknown>();
-  /** True if the script waits for one type of message. */
-  private awaitsOneType = false;
+  /** The types of message that the script waits for. */
+  private awaited: readonly string[] = [];
   private isFoundInText = false;
   private received = 0;
   /** The number of messages that the script had sent when it last got one. */
@@ -125,7 +126,7 @@ export class WaitWatcher {
   /** Returns made-up messages for the script's own wait or a later one, or stops the script. */
   runAhead({ types, count, condition }: Wait): unknown[] {
     if (!this.isAhead) {
-      this.awaitsOneType = types.length === 1;
+      this.awaited = types;
       this.addUnguardedLoops(types);
     }
     const [[type], request] = [types, this.requests.at(-1)];
@@ -164,11 +165,19 @@ export class WaitWatcher {
   private isServing({ kind, asked, received, sent }: Iteration): boolean {
     if (received < this.received || kind === 'counted') return false;
     if (kind === 'open' && asked.length > 0) return false;
-    // A subscriber waits for an event or for the end, and the end may never come.
-    if (kind === 'taking' && asked.length > 0 && this.awaitsOneType) return false;
+    if (kind === 'taking' && asked.length > 0 && !this.mayBeSubscriber()) return false;
     if (kind === 'ending' && this.awaitsRest([...asked, ...this.listOpeningRequests()]))
       return false;
     return sent === this.sent.length || this.next.replies;
+  }
+
+  /**
+   * A subscriber waits for an event or for a close, as a client waits for progress or for a result.
+   * If no code sends one of those types, the loop may never be meant to end.
+   */
+  private mayBeSubscriber(): boolean {
+    const { definition } = this.activation.site;
+    return this.awaited.length > 1 && !this.awaited.every((type) => isSent(definition, type));
   }
 
   /**
@@ -179,6 +188,6 @@ export class WaitWatcher {
     const { nodes } = this.activation.site.role;
     const isAnswer = (from: unknown) => asked.some((node) => node === from || node === NAMED);
     const isOfOthers = asked.some((node) => !nodes.includes(node));
-    return this.awaitsOneType && isOfOthers && [...this.senders].every(isAnswer);
+    return this.awaited.length === 1 && isOfOthers && [...this.senders].every(isAnswer);
   }
 }

@@ -52,6 +52,8 @@ it.each([
     `${HELLO} while (true) { if (me.receive(['m', 'close']).type === 'close') break; me.state.n++; }`,
   ),
   run(`${HELLO} while (me.receive(['m', 'close']).type !== 'close') me.note('event');`),
+  run(`${HELLO} for (let m = me.receive(['m', 'close']); m.type !== 'close';
+    m = me.receive(['m', 'close'])) me.state.n++;`),
   run(`const got = {}; while (!(got.b && got.c)) got[me.receive('m').from] = true;`),
   run(`while (!me.state.stop) me.state[me.receive('m').body.key ?? 'n'] = 1;`),
   run(`const s = me.state; while (!me.state.stop) s[me.receive('m').body.key ?? 'n'] = 1;`),
@@ -92,6 +94,16 @@ it.each([
   run(`me.receive('m'); me.receive('go'); while (true) { ${SERVES} }`),
 ])('fails a script that waits for an answer: %s', (script) => {
   for (const load of [loadBody, importBody]) expect(judge(CLIENT + script, load)).toBe('deadlock');
+});
+
+it.each([
+  [true, 'holds'],
+  [false, 'deadlock'],
+])('tells a client that awaits a result from a subscriber (result: %s)', (isSent, verdict) => {
+  const body = `sim.network({ link: 'fifo' });
+    b.on('job', (me) => { me.reply('progress'); if (${isSent}) me.send(a, 'result', {}); });
+    ${run(`me.send(b, 'job'); while (me.receive(['progress', 'result']).type !== 'result');`)}`;
+  for (const load of [loadBody, importBody]) expect(judge(body, load)).toBe(verdict);
 });
 
 const TAKE = `const { body } = me.receive('part');`;

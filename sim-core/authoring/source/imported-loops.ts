@@ -47,7 +47,9 @@ function listWaits(script: object, read: ClosureReader | undefined, depth: numbe
   /** The loops whose every iteration has waited by now. */
   const begun = new Set<AnyNode>();
   const add = (found: readonly TextWait[], path: Path): void => {
-    const around = path.filter((one) => isLoop(one) && !begun.has(one));
+    const isIterated = (one: AnyNode) =>
+      isLoop(one) && !('init' in one && one.init && path.includes(one.init));
+    const around = path.filter((one) => isIterated(one) && !begun.has(one));
     const loops = around.flatMap((loop) => {
       const kind = readLoopKind(loop, code);
       const sendsFirst = SENDS.test(code.slice(loop.start, path.at(-1)?.start));
@@ -59,7 +61,7 @@ function listWaits(script: object, read: ClosureReader | undefined, depth: numbe
       loops.push({ kind: 'endless', sendsFirst: false });
     waits.push(...found.map((one) => ({ ...one, loops: [...one.loops, ...loops] })));
     const branch = path.findLastIndex((one, at) => mayLeaveOut(one, path[at + 1]));
-    const loop = path.slice(Math.max(branch, 0)).findLast(isLoop);
+    const loop = path.slice(Math.max(branch, 0)).findLast(isIterated);
     if (loop && found.length > 0) begun.add(loop);
   };
   walk(tree, (node, path) => {

@@ -18,10 +18,11 @@ export function readLoopKind(loop: AnyNode, code: string, isPackage = false): Lo
   const read = (part: AnyNode) => tokenize(code.slice(part.start, part.end));
   const test = loop.test && !isTrue(loop.test) ? loop.test : null;
   if (isPackage) return test ? null : 'endless';
-  if (test?.type === 'BinaryExpression' && 'update' in loop && loop.update) return null;
+  const update = 'update' in loop && loop.update ? read(loop.update) : [];
+  const isCounted = update.length > 0 && !update.includes('receive');
+  if (test?.type === 'BinaryExpression' && isCounted) return null;
   const exits = listExits(loop.body).flatMap((one) => (one ? read(one) : ON_A_MESSAGE));
   if (!test && exits.length === 0) return 'endless';
-  const update = 'update' in loop && loop.update ? read(loop.update) : [];
   return classifyLoop(test ? read(test) : [], [...read(loop.body), ...update], exits);
 }
 
