@@ -56,6 +56,8 @@ export interface Build {
   callMachine(request: MachineRequest): MachineReply;
   /** @param claim an index into the declaration's claims, then its constraints and outcomes */
   evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
+  /** True for an imported protocol, in which nothing stops an endless loop. */
+  readonly hasNoGuards?: boolean;
   /** Returns the tokens of all its code, or null if they are not known. */
   readonly readTokens?: () => Tokens | null;
   /**

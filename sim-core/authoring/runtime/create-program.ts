@@ -128,6 +128,7 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
   return ok({
     declaration: first.value.declaration,
     ...createCode((call) => file.call(call)),
+    hasNoGuards: module.texts === undefined,
     ...(module.readClosure && {
       readTokens: () => readImportedCode(first.value.definition, loadProtocol(module).describe),
     }),

@@ -23,7 +23,7 @@ export function readLimits(build: Build): ProtocolLimits {
   return limits;
 }
 
-function findLimits({ declaration, readTokens }: Build): ProtocolLimits {
+function findLimits({ declaration, readTokens, hasNoGuards = false }: Build): ProtocolLimits {
   const tokens = readTokens?.() ?? null;
   const parameters = declaration.parameters.map(({ value }) => value);
   const written = [...new Set([...parameters, ...listWritten(tokens ?? [])])];
@@ -31,9 +31,25 @@ function findLimits({ declaration, readTokens }: Build): ProtocolLimits {
   const computed = factors.flatMap((a) => factors.flatMap((b) => [a * b, Math.ceil(a / b)]));
   return {
     numbers: [...new Set([...written, ...computed])],
-    readsSizes: tokens?.some((token) => token === 'length' || token === 'size') ?? true,
+    mayHang: hasNoGuards && (tokens?.some((one) => one === 'for' || one === 'while') ?? true),
+    mayReadSize: (field) => !tokens || mayReadSize(tokens, field),
     claimsHaveLimit: !tokens || listWritten(readClaims(tokens)).some((one) => one >= LARGE),
   };
+}
+
+function mayReadSize(tokens: Tokens, field: string): boolean {
+  if (!tokens.includes('length') && !tokens.includes('size')) return false;
+  const uses = tokens.flatMap((token, at) => (token === field ? at : []));
+  // Without a use, the code reaches the collection by a computed key.
+  return uses.length === 0 || !uses.every((at) => ignoresSize(tokens, at));
+}
+
+/** True if the code only declares the field at this position, adds an item, or looks one up. */
+function ignoresSize(tokens: Tokens, at: number): boolean {
+  const use = tokens.slice(at + 1, at + 4).join(' ');
+  if (/^\. (?:push|add|set) \(/.test(use))
+    return !/^[.<>=!]$/.test(tokens[findClosing(tokens, at + 3) + 1] ?? '');
+  return /^(?:\[|\. (?:get|has|includes) \(|: (?![\w$]+ [,}]))/.test(use);
 }
 
 /** Lists each number, and each product such as `24 * 60 * 60`. */

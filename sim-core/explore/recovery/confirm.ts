@@ -4,7 +4,7 @@
  * of:
  *
  * - a timed run that comes to rest with the claim false;
- * - a fair loop in which no field grows;
+ * - a fair loop in which no field grows, unless a counter gets ahead in a timed run;
  * - a long timed run in which the claim stays false, and nothing suggests a slow recovery.
  */
 import { ms } from '../../base/time.ts';
@@ -76,7 +76,7 @@ export class Confirmer {
   /** Takes only a short timed run, which clears most suspicions. Returns null if it does not. */
   screen(suspicion: Suspicion): 'recovers' | 'undecided' | null {
     const { claim, calm } = suspicion;
-    const result = this.runLong(claim, this.toSteps(suspicion, calm.length), EVENTS.short);
+    const { result } = this.runLong(claim, this.toSteps(suspicion, calm.length), EVENTS.short);
     return result === 'recovers' ? result : result === 'invalid' ? 'undecided' : null;
   }
 
@@ -87,9 +87,13 @@ export class Confirmer {
     if (isAtRest && this.isViolated(claim, steps, {})) return { steps, continuation: { from } };
     let lasso: FoundLasso | null = null;
     for (const one of hurried) lasso ??= this.findLasso({ ...suspicion, calm: one }, from);
-    if (lasso?.isExact && !lasso.isHurried) return lasso.run;
-    const long = this.runLong(claim, steps, EVENTS.long);
+    const isRepeated = lasso?.isExact && !lasso.isHurried;
+    if (lasso && isRepeated && !this.runLong(claim, steps, EVENTS.short).mayProgress())
+      return lasso.run;
+    const { result: long, mayProgress } = this.runLong(claim, steps, EVENTS.long);
     if (long === 'recovers') return long;
+    // A loop of the model may undo each step of a job that gets ahead in real time.
+    if (mayProgress()) return long === 'waits' ? long : 'undecided';
     if (lasso?.isExact) return lasso.run;
     if (long !== 'stays false') return long === 'waits' ? long : 'undecided';
     if (suspicion.readsClock && !this.outlastsPause(claim, steps)) return 'undecided';
@@ -101,7 +105,7 @@ export class Confirmer {
     const paused = steps.map((step, i) =>
       i === steps.length - 1 ? { ...step, at: Math.max(A_MONTH, this.config.ends ?? 0) } : step,
     );
-    return this.runLong(claim, paused, EVENTS.afterPause) !== 'recovers';
+    return this.runLong(claim, paused, EVENTS.afterPause).result !== 'recovers';
   }
 
   /** Verifies each loop in the model in which its link would run. */
@@ -133,7 +137,10 @@ export class Confirmer {
     for (const length of new Set([Math.max(repairs, quiet), calm.length])) {
       const steps = this.toSteps(suspicion, length);
       if (!this.isViolated(claim, steps, { goesOn: true })) continue;
-      if (length === calm.length || this.runLong(claim, steps, EVENTS.long) === 'stays false')
+      if (
+        length === calm.length ||
+        this.runLong(claim, steps, EVENTS.long).result === 'stays false'
+      )
         return { steps, continuation: { from, goesOn: true } };
     }
     return null;
@@ -149,10 +156,10 @@ export class Confirmer {
     return isValid && outcome === 'violated' && code !== 'claim-error';
   }
 
-  private runLong(claim: Claim, steps: readonly Step[], events: number): LongRun['result'] {
+  private runLong(claim: Claim, steps: readonly Step[], events: number): LongRun {
     const run = runLong({ ...this.config, claims: [claim] }, this.seed, steps, events);
     this.events += run.events;
-    return run.result;
+    return run;
   }
 
   /** @param length the number of calm steps to include */

@@ -74,6 +74,24 @@ const JOBS = [
     'queue: Array(1900).fill(0)',
     onStep('if (me.state.queue.pop() === undefined) finish(me)'),
   ],
+  [
+    'gains on a backlog',
+    'lag: 9000',
+    onStep(`me.state.lag += me.chance(0.3) ? 1 : -1;
+    if (me.state.lag < 0) finish(me)`),
+  ],
+  ...['null', 'undefined', '0'].map((end) => [
+    `ends its pages with ${end}`,
+    '',
+    `${onStep(`const n = ++me.state.n; me.send(monitor, 'page', { next: n < 9000 ? n : ${end} })`)}
+    monitor.on('page', (me, { next }) => { if (!next) finish(me); });`,
+  ]),
+  [
+    'counts in a string',
+    `token: 'page-0'`,
+    onStep(`const n = Number(me.state.token.slice(5)) + 1;
+    me.state.token = 'page-' + n; if (n > 9000) finish(me)`),
+  ],
   ['waits for a year', '', onStep('if (me.now() > 365 * 86_400_000) finish(me)')],
   ['loops in a script', '', script('for (let i = 0; i < 900; i++) me.sleep(1000); finish(me);')],
   [
@@ -101,7 +119,11 @@ const ROUTINES = [
     onStep(`if (++me.state.n > 3) me.send(monitor, 'beat', { seq: 0 })`),
   ],
   ['acts in a cycle', '', onStep(`if (++me.state.n % 7 === 0) me.note('round')`)],
-  ['keeps a log', 'log: []', onStep('me.state.log.push(me.state.n++)')],
+  [
+    'keeps a log',
+    'log: []',
+    onStep('me.state.log.push(me.state.n++); if (!client.names.length) finish(me)'),
+  ],
   [
     'compares a clock with its last reading',
     'seenAt: 0',
@@ -151,6 +173,11 @@ it.each(
   expect(judge(loadSource(source))[1]).toBe(outcome);
 });
 
+it('gives an imported loop no bound that it would never reach', () => {
+  const job = onStep('for (let i = ++me.state.n; i > 0; i--) me.state.beats = 1');
+  expect(judge(importBody(toProtocol('', job), '', readClosure))[1]).toBe('violated');
+});
+
 it('does not give a seed with a slow job the deadlock of another seed', () => {
   const job = onStep(
     'if (me.state.isLost) return; if (++me.state.n === 200) finish(me)',
@@ -191,6 +218,20 @@ it.each(
 )('applies the same rule to a state of a search, with a limit of %i', (limit, outcome) => {
   const request = { states: 100, options: { claims: ['done'] } };
   const { report } = loadBody(toCounter(limit)).runJob('explore', request);
+  expect(report.findings[0].outcome).toBe(outcome);
+});
+
+it.each([
+  [1000, 'not judged'],
+  [2000, 'violated'],
+])('tests an exact loop of the model in real time, with a job every %i ms', (time, outcome) => {
+  const protocol = loadBody(`const s = sim.role('s', { state: { backlog: 50_000 } });
+    sim.role('producer').repeat((me) => { me.sleep(2000); me.send(s, 'job'); });
+    s.on('job', (me) => void me.state.backlog++);
+    s.repeat((me) => { me.sleep(${time}); if (me.state.backlog > 0) me.state.backlog--; });
+    sim.role('pulse').repeat((me) => me.sleep(10));
+    sim.atEnd('done', () => s.state.backlog === 0);`);
+  const { report } = protocol.runJob('explore', { states: 100, options: { claims: ['done'] } });
   expect(report.findings[0].outcome).toBe(outcome);
 });
 

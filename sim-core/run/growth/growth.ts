@@ -50,7 +50,7 @@ export class Growth implements GrowthWatcher {
     for (const kinds of this.nodes.values()) {
       const history = new NodeHistory([...kinds.values()].map((one) => this.listRecent(one)));
       if (history.hasShrinkingData) return true;
-      if (history.hasGrowingData && this.readLimits().readsSizes) return true;
+      if (history.growingFields.some((field) => this.readLimits().mayReadSize(field))) return true;
       queues.push(...listLaterSteps(history, this.readLimits));
     }
     return this.takeTurns(queues);

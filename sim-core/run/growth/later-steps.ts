@@ -13,8 +13,10 @@ import { extrapolate, listNumbers, listSizes, replace } from './trends.ts';
 export interface CodeLimits {
   /** The likeliest first. */
   readonly numbers: readonly number[];
-  /** True if it reads the size of any collection. */
-  readonly readsSizes: boolean;
+  /** True if it has a loop without a guard, which a huge counter could keep busy for years. */
+  readonly mayHang: boolean;
+  /** False if nothing can depend on the size of a collection in a field with this name. */
+  mayReadSize(field: string): boolean;
 }
 
 export interface LaterStep {
@@ -30,6 +32,9 @@ export interface LaterStep {
 
 /** No number is shifted by more than this, so that it stays exact. */
 const FAR = Number.MAX_SAFE_INTEGER / 2;
+
+/** An exact value is tried within this many steps of the run. Code may allocate that much. */
+const NEAR = 100_000_000;
 
 /** The longest journal that a script replays, and the entries that cost as much as one step. */
 const JOURNAL = { entries: 10_000, perStep: 50 };
@@ -74,13 +79,15 @@ function* listLaterNumbers(
     const rate = history.trends.get(path)?.rate;
     return rate ? { value, rate, increment: (after.get(path) ?? value) - value } : [];
   });
-  const most = FAR / Math.max(...counters.map(({ rate }) => Math.abs(rate)));
+  const fastest = Math.max(...counters.map(({ rate }) => Math.abs(rate)));
+  const farthest = Math.min(FAR / fastest, readLimits().mayHang ? NEAR : Infinity);
   const tried = new Set<number>();
   for (const limit of listLimits(before, readLimits)) {
     for (const { value, rate, increment } of counters) {
       // The code may test the counter before or after it counts, and may count from 0 or from 1.
       for (const target of [limit - increment, limit, limit - increment - 1, limit - 1]) {
-        const steps = Math.min((target - value) / rate, most);
+        const needed = (target - value) / rate;
+        const steps = needed > Math.min(NEAR, farthest) ? farthest : needed;
         if (steps <= 0 || tried.has(steps)) continue;
         tried.add(steps);
         const later = extrapolate(data, history.trends, steps);

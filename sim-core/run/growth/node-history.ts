@@ -1,6 +1,6 @@
 /** What the sampled steps of one node show: its trends, and what it does routinely. */
 import type { AnyStateMachine } from 'xstate';
-import { getFields } from '../../base/fields.ts';
+import { getFields, isObject } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { readState, type Input, type MachineState } from '../../kernel/stepper.ts';
 import type { StepResult, Stepper } from '../../kernel/stepper.ts';
@@ -20,12 +20,13 @@ export interface SampledStep {
 /** A size has a trend if it has changed this often. A name grows once, from `job-9` to `job-10`. */
 const MIN_SIZE_CHANGES = 3;
 
-/** A field with this many values may have any other. */
+/** A field with this many values may have any other of the same kind. */
 const MANY_VALUES = 5;
 
-/** These grow without the user's code seeing their size. */
 const JOURNAL = /\.\$runtime\..*\.journal$/;
-const MAILBOX = /\.\$runtime\b.*\.mailbox$/;
+
+/** No code sees the size of a mailbox, and an exact value only repeats a packed one. */
+const UNSEEN = /\.\$runtime\b.*\.mailbox$|\.\$exact\b/;
 
 export class NodeHistory {
   /** The samples of each kind of step, the oldest first. */
@@ -35,7 +36,8 @@ export class NodeHistory {
   /** The paths of the scripts' journals that grow. */
   readonly journals: readonly string[];
   readonly hasShrinkingData: boolean;
-  readonly hasGrowingData: boolean;
+  /** The names of the other collections that grow. An item of a list has no name. */
+  readonly growingFields: readonly string[];
   private readonly effects = new Set<string>();
   /** The values in the results of steps, by the shapes of their paths. */
   private readonly values = new Map<string, Set<Json>>();
@@ -51,7 +53,9 @@ export class NodeHistory {
     const sizes = [...findAll(listSizes)].filter(([, one]) => one.changes >= MIN_SIZE_CHANGES);
     const growing = sizes.flatMap(([path, { rate }]) => (rate > 0 ? path : []));
     this.journals = growing.filter((path) => JOURNAL.test(path));
-    this.hasGrowingData = growing.some((path) => !JOURNAL.test(path) && !MAILBOX.test(path));
+    this.growingFields = growing
+      .filter((path) => !JOURNAL.test(path) && !UNSEEN.test(path))
+      .map((path) => path.split('.').findLast((key) => !key.startsWith('$')) ?? '');
     this.hasShrinkingData = growing.length < sizes.length;
     for (const { result } of steps) {
       this.effects.add(describeEffects(result));
@@ -65,7 +69,9 @@ export class NodeHistory {
     if (!this.effects.has(describeEffects(result))) return true;
     return listValues(result).some(([path, value]) => {
       const seen = this.values.get(path) ?? new Set();
-      return !this.changing.has(path) && seen.size < MANY_VALUES && !seen.has(value);
+      if (seen.has(value)) return false;
+      const isVaried = this.changing.has(path) || seen.size >= MANY_VALUES;
+      return !isVaried || ![...seen].some((one) => getKind(one) === getKind(value));
     });
   }
 }
@@ -95,11 +101,22 @@ function readContext(state: MachineState): Json {
 function listValues({ state, effects }: StepResult): [path: string, value: Json][] {
   const values: [string, Json][] = [];
   const see = (value: Json, path: string): void => {
-    if (typeof value === 'object' && value !== null) return;
-    values.push([getShape(path), typeof value === 'string' ? getShape(value) : value]);
+    if (!UNSEEN.test(path)) values.push([getShape(path), summarize(value)]);
   };
   visit({ value: readState(state).value, context: readContext(state) }, '', see);
   // Every effect is JSON.
   for (const effect of effects) visit(effect.params as Json, describeEffect(effect), see);
   return values;
+}
+
+/** Keeps of a list whether it is empty, of an object its keys, and of a string all but numbers. */
+function summarize(value: Json): Json {
+  if (Array.isArray(value)) return value.length > 0;
+  if (isObject(value)) return [...new Set(Object.keys(value).map(getShape))].sort().join();
+  return typeof value === 'string' ? getShape(value) : value;
+}
+
+/** A cursor may end with null, 0, -1 or an empty string. */
+function getKind(value: Json): string {
+  return typeof value === 'number' ? `${Math.sign(value)}` : `${typeof value} ${Boolean(value)}`;
 }

@@ -1,4 +1,4 @@
-/** Trends: the numbers and the sizes in a node's data that only rise, or only fall. */
+/** Trends: the numbers and the sizes in a node's data that keep rising, or keep falling. */
 import { isObject } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 
@@ -15,14 +15,22 @@ export interface Sample {
   readonly values: ReadonlyMap<string, number>;
 }
 
+interface Point {
+  readonly index: number;
+  readonly value: number;
+}
+
 /** Rates that differ by less than this share are one rate, measured at other moments. */
 const TOLERANCE = 0.05;
 
 /** A clock reading is in microseconds, and the code keeps it in milliseconds. */
 const UNITS = [1, 1000, 1 / 1000];
 
-/** A packed bigint. */
-const BIGINT = /^-?\d+n$/;
+/** A string with one number, such as `page-7` or a packed bigint. A call's id has a `#`. */
+const NUMBERED = /^([^\d#]*?)((?:^-)?\d{1,15})([^\d#]*)$/;
+
+/** A drift needs this many samples at each end. */
+const MIN_DRIFT_SAMPLES = 3;
 
 /** Calls `see` with each value and its path, such as `.state.next.2`. */
 export function visit(value: Json, path: string, see: (value: Json, path: string) => void): void {
@@ -46,7 +54,7 @@ export function listSizes(data: Json): Map<string, number> {
 
 /** @param samples the oldest first */
 export function findTrends(samples: readonly Sample[]): Map<string, Trend> {
-  const courses = new Map<string, { index: number; value: number }[]>();
+  const courses = new Map<string, Point[]>();
   for (const { index, values } of samples) {
     for (const [path, value] of values) {
       const course = courses.get(path) ?? [];
@@ -61,7 +69,8 @@ export function findTrends(samples: readonly Sample[]): Map<string, Trend> {
     });
     const first = course[0];
     const last = course.at(-1);
-    if (!first || !last || new Set(signs).size !== 1) continue;
+    if (!first || !last || (new Set(signs).size !== 1 && !isDrifting(course, first, last)))
+      continue;
     const measured = (last.value - first.value) / (last.index - first.index);
     trends.set(path, { rate: matchRate(measured, trends), changes: signs.length });
   }
@@ -75,7 +84,10 @@ export function extrapolate(data: Json, trends: ReadonlyMap<string, Trend>, step
     const trend = trends.get(path);
     if (number === null || !trend) return value;
     const shift = trend.rate * steps;
-    if (typeof value === 'string') return `${BigInt(number + Math.round(shift))}n`;
+    if (typeof value === 'string')
+      return value.replace(NUMBERED, (_, start, __, end) => {
+        return `${start}${number + Math.round(shift)}${end}`;
+      });
     return number + (Number.isInteger(number) ? Math.round(shift) : shift);
   });
 }
@@ -87,6 +99,17 @@ export function replace(value: Json, path: string, map: (value: Json, path: stri
   const after = before.map(([key, part]) => [key, replace(part, `${path}.${key}`, map)] as const);
   if (after.every(([, part], at) => part === before[at]?.[1])) return map(value, path);
   return map(isObject(value) ? Object.fromEntries(after) : after.map(([, part]) => part), path);
+}
+
+/** True if a value that moves both ways, as a backlog does, has left its earlier range far behind. */
+function isDrifting(course: readonly Point[], first: Point, last: Point): boolean {
+  const quarter = (last.index - first.index) / 4;
+  const early = course.flatMap(({ index, value }) => (index <= first.index + quarter ? value : []));
+  const late = course.flatMap(({ index, value }) => (index >= last.index - quarter ? value : []));
+  if (Math.min(early.length, late.length) < MIN_DRIFT_SAMPLES) return false;
+  const getRange = (values: readonly number[]) => Math.max(...values) - Math.min(...values);
+  const gap = getRange([...early, ...late]) - getRange(early) - getRange(late);
+  return gap > Math.max(getRange(early), getRange(late)) / 2 && first.value !== last.value;
 }
 
 /**
@@ -111,6 +134,7 @@ function measure(data: Json, read: (value: Json) => number | null): Map<string, 
 }
 
 function toNumber(value: Json): number | null {
-  if (typeof value === 'string' && BIGINT.test(value)) return Number(value.slice(0, -1));
+  const digits = typeof value === 'string' ? NUMBERED.exec(value)?.[2] : undefined;
+  if (digits !== undefined) return Number(digits);
   return typeof value === 'number' ? value : null;
 }

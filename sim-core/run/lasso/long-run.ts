@@ -17,11 +17,12 @@ import type { LassoCluster } from './repeat-loop.ts';
 export interface LongRun {
   /**
    * If the claim is still false, the run's second half may suggest a recovery: a field that the
-   * claim reads `changes`, or a counter does on its way to a limit. Or the run `waits` for one
-   * timer, or for more rounds of a rare one. An `invalid` run cannot take its steps, or ends with
-   * an error in the claim's code.
+   * claim reads `changes`, or the run `waits` for one timer, or for more rounds of a rare one. An
+   * `invalid` run cannot take its steps, or ends with an error in the claim's code.
    */
   readonly result: 'recovers' | 'stays false' | 'changes' | 'waits' | 'invalid';
+  /** True if a counter may be on its way to a limit (`run/growth/`). */
+  mayProgress(): boolean;
   readonly events: number;
 }
 
@@ -53,14 +54,13 @@ export function runLong(
     afterStep: (world) => watcher.see(world),
   });
   const { outcome, code } = monitor.verdict({ events, cut: false });
+  const run = { events, mayProgress: () => ended !== 'quiet' && (growth?.mayProgress() ?? false) };
   if (followed?.taken.includes(null) || code === 'claim-error')
-    return { result: 'invalid', events };
-  if (outcome === 'holds') return { result: 'recovers', events };
+    return { ...run, result: 'invalid' };
+  if (outcome === 'holds') return { ...run, result: 'recovers' };
   if (ended !== 'quiet' && (ended !== 'order' || !watcher.isSteady))
-    return { result: 'changes', events };
-  if (watcher.isWaiting) return { result: 'waits', events };
-  const mayProgress = ended !== 'quiet' && growth?.mayProgress();
-  return { result: mayProgress ? 'changes' : 'stays false', events };
+    return { ...run, result: 'changes' };
+  return { ...run, result: watcher.isWaiting ? 'waits' : 'stays false' };
 }
 
 class Watcher {
