@@ -49,7 +49,8 @@ it.each([
     while (!got['c']) { got[me.receive('m').from] = true; me.reply('r'); }`),
   run(`${HELLO} while (!me.state.stop) me.receive('m');`),
   run(
-    `${HELLO} while (true) { if (me.receive(['m', 'close']).type === 'close') break; me.state.n++; }`,
+    `${HELLO} while (true) { if (me.receive(['m', 'close']).type === 'close') break;
+      me.state.n++; }`,
   ),
   run(`${HELLO} while (me.receive(['m', 'close']).type !== 'close') me.note('event');`),
   run(`${HELLO} for (let m = me.receive(['m', 'close']); m.type !== 'close';

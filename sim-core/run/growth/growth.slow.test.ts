@@ -163,7 +163,8 @@ it.each(
     [-1, 'violated'],
   ]),
 )('follows the count of a machine to %i', (limit, outcome) => {
-  const source = `import { protocol } from 'lightcone'; import { assign, createMachine } from 'xstate';
+  const source = `import { protocol } from 'lightcone';
+    import { assign, createMachine } from 'xstate';
     const job = createMachine({ context: { n: 0 }, initial: 'busy', states: { done: {}, busy: {
       always: { guard: ({ context }) => context.n === ${limit}, target: 'done' },
       after: { 1000: { target: 'busy', reenter: true,

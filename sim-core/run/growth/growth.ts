@@ -4,7 +4,6 @@
  * Steps are pure, so it can then repeat them with the values that they would have much later
  * (`later-steps.ts`). If one of them does something new, the run may still make progress.
  */
-import type { AnyStateMachine } from 'xstate';
 import { readState, type Stepper } from '../../kernel/stepper.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
 import { NodeHistory, describeEffects, type SampledStep } from './node-history.ts';
@@ -28,7 +27,7 @@ const LATEST = 8;
 const EFFORT = 2;
 
 export class Growth implements GrowthWatcher {
-  private readonly nodes = new Map<AnyStateMachine, Map<string, Samples>>();
+  private readonly nodes = new Map<SampledStep['machine'], Map<string, Samples>>();
   private count = 0;
 
   constructor(private readonly readLimits: () => CodeLimits) {}

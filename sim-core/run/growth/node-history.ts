@@ -1,7 +1,7 @@
 /** What the sampled steps of one node show: its trends, and what it does routinely. */
-import type { AnyStateMachine } from 'xstate';
 import { getFields, isObject } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
+import type { Part } from '../../kernel/part.ts';
 import { readState, type Input, type MachineState } from '../../kernel/stepper.ts';
 import type { StepResult, Stepper } from '../../kernel/stepper.ts';
 import { getShape } from '../lasso/counters.ts';
@@ -11,7 +11,7 @@ export interface SampledStep {
   /** Its number among the steps of all nodes. */
   readonly index: number;
   readonly stepper: Stepper;
-  readonly machine: AnyStateMachine;
+  readonly machine: Part['machine'];
   readonly state: MachineState;
   readonly input: Input;
   readonly result: StepResult;

@@ -101,7 +101,7 @@ export function replace(value: Json, path: string, map: (value: Json, path: stri
   return map(isObject(value) ? Object.fromEntries(after) : after.map(([, part]) => part), path);
 }
 
-/** True if a value that moves both ways, as a backlog does, has left its earlier range far behind. */
+/** True if a value that moves both ways, as a backlog does, has left its earlier range. */
 function isDrifting(course: readonly Point[], first: Point, last: Point): boolean {
   const quarter = (last.index - first.index) / 4;
   const early = course.flatMap(({ index, value }) => (index <= first.index + quarter ? value : []));
