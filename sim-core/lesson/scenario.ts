@@ -246,7 +246,7 @@ export interface Cluster {
   /** If `ends` is a deadline: what tells a deadlock from a wait that would end after it. */
   readonly beyondEnd?: OpenEnd | undefined;
   /** For a user's protocol: tells a slow job from a counter that only counts (`run/growth/`). */
-  readonly watchGrowth?: () => GrowthWatcher;
+  readonly watchGrowth?: (() => GrowthWatcher) | undefined;
   /** Minimum duration. The run continues even if it is idle, and blocked callers keep waiting. */
   readonly lasts?: Micros;
   /** Duration of a disk sync. Defaults to zero. */

@@ -162,7 +162,10 @@ function assemble(
         const build = find(variant, 'liveness', fixed);
         if (!build.ok) return err(`${build.error} ${ONLY_FOR_LIVENESS}`, build);
         const model = withoutRestClaims(createModel(withoutTiming(build.value), tracer));
-        return ok({ ...model, ...(fixed && { fixed }) });
+        const usual = unwrap(find(variant, 'explore', fixed));
+        // A limit that the protocol has lifted stands for infinity.
+        const lifted = liftsLimit(build.value, usual) && { watchGrowth: undefined };
+        return ok({ ...model, ...lifted, ...(fixed && { fixed }) });
       },
     }),
   });
@@ -219,6 +222,11 @@ function withOperationsClaim(
       return model && watch(model, getBuild(variant, 'explore'));
     },
   };
+}
+
+function liftsLimit({ declaration }: Build, usual: Build): boolean {
+  const values = new Map(usual.declaration.parameters.map(({ id, value }) => [id, value]));
+  return declaration.parameters.some(({ id, value }) => value > (values.get(id) ?? value));
 }
 
 /** The liveness search asks whether a claim is ever met, so it also takes those with a deadline. */

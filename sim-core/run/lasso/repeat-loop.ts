@@ -85,8 +85,10 @@ export function repeatLoop(
   const starved = findStarved(cluster, world, pending);
   if (starved !== undefined) return err(`the loop is unfair: it postpones ${starved} forever`);
   if (rounds.hasUnusedOption) return err('the loop is unfair: it never picks one of its options');
-  if (!isExact() && growth?.mayProgress()) return err('a counter in the loop may reach a limit');
   const fields = new Set(listChanged().map(([key]) => key.slice(key.indexOf('\n') + 1)));
+  // If only the clock advances, the search tests the loop against the declared times.
+  const hasCounter = seen.hasClock ? fields.size > 0 : !isExact();
+  if (hasCounter && growth?.mayProgress()) return err('a counter in the loop may reach a limit');
   return ok({
     isExact: isExact(),
     rounds: rounds.count,

@@ -174,7 +174,7 @@ it.each([
   ],
   [
     'waits for an endless backoff',
-    ticks(1e9, '100 * (1 << me.state.n)') + DONE,
+    ticks(Infinity, '100 * (1 << me.state.n)') + DONE,
     { outcome: 'violated' },
   ],
   [
