@@ -7,7 +7,7 @@
 import { readState, type Stepper } from '../../kernel/stepper.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
 import { NodeHistory, describeEffects, type SampledStep } from './node-history.ts';
-import { hasNews, listLaterSteps, type CodeLimits, type LaterStep } from './later-steps.ts';
+import { listLaterSteps, type CodeLimits, type LaterStep } from './later-steps.ts';
 
 /** The samples of one kind of step, as when one timer fires and one field changes. */
 interface Samples {
@@ -45,28 +45,14 @@ export class Growth implements GrowthWatcher {
 
   /** Judges the second half of the steps. */
   mayProgress(): boolean {
-    const queues: Iterator<LaterStep>[] = [];
+    const queues: Iterable<LaterStep>[] = [];
     for (const kinds of this.nodes.values()) {
       const history = new NodeHistory([...kinds.values()].map((one) => this.listRecent(one)));
       if (history.hasShrinkingData) return true;
       if (history.growingFields.some((field) => this.readLimits().mayReadSize(field))) return true;
       queues.push(...listLaterSteps(history, this.readLimits));
     }
-    return this.takeTurns(queues);
-  }
-
-  /** Each queue has its most promising steps first. */
-  private takeTurns(queues: Iterator<LaterStep>[]): boolean {
-    let budget = EFFORT * this.count;
-    // The loop also reaches the queues that it adds again.
-    for (const queue of queues) {
-      const { done, value } = queue.next();
-      if (done) continue;
-      if (hasNews(value)) return true;
-      budget -= value.cost;
-      if (budget > 0) queues.push(queue);
-    }
-    return false;
+    return queues.some((queue) => hasNewStep(queue, (EFFORT * this.count) / queues.length));
   }
 
   private add(step: SampledStep): void {
@@ -89,6 +75,17 @@ export class Growth implements GrowthWatcher {
   private isRecent({ index }: SampledStep): boolean {
     return index >= this.count / 2;
   }
+}
+
+/** @param queue has its most promising steps first */
+function hasNewStep(queue: Iterable<LaterStep>, budget: number): boolean {
+  let spent = 0;
+  for (const { isNew, cost } of queue) {
+    if (isNew) return true;
+    spent += cost;
+    if (spent >= budget) break;
+  }
+  return false;
 }
 
 function describeKind({ state, input, result }: SampledStep): string {

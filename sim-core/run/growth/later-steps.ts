@@ -20,15 +20,13 @@ export interface CodeLimits {
 }
 
 export interface LaterStep {
-  readonly history: NodeHistory;
-  readonly sample: SampledStep;
-  /** Replaces the sample's data. */
-  readonly data: Json;
+  /** True if it does what no sampled step has done. */
+  readonly isNew: boolean;
   /** In ordinary steps. */
   readonly cost: number;
-  /** True if the step fails where the script would have left its loop. */
-  readonly isFailureNews: boolean;
 }
+
+type Outcome = 'new' | 'routine' | 'error';
 
 /** No number is shifted by more than this, so that it stays exact. */
 const FAR = Number.MAX_SAFE_INTEGER / 2;
@@ -43,14 +41,15 @@ const JOURNAL = { entries: 10_000, perStep: 50 };
 export function listLaterSteps(
   history: NodeHistory,
   readLimits: () => CodeLimits,
-): Iterator<LaterStep>[] {
+): Iterable<LaterStep>[] {
   return history.kinds.flatMap((samples) => [
-    listLaterNumbers(history, samples, readLimits),
+    ...(history.trends.size > 0 ? [listLaterNumbers(history, samples, readLimits)] : []),
     ...history.journals.map((path) => listLaterRounds(history, samples, path, readLimits)),
   ]);
 }
 
-export function hasNews({ history, sample, data, isFailureNews }: LaterStep): boolean {
+/** Repeats a sampled step with other data. */
+function takeStep(history: NodeHistory, sample: SampledStep, data: Json): Outcome {
   const { stepper, machine, state } = sample;
   const { context = null, input = null } = getFields(data);
   const { $ghost } = readState(state).context;
@@ -60,9 +59,8 @@ export function hasNews({ history, sample, data, isFailureNews }: LaterStep): bo
   const failure = result.effects
     .flatMap((effect) => (effect.type === 'fact' ? effect.params : []))
     .find((fact) => fact.fact === 'failed');
-  if (!failure) return history.isNew(result);
-  // Values that do not fit together may cause an error, and no error is a recovery.
-  return isFailureNews && failure.code !== 'script-limit';
+  if (failure) return failure.code === 'script-limit' ? 'routine' : 'error';
+  return history.isNew(result) ? 'new' : 'routine';
 }
 
 function* listLaterNumbers(
@@ -71,7 +69,7 @@ function* listLaterNumbers(
   readLimits: () => CodeLimits,
 ): Generator<LaterStep> {
   const sample = samples.at(-1);
-  if (!sample || history.trends.size === 0) return;
+  if (!sample) return;
   const data = toData(sample);
   const before = listNumbers(data);
   const after = listNumbers(toData({ ...sample, state: sample.result.state }));
@@ -82,6 +80,7 @@ function* listLaterNumbers(
   const fastest = Math.max(...counters.map(({ rate }) => Math.abs(rate)));
   const farthest = Math.min(FAR / fastest, readLimits().mayHang ? NEAR : Infinity);
   const tried = new Set<number>();
+  let hasFailed = false;
   for (const limit of listLimits(before, readLimits)) {
     for (const { value, rate, increment } of counters) {
       // The code may test the counter before or after it counts, and may count from 0 or from 1.
@@ -90,8 +89,12 @@ function* listLaterNumbers(
         const steps = needed > Math.min(NEAR, farthest) ? farthest : needed;
         if (steps <= 0 || tried.has(steps)) continue;
         tried.add(steps);
-        const later = extrapolate(data, history.trends, steps);
-        yield { history, sample, data: later, cost: 1, isFailureNews: false };
+        // A guard may have stopped a loop whose length grows with the counter.
+        const cost = hasFailed ? 1 + steps / sample.index : 1;
+        const outcome = takeStep(history, sample, extrapolate(data, history.trends, steps));
+        hasFailed ||= outcome === 'error';
+        // Values that do not fit together may cause an error, and no error is a recovery.
+        yield { isNew: outcome === 'new', cost };
       }
     }
   }
@@ -132,7 +135,8 @@ function* listLaterRounds(
       at === path && Array.isArray(value) ? repeatTail(value, period, times) : value,
     );
     const cost = (length + times * period) / JOURNAL.perStep;
-    yield { history, sample, data: later, cost, isFailureNews: true };
+    // The replay fails if the script would have left its loop.
+    yield { isNew: takeStep(history, sample, later) !== 'routine', cost };
   }
 }
 
