@@ -59,15 +59,22 @@ const FIND_LEAKS = `Promise.all([indexedDB.databases(), caches.keys()]).then(([b
   [bases.length > 0, keys.includes('probe'), window.isHeard === true])`;
 
 function launch(name: 'Chromium' | 'Firefox'): Promise<Browser> {
+  // `setViewport` needs a command that Firefox 140 lacks, and only this option tolerates that.
+  const defaultViewport = { width: 1440, height: 900 };
   if (name === 'Chromium') {
     const executablePath = process.env['LIGHTCONE_BROWSER'] ?? chromium.executablePath();
-    return puppeteer.launch({ executablePath, args: BROWSER_ARGS });
+    return puppeteer.launch({ executablePath, args: BROWSER_ARGS, defaultViewport });
   }
   const executablePath = findSystemFirefox();
   if (executablePath === null)
     throw new Error('These tests need Firefox. See docs/internals/tests.md.');
   const extraPrefsFirefox = { 'ui.prefersReducedMotion': 1 };
-  return puppeteer.launch({ browser: 'firefox', executablePath, extraPrefsFirefox });
+  return puppeteer.launch({
+    browser: 'firefox',
+    executablePath,
+    extraPrefsFirefox,
+    defaultViewport,
+  });
 }
 
 async function settle(tab: Page): Promise<PageState> {
@@ -203,7 +210,6 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
         if (name === 'Chromium') {
           await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
         }
-        await tab.setViewport({ width: 1440, height: 900 });
         await tab.goto(`${baseURL}#/teach`);
         await settle(tab);
         await provide(tab);
