@@ -45,7 +45,9 @@ const api: EngineProgram = {
         : reference.replace(/(?<=line )\d+/, 'undefined');
       const scenario = loadTrustedScenario(toCaseSource(top, expression));
       const result = scenario.ok ? observeCase(scenario.value).result : scenario.error;
-      return result === expected ? [] : `${top} ${expression} gives ${result}, not ${expected}.`;
+      // A guard knows its line in any engine.
+      const isSame = result === expected || result === reference;
+      return isSame ? [] : `${top} ${expression} gives ${result}, not ${expected}.`;
     });
     return JSON.stringify(differences);
   },
