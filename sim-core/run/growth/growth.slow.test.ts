@@ -132,6 +132,7 @@ const ROUTINES = [
       me.state.seenAt = me.now()`,
     ),
   ],
+  ['serves a request forever', '', `worker.serve('job', (me) => { for (;;) me.sleep(1000); });`],
   ['loops forever', '', script(`for (let n = 0; ; n++) { me.sleep(1000); me.note('at ' + n); }`)],
   [
     'retries forever',
@@ -172,6 +173,13 @@ it.each(
     export default protocol('Test', (sim) => { const worker = sim.machine('worker', job);
       sim.atEnd('done', () => worker.state.matches('done')); });`;
   expect(judge(loadSource(source))[1]).toBe(outcome);
+});
+
+it('keeps the limit of a real script whose choices take its journal beyond it', () => {
+  const protocol = loadBody(`sim.duration(5000); sim.role('s').run((me) => {
+    for (let i = 0; i < 900; i++) {
+      me.sleep(1); me.now(); me.choose([1, 2]); me.choose([1, 2]); } });`);
+  expect(getVerdict(protocol.run(), 'no-errors').sentence).toContain('1,000 times');
 });
 
 it('gives an imported loop no bound that it would never reach', () => {

@@ -3,7 +3,7 @@
  * test such as `n >= limit`. A test for equality needs the exact value, so other steps aim at the
  * numbers in the code and in the node's data.
  */
-import { getFields } from '../../base/fields.ts';
+import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { readState, withContext, type Input } from '../../kernel/stepper.ts';
 import { toData, type NodeHistory, type SampledStep } from './node-history.ts';
@@ -56,10 +56,7 @@ function takeStep(history: NodeHistory, sample: SampledStep, data: Json): Outcom
   const later = withContext(state, { ...getFields(context), $ghost: $ghost ?? null });
   // Only the numbers of the sample's input have changed.
   const result = stepper.step(machine, later, Object.values(getFields(input))[0] as Input);
-  const failure = result.effects
-    .flatMap((effect) => (effect.type === 'fact' ? effect.params : []))
-    .find((fact) => fact.fact === 'failed');
-  if (failure) return failure.code === 'script-limit' ? 'routine' : 'error';
+  if (result.effects.some(({ type }) => type === 'exit')) return 'error';
   return history.isNew(result) ? 'new' : 'routine';
 }
 
@@ -132,7 +129,7 @@ function* listLaterRounds(
   for (const times of new Set([most, ...repeats])) {
     if (!Number.isInteger(times) || times <= 0 || times > most) continue;
     const later = replace(data, '', (value, at) =>
-      at === path && Array.isArray(value) ? repeatTail(value, period, times) : value,
+      `${at}.journal` === path ? repeatTail(getFields(value), period, times) : value,
     );
     const cost = (length + times * period) / JOURNAL.perStep;
     // The replay fails if the script would have left its loop.
@@ -140,7 +137,8 @@ function* listLaterRounds(
   }
 }
 
-function repeatTail(list: readonly Json[], length: number, times: number): Json[] {
-  const tail = list.slice(-length);
-  return [...list, ...Array.from({ length: times }, () => tail).flat()];
+function repeatTail(script: Fields, length: number, times: number): Fields {
+  const journal = Array.isArray(script['journal']) ? script['journal'] : [];
+  const repeats = Array.from({ length: times }, () => journal.slice(-length));
+  return { ...script, journal: [...journal, ...repeats.flat()], isMadeUp: true };
 }

@@ -25,6 +25,9 @@ const MANY_VALUES = 5;
 
 const JOURNAL = /\.\$runtime\..*\.journal$/;
 
+/** A made-up step adds a flag to a script's own fields. */
+const SCRIPT = /\.\$runtime\.(?:script|requests\.[^.]*)(?:\.isMadeUp)?$/;
+
 /** No code sees the size of a mailbox, and an exact value only repeats a packed one. */
 const UNSEEN = /\.\$runtime\b.*\.mailbox$|\.\$exact\b/;
 
@@ -101,7 +104,7 @@ function readContext(state: MachineState): Json {
 function listValues({ state, effects }: StepResult): [path: string, value: Json][] {
   const values: [string, Json][] = [];
   const see = (value: Json, path: string): void => {
-    if (!UNSEEN.test(path)) values.push([getShape(path), summarize(value)]);
+    if (!UNSEEN.test(path) && !SCRIPT.test(path)) values.push([getShape(path), summarize(value)]);
   };
   visit({ value: readState(state).value, context: readContext(state) }, '', see);
   // Every effect is JSON.
