@@ -1,6 +1,7 @@
 /** The limits that a protocol's code may compare a growing value with (`run/growth/`). */
 import type { CodeLimits } from '../../run/growth/later-steps.ts';
 import type { Declaration } from '../program/declaration.ts';
+import { listEqualityTests } from '../program/equality-tests.ts';
 import type { Build } from '../program/program.ts';
 import { findClosing, readList, type Tokens } from '../program/tokens.ts';
 
@@ -33,8 +34,34 @@ function findLimits({ declaration, readTokens, hasNoGuards = false }: Build): Pr
     numbers: [...new Set([...written, ...computed])],
     mayHang: hasNoGuards && (tokens?.some((one) => one === 'for' || one === 'while') ?? true),
     mayReadSize: (field) => !tokens || mayReadSize(tokens, field),
+    hasComputedLimit: (counters, fields) => hasComputedLimit(tokens ?? [], counters, fields),
     claimsHaveLimit: !tokens || listWritten(readClaims(tokens)).some((one) => one >= LARGE),
   };
+}
+
+const LITERAL = /^-?(?:\d[\w.]*|['"].*|null|undefined|true|false)$/;
+
+function hasComputedLimit(
+  tokens: Tokens,
+  counters: ReadonlySet<string>,
+  fields: ReadonlySet<string>,
+): boolean {
+  const define = (name: string): Tokens =>
+    tokens.flatMap((token, at) => (token === name ? readDefinition(tokens, at) : []));
+  /** A lone variable stands for its definition. */
+  const expand = (operand: Tokens): Tokens => {
+    const name = operand.at(-1) ?? '';
+    const isVariable = operand.length === (operand[0] === '-' ? 2 : 1) && !fields.has(name);
+    const definition = isVariable ? define(name) : [];
+    return definition.length > 0 ? definition : operand;
+  };
+  const isCounter = (operand: Tokens) => operand.some((token) => counters.has(token));
+  const isComputed = (operand: Tokens) =>
+    !LITERAL.test(operand.join('')) && !operand.some((token) => fields.has(token));
+  return listEqualityTests(tokens).some((test) => {
+    const operands = test.map(expand);
+    return operands.some(isCounter) && operands.some(isComputed);
+  });
 }
 
 function mayReadSize(tokens: Tokens, field: string): boolean {

@@ -38,6 +38,18 @@ const JOBS = [
     'goal: 0',
     onStep('if (++me.state.n === me.state.goal) finish(me)', 'me.state.goal = steps + 17'),
   ],
+  ['has a power as its limit', '', onStep('if (++me.state.n === 3 ** 9) finish(me)')],
+  [
+    'has a sum as its limit',
+    '',
+    `const TOTAL = [1200, 3400, 560].reduce((a, b) => a + b);
+    ${onStep('const step = ++me.state.n; if (TOTAL === step) finish(me)')}`,
+  ],
+  [
+    'fills an inner list',
+    'lists: [[]]',
+    onStep('me.state.lists[0].push(0); if (me.state.lists[0].length > 1900) finish(me)'),
+  ],
   ['counts down', 'left: 9000', onStep('if (!--me.state.left) finish(me)')],
   ['counts in a bigint', 'big: 0n', onStep('if (++me.state.big === 9000n) finish(me)')],
   [

@@ -50,6 +50,9 @@ export class Growth implements GrowthWatcher {
       const history = new NodeHistory([...kinds.values()].map((one) => this.listRecent(one)));
       if (history.hasShrinkingData) return true;
       if (history.growingFields.some((field) => this.readLimits().mayReadSize(field))) return true;
+      const { counters, numericFields } = history;
+      if (counters.size > 0 && this.readLimits().hasComputedLimit(counters, numericFields))
+        return true;
       queues.push(...listLaterSteps(history, this.readLimits));
     }
     return queues.some((queue) => hasNewStep(queue, (EFFORT * this.count) / queues.length));

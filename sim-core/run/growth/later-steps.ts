@@ -17,6 +17,11 @@ export interface CodeLimits {
   readonly mayHang: boolean;
   /** False if nothing can depend on the size of a collection in a field with this name. */
   mayReadSize(field: string): boolean;
+  /**
+   * True if it tests a counter for equality with a value that no later step can aim at.
+   * @param fields the names of all numbers in the node's data, including the counters
+   */
+  hasComputedLimit(counters: ReadonlySet<string>, fields: ReadonlySet<string>): boolean;
 }
 
 export interface LaterStep {

@@ -38,6 +38,9 @@ export class NodeHistory {
   readonly trends: ReadonlyMap<string, Trend>;
   /** The paths of the scripts' journals that grow. */
   readonly journals: readonly string[];
+  /** The names of the numbers that have a trend, and of all numbers. */
+  readonly counters: ReadonlySet<string>;
+  readonly numericFields: ReadonlySet<string>;
   readonly hasShrinkingData: boolean;
   /** The names of the other collections that grow. An item of a list has no name. */
   readonly growingFields: readonly string[];
@@ -52,13 +55,16 @@ export class NodeHistory {
     const findAll = (list: (data: Json) => Map<string, number>) =>
       findTrends(steps.map((step) => ({ index: step.index, values: list(toData(step)) })));
     this.trends = findAll(listNumbers);
+    const paths = steps.flatMap((step) => [...listNumbers(toData(step)).keys()]);
+    this.counters = new Set([...this.trends.keys()].map(getName));
+    this.numericFields = new Set(paths.map(getName));
     this.changing = new Set([...this.trends.keys()].map(getShape));
     const sizes = [...findAll(listSizes)].filter(([, one]) => one.changes >= MIN_SIZE_CHANGES);
     const growing = sizes.flatMap(([path, { rate }]) => (rate > 0 ? path : []));
     this.journals = growing.filter((path) => JOURNAL.test(path));
     this.growingFields = growing
       .filter((path) => !JOURNAL.test(path) && !UNSEEN.test(path))
-      .map((path) => path.split('.').findLast((key) => !key.startsWith('$')) ?? '');
+      .map((path) => (/\.\d+(?:\.\$\w+)?$/.test(path) ? '' : getName(path)));
     this.hasShrinkingData = growing.length < sizes.length;
     for (const { result } of steps) {
       this.effects.add(describeEffects(result));
@@ -88,6 +94,11 @@ export function toData({ state, input }: SampledStep): Json {
 /** Names each effect with its message or timer, and its receiver. */
 export function describeEffects({ effects }: StepResult): string {
   return effects.map(describeEffect).join();
+}
+
+/** Returns the last field's name, without the index of an item or the tag of a collection. */
+function getName(path: string): string {
+  return path.split('.').findLast((key) => !/^[$\d]/.test(key)) ?? '';
 }
 
 function describeEffect({ type, params }: StepResult['effects'][number]): string {
