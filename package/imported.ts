@@ -9,6 +9,7 @@ import { createProgram } from '../sim-core/authoring/runtime/create-program.ts';
 import { readNow, readRandom } from '../sim-core/authoring/runtime/globals.ts';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
 import { createLoopFinder } from '../sim-core/authoring/source/imported-loops.ts';
+import { createImportedTest } from '../sim-core/authoring/source/limits/read-code.ts';
 import { getBrokenInvariant } from '../sim-core/base/assert.ts';
 import { ok } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/lesson/scenario.ts';
@@ -27,7 +28,8 @@ export function withImported<Value>(
 ): Value {
   let replies: unknown[] | null = null;
   const findLoops = createLoopFinder(readClosure);
-  const module = { file: null, isImported: true, readClosure, findLoops, load: () => protocol };
+  const readers = { readClosure, findLoops, createSettlingTest: createImportedTest(readClosure) };
+  const module = { file: null, isImported: true, ...readers, load: () => protocol };
   const program = unwrap(createProgram(module));
   const guarded = guardProgram(program, (reply) => replies?.push(reply));
   const scenario = unwrap(createScenario(guarded, null));

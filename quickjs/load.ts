@@ -5,6 +5,7 @@
 import { createIsolatedProgram } from '../sim-core/authoring/isolated/isolated-program.ts';
 import type { Program } from '../sim-core/authoring/program/program.ts';
 import { createScenario } from '../sim-core/authoring/scenario/create-scenario.ts';
+import { withSettlingTest } from '../sim-core/authoring/source/limits/read-code.ts';
 import { compileSource } from '../sim-core/authoring/source/link.ts';
 import { reportPackageState } from '../sim-core/authoring/source/package-reports.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
@@ -32,7 +33,8 @@ export async function loadIsolatedScenario(
   limits = DEFAULT_LIMITS,
 ): Promise<Result<Scenario>> {
   const program = await loadIsolatedProgram(assets, source, limits, getOldRules(source, code));
-  return program.ok ? createScenario(program.value, code ?? packCode(source)) : program;
+  if (!program.ok) return program;
+  return createScenario(withSettlingTest(program.value, source), code ?? packCode(source));
 }
 
 /** Each program has its own memory and fuel. */

@@ -335,11 +335,6 @@ export function readState(state: MachineState): { value: Json; context: Payload 
   return { value: state.value as Json, context: state.context as Payload };
 }
 
-/** Returns the same active states with other data. */
-export function withContext(state: MachineState, context: Payload): MachineState {
-  return { ...state, context };
-}
-
 /**
  * Returns the ids of the active states that have eventless transitions, oldest first, if there are
  * several. XState takes those transitions in this order, which the state value does not show.

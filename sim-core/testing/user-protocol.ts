@@ -4,6 +4,7 @@ import type { ClosureReader } from '../authoring/runtime/closures.ts';
 import { createProgram } from '../authoring/runtime/create-program.ts';
 import { createScenario } from '../authoring/scenario/create-scenario.ts';
 import { createLoopFinder } from '../authoring/source/imported-loops.ts';
+import { createImportedTest } from '../authoring/source/limits/read-code.ts';
 import { loadTrustedScenario } from '../authoring/source/load-trusted.ts';
 import { borrowRealm } from '../base/realm.ts';
 import type { Result } from '../base/result.ts';
@@ -44,7 +45,8 @@ export function loadBody(body: string, variant?: string): TestProtocol {
 export function importBody(body: string, outside = '', readClosure?: ClosureReader): TestProtocol {
   const describe = new Function(`${outside}; return (sim) => { ${body} }`)();
   const load = () => protocol('Test', describe);
-  const module = { file: null, load, findLoops: createLoopFinder(readClosure) };
+  const createSettlingTest = createImportedTest(readClosure);
+  const module = { file: null, load, createSettlingTest, findLoops: createLoopFinder(readClosure) };
   const program = unwrap(createProgram({ ...module, ...(readClosure && { readClosure }) }));
   return new TestProtocol(unwrap(createScenario(program, null)));
 }

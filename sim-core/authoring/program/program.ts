@@ -6,6 +6,7 @@
  *
  * Every method is pure, and none throws because of a mistake in the user's code.
  */
+import type { Observations } from '../../base/courses.ts';
 import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { getDetails, toProblem, type Problem, type Result } from '../../base/result.ts';
@@ -16,7 +17,6 @@ import type { Input } from '../../kernel/stepper.ts';
 import type { MessageView, NodeView } from '../../kernel/system-view.ts';
 import type { Declaration } from './declaration.ts';
 import type { MachineReply, MachineRequest } from './machine.ts';
-import type { Tokens } from './tokens.ts';
 
 export interface Program {
   readonly title: string;
@@ -56,16 +56,17 @@ export interface Build {
   callMachine(request: MachineRequest): MachineReply;
   /** @param claim an index into the declaration's claims, then its constraints and outcomes */
   evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
-  /** True for an imported protocol, in which nothing stops an endless loop. */
-  readonly hasNoGuards?: boolean;
-  /** Returns the tokens of all its code, or null if they are not known. */
-  readonly readTokens?: () => Tokens | null;
+  /** Absent for Lightcone's own protocols, and in grading. */
+  readonly hasSettled?: SettlingTest;
   /**
    * Present if the code has packages: returns a copy that keeps what calls change in them.
    * @param isWatched false if a record of the packages is too large for the sandbox
    */
   readonly createKeepingCopy?: (isWatched?: boolean) => KeepingCopy;
 }
+
+/** True if no test in the code can get a new outcome while the numbers keep these courses. */
+export type SettlingTest = (observations: Observations) => boolean;
 
 export type Code = Pick<Build, 'step' | 'callMachine' | 'evaluate'>;
 

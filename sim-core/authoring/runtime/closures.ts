@@ -67,7 +67,6 @@ export class Closures {
 
   private print(value: unknown): Tokens {
     if (isText(value)) return [JSON.stringify(value)];
-    if (typeof value === 'number') return [String(Math.abs(value))];
     if (!isData(value)) return [];
     if (typeof value === 'function') return [this.nameHelper(value)];
     const isList = Array.isArray(value) || value instanceof Set || value instanceof Map;

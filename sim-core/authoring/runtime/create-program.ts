@@ -6,6 +6,7 @@ import { isInPackage } from '../../base/source-line.ts';
 import type { Protocol } from '../api/protocol.ts';
 import { reportReads } from '../program/call-id-reads.ts';
 import { classes, ClassTable, collectClasses } from '../program/classes.ts';
+import type { Declaration } from '../program/declaration.ts';
 import { describeError, UsageError } from '../program/errors.ts';
 import {
   failStep,
@@ -13,6 +14,7 @@ import {
   type Code,
   type KeepingCopy,
   type Program,
+  type SettlingTest,
   type Setup,
 } from '../program/program.ts';
 import type { Site } from './activation.ts';
@@ -22,9 +24,9 @@ import type { ClosureReader } from './closures.ts';
 import { describeProtocol, type Described } from './describe.ts';
 import { evaluateClaim } from './evaluate.ts';
 import { freezeVariables, watchDeclarations } from './guards.ts';
-import { readImportedCode } from './imported-code.ts';
 import { LoadedFile, type Caller, type Instance } from './loaded-file.ts';
 import { callMachine } from './machine-call.ts';
+import { listCode } from './machine-code.ts';
 import { PackageState, type Slot } from './package-state.ts';
 import { takeStep } from './step.ts';
 import {
@@ -48,6 +50,7 @@ export interface ProtocolModule {
   readonly texts?: readonly string[];
   readonly readClosure?: ClosureReader;
   readonly findLoops?: LoopFinder;
+  createSettlingTest?(functions: readonly object[], declaration: Declaration): SettlingTest;
   /** Runs the file's top level and returns its default export. It is called once per build. */
   load(): unknown;
 }
@@ -125,13 +128,16 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
       stopKeeping: () => changes?.stopKeeping(),
     };
   };
+  const { declaration, definition } = first.value;
+  const ofMachines = definition.roles.flatMap(({ machine }) => machine?.functions ?? []);
+  const hasSettled = module.createSettlingTest?.(
+    [loadProtocol(module).describe, ...ofMachines.flatMap(listCode)],
+    declaration,
+  );
   return ok({
-    declaration: first.value.declaration,
+    declaration,
     ...createCode((call) => file.call(call)),
-    hasNoGuards: module.texts === undefined,
-    ...(module.readClosure && {
-      readTokens: () => readImportedCode(first.value.definition, loadProtocol(module).describe),
-    }),
+    ...(hasSettled && { hasSettled }),
     ...(module.hidesState && { createKeepingCopy }),
   });
 }

@@ -43,8 +43,6 @@ export type ScriptState = {
   /** The fields that differed from the role's initial state when the round began. */
   readonly start: Fields;
   readonly journal: readonly Json[];
-  /** True if `run/growth/` has extended the journal, which may then exceed its limit. */
-  readonly isMadeUp?: true;
   readonly waiting: {
     readonly types: readonly string[];
     /** Messages by sender. */
@@ -258,7 +256,7 @@ class Round {
   private finish(entry: WaitEntry): readonly MessageData[] {
     const { journal } = this;
     journal.position = journal.entries.push(entry);
-    if (journal.position <= MAX_JOURNAL_LENGTH || this.saved.isMadeUp) return this.deliver(entry);
+    if (journal.position <= MAX_JOURNAL_LENGTH) return this.deliver(entry);
     throw new UsageError(
       `A ${this.saved.request ? 'request' : 'script'} can wait and choose 1,000 times. ` +
         'For an endless loop, use repeat.',

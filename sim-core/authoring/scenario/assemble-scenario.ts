@@ -80,15 +80,10 @@ function buildVariants(
 ): { built: BuiltVariant[]; find: BuildFinder } {
   const builds = new Map<string, Result<Build>>();
   const keys = { listsKeys: listsKeys(readTokens(code)) };
-  const createBuild = (setup: Setup): Result<Build> => {
-    const build = program.build({ ...setup, ...keys });
-    if (!build.ok || code === null) return build;
-    return ok({ ...build.value, readTokens: () => readTokens(code) });
-  };
   const tryBuild = (setup: Setup): Result<Build> => {
     const key = toBuildKey(setup);
     if (builds.size >= MAX_CACHED_BUILDS) builds.clear();
-    const build = builds.get(key) ?? createBuild(setup);
+    const build = builds.get(key) ?? program.build({ ...setup, ...keys });
     builds.set(key, build);
     if (build.ok && typeof setup.parameters === 'object') {
       // A run names every parameter. It can share this build, and what is known about its end.

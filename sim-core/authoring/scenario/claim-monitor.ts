@@ -20,7 +20,7 @@ import {
 } from './ask-claim.ts';
 import type { Answer, Subject, UserClaim } from './ask-claim.ts';
 import { listBookkeeping } from './bookkeeping.ts';
-import { readLimits } from './code-limits.ts';
+import { mayCountHistory } from './history-limit.ts';
 import { explainResult, type NodeChange } from './explain-result.ts';
 import { HistoryRecorder } from './history.ts';
 
@@ -117,8 +117,7 @@ export class ClaimMonitor implements Monitor {
     const { build } = this.claim;
     const readsHistory = this.explained?.reads.includes(HISTORY);
     if (!this.history || !readsHistory || build.declaration.hasOldRules) return null;
-    const { claimsHaveLimit } = readLimits(build);
-    return { event: this.history.lastEvent, hasFarLimit: claimsHaveLimit };
+    return { event: this.history.lastEvent, hasFarLimit: mayCountHistory(build) };
   }
 
   /** If nothing that the last evaluation reads has changed, every evaluation has read the same. */

@@ -14,7 +14,6 @@ import { RUNTIME_FIELD, type Build, type StepReply } from '../program/program.ts
 import { createStuckClaim } from './busy-deadlock.ts';
 import { watchRuns } from './call-log.ts';
 import { createClaims } from './claims.ts';
-import { readLimits } from './code-limits.ts';
 import { mayDeadlock } from './deadlock.ts';
 import { hasDeclaredClocks } from './declared-clocks.ts';
 import { drawFaults } from './draw-faults.ts';
@@ -40,6 +39,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
   const { low, high } = getLinkSettings(declaration, '', '').latency ?? DEFAULT_LATENCY;
   const { build: watched, findUndone } = watchRuns(build);
   const claims = createClaims(watched);
+  const { hasSettled } = build;
   const looksBeyondEnd = mayDeadlock(declaration) && !declaration.isGraded;
   return {
     nodes: createNodes(watched, tracer),
@@ -61,7 +61,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     ...(declaration.isOpenEnded
       ? { openEnd: createOpenEnd(build, claims) }
       : looksBeyondEnd && { beyondEnd: createOpenEnd(build, []) }),
-    ...(!declaration.hasOldRules && { watchGrowth: () => new Growth(() => readLimits(build)) }),
+    ...(hasSettled && !declaration.hasOldRules && { watchGrowth: () => new Growth(hasSettled) }),
     // A typical message then takes half a second.
     live: { pace: Math.max(low + high, MIN_PACE), settles: duration },
     ...(syncLatency && { disks: syncLatency }),

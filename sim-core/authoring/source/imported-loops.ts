@@ -7,7 +7,7 @@ import type { LoopFinder, UnguardedLoop } from '../program/loops.ts';
 import { readTexts, tokenize } from '../program/tokens.ts';
 import type { ClosureReader } from '../runtime/closures.ts';
 import { isLoop, readLoopKind } from './loop-kinds.ts';
-import { getProperty, parseCompiled, walk, type Path } from './tree.ts';
+import { getProperty, parseFunction, walk, type Path } from './tree.ts';
 
 /** This keeps the walk out of the depths of a package. */
 const MAX_DEPTH = 4;
@@ -116,17 +116,4 @@ function mayLeaveOut(parent: AnyNode, child: AnyNode | undefined): boolean {
   if (parent.type === 'IfStatement' || parent.type === 'ConditionalExpression')
     return child !== parent.test;
   return parent.type === 'SwitchCase' || 'params' in parent;
-}
-
-/** Returns null for a native or a bound function. */
-function parseFunction(script: object): { code: string; tree: AnyNode } | null {
-  const text = Function.prototype.toString.call(script);
-  for (const code of [`(${text})`, `({${text}})`]) {
-    try {
-      return { code, tree: parseCompiled(code) };
-    } catch {
-      // A method is an expression only inside an object.
-    }
-  }
-  return null;
 }

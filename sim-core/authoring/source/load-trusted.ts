@@ -13,13 +13,15 @@ import { guards } from '../runtime/guards.ts';
 import { createScenario } from '../scenario/create-scenario.ts';
 import { findDifference } from './differences.ts';
 import { hostReportsLines, toHostModule } from './host-code.ts';
+import { withSettlingTest } from './limits/read-code.ts';
 import { compileSource } from './link.ts';
 import { reportPackageState } from './package-reports.ts';
 
 /** @param code the packed source, if it comes from a link. Runs then carry exactly that text. */
 export function loadTrustedScenario(source: string, code?: string): Result<Scenario> {
   const program = loadTrustedProgram(source, getOldRules(source, code));
-  return program.ok ? createScenario(program.value, code ?? packCode(source)) : program;
+  if (!program.ok) return program;
+  return createScenario(withSettlingTest(program.value, source), code ?? packCode(source));
 }
 
 export function loadTrustedProgram(source: string, oldRules: OldRules = null): Result<Program> {

@@ -11,6 +11,19 @@ export function parseCompiled(code: string): AnyNode {
   return parse(code, { ecmaVersion: 'latest', locations: true, preserveParens: true });
 }
 
+/** Returns null for a native or a bound function. */
+export function parseFunction(script: object): { code: string; tree: AnyNode } | null {
+  const text = Function.prototype.toString.call(script);
+  for (const code of [`(${text})`, `({${text}})`]) {
+    try {
+      return { code, tree: parseCompiled(code) };
+    } catch {
+      // A method is an expression only inside an object.
+    }
+  }
+  return null;
+}
+
 /** @param visit may return a function, which is called after the node's children */
 export function walk(
   node: AnyNode,

@@ -111,6 +111,87 @@ const JOBS = [
     '',
     script('let n = 0; for (;;) { me.sleep(1000); if (++n === 950) finish(me); }'),
   ],
+  ...[
+    ['in a helper', 'const isLast = (step) => step === 2 ** 12', 'isLast(++me.state.n)'],
+    [
+      'in a class',
+      'class G { #end = 7 ** 5; has(n) { return n === this.#end; } }; const g = new G()',
+      'g.has(++me.state.n)',
+    ],
+    [
+      'in a callback',
+      'const upTo = (end) => (n) => n >= end; const f = upTo(9000)',
+      'f(++me.state.n)',
+    ],
+    ['in a set', 'const ENDS = new Set([9000, 9500])', 'ENDS.has(++me.state.n)'],
+    ['in a table', `const ENDS = { 9000: 'last' }`, 'ENDS[++me.state.n]'],
+    ['in a long list', 'const ALL = Array(1600).fill(true)', '!ALL[++me.state.n]'],
+    ['a trillion steps away', '', '++me.state.n === 1e12'],
+    ['in a window', '', '++me.state.n > 2 ** 13 && me.state.n < 2 ** 13 + 2'],
+    ['in one phase of a cycle', '', '++me.state.n % 50 === 17 && me.state.n > 9000'],
+    ['in a long cycle', '', '++me.state.n % 9000 === 0'],
+    ['where two cycles meet', '', '++me.state.n % 101 === 0 && me.state.n % 103 === 0'],
+    ['after rounding', '', 'Math.floor(++me.state.n / 9000)'],
+    ['in a bit', '', '++me.state.n & 8192'],
+    ['in its digits', '', 'String(++me.state.n).length === 5'],
+    ['in a word', '', `(++me.state.n).toString(36) === 'zzz'`],
+    ['in a hash', '', '(Math.imul(++me.state.n, 2654435761) >>> 0) < 1000'],
+    ['in a chain of hashes', '', '(me.state.n = (me.state.n * 1103 + 12345) % 999983) === 77'],
+    ['by a rare chance', '', 'me.chance(0.000001)'],
+    ['by a rare draw', '', 'me.random(1, 1e6) === 7'],
+    ['by a streak of luck', '', '(me.state.n = me.chance(0.5) ? me.state.n + 1 : 0) === 25'],
+  ].map(([where, outside, test]) => [
+    `finds its end ${where}`,
+    '',
+    `${outside}; ${onStep(`if (${test}) finish(me)`)}`,
+  ]),
+  [
+    'counts in letters',
+    `word: 'aaa'`,
+    `const next = (word) => word.at(-1) === 'z' ? next(word.slice(0, -1)) + 'a'
+      : word.slice(0, -1) + String.fromCharCode(word.charCodeAt(word.length - 1) + 1);
+    ${onStep(`me.state.word = next(me.state.word); if (me.state.word === 'zzz') finish(me)`)}`,
+  ],
+  ['switches on its count', '', onStep('switch (++me.state.n) { case 9000: finish(me) }')],
+  [
+    'catches up with a producer',
+    'goal: 400',
+    `worker.onStart((me) => me.setTimer('more', 1040));
+    worker.onTimer('more', (me) => { me.state.goal++; me.setTimer('more', 1040); });
+    ${onStep('if (++me.state.n >= me.state.goal) finish(me)')}`,
+  ],
+  [
+    'counts its log in a loop',
+    'log: []',
+    onStep(`me.state.log.push('x'); let n = 0; for (const _ of me.state.log) n++;
+      if (n === 1900) finish(me)`),
+  ],
+  [
+    'counts in two small variables',
+    '',
+    script(`let [s, m] = [0, 0];
+      for (;;) { me.sleep(1000); if (++s === 30) { s = 0; if (++m === 30) finish(me); } }`),
+  ],
+  [
+    'adds fractions in a script',
+    '',
+    script('for (let share = 0; share < 1; share += 0.0011) me.sleep(1000); finish(me);'),
+  ],
+  [
+    'waits for its count in a script',
+    '',
+    `worker.onStart((me) => me.setTimer('step', 1000));
+    worker.onTimer('step', (me) => { me.state.n++; me.setTimer('step', 1000); });
+    ${script('const end = me.state.n + 9000; me.waitUntil(() => me.state.n >= end); finish(me);')}`,
+  ],
+  [
+    'lengthens its timeout',
+    '',
+    `monitor.serve('ask', (me) => { me.sleep(900); me.reply('ok'); });
+    worker.on('job', () => {});
+    worker.repeat((me) => { const timeout = 10 + ++me.state.n / 10;
+      if (me.call(monitor, 'ask', {}, { reply: 'ok', timeout })) finish(me); me.sleep(1000); });`,
+  ],
   [
     'repeats a script',
     '',
@@ -144,6 +225,57 @@ const ROUTINES = [
       me.state.seenAt = me.now()`,
     ),
   ],
+  [
+    'gives its count to helpers',
+    '',
+    `const toId = (name, n) => name + ':' + n; const isNew = (a, b) => a > b;
+    monitor.on('count', (me, { n, id }) => { if (isNew(n, me.state.seenAt)) me.state.seenAt = n; });
+    ${onStep(`me.send(monitor, 'count', { n: ++me.state.n, id: toId(me.name, me.state.n) })`)}`,
+  ],
+  [
+    'takes turns',
+    '',
+    `const sinks = sim.role('sink', { count: 3 }); sinks.on('turn', () => {});
+    ${onStep(`me.send(sinks.names[me.state.n++ % sinks.names.length], 'turn')`)}`,
+  ],
+  [
+    'forgets acknowledged requests',
+    'open: new Map()',
+    `monitor.on('put', (me, { id }) => me.reply('ack', { id }));
+    worker.on('ack', (me, { id }) => { if (me.state.open.has(id)) me.state.open.delete(id); });
+    ${onStep(`const id = ++me.state.n; me.state.open.set(id, me.now());
+      me.send(monitor, 'put', { id })`)}`,
+  ],
+  [
+    'suspects silent peers',
+    'heard: {}',
+    `const TIMEOUT = sim.parameter('timeout', 5000, { min: 1, max: 9000 });
+    monitor.on('ping', (me) => me.reply('pong'));
+    worker.on('pong', (me, _, { from }) => { me.state.heard[from] = me.now(); });
+    ${onStep(`me.send(monitor, 'ping'); for (const [peer, at] of Object.entries(me.state.heard))
+      if (me.now() - at > 3 * TIMEOUT) me.note(peer + ' is down')`)}`,
+  ],
+  [
+    'backs off with jitter',
+    '',
+    `worker.on('job', (me) => me.setTimer('retry', 10));
+    worker.onTimer('retry', (me) => {
+      me.setTimer('retry', Math.min(10 * 2 ** ++me.state.n, 1000) + me.random(0, 100));
+      if (me.chance(0.3)) me.note('again'); });`,
+  ],
+  [
+    'numbers its calls in a script',
+    '',
+    `monitor.on('ask', (me, { id }) => me.reply('ok', { id }));
+    ${script(`for (let id = 1; ; id++) { me.sleep(1000);
+      const reply = me.call(monitor, 'ask', { id }, { reply: 'ok', timeout: 500 });
+      if (!reply || reply.body.id !== id) me.note('late'); }`)}`,
+  ],
+  [
+    'has a limit only in a safety claim',
+    '',
+    `sim.always('small', () => worker.state.n < 1e9); ${onStep('me.state.n++')}`,
+  ],
   ['serves a request forever', '', `worker.serve('job', (me) => { for (;;) me.sleep(1000); });`],
   ['loops forever', '', script(`for (let n = 0; ; n++) { me.sleep(1000); me.note('at ' + n); }`)],
   [
@@ -162,6 +294,11 @@ it.each(chooseShare('routines', ROUTINES))(
   },
 );
 
+it.each(chooseShare('imported jobs', JOBS))('cannot decide an import that %s', (_, state, job) => {
+  const protocol = importBody(toProtocol(state, job), '', readClosure);
+  expect(judge(protocol)[1]).toBe('unknown');
+});
+
 it.each([
   ['STEPS', 'unknown'],
   ['-STEPS', 'violated'],
@@ -169,6 +306,13 @@ it.each([
   const body = toProtocol('', onStep(`if (++me.state.n === ${limit}) finish(me)`));
   expect(judge(importBody(body, `const STEPS = Number('54321')`, readClosure))[1]).toBe(outcome);
 });
+
+const toJob = (limit) => `
+    const job = createMachine({ context: { n: 0 }, initial: 'busy', states: {
+      done: { type: 'final' }, busy: {
+      always: { guard: ({ context }) => context.n === ${limit}, target: 'done' },
+      after: { 1000: { target: 'busy', reenter: true,
+        actions: assign({ n: ({ context }) => context.n + 1 }) } } } } });`;
 
 it.each(
   chooseShare('machines', [
@@ -178,25 +322,26 @@ it.each(
 )('follows the count of a machine to %i', (limit, outcome) => {
   const source = `import { protocol } from 'lightcone';
     import { assign, createMachine } from 'xstate';
-    const job = createMachine({ context: { n: 0 }, initial: 'busy', states: { done: {}, busy: {
-      always: { guard: ({ context }) => context.n === ${limit}, target: 'done' },
-      after: { 1000: { target: 'busy', reenter: true,
-        actions: assign({ n: ({ context }) => context.n + 1 }) } } } } });
+    ${toJob(limit)}
     export default protocol('Test', (sim) => { const worker = sim.machine('worker', job);
       sim.atEnd('done', () => worker.state.matches('done')); });`;
   expect(judge(loadSource(source))[1]).toBe(outcome);
 });
 
-it('keeps the limit of a real script whose choices take its journal beyond it', () => {
-  const protocol = loadBody(`sim.duration(5000); sim.role('s').run((me) => {
-    for (let i = 0; i < 900; i++) {
-      me.sleep(1); me.now(); me.choose([1, 2]); me.choose([1, 2]); } });`);
-  expect(getVerdict(protocol.run(), 'no-errors').sentence).toContain('1,000 times');
-});
-
-it('gives an imported loop no bound that it would never reach', () => {
-  const job = onStep('for (let i = ++me.state.n; i > 0; i--) me.state.beats = 1');
-  expect(judge(importBody(toProtocol('', job), '', readClosure))[1]).toBe('violated');
+it.each(
+  chooseShare('child machines', [
+    [54_321, 'unknown'],
+    [-1, 'violated'],
+  ]),
+)('follows the count of a child machine to %i', (limit, outcome) => {
+  const source = `import { protocol } from 'lightcone';
+    import { assign, createMachine } from 'xstate';
+    ${toJob(limit)}
+    const parent = createMachine({ initial: 'busy', states: { done: {},
+      busy: { invoke: { src: job, onDone: 'done' } } } });
+    export default protocol('Test', (sim) => { const worker = sim.machine('worker', parent);
+      sim.atEnd('done', () => worker.state.matches('done')); });`;
+  expect(judge(loadSource(source))[1]).toBe(outcome);
 });
 
 it('does not give a seed with a slow job the deadlock of another seed', () => {
@@ -213,6 +358,8 @@ it.each(
   chooseShare('counted marks', [
     ['marks.length >= 15', 'holds', []],
     ['marks.length >= LIMIT', 'unknown', []],
+    ['marks.filter(({ data }) => data === 0).length >= 7', 'unknown', []],
+    ['marks.some(({ time }) => time > 1e9)', 'unknown', []],
     ['isEnough(marks)', 'unknown', []],
     [`marks.filter(({ label }) => label === 'won').length > 0`, 'violated', ['done']],
   ]),

@@ -1,13 +1,25 @@
 /**
  * Growing values in a run that never rests. A heartbeat may count its beats forever, but a slow job
- * counts towards its end, and no run can wait for every such end. This samples the steps of a run.
- * Steps are pure, so it can then repeat them with the values that they would have much later
- * (`later-steps.ts`). If one of them does something new, the run may still make progress.
+ * counts towards its end, and no run can wait for every such end. This samples the steps of a run,
+ * and finds the course of each number. The run may still make progress, unless every test in the
+ * code has settled on those courses (`authoring/source/limits/`).
  */
-import { readState, type Stepper } from '../../kernel/stepper.ts';
+import type { Observations } from '../../base/courses.ts';
+import { getFields, type Fields } from '../../base/fields.ts';
+import { getOrAdd } from '../../base/get-or-add.ts';
+import type { Json } from '../../base/json.ts';
+import type { Part } from '../../kernel/part.ts';
+import { readState, type Input, type StepResult, type Stepper } from '../../kernel/stepper.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
-import { NodeHistory, describeEffects, type SampledStep } from './node-history.ts';
-import { listLaterSteps, type CodeLimits, type LaterStep } from './later-steps.ts';
+import { findCourse, type Point } from './course.ts';
+import { FieldCourses } from './field-courses.ts';
+
+interface Step {
+  /** Its number among the steps of all nodes. */
+  readonly index: number;
+  readonly input: Input;
+  readonly result: StepResult;
+}
 
 /** The samples of one kind of step, as when one timer fires and one field changes. */
 interface Samples {
@@ -15,29 +27,42 @@ interface Samples {
   /** The count at which the next one joins `spread`. */
   due: number;
   /** Their distances grow, so that they are in step with no cycle. */
-  spread: SampledStep[];
+  spread: Step[];
   /** Consecutive steps, which show each phase of a short cycle. */
-  readonly latest: SampledStep[];
+  readonly latest: Step[];
+}
+
+interface Choice {
+  /** The last step that has made it. */
+  index: number;
+  readonly unpicked: Set<string>;
 }
 
 const SPREAD = 1.05;
 const LATEST = 8;
 
-/** The repeated steps may cost this many times as much as the run's own. */
-const EFFORT = 2;
+/** An iteration of a script is taken to have at most this many waits and readings. */
+const ENTRIES_PER_ITERATION = 4;
 
 export class Growth implements GrowthWatcher {
-  private readonly nodes = new Map<SampledStep['machine'], Map<string, Samples>>();
+  private readonly nodes = new Map<Part['machine'], Map<string, Samples>>();
+  private readonly choices = new Map<string, Choice>();
+  /** The choice that the previous step has asked for. */
+  private asked: Choice | null = null;
   private count = 0;
 
-  constructor(private readonly readLimits: () => CodeLimits) {}
+  constructor(private readonly hasSettled: (observations: Observations) => boolean) {}
 
   watch(stepper: Stepper): Stepper {
     return {
       start: (machine, input) => stepper.start(machine, input),
       step: (machine, state, input) => {
         const result = stepper.step(machine, state, input);
-        this.add({ index: this.count++, stepper, machine, state, input, result });
+        const step = { index: this.count++, input, result };
+        this.seeChoices(step);
+        const [before, after] = [readState(state).context, readState(result.state).context];
+        const changed = Object.keys(after).filter((field) => after[field] !== before[field]);
+        this.add(machine, `${describeInput(step)} ${changed} ${result.effects.length}`, step);
         return result;
       },
     };
@@ -45,55 +70,141 @@ export class Growth implements GrowthWatcher {
 
   /** Judges the second half of the steps. */
   mayProgress(): boolean {
-    const queues: Iterable<LaterStep>[] = [];
+    const isOpen = (choice: Choice) => this.isRecent(choice) && choice.unpicked.size > 0;
+    if ([...this.choices.values()].some(isOpen)) return true;
+    const fields = new FieldCourses();
+    const seen = { clocks: [] as Observations['clocks'], iterations: Infinity, draws: Infinity };
     for (const kinds of this.nodes.values()) {
-      const history = new NodeHistory([...kinds.values()].map((one) => this.listRecent(one)));
-      if (history.hasShrinkingData) return true;
-      if (history.growingFields.some((field) => this.readLimits().mayReadSize(field))) return true;
-      const { counters, numericFields } = history;
-      if (counters.size > 0 && this.readLimits().hasComputedLimit(counters, numericFields))
-        return true;
-      queues.push(...listLaterSteps(history, this.readLimits));
+      const steps = [...kinds.values()].flatMap((one) => this.listRecent(one));
+      steps.sort((a, b) => a.index - b.index);
+      if (this.hasGrowingTimer(steps)) return true;
+      const drawing = [...kinds.values()].filter((one) => this.listRecent(one).some(isRandom));
+      const counts = [...kinds.values()].map((one) => one.count / 2);
+      // A number that follows random choices has no cycle.
+      const cycle = drawing.length > 0 ? 0 : Math.max(...counts);
+      fields.add(['state', 'context'], this.sample(steps, readContext), cycle);
+      fields.add([], this.sample(steps, readActors), cycle);
+      for (const alike of Map.groupBy(steps, describeInput).values())
+        fields.add(['body', 'event'], this.sample(alike, readBody), cycle);
+      const readings = this.follow(steps, readClocks);
+      seen.clocks = [...seen.clocks, ...readings.map((points) => findCourse(points, 0))];
+      seen.draws = Math.min(seen.draws, ...drawing.map(({ count }) => count / 2));
+      for (const points of this.follow(steps, listJournals)) {
+        const iterations = findCourse(points, Infinity).change / ENTRIES_PER_ITERATION;
+        if (iterations > 0) seen.iterations = Math.min(seen.iterations, iterations);
+      }
     }
-    return queues.some((queue) => hasNewStep(queue, (EFFORT * this.count) / queues.length));
+    return fields.hasShrinkingData || !this.hasSettled({ ...seen, fields: fields.byName });
   }
 
-  private add(step: SampledStep): void {
-    const kinds = this.nodes.get(step.machine) ?? new Map<string, Samples>();
-    this.nodes.set(step.machine, kinds);
-    const kind = describeKind(step);
-    const samples = kinds.get(kind) ?? { count: 0, due: 0, spread: [], latest: [] };
-    kinds.set(kind, samples);
+  /** A timeout that keeps growing may outlast a slow reply. */
+  private hasGrowingTimer(steps: readonly Step[]): boolean {
+    const timers = this.follow(steps, listTimers);
+    return timers.some((points) => {
+      const { change, noise } = findCourse(points, Infinity);
+      return Math.abs(change) > noise;
+    });
+  }
+
+  private seeChoices({ index, input, result }: Step): void {
+    const earlier = readAnswers(input)['choices'];
+    if (Array.isArray(earlier)) this.asked?.unpicked.delete(String(earlier.at(-1)));
+    const [effect] = result.effects;
+    this.asked = null;
+    if (effect?.type !== 'request' || effect.params.for !== 'choice') return;
+    const { options, weights, shared } = effect.params;
+    if (shared !== undefined) return;
+    this.asked = getOrAdd(this.choices, `${earlier} ${options} ${weights}`, () => ({
+      index,
+      unpicked: new Set(options),
+    }));
+    this.asked.index = index;
+  }
+
+  private add(machine: Part['machine'], kind: string, step: Step): void {
+    const kinds = getOrAdd(this.nodes, machine, () => new Map<string, Samples>());
+    const samples = getOrAdd(kinds, kind, () => ({ count: 0, due: 0, spread: [], latest: [] }));
     if (samples.latest.push(step) > LATEST) samples.latest.shift();
     if (++samples.count < samples.due) return;
     samples.due = samples.count * SPREAD;
     samples.spread = [...samples.spread.filter((one) => this.isRecent(one)), step];
   }
 
-  private listRecent({ spread, latest }: Samples): SampledStep[] {
-    const older = spread.filter((one) => !latest.includes(one));
-    return [...older, ...latest].filter((one) => this.isRecent(one));
+  private listRecent({ spread, latest }: Samples): Step[] {
+    return [...new Set([...spread, ...latest])].filter((one) => this.isRecent(one));
   }
 
-  private isRecent({ index }: SampledStep): boolean {
+  private isRecent({ index }: { readonly index: number }): boolean {
     return index >= this.count / 2;
   }
-}
 
-/** @param queue has its most promising steps first */
-function hasNewStep(queue: Iterable<LaterStep>, budget: number): boolean {
-  let spent = 0;
-  for (const { isNew, cost } of queue) {
-    if (isNew) return true;
-    spent += cost;
-    if (spent >= budget) break;
+  private sample<Data>(steps: readonly Step[], read: (step: Step) => Data) {
+    return steps.map((step) => ({ time: (2 * step.index) / this.count - 1, data: read(step) }));
   }
-  return false;
+
+  /** Returns the points of each named number. */
+  private follow(steps: readonly Step[], list: (step: Step) => Named[]): Point[][] {
+    const points = this.sample(steps, list).flatMap(({ time, data }) =>
+      data.map(([name, value]) => ({ name, time, value })),
+    );
+    return [...Map.groupBy(points, ({ name }) => name).values()];
+  }
 }
 
-function describeKind({ state, input, result }: SampledStep): string {
-  const before = readState(state).context;
-  const after = readState(result.state).context;
-  const changed = Object.keys(after).filter((field) => after[field] !== before[field]);
-  return `${input.type} ${input.from} ${changed} ${describeEffects(result)}`;
+type Named = readonly [name: string, value: number];
+
+function describeInput({ input }: Step): string {
+  return `${input.type} ${input.from} ${Object.keys(readAnswers(input))}`;
+}
+
+function readAnswers(input: Input) {
+  return getFields(input['$answers'] ?? null);
+}
+
+function isRandom({ input }: Step): boolean {
+  const answers = readAnswers(input);
+  return 'random' in answers || 'choices' in answers;
+}
+
+function readContext({ result }: Step): Json {
+  return readState(result.state).context;
+}
+
+function readRuntime(step: Step): Fields {
+  return getFields(getFields(readContext(step))['$runtime'] ?? null);
+}
+
+/** Returns the contexts of a machine's children, and its delayed events. */
+function readActors(step: Step): Json {
+  const { invoked = null, delayed = null } = readRuntime(step);
+  return { invoked, delayed };
+}
+
+/** A call's id is the kernel's, and the code only passes it on. */
+function readBody({ input: { request: _, replyTo: __, ...body } }: Step): Json {
+  // An input has no field that is undefined.
+  return body as Json;
+}
+
+function readClocks({ input }: Step): Named[] {
+  const answers = readAnswers(input);
+  return ['clock', 'trueTime'].flatMap((name) => {
+    const micros = answers[name];
+    return typeof micros === 'number' ? [[name, micros / 1000] as const] : [];
+  });
+}
+
+/** A script's own variables are in no state, but its journal grows while it loops. */
+function listJournals(step: Step): Named[] {
+  const { script = null, requests = null } = readRuntime(step);
+  return Object.entries({ ...getFields(requests), script }).flatMap(([name, state]) => {
+    const { journal } = getFields(state);
+    return Array.isArray(journal) ? [[name, journal.length] as const] : [];
+  });
+}
+
+function listTimers({ result }: Step): Named[] {
+  return result.effects.flatMap(({ type, params }) =>
+    type === 'setTimer' && params.range ? [[params.name, params.range.high] as const] : [],
+  );
 }

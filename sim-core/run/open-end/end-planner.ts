@@ -303,7 +303,7 @@ export class EndPlanner {
     });
   }
 
-  /** The test repeats many steps, so a yes stands until the run is half as long again. */
+  /** The test reads all the code, so a yes stands until the run is half as long again. */
   private mayProgress({ events }: World, isFinal = false): boolean {
     const { isPossible, events: tested } = this.progress;
     if (events !== tested && (isFinal || !isPossible || events >= 1.5 * tested))
@@ -354,11 +354,13 @@ export class EndPlanner {
   private conclude(world: World, now: Micros): Ending & { outlooks: Map<string, Outlook> } {
     const { events } = world;
     const maySettle = this.looksAhead && !this.rareTimers.isProgressing(world);
+    const isLoop = this.repetition.hasLasted(world, LIMITS.short);
     const middle = ((this.start ?? events) + events) / 2;
     const outlooks = new Map<string, Outlook>();
     for (const [name, { changed, held }] of this.courses) {
       const before = this.beforePause?.get(name);
-      const isSteady = () => maySettle && changed < middle && !this.mayProgress(world, true);
+      const isSteady = () =>
+        maySettle && changed < middle && (isLoop || !this.mayProgress(world, true));
       const own = held >= middle ? 'recovers' : isSteady() ? 'stays false' : 'undecided';
       // No real run has such a pause, so it proves no recovery.
       const isDoubted = before === 'stays false' && own === 'recovers';

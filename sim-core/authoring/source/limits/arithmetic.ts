@@ -1,0 +1,178 @@
+/** Arithmetic on courses, and the rule for when a test has settled. */
+import { getOrAdd } from '../../../base/get-or-add.ts';
+import { createRange, isUnbounded, listOwn, OPAQUE, UNKNOWN } from './value.ts';
+import type { Amount, Value } from './value.ts';
+
+const OPERATIONS: Record<string, (a: number, b: number) => number> = {
+  '+': (a, b) => a + b,
+  '*': (a, b) => a * b,
+  '/': (a, b) => a / b,
+  '**': raise,
+  '<<': (a, b) => a * raise(2, b),
+};
+
+/** Engines differ in the last bits of a power, so this multiplies. */
+function raise(base: number, exponent: number): number {
+  if (!Number.isInteger(exponent) || exponent < 0 || exponent > 64) return NaN;
+  return Array.from({ length: exponent }).reduce<number>((product) => product * base, 1);
+}
+
+/** A random outcome is taken to have occurred after this many chances for it. */
+const CHANCES = 10;
+
+/** Loops up to this length, as over the nodes, are taken to follow each other and not to nest. */
+const SHORT_COUNT = 5;
+
+export class Arithmetic {
+  /** True if a test may still get an outcome that the run has not seen. */
+  private hasOpenTest = false;
+  /** By reach: the lengths of the cycles and counts, whose combinations must fit into it. */
+  private readonly lengths = new Map<number, number[]>();
+
+  constructor(private readonly draws: number) {}
+
+  get hasSettled(): boolean {
+    const fits = ([reach, all]: [number, number[]]) =>
+      all.reduce((product, length) => product * length, 1) <= reach;
+    return !this.hasOpenTest && [...this.lengths].every(fits);
+  }
+
+  doubt(): void {
+    this.hasOpenTest = true;
+  }
+
+  compute(operator: string, left: Value, right: Value): Amount[] {
+    if (isOpaque(left) || isOpaque(right)) return [OPAQUE];
+    const results = listOwn(left).flatMap((a) =>
+      listOwn(right).map((b) => this.apply(operator, a, b)),
+    );
+    // A word before or after a number leaves the number as it is.
+    return results.length === 0 && operator === '+' ? listOwn([...left, ...right]) : results;
+  }
+
+  /** Notes a comparison. */
+  compare(left: Value, right: Value, isEquality = true): void {
+    const differences = listDifferences(left, right, isEquality);
+    this.hasOpenTest ||= isOpaque(left) || isOpaque(right);
+    this.hasOpenTest ||= !differences.every((one) => this.isSettled(one));
+    const counts = differences.filter(({ reach = Infinity, noise }) => reach < Infinity && !noise);
+    for (const [reach, alike] of Map.groupBy(counts, (one) => one.reach ?? 0)) {
+      const length = Math.max(...alike.map(getDistance));
+      this.addLength(reach, length, length <= SHORT_COUNT);
+    }
+  }
+
+  /** Notes a test of truth. */
+  test(value: Value): void {
+    this.compare(value, [createRange(0)]);
+  }
+
+  /** Returns the smaller or the greater value. */
+  select(left: Value, right: Value): Value {
+    const isOpen = listDifferences(left, right, false).some((one) => !hasPassed(one));
+    return [...left, ...right, ...(isOpen ? [OPAQUE] : [])];
+  }
+
+  private isSettled(difference: Amount): boolean {
+    const { low, high, change, reach, isRandom } = difference;
+    if (change !== 0) return hasPassed(difference);
+    if (isRandom && low <= 0 && high >= 0) return (high - low) * CHANCES <= this.draws;
+    return getDistance(difference) <= (reach ?? Infinity);
+  }
+
+  /** @param isShared true if it adds nothing to another one of the same length */
+  private addLength(reach: number, length: number, isShared: boolean): void {
+    const all = getOrAdd(this.lengths, reach, () => []);
+    if (!isShared || !all.includes(length)) all.push(length);
+  }
+
+  private apply(operator: string, a: Amount, b: Amount): Amount {
+    if (operator === '-') return add(a, negate(b));
+    if (operator === '+') return add(a, b);
+    if (operator === '%') return this.findRemainder(a, b);
+    if (operator === '*' && b.change !== 0) return scale(b, a);
+    if (a.change === 0 && b.change === 0) return combine(operator, a, b);
+    if (operator === '/')
+      return b.change === 0 ? scale(a, combine('/', createRange(1), b)) : OPAQUE;
+    return operator === '*' ? scale(a, b) : OPAQUE;
+  }
+
+  private findRemainder(a: Amount, b: Amount): Amount {
+    const length = Math.max(-b.low, b.high);
+    const reach = a.change === 0 ? (a.reach ?? Infinity) : Math.abs(a.change);
+    if (b.change !== 0 || !(length <= reach)) return OPAQUE;
+    this.addLength(reach, length, true);
+    return { ...createRange(a.low < 0 ? -length : 0, length), isRandom: a.isRandom ?? false };
+  }
+}
+
+export function negate(amount: Amount): Amount {
+  return { ...amount, low: -amount.high, high: -amount.low, change: 0 - amount.change };
+}
+
+/** A slow number may not have reached its next integer. */
+export function round(amount: Amount): Amount {
+  const { low, high, change } = amount;
+  if (change !== 0 && !(Math.abs(change) >= 2)) return OPAQUE;
+  return { ...amount, low: Math.floor(low), high: Math.ceil(high) };
+}
+
+function listDifferences(left: Value, right: Value, isEquality: boolean): Amount[] {
+  // A script's count of its requests comes back in each reply.
+  const isEcho = (a: Amount, b: Amount) =>
+    isEquality && a.reach !== undefined && a.noise === 0 && Math.abs(b.change) > 0;
+  return listOwn(left).flatMap((a) =>
+    listOwn(right).flatMap((b) => (isEcho(a, b) || isEcho(b, a) ? [] : add(a, negate(b)))),
+  );
+}
+
+/** It may also be a word, a boolean or null. */
+function isOpaque(value: Value): boolean {
+  return listOwn(value).some(({ change }) => Number.isNaN(change));
+}
+
+function getDistance({ low, high }: Amount): number {
+  return Math.max(1, -low, high);
+}
+
+/** True unless a difference is on its way to zero. */
+function hasPassed({ low, high, change }: Amount): boolean {
+  return change === 0 || (change > 0 && low >= 0) || (change < 0 && high <= 0);
+}
+
+function add(a: Amount, b: Amount): Amount {
+  if (a.change === 0 && b.change === 0) return combine('+', a, b);
+  const [change, noise] = [a.change + b.change, a.noise + b.noise];
+  const isCount = (one: Amount) => one.reach !== undefined && one.noise === 0;
+  if (Number.isNaN(change) || isCount(a) || isCount(b)) return OPAQUE;
+  const range = createRange(a.low + b.low, a.high + b.high);
+  if (Math.abs(change) > noise || a.change === 0 || b.change === 0)
+    return { ...range, change, noise };
+  // Two numbers move together. If one is really an old copy, it has fallen this far behind.
+  return { ...range, noise, reach: Math.abs(a.change) + noise };
+}
+
+function scale(moving: Amount, { low, high, change, reach }: Amount): Amount {
+  if (change !== 0 || low !== high || reach !== undefined) return OPAQUE;
+  const { noise } = moving;
+  const range = combine('*', moving, createRange(low));
+  return { ...range, change: moving.change * low, noise: noise * Math.abs(low) };
+}
+
+/** Combines the ranges of two numbers that do not move. */
+function combine(operator: string, a: Amount, b: Amount): Amount {
+  const operate = OPERATIONS[operator];
+  const corners = [a.low, a.high].flatMap((x) =>
+    [b.low, b.high].map((y) => operate?.(x, y) ?? NaN),
+  );
+  const hasPole = operator === '/' && b.low <= 0 && b.high >= 0;
+  const reaches = [a.reach ?? [], b.reach ?? []].flat();
+  // The steps of a count are known only as long as it is not scaled.
+  const isLost = hasPole || isUnbounded(a) || (reaches.length > 0 && operator !== '+');
+  return {
+    ...(isLost ? UNKNOWN : createRange(Math.min(...corners), Math.max(...corners))),
+    noise: Math.max(a.noise, b.noise),
+    isRandom: Boolean(a.isRandom || b.isRandom),
+    ...(reaches.length > 0 && { reach: Math.min(...reaches) }),
+  };
+}

@@ -1,0 +1,37 @@
+/** The courses of a run's numbers, between `run/growth/` and `authoring/source/limits/`. */
+
+/** What a number does in the second half of a run. */
+export interface Course {
+  /** Its range at the start of that half. */
+  readonly low: number;
+  readonly high: number;
+  /** How far it moves. NaN if it keeps taking new values without a trend. */
+  readonly change: number;
+  /** The error of `change`. */
+  readonly noise: number;
+}
+
+/** A number that a field has, or that is anywhere inside its value. */
+export interface FieldCourse extends Course {
+  readonly kind: 'value' | 'key' | 'size';
+  readonly isInside: boolean;
+}
+
+export interface Observations {
+  /** By name, for all nodes and messages. A whole message has the name `body`. */
+  readonly fields: ReadonlyMap<string, readonly FieldCourse[]>;
+  /** The readings of clocks, in milliseconds. */
+  readonly clocks: readonly Course[];
+  /** The fewest iterations that a script has made in a loop, or Infinity if none loops. */
+  readonly iterations: number;
+  /** The fewest random numbers that a node has drawn, or Infinity if none draws. */
+  readonly draws: number;
+}
+
+export const ERRATIC: Course = { low: -Infinity, high: Infinity, change: NaN, noise: 0 };
+
+/** Returns the last number in a text such as `page-7`, or null. */
+export function findNumber(text: string): number | null {
+  const digits = /(?:^-)?\d{1,15}(?=\D*$)/.exec(text.slice(-100))?.[0];
+  return digits === undefined ? null : Number(digits);
+}
