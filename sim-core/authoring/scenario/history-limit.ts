@@ -14,6 +14,7 @@ const GROWING_HISTORY: Observations = {
   ]),
   clocks: [],
   iterations: Infinity,
+  steps: Infinity,
   draws: Infinity,
 };
 

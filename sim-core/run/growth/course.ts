@@ -15,8 +15,7 @@ const MANY_VALUES = 5;
 
 /**
  * @param points the oldest first
- * @param cycle the longest cycle that the number would have gone through by now, or 0 if it may
- *   follow random choices
+ * @param cycle the longest cycle that the number would have gone through by now
  */
 export function findCourse(points: readonly Point[], cycle: number): Course {
   const values = points.map(({ value }) => value);
@@ -29,7 +28,7 @@ export function findCourse(points: readonly Point[], cycle: number): Course {
     const noise = (2 * Math.max(...errors)) / span + Math.abs(change) * 1e-6;
     return { low: first.value, high: first.value, change, noise };
   }
-  const isVaried = new Set(values).size >= (cycle > 0 ? MANY_VALUES : 2);
+  const isVaried = new Set(values).size >= MANY_VALUES;
   if (isVaried && (getRange(values) > cycle || !values.every(Number.isInteger))) return ERRATIC;
   return { low: Math.min(...values), high: Math.max(...values), change: 0, noise: 0 };
 }

@@ -11,6 +11,13 @@ export interface Sample {
   readonly data: Json;
 }
 
+interface NodeRhythm {
+  /** See `findCourse`. */
+  readonly cycle: number;
+  /** True if luck may take this field further than it has been. */
+  isLoose(field: string): boolean;
+}
+
 interface Place {
   readonly path: string;
   /** The path without its indexes and keys. */
@@ -38,9 +45,6 @@ interface Entry {
 /** A size has a trend if it has changed this often. A name grows once, from `job-9` to `job-10`. */
 const MIN_SIZE_CHANGES = 3;
 
-/** A random choice among names up to `node20` leads nowhere. */
-const MAX_NAME_NUMBER = 20;
-
 /** A text without a number that has this many values may be a cursor or a hash. */
 const MANY_WORDS = 12;
 
@@ -48,11 +52,8 @@ export class FieldCourses {
   readonly byName = new Map<string, FieldCourse[]>();
   hasShrinkingData = false;
 
-  /**
-   * @param samples the oldest first
-   * @param cycle see `findCourse`
-   */
-  add(roots: readonly string[], samples: readonly Sample[], cycle: number): void {
+  /** @param samples the oldest first */
+  add(roots: readonly string[], samples: readonly Sample[], node: NodeRhythm): void {
     const all = new Map<string, Series>();
     const words = new Map<string, Set<string>>();
     for (const { time, data } of samples) {
@@ -73,16 +74,20 @@ export class FieldCourses {
     const shapes = Map.groupBy(passing, ({ kind, shape }) => `${kind} ${shape}`);
     const lasting = [...all.values()].filter(isLasting);
     for (const series of [...lasting, ...[...shapes.values()].flatMap(listExtremes)])
-      this.file(series, this.follow(series, cycle));
+      this.file(series, this.follow(series, node));
   }
 
-  private follow({ kind, isText, points }: Series, cycle: number): Omit<FieldCourse, 'isInside'> {
-    let course = findCourse(points, isText ? Math.max(cycle, MAX_NAME_NUMBER) : cycle);
+  private follow(
+    { kind, names, isText, points }: Series,
+    node: NodeRhythm,
+  ): Omit<FieldCourse, 'isInside'> {
+    let course = findCourse(points, node.cycle);
     const values = points.map(({ value }) => value);
     if (kind === 'size' && listMoves(values).length < MIN_SIZE_CHANGES)
       course = { low: Math.min(...values), high: Math.max(...values), change: 0, noise: 0 };
     this.hasShrinkingData ||= kind === 'size' && course.change < 0;
-    return { ...course, kind };
+    const isLoose = course.low < course.high && !isText && node.isLoose(names.at(-1) ?? '');
+    return { ...course, kind, isLoose };
   }
 
   private file({ names, isItem }: Place, course: Omit<FieldCourse, 'isInside'>): void {

@@ -152,6 +152,14 @@ const JOBS = [
       : word.slice(0, -1) + String.fromCharCode(word.charCodeAt(word.length - 1) + 1);
     ${onStep(`me.state.word = next(me.state.word); if (me.state.word === 'zzz') finish(me)`)}`,
   ],
+  [
+    'needs a streak of fast replies',
+    'sentAt: 0',
+    `sim.network({ latency: [1, 9] }); monitor.on('ping', (me) => me.reply('pong'));
+    worker.on('pong', (me) => { me.cancelTimer('late'); if (++me.state.n === 25) finish(me); });
+    worker.onTimer('late', (me) => void (me.state.n = 0));
+    ${onStep(`me.send(monitor, 'ping'); me.setTimer('late', 10)`)}`,
+  ],
   ['switches on its count', '', onStep('switch (++me.state.n) { case 9000: finish(me) }')],
   [
     'catches up with a producer',
@@ -231,6 +239,19 @@ const ROUTINES = [
     `const toId = (name, n) => name + ':' + n; const isNew = (a, b) => a > b;
     monitor.on('count', (me, { n, id }) => { if (isNew(n, me.state.seenAt)) me.state.seenAt = n; });
     ${onStep(`me.send(monitor, 'count', { n: ++me.state.n, id: toId(me.name, me.state.n) })`)}`,
+  ],
+  [
+    'counts missed replies',
+    '',
+    `monitor.on('ping', (me) => me.reply('pong')); worker.on('pong', (me) => { me.state.n = 0; });
+    ${onStep(`if (++me.state.n > 3) finish(me); me.send(monitor, 'ping')`)}`,
+  ],
+  [
+    'numbers its ballots',
+    '',
+    `monitor.on('prepare', (me, { ballot }) => {
+      if (ballot > me.state.seenAt) me.state.seenAt = ballot; });
+    ${onStep(`me.send(monitor, 'prepare', { ballot: ++me.state.n * worker.count + me.index })`)}`,
   ],
   [
     'takes turns',

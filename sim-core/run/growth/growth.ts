@@ -8,10 +8,12 @@ import type { Observations } from '../../base/courses.ts';
 import { getFields, type Fields } from '../../base/fields.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
 import type { Json } from '../../base/json.ts';
+import { isOwnKey } from '../../base/packed.ts';
 import type { Part } from '../../kernel/part.ts';
 import { readState, type Input, type StepResult, type Stepper } from '../../kernel/stepper.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
 import { findCourse, type Point } from './course.ts';
+import { Extremes } from './extremes.ts';
 import { FieldCourses } from './field-courses.ts';
 
 interface Step {
@@ -32,6 +34,11 @@ interface Samples {
   readonly latest: Step[];
 }
 
+interface Node {
+  readonly kinds: Map<string, Samples>;
+  readonly extremes: Extremes;
+}
+
 interface Choice {
   /** The last step that has made it. */
   index: number;
@@ -45,7 +52,7 @@ const LATEST = 8;
 const ENTRIES_PER_ITERATION = 4;
 
 export class Growth implements GrowthWatcher {
-  private readonly nodes = new Map<Part['machine'], Map<string, Samples>>();
+  private readonly nodes = new Map<Part['machine'], Node>();
   private readonly choices = new Map<string, Choice>();
   /** The choice that the previous step has asked for. */
   private asked: Choice | null = null;
@@ -62,7 +69,10 @@ export class Growth implements GrowthWatcher {
         this.seeChoices(step);
         const [before, after] = [readState(state).context, readState(result.state).context];
         const changed = Object.keys(after).filter((field) => after[field] !== before[field]);
-        this.add(machine, `${describeInput(step)} ${changed} ${result.effects.length}`, step);
+        const { kinds, extremes } = getOrAdd(this.nodes, machine, createNode);
+        for (const field of changed.filter(isOwnKey))
+          extremes.see(after[field] ?? null, step.index, field);
+        this.add(kinds, `${describeInput(step)} ${changed} ${result.effects.length}`, step);
         return result;
       },
     };
@@ -74,18 +84,20 @@ export class Growth implements GrowthWatcher {
     if ([...this.choices.values()].some(isOpen)) return true;
     const fields = new FieldCourses();
     const seen = { clocks: [] as Observations['clocks'], iterations: Infinity, draws: Infinity };
-    for (const kinds of this.nodes.values()) {
+    for (const { kinds, extremes } of this.nodes.values()) {
       const steps = [...kinds.values()].flatMap((one) => this.listRecent(one));
       steps.sort((a, b) => a.index - b.index);
       if (this.hasGrowingTimer(steps)) return true;
       const drawing = [...kinds.values()].filter((one) => this.listRecent(one).some(isRandom));
       const counts = [...kinds.values()].map((one) => one.count / 2);
-      // A number that follows random choices has no cycle.
-      const cycle = drawing.length > 0 ? 0 : Math.max(...counts);
-      fields.add(['state', 'context'], this.sample(steps, readContext), cycle);
-      fields.add([], this.sample(steps, readActors), cycle);
+      const loose = extremes.listLoose(this.count / 2);
+      const makesChoices = steps.some(({ input }) => 'choices' in readAnswers(input));
+      const isLoose = (field: string) => makesChoices || loose.has(field);
+      const node = { cycle: Math.max(...counts), isLoose };
+      fields.add(['state', 'context'], this.sample(steps, readContext), node);
+      fields.add([], this.sample(steps, readActors), node);
       for (const alike of Map.groupBy(steps, describeInput).values())
-        fields.add(['body', 'event'], this.sample(alike, readBody), cycle);
+        fields.add(['body', 'event'], this.sample(alike, readBody), node);
       const readings = this.follow(steps, readClocks);
       seen.clocks = [...seen.clocks, ...readings.map((points) => findCourse(points, 0))];
       seen.draws = Math.min(seen.draws, ...drawing.map(({ count }) => count / 2));
@@ -94,7 +106,10 @@ export class Growth implements GrowthWatcher {
         if (iterations > 0) seen.iterations = Math.min(seen.iterations, iterations);
       }
     }
-    return fields.hasShrinkingData || !this.hasSettled({ ...seen, fields: fields.byName });
+    return (
+      fields.hasShrinkingData ||
+      !this.hasSettled({ ...seen, steps: this.count / 2, fields: fields.byName })
+    );
   }
 
   /** A timeout that keeps growing may outlast a slow reply. */
@@ -121,8 +136,7 @@ export class Growth implements GrowthWatcher {
     this.asked.index = index;
   }
 
-  private add(machine: Part['machine'], kind: string, step: Step): void {
-    const kinds = getOrAdd(this.nodes, machine, () => new Map<string, Samples>());
+  private add(kinds: Node['kinds'], kind: string, step: Step): void {
     const samples = getOrAdd(kinds, kind, () => ({ count: 0, due: 0, spread: [], latest: [] }));
     if (samples.latest.push(step) > LATEST) samples.latest.shift();
     if (++samples.count < samples.due) return;
@@ -153,6 +167,10 @@ export class Growth implements GrowthWatcher {
 
 type Named = readonly [name: string, value: number];
 
+function createNode(): Node {
+  return { kinds: new Map(), extremes: new Extremes() };
+}
+
 function describeInput({ input }: Step): string {
   return `${input.type} ${input.from} ${Object.keys(readAnswers(input))}`;
 }
@@ -162,8 +180,7 @@ function readAnswers(input: Input) {
 }
 
 function isRandom({ input }: Step): boolean {
-  const answers = readAnswers(input);
-  return 'random' in answers || 'choices' in answers;
+  return 'random' in readAnswers(input);
 }
 
 function readContext({ result }: Step): Json {

@@ -1,4 +1,5 @@
 /** Arithmetic on courses, and the rule for when a test has settled. */
+import type { Observations } from '../../../base/courses.ts';
 import { getOrAdd } from '../../../base/get-or-add.ts';
 import { createRange, isUnbounded, listOwn, OPAQUE, UNKNOWN } from './value.ts';
 import type { Amount, Value } from './value.ts';
@@ -29,7 +30,7 @@ export class Arithmetic {
   /** By reach: the lengths of the cycles and counts, whose combinations must fit into it. */
   private readonly lengths = new Map<number, number[]>();
 
-  constructor(private readonly draws: number) {}
+  constructor(private readonly run: Pick<Observations, 'draws' | 'steps'>) {}
 
   get hasSettled(): boolean {
     const fits = ([reach, all]: [number, number[]]) =>
@@ -44,7 +45,7 @@ export class Arithmetic {
   compute(operator: string, left: Value, right: Value): Amount[] {
     if (isOpaque(left) || isOpaque(right)) return [OPAQUE];
     const results = listOwn(left).flatMap((a) =>
-      listOwn(right).map((b) => this.apply(operator, a, b)),
+      listOwn(right).flatMap((b) => this.apply(operator, a, b)),
     );
     // A word before or after a number leaves the number as it is.
     return results.length === 0 && operator === '+' ? listOwn([...left, ...right]) : results;
@@ -54,6 +55,7 @@ export class Arithmetic {
   compare(left: Value, right: Value, isEquality = true): void {
     const differences = listDifferences(left, right, isEquality);
     this.hasOpenTest ||= isOpaque(left) || isOpaque(right);
+    this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
     this.hasOpenTest ||= !differences.every((one) => this.isSettled(one));
     const counts = differences.filter(({ reach = Infinity, noise }) => reach < Infinity && !noise);
     for (const [reach, alike] of Map.groupBy(counts, (one) => one.reach ?? 0)) {
@@ -76,7 +78,7 @@ export class Arithmetic {
   private isSettled(difference: Amount): boolean {
     const { low, high, change, reach, isRandom } = difference;
     if (change !== 0) return hasPassed(difference);
-    if (isRandom && low <= 0 && high >= 0) return (high - low) * CHANCES <= this.draws;
+    if (isRandom && low <= 0 && high >= 0) return (high - low) * CHANCES <= this.run.draws;
     return getDistance(difference) <= (reach ?? Infinity);
   }
 
@@ -86,7 +88,7 @@ export class Arithmetic {
     if (!isShared || !all.includes(length)) all.push(length);
   }
 
-  private apply(operator: string, a: Amount, b: Amount): Amount {
+  private apply(operator: string, a: Amount, b: Amount): Amount | Amount[] {
     if (operator === '-') return add(a, negate(b));
     if (operator === '+') return add(a, b);
     if (operator === '%') return this.findRemainder(a, b);
@@ -99,7 +101,8 @@ export class Arithmetic {
 
   private findRemainder(a: Amount, b: Amount): Amount {
     const length = Math.max(-b.low, b.high);
-    const reach = a.change === 0 ? (a.reach ?? Infinity) : Math.abs(a.change);
+    const reach =
+      a.change === 0 ? (a.reach ?? Infinity) : Math.min(Math.abs(a.change), this.run.steps);
     if (b.change !== 0 || !(length <= reach)) return OPAQUE;
     this.addLength(reach, length, true);
     return { ...createRange(a.low < 0 ? -length : 0, length), isRandom: a.isRandom ?? false };
@@ -131,6 +134,14 @@ function isOpaque(value: Value): boolean {
   return listOwn(value).some(({ change }) => Number.isNaN(change));
 }
 
+/** True if a loose number is compared with a limit that it has not been seen to reach. */
+function isBeyond(value: Value, limits: Value): boolean {
+  const loose = listOwn(value).filter(({ isLoose }) => isLoose);
+  const isReached = (limit: Amount) =>
+    limit.change !== 0 || loose.some(({ low, high }) => low <= limit.low && limit.high <= high);
+  return loose.length > 0 && !listOwn(limits).every(isReached);
+}
+
 function getDistance({ low, high }: Amount): number {
   return Math.max(1, -low, high);
 }
@@ -152,11 +163,14 @@ function add(a: Amount, b: Amount): Amount {
   return { ...range, noise, reach: Math.abs(a.change) + noise };
 }
 
-function scale(moving: Amount, { low, high, change, reach }: Amount): Amount {
-  if (change !== 0 || low !== high || reach !== undefined) return OPAQUE;
-  const { noise } = moving;
-  const range = combine('*', moving, createRange(low));
-  return { ...range, change: moving.change * low, noise: noise * Math.abs(low) };
+/** Returns one course for each end of the factor's range. */
+function scale(moving: Amount, factor: Amount): Amount[] {
+  if (factor.change !== 0 || factor.reach !== undefined || isUnbounded(factor)) return [OPAQUE];
+  return [factor.low, factor.high].map((by) => ({
+    ...combine('*', moving, createRange(by)),
+    change: moving.change * by,
+    noise: moving.noise * Math.abs(by),
+  }));
 }
 
 /** Combines the ranges of two numbers that do not move. */
@@ -173,6 +187,7 @@ function combine(operator: string, a: Amount, b: Amount): Amount {
     ...(isLost ? UNKNOWN : createRange(Math.min(...corners), Math.max(...corners))),
     noise: Math.max(a.noise, b.noise),
     isRandom: Boolean(a.isRandom || b.isRandom),
+    isLoose: Boolean(a.isLoose || b.isLoose),
     ...(reaches.length > 0 && { reach: Math.min(...reaches) }),
   };
 }

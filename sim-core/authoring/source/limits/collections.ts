@@ -71,7 +71,10 @@ export function readSize(flow: Flow, owner: Value, name: string): Value {
 
 /** A lookup compares its key with each key or index that the collection has, or will have. */
 export function lookUp(flow: Flow, collection: Value, key: Value): Value {
-  const keys = [...listOwn(collection, 'key'), ...listOwn(collection, 'size')];
+  const keys = [
+    ...listOwn(collection, 'key'),
+    ...listOwn(collection, 'size').map((one) => ({ ...one, isLoose: false })),
+  ];
   const unknown = listOwn(collection).filter(isUnbounded);
   flow.arithmetic.compare(key, [...asKind('value', keys), ...unknown]);
   return open(collection);

@@ -22,7 +22,7 @@ const MAX_ROUNDS = 60;
 const MAX_REST = 10;
 
 /** The API's lists of nodes, and its numbers that are at most their length. */
-const NODE_LISTS = ['names', 'peers', 'nodes', 'name', 'from', 'index', 'majority'];
+const NODE_LISTS = ['names', 'peers', 'nodes', 'name', 'from', 'index', 'count', 'majority'];
 
 /** Fields that are empty unless the run or the code fills them. */
 const API_FIELDS = `state context body event params key data value args type label outcome node
@@ -45,7 +45,7 @@ export class Flow implements Rounds {
     readonly observations: Observations,
     readonly declaration: Declaration,
   ) {
-    this.arithmetic = new Arithmetic(observations.draws);
+    this.arithmetic = new Arithmetic(observations);
     this.stored = new Cell(this);
   }
 
@@ -77,7 +77,7 @@ export class Flow implements Rounds {
   run(functions: Value): boolean {
     while (this.hasChanged && this.round++ < MAX_ROUNDS) {
       this.hasChanged = false;
-      this.arithmetic = new Arithmetic(this.observations.draws);
+      this.arithmetic = new Arithmetic(this.observations);
       this.isRepeated = false;
       this.escape(functions);
       for (const [node, scope] of this.scopes) {

@@ -166,6 +166,6 @@ export class Cell {
   }
 }
 
-function toKey({ kind, isInside, change, noise, reach, isRandom = false }: Amount): string {
-  return `${kind} ${isInside} ${change} ${noise} ${reach} ${isRandom}`;
+function toKey({ kind, isInside, change, noise, reach, isRandom, isLoose }: Amount): string {
+  return `${kind} ${isInside} ${change} ${noise} ${reach} ${!isRandom} ${!isLoose}`;
 }
