@@ -22,6 +22,8 @@ export function findCourse(points: readonly Point[], cycle: number): Course {
   const [first, last] = [points[0], points.at(-1)];
   if (first && last && (isMonotonic(values) || isDrifting(points, first, last))) {
     const span = last.time - first.time;
+    // A trend that has only just begun may yet slow down.
+    if (span < 1 / 2) return ERRATIC;
     const change = (last.value - first.value) / span;
     const start = first.value - change * first.time;
     const errors = points.map(({ time, value }) => Math.abs(start + change * time - value));

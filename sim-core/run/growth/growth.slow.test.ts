@@ -254,6 +254,16 @@ const ROUTINES = [
     ${onStep(`me.send(monitor, 'prepare', { ballot: ++me.state.n * worker.count + me.index })`)}`,
   ],
   [
+    'replicates a growing log',
+    'log: []',
+    `const copy = sim.role('copy', { state: { log: [], ids: new Set() } });
+    copy.on('append', (me, { index, entry }) => {
+      if (!me.state.ids.has(entry.id) && index === me.state.log.length) me.state.log.push(entry);
+      me.state.ids.add(entry.id); });
+    ${onStep(`const entry = { id: ++me.state.n };
+      me.send(copy, 'append', { index: me.state.log.push(entry) - 1, entry })`)}`,
+  ],
+  [
     'takes turns',
     '',
     `const sinks = sim.role('sink', { count: 3 }); sinks.on('turn', () => {});

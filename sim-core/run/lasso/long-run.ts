@@ -9,6 +9,7 @@ import { combineRecorders } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import { armedTimers } from '../../kernel/timers.ts';
 import type { World } from '../../kernel/world.ts';
+import { Load } from '../growth/load.ts';
 import { describeReads } from '../open-end/describe-reads.ts';
 import { RareTimers } from '../open-end/rare-timers.ts';
 import { createWorldSpec } from './judge-lasso.ts';
@@ -69,20 +70,23 @@ class Watcher {
   readonly rareTimers = new RareTimers();
   private first: number | null = null;
   private due = 0;
+  private readonly load = new Load();
   /** The values that the claim has read in the middle of the run. */
   private middle: string | null = null;
 
   constructor(
     private readonly monitor: Monitor,
-    private readonly length: number,
+    private length: number,
   ) {}
 
   /** Returns false to end the run. */
   see(world: World): boolean {
-    const { monitor, length } = this;
     const { events, nodes } = world;
     const done = events - (this.first ??= events);
     if (done < this.due) return true;
+    // Twice the events have four times the load.
+    if (this.load.measure(world) >= 1 / 4) this.length = Math.min(this.length, 2 * done);
+    const { monitor, length } = this;
     this.due = Math.min(length, done * GROWTH + 1);
     if (monitor.verdict({ events, cut: false }).outcome === 'holds') return false;
     if (done < length / 2) return true;

@@ -16,6 +16,7 @@ import type { Claim, Monitor } from '../../checkers/claim.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
+import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
 import { RareTimers } from './rare-timers.ts';
@@ -118,6 +119,7 @@ export class EndPlanner {
   private aftermath: { events: number; unusual: readonly string[]; hasNews: boolean } | null = null;
   /** Only the probe collects these. */
   private readonly activities = new Set<string>();
+  private readonly load = new Load();
   private rounds = 0;
   /** The last answer of `mayProgress`, and the number of events at which it was given. */
   private progress = { isPossible: false, events: -1 };
@@ -289,7 +291,7 @@ export class EndPlanner {
       return ending;
     }
     const used = Math.max(world.events / LIMITS.events, world.bytes / LIMITS.bytes);
-    if (used * GROWTH * GROWTH < 1) return this.goOn(world, now);
+    if (used * GROWTH * GROWTH < 1 && this.load.measure(world) < 1) return this.goOn(world, now);
     this.beforePause = this.conclude(world, now).outlooks;
     this.rounds = 0;
     return this.skip(world, now, now + A_MONTH);

@@ -102,7 +102,7 @@ export class Arithmetic {
   private findRemainder(a: Amount, b: Amount): Amount {
     const length = Math.max(-b.low, b.high);
     const reach =
-      a.change === 0 ? (a.reach ?? Infinity) : Math.min(Math.abs(a.change), this.run.steps);
+      a.change === 0 ? (a.reach ?? Infinity) : Math.min(Math.abs(a.change) / 2, this.run.steps);
     if (b.change !== 0 || !(length <= reach)) return OPAQUE;
     this.addLength(reach, length, true);
     return { ...createRange(a.low < 0 ? -length : 0, length), isRandom: a.isRandom ?? false };
@@ -146,9 +146,10 @@ function getDistance({ low, high }: Amount): number {
   return Math.max(1, -low, high);
 }
 
-/** True unless a difference is on its way to zero. */
+/** True if a difference stays as it is, or has moved away from zero for most of the second half. */
 function hasPassed({ low, high, change }: Amount): boolean {
-  return change === 0 || (change > 0 && low >= 0) || (change < 0 && high <= 0);
+  const early = change / 4;
+  return change === 0 || (change > 0 && low + early >= 0) || (change < 0 && high + early <= 0);
 }
 
 function add(a: Amount, b: Amount): Amount {
