@@ -33,9 +33,3 @@ export interface Observations {
 }
 
 export const ERRATIC: Course = { low: -Infinity, high: Infinity, change: NaN, noise: 0 };
-
-/** Returns the last number in a text such as `page-7`, or null. */
-export function findNumber(text: string): number | null {
-  const digits = /(?:^-)?\d{1,15}(?=\D*$)/.exec(text.slice(-100))?.[0];
-  return digits === undefined ? null : Number(digits);
-}

@@ -1,5 +1,5 @@
 /** Follows each number in the samples of a state or a message, and files it by its names. */
-import { ERRATIC, findNumber, type FieldCourse } from '../../base/courses.ts';
+import { ERRATIC, type FieldCourse } from '../../base/courses.ts';
 import { isObject } from '../../base/fields.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
 import type { Json } from '../../base/json.ts';
@@ -45,8 +45,11 @@ interface Entry {
 /** A size has a trend if it has changed this often. A name grows once, from `job-9` to `job-10`. */
 const MIN_SIZE_CHANGES = 3;
 
-/** A text without a number that has this many values may be a cursor or a hash. */
+/** A text with this many values, apart from its last number, may be a cursor or a hash. */
 const MANY_WORDS = 12;
+
+/** Only the end of a longer text is followed. */
+const MAX_TEXT = 200;
 
 export class FieldCourses {
   readonly byName = new Map<string, FieldCourse[]>();
@@ -55,19 +58,18 @@ export class FieldCourses {
   /** @param samples the oldest first */
   add(roots: readonly string[], samples: readonly Sample[], node: NodeRhythm): void {
     const all = new Map<string, Series>();
-    const words = new Map<string, Set<string>>();
+    const words = new Map<string, { place: Place; texts: string[] }>();
     for (const { time, data } of samples) {
       const root = { path: '', shape: '', names: roots, isItem: false };
       this.visit(data, root, (place, kind, value) => {
-        if (typeof value === 'string') {
-          if (getOrAdd(words, place.path, () => new Set<string>()).add(value).size === MANY_WORDS)
-            this.file(place, { ...ERRATIC, kind });
-          return;
-        }
+        if (typeof value === 'string')
+          return void getOrAdd(words, place.path, () => ({ place, texts: [] })).texts.push(value);
         const create = (): Series => ({ ...place, kind, points: [] });
         getOrAdd(all, `${kind} ${place.path}`, create).points.push({ time, value });
       });
     }
+    for (const { place, texts } of words.values())
+      if (isWandering(texts)) this.file(place, { ...ERRATIC, kind: 'value' });
     const isLasting = ({ path, shape, points }: Series) =>
       path === shape || points.length === samples.length;
     const passing = [...all.values()].filter((one) => !isLasting(one));
@@ -103,7 +105,8 @@ export class FieldCourses {
     for (const name of place.names) getOrAdd(this.byName, name, () => []);
     const number = toNumber(value);
     if (number !== null) see({ ...place, isText: typeof value === 'string' }, 'value', number);
-    else if (typeof value === 'string') see(place, 'value', value);
+    if (typeof value === 'string')
+      see(place, 'value', value.slice(-MAX_TEXT).replace(/\d+(?=\D*$)/, ''));
     if (typeof value === 'string') see({ ...place, isText: true }, 'size', value.length);
     if (typeof value !== 'object' || value === null || LITERAL in value) return;
     const entries = listEntries(value);
@@ -118,6 +121,13 @@ export class FieldCourses {
       this.visit(item, { path, shape, names, isItem: !isField }, see);
     }
   }
+}
+
+/** True if a text has many values, or has ended with one that it did not have before. */
+function isWandering(texts: readonly string[]): boolean {
+  const runs = texts.filter((text, at) => text !== texts[at - 1]);
+  const isNew = runs.length > 1 && runs.indexOf(runs.at(-1) ?? '') === runs.length - 1;
+  return isNew || new Set(runs).size >= MANY_WORDS;
 }
 
 /** Entries that come and go are followed by their least and their greatest number. */
@@ -147,8 +157,10 @@ function listEntries(value: Json & object): Entry[] {
   });
 }
 
+/** Of a text such as `page-7`, returns the last number. */
 function toNumber(value: Json): number | null {
   if (isObject(value)) return toNumber(value[LITERAL] ?? null);
-  if (typeof value === 'string') return findNumber(value);
-  return typeof value === 'number' ? value : null;
+  if (typeof value !== 'string') return typeof value === 'number' ? value : null;
+  const digits = /(?:^-)?\d{1,15}(?=\D*$)/.exec(value.slice(-MAX_TEXT))?.[0];
+  return digits === undefined ? null : Number(digits);
 }

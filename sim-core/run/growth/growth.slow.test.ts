@@ -135,6 +135,13 @@ const JOBS = [
     ['in a bit', '', '++me.state.n & 8192'],
     ['in its digits', '', 'String(++me.state.n).length === 5'],
     ['in a word', '', `(++me.state.n).toString(36) === 'zzz'`],
+    ['in a logarithm', '', 'Math.log(++me.state.n) > 10.3'],
+    ['in a file name', '', '`part-${++me.state.n}.mp4` === "part-30000.mp4"'],
+    [
+      'by three draws',
+      '',
+      'me.random(1, 60) === 1 && me.random(1, 60) === 1 && me.random(1, 60) === 1',
+    ],
     ['in a hash', '', '(Math.imul(++me.state.n, 2654435761) >>> 0) < 1000'],
     ['in a chain of hashes', '', '(me.state.n = (me.state.n * 1103 + 12345) % 999983) === 77'],
     ['by a rare chance', '', 'me.chance(0.000001)'],
@@ -160,6 +167,27 @@ const JOBS = [
     worker.onTimer('late', (me) => void (me.state.n = 0));
     ${onStep(`me.send(monitor, 'ping'); me.setTimer('late', 10)`)}`,
   ],
+  ...[
+    [
+      'a date',
+      '2024-01-01T00:00:00.000Z',
+      'new Date(Date.parse(at) + 1000).toISOString()',
+      `>= '2024-01-02'`,
+    ],
+    ['hex', '0', '(parseInt(at, 16) + 1).toString(16)', `=== '7fff'`],
+    ['a padded key', 'k00000', `'k' + String(Number(at.slice(1)) + 1).padStart(5, '0')`, `> 'k5'`],
+  ].map(([kind, first, next, test]) => [
+    `has ${kind} as its cursor`,
+    `at: '${first}'`,
+    onStep(`const { at } = me.state; me.state.at = ${next}; if (at ${test}) finish(me)`),
+  ]),
+  ...['delete me.state.open[++me.state.n]', 'me.state.open[++me.state.n % 1e6] &&= false'].map(
+    (code) => [
+      `closes a far key with ${code}`,
+      'open: { 30000: true }',
+      onStep(`${code}; if (!Object.values(me.state.open).includes(true)) finish(me)`),
+    ],
+  ),
   ['switches on its count', '', onStep('switch (++me.state.n) { case 9000: finish(me) }')],
   [
     'catches up with a producer',
@@ -425,7 +453,7 @@ it.each([
   [2000, 'violated'],
 ])('tests an exact loop of the model in real time, with a job every %i ms', (time, outcome) => {
   const protocol = loadBody(`const s = sim.role('s', { state: { backlog: 50_000 } });
-    sim.role('producer').repeat((me) => { me.sleep(2000); me.send(s, 'job'); });
+    sim.role('producer').repeat((me) => { me.sleep(700); me.send(s, 'job'); me.sleep(1300); });
     s.on('job', (me) => void me.state.backlog++);
     s.repeat((me) => { me.sleep(${time}); if (me.state.backlog > 0) me.state.backlog--; });
     sim.role('pulse').repeat((me) => me.sleep(10));

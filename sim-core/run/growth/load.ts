@@ -1,10 +1,10 @@
-/** A step copies the fields that it reads, so a long run with a growing log takes quadratic time. */
+/** A step copies the fields that it reads, so a run with a growing log takes quadratic time. */
 import { isOwnKey } from '../../base/packed.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 
 /** The limit on the events times the characters that the states have gained: a few seconds. */
-const MAX_LOAD = 400_000_000;
+const MAX_LOAD = 200_000_000;
 
 export class Load {
   private first: number | null = null;

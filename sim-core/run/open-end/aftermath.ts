@@ -1,7 +1,7 @@
 /**
  * What a fault has started beside a heartbeat, such as a loop of retries: timers that keep firing
  * and fields that keep changing, although they do not in the run without faults. Also what
- * it has stopped (`rhythms.ts`).
+ * it has stopped (`rhythms.ts`, `pulses.ts`).
  */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
@@ -16,6 +16,8 @@ export interface Habits {
   /** The timers that fire and the fields that change, each with its role. */
   readonly activities: ReadonlySet<string>;
   readonly rhythms: readonly Rhythm[];
+  /** For each node, the fields of the values that keep changing (`pulses.ts`). */
+  readonly pulses: readonly string[][];
   /** The last state of each node. */
   readonly views: readonly NodeView[];
 }
@@ -23,7 +25,7 @@ export interface Habits {
 /** The states at one moment of a run. */
 export class Sample {
   readonly views: readonly NodeView[];
-  private readonly events: number;
+  readonly events: number;
 
   constructor(
     { nodes, events }: World,

@@ -19,6 +19,7 @@ import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
+import { listPulses, listStalled } from './pulses.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
@@ -115,10 +116,13 @@ export class EndPlanner {
   private routine: string | null = null;
   private isEndless = false;
   private sample: Sample | null = null;
+  /** The first sample after the last fault. */
+  private calmSample: Sample | null = null;
   /** Where the run began to follow what a fault has started, and what that was. */
   private aftermath: { events: number; unusual: readonly string[]; hasNews: boolean } | null = null;
   /** Only the probe collects these. */
   private readonly activities = new Set<string>();
+  private readonly samples: Sample[] = [];
   private readonly load = new Load();
   private rounds = 0;
   /** The last answer of `mayProgress`, and the number of events at which it was given. */
@@ -146,7 +150,7 @@ export class EndPlanner {
     const calm = isSpent ? now : Math.max(this.planned, this.work.disturbedAt + SETTLING);
     if (now < calm - WINDOW) return calm - WINDOW;
     this.examine(world, now, now >= calm);
-    if (now < calm || !this.sample) this.sample = new Sample(world, this.work);
+    if (now < calm || !this.sample) this.calmSample = this.sample = new Sample(world, this.work);
     if (now < calm) return calm;
     if (isSpent) return this.conclude(world, now);
     const { eventsToRest, violatesBy, habits } = this.context.probe();
@@ -161,7 +165,12 @@ export class EndPlanner {
 
   get habits(): Habits {
     const rhythms = this.work.rhythms.listLasting();
-    return { activities: this.activities, rhythms, views: this.sample?.views ?? [] };
+    const events = this.sample?.events ?? 0;
+    const moments = [1 / 2, 3 / 4, 1].map((share) => {
+      return this.samples.findLast((one) => one.events <= share * events)?.views ?? [];
+    });
+    const pulses = listPulses(moments);
+    return { activities: this.activities, rhythms, pulses, views: this.sample?.views ?? [] };
   }
 
   /** Returns the ending of a copy that has come to rest, or that a bound has cut off. */
@@ -223,6 +232,7 @@ export class EndPlanner {
     const { sample, work } = this;
     for (const one of sample?.listActivities(world) ?? []) this.activities.add(one);
     this.sample = new Sample(world, work);
+    this.samples.push(this.sample);
   }
 
   /** Returns the next time at which to ask, if a fault has started or stopped something. */
@@ -233,6 +243,7 @@ export class EndPlanner {
     const changes = [
       ...unusual,
       ...work.rhythms.listLapsed(world, habits.rhythms, work.faultAt ?? 0),
+      ...listStalled(world, (this.calmSample ?? sample).views, habits.pulses),
     ];
     if (world.events >= (this.aftermath?.events ?? Infinity) + AFTERMATH_EVENTS) {
       this.isEndless = changes.length > 0 && !this.aftermath?.hasNews;

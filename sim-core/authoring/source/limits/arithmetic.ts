@@ -1,7 +1,7 @@
 /** Arithmetic on courses, and the rule for when a test has settled. */
 import type { Observations } from '../../../base/courses.ts';
 import { getOrAdd } from '../../../base/get-or-add.ts';
-import { createRange, isUnbounded, listOwn, OPAQUE, UNKNOWN } from './value.ts';
+import { createRange, isUnbounded, listOwn, moves, OPAQUE, UNKNOWN } from './value.ts';
 import type { Amount, Value } from './value.ts';
 
 const OPERATIONS: Record<string, (a: number, b: number) => number> = {
@@ -27,7 +27,7 @@ const SHORT_COUNT = 5;
 export class Arithmetic {
   /** True if a test may still get an outcome that the run has not seen. */
   private hasOpenTest = false;
-  /** By reach: the lengths of the cycles and counts, whose combinations must fit into it. */
+  /** By reach: cycles, counts and the odds of draws. Their combinations must fit into it. */
   private readonly lengths = new Map<number, number[]>();
 
   constructor(private readonly run: Pick<Observations, 'draws' | 'steps'>) {}
@@ -55,8 +55,15 @@ export class Arithmetic {
   compare(left: Value, right: Value, isEquality = true): void {
     const differences = listDifferences(left, right, isEquality);
     this.hasOpenTest ||= isOpaque(left) || isOpaque(right);
+    // The order of texts is not that of their numbers.
+    this.hasOpenTest ||= !isEquality && (isTextLimit(left, right) || isTextLimit(right, left));
     this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
     this.hasOpenTest ||= !differences.every((one) => this.isSettled(one));
+    const drawn = differences.filter(
+      ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
+    );
+    const odds = Math.max(1, ...drawn.map(({ low, high }) => high - low + 1));
+    if (odds > 1) this.addLength(this.run.draws / CHANCES, odds, false);
     const counts = differences.filter(({ reach = Infinity, noise }) => reach < Infinity && !noise);
     for (const [reach, alike] of Map.groupBy(counts, (one) => one.reach ?? 0)) {
       const length = Math.max(...alike.map(getDistance));
@@ -76,9 +83,8 @@ export class Arithmetic {
   }
 
   private isSettled(difference: Amount): boolean {
-    const { low, high, change, reach, isRandom } = difference;
+    const { change, reach } = difference;
     if (change !== 0) return hasPassed(difference);
-    if (isRandom && low <= 0 && high >= 0) return (high - low) * CHANCES <= this.run.draws;
     return getDistance(difference) <= (reach ?? Infinity);
   }
 
@@ -132,6 +138,10 @@ function listDifferences(left: Value, right: Value, isEquality: boolean): Amount
 /** It may also be a word, a boolean or null. */
 function isOpaque(value: Value): boolean {
   return listOwn(value).some(({ change }) => Number.isNaN(change));
+}
+
+function isTextLimit(limit: Value, value: Value): boolean {
+  return listOwn(limit, 'size').length > 0 && !moves(limit) && moves(listOwn(value));
 }
 
 /** True if a loose number is compared with a limit that it has not been seen to reach. */

@@ -35,12 +35,13 @@ const FUNCTIONS = listModels({
   'Date.now': ({ flow }) => readClocks(flow),
 });
 
-const METHODS = listModels({
-  ...COLLECTION_METHODS,
+const METHODS = listModels(COLLECTION_METHODS);
+
+/** The methods of `sim`, of `me` and of XState's `enqueue`. */
+const API_METHODS = listModels({
   'send broadcast reply replyTo sendTo sendParent raise assign cancelTimer sleep sleepUntil':
     callApi(() => []),
-  'invoke fail note waitUntil matches hasTag happensBefore precedes log emit check spawnChild':
-    callApi(() => []),
+  'invoke fail note waitUntil happensBefore precedes log emit spawnChild': callApi(() => []),
   'value flag startSpan endSpan cut clock quorum vertex edge': () => [],
   setTimer: keepArgument(2, 'key'),
   'mark record': keepArgument(1, 'data'),
@@ -84,7 +85,9 @@ export function evaluateCall(
   const readArgument = (index: number) =>
     spread >= 0 && index >= spread ? args.slice(spread).flat() : (args[index] ?? []);
   const results = closures.flatMap((one) => flow.call(one, readArgument));
-  const model = FUNCTIONS.get(describeCallee(callee)) ?? METHODS.get(name);
+  if (/^(?:matches|hasTag)$/.test(name) && !moves(args.flat())) return results;
+  const ofApi = self.includes(HOST) ? API_METHODS.get(name) : undefined;
+  const model = FUNCTIONS.get(describeCallee(callee)) ?? ofApi ?? METHODS.get(name);
   const add = (value: Value) => void (member && store(flow, member.object, value, scope));
   if (model) return [...results, ...model({ flow, self, args, first: nodes[0], store: add })];
   const isOfLanguage = GLOBALS.test(describeCallee(callee)) || isBuiltIn(name);
@@ -109,8 +112,9 @@ function callForeign(flow: Flow, self: Value, given: Value, isOfLanguage: boolea
   return [UNKNOWN, ...(isMoving || moves(results) ? [OPAQUE] : []), ...closures];
 }
 
+/** A role has a method `repeat`, as a string does. */
 function isBuiltIn(name: string): boolean {
-  return [[], '', new Set(), 0].some((value) => name in Object(value));
+  return name !== 'repeat' && [[], '', new Set(), 0].some((value) => name in Object(value));
 }
 
 /** A compiler calls an imported function as `(0, a.f)(…)` or as `a.f.call(void 0, …)`. */

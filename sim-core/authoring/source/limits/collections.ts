@@ -19,7 +19,8 @@ export const COLLECTION_METHODS: Record<string, (call: MethodCall) => Value> = {
     add(wrap(args.flat()));
     return asKind('value', listOwn(self, 'size'));
   },
-  'add set': ({ self, args, store: add }) => {
+  'add set': ({ flow, self, args, store: add }) => {
+    lookUp(flow, self, args[0] ?? []);
     add([...asKind('key', listOwn(args[0] ?? [])), ...wrap(args.at(-1) ?? [])]);
     return self;
   },
@@ -37,8 +38,13 @@ export const COLLECTION_METHODS: Record<string, (call: MethodCall) => Value> = {
     ...self,
     ...wrap(asKind('value', listOwn(self, 'key'))),
   ],
-  'slice splice': ({ flow, self, args }) => {
-    for (const index of args)
+  fill: ({ self, args, store: add }) => {
+    add(wrap(args[0] ?? []));
+    return [...self, ...wrap(args[0] ?? [])];
+  },
+  'slice splice': ({ flow, self, args, store: add }) => {
+    if (args.length > 2) add(wrap(args.slice(2).flat()));
+    for (const index of args.slice(0, 2))
       flow.arithmetic.compare(index, asKind('value', listOwn(self, 'size')));
     return [...withoutSize(self), ...countSome(self, 'size')];
   },

@@ -51,7 +51,6 @@ export function evaluate(flow: Flow, node: AnyNode | null | undefined, scope: Sc
     case 'SequenceExpression':
       return node.expressions.map(read).at(-1) ?? [];
     case 'UnaryExpression':
-      if (node.operator === 'delete') return [];
       return evaluateUnary(flow, node.operator, read(node.argument));
     case 'BinaryExpression':
       return evaluateBinary(flow, node, read(node.left), read(node.right));
@@ -130,7 +129,9 @@ export function assign(flow: Flow, target: AnyNode | null, value: Value, scope: 
     case 'MemberExpression': {
       const name = readName(target);
       if (name === '') {
-        const keys = asKind('key', listOwn(evaluate(flow, target.property, scope)));
+        const key = evaluate(flow, target.property, scope);
+        lookUp(flow, evaluate(flow, target.object, scope), key);
+        const keys = asKind('key', listOwn(key));
         return store(flow, target.object, [...keys, ...wrap(value)], scope);
       }
       evaluate(flow, target.object, scope);
@@ -160,7 +161,8 @@ function evaluateUnary({ arithmetic }: Flow, operator: UnaryOperator, value: Val
   if (operator === '+') return value;
   if (operator === '-') return listOwn(value).map(negate);
   if (operator === '~') return arithmetic.compute(operator, value, ONE);
-  if (operator !== 'void') arithmetic.compare(value, operator === '!' ? [createRange(0)] : []);
+  if (operator === '!' || operator === 'typeof')
+    arithmetic.compare(value, operator === '!' ? [createRange(0)] : []);
   return [];
 }
 

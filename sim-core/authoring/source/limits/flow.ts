@@ -115,6 +115,7 @@ export class Flow implements Rounds {
   }
 
   readField(name: string): Value {
+    if (name === 'draw' || name === 'enqueue') return [HOST, ...this.getField(name).value];
     const isKnown =
       this.defined.has(name) || this.observations.fields.has(name) || NODE_LISTS.includes(name);
     return isKnown ? this.getField(name).value : [UNKNOWN];

@@ -1,6 +1,6 @@
 /** What an expression may be in the second half of a run, and the cells that collect it. */
 import type { AnyNode } from 'acorn';
-import { ERRATIC, findNumber, type Course } from '../../../base/courses.ts';
+import { ERRATIC, type Course } from '../../../base/courses.ts';
 import type { Scope } from './scope.ts';
 
 export interface Amount extends Course {
@@ -43,7 +43,8 @@ export const OPAQUE: Amount = { ...UNKNOWN, ...ERRATIC };
 export function fromPrimitive(value: unknown): Amount[] {
   if (typeof value === 'string') {
     const size = createRange(value.length, value.length, 'size');
-    return [size, ...fromPrimitive(findNumber(value))];
+    const numbers = value.match(/(?:^-)?\d+/g) ?? [];
+    return [size, ...numbers.flatMap((digits) => fromPrimitive(Number(digits)))];
   }
   const number = typeof value === 'number' || typeof value === 'bigint' ? Number(value) : NaN;
   return Number.isFinite(number) ? [createRange(number)] : [];
