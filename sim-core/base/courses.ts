@@ -9,6 +9,8 @@ export interface Course {
   readonly change: number;
   /** The error of `change`. */
   readonly noise: number;
+  /** How often it changes. It has not gone through a longer cycle, however far it has moved. */
+  readonly steps?: number;
   /** True if luck may yet take it out of its range. */
   readonly isLoose?: boolean;
 }
@@ -26,8 +28,6 @@ export interface Observations {
   readonly clocks: readonly Course[];
   /** The fewest iterations that a script has made in a loop, or Infinity if none loops. */
   readonly iterations: number;
-  /** No cycle that is longer than this has been seen in full. */
-  readonly steps: number;
   /** The fewest random numbers that a node has drawn, or Infinity if none draws. */
   readonly draws: number;
 }

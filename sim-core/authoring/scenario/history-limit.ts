@@ -14,7 +14,6 @@ const GROWING_HISTORY: Observations = {
   ]),
   clocks: [],
   iterations: Infinity,
-  steps: Infinity,
   draws: Infinity,
 };
 

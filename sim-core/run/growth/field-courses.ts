@@ -14,6 +14,8 @@ export interface Sample {
 interface NodeRhythm {
   /** See `findCourse`. */
   readonly cycle: number;
+  /** Infinity if it is not known. */
+  countChanges(field: string): number;
   /** True if luck may take this field further than it has been. */
   isLoose(field: string): boolean;
 }
@@ -88,8 +90,10 @@ export class FieldCourses {
     if (kind === 'size' && listMoves(values).length < MIN_SIZE_CHANGES)
       course = { low: Math.min(...values), high: Math.max(...values), change: 0, noise: 0 };
     this.hasShrinkingData ||= kind === 'size' && course.change < 0;
-    const isLoose = course.low < course.high && !isText && node.isLoose(names.at(-1) ?? '');
-    return { ...course, kind, isLoose };
+    const name = names.at(-1) ?? '';
+    const isLoose = course.low < course.high && !isText && node.isLoose(name);
+    const steps = course.change === 0 ? Infinity : Math.min(node.cycle, node.countChanges(name));
+    return { ...course, kind, isLoose, steps };
   }
 
   private file({ names, isItem }: Place, course: Omit<FieldCourse, 'isInside'>): void {

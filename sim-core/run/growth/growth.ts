@@ -4,7 +4,7 @@
  * and finds the course of each number. The run may still make progress, unless every test in the
  * code has settled on those courses (`authoring/source/limits/`).
  */
-import type { Observations } from '../../base/courses.ts';
+import type { Course, Observations } from '../../base/courses.ts';
 import { getFields, type Fields } from '../../base/fields.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
 import type { Json } from '../../base/json.ts';
@@ -13,7 +13,7 @@ import type { Part } from '../../kernel/part.ts';
 import { readState, type Input, type StepResult, type Stepper } from '../../kernel/stepper.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
 import { findCourse, type Point } from './course.ts';
-import { Extremes } from './extremes.ts';
+import { Extremes, mayMeetLater } from './extremes.ts';
 import { FieldCourses } from './field-courses.ts';
 
 interface Step {
@@ -82,9 +82,13 @@ export class Growth implements GrowthWatcher {
   mayProgress(): boolean {
     const isOpen = (choice: Choice) => this.isRecent(choice) && choice.unpicked.size > 0;
     if ([...this.choices.values()].some(isOpen)) return true;
+    const nodes = [...this.nodes.values()];
+    const cycles = nodes.flatMap(({ extremes }) => extremes.listCycles(this.count / 2));
+    if (mayMeetLater(cycles)) return true;
     const fields = new FieldCourses();
-    const seen = { clocks: [] as Observations['clocks'], iterations: Infinity, draws: Infinity };
-    for (const { kinds, extremes } of this.nodes.values()) {
+    const clocks: Course[] = [];
+    const seen = { clocks, iterations: Infinity, draws: Infinity };
+    for (const { kinds, extremes } of nodes) {
       const steps = [...kinds.values()].flatMap((one) => this.listRecent(one));
       steps.sort((a, b) => a.index - b.index);
       if (this.hasGrowingTimer(steps)) return true;
@@ -93,23 +97,23 @@ export class Growth implements GrowthWatcher {
       const loose = extremes.listLoose(this.count / 2);
       const makesChoices = steps.some(({ input }) => 'choices' in readAnswers(input));
       const isLoose = (field: string) => makesChoices || loose.has(field);
-      const node = { cycle: Math.max(...counts), isLoose };
+      const changes = new Map<string, number>();
+      const countChanges = (field: string) =>
+        getOrAdd(changes, field, () => extremes.countChanges(field));
+      const node = { cycle: Math.max(...counts), isLoose, countChanges };
       fields.add(['state', 'context'], this.sample(steps, readContext), node);
       fields.add([], this.sample(steps, readActors), node);
       for (const alike of Map.groupBy(steps, describeInput).values())
         fields.add(['body', 'event'], this.sample(alike, readBody), node);
-      const readings = this.follow(steps, readClocks);
-      seen.clocks = [...seen.clocks, ...readings.map((points) => findCourse(points, 0))];
+      for (const points of this.follow(steps, readClocks))
+        clocks.push({ ...findCourse(points, 0), steps: node.cycle });
       seen.draws = Math.min(seen.draws, ...drawing.map(({ count }) => count / 2));
       for (const points of this.follow(steps, listJournals)) {
         const iterations = findCourse(points, Infinity).change / ENTRIES_PER_ITERATION;
         if (iterations > 0) seen.iterations = Math.min(seen.iterations, iterations);
       }
     }
-    return (
-      fields.hasShrinkingData ||
-      !this.hasSettled({ ...seen, steps: this.count / 2, fields: fields.byName })
-    );
+    return fields.hasShrinkingData || !this.hasSettled({ ...seen, fields: fields.byName });
   }
 
   /** A timeout that keeps growing may outlast a slow reply. */

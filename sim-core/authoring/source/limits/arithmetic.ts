@@ -1,5 +1,4 @@
 /** Arithmetic on courses, and the rule for when a test has settled. */
-import type { Observations } from '../../../base/courses.ts';
 import { getOrAdd } from '../../../base/get-or-add.ts';
 import { createRange, isUnbounded, listOwn, moves, OPAQUE, UNKNOWN } from './value.ts';
 import type { Amount, Value } from './value.ts';
@@ -30,7 +29,7 @@ export class Arithmetic {
   /** By reach: cycles, counts and the odds of draws. Their combinations must fit into it. */
   private readonly lengths = new Map<number, number[]>();
 
-  constructor(private readonly run: Pick<Observations, 'draws' | 'steps'>) {}
+  constructor(private readonly draws: number) {}
 
   get hasSettled(): boolean {
     const fits = ([reach, all]: [number, number[]]) =>
@@ -63,7 +62,7 @@ export class Arithmetic {
       ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
     );
     const odds = Math.max(1, ...drawn.map(({ low, high }) => high - low + 1));
-    if (odds > 1) this.addLength(this.run.draws / CHANCES, odds, false);
+    if (odds > 1) this.addLength(this.draws / CHANCES, odds, false);
     const counts = differences.filter(({ reach = Infinity, noise }) => reach < Infinity && !noise);
     for (const [reach, alike] of Map.groupBy(counts, (one) => one.reach ?? 0)) {
       const length = Math.max(...alike.map(getDistance));
@@ -108,7 +107,9 @@ export class Arithmetic {
   private findRemainder(a: Amount, b: Amount): Amount {
     const length = Math.max(-b.low, b.high);
     const reach =
-      a.change === 0 ? (a.reach ?? Infinity) : Math.min(Math.abs(a.change) / 2, this.run.steps);
+      a.change === 0
+        ? (a.reach ?? Infinity)
+        : Math.min(Math.abs(a.change) / 2, a.steps ?? Infinity);
     if (b.change !== 0 || !(length <= reach)) return OPAQUE;
     this.addLength(reach, length, true);
     return { ...createRange(a.low < 0 ? -length : 0, length), isRandom: a.isRandom ?? false };
@@ -169,7 +170,7 @@ function add(a: Amount, b: Amount): Amount {
   if (Number.isNaN(change) || isCount(a) || isCount(b)) return OPAQUE;
   const range = createRange(a.low + b.low, a.high + b.high);
   if (Math.abs(change) > noise || a.change === 0 || b.change === 0)
-    return { ...range, change, noise };
+    return { ...range, change, noise, steps: Math.min(a.steps ?? Infinity, b.steps ?? Infinity) };
   // Two numbers move together. If one is really an old copy, it has fallen this far behind.
   return { ...range, noise, reach: Math.abs(a.change) + noise };
 }
@@ -179,6 +180,7 @@ function scale(moving: Amount, factor: Amount): Amount[] {
   if (factor.change !== 0 || factor.reach !== undefined || isUnbounded(factor)) return [OPAQUE];
   return [factor.low, factor.high].map((by) => ({
     ...combine('*', moving, createRange(by)),
+    steps: moving.steps ?? Infinity,
     change: moving.change * by,
     noise: moving.noise * Math.abs(by),
   }));

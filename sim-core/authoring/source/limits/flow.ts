@@ -45,7 +45,7 @@ export class Flow implements Rounds {
     readonly observations: Observations,
     readonly declaration: Declaration,
   ) {
-    this.arithmetic = new Arithmetic(observations);
+    this.arithmetic = new Arithmetic(observations.draws);
     this.stored = new Cell(this);
   }
 
@@ -77,7 +77,7 @@ export class Flow implements Rounds {
   run(functions: Value): boolean {
     while (this.hasChanged && this.round++ < MAX_ROUNDS) {
       this.hasChanged = false;
-      this.arithmetic = new Arithmetic(this.observations);
+      this.arithmetic = new Arithmetic(this.observations.draws);
       this.isRepeated = false;
       this.escape(functions);
       for (const [node, scope] of this.scopes) {
