@@ -143,6 +143,11 @@ const JOBS = [
       'me.random(1, 60) === 1 && me.random(1, 60) === 1 && me.random(1, 60) === 1',
     ],
     ['with a long stride', '', '(me.state.n += 1000) % 9973 === 5'],
+    [
+      'through valueOf',
+      'class M { constructor(s) { this.s = s; } valueOf() { return ++this.s.n; } }',
+      '+new M(me.state) > 9000',
+    ],
     ['in a hash', '', '(Math.imul(++me.state.n, 2654435761) >>> 0) < 1000'],
     ['in a chain of hashes', '', '(me.state.n = (me.state.n * 1103 + 12345) % 999983) === 77'],
     ['by a rare chance', '', 'me.chance(0.000001)'],

@@ -8,6 +8,7 @@ import type { Micros } from '../../base/time.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { NodeState, World } from '../../kernel/world.ts';
 import type { NodeView } from '../../trace/event.ts';
+import { listStraying, type Ranges } from './pulses.ts';
 import { MAX_PERIOD, type Rhythm } from './rhythms.ts';
 import type { SlowWork } from './slow-work.ts';
 
@@ -18,6 +19,7 @@ export interface Habits {
   readonly rhythms: readonly Rhythm[];
   /** For each node, the fields of the values that keep changing (`pulses.ts`). */
   readonly pulses: readonly string[][];
+  readonly ranges: Ranges;
   /** The last state of each node. */
   readonly views: readonly NodeView[];
 }
@@ -41,9 +43,10 @@ export class Sample {
   }
 
   /** Lists what has gone on since, and is no habit. One lost message starts only retries. */
-  listUnusual(world: World, { activities }: Habits): string[] {
+  listUnusual(world: World, { activities, ranges }: Habits): string[] {
     const changes = this.work.hasFault ? this.listChanges(world) : [];
-    const all = new Set([...changes, ...this.work.listRepeating(world, this.events)]);
+    const straying = this.work.hasFault ? listStraying(world, this.views, ranges) : [];
+    const all = new Set([...changes, ...straying, ...this.work.listRepeating(world, this.events)]);
     return [...all].filter((one) => !activities.has(one)).sort();
   }
 

@@ -19,7 +19,7 @@ import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
-import { listPulses, listStalled } from './pulses.ts';
+import { findRanges, listPulses, listStalled } from './pulses.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
@@ -53,6 +53,8 @@ export interface Probe {
 /** What other runs of the protocol have shown. */
 export interface Precedents {
   probe(): Probe;
+  /** How long after its last fault a long run of the first seeds has violated a claim, or 0. */
+  findDelay(): Micros;
   /** True if the first seed with this routine never leaves it, as with endless retries. */
   isEndless(routine: string): boolean;
   /** The outlook after a long run, in the first seed that leaves the claim false. */
@@ -155,8 +157,9 @@ export class EndPlanner {
     if (isSpent) return this.conclude(world, now);
     const { eventsToRest, violatesBy, habits } = this.context.probe();
     if (!habits) this.learnHabits(world);
-    if (eventsToRest === null && violatesBy > this.planned && now < violatesBy + SETTLING)
-      return Math.min(now + Math.max(WINDOW, Math.floor(now / 4)), violatesBy + SETTLING);
+    const late = eventsToRest === null ? Math.max(violatesBy, this.findLateHarm()) : 0;
+    if (late > this.planned && now < late + SETTLING)
+      return Math.min(now + Math.max(WINDOW, Math.floor(now / 4)), late + SETTLING);
     if (this.falseClaims.length > 0) return this.looksAhead ? this.followFalse(world, now) : null;
     if (this.claims.length > 0 && now - (this.trueSince ?? now) < WINDOW / 2) return now + WINDOW;
     const next = eventsToRest === null && habits ? this.followAftermath(world, now, habits) : null;
@@ -170,7 +173,17 @@ export class EndPlanner {
       return this.samples.findLast((one) => one.events <= share * events)?.views ?? [];
     });
     const pulses = listPulses(moments);
-    return { activities: this.activities, rhythms, pulses, views: this.sample?.views ?? [] };
+    const ranges = findRanges(
+      this.samples.map(({ views }) => views),
+      pulses,
+    );
+    return {
+      activities: this.activities,
+      rhythms,
+      pulses,
+      ranges,
+      views: this.sample?.views ?? [],
+    };
   }
 
   /** Returns the ending of a copy that has come to rest, or that a bound has cut off. */
@@ -184,6 +197,14 @@ export class EndPlanner {
   /** True if the run ends before slow work, which it cannot reach. */
   leavesWork(world: World, now: Micros): boolean {
     return !this.isSpent(world) && this.work.listDue(world, now).length > 0;
+  }
+
+  /** Returns the time by which the last fault may still violate a claim, or 0. */
+  private findLateHarm(): Micros {
+    const { faultAt } = this.work;
+    if (faultAt === null || this.falseClaims.length > 0) return 0;
+    const delay = this.context.findDelay();
+    return delay > SETTLING ? faultAt + delay : 0;
   }
 
   private isSpent(world: World): boolean {

@@ -10,7 +10,6 @@ import { NOT_STUCK } from '../../lesson/scenario.ts';
 import type { Cluster, GrowthWatcher, OpenEnd, OpenEndedRun } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { createWorldSpec } from '../run.ts';
-import type { Habits } from './aftermath.ts';
 import { EndPlanner } from './end-planner.ts';
 import type { EndClaim, Ending, Outlook, Precedents, Probe } from './end-planner.ts';
 import { listThreatened, type WorldFactory } from './far-work.ts';
@@ -21,6 +20,8 @@ import type { SlowWork } from './slow-work.ts';
 const PRECEDENT_EVENTS = 30_000;
 
 const MAX_COPY_EVENTS = 100_000;
+
+const MAX_PROBED_SEEDS = 5;
 
 export class OpenRun implements OpenEndedRun {
   readonly claims: readonly Claim[];
@@ -161,7 +162,7 @@ function lookAhead(
   cluster: OpenCluster,
   createWorld: WorldFactory,
   precedents: Precedents,
-): { readonly ending: Ending; readonly events: number; readonly habits: Habits } {
+): { readonly ending: Ending; readonly events: number; readonly planner: EndPlanner } {
   const claims = createEndClaims(cluster.openEnd);
   const growth = claims.length > 0 ? cluster.watchGrowth?.() : undefined;
   const planner = createPlanner(cluster, claims, precedents, { growth });
@@ -187,7 +188,7 @@ function lookAhead(
   });
   const ending = found.ending ?? (found.world && planner.finish(found.world, ended === 'quiet'));
   const atRest: Ending = { at: Infinity, outlooks: new Map(), routine: null, isEndless: false };
-  return { ending: ending ?? atRest, events, habits: planner.habits };
+  return { ending: ending ?? atRest, events, planner };
 }
 
 /**
@@ -212,8 +213,12 @@ function createPrecedents(openEnd: OpenEnd): Precedents {
   const endings: Ending[] = [];
   let probed: Probe | undefined;
   let spent = 0;
-  const probe = (): Probe => (probed ??= runProbe(openEnd));
-  const earlier = { ...readPrecedents((matches) => endings.find(matches)), probe };
+  let delay: Micros | undefined;
+  const probes = {
+    probe: (): Probe => (probed ??= probeWithoutFaults(openEnd)),
+    findDelay: (): Micros => (delay ??= probeFaults(openEnd)),
+  };
+  const earlier = { ...readPrecedents((matches) => endings.find(matches)), ...probes };
   const find: EndingFinder = (matches) => {
     while (!endings.some(matches) && spent < PRECEDENT_EVENTS) {
       const cluster = { ...openEnd.createCluster(), openEnd };
@@ -226,7 +231,7 @@ function createPrecedents(openEnd: OpenEnd): Precedents {
     }
     return endings.find(matches);
   };
-  return { ...readPrecedents(find), probe };
+  return { ...readPrecedents(find), ...probes };
 }
 
 /** Returns the factory for a seeded run of another cluster. */
@@ -235,18 +240,40 @@ function createSeed(cluster: Cluster, own: Pick<RunSpec, 'seed' | 'interventions
   return (recorders) => createWorldSpec(cluster, spec, {}, recorders);
 }
 
-function runProbe(openEnd: OpenEnd): Probe {
+function probeWithoutFaults(openEnd: OpenEnd): Probe {
+  const own = { seed: 1, interventions: [{ do: 'noFaults' }] } as const;
+  const { ending, events, planner, violatesBy } = runProbe(openEnd, own);
+  const eventsToRest = ending.at === Infinity ? events : null;
+  return { eventsToRest, violatesBy, habits: planner.habits };
+}
+
+/** Gives the first seeds with faults the events of one long run. */
+function probeFaults(openEnd: OpenEnd): Micros {
+  let [delay, spent] = [0, 0];
+  const seeds = openEnd.createCluster().drawFaults ? MAX_PROBED_SEEDS : 0;
+  for (let seed = 1; seed <= seeds && spent < openEnd.maxEventsToRest; seed++) {
+    const { events, planner, violatesBy } = runProbe(openEnd, { seed, interventions: [] });
+    const { faultAt } = planner.work;
+    delay = Math.max(delay, violatesBy - (faultAt ?? Infinity));
+    spent += faultAt === null ? events / 2 : events;
+  }
+  return delay;
+}
+
+/** Takes a long run, and finds the time by which it has violated each claim that it violates. */
+function runProbe(openEnd: OpenEnd, own: Pick<RunSpec, 'seed' | 'interventions'>) {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
   const endClaims = createEndClaims(openEnd);
   const relapses = new Relapses(endClaims);
   const watchers = endClaims.length > 0 ? [feedClaims(endClaims), relapses.recorder] : [];
   const safety = watchSafety(cluster);
-  const createWorld = createSeed(cluster, { seed: 1, interventions: [{ do: 'noFaults' }] });
-  const { ending, events, habits } = lookAhead(
+  const createWorld = createSeed(cluster, own);
+  const { ending, events, planner } = lookAhead(
     cluster,
     (recorders) => createWorld([...recorders, ...safety.recorders, ...watchers]),
     {
       ...readPrecedents(() => undefined),
+      findDelay: () => 0,
       // A look ahead gives a run twice the events that it is expected to need. A late fall of a
       // claim prolongs it, to show whether the claim stays false.
       probe: () => {
@@ -256,11 +283,9 @@ function runProbe(openEnd: OpenEnd): Probe {
       },
     },
   );
-  return {
-    eventsToRest: ending.at === Infinity ? events : null,
-    violatesBy: Math.max(0, ...safety.listTimes(events), ...relapses.listTimes(events)),
-    habits,
-  };
+  const falls = relapses.listTimes(ending.at === Infinity ? Infinity : events / 2);
+  const violatesBy = Math.max(0, ...safety.listTimes(events), ...falls);
+  return { ending, events, planner, violatesBy };
 }
 
 /** True if a look ahead violates a claim about states after the planned end. */
@@ -318,7 +343,7 @@ function isAboutStates({ kind, historyModel }: Claim): boolean {
 /** Returns the ending of the first seed that matches. */
 type EndingFinder = (matches: (ending: Ending) => boolean) => Ending | undefined;
 
-function readPrecedents(find: EndingFinder): Omit<Precedents, 'probe'> {
+function readPrecedents(find: EndingFinder): Omit<Precedents, 'probe' | 'findDelay'> {
   return {
     isEndless: (routine) => find((one) => one.routine === routine)?.isEndless ?? false,
     findOutlook: (claim) =>

@@ -1,6 +1,7 @@
 /**
  * Values that keep changing in the run without faults, such as the time of a peer's last heartbeat.
- * A fault may stall one although its messages still arrive, and a timeout then follows.
+ * A fault may stall one although its messages still arrive, and a timeout then follows. Or it may
+ * take a count of missed beats out of its usual range.
  */
 import { isObject } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
@@ -11,6 +12,9 @@ import type { NodeView } from '../../trace/event.ts';
 
 /** The state of each node. */
 type Views = readonly NodeView[];
+
+/** By field: the least and the greatest of its numbers. */
+export type Ranges = ReadonlyMap<string, readonly [number, number]>;
 
 /** A larger object or map counts as one value. */
 const MAX_ENTRIES = 20;
@@ -23,7 +27,7 @@ export function listPulses(moments: readonly Views[]): string[][] {
       const values = all.map((one) => one.get(path));
       return !values.includes(undefined) && new Set(values).size === moments.length;
     });
-    return paths.map((path) => path.slice(0, path.indexOf('\n')));
+    return paths.map((path) => getField(path));
   });
 }
 
@@ -44,6 +48,35 @@ export function listStalled({ nodes }: World, since: Views, usual: readonly stri
   return [...count(usual)].flatMap(([name, { length }]) =>
     (actual.get(name)?.length ?? 0) < length ? name : [],
   );
+}
+
+/** Leaves out the fields that keep changing. */
+export function findRanges(moments: readonly Views[], pulses: readonly string[][]): Ranges {
+  const ranges = new Map<string, [number, number]>();
+  const pulsing = new Set(pulses.flat());
+  for (const [path, text] of moments.flat().flatMap((view) => [...listValues(view)])) {
+    const [field, value] = [getField(path), Number(text)];
+    if (Number.isNaN(value) || pulsing.has(field)) continue;
+    const [low, high] = ranges.get(field) ?? [value, value];
+    ranges.set(field, [Math.min(low, value), Math.max(high, value)]);
+  }
+  return ranges;
+}
+
+/** Lists the fields with a number that has changed since a moment, and is outside its range. */
+export function listStraying({ nodes }: World, since: Views, ranges: Ranges): string[] {
+  return nodes.flatMap((node) => {
+    const before = listValues(since[node.index]);
+    return [...listValues(viewNode(node))].flatMap(([path, text]) => {
+      const [low, high] = ranges.get(getField(path)) ?? [-Infinity, Infinity];
+      const isOutside = Number(text) < low || Number(text) > high;
+      return isOutside && text !== before.get(path) ? `straying ${getField(path)}` : [];
+    });
+  });
+}
+
+function getField(path: string): string {
+  return path.slice(0, path.indexOf('\n'));
 }
 
 /** Returns the text of each value, by a path that begins with its field. */

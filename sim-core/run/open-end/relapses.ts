@@ -31,10 +31,11 @@ export class Relapses {
 
   constructor(private readonly claims: readonly EndClaim[]) {}
 
-  /** Returns when the claims fell that are false in the whole second half of these events. */
-  listTimes(events: number): Micros[] {
+  /** Returns when the claims fell that have been false since before this event. */
+  listTimes(before: number): Micros[] {
+    this.examine();
     return [...this.falls.values()].flatMap((fall) =>
-      fall && fall.events < events / 2 ? fall.at : [],
+      fall && fall.events < before ? fall.at : [],
     );
   }
 

@@ -1,6 +1,6 @@
 /** The values of expressions, and the tests in expressions and statements. */
 import type { AnyNode, AssignmentExpression, BinaryExpression, Class, UnaryOperator } from 'acorn';
-import { listChildren, unwrap } from '../tree.ts';
+import { getProperty, listChildren, unwrap } from '../tree.ts';
 import { negate } from './arithmetic.ts';
 import { evaluateCall } from './calls.ts';
 import { createList, isGrowing, lookUp, store } from './collections.ts';
@@ -8,7 +8,7 @@ import type { Flow } from './flow.ts';
 import { readMember, readName, type Member } from './members.ts';
 import type { Scope } from './scope.ts';
 import { asKind, createRange, fromPrimitive, iterate, listClosures, listOwn } from './value.ts';
-import { OPAQUE, UNKNOWN, wrap, type Value } from './value.ts';
+import { moves, OPAQUE, UNKNOWN, wrap, type Value } from './value.ts';
 
 const ONE = [createRange(1)];
 
@@ -217,6 +217,12 @@ function defineMember(flow: Flow, member: Member, scope: Scope): Value {
     ? listClosures(code).flatMap((one) => flow.call(one, () => flow.readField(name)))
     : code;
   if (name !== '') flow.getField(name).add(value);
+  // The language calls these methods by itself, so their results cannot be followed.
+  const isSymbol = /^(?:iterator|toPrimitive)$/.test(getProperty(member.key));
+  if (isSymbol || /^(?:valueOf|toString|toJSON)$/.test(name)) {
+    if (moves(listClosures(code).flatMap((one) => flow.call(one, () => []))))
+      flow.arithmetic.doubt();
+  }
   const key = name === '' ? evaluate(flow, member.key, scope) : fromPrimitive(name);
   return [...asKind('key', listOwn(key)), ...wrap(value)];
 }
