@@ -156,7 +156,10 @@ export class Growth implements GrowthWatcher {
     return index >= this.count / 2;
   }
 
-  private sample<Data>(steps: readonly Step[], read: (step: Step) => Data) {
+  private sample<Data>(
+    steps: readonly Step[],
+    read: (step: Step) => Data,
+  ): { time: number; data: Data }[] {
     return steps.map((step) => ({ time: (2 * step.index) / this.count - 1, data: read(step) }));
   }
 
@@ -179,7 +182,7 @@ function describeInput({ input }: Step): string {
   return `${input.type} ${input.from} ${Object.keys(readAnswers(input))}`;
 }
 
-function readAnswers(input: Input) {
+function readAnswers(input: Input): Fields {
   return getFields(input['$answers'] ?? null);
 }
 

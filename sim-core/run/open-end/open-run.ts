@@ -157,12 +157,18 @@ function feedClaims(claims: readonly EndClaim[], work?: SlowWork): Recorder {
   };
 }
 
+interface LookAhead {
+  readonly ending: Ending;
+  readonly events: number;
+  readonly planner: EndPlanner;
+}
+
 /** Runs a copy from the start, until its planner has decided. */
 function lookAhead(
   cluster: OpenCluster,
   createWorld: WorldFactory,
   precedents: Precedents,
-): { readonly ending: Ending; readonly events: number; readonly planner: EndPlanner } {
+): LookAhead {
   const claims = createEndClaims(cluster.openEnd);
   const growth = claims.length > 0 ? cluster.watchGrowth?.() : undefined;
   const planner = createPlanner(cluster, claims, precedents, { growth });
@@ -261,7 +267,10 @@ function probeFaults(openEnd: OpenEnd): Micros {
 }
 
 /** Takes a long run, and finds the time by which it has violated each claim that it violates. */
-function runProbe(openEnd: OpenEnd, own: Pick<RunSpec, 'seed' | 'interventions'>) {
+function runProbe(
+  openEnd: OpenEnd,
+  own: Pick<RunSpec, 'seed' | 'interventions'>,
+): LookAhead & Pick<Probe, 'violatesBy'> {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
   const endClaims = createEndClaims(openEnd);
   const relapses = new Relapses(endClaims);

@@ -27,7 +27,7 @@ export function listPulses(moments: readonly Views[]): string[][] {
       const values = all.map((one) => one.get(path));
       return !values.includes(undefined) && new Set(values).size === moments.length;
     });
-    return paths.map((path) => getField(path));
+    return paths.map(getField);
   });
 }
 

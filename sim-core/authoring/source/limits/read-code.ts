@@ -3,6 +3,7 @@ import type { AnyNode } from 'acorn';
 import { getOrAdd } from '../../../base/get-or-add.ts';
 import { ok } from '../../../base/result.ts';
 import { splitSource } from '../../../spec/protocol-source.ts';
+import type { Declaration } from '../../program/declaration.ts';
 import type { Program, SettlingTest } from '../../program/program.ts';
 import { tokenize } from '../../program/tokens.ts';
 import { readField, type ClosureReader } from '../../runtime/closures.ts';
@@ -53,7 +54,9 @@ function parseFiles(source: string): AnyNode[] {
 type Parsed = { tree: AnyNode; variables: ReadonlyMap<string, unknown> | null } | null;
 
 /** Returns the test for an imported protocol, whose code is in its functions and their closures. */
-export function createImportedTest(read?: ClosureReader) {
+export function createImportedTest(
+  read?: ClosureReader,
+): (functions: readonly object[], declaration: Declaration) => SettlingTest {
   const known = new Map<object, Parsed>();
   const parse = (code: object): Parsed =>
     getOrAdd(known, code, () => {
@@ -61,12 +64,11 @@ export function createImportedTest(read?: ClosureReader) {
       const variables = parsed && read?.(code, new Set(tokenize(parsed.code)));
       return parsed && { tree: parsed.tree, variables: variables ?? null };
     });
-  return (functions: readonly object[], declaration: Flow['declaration']): SettlingTest =>
-    (observations) => {
-      const flow = new Flow(observations, declaration);
-      const importer = new Importer(flow, parse);
-      return flow.run(functions.flatMap((one) => importer.read(one)));
-    };
+  return (functions, declaration) => (observations) => {
+    const flow = new Flow(observations, declaration);
+    const importer = new Importer(flow, parse);
+    return flow.run(functions.flatMap((one) => importer.read(one)));
+  };
 }
 
 class Importer {
