@@ -29,8 +29,12 @@ function judge(protocol, seed = 1) {
   return ['no-errors', 'done'].map((claim) => getVerdict(result, claim).outcome);
 }
 
-const JOBS = [
+const PLAIN_JOBS = [
   ['counts to a limit', '', onStep('if (++me.state.n >= 1e7) finish(me)')],
+  ['ends by a rare chance', '', onStep('if (me.chance(0.000001)) finish(me)')],
+];
+
+const JOBS = [
   ['tests for equality', '', onStep('if (++me.state.n === 54_321) finish(me)')],
   ['has a computed limit', '', onStep('if (me.state.n++ === 24 * 60 * 60 - 1) finish(me)')],
   [
@@ -150,7 +154,6 @@ const JOBS = [
     ],
     ['in a hash', '', '(Math.imul(++me.state.n, 2654435761) >>> 0) < 1000'],
     ['in a chain of hashes', '', '(me.state.n = (me.state.n * 1103 + 12345) % 999983) === 77'],
-    ['by a rare chance', '', 'me.chance(0.000001)'],
     ['by a rare draw', '', 'me.random(1, 1e6) === 7'],
     ['by a streak of luck', '', '(me.state.n = me.chance(0.5) ? me.state.n + 1 : 0) === 25'],
   ].map(([where, outside, test]) => [
@@ -248,9 +251,12 @@ const JOBS = [
   ],
 ];
 
-it.each(chooseShare('slow jobs', JOBS))('cannot decide a job that %s', (_, state, job) => {
-  expect(judge(loadBody(toProtocol(state, job)))).toEqual(['unknown', 'unknown']);
-});
+it.each([...PLAIN_JOBS, ...chooseShare('slow jobs', JOBS)])(
+  'cannot decide a job that %s',
+  (_, state, job) => {
+    expect(judge(loadBody(toProtocol(state, job)))).toEqual(['unknown', 'unknown']);
+  },
+);
 
 const ROUTINES = [
   ['only counts', '', onStep('me.state.n++')],

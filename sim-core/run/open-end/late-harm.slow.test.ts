@@ -36,11 +36,33 @@ it.each(CASES)(
   },
 );
 
-it.each(CASES)('follows missed beats after a user’s crash (durable: %j)', (durable, outcome) => {
-  const { scenario, spec } = loadBody(toSession(durable, HANDLERS));
+/** No seed has this crash, so no long run has shown its effect. */
+function judgeWithCrash(body, node, time) {
+  const { scenario, spec } = loadBody(body);
   const interventions = [
-    { do: 'fault', at: ms(700), fault: { type: 'crash', node: 's' } },
-    { do: 'fault', at: ms(800), fault: { type: 'restart', node: 's' } },
+    { do: 'fault', at: ms(time), fault: { type: 'crash', node } },
+    { do: 'fault', at: ms(time + 100), fault: { type: 'restart', node } },
   ];
-  expect(getVerdict(run(scenario, { ...spec, interventions }), 'online').outcome).toBe(outcome);
+  return getVerdict(run(scenario, { ...spec, interventions }), 'online').outcome;
+}
+
+it.each(CASES)('follows missed beats after a user’s crash (durable: %j)', (durable, outcome) => {
+  expect(judgeWithCrash(toSession(durable, HANDLERS), 's', 700)).toBe(outcome);
+});
+
+it.each([
+  [[], 'violated'],
+  [['seq'], 'holds'],
+])('follows one of two workers whose beats are stale (durable: %j)', (durable, outcome) => {
+  const body = `const w = sim.role('w', { names: ['a', 'b'], state: { seq: 0 },
+      durable: ${JSON.stringify(durable)} });
+    const m = sim.role('m', { state: { peers: {}, isOnline: true } });
+    w.repeat((me) => { me.send(m, 'beat', { seq: ++me.state.seq }); me.sleep(100); });
+    m.on('beat', (me, { seq }, { from }) => {
+      if (seq > (me.state.peers[from]?.seq ?? 0)) me.state.peers[from] = { seq, at: me.now() }; });
+    m.repeat((me) => { me.sleep(100);
+      me.state.isOnline &&= Object.values(me.state.peers).every(({ at }) => me.now() - at < 3000);
+    });
+    sim.atEnd('online', () => m.state.isOnline);`;
+  expect(judgeWithCrash(body, 'a', 5000)).toBe(outcome);
 });

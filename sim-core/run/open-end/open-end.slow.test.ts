@@ -324,25 +324,3 @@ it('passes the check of a slow timer', () => {
         .filter(({ ok }) => !ok),
     ).toEqual([]);
 });
-
-it.each([
-  [[], 1, 'violated'],
-  [[], 2, 'violated'],
-  [['seq'], 2, 'holds'],
-])(
-  'follows beats that are stale after a restart (durable: %j, %i workers)',
-  (durable, count, outcome) => {
-    const body = `const w = sim.role('w', { count: ${count}, state: { seq: 0 },
-      durable: ${JSON.stringify(durable)} });
-    const m = sim.role('m', { state: { peers: {}, done: true } });
-    w.repeat((me) => { me.send(m, 'beat', { seq: ++me.state.seq }); me.sleep(100); });
-    m.on('beat', (me, { seq }, { from }) => {
-      if (seq > (me.state.peers[from]?.seq ?? 0)) me.state.peers[from] = { seq, at: me.now() }; });
-    m.repeat((me) => { me.sleep(100);
-      if (Object.values(me.state.peers).some(({ at }) => me.now() - at > 3000))
-        me.state.done = false; });
-    sim.crash(w.names[0], { at: 5000, for: 100 });
-    sim.atEnd('done', () => m.state.done);`;
-    expect(runBody(body, 'done').outcome).toBe(outcome);
-  },
-);

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { toSource, unwrap } from '../../../testing/user-protocol.ts';
+import { loadTrustedProgram } from '../load-trusted.ts';
+import { withSettlingTest } from './read-code.ts';
+
+const rising = (start, change) => [
+  { kind: 'value', isInside: false, low: start, high: start, change, noise: 1, steps: change },
+];
+
+/** `n` has grown from 700 to 1,400. `last` follows it, and `goal` is ahead but slower. */
+const OBSERVATIONS = {
+  fields: new Map([
+    ['n', rising(700, 700)],
+    ['last', rising(699, 700)],
+    ['goal', rising(1500, 600)],
+  ]),
+  clocks: [],
+  iterations: 100,
+  draws: 1000,
+};
+
+function hasSettled(code) {
+  const source = toSource(`sim.role('s').onTimer('t', (me) => {
+    const { n, last, goal } = me.state; ${code} });`);
+  const program = withSettlingTest(unwrap(loadTrustedProgram(source)), source);
+  return unwrap(program.build({ variant: null, parameters: {} })).hasSettled(OBSERVATIONS);
+}
+
+it.each([
+  ['if (n > 3);', 'if (n > 3000);'],
+  ['if (n > last);', 'if (n > goal);'],
+  ['if (n - last > 50);', 'if (n - last > 5000);'],
+  ['if (n % 7 === 0);', 'if (n % 7000 === 0);'],
+  ['if (n % 7 && n % 11);', 'if (n % 101 && n % 103);'],
+  ['if (Math.floor(n / 10));', 'if (Math.floor(n / 9000));'],
+  ['const is = (a) => a === 2 ** 3; is(n);', 'const is = (a) => a === 2 ** 12; is(n);'],
+  ['new Set([5, 6]).has(n);', 'new Set([5, 6000]).has(n);'],
+  ['delete { 5: true }[n];', 'delete { 5000: true }[n];'],
+  ['me.sleep(Math.log(n));', 'if (Math.log(n) > 10);'],
+  ['me.note(`at ${n}`);', 'me.helper(n);'],
+  ['for (let i = 0; i < 30; i++);', 'for (let i = 0; i < 30; i++) for (let j = 0; j < 30; j++);'],
+  ['if (me.random(1, 20) === 1);', 'if (me.random(1, 20) === 1 && me.random(1, 20) === 1);'],
+])('settles %s but not %s', (settled, open) => {
+  expect([hasSettled(settled), hasSettled(open)]).toEqual([true, false]);
+});
