@@ -36,14 +36,14 @@ it.each(CASES)(
   },
 );
 
-/** No seed has this crash, so no long run has shown its effect. */
-function judgeWithCrash(body, node, time) {
+/** No seed has this crash, and a search’s trial takes no long run to see its effect. */
+function judgeWithCrash(body, node, time, options = { skipFingerprint: true }) {
   const { scenario, spec } = loadBody(body);
   const interventions = [
     { do: 'fault', at: ms(time), fault: { type: 'crash', node } },
     { do: 'fault', at: ms(time + 100), fault: { type: 'restart', node } },
   ];
-  return getVerdict(run(scenario, { ...spec, interventions }), 'online').outcome;
+  return getVerdict(run(scenario, { ...spec, interventions }, options), 'online').outcome;
 }
 
 it.each(CASES)('follows missed beats after a user’s crash (durable: %j)', (durable, outcome) => {
@@ -66,3 +66,10 @@ it.each([
     sim.atEnd('online', () => m.state.isOnline);`;
   expect(judgeWithCrash(body, 'a', 5000)).toBe(outcome);
 });
+
+it.each(CASES)(
+  'follows a script’s count after a user’s crash (durable: %j)',
+  (durable, outcome) => {
+    expect(judgeWithCrash(toSession(durable, SCRIPT), 's', 700, {})).toBe(outcome);
+  },
+);

@@ -23,6 +23,9 @@ const MAX_COPY_EVENTS = 100_000;
 
 const MAX_PROBED_SEEDS = 5;
 
+/** Each edit in the page waits for this many more events. */
+const EDITED_EVENTS = 2000;
+
 export class OpenRun implements OpenEndedRun {
   readonly claims: readonly Claim[];
   readonly recorder: Recorder;
@@ -41,9 +44,15 @@ export class OpenRun implements OpenEndedRun {
   ) {
     const { openEnd, claims } = cluster;
     const watched = createEndClaims(openEnd);
-    const { trials, ...seeds } = getPrecedents(openEnd);
+    const { trials, edits, ...seeds } = getPrecedents(openEnd);
     const findOutlook = (claim: string) => trials.get(claim) ?? seeds.findOutlook(claim);
-    this.precedents = isTrial ? { ...seeds, findOutlook } : seeds;
+    let ownDelay: Micros | undefined;
+    const findDelay = (): Micros => {
+      ownDelay ??= isTrial ? edits.delay : probeEdits(openEnd, createWorld);
+      edits.delay = Math.max(edits.delay, ownDelay);
+      return Math.max(ownDelay, seeds.findDelay());
+    };
+    this.precedents = { ...seeds, findDelay, ...(isTrial && { findOutlook }) };
     this.trials = trials;
     this.stuck = watched.find(({ claim }) => claim.name === NOT_STUCK)?.monitor;
     this.planner = createPlanner(cluster, watched, this.precedents, null);
@@ -202,7 +211,11 @@ function lookAhead(
  * Only a trial may also rely on the long run of an earlier trial. A search repeats the trial that
  * it reports as an ordinary run.
  */
-type Memory = Precedents & { readonly trials: Map<string, Outlook> };
+type Memory = Precedents & {
+  readonly trials: Map<string, Outlook>;
+  /** The longest delay that an edited run has shown. */
+  readonly edits: { delay: Micros };
+};
 
 const known = new WeakMap<object, Memory>();
 
@@ -210,6 +223,7 @@ function getPrecedents(openEnd: OpenEnd): Memory {
   const precedents = known.get(openEnd.key) ?? {
     ...createPrecedents(openEnd),
     trials: new Map(),
+    edits: { delay: 0 },
   };
   known.set(openEnd.key, precedents);
   return precedents;
@@ -248,7 +262,7 @@ function createSeed(cluster: Cluster, own: Pick<RunSpec, 'seed' | 'interventions
 
 function probeWithoutFaults(openEnd: OpenEnd): Probe {
   const own = { seed: 1, interventions: [{ do: 'noFaults' }] } as const;
-  const { ending, events, planner, violatesBy } = runProbe(openEnd, own);
+  const { ending, events, planner, violatesBy } = runProbe(openEnd, (one) => createSeed(one, own));
   const eventsToRest = ending.at === Infinity ? events : null;
   return { eventsToRest, violatesBy, habits: planner.habits };
 }
@@ -258,7 +272,8 @@ function probeFaults(openEnd: OpenEnd): Micros {
   let [delay, spent] = [0, 0];
   const seeds = openEnd.createCluster().drawFaults ? MAX_PROBED_SEEDS : 0;
   for (let seed = 1; seed <= seeds && spent < openEnd.maxEventsToRest; seed++) {
-    const { events, planner, violatesBy } = runProbe(openEnd, { seed, interventions: [] });
+    const own = { seed, interventions: [] };
+    const { events, planner, violatesBy } = runProbe(openEnd, (one) => createSeed(one, own));
     const { faultAt } = planner.work;
     delay = Math.max(delay, violatesBy - (faultAt ?? Infinity));
     spent += faultAt === null ? events / 2 : events;
@@ -266,17 +281,25 @@ function probeFaults(openEnd: OpenEnd): Micros {
   return delay;
 }
 
+/** No seed has the faults that a user has added, so a copy of that run follows them. */
+function probeEdits(openEnd: OpenEnd, createWorld: WorldFactory): Micros {
+  if (!createWorld([]).interventions?.some((one) => one.do === 'fault')) return 0;
+  const short = { ...openEnd, maxEventsToRest: EDITED_EVENTS };
+  const { planner, violatesBy } = runProbe(short, () => createWorld);
+  return Math.max(0, violatesBy - (planner.work.faultAt ?? Infinity));
+}
+
 /** Takes a long run, and finds the time by which it has violated each claim that it violates. */
 function runProbe(
   openEnd: OpenEnd,
-  own: Pick<RunSpec, 'seed' | 'interventions'>,
+  getFactory: (cluster: Cluster) => WorldFactory,
 ): LookAhead & Pick<Probe, 'violatesBy'> {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
   const endClaims = createEndClaims(openEnd);
   const relapses = new Relapses(endClaims);
   const watchers = endClaims.length > 0 ? [feedClaims(endClaims), relapses.recorder] : [];
   const safety = watchSafety(cluster);
-  const createWorld = createSeed(cluster, own);
+  const createWorld = getFactory(cluster);
   const { ending, events, planner } = lookAhead(
     cluster,
     (recorders) => createWorld([...recorders, ...safety.recorders, ...watchers]),
