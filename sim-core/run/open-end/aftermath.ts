@@ -42,10 +42,10 @@ export class Sample {
     return [...this.listChanges(world), ...this.work.listFired(this.events)];
   }
 
-  /** Lists what has gone on since, and is no habit. One lost message starts only retries. */
+  /** Lists what has gone on since, and is no habit. A loss starts only retries or counts. */
   listUnusual(world: World, { activities, ranges }: Habits): string[] {
     const changes = this.work.hasFault ? this.listChanges(world) : [];
-    const straying = this.work.hasFault ? listStraying(world, this.views, ranges) : [];
+    const straying = listStraying(world, this.views, ranges);
     const all = new Set([...changes, ...straying, ...this.work.listRepeating(world, this.events)]);
     return [...all].filter((one) => !activities.has(one)).sort();
   }

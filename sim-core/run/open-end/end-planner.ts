@@ -53,8 +53,11 @@ export interface Probe {
 /** What other runs of the protocol have shown. */
 export interface Precedents {
   probe(): Probe;
-  /** How long after its last fault a long run of the first seeds has violated a claim, or 0. */
-  findDelay(): Micros;
+  /**
+   * How long after its last fault a long run has violated a claim, or 0.
+   * @param mayCount true if a node may count outside its state
+   */
+  findDelay(mayCount?: boolean): Micros;
   /** True if the first seed with this routine never leaves it, as with endless retries. */
   isEndless(routine: string): boolean;
   /** The outlook after a long run, in the first seed that leaves the claim false. */
@@ -134,7 +137,7 @@ export class EndPlanner {
   constructor(
     private readonly planned: Micros,
     private readonly claims: readonly EndClaim[],
-    private readonly context: Pick<OpenEnd, 'isFull'> & Precedents & Progress,
+    private readonly context: Pick<OpenEnd, 'isFull' | 'mayCount'> & Precedents & Progress,
     private readonly looksAhead: boolean,
   ) {
     this.first = Math.max(0, planned - WINDOW);
@@ -157,7 +160,7 @@ export class EndPlanner {
     if (isSpent) return this.conclude(world, now);
     const { eventsToRest, violatesBy, habits } = this.context.probe();
     if (!habits) this.learnHabits(world);
-    const late = eventsToRest === null ? Math.max(violatesBy, this.findLateHarm()) : 0;
+    const late = eventsToRest === null ? Math.max(violatesBy, this.findLateHarm(world)) : 0;
     if (late > this.planned && now < late + SETTLING)
       return Math.min(now + Math.max(WINDOW, Math.floor(now / 4)), late + SETTLING);
     if (this.falseClaims.length > 0) return this.looksAhead ? this.followFalse(world, now) : null;
@@ -199,12 +202,12 @@ export class EndPlanner {
     return !this.isSpent(world) && this.work.listDue(world, now).length > 0;
   }
 
-  /** Returns the time by which the last fault may still violate a claim, or 0. */
-  private findLateHarm(): Micros {
-    const { faultAt } = this.work;
-    if (faultAt === null || this.falseClaims.length > 0) return 0;
-    const delay = this.context.findDelay();
-    return delay > SETTLING ? faultAt + delay : 0;
+  /** Returns the time by which a fault or a loss may still violate a claim, or 0. */
+  private findLateHarm({ nodes }: World): Micros {
+    const { harmedAt } = this.work;
+    if (harmedAt === null || this.falseClaims.length > 0) return 0;
+    const delay = this.context.findDelay(nodes.map(viewNode).some(this.context.mayCount));
+    return delay > SETTLING ? harmedAt + delay : 0;
   }
 
   private isSpent(world: World): boolean {
@@ -259,7 +262,7 @@ export class EndPlanner {
   /** Returns the next time at which to ask, if a fault has started or stopped something. */
   private followAftermath(world: World, now: Micros, habits: Habits): Micros | null {
     const { sample, work } = this;
-    if (!sample || !(work.hasFault || work.hasLoss) || this.skippedAt !== null) return null;
+    if (!sample || work.harmedAt === null || this.skippedAt !== null) return null;
     const unusual = sample.listUnusual(world, habits);
     const changes = [
       ...unusual,

@@ -73,3 +73,20 @@ it.each(CASES)(
     expect(judgeWithCrash(toSession(durable, SCRIPT), 's', 700, {})).toBe(outcome);
   },
 );
+
+const CRASH = 'sim.crash(s, { at: [0, 1000], for: 100 });';
+const LOSS = 'sim.network({ lossRate: 0.05 });';
+
+it.each([
+  ['a crash', 'a script', CRASH, SCRIPT.replace('me.send(', 'me.sleep(200); me.send(')],
+  ['a loss', 'a script', LOSS, SCRIPT],
+  ['a loss', 'handlers', LOSS, HANDLERS],
+])('finds each seed in which %s ends the session of %s', (_, __, fault, client) => {
+  const judge = (end) =>
+    loadBody(`${toSession(['isOpen'], client)} ${fault} ${end}`)
+      .runSeeds(30, { record: false })
+      .map((result) => getVerdict(result, 'online').outcome);
+  const expected = judge('sim.duration(20_000);');
+  expect([expected[0], new Set(expected).size]).toEqual(['holds', 2]);
+  expect(judge('')).toEqual(expected);
+});

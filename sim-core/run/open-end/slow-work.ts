@@ -68,7 +68,7 @@ export class SlowWork {
   disturbedAt: Micros = 0;
   /** The time of the last fault, repair or command. A lost message is none. */
   faultAt: Micros | null = null;
-  hasLoss = false;
+  private firstLossAt: Micros | null = null;
   readonly rhythms = new Rhythms();
   private readonly timers = new Map<string, Map<string, TimerHistory>>();
   /** The running timers, by the event that set them. */
@@ -84,6 +84,11 @@ export class SlowWork {
     return this.faultAt !== null;
   }
 
+  /** The time of the last fault, or else of the first loss. Random losses have no last one. */
+  get harmedAt(): Micros | null {
+    return this.faultAt ?? this.firstLossAt;
+  }
+
   see(event: TraceEvent): void {
     const { kind, index, cause, at, node, part, type, data, why } = event;
     if (kind === 'timerFired' || kind === 'deliver' || (kind === 'lose' && why === 'loss'))
@@ -97,7 +102,7 @@ export class SlowWork {
       if (at > this.since) this.sent.set(part, (this.sent.get(part) ?? new Set()).add(type));
     } else if (kind === 'deliver' || kind === 'lose') {
       this.arrivals.set(type, (this.arrivals.get(type) ?? 0) + 1);
-      this.hasLoss ||= kind === 'lose';
+      if (kind === 'lose') this.firstLossAt ??= at;
     } else if (DISTURBANCES.has(kind)) {
       this.disturbedAt = this.faultAt = at;
     }

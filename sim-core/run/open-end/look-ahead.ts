@@ -1,0 +1,89 @@
+/** A copy of a run, which goes on until its planner has decided how the run ends. */
+import type { Recorder } from '../../kernel/recorder.ts';
+import { runWorld } from '../../kernel/run-world.ts';
+import type { World } from '../../kernel/world.ts';
+import type { Cluster, GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
+import { EndPlanner, type EndClaim, type Ending, type Precedents } from './end-planner.ts';
+import type { WorldFactory } from './far-work.ts';
+import type { SlowWork } from './slow-work.ts';
+
+const MAX_COPY_EVENTS = 100_000;
+
+export type OpenCluster = Cluster & { readonly openEnd: OpenEnd };
+
+export function createEndClaims({ claims }: OpenEnd): EndClaim[] {
+  return claims.map((claim) => ({ claim, monitor: claim.monitor() }));
+}
+
+/** @param copy null for the run itself, which does not look ahead */
+export function createPlanner(
+  { ends = 0, openEnd: { isFull, mayCount } }: OpenCluster,
+  claims: readonly EndClaim[],
+  precedents: Precedents,
+  copy: { readonly growth: GrowthWatcher | undefined } | null,
+): EndPlanner {
+  const mayProgress = () => copy?.growth?.mayProgress() ?? false;
+  return new EndPlanner(
+    ends,
+    claims,
+    { ...precedents, isFull, mayCount, mayProgress },
+    copy !== null,
+  );
+}
+
+export function toRecorder({ work }: EndPlanner, claims: readonly EndClaim[]): Recorder {
+  if (claims.length === 0) return { ignoresPayloadText: true, event: (event) => work.see(event) };
+  return feedClaims(claims, work);
+}
+
+export function feedClaims(claims: readonly EndClaim[], work?: SlowWork): Recorder {
+  return {
+    event(event) {
+      work?.see(event);
+      for (const { monitor } of claims) monitor.see(event);
+    },
+    changed(event, system) {
+      for (const { monitor } of claims) monitor.seeSystem?.(event, system);
+    },
+  };
+}
+
+export interface LookAhead {
+  readonly ending: Ending;
+  readonly events: number;
+  readonly planner: EndPlanner;
+}
+
+/** Runs a copy from the start, until its planner has decided. */
+export function lookAhead(
+  cluster: OpenCluster,
+  createWorld: WorldFactory,
+  precedents: Precedents,
+): LookAhead {
+  const claims = createEndClaims(cluster.openEnd);
+  const growth = claims.length > 0 ? cluster.watchGrowth?.() : undefined;
+  const planner = createPlanner(cluster, claims, precedents, { growth });
+  const { repetition, rareTimers } = planner;
+  const spec = createWorld([
+    toRecorder(planner, claims),
+    { event: (one) => repetition.see(one) },
+    ...(claims.length > 0 ? [rareTimers.recorder] : []),
+  ]);
+  const found: { ending?: Ending; world?: World } = {};
+  const { ended, events } = runWorld({
+    ...spec,
+    bounds: { ...spec.bounds, events: MAX_COPY_EVENTS },
+    stepper: repetition.watch(growth?.watch(spec.stepper) ?? spec.stepper),
+    ends: planner.first,
+    postponeEnd(world, now) {
+      const next = planner.plan(world, now);
+      found.world = world;
+      if (typeof next === 'number') return next;
+      if (next) found.ending = next;
+      return now;
+    },
+  });
+  const ending = found.ending ?? (found.world && planner.finish(found.world, ended === 'quiet'));
+  const atRest: Ending = { at: Infinity, outlooks: new Map(), routine: null, isEndless: false };
+  return { ending: ending ?? atRest, events, planner };
+}
