@@ -274,8 +274,6 @@ export interface OpenEnd {
   readonly claims: readonly Claim[];
   /** True if the node could not go on much longer, because of a limit of the simulator. */
   readonly isFull: (node: NodeView) => boolean;
-  /** True if the node may count outside its state, in a script's variable or a child machine. */
-  readonly mayCount: (node: NodeView) => boolean;
   /** It never rests if its run without faults is still busy after this many more events. */
   readonly maxEventsToRest: number;
   /** Returns the cluster of the protocol's seeded runs. */

@@ -28,9 +28,6 @@ const BOUNDS = { events: 100_000, bytes: 20_000_000, time: MAX_RUN_TIME };
 /** A script fails at 1,000 waits (`runtime/script.ts`), which a longer run must not cause. */
 const LONG_JOURNAL = 700;
 
-/** A script that has waited this often may be in a loop. */
-const LOOP_JOURNAL = 3;
-
 const MIN_PACE = ms(1);
 
 /** Receives the reply to each step, with its source lines. */
@@ -77,8 +74,7 @@ function createOpenEnd(build: Build, claims: readonly Claim[]): OpenEnd {
   const stuck = createStuckClaim(build);
   return {
     claims: [...claims.filter(({ name }) => ids.includes(name)), ...(stuck ? [stuck] : [])],
-    isFull: ({ fields }) => hasJournal(fields[RUNTIME_FIELD] ?? null, LONG_JOURNAL),
-    mayCount: ({ fields }) => mayCount(fields[RUNTIME_FIELD] ?? null),
+    isFull: ({ fields }) => hasLongJournal(fields[RUNTIME_FIELD] ?? null),
     // A machine's step takes many calls, which are slow in a sandbox.
     maxEventsToRest: declaration.roles.some(({ machine }) => machine) ? 2000 : 10_000,
     createCluster: () => createCluster(build, null),
@@ -87,15 +83,10 @@ function createOpenEnd(build: Build, claims: readonly Claim[]): OpenEnd {
   };
 }
 
-function mayCount(runtime: Json): boolean {
-  const children = Object.values(getFields(getFields(runtime)['invoked'] ?? null));
-  return hasJournal(runtime, LOOP_JOURNAL) || children.some((one) => 'context' in getFields(one));
-}
-
-function hasJournal(runtime: Json, length: number): boolean {
+function hasLongJournal(runtime: Json): boolean {
   const requests = Object.values(getFields(getFields(runtime)['requests'] ?? null));
   return [getScript(runtime), ...requests.map(getFields)].some(
-    ({ journal }) => Array.isArray(journal) && journal.length >= length,
+    ({ journal }) => Array.isArray(journal) && journal.length >= LONG_JOURNAL,
   );
 }
 

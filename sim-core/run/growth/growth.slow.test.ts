@@ -203,6 +203,12 @@ const JOBS = [
     onStep(`me.state.wheels = me.state.wheels.map((at, i) => (at + 1) % [17, 19, 23][i]);
       if (me.state.wheels.every((at) => at === 0)) finish(me)`),
   ],
+  [
+    'overrides its timer with a slow backoff',
+    '',
+    `monitor.on('data', (me) => me.setTimer('idle', 4000)); monitor.onTimer('idle', finish);
+    ${onStep(`me.send(monitor, 'data'); me.setTimer('step', 1000 + ++me.state.n / 10)`)}`,
+  ],
   ['switches on its count', '', onStep('switch (++me.state.n) { case 9000: finish(me) }')],
   [
     'catches up with a producer',

@@ -228,7 +228,9 @@ function listJournals(step: Step): Named[] {
 }
 
 function listTimers({ result }: Step): Named[] {
-  return result.effects.flatMap(({ type, params }) =>
+  const settings = result.effects.flatMap(({ type, params }) =>
     type === 'setTimer' && params.range ? [[params.name, params.range.high] as const] : [],
   );
+  // A later setting of a timer replaces an earlier one.
+  return [...new Map(settings)];
 }

@@ -1,14 +1,13 @@
 /**
  * What a fault has started beside a heartbeat, such as a loop of retries: timers that keep firing
  * and fields that keep changing, although they do not in the run without faults. Also what
- * it has stopped (`rhythms.ts`, `pulses.ts`).
+ * it has stopped (`rhythms.ts`).
  */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { NodeState, World } from '../../kernel/world.ts';
 import type { NodeView } from '../../trace/event.ts';
-import { listStraying, type Ranges } from './pulses.ts';
 import { MAX_PERIOD, type Rhythm } from './rhythms.ts';
 import type { SlowWork } from './slow-work.ts';
 
@@ -17,9 +16,6 @@ export interface Habits {
   /** The timers that fire and the fields that change, each with its role. */
   readonly activities: ReadonlySet<string>;
   readonly rhythms: readonly Rhythm[];
-  /** For each node, the fields of the values that keep changing (`pulses.ts`). */
-  readonly pulses: readonly string[][];
-  readonly ranges: Ranges;
   /** The last state of each node. */
   readonly views: readonly NodeView[];
 }
@@ -27,7 +23,7 @@ export interface Habits {
 /** The states at one moment of a run. */
 export class Sample {
   readonly views: readonly NodeView[];
-  readonly events: number;
+  private readonly events: number;
 
   constructor(
     { nodes, events }: World,
@@ -42,11 +38,10 @@ export class Sample {
     return [...this.listChanges(world), ...this.work.listFired(this.events)];
   }
 
-  /** Lists what has gone on since, and is no habit. A loss starts only retries or counts. */
-  listUnusual(world: World, { activities, ranges }: Habits): string[] {
+  /** Lists what has gone on since, and is no habit. One lost message starts only retries. */
+  listUnusual(world: World, { activities }: Habits): string[] {
     const changes = this.work.hasFault ? this.listChanges(world) : [];
-    const straying = listStraying(world, this.views, ranges);
-    const all = new Set([...changes, ...straying, ...this.work.listRepeating(world, this.events)]);
+    const all = new Set([...changes, ...this.work.listRepeating(world, this.events)]);
     return [...all].filter((one) => !activities.has(one)).sort();
   }
 

@@ -19,7 +19,6 @@ import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
-import { findRanges, listPulses, listStalled } from './pulses.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
@@ -55,9 +54,9 @@ export interface Precedents {
   probe(): Probe;
   /**
    * How long after its last fault a long run has violated a claim, or 0.
-   * @param mayCount true if a node may count outside its state
+   * @param calm the time that the run reaches in any case
    */
-  findDelay(mayCount?: boolean): Micros;
+  findDelay(calm: Micros): Micros;
   /** True if the first seed with this routine never leaves it, as with endless retries. */
   isEndless(routine: string): boolean;
   /** The outlook after a long run, in the first seed that leaves the claim false. */
@@ -121,13 +120,10 @@ export class EndPlanner {
   private routine: string | null = null;
   private isEndless = false;
   private sample: Sample | null = null;
-  /** The first sample after the last fault. */
-  private calmSample: Sample | null = null;
   /** Where the run began to follow what a fault has started, and what that was. */
   private aftermath: { events: number; unusual: readonly string[]; hasNews: boolean } | null = null;
   /** Only the probe collects these. */
   private readonly activities = new Set<string>();
-  private readonly samples: Sample[] = [];
   private readonly load = new Load();
   private rounds = 0;
   /** The last answer of `mayProgress`, and the number of events at which it was given. */
@@ -137,7 +133,7 @@ export class EndPlanner {
   constructor(
     private readonly planned: Micros,
     private readonly claims: readonly EndClaim[],
-    private readonly context: Pick<OpenEnd, 'isFull' | 'mayCount'> & Precedents & Progress,
+    private readonly context: Pick<OpenEnd, 'isFull'> & Precedents & Progress,
     private readonly looksAhead: boolean,
   ) {
     this.first = Math.max(0, planned - WINDOW);
@@ -155,12 +151,12 @@ export class EndPlanner {
     const calm = isSpent ? now : Math.max(this.planned, this.work.disturbedAt + SETTLING);
     if (now < calm - WINDOW) return calm - WINDOW;
     this.examine(world, now, now >= calm);
-    if (now < calm || !this.sample) this.calmSample = this.sample = new Sample(world, this.work);
+    if (now < calm || !this.sample) this.sample = new Sample(world, this.work);
     if (now < calm) return calm;
     if (isSpent) return this.conclude(world, now);
     const { eventsToRest, violatesBy, habits } = this.context.probe();
     if (!habits) this.learnHabits(world);
-    const late = eventsToRest === null ? Math.max(violatesBy, this.findLateHarm(world)) : 0;
+    const late = Math.max(eventsToRest === null ? violatesBy : 0, this.findLateHarm(calm));
     if (late > this.planned && now < late + SETTLING)
       return Math.min(now + Math.max(WINDOW, Math.floor(now / 4)), late + SETTLING);
     if (this.falseClaims.length > 0) return this.looksAhead ? this.followFalse(world, now) : null;
@@ -171,22 +167,7 @@ export class EndPlanner {
 
   get habits(): Habits {
     const rhythms = this.work.rhythms.listLasting();
-    const events = this.sample?.events ?? 0;
-    const moments = [1 / 2, 3 / 4, 1].map((share) => {
-      return this.samples.findLast((one) => one.events <= share * events)?.views ?? [];
-    });
-    const pulses = listPulses(moments);
-    const ranges = findRanges(
-      this.samples.map(({ views }) => views),
-      pulses,
-    );
-    return {
-      activities: this.activities,
-      rhythms,
-      pulses,
-      ranges,
-      views: this.sample?.views ?? [],
-    };
+    return { activities: this.activities, rhythms, views: this.sample?.views ?? [] };
   }
 
   /** Returns the ending of a copy that has come to rest, or that a bound has cut off. */
@@ -203,11 +184,11 @@ export class EndPlanner {
   }
 
   /** Returns the time by which a fault or a loss may still violate a claim, or 0. */
-  private findLateHarm({ nodes }: World): Micros {
+  private findLateHarm(calm: Micros): Micros {
     const { harmedAt } = this.work;
     if (harmedAt === null || this.falseClaims.length > 0) return 0;
-    const delay = this.context.findDelay(nodes.map(viewNode).some(this.context.mayCount));
-    return delay > SETTLING ? harmedAt + delay : 0;
+    const late = harmedAt + this.context.findDelay(calm);
+    return late > calm ? late : 0;
   }
 
   private isSpent(world: World): boolean {
@@ -256,7 +237,6 @@ export class EndPlanner {
     const { sample, work } = this;
     for (const one of sample?.listActivities(world) ?? []) this.activities.add(one);
     this.sample = new Sample(world, work);
-    this.samples.push(this.sample);
   }
 
   /** Returns the next time at which to ask, if a fault has started or stopped something. */
@@ -267,7 +247,6 @@ export class EndPlanner {
     const changes = [
       ...unusual,
       ...work.rhythms.listLapsed(world, habits.rhythms, work.faultAt ?? 0),
-      ...listStalled(world, (this.calmSample ?? sample).views, habits.pulses),
     ];
     if (world.events >= (this.aftermath?.events ?? Infinity) + AFTERMATH_EVENTS) {
       this.isEndless = changes.length > 0 && !this.aftermath?.hasNews;

@@ -36,14 +36,13 @@ it.each(CASES)(
   },
 );
 
-/** No seed has this crash, and a search’s trial takes no long run to see its effect. */
-function judgeWithCrash(body, node, time, options = { skipFingerprint: true }) {
+function judgeWithCrash(body, node, time) {
   const { scenario, spec } = loadBody(body);
   const interventions = [
     { do: 'fault', at: ms(time), fault: { type: 'crash', node } },
     { do: 'fault', at: ms(time + 100), fault: { type: 'restart', node } },
   ];
-  return getVerdict(run(scenario, { ...spec, interventions }, options), 'online').outcome;
+  return getVerdict(run(scenario, { ...spec, interventions }), 'online').outcome;
 }
 
 it.each(CASES)('follows missed beats after a user’s crash (durable: %j)', (durable, outcome) => {
@@ -70,7 +69,7 @@ it.each([
 it.each(CASES)(
   'follows a script’s count after a user’s crash (durable: %j)',
   (durable, outcome) => {
-    expect(judgeWithCrash(toSession(durable, SCRIPT), 's', 700, {})).toBe(outcome);
+    expect(judgeWithCrash(toSession(durable, SCRIPT), 's', 700)).toBe(outcome);
   },
 );
 
@@ -88,5 +87,80 @@ it.each([
       .map((result) => getVerdict(result, 'online').outcome);
   const expected = judge('sim.duration(20_000);');
   expect([expected[0], new Set(expected).size]).toEqual(['holds', 2]);
+  expect(judge('')).toEqual(expected);
+});
+
+it('waits for a lease that outlasts a run’s own copy', () => {
+  const protocol = loadBody(`const w = sim.role('w');
+    const s = sim.role('s', { state: { until: 90_000, isOnline: true } });
+    w.onStart((me) => { me.setTimer('beat', 100); me.setTimer('renew', 20_000); });
+    w.onRestart((me) => me.setTimer('beat', 100));
+    w.onTimer('beat', (me) => { me.send(s, 'beat'); me.setTimer('beat', 100); });
+    w.onTimer('renew', (me) => { me.send(s, 'renew'); me.setTimer('renew', 20_000); });
+    s.on('renew', (me) => void (me.state.until = me.now() + 90_000));
+    s.on('beat', (me) => void (me.state.isOnline &&= me.now() < me.state.until));
+    sim.crash(w, { at: 500, for: 100 });
+    sim.atEnd('online', () => s.state.isOnline);`);
+  expect(getVerdict(protocol.run(2), 'online').outcome).toBe('violated');
+});
+
+it('waits for a stale read that follows a crash by five seconds', () => {
+  const protocol = loadBody(`const s = sim.role('s', { state: { value: null, ticks: 0 } });
+    s.onRestart((me) => void (me.state.ticks = 1));
+    s.on('get', (me) => { if (me.state.ticks > 0) me.state.ticks++;
+      me.reply('got', { value: me.state.ticks > 25 ? 0 : 1 }); });
+    sim.role('c', { state: { isNew: true } }).repeat((me) => {
+      if (me.state.isNew) { me.invoke('write', { value: 1 }); me.ok(); me.state.isNew = false; }
+      me.sleep(200); me.invoke('read');
+      const got = me.call(s, 'get', {}, { reply: 'got', timeout: 100 });
+      if (got) me.ok(got.body.value); else me.fail('timeout'); });
+    sim.crash(s, { at: 500, for: 100 });
+    sim.linearizable('register');`);
+  const { verdicts } = protocol.run();
+  expect(verdicts.map(({ outcome }) => outcome)).toEqual(['holds', 'violated', 'holds']);
+});
+
+const GRACE = `const n = sim.role('n', { count: 3, state: { holds: false } });
+  const s = sim.role('s', { state: { owner: '', startedAt: -1e9 } });
+  n.onStart((me) => me.setTimer('tick', [10, 100]));
+  n.onTimer('tick', (me) => { me.send(s, 'acquire'); me.setTimer('tick', 100); me.mark('ask'); });
+  n.on('granted', (me) => void (me.state.holds = true));
+  s.onRestart((me) => void (me.state.startedAt = me.now()));
+  s.on('acquire', (me, _, { from }) => {
+    if (me.now() - me.state.startedAt < 4000 || me.state.owner) return;
+    me.state.owner = from; me.reply('granted'); });
+  sim.always('safe', ({ marks }) =>
+    marks.length === 0 || n.states.filter(({ holds }) => holds).length <= 1);`;
+
+const RETRIES = `const c = sim.role('c', { state: { tries: 0, isSafe: true } });
+  const s = sim.role('s');
+  c.onStart((me) => { me.setTimer('ask', 500); });
+  c.onTimer('ask', (me) => { me.send(s, 'ask'); me.setTimer('ask', 200);
+    if (++me.state.tries === 40 && me.chance(0.3)) me.state.isSafe = false; });
+  s.on('ask', (me) => me.reply('ok'));
+  c.on('ok', (me) => me.cancelTimer('ask'));
+  sim.crash(s, { at: 100 });
+  sim.always('safe', () => c.state.isSafe);`;
+
+const LAST_MOMENT = `const c = sim.role('c');
+  const s = sim.role('s', { state: { seen: 0, checks: 0, isSafe: true } });
+  c.repeat((me) => { me.sleep(250); me.send(s, me.now() === 1750 ? 'key' : 'beat'); });
+  s.on('key', (me) => void me.state.seen++);
+  s.on('beat', (me) => { if (me.now() > 2400 && !me.state.seen) me.state.isSafe = false; });
+  sim.network({ lossRate: 0.1 });
+  sim.always('safe', () => s.state.isSafe);`;
+
+it.each([
+  ['a grace period', `${GRACE} sim.crash(s, { at: [200, 1000], for: 100 });`],
+  ['a late crash among marks', `${GRACE} sim.crash(s, { at: [12_000, 13_000], for: 100 });`],
+  ['retries in a protocol that usually rests', RETRIES],
+  ['a loss just before the end', LAST_MOMENT],
+])('agrees with a long run in each seed, after %s', (_, body) => {
+  const judge = (end) =>
+    loadBody(body + end)
+      .runSeeds(20, { record: false })
+      .map((result) => getVerdict(result, 'safe').outcome);
+  const expected = judge('sim.duration(20_000);');
+  expect(new Set(expected).size).toBe(2);
   expect(judge('')).toEqual(expected);
 });

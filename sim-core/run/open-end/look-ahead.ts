@@ -17,18 +17,13 @@ export function createEndClaims({ claims }: OpenEnd): EndClaim[] {
 
 /** @param copy null for the run itself, which does not look ahead */
 export function createPlanner(
-  { ends = 0, openEnd: { isFull, mayCount } }: OpenCluster,
+  { ends = 0, openEnd: { isFull } }: OpenCluster,
   claims: readonly EndClaim[],
   precedents: Precedents,
   copy: { readonly growth: GrowthWatcher | undefined } | null,
 ): EndPlanner {
   const mayProgress = () => copy?.growth?.mayProgress() ?? false;
-  return new EndPlanner(
-    ends,
-    claims,
-    { ...precedents, isFull, mayCount, mayProgress },
-    copy !== null,
-  );
+  return new EndPlanner(ends, claims, { ...precedents, isFull, mayProgress }, copy !== null);
 }
 
 export function toRecorder({ work }: EndPlanner, claims: readonly EndClaim[]): Recorder {

@@ -31,15 +31,11 @@ export class OpenRun implements OpenEndedRun {
     const watched = createEndClaims(openEnd);
     const { trials, probed, ...seeds } = getPrecedents(openEnd);
     const findOutlook = (claim: string) => trials.get(claim) ?? seeds.findOutlook(claim);
-    let isEdited: boolean | undefined;
     let ownDelay: Micros | undefined;
-    const findDelay = (mayCount = false): Micros => {
-      isEdited ??= Boolean(createWorld([]).interventions?.length);
-      // No other seed has a user's edits, and no habit shows what a hidden count does.
-      if (!mayCount && !isEdited) return seeds.findDelay();
-      ownDelay ??= isTrial ? probed.delay : probeRun(openEnd, createWorld);
+    const findDelay = (calm: Micros): Micros => {
+      ownDelay ??= isTrial ? probed.delay : probeRun(openEnd, createWorld, calm);
       probed.delay = Math.max(probed.delay, ownDelay);
-      return Math.max(ownDelay, seeds.findDelay());
+      return Math.max(ownDelay, seeds.findDelay(calm));
     };
     this.precedents = { ...seeds, findDelay, ...(isTrial && { findOutlook }) };
     this.trials = trials;

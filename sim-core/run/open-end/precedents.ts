@@ -14,10 +14,8 @@ import { Relapses } from './relapses.ts';
 /** The search for a precedent stops after this many events. A long run counts as a third. */
 const PRECEDENT_EVENTS = 30_000;
 
-const MAX_PROBED_SEEDS = 5;
-
-/** A run's own copy is shorter than a probe, because each seed and each edit may pay for it. */
-const OWN_EVENTS = 1000;
+/** A run's own copy is shorter than a probe, because each seed pays for it. */
+const OWN_EVENTS = 2000;
 
 /**
  * The seeds' precedents depend only on the protocol, so no run's verdict depends on earlier runs.
@@ -80,24 +78,23 @@ function probeWithoutFaults(openEnd: OpenEnd): Probe {
   return { eventsToRest, violatesBy, habits: planner.habits };
 }
 
-/** Gives the first seeds with faults the events of one long run. */
+/** The first seed gets a longer copy, for harm that a run's own copy does not reach. */
 function probeFaults(openEnd: OpenEnd): Micros {
-  let [delay, spent] = [0, 0];
-  const seeds = openEnd.createCluster().drawFaults ? MAX_PROBED_SEEDS : 0;
-  for (let seed = 1; seed <= seeds && spent < openEnd.maxEventsToRest; seed++) {
-    const own = { seed, interventions: [] };
-    const { events, planner, violatesBy } = runProbe(openEnd, (one) => createSeed(one, own));
-    const { faultAt } = planner.work;
-    delay = Math.max(delay, violatesBy - (faultAt ?? Infinity));
-    spent += faultAt === null ? events / 2 : events;
-  }
-  return delay;
+  const own = { seed: 1, interventions: [] };
+  if (!openEnd.createCluster().drawFaults) return 0;
+  const { planner, violatesBy } = runProbe(openEnd, (one) => createSeed(one, own));
+  return Math.max(0, violatesBy - (planner.work.faultAt ?? Infinity));
 }
 
 /** Returns how long after its last fault a copy of this very run violates a claim, or 0. */
-export function probeRun(openEnd: OpenEnd, createWorld: WorldFactory): Micros {
+export function probeRun(openEnd: OpenEnd, createWorld: WorldFactory, calm: Micros): Micros {
   const short = { ...openEnd, maxEventsToRest: OWN_EVENTS };
-  const { planner, violatesBy } = runProbe(short, () => createWorld);
+  const watch = ({ claims }: Cluster) =>
+    watchSafety(
+      claims.filter(({ kind }) => kind === 'always'),
+      calm,
+    );
+  const { planner, violatesBy } = runProbe(short, () => createWorld, watch);
   return Math.max(0, violatesBy - (planner.work.harmedAt ?? Infinity));
 }
 
@@ -105,12 +102,13 @@ export function probeRun(openEnd: OpenEnd, createWorld: WorldFactory): Micros {
 function runProbe(
   openEnd: OpenEnd,
   getFactory: (cluster: Cluster) => WorldFactory,
+  watch = watchStates,
 ): LookAhead & Pick<Probe, 'violatesBy'> {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
   const endClaims = createEndClaims(openEnd);
   const relapses = new Relapses(endClaims);
   const watchers = endClaims.length > 0 ? [feedClaims(endClaims), relapses.recorder] : [];
-  const safety = watchSafety(cluster);
+  const safety = watch(cluster);
   const createWorld = getFactory(cluster);
   const { ending, events, planner } = lookAhead(
     cluster,
@@ -139,18 +137,24 @@ function violatesLate(
   precedents: Precedents,
 ): boolean {
   if (!cluster.claims.some(isAboutStates)) return false;
-  const safety = watchSafety(cluster);
+  const safety = watchStates(cluster);
   const createWatched: WorldFactory = (others) => createWorld([...others, ...safety.recorders]);
   const { events } = lookAhead(cluster, createWatched, precedents);
   return safety.listTimes(events).some((at) => at > (cluster.ends ?? 0));
 }
 
-/** Finds the times at which a run violates its claims about states. */
-function watchSafety({ claims, ends = 0 }: Cluster): {
+interface SafetyWatcher {
   readonly recorders: readonly Recorder[];
+  /** Lists the times at which the run has violated the claims. */
   listTimes(events: number): Micros[];
-} {
-  const monitors = createMonitors(claims.filter(isAboutStates));
+}
+
+function watchStates({ claims, ends = 0 }: Cluster): SafetyWatcher {
+  return watchSafety(claims.filter(isAboutStates), ends);
+}
+
+function watchSafety(claims: readonly Claim[], ends: Micros): SafetyWatcher {
+  const monitors = createMonitors(claims);
   const times: Micros[] = [];
   const clock: Recorder = { event: ({ index, at }) => void (times[index] = at) };
   return {
@@ -179,7 +183,7 @@ function limitHistory(recorder: Recorder, planned: Micros): Recorder {
   };
 }
 
-/** A claim about the history may need a long search, so a long run leaves it out. */
+/** A claim about the history may need a long search, so the longest runs leave it out. */
 function isAboutStates({ kind, historyModel }: Claim): boolean {
   return kind === 'always' && !historyModel;
 }
