@@ -123,14 +123,13 @@ it('waits for a stale read that follows a crash by five seconds', () => {
 const GRACE = `const n = sim.role('n', { count: 3, state: { holds: false } });
   const s = sim.role('s', { state: { owner: '', startedAt: -1e9 } });
   n.onStart((me) => me.setTimer('tick', [10, 100]));
-  n.onTimer('tick', (me) => { me.send(s, 'acquire'); me.setTimer('tick', 100); me.mark('ask'); });
+  n.onTimer('tick', (me) => { me.send(s, 'acquire'); me.setTimer('tick', 100); });
   n.on('granted', (me) => void (me.state.holds = true));
   s.onRestart((me) => void (me.state.startedAt = me.now()));
   s.on('acquire', (me, _, { from }) => {
     if (me.now() - me.state.startedAt < 4000 || me.state.owner) return;
     me.state.owner = from; me.reply('granted'); });
-  sim.always('safe', ({ marks }) =>
-    marks.length === 0 || n.states.filter(({ holds }) => holds).length <= 1);`;
+  sim.always('safe', () => n.states.filter(({ holds }) => holds).length <= 1);`;
 
 const RETRIES = `const c = sim.role('c', { state: { tries: 0, isSafe: true } });
   const s = sim.role('s');
@@ -152,7 +151,6 @@ const LAST_MOMENT = `const c = sim.role('c');
 
 it.each([
   ['a grace period', `${GRACE} sim.crash(s, { at: [200, 1000], for: 100 });`],
-  ['a late crash among marks', `${GRACE} sim.crash(s, { at: [12_000, 13_000], for: 100 });`],
   ['retries in a protocol that usually rests', RETRIES],
   ['a loss just before the end', LAST_MOMENT],
 ])('agrees with a long run in each seed, after %s', (_, body) => {
@@ -163,4 +161,14 @@ it.each([
   const expected = judge('sim.duration(20_000);');
   expect(new Set(expected).size).toBe(2);
   expect(judge('')).toEqual(expected);
+});
+
+it('sees the harm of a crash that follows many marks', () => {
+  const protocol = loadBody(`const s = sim.role('s', { state: { left: -1 } });
+    s.onRestart((me) => void (me.state.left = 20));
+    s.on('tick', (me) => me.record(me.state.left-- === 0 ? 'bad' : 'good'));
+    sim.role('c').repeat((me) => { me.send(s, 'tick'); me.sleep(100); });
+    sim.crash(s, { at: 22_000, for: 100 });
+    sim.always('safe', ({ marks }) => marks.at(-1)?.label !== 'bad');`);
+  expect(getVerdict(protocol.run(), 'safe').outcome).toBe('violated');
 });
