@@ -98,7 +98,7 @@ export function* compactRun(
   { claim: requested, seeds = DEFAULT_SEEDS }: ShrinkOptions,
 ): Computation<Result<{ readonly spec: RunSpec; readonly options: ShrinkOptions }>, never> {
   const cluster = buildCluster(scenario, spec);
-  const whole = runCluster(cluster, spec, { record: true, skipFingerprint: true });
+  const whole = runCluster(cluster, spec, { record: true });
   const claim = findViolatedClaim(scenario, cluster, whole, requested);
   if (!claim.ok) return claim;
   const [trace, { name }] = [getTrace(whole), claim.value];

@@ -123,9 +123,11 @@ function listNotices(
 ): string[] {
   const { tally, guided = [] } = part;
   const seeded = tally ? Object.entries(sumTallies([tally]).claims) : [];
+  // A later search does not count if an earlier one, on another core, ends the check.
+  const counted = guided.filter(({ search }) => search === 1);
   const claims = [
     ...seeded.flatMap(([claim, { violated }]) => (violated.times > 0 ? claim : [])),
-    ...guided.flatMap(({ violations }) => violations.map(({ claim }) => claim)),
+    ...counted.flatMap(({ violations }) => violations.map(({ claim }) => claim)),
   ];
   return describeFindings(scenario, variant, claims);
 }

@@ -19,6 +19,7 @@ import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
+import { Phases } from './phases.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
@@ -53,10 +54,10 @@ export interface Probe {
 export interface Precedents {
   probe(): Probe;
   /**
-   * How long after its last fault a long run has violated a claim, or 0.
+   * The time by which a longer run shows a violation, or 0.
    * @param calm the time that the run reaches in any case
    */
-  findDelay(calm: Micros): Micros;
+  findHarm(calm: Micros, work: Pick<SlowWork, 'faultAt' | 'harmedAt'>): Micros;
   /** True if the first seed with this routine never leaves it, as with endless retries. */
   isEndless(routine: string): boolean;
   /** The outlook after a long run, in the first seed that leaves the claim false. */
@@ -96,7 +97,8 @@ const A_MONTH = 30 * DAY;
 
 export class EndPlanner {
   readonly work: SlowWork;
-  /** Only a copy that looks ahead feeds these two. */
+  /** Only a copy that looks ahead feeds these three. */
+  readonly phases = new Phases();
   readonly repetition = new Repetition();
   readonly rareTimers = new RareTimers();
   /** The first time at which the kernel should ask. */
@@ -156,7 +158,8 @@ export class EndPlanner {
     if (isSpent) return this.conclude(world, now);
     const { eventsToRest, violatesBy, habits } = this.context.probe();
     if (!habits) this.learnHabits(world);
-    const late = Math.max(eventsToRest === null ? violatesBy : 0, this.findLateHarm(calm));
+    const harm = this.falseClaims.length > 0 ? 0 : this.context.findHarm(calm, this.work);
+    const late = Math.max(eventsToRest === null ? violatesBy : 0, harm > calm ? harm : 0);
     if (late > this.planned && now < late + SETTLING)
       return Math.min(now + Math.max(WINDOW, Math.floor(now / 4)), late + SETTLING);
     if (this.falseClaims.length > 0) return this.looksAhead ? this.followFalse(world, now) : null;
@@ -181,14 +184,6 @@ export class EndPlanner {
   /** True if the run ends before slow work, which it cannot reach. */
   leavesWork(world: World, now: Micros): boolean {
     return !this.isSpent(world) && this.work.listDue(world, now).length > 0;
-  }
-
-  /** Returns the time by which a fault or a loss may still violate a claim, or 0. */
-  private findLateHarm(calm: Micros): Micros {
-    const { harmedAt } = this.work;
-    if (harmedAt === null || this.falseClaims.length > 0) return 0;
-    const late = harmedAt + this.context.findDelay(calm);
-    return late > calm ? late : 0;
   }
 
   private isSpent(world: World): boolean {
@@ -291,7 +286,8 @@ export class EndPlanner {
     const [due] = this.work.listDue(world, now);
     if (due) return this.skip(world, now, due.at);
     const isLoop = this.repetition.hasLasted(world, LIMITS.short);
-    if (isLoop && !this.readsNewHistory(world)) return this.conclude(world, now);
+    const isExact = isLoop && this.phases.haveRepeated(world.events - LIMITS.short);
+    if (isExact && !this.readsNewHistory(world)) return this.conclude(world, now);
     const round = this.skipToRound(world, now);
     if (round !== null) return round;
     const known = this.falseClaims.map((name) => this.context.findOutlook(name));
@@ -306,7 +302,10 @@ export class EndPlanner {
     }
     const used = Math.max(world.events / LIMITS.events, world.bytes / LIMITS.bytes);
     if (used * GROWTH * GROWTH < 1 && this.load.measure(world) < 1) return this.goOn(world, now);
+    const isDrifting = this.phases.areDrifting(world.events / 2);
     this.beforePause = this.conclude(world, now).outlooks;
+    for (const [name, outlook] of isDrifting ? this.beforePause : [])
+      if (outlook === 'stays false') this.beforePause.set(name, 'undecided');
     this.rounds = 0;
     return this.skip(world, now, now + A_MONTH);
   }

@@ -149,7 +149,30 @@ const LAST_MOMENT = `const c = sim.role('c');
   sim.network({ lossRate: 0.1 });
   sim.always('safe', () => s.state.isSafe);`;
 
+const toHold = (client) => `const s = sim.role('s', { state: { holds: 0, age: 0 } });
+  const c = sim.role('c'); ${client}
+  s.on('acquire', (me) => void me.state.holds++);
+  s.on('release', (me) => void (me.state.holds = Math.max(0, me.state.holds - 1)));
+  s.repeat((me) => { me.sleep(100); me.state.age = me.state.holds ? me.state.age + 1 : 0; });
+  sim.always('safe', () => s.state.age < 50);`;
+
+const toClient = (time) =>
+  `c.run((me) => { me.send(s, 'acquire'); me.sleep(${time}); me.send(s, 'release'); });`;
+
+const BUSY = `const w = sim.role('w', { count: 10, state: { isOpen: false } });
+  const s = sim.role('s', { state: { closedAt: 0, isSafe: true } });
+  w.onStart((me) => { me.state.isOpen = true; me.setTimer('beat', 100); });
+  w.onRestart((me) => me.setTimer('beat', 100));
+  w.onTimer('beat', (me) => { me.send(s, 'beat', me.state); me.setTimer('beat', 100); });
+  s.on('beat', (me, { isOpen }) => { if (isOpen) return;
+    me.state.isSafe = me.now() - (me.state.closedAt ||= me.now()) < 10_000; });
+  sim.crash(w, { at: [300, 600], for: 100, count: 1, probability: 0.3 });
+  sim.always('safe', () => s.state.isSafe);`;
+
 it.each([
+  ['a race without a fault', toHold(toClient(3))],
+  ['a duplicate', `${toHold(toClient(50))} sim.network({ duplicationRate: 0.3 });`],
+  ['a rare crash in a busy system', BUSY],
   ['a grace period', `${GRACE} sim.crash(s, { at: [200, 1000], for: 100 });`],
   ['retries in a protocol that usually rests', RETRIES],
   ['a loss just before the end', LAST_MOMENT],
@@ -171,4 +194,23 @@ it('sees the harm of a crash that follows many marks', () => {
     sim.crash(s, { at: 22_000, for: 100 });
     sim.always('safe', ({ marks }) => marks.at(-1)?.label !== 'bad');`);
   expect(getVerdict(protocol.run(), 'safe').outcome).toBe('violated');
+});
+
+it.each([
+  ['1001', 'holds'],
+  ['[990, 1010]', 'holds'],
+  ['1000.001', 'unknown'],
+  ['1000', 'violated'],
+])('follows a beacon every %s ms into a short window of each second', (period, outcome) => {
+  const protocol = loadBody(`const s = sim.role('s', { state: { isAwake: false, isMet: false } });
+    const b = sim.role('b');
+    s.onStart((me) => me.setTimer('wake', 900));
+    s.onTimer('wake', (me) => {
+      me.state.isAwake = true; me.setTimer('nap', 20); me.setTimer('wake', 1000); });
+    s.onTimer('nap', (me) => void (me.state.isAwake = false));
+    s.on('hello', (me) => void (me.state.isMet ||= me.state.isAwake));
+    b.onStart((me) => me.setTimer('beat', 100));
+    b.onTimer('beat', (me) => { me.send(s, 'hello'); me.setTimer('beat', ${period}); });
+    sim.atEnd('met', () => s.state.isMet);`);
+  expect(getVerdict(protocol.run(), 'met').outcome).toBe(outcome);
 });

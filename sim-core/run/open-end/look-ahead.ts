@@ -3,6 +3,7 @@ import type { Recorder } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Cluster, GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import { EndPlanner, type EndClaim, type Ending, type Precedents } from './end-planner.ts';
 import type { WorldFactory } from './far-work.ts';
 import type { SlowWork } from './slow-work.ts';
@@ -58,11 +59,13 @@ export function lookAhead(
   const claims = createEndClaims(cluster.openEnd);
   const growth = claims.length > 0 ? cluster.watchGrowth?.() : undefined;
   const planner = createPlanner(cluster, claims, precedents, { growth });
-  const { repetition, rareTimers } = planner;
+  const { repetition, rareTimers, phases } = planner;
   const spec = createWorld([
     toRecorder(planner, claims),
     { event: (one) => repetition.see(one) },
-    ...(claims.length > 0 ? [rareTimers.recorder] : []),
+    ...(claims.length > 0
+      ? [rareTimers.recorder, { event: (one: TraceEvent) => phases.see(one) }]
+      : []),
   ]);
   const found: { ending?: Ending; world?: World } = {};
   const { ended, events } = runWorld({

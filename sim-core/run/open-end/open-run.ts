@@ -31,13 +31,14 @@ export class OpenRun implements OpenEndedRun {
     const watched = createEndClaims(openEnd);
     const { trials, probed, ...seeds } = getPrecedents(openEnd);
     const findOutlook = (claim: string) => trials.get(claim) ?? seeds.findOutlook(claim);
-    let ownDelay: Micros | undefined;
-    const findDelay = (calm: Micros): Micros => {
-      ownDelay ??= isTrial ? probed.delay : probeRun(openEnd, createWorld, calm);
-      probed.delay = Math.max(probed.delay, ownDelay);
-      return Math.max(ownDelay, seeds.findDelay(calm));
+    let own: Micros | undefined;
+    const findHarm: Precedents['findHarm'] = (calm, work) => {
+      const start = work.harmedAt ?? 0;
+      const harm = isTrial ? start + probed.delay : (own ??= probeRun(openEnd, createWorld, calm));
+      if (!isTrial) probed.delay = Math.max(probed.delay, harm - start);
+      return Math.max(harm, seeds.findHarm(calm, work));
     };
-    this.precedents = { ...seeds, findDelay, ...(isTrial && { findOutlook }) };
+    this.precedents = { ...seeds, findHarm, ...(isTrial && { findOutlook }) };
     this.trials = trials;
     this.stuck = watched.find(({ claim }) => claim.name === NOT_STUCK)?.monitor;
     this.planner = createPlanner(cluster, watched, this.precedents, null);

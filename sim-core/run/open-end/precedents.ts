@@ -1,4 +1,5 @@
 /** Long runs of a protocol, which tell its ordinary runs how long to go on. */
+import { keyedRng } from '../../base/rng.ts';
 import type { Micros } from '../../base/time.ts';
 import { createMonitors, type Claim } from '../../checkers/claim.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
@@ -16,6 +17,8 @@ const PRECEDENT_EVENTS = 30_000;
 
 /** A run's own copy is shorter than a probe, because each seed pays for it. */
 const OWN_EVENTS = 2000;
+
+const MAX_SEEDS_TO_FAULT = 200;
 
 /**
  * The seeds' precedents depend only on the protocol, so no run's verdict depends on earlier runs.
@@ -45,9 +48,10 @@ function createPrecedents(openEnd: OpenEnd): Precedents {
   let first: Probe | undefined;
   let spent = 0;
   let delay: Micros | undefined;
-  const probes = {
-    probe: (): Probe => (first ??= probeWithoutFaults(openEnd)),
-    findDelay: (): Micros => (delay ??= probeFaults(openEnd)),
+  const probes: Pick<Precedents, 'probe' | 'findHarm'> = {
+    probe: () => (first ??= probeWithoutFaults(openEnd)),
+    findHarm: (_, { faultAt }) =>
+      faultAt === null ? 0 : faultAt + (delay ??= probeFaults(openEnd)),
   };
   const earlier = { ...readPrecedents((matches) => endings.find(matches)), ...probes };
   const find: EndingFinder = (matches) => {
@@ -78,15 +82,21 @@ function probeWithoutFaults(openEnd: OpenEnd): Probe {
   return { eventsToRest, violatesBy, habits: planner.habits };
 }
 
-/** The first seed gets a longer copy, for harm that a run's own copy does not reach. */
+/**
+ * The first seed with a fault gets a longer copy, for harm that a run's own copy does not reach.
+ * Returns how long after its last fault it violates a claim, or 0.
+ */
 function probeFaults(openEnd: OpenEnd): Micros {
-  const own = { seed: 1, interventions: [] };
-  if (!openEnd.createCluster().drawFaults) return 0;
+  const { drawFaults } = openEnd.createCluster();
+  const seeds = Array.from({ length: MAX_SEEDS_TO_FAULT }, (_, index) => index + 1);
+  const seed = seeds.find((one) => drawFaults?.(keyedRng(one)).length);
+  if (seed === undefined) return 0;
+  const own = { seed, interventions: [] };
   const { planner, violatesBy } = runProbe(openEnd, (one) => createSeed(one, own));
   return Math.max(0, violatesBy - (planner.work.faultAt ?? Infinity));
 }
 
-/** Returns how long after its last fault a copy of this very run violates a claim, or 0. */
+/** Returns the time by which a copy of this very run violates a claim, or 0. */
 export function probeRun(openEnd: OpenEnd, createWorld: WorldFactory, calm: Micros): Micros {
   const short = { ...openEnd, maxEventsToRest: OWN_EVENTS };
   const watch = ({ claims }: Cluster) =>
@@ -94,8 +104,7 @@ export function probeRun(openEnd: OpenEnd, createWorld: WorldFactory, calm: Micr
       claims.filter(({ kind }) => kind === 'always'),
       calm,
     );
-  const { planner, violatesBy } = runProbe(short, () => createWorld, watch);
-  return Math.max(0, violatesBy - (planner.work.harmedAt ?? Infinity));
+  return runProbe(short, () => createWorld, watch).violatesBy;
 }
 
 /** Takes a long run, and finds the time by which it has violated each claim that it violates. */
@@ -115,7 +124,7 @@ function runProbe(
     (recorders) => createWorld([...recorders, ...safety.recorders, ...watchers]),
     {
       ...readPrecedents(() => undefined),
-      findDelay: () => 0,
+      findHarm: () => 0,
       // A look ahead gives a run twice the events that it is expected to need. A late fall of a
       // claim prolongs it, to show whether the claim stays false.
       probe: () => {
@@ -191,7 +200,7 @@ function isAboutStates({ kind, historyModel }: Claim): boolean {
 /** Returns the ending of the first seed that matches. */
 type EndingFinder = (matches: (ending: Ending) => boolean) => Ending | undefined;
 
-function readPrecedents(find: EndingFinder): Omit<Precedents, 'probe' | 'findDelay'> {
+function readPrecedents(find: EndingFinder): Omit<Precedents, 'probe' | 'findHarm'> {
   return {
     isEndless: (routine) => find((one) => one.routine === routine)?.isEndless ?? false,
     findOutlook: (claim) =>
