@@ -32,4 +32,12 @@ export interface Observations {
   readonly draws: number;
 }
 
+/** What the tests in a protocol's code will do, while the numbers keep their courses. */
+export interface TestReport {
+  /** True if no test can get a new outcome. */
+  readonly hasSettled: boolean;
+  /** When numbers reach the limits that they approach, from 0 to 1 for the run's second half. */
+  readonly crossings: readonly number[];
+}
+
 export const ERRATIC: Course = { low: -Infinity, high: Infinity, change: NaN, noise: 0 };

@@ -263,6 +263,8 @@ export interface GrowthWatcher {
   watch(stepper: Stepper): Stepper;
   /** True if a value that has grown or shrunk in the watched steps may lead to something new. */
   mayProgress(): boolean;
+  /** For each limit that a value is approaching: how many times as long the run must be. */
+  listLimits(): number[];
 }
 
 /** A claim that has no verdict of its own. If it stays false, a busy run has a deadlock. */

@@ -6,7 +6,7 @@
  *
  * Every method is pure, and none throws because of a mistake in the user's code.
  */
-import type { Observations } from '../../base/courses.ts';
+import type { Observations, TestReport } from '../../base/courses.ts';
 import { getFields, type Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
 import { getDetails, toProblem, type Problem, type Result } from '../../base/result.ts';
@@ -57,7 +57,7 @@ export interface Build {
   /** @param claim an index into the declaration's claims, then its constraints and outcomes */
   evaluate(claim: number, source: ClaimSource, explains: boolean): Evaluation;
   /** Absent for Lightcone's own protocols, and in grading. */
-  readonly hasSettled?: SettlingTest;
+  readonly readTests?: SettlingTest;
   /**
    * Present if the code has packages: returns a copy that keeps what calls change in them.
    * @param isWatched false if a record of the packages is too large for the sandbox
@@ -65,8 +65,7 @@ export interface Build {
   readonly createKeepingCopy?: (isWatched?: boolean) => KeepingCopy;
 }
 
-/** True if no test in the code can get a new outcome while the numbers keep these courses. */
-export type SettlingTest = (observations: Observations) => boolean;
+export type SettlingTest = (observations: Observations) => TestReport;
 
 export type Code = Pick<Build, 'step' | 'callMachine' | 'evaluate'>;
 

@@ -130,14 +130,14 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
   };
   const { declaration, definition } = first.value;
   const ofMachines = definition.roles.flatMap(({ machine }) => machine?.functions ?? []);
-  const hasSettled = module.createSettlingTest?.(
+  const readTests = module.createSettlingTest?.(
     [loadProtocol(module).describe, ...ofMachines.flatMap(listCode)],
     declaration,
   );
   return ok({
     declaration,
     ...createCode((call) => file.call(call)),
-    ...(hasSettled && { hasSettled }),
+    ...(readTests && { readTests }),
     ...(module.hidesState && { createKeepingCopy }),
   });
 }

@@ -39,7 +39,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
   const { low, high } = getLinkSettings(declaration, '', '').latency ?? DEFAULT_LATENCY;
   const { build: watched, findUndone } = watchRuns(build);
   const claims = createClaims(watched);
-  const { hasSettled } = build;
+  const { readTests } = build;
   const looksBeyondEnd = mayDeadlock(declaration) && !declaration.isGraded;
   return {
     nodes: createNodes(watched, tracer),
@@ -61,7 +61,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     ...(declaration.isOpenEnded
       ? { openEnd: createOpenEnd(build, claims) }
       : looksBeyondEnd && { beyondEnd: createOpenEnd(build, []) }),
-    ...(hasSettled && !declaration.hasOldRules && { watchGrowth: () => new Growth(hasSettled) }),
+    ...(readTests && !declaration.hasOldRules && { watchGrowth: () => new Growth(readTests) }),
     // A typical message then takes half a second.
     live: { pace: Math.max(low + high, MIN_PACE), settles: duration },
     ...(syncLatency && { disks: syncLatency }),

@@ -19,9 +19,9 @@ const GROWING_HISTORY: Observations = {
 
 const known = new WeakMap<SettlingTest, boolean>();
 
-export function mayCountHistory({ hasSettled }: Build): boolean {
-  if (!hasSettled) return false;
-  const mayCount = known.get(hasSettled) ?? !hasSettled(GROWING_HISTORY);
-  known.set(hasSettled, mayCount);
+export function mayCountHistory({ readTests }: Build): boolean {
+  if (!readTests) return false;
+  const mayCount = known.get(readTests) ?? !readTests(GROWING_HISTORY).hasSettled;
+  known.set(readTests, mayCount);
   return mayCount;
 }

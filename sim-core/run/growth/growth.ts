@@ -4,7 +4,7 @@
  * and finds the course of each number. The run may still make progress, unless every test in the
  * code has settled on those courses (`authoring/source/limits/`).
  */
-import type { Course, Observations } from '../../base/courses.ts';
+import type { Course, Observations, TestReport } from '../../base/courses.ts';
 import { getFields, type Fields } from '../../base/fields.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
 import type { Json } from '../../base/json.ts';
@@ -58,7 +58,7 @@ export class Growth implements GrowthWatcher {
   private asked: Choice | null = null;
   private count = 0;
 
-  constructor(private readonly hasSettled: (observations: Observations) => boolean) {}
+  constructor(private readonly readTests: (observations: Observations) => TestReport) {}
 
   watch(stepper: Stepper): Stepper {
     return {
@@ -85,13 +85,24 @@ export class Growth implements GrowthWatcher {
     const nodes = [...this.nodes.values()];
     const cycles = nodes.flatMap(({ extremes }) => extremes.listCycles(this.count / 2));
     if (mayMeetLater(cycles)) return true;
+    const { hasTrend, ...observations } = this.observe();
+    return hasTrend || !this.readTests(observations).hasSettled;
+  }
+
+  listLimits(): number[] {
+    return this.readTests(this.observe()).crossings.map((time) => (1 + time) / 2);
+  }
+
+  /** `hasTrend` is true if a timer keeps changing its length, or a collection keeps shrinking. */
+  private observe(): Observations & { readonly hasTrend: boolean } {
+    let hasGrowingTimer = false;
     const fields = new FieldCourses();
     const clocks: Course[] = [];
     const seen = { clocks, iterations: Infinity, draws: Infinity };
-    for (const { kinds, extremes } of nodes) {
+    for (const { kinds, extremes } of this.nodes.values()) {
       const steps = [...kinds.values()].flatMap((one) => this.listRecent(one));
       steps.sort((a, b) => a.index - b.index);
-      if (this.hasGrowingTimer(steps)) return true;
+      hasGrowingTimer ||= this.hasGrowingTimer(steps);
       const drawing = [...kinds.values()].filter((one) => this.listRecent(one).some(isRandom));
       const counts = [...kinds.values()].map((one) => one.count / 2);
       const loose = extremes.listLoose(this.count / 2);
@@ -113,7 +124,8 @@ export class Growth implements GrowthWatcher {
         if (iterations > 0) seen.iterations = Math.min(seen.iterations, iterations);
       }
     }
-    return fields.hasShrinkingData || !this.hasSettled({ ...seen, fields: fields.byName });
+    const hasTrend = hasGrowingTimer || fields.hasShrinkingData;
+    return { ...seen, fields: fields.byName, hasTrend };
   }
 
   /** A timeout that keeps growing may outlast a slow reply. */

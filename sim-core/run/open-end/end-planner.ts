@@ -1,8 +1,8 @@
 /**
  * The end of a run that has no deadline. The kernel asks at each planned end whether to go on. The
  * run goes on while it has slow work (`slow-work.ts`), and for a second after its last fault. It
- * then ends if its claims about the end stay true, and if a run without faults shows neither a
- * later rest nor a later violation. It first follows what a fault has started or stopped
+ * then ends if its claims about the end stay true, and if longer runs show neither a later rest nor
+ * a later violation (`precedents.ts`). It first follows what a fault has started or stopped
  * (`aftermath.ts`).
  *
  * Otherwise a copy of the run looks ahead, so that the run itself stays short. The copy applies the
@@ -158,7 +158,7 @@ export class EndPlanner {
     if (isSpent) return this.conclude(world, now);
     const { eventsToRest, violatesBy, habits } = this.context.probe();
     if (!habits) this.learnHabits(world);
-    const harm = this.falseClaims.length > 0 ? 0 : this.context.findHarm(calm, this.work);
+    const harm = this.context.findHarm(calm, this.work);
     const late = Math.max(eventsToRest === null ? violatesBy : 0, harm > calm ? harm : 0);
     if (late > this.planned && now < late + SETTLING)
       return Math.min(now + Math.max(WINDOW, Math.floor(now / 4)), late + SETTLING);
@@ -272,7 +272,7 @@ export class EndPlanner {
     if (!this.looksAhead) return null;
     const ahead = this.countAhead(world);
     const mayLoop = ahead >= LIMITS.least && world.events > (probe?.leastEvents ?? 0);
-    const isLoop = mayLoop && this.repetition.hasLasted(world, LIMITS.least);
+    const isLoop = mayLoop && this.isExactLoop(world, LIMITS.least);
     const isOver = isLoop || ahead >= Math.max(LIMITS.short, 2 * toRest);
     return isOver ? this.conclude(world, now) : this.goOn(world, now);
   }
@@ -285,9 +285,8 @@ export class EndPlanner {
     if (this.beforePause) return this.skipToRound(world, now) ?? this.conclude(world, now);
     const [due] = this.work.listDue(world, now);
     if (due) return this.skip(world, now, due.at);
-    const isLoop = this.repetition.hasLasted(world, LIMITS.short);
-    const isExact = isLoop && this.phases.haveRepeated(world.events - LIMITS.short);
-    if (isExact && !this.readsNewHistory(world)) return this.conclude(world, now);
+    if (this.isExactLoop(world, LIMITS.short) && !this.readsNewHistory(world))
+      return this.conclude(world, now);
     const round = this.skipToRound(world, now);
     if (round !== null) return round;
     const known = this.falseClaims.map((name) => this.context.findOutlook(name));
@@ -308,6 +307,13 @@ export class EndPlanner {
       if (outlook === 'stays false') this.beforePause.set(name, 'undecided');
     this.rounds = 0;
     return this.skip(world, now, now + A_MONTH);
+  }
+
+  /** True if this many events have repeated both their steps and the phases of their timers. */
+  private isExactLoop(world: World, length: number): boolean {
+    return (
+      this.repetition.hasLasted(world, length) && this.phases.haveRepeated(world.events - length)
+    );
   }
 
   /** Equal steps still add operations and marks, which a false claim may count. */

@@ -173,6 +173,19 @@ it.each([
   ['a race without a fault', toHold(toClient(3))],
   ['a duplicate', `${toHold(toClient(50))} sim.network({ duplicationRate: 0.3 });`],
   ['a rare crash in a busy system', BUSY],
+  ['a race beside a false claim', `${toHold(toClient(3))} sim.atEnd('never', () => false);`],
+  [
+    'a race beside a claim that is still false',
+    `${toHold(toClient(3))} const t = sim.role('t', { state: { n: 0 } });
+    t.repeat((me) => { me.sleep(100); me.state.n++; }); sim.atEnd('later', () => t.state.n > 25);`,
+  ],
+  [
+    'the crash of one worker in a busy system',
+    BUSY.replace(
+      "me.setTimer('beat', 100));",
+      "{ me.state.isOpen = me.index < 7; me.setTimer('beat', 100); });",
+    ).replace(', probability: 0.3', ''),
+  ],
   ['a grace period', `${GRACE} sim.crash(s, { at: [200, 1000], for: 100 });`],
   ['retries in a protocol that usually rests', RETRIES],
   ['a loss just before the end', LAST_MOMENT],
@@ -213,4 +226,18 @@ it.each([
     b.onTimer('beat', (me) => { me.send(s, 'hello'); me.setTimer('beat', ${period}); });
     sim.atEnd('met', () => s.state.isMet);`);
   expect(getVerdict(protocol.run(), 'met').outcome).toBe(outcome);
+});
+
+it('sees a collision of two timers that drift', () => {
+  const protocol = loadBody(`const s = sim.role('s', { state: { isOpen: false, isSafe: true } });
+    const b = sim.role('b');
+    s.onStart((me) => me.setTimer('open', 900));
+    s.onTimer('open', (me) => {
+      me.state.isOpen = true; me.setTimer('close', 20); me.setTimer('open', 1000); });
+    s.onTimer('close', (me) => void (me.state.isOpen = false));
+    s.on('hello', (me) => void (me.state.isSafe &&= !me.state.isOpen));
+    b.onStart((me) => me.setTimer('beat', 100));
+    b.onTimer('beat', (me) => { me.send(s, 'hello'); me.setTimer('beat', 1010); });
+    sim.always('safe', () => s.state.isSafe);`);
+  expect(getVerdict(protocol.run(), 'safe').outcome).toBe('violated');
 });

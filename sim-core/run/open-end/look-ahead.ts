@@ -3,7 +3,6 @@ import type { Recorder } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Cluster, GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
-import type { TraceEvent } from '../../trace/event.ts';
 import { EndPlanner, type EndClaim, type Ending, type Precedents } from './end-planner.ts';
 import type { WorldFactory } from './far-work.ts';
 import type { SlowWork } from './slow-work.ts';
@@ -55,17 +54,17 @@ export function lookAhead(
   cluster: OpenCluster,
   createWorld: WorldFactory,
   precedents: Precedents,
+  watcher?: GrowthWatcher,
 ): LookAhead {
   const claims = createEndClaims(cluster.openEnd);
-  const growth = claims.length > 0 ? cluster.watchGrowth?.() : undefined;
+  const growth = claims.length > 0 ? cluster.watchGrowth?.() : watcher;
   const planner = createPlanner(cluster, claims, precedents, { growth });
   const { repetition, rareTimers, phases } = planner;
   const spec = createWorld([
     toRecorder(planner, claims),
     { event: (one) => repetition.see(one) },
-    ...(claims.length > 0
-      ? [rareTimers.recorder, { event: (one: TraceEvent) => phases.see(one) }]
-      : []),
+    { event: (one) => phases.see(one) },
+    ...(claims.length > 0 ? [rareTimers.recorder] : []),
   ]);
   const found: { ending?: Ending; world?: World } = {};
   const { ended, events } = runWorld({

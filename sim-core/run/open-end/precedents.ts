@@ -3,7 +3,7 @@ import { keyedRng } from '../../base/rng.ts';
 import type { Micros } from '../../base/time.ts';
 import { createMonitors, type Claim } from '../../checkers/claim.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
-import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
+import type { Cluster, GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { createWorldSpec } from '../run.ts';
 import type { Ending, Outlook, Precedents, Probe } from './end-planner.ts';
@@ -15,8 +15,8 @@ import { Relapses } from './relapses.ts';
 /** The search for a precedent stops after this many events. A long run counts as a third. */
 const PRECEDENT_EVENTS = 30_000;
 
-/** A run's own copy is shorter than a probe, because each seed pays for it. */
-const OWN_EVENTS = 2000;
+/** The extra events of a run's own copy, without and with a limit to pass. */
+const OWN_EVENTS = { usual: 2000, most: 20_000 };
 
 const MAX_SEEDS_TO_FAULT = 200;
 
@@ -96,15 +96,20 @@ function probeFaults(openEnd: OpenEnd): Micros {
   return Math.max(0, violatesBy - (planner.work.faultAt ?? Infinity));
 }
 
-/** Returns the time by which a copy of this very run violates a claim, or 0. */
+/**
+ * Returns the time by which a copy of this run violates a claim, or 0. If a counter or a clock is
+ * then on its way to a limit, a second copy goes past that limit.
+ */
 export function probeRun(openEnd: OpenEnd, createWorld: WorldFactory, calm: Micros): Micros {
-  const short = { ...openEnd, maxEventsToRest: OWN_EVENTS };
-  const watch = ({ claims }: Cluster) =>
-    watchSafety(
-      claims.filter(({ kind }) => kind === 'always'),
-      calm,
-    );
-  return runProbe(short, () => createWorld, watch).violatesBy;
+  const watch = ({ claims }: Cluster) => watchSafety(claims.filter(isSafety), calm);
+  const follow = (maxEventsToRest: number, growth?: GrowthWatcher) =>
+    runProbe({ ...openEnd, maxEventsToRest }, () => createWorld, watch, growth);
+  const growth = openEnd.createCluster().watchGrowth?.();
+  const { ending, events, violatesBy } = follow(OWN_EVENTS.usual, growth);
+  const limits = ending.at === Infinity ? [] : (growth?.listLimits() ?? []);
+  const needed = limits.map((factor) => (factor - 1) * events + OWN_EVENTS.usual);
+  const length = Math.max(0, ...needed.filter((one) => one <= OWN_EVENTS.most));
+  return length > OWN_EVENTS.usual ? follow(length + OWN_EVENTS.usual).violatesBy : violatesBy;
 }
 
 /** Takes a long run, and finds the time by which it has violated each claim that it violates. */
@@ -112,6 +117,7 @@ function runProbe(
   openEnd: OpenEnd,
   getFactory: (cluster: Cluster) => WorldFactory,
   watch = watchStates,
+  growth?: GrowthWatcher,
 ): LookAhead & Pick<Probe, 'violatesBy'> {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
   const endClaims = createEndClaims(openEnd);
@@ -133,6 +139,7 @@ function runProbe(
         return { eventsToRest, leastEvents: 2 * fall, violatesBy: 0, habits: null };
       },
     },
+    growth,
   );
   const falls = relapses.listTimes(ending.at === Infinity ? Infinity : events / 2);
   const violatesBy = Math.max(0, ...safety.listTimes(events), ...falls);
@@ -190,6 +197,10 @@ function limitHistory(recorder: Recorder, planned: Micros): Recorder {
       if (marks <= MAX_LATE_MARKS) recorder.changed?.(event, system);
     },
   };
+}
+
+function isSafety({ kind }: Claim): boolean {
+  return kind === 'always';
 }
 
 /** A claim about the history may need a long search, so the longest runs leave it out. */

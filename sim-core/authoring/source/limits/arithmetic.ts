@@ -24,6 +24,7 @@ const CHANCES = 10;
 const SHORT_COUNT = 5;
 
 export class Arithmetic {
+  readonly crossings: number[] = [];
   /** True if a test may still get an outcome that the run has not seen. */
   private hasOpenTest = false;
   /** By reach: cycles, counts and the odds of draws. Their combinations must fit into it. */
@@ -57,7 +58,9 @@ export class Arithmetic {
     // The order of texts is not that of their numbers.
     this.hasOpenTest ||= !isEquality && (isTextLimit(left, right) || isTextLimit(right, left));
     this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
-    this.hasOpenTest ||= !differences.every((one) => this.isSettled(one));
+    const open = differences.filter((one) => !this.isSettled(one));
+    this.hasOpenTest ||= open.length > 0;
+    this.crossings.push(...open.map(findCrossing).filter(Number.isFinite));
     const drawn = differences.filter(
       ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
     );
@@ -151,6 +154,13 @@ function isBeyond(value: Value, limits: Value): boolean {
   const isReached = (limit: Amount) =>
     limit.change !== 0 || loose.some(({ low, high }) => low <= limit.low && limit.high <= high);
   return loose.length > 0 && !listOwn(limits).every(isReached);
+}
+
+/** Returns when a difference reaches zero. Two numbers that move together never do. */
+function findCrossing(difference: Amount): number {
+  const { low, high, change, noise, reach = 0 } = difference;
+  if (change !== 0) return -(change > 0 ? low : high) / change;
+  return noise > 0 ? Infinity : getDistance(difference) / reach;
 }
 
 function getDistance({ low, high }: Amount): number {

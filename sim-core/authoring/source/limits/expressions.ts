@@ -188,7 +188,7 @@ function evaluateAssignment(flow: Flow, node: AssignmentExpression, scope: Scope
     ? read(right)
     : flow.arithmetic.compute(operator.slice(0, -1), read(left), read(right));
   assign(flow, left, value, scope);
-  return value;
+  return isPlain && operator !== '=' ? [...read(left), ...value] : value;
 }
 
 function isSame(a: AnyNode, b: AnyNode): boolean {

@@ -23,11 +23,13 @@ function hasSettled(code) {
   const source = toSource(`sim.role('s').onTimer('t', (me) => {
     const { n, last, goal } = me.state; ${code} });`);
   const program = withSettlingTest(unwrap(loadTrustedProgram(source)), source);
-  return unwrap(program.build({ variant: null, parameters: {} })).hasSettled(OBSERVATIONS);
+  return unwrap(program.build({ variant: null, parameters: {} })).readTests(OBSERVATIONS)
+    .hasSettled;
 }
 
 it.each([
   ['if (n > 3);', 'if (n > 3000);'],
+  ['let end = 5; if (n > (end ||= 3));', 'let end = 5000; if (n > (end ||= 3));'],
   ['if (n > last);', 'if (n > goal);'],
   ['if (n - last > 50);', 'if (n - last > 5000);'],
   ['if (n % 7 === 0);', 'if (n % 7000 === 0);'],

@@ -5,7 +5,7 @@
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { getOrAdd } from '../../../base/get-or-add.ts';
-import type { Observations } from '../../../base/courses.ts';
+import type { Observations, TestReport } from '../../../base/courses.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { listChildren } from '../tree.ts';
 import { Arithmetic } from './arithmetic.ts';
@@ -73,8 +73,8 @@ export class Flow implements Rounds {
     return listClosures(expressions.flatMap((one) => this.evaluate(one, scope)));
   }
 
-  /** Returns true if every test has settled that the files and these functions reach. */
-  run(functions: Value): boolean {
+  /** Judges each test that the files and these functions reach. */
+  run(functions: Value): TestReport {
     while (this.hasChanged && this.round++ < MAX_ROUNDS) {
       this.hasChanged = false;
       this.arithmetic = new Arithmetic(this.observations.draws);
@@ -85,7 +85,8 @@ export class Flow implements Rounds {
         scope.result.add(this.evaluate('params' in node ? node.body : node, scope));
       }
     }
-    return !this.hasChanged && this.arithmetic.hasSettled;
+    const { hasSettled, crossings } = this.arithmetic;
+    return { hasSettled: hasSettled && !this.hasChanged, crossings };
   }
 
   evaluate(node: AnyNode, scope: Scope): Value {

@@ -30,12 +30,12 @@ export function withSettlingTest(program: Program, source: string): Program {
     build(setup) {
       const build = program.build(setup);
       if (!build.ok) return build;
-      const hasSettled: SettlingTest = (observations) => {
+      const readTests: SettlingTest = (observations) => {
         const flow = new Flow(observations, build.value.declaration);
         for (const tree of (trees ??= parseFiles(source))) flow.addFile(tree);
         return flow.run([]);
       };
-      return ok({ ...build.value, hasSettled });
+      return ok({ ...build.value, readTests });
     },
   };
 }
