@@ -8,6 +8,7 @@ import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
 import { readCli } from './node.ts';
 import { open, waitForIdle, LONG_WAIT } from './page-actions.ts';
+import { recordRequests } from './requests.ts';
 
 /** Ruling out the impossible outcome would take seconds. */
 const SOLUTION = readFileSync('examples/lesson.ts', 'utf8').replace(/^ *'0': {[^}]*},\n/m, '');
@@ -54,10 +55,7 @@ freshTest(
     await open(page, '#/teach');
     await page.getByLabel('Run file').setInputFiles(pack);
     await expect(page.getByRole('heading', { name: 'Banking', level: 1 })).toBeVisible();
-    const requests: string[] = [];
-    page
-      .context()
-      .on('request', (request) => requests.push(`${request.method()} ${request.url()}`));
+    const requests = recordRequests(page);
     // Only the browser itself can put a file from disk into a drop.
     const browser = await page.context().newCDPSession(page);
     const data = { items: [], files: [zip], dragOperationsMask: 1 };
@@ -75,10 +73,8 @@ freshTest(
     const code = page.getByRole('link', { name: 'Open the code' });
     await expect(code).toHaveAttribute('href', /^#\/playground\/protocol\?code=/);
     await waitForIdle(page);
-    const isAsset = (request: string) => /^GET [^?]*\/assets\/[\w.-]+$/.test(request);
-    expect(requests.filter((request) => !isAsset(request))).toEqual([]);
-    expect(requests.every((request) => request.includes(new URL(page.url()).origin))).toBe(true);
-    expect(requests.join()).toContain('assignment-worker');
+    expect(requests.others).toEqual([]);
+    expect(requests.siteFiles.join()).toContain('assignment-worker');
     expect(await findAxeViolations(page)).toEqual([]);
     expect(csv).toBe(await readCli('grade', '--pack', pack, '--csv', zip));
   },

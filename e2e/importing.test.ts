@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { freshTest, test } from './fixtures.ts';
 import { inspector, open, openTables, verdict, waitForIdle } from './page-actions.ts';
+import { recordRequests } from './requests.ts';
 
 const manual = ['guide/importing', 'reference/imports']
   .map((page) => readFileSync(`docs/${page}.md`, 'utf8'))
@@ -33,8 +34,7 @@ freshTest(
       writeFileSync(info.outputPath(name), content);
     }
     await open(page, '#/');
-    const requests: string[] = [];
-    page.on('request', (request) => requests.push(`${request.method()} ${request.url()}`));
+    const requests = recordRequests(page);
     // Only the browser itself can put a folder into a drop.
     const browser = await page.context().newCDPSession(page);
     const data = { items: [], files: [info.outputPath('store')], dragOperationsMask: 1 };
@@ -45,8 +45,7 @@ freshTest(
     await expect(bar(page).getByRole('button', { name: /^Jepsen: .* valid/ })).toBeVisible();
     await bar(page).getByRole('combobox', { name: 'Input' }).selectOption('store/1');
     await expect(verdict(page, 'The register is linearizable')).toBeVisible();
-    const assets = `GET ${new URL(page.url()).origin}/assets/`;
-    expect(requests.filter((request) => !request.startsWith(assets))).toEqual([]);
+    expect(requests.others).toEqual([]);
 
     await page.goto('./#/teach');
     await page.getByLabel('Run folder').setInputFiles(join(info.outputPath('store'), '2'));
