@@ -9,67 +9,24 @@
  * model checker's rules of recovery (`explore/recovery/`). A claim that it leaves false is violated
  * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads only steady values,
  * if neither a long timer nor a long pause makes it true, no rare timer is making progress
- * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`).
+ * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`). In both cases, it must
+ * also stay false in a lucky network (`luck.ts`).
  */
 import { DAY, ms, type Micros } from '../../base/time.ts';
-import type { Claim, Monitor } from '../../checkers/claim.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
+import type { EndClaim, Ending, Outlook, Precedents } from './ending.ts';
+import { makeNetworkLucky } from './luck.ts';
 import { Phases } from './phases.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
 
-/** What becomes of a claim that is false when the run ends. */
-export type Outlook = 'recovers' | 'stays false' | 'undecided';
-
-export interface Ending {
-  /** Infinity if the run comes to rest. */
-  readonly at: Micros;
-  /** By claim. The default is `undecided`. */
-  readonly outlooks: ReadonlyMap<string, Outlook>;
-  /** What kept the run busy, if it was expected to come to rest or to return to its habits. */
-  readonly routine: string | null;
-  /** True if following that routine showed neither its end nor anything new. */
-  readonly isEndless: boolean;
-}
-
-/** The result of one long run without faults. */
-export interface Probe {
-  /** Null if the run does not come to rest. */
-  readonly eventsToRest: number | null;
-  /** Only for the probe itself: a loop ends it after no fewer events than this. */
-  readonly leastEvents?: number;
-  /** The time by which it has violated each claim that it violates at all. */
-  readonly violatesBy: Micros;
-  /** Null while the probe itself runs. */
-  readonly habits: Habits | null;
-}
-
-/** What other runs of the protocol have shown. */
-export interface Precedents {
-  probe(): Probe;
-  /**
-   * The time by which a longer run shows a violation, or 0.
-   * @param calm the time that the run reaches in any case
-   */
-  findHarm(calm: Micros, work: Pick<SlowWork, 'faultAt' | 'harmedAt'>): Micros;
-  /** True if the first seed with this routine never leaves it, as with endless retries. */
-  isEndless(routine: string): boolean;
-  /** The outlook after a long run, in the first seed that leaves the claim false. */
-  findOutlook(claim: string): Outlook | undefined;
-}
-
 type Progress = Pick<GrowthWatcher, 'mayProgress'>;
-
-export interface EndClaim {
-  readonly claim: Claim;
-  readonly monitor: Monitor;
-}
 
 /** A run goes on for this long after its last fault. */
 export const SETTLING = ms(1000);
@@ -117,8 +74,8 @@ export class EndPlanner {
   private skippedAt: Micros | null = null;
   /** The sum of the skipped times. */
   private skipped: Micros = 0;
-  /** The outlooks before the long pause. */
-  private beforePause: Map<string, Outlook> | null = null;
+  /** The outlooks before the long pause, or before the lucky network. */
+  private beforePause: ReadonlyMap<string, Outlook> | null = null;
   private routine: string | null = null;
   private isEndless = false;
   private sample: Sample | null = null;
@@ -128,6 +85,7 @@ export class EndPlanner {
   private readonly activities = new Set<string>();
   private readonly load = new Load();
   private rounds = 0;
+  private isLucky = false;
   /** The last answer of `mayProgress`, and the number of events at which it was given. */
   private progress = { isPossible: false, events: -1 };
 
@@ -146,6 +104,19 @@ export class EndPlanner {
   plan(world: World, asked: Micros): Micros | Ending | null {
     const now = Math.max(asked, world.now);
     if (world.events < this.examinesAt) return world.queue.earliest() ?? now;
+    if (this.isLucky) return this.finish(world, true);
+    const next = this.decide(world, now);
+    if (next === null || typeof next === 'number') return next;
+    if (![...next.outlooks.values()].includes('stays false')) return next;
+    this.isLucky = true;
+    this.beforePause = next.outlooks;
+    this.skippedAt = next.at;
+    this.examinesAt = world.events + LIMITS.short;
+    makeNetworkLucky(world);
+    return world.queue.earliest() ?? next;
+  }
+
+  private decide(world: World, now: Micros): Micros | Ending | null {
     const isSpent = this.isSpent(world);
     if (isSpent && now < this.planned) return this.planned;
     const slow = isSpent ? null : this.waitForWork(world, now);
@@ -181,15 +152,19 @@ export class EndPlanner {
     return this.conclude(world, Math.max(this.planned, this.previous.at));
   }
 
-  /** True if the run ends before slow work, which it cannot reach. */
+  /** True if the run ends before slow work, or before a fault shows in a rare restart. */
   leavesWork(world: World, now: Micros): boolean {
-    return !this.isSpent(world) && this.work.listDue(world, now).length > 0;
+    if (this.isSpent(world)) return false;
+    return this.work.listDue(world, now).length > 0 || this.work.findPatience() > SETTLING;
   }
 
   private isSpent(world: World): boolean {
-    const { events, bytes, nodes } = world;
+    return this.work.hasRunaway(world) || this.isAtLimit(world);
+  }
+
+  private isAtLimit({ events, bytes, nodes }: World): boolean {
     if (events >= LIMITS.events || bytes >= LIMITS.bytes) return true;
-    return this.work.hasRunaway(world) || nodes.some((node) => this.context.isFull(viewNode(node)));
+    return nodes.some((node) => this.context.isFull(viewNode(node)));
   }
 
   /** Returns the next time at which to ask, if slow work is within reach at the present pace. */
@@ -296,15 +271,16 @@ export class EndPlanner {
       const ending = this.conclude(world, now);
       const doubtful = this.falseClaims.filter((_, index) => known[index] === 'undecided');
       const lasting = doubtful.filter((name) => ending.outlooks.get(name) === 'stays false');
-      for (const name of lasting) ending.outlooks.delete(name);
+      for (const name of lasting) ending.outlooks.set(name, 'undecided');
       return ending;
     }
     const used = Math.max(world.events / LIMITS.events, world.bytes / LIMITS.bytes);
     if (used * GROWTH * GROWTH < 1 && this.load.measure(world) < 1) return this.goOn(world, now);
     const isDrifting = this.phases.areDrifting(world.events / 2);
-    this.beforePause = this.conclude(world, now).outlooks;
-    for (const [name, outlook] of isDrifting ? this.beforePause : [])
-      if (outlook === 'stays false') this.beforePause.set(name, 'undecided');
+    const { outlooks } = this.conclude(world, now);
+    for (const [name, outlook] of isDrifting ? outlooks : [])
+      if (outlook === 'stays false') outlooks.set(name, 'undecided');
+    this.beforePause = outlooks;
     this.rounds = 0;
     return this.skip(world, now, now + A_MONTH);
   }
@@ -383,10 +359,12 @@ export class EndPlanner {
       const isSteady = () =>
         maySettle && changed < middle && (isLoop || !this.mayProgress(world, true));
       const own = held >= middle ? 'recovers' : isSteady() ? 'stays false' : 'undecided';
-      // No real run has such a pause, so it proves no recovery.
+      // No real run has such a pause or such luck, so neither proves a recovery.
       const isDoubted = before === 'stays false' && own === 'recovers';
       outlooks.set(name, isDoubted ? 'undecided' : (before ?? own));
     }
-    return { at: this.findEnd(now), outlooks, routine: this.routine, isEndless: this.isEndless };
+    const { routine, isEndless, work } = this;
+    const isCutShort = work.hasFaultSince(events - LIMITS.short) && this.isAtLimit(world);
+    return { at: this.findEnd(now), outlooks, routine, isEndless, isCutShort };
   }
 }

@@ -3,39 +3,54 @@
  * the run skips the time until then. No real run does that, so a violation is only a doubt.
  */
 import type { Micros } from '../../base/time.ts';
-import { createMonitors, type Claim } from '../../checkers/claim.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
-import { runWorld } from '../../kernel/run-world.ts';
-import type { WorldSpec } from '../../kernel/world.ts';
+import { createMonitors } from '../../checkers/claim.ts';
+import { isBound, runWorld } from '../../kernel/run-world.ts';
+import { NOT_STUCK } from '../../lesson/scenario.ts';
 import { SETTLING } from './end-planner.ts';
+import type { EndClaim } from './ending.ts';
+import { createEndClaims, feedClaims, type OpenCluster, type WorldFactory } from './look-ahead.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
-
-/** Creates the world of a run that has only these recorders. */
-export type WorldFactory = (recorders: readonly Recorder[]) => WorldSpec;
 
 const MAX_SKIPS = 8;
 
-/** Returns the names of the safety claims that the work after this end violates. */
+/** A claim about the end gets this many times `SETTLING` to become true again. */
+const MAX_RETRIES = 3;
+
+/** Returns the names of the claims that the work after this end violates. */
 export function listThreatened(
-  claims: readonly Claim[],
+  { claims, openEnd }: OpenCluster,
   createWorld: WorldFactory,
   ends: Micros,
 ): string[] {
   const safety = claims.filter(({ kind }) => kind === 'always');
-  if (safety.length === 0) return [];
+  const endClaims = createEndClaims(openEnd).filter(({ claim }) => claim.name !== NOT_STUCK);
+  if (safety.length + endClaims.length === 0) return [];
   const monitors = createMonitors(safety);
   const work = new SlowWork(ends);
-  let skips = 0;
-  const { events } = runWorld({
-    ...createWorld([monitors.recorder, { event: (event) => work.see(event) }]),
+  let [hasWaited, skips, retries] = [false, 0, 0];
+  let falseClaims = endClaims;
+  const isFalse = ({ monitor }: EndClaim, events: number) =>
+    monitor.verdict({ events, cut: false }).outcome === 'violated';
+  const { events, ended } = runWorld({
+    ...createWorld([monitors.recorder, feedClaims(endClaims, work)]),
     ends,
     postponeEnd(world, now) {
+      const patience = hasWaited ? 0 : work.findPatience();
+      hasWaited = true;
+      if (patience > SETTLING) return now + patience;
       const [due] = work.listDue(world, now);
-      if (!due || skips++ === MAX_SKIPS) return now;
-      if (due.at - now > SETTLING) skipTime(world, now, due.at);
-      return due.at + SETTLING;
+      if (due && skips++ < MAX_SKIPS) {
+        if (due.at - now > SETTLING) skipTime(world, now, due.at);
+        return due.at + SETTLING;
+      }
+      falseClaims = falseClaims.filter((one) => isFalse(one, world.events));
+      return falseClaims.length > 0 && retries++ < MAX_RETRIES ? now + SETTLING : now;
     },
   });
   const verdicts = monitors.verdicts({ events, cut: true });
-  return verdicts.flatMap(({ claim, outcome }) => (outcome === 'violated' ? claim : []));
+  const lasting = isBound(ended) ? [] : falseClaims.filter((one) => isFalse(one, events));
+  return [
+    ...verdicts.flatMap(({ claim, outcome }) => (outcome === 'violated' ? claim : [])),
+    ...lasting.map(({ claim }) => claim.name),
+  ];
 }

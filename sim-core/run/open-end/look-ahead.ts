@@ -1,15 +1,18 @@
 /** A copy of a run, which goes on until its planner has decided how the run ends. */
 import type { Recorder } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
-import type { World } from '../../kernel/world.ts';
+import type { World, WorldSpec } from '../../kernel/world.ts';
 import type { Cluster, GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
-import { EndPlanner, type EndClaim, type Ending, type Precedents } from './end-planner.ts';
-import type { WorldFactory } from './far-work.ts';
+import { EndPlanner } from './end-planner.ts';
+import type { EndClaim, Ending, Precedents } from './ending.ts';
 import type { SlowWork } from './slow-work.ts';
 
 const MAX_COPY_EVENTS = 100_000;
 
 export type OpenCluster = Cluster & { readonly openEnd: OpenEnd };
+
+/** Creates the world of a run that has only these recorders. */
+export type WorldFactory = (recorders: readonly Recorder[]) => WorldSpec;
 
 export function createEndClaims({ claims }: OpenEnd): EndClaim[] {
   return claims.map((claim) => ({ claim, monitor: claim.monitor() }));
@@ -47,6 +50,8 @@ export interface LookAhead {
   readonly ending: Ending;
   readonly events: number;
   readonly planner: EndPlanner;
+  /** True if the copy has ended before slow work. */
+  readonly leavesWork: boolean;
 }
 
 /** Runs a copy from the start, until its planner has decided. */
@@ -82,5 +87,7 @@ export function lookAhead(
   });
   const ending = found.ending ?? (found.world && planner.finish(found.world, ended === 'quiet'));
   const atRest: Ending = { at: Infinity, outlooks: new Map(), routine: null, isEndless: false };
-  return { ending: ending ?? atRest, events, planner };
+  const leavesWork =
+    found.world !== undefined && planner.work.listDue(found.world, found.world.now).length > 0;
+  return { ending: ending ?? atRest, events, planner, leavesWork };
 }

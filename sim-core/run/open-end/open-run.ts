@@ -5,11 +5,13 @@ import { holds, unknown, type Claim, type Monitor, type Verdict } from '../../ch
 import type { Recorder } from '../../kernel/recorder.ts';
 import type { World, WorldSpec } from '../../kernel/world.ts';
 import { NOT_STUCK, type OpenEndedRun } from '../../lesson/scenario.ts';
-import type { Ending, EndPlanner, Outlook, Precedents } from './end-planner.ts';
-import { listThreatened, type WorldFactory } from './far-work.ts';
+import type { EndPlanner } from './end-planner.ts';
+import type { Ending, Outlook, Precedents } from './ending.ts';
+import { listThreatened } from './far-work.ts';
 import { createEndClaims, createPlanner, lookAhead, toRecorder } from './look-ahead.ts';
-import type { OpenCluster } from './look-ahead.ts';
-import { getPrecedents, probeRun } from './precedents.ts';
+import type { OpenCluster, WorldFactory } from './look-ahead.ts';
+import { getPrecedents } from './precedents.ts';
+import { probeRun } from './probes.ts';
 
 export class OpenRun implements OpenEndedRun {
   readonly claims: readonly Claim[];
@@ -20,6 +22,7 @@ export class OpenRun implements OpenEndedRun {
   private readonly stuck: Monitor | undefined;
   private ending: Ending | null = null;
   private threatened: readonly string[] = [];
+  private ownCopy: ReturnType<typeof probeRun> | undefined;
 
   /** @param isTrial true for one of the many edited runs that a search tries */
   constructor(
@@ -31,10 +34,10 @@ export class OpenRun implements OpenEndedRun {
     const watched = createEndClaims(openEnd);
     const { trials, probed, ...seeds } = getPrecedents(openEnd);
     const findOutlook = (claim: string) => trials.get(claim) ?? seeds.findOutlook(claim);
-    let own: Micros | undefined;
     const findHarm: Precedents['findHarm'] = (calm, work) => {
       const start = work.harmedAt ?? 0;
-      const harm = isTrial ? start + probed.delay : (own ??= probeRun(openEnd, createWorld, calm));
+      if (!isTrial) this.ownCopy ??= probeRun(openEnd, createWorld, calm);
+      const harm = this.ownCopy?.violatesBy ?? start + probed.delay;
       if (!isTrial) probed.delay = Math.max(probed.delay, harm - start);
       return Math.max(harm, seeds.findHarm(calm, work));
     };
@@ -58,19 +61,35 @@ export class OpenRun implements OpenEndedRun {
 
   judge(verdict: Verdict, ends: Micros): Verdict {
     const { claim, kind, outcome, code, sentence } = verdict;
-    if (outcome === 'holds' && this.threatened.includes(claim)) {
-      const start = `The claim holds until ${formatRoundedTime(ends)}.`;
-      return { claim, kind, ...unknown(`${start} ${THREATENED}`), code: 'ended-early' };
+    const doubt = outcome === 'holds' ? this.findDoubt(verdict) : null;
+    if (doubt !== null) {
+      const start = kind === 'never' ? 'It does not happen' : 'The claim holds';
+      const text = `${start} until ${formatRoundedTime(ends)}. ${doubt}`;
+      return { claim, kind, ...unknown(text), code: 'ended-early' };
     }
     if (claim === NO_ERRORS && outcome === 'holds') return this.judgeDeadlock(verdict);
-    const isAboutEnd = this.cluster.openEnd.claims.some(({ name }) => name === claim);
-    if (!isAboutEnd || outcome !== 'violated' || code !== undefined) return verdict;
+    if (!this.isAboutEnd(claim) || outcome !== 'violated' || code !== undefined) return verdict;
     const outlook = this.ending?.outlooks.get(claim) ?? 'undecided';
     if (outlook === 'stays false') return { ...verdict, sentence: `${sentence} ${STAYS_FALSE}` };
     const start = `The claim is still false at ${formatRoundedTime(ends)}`;
     if (outlook === 'recovers')
       return { claim, kind, ...holds(`${start}, but becomes true later.`, 1) };
     return { claim, kind, ...unknown(`${start}. ${UNDECIDED}`), code: 'ended-early' };
+  }
+
+  private isAboutEnd(claim: string): boolean {
+    return this.cluster.openEnd.claims.some(({ name }) => name === claim);
+  }
+
+  /** Returns why a claim that holds so far may not hold in a longer run. */
+  private findDoubt({ claim: name, kind }: Verdict): string | null {
+    if (this.threatened.includes(name)) return THREATENED;
+    const { ending, ownCopy, cluster, planner } = this;
+    if (ending === null || name === NO_ERRORS) return null;
+    const isWatched = kind === 'always' || this.isAboutEnd(name);
+    if (isWatched && (ending.isCutShort || ownCopy?.isCutShort)) return CUT_SHORT;
+    const { isAwaited } = getPrecedents(cluster.openEnd);
+    return isAwaited({ name, kind }, planner.work.hasFault) ? AWAITED : null;
   }
 
   private judgeDeadlock(verdict: Verdict): Verdict {
@@ -98,7 +117,7 @@ export class OpenRun implements OpenEndedRun {
       if (outlook !== 'recovers' && this.trials.get(claim) !== 'stays false')
         this.trials.set(claim, outlook);
     if (next.at <= now && this.planner.leavesWork(world, now))
-      this.threatened = listThreatened(this.cluster.claims, this.createWorld, now);
+      this.threatened = listThreatened(this.cluster, this.createWorld, now);
     return Math.min(next.at, MAX_RUN_TIME);
   }
 }
@@ -113,6 +132,14 @@ const MAY_BE_STUCK =
 const THREATENED =
   'It may be violated after a timer that is too far ahead for such a busy run. Shorten that ' +
   'timer, or set sim.duration.';
+
+const CUT_SHORT =
+  'The run is too close to a limit to show the effects of its last fault. Make the fault ' +
+  'earlier, or write a script’s endless loop with repeat.';
+
+const AWAITED =
+  'That may change at a timer or a count that is too far ahead for such a busy run. Shorten ' +
+  'it, or set sim.duration.';
 
 const UNDECIDED =
   'The run never comes to rest, and Lightcone cannot tell whether the claim becomes true later. ' +

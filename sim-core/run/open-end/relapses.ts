@@ -1,7 +1,8 @@
 /** Claims about the end that are true for a while, and then become false for good. */
 import type { Micros } from '../../base/time.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
-import type { EndClaim } from './end-planner.ts';
+import type { EndClaim } from './ending.ts';
+import type { Violation } from './watch-claims.ts';
 
 /** The claims are evaluated whenever the run has grown by this factor. */
 const GROWTH = 1.05;
@@ -31,11 +32,11 @@ export class Relapses {
 
   constructor(private readonly claims: readonly EndClaim[]) {}
 
-  /** Returns when the claims fell that have been false since before this event. */
-  listTimes(before: number): Micros[] {
+  /** Lists the falls of the claims that have been false since before this event. */
+  list(before: number): Violation[] {
     this.examine();
-    return [...this.falls.values()].flatMap((fall) =>
-      fall && fall.events < before ? fall.at : [],
+    return [...this.falls].flatMap(([{ claim }, fall]) =>
+      fall && fall.events < before ? { claim: claim.name, kind: claim.kind, at: fall.at } : [],
     );
   }
 

@@ -68,6 +68,7 @@ export class SlowWork {
   disturbedAt: Micros = 0;
   /** The time of the last fault, repair or command. A lost message is none. */
   faultAt: Micros | null = null;
+  private faultEvent = -Infinity;
   private firstLossAt: Micros | null = null;
   readonly rhythms = new Rhythms();
   private readonly timers = new Map<string, Map<string, TimerHistory>>();
@@ -105,7 +106,20 @@ export class SlowWork {
       if (kind === 'lose') this.firstLossAt ??= at;
     } else if (DISTURBANCES.has(kind)) {
       this.disturbedAt = this.faultAt = at;
+      this.faultEvent = index;
     }
+  }
+
+  hasFaultSince(event: number): boolean {
+    return this.faultEvent >= event;
+  }
+
+  /** Returns how long it may take to see that a fault or a loss has ended a timer's restarts. */
+  findPatience(): Micros {
+    if (this.harmedAt === null) return 0;
+    const histories = [...this.settings.values()].map(({ history }) => history);
+    const restarted = histories.filter(({ cancelled }) => cancelled >= ROUTINE);
+    return Math.ceil(GROWTH * Math.max(0, ...restarted.map((one) => one.longestCancelled)));
   }
 
   /** Lists the timers that have fired since an event. */

@@ -1,0 +1,52 @@
+/** What the planner of a run's end (`end-planner.ts`) is given, and what it decides. */
+import type { Micros } from '../../base/time.ts';
+import type { Claim, Monitor } from '../../checkers/claim.ts';
+import type { Habits } from './aftermath.ts';
+import type { SlowWork } from './slow-work.ts';
+
+/** What becomes of a claim that is false when the run ends. */
+export type Outlook = 'recovers' | 'stays false' | 'undecided';
+
+export interface Ending {
+  /** Infinity if the run comes to rest. */
+  readonly at: Micros;
+  /** By claim. The default is `undecided`. */
+  readonly outlooks: ReadonlyMap<string, Outlook>;
+  /** What kept the run busy, if it was expected to come to rest or to return to its habits. */
+  readonly routine: string | null;
+  /** True if following that routine showed neither its end nor anything new. */
+  readonly isEndless: boolean;
+  /** True if a limit of the simulator ends the run too soon after a fault to show its effect. */
+  readonly isCutShort?: boolean;
+}
+
+/** The result of one long run without faults. */
+export interface Probe {
+  /** Null if the run does not come to rest. */
+  readonly eventsToRest: number | null;
+  /** Only for the probe itself: a loop ends it after no fewer events than this. */
+  readonly leastEvents?: number;
+  /** The time by which it has violated each claim that it violates at all. */
+  readonly violatesBy: Micros;
+  /** Null while the probe itself runs. */
+  readonly habits: Habits | null;
+}
+
+/** What other runs of the protocol have shown. */
+export interface Precedents {
+  probe(): Probe;
+  /**
+   * The time by which a longer run shows a violation, or 0.
+   * @param calm the time that the run reaches in any case
+   */
+  findHarm(calm: Micros, work: Pick<SlowWork, 'faultAt' | 'harmedAt'>): Micros;
+  /** True if the first seed with this routine never leaves it, as with endless retries. */
+  isEndless(routine: string): boolean;
+  /** The outlook after a long run, in the first seed that leaves the claim false. */
+  findOutlook(claim: string): Outlook | undefined;
+}
+
+export interface EndClaim {
+  readonly claim: Claim;
+  readonly monitor: Monitor;
+}
