@@ -5,6 +5,7 @@
 import type { Json } from '../../base/json.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
 import { isOwnKey, MAP, SET } from '../../base/packed.ts';
+import { Patterns } from './patterns.ts';
 
 interface Tally {
   /** The innermost field that contains the number. */
@@ -33,6 +34,7 @@ const FIRM = 10;
 const MAX_ENTRIES = 20;
 
 export class Extremes {
+  readonly patterns = new Patterns();
   private readonly tallies = new Map<string, Tally>();
 
   /** Takes the new value of a field. */
@@ -42,6 +44,7 @@ export class Extremes {
     const isList = Array.isArray(value);
     const size = isList ? value.length : Object.keys(value).length;
     this.count(size, index, path, name);
+    this.patterns.see(isList ? value : Object.values(value), index, path);
     for (const [key, part] of size > MAX_ENTRIES ? [] : Object.entries(value)) {
       const isItem = isList || key === MAP || key === SET;
       if (isItem || isOwnKey(key)) this.see(part, index, `${path}.${key}`, isItem ? name : key);

@@ -83,6 +83,7 @@ export class Growth implements GrowthWatcher {
     const isOpen = (choice: Choice) => this.isRecent(choice) && choice.unpicked.size > 0;
     if ([...this.choices.values()].some(isOpen)) return true;
     const nodes = [...this.nodes.values()];
+    if (nodes.some(({ extremes }) => extremes.patterns.haveNewsSince(this.count / 2))) return true;
     const cycles = nodes.flatMap(({ extremes }) => extremes.listCycles(this.count / 2));
     if (mayMeetLater(cycles)) return true;
     const { hasTrend, ...observations } = this.observe();

@@ -172,6 +172,7 @@ function runProbe(
     growth,
   );
   const { ending, events } = ahead;
-  const falls = relapses.list(ending.at === Infinity ? Infinity : events / 2);
+  const lasting = Math.min(events / 2, OWN_EVENTS.most);
+  const falls = relapses.list(ending.at === Infinity ? Infinity : events - lasting);
   return { ...ahead, violations: [...watcher.listViolations(events), ...falls] };
 }

@@ -66,6 +66,11 @@ const API_METHODS = listModels({
   },
 });
 
+/** The methods that give the API code to run, or that return a role. */
+const DECLARING: ReadonlySet<string> = new Set(
+  'role machine on onStart onRestart onTimer run repeat serve command'.split(' '),
+);
+
 export function evaluateCall(
   flow: Flow,
   node: CallExpression | NewExpression,
@@ -91,7 +96,10 @@ export function evaluateCall(
   const add = (value: Value) => void (member && store(flow, member.object, value, scope));
   if (model) return [...results, ...model({ flow, self, args, first: nodes[0], store: add })];
   const isOfLanguage = GLOBALS.test(describeCallee(callee)) || isBuiltIn(name);
-  if (!isOfLanguage && !listOwn(target).some(isUnbounded)) return results;
+  // A field of the protocol may share its name with a method of the API, as a machine's `on` does.
+  const mayBeApi = self.includes(HOST) || listOwn(self).some(isUnbounded);
+  const declares = mayBeApi && DECLARING.has(name);
+  if (!isOfLanguage && !declares && !listOwn(target).some(isUnbounded)) return results;
   return [...results, ...callForeign(flow, self, args.flat(), isOfLanguage)];
 }
 
@@ -112,9 +120,9 @@ function callForeign(flow: Flow, self: Value, given: Value, isOfLanguage: boolea
   return [UNKNOWN, ...(isMoving || moves(results) ? [OPAQUE] : []), ...closures];
 }
 
-/** A role has a method `repeat`, as a string does. */
+/** A string has a method `repeat`, and in a protocol with a machine also `on`. */
 function isBuiltIn(name: string): boolean {
-  return name !== 'repeat' && [[], '', new Set(), 0].some((value) => name in Object(value));
+  return !DECLARING.has(name) && [[], '', new Set(), 0].some((value) => name in Object(value));
 }
 
 /** A compiler calls an imported function as `(0, a.f)(…)` or as `a.f.call(void 0, …)`. */

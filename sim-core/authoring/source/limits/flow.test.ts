@@ -13,6 +13,7 @@ const OBSERVATIONS = {
     ['n', rising(700, 700)],
     ['last', rising(699, 700)],
     ['goal', rising(1500, 600)],
+    ['streak', [{ ...rising(0, 0)[0], high: 7, noise: 0, isLoose: true }]],
   ]),
   clocks: [],
   iterations: 100,
@@ -42,6 +43,15 @@ it.each([
   ['me.note(`at ${n}`);', 'me.helper(n);'],
   ['for (let i = 0; i < 30; i++);', 'for (let i = 0; i < 30; i++) for (let j = 0; j < 30; j++);'],
   ['if (me.random(1, 20) === 1);', 'if (me.random(1, 20) === 1 && me.random(1, 20) === 1);'],
+  [5, 12].map((limit) => `me.state.streak = me.state.streak + 1; if (me.state.streak > ${limit});`),
 ])('settles %s but not %s', (settled, open) => {
   expect([hasSettled(settled), hasSettled(open)]).toEqual([true, false]);
 });
+
+it.each(['role: 1, onTimer: {}', 'role() {}, onTimer() {}'])(
+  'reads the handlers of a protocol that has its own %s',
+  (fields) => {
+    const test = (limit) => hasSettled(`void { ${fields} }; if (n > ${limit});`);
+    expect([test(3), test(3000)]).toEqual([true, false]);
+  },
+);

@@ -125,7 +125,11 @@ export class Cell {
   }
 
   add(value: Value): void {
-    for (const part of value) this.addPart(part, this.accepts);
+    for (const part of value) {
+      // A streak that the code adds to in each round has still reached only what the run shows.
+      const isKnownStreak = isAmount(part) && part.isLoose && this.find(part) !== undefined;
+      if (!isKnownStreak) this.addPart(part, this.accepts);
+    }
   }
 
   private addPart(part: Part, accepts: (amount: Amount) => boolean): void {
