@@ -5,6 +5,7 @@
  */
 import { count } from '../base/format.ts';
 import type { CheckRow } from '../lesson/check-row.ts';
+import { isObservation } from '../lesson/observation.ts';
 import type { Scenario } from '../lesson/scenario.ts';
 import type { Outcomes } from '../reports/sample.ts';
 import { runExample, toSeedSpec } from '../run/example.ts';
@@ -19,10 +20,12 @@ export function checkDecidedRuns(scenario: Scenario, variant: string, tally: Tal
     const outcomes = tally.claims[row.claim] ?? NO_OUTCOMES;
     if (!isOnlyUndecided(outcomes)) return row;
     const { times, first } = outcomes.unknown;
-    if (!row.ok || row.violated > 0 || first === null) return { ...row, unknown: times };
+    const mayHappen = isObservation(scenario.lesson, variant, row.claim);
+    if (!(row.ok || mayHappen) || row.violated > 0 || first === null)
+      return { ...row, unknown: times };
     const advice = runExample(scenario, toSeedSpec(scenario, variant, first), row.claim).sentence;
     const where = `${times} of ${count(row.runs, 'run')}, first with seed ${first}`;
-    return { ...row, unknown: times, sentence: `Unknown in ${where}. ${advice}` };
+    return { ...row, ok: true, unknown: times, sentence: `Unknown in ${where}. ${advice}` };
   });
 }
 

@@ -6,7 +6,10 @@ export const STRICT_NEEDS_PROTOCOL = 'Only the check of your own protocol can be
 
 /** Returns null if a run or a complete search has settled the row's expectation. */
 export function findUnchecked(row: CheckRow): Unchecked | null {
-  const { search, violated, observation, expect } = row;
+  const { search, violated, unknown, observation, expect } = row;
+  // A possibility may lie beyond the ends of the runs.
+  const isAwaited = observation && row.claim !== CALLS_RETURN && violated === 0 && unknown > 0;
+  if (isAwaited && search?.outcome !== 'violated') return search ? 'not judged' : 'skipped';
   // An observation claims nothing about the runs that were not tried, except that none is stuck.
   const isSettled = observation ? row.claim !== CALLS_RETURN : violated > 0;
   if (isSettled || search?.outcome === 'violated') return null;
