@@ -43,7 +43,9 @@ it.each([
   ['me.note(`at ${n}`);', 'me.helper(n);'],
   ['for (let i = 0; i < 30; i++);', 'for (let i = 0; i < 30; i++) for (let j = 0; j < 30; j++);'],
   ['if (me.random(1, 20) === 1);', 'if (me.random(1, 20) === 1 && me.random(1, 20) === 1);'],
-  [5, 12].map((limit) => `me.state.streak = me.state.streak + 1; if (me.state.streak > ${limit});`),
+  [5, 12].map(
+    (limit) => `me.state.streak = n ? me.state.streak + 1 : 0; if (me.state.streak > ${limit});`,
+  ),
 ])('settles %s but not %s', (settled, open) => {
   expect([hasSettled(settled), hasSettled(open)]).toEqual([true, false]);
 });
