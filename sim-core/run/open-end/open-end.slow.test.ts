@@ -96,6 +96,7 @@ it('waits for a restart that a late step has triggered', () => {
 
 it.each([
   ['a timer', after(30_000), 30_000],
+  ['a timer that no copy reaches', after(150_000), 150_000],
   ['a backoff', ticks(8, '100 * (1 << me.state.n)'), 25_500],
   [
     'a lease that is no longer renewed',
@@ -255,6 +256,18 @@ it.each([
   ['a node', 'arm', `sim.crash('C1', { at: 1500 }); ${KEPT}`],
 ])('follows a run in which a fault has stopped %s', (_, restart, more) => {
   expect(loadBody(registry(restart, more)).countViolations('kept', 3)).toBe(3);
+});
+
+it('goes on until a heartbeat that a fault has stopped is back', () => {
+  const body = `const w = sim.role('w'); const m = sim.role('m');
+    const beat = (me) => { me.send(m, 'beat'); me.setTimer('beat', 100); };
+    w.onStart(beat); w.onTimer('beat', beat); w.onRestart(() => {}); w.on('wake', beat);
+    m.run((me) => { for (let missed = 0; ; missed++) {
+      me.sleep(100);
+      if (me.receive('beat', { timeout: 1 })) missed = 0;
+      if (missed === 40) me.send(w, 'wake'); } });
+    sim.crash(w, { at: 500, for: 100 });`;
+  expect(runBody(body, 'no-errors').ends).toBeGreaterThan(4500);
 });
 
 it('follows a stopped heartbeat to a violation that changes no other field', () => {
