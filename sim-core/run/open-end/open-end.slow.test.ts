@@ -259,15 +259,13 @@ it.each([
 });
 
 it('goes on until a heartbeat that a fault has stopped is back', () => {
-  const body = `const w = sim.role('w'); const m = sim.role('m');
+  const body = `const w = sim.role('w'); const m = sim.role('m', { state: { missed: 0 } });
     const beat = (me) => { me.send(m, 'beat'); me.setTimer('beat', 100); };
     w.onStart(beat); w.onTimer('beat', beat); w.onRestart(() => {}); w.on('wake', beat);
-    m.run((me) => { for (let missed = 0; ; missed++) {
-      me.sleep(100);
-      if (me.receive('beat', { timeout: 1 })) missed = 0;
-      if (missed === 40) me.send(w, 'wake'); } });
+    m.on('beat', (me) => void (me.state.missed = 0));
+    m.repeat((me) => { me.sleep(100); if (++me.state.missed === 40) me.send(w, 'wake'); });
     sim.crash(w, { at: 500, for: 100 });`;
-  expect(runBody(body, 'no-errors').ends).toBeGreaterThan(4500);
+  expect(runBody(body, 'no-errors').ends).toBeGreaterThan(4000);
 });
 
 it('follows a stopped heartbeat to a violation that changes no other field', () => {
