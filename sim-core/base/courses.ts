@@ -36,8 +36,23 @@ export interface Observations {
 export interface TestReport {
   /** True if no test can get a new outcome. */
   readonly hasSettled: boolean;
-  /** When numbers reach the limits that they approach, from 0 to 1 for the run's second half. */
-  readonly crossings: readonly number[];
+  readonly crossings: readonly Crossing[];
+}
+
+/** A number reaches a limit that it approaches. */
+export interface Crossing {
+  /** The position of the comparison in the code, or -1 for another kind of test. */
+  readonly site: number;
+  /** From 0 to 1 for the run's second half. */
+  readonly time: number;
+}
+
+/** Where the numbers of a run are heading. */
+export interface Trends {
+  readonly crossings: readonly Crossing[];
+  /** The names of the fields whose numbers all move, and of those with a number that does not. */
+  readonly moving: ReadonlySet<string>;
+  readonly still: ReadonlySet<string>;
 }
 
 export const ERRATIC: Course = { low: -Infinity, high: Infinity, change: NaN, noise: 0 };

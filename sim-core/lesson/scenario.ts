@@ -1,4 +1,5 @@
 /** Scenario: a lesson together with the state machines that are needed to run it. */
+import type { Trends } from '../base/courses.ts';
 import type { DownLimit } from '../base/down-limits.ts';
 import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
@@ -263,8 +264,7 @@ export interface GrowthWatcher {
   watch(stepper: Stepper): Stepper;
   /** True if a value that has grown or shrunk in the watched steps may lead to something new. */
   mayProgress(): boolean;
-  /** For each limit that a value is approaching: how many times as long the run must be. */
-  listLimits(): number[];
+  findTrends(): Trends;
 }
 
 /** A claim that has no verdict of its own. If it stays false, a busy run has a deadlock. */

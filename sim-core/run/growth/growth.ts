@@ -4,7 +4,7 @@
  * and finds the course of each number. The run may still make progress, unless every test in the
  * code has settled on those courses (`authoring/source/limits/`).
  */
-import type { Course, Observations, TestReport } from '../../base/courses.ts';
+import type { Course, Observations, TestReport, Trends } from '../../base/courses.ts';
 import { getFields, type Fields } from '../../base/fields.ts';
 import { getOrAdd } from '../../base/get-or-add.ts';
 import type { Json } from '../../base/json.ts';
@@ -90,8 +90,15 @@ export class Growth implements GrowthWatcher {
     return hasTrend || !this.readTests(observations).hasSettled;
   }
 
-  listLimits(): number[] {
-    return this.readTests(this.observe()).crossings.map((time) => (1 + time) / 2);
+  findTrends(): Trends {
+    const observations = this.observe();
+    const [moving, still] = [new Set<string>(), new Set<string>()];
+    for (const [name, courses] of observations.fields) {
+      const values = courses.filter(({ kind }) => kind === 'value');
+      if (values.some(({ change }) => change === 0)) still.add(name);
+      else if (values.length > 0) moving.add(name);
+    }
+    return { crossings: this.readTests(observations).crossings, moving, still };
   }
 
   /** `hasTrend` is true if a timer keeps changing its length, or a collection keeps shrinking. */

@@ -3,12 +3,12 @@
  * the run skips the time until then. No real run does that, so a violation is only a doubt.
  */
 import type { Micros } from '../../base/time.ts';
-import { createMonitors } from '../../checkers/claim.ts';
+import { createMonitors, type Claim } from '../../checkers/claim.ts';
 import { isBound, runWorld } from '../../kernel/run-world.ts';
-import { NOT_STUCK } from '../../lesson/scenario.ts';
+import { NOT_STUCK, type OpenEnd } from '../../lesson/scenario.ts';
 import { SETTLING } from './end-planner.ts';
 import type { EndClaim } from './ending.ts';
-import { createEndClaims, feedClaims, type OpenCluster, type WorldFactory } from './look-ahead.ts';
+import { createEndClaims, feedClaims, type WorldFactory } from './look-ahead.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
 
 const MAX_SKIPS = 8;
@@ -16,13 +16,13 @@ const MAX_SKIPS = 8;
 /** A claim about the end gets this many times `SETTLING` to become true again. */
 const MAX_RETRIES = 3;
 
-/** Returns the names of the claims that the work after this end violates. */
+/** Returns the names of the claims, also about the end, that the work after this end violates. */
 export function listThreatened(
-  { claims, openEnd }: OpenCluster,
+  safety: readonly Claim[],
+  openEnd: OpenEnd,
   createWorld: WorldFactory,
   ends: Micros,
 ): string[] {
-  const safety = claims.filter(({ kind }) => kind === 'always');
   const endClaims = createEndClaims(openEnd).filter(({ claim }) => claim.name !== NOT_STUCK);
   if (safety.length + endClaims.length === 0) return [];
   const monitors = createMonitors(safety);

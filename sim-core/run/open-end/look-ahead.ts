@@ -50,8 +50,6 @@ export interface LookAhead {
   readonly ending: Ending;
   readonly events: number;
   readonly planner: EndPlanner;
-  /** True if the copy has ended before slow work. */
-  readonly leavesWork: boolean;
 }
 
 /** Runs a copy from the start, until its planner has decided. */
@@ -87,7 +85,5 @@ export function lookAhead(
   });
   const ending = found.ending ?? (found.world && planner.finish(found.world, ended === 'quiet'));
   const atRest: Ending = { at: Infinity, outlooks: new Map(), routine: null, isEndless: false };
-  const leavesWork =
-    found.world !== undefined && planner.work.listDue(found.world, found.world.now).length > 0;
-  return { ending: ending ?? atRest, events, planner, leavesWork };
+  return { ending: ending ?? atRest, events, planner };
 }

@@ -11,7 +11,7 @@ import { listThreatened } from './far-work.ts';
 import { createEndClaims, createPlanner, lookAhead, toRecorder } from './look-ahead.ts';
 import type { OpenCluster, WorldFactory } from './look-ahead.ts';
 import { getPrecedents } from './precedents.ts';
-import { probeRun } from './probes.ts';
+import { probeRun, type OwnCopy } from './probes.ts';
 
 export class OpenRun implements OpenEndedRun {
   readonly claims: readonly Claim[];
@@ -22,7 +22,7 @@ export class OpenRun implements OpenEndedRun {
   private readonly stuck: Monitor | undefined;
   private ending: Ending | null = null;
   private threatened: readonly string[] = [];
-  private ownCopy: ReturnType<typeof probeRun> | undefined;
+  private ownCopy: OwnCopy | undefined;
 
   /** @param isTrial true for one of the many edited runs that a search tries */
   constructor(
@@ -36,7 +36,7 @@ export class OpenRun implements OpenEndedRun {
     const findOutlook = (claim: string) => trials.get(claim) ?? seeds.findOutlook(claim);
     const findHarm: Precedents['findHarm'] = (calm, work) => {
       const start = work.harmedAt ?? 0;
-      if (!isTrial) this.ownCopy ??= probeRun(openEnd, createWorld, calm);
+      if (!isTrial) this.ownCopy ??= probeRun(openEnd, createWorld, calm, seeds.probe());
       const harm = this.ownCopy?.violatesBy ?? start + probed.delay;
       if (!isTrial) probed.delay = Math.max(probed.delay, harm - start);
       return Math.max(harm, seeds.findHarm(calm, work));
@@ -84,12 +84,15 @@ export class OpenRun implements OpenEndedRun {
   /** Returns why a claim that holds so far may not hold in a longer run. */
   private findDoubt({ claim: name, kind }: Verdict): string | null {
     if (this.threatened.includes(name)) return THREATENED;
-    const { ending, ownCopy, cluster, planner } = this;
-    if (ending === null || name === NO_ERRORS) return null;
-    const isWatched = kind === 'always' || this.isAboutEnd(name);
-    if (isWatched && (ending.isCutShort || ownCopy?.isCutShort)) return CUT_SHORT;
-    const { isAwaited } = getPrecedents(cluster.openEnd);
-    return isAwaited({ name, kind }, planner.work.hasFault) ? AWAITED : null;
+    const { ending, ownCopy } = this;
+    if (kind === 'never') return ownCopy?.hasCountdown && this.isRare(name) ? COUNTDOWN : null;
+    if (name === NO_ERRORS || (kind !== 'always' && !this.isAboutEnd(name))) return null;
+    if (ending?.isCutShort || ownCopy?.isCutShort) return CUT_SHORT;
+    return ownCopy?.hasCountdown ? COUNTDOWN : null;
+  }
+
+  private isRare(possibility: string): boolean {
+    return getPrecedents(this.cluster.openEnd).probe().rare.includes(possibility);
   }
 
   private judgeDeadlock(verdict: Verdict): Verdict {
@@ -116,8 +119,13 @@ export class OpenRun implements OpenEndedRun {
     for (const [claim, outlook] of this.isTrial ? next.outlooks : [])
       if (outlook !== 'recovers' && this.trials.get(claim) !== 'stays false')
         this.trials.set(claim, outlook);
-    if (next.at <= now && this.planner.leavesWork(world, now))
-      this.threatened = listThreatened(this.cluster, this.createWorld, now);
+    if (next.at <= now && this.planner.leavesWork(world, now)) {
+      const { claims, openEnd } = this.cluster;
+      const watched = claims.filter(
+        ({ name, kind }) => kind === 'always' || (kind === 'never' && this.isRare(name)),
+      );
+      this.threatened = listThreatened(watched, openEnd, this.createWorld, now);
+    }
     return Math.min(next.at, MAX_RUN_TIME);
   }
 }
@@ -130,16 +138,16 @@ const MAY_BE_STUCK =
   'To set a deadline, use sim.duration.';
 
 const THREATENED =
-  'It may be violated after a timer that is too far ahead for such a busy run. Shorten that ' +
+  'That may change after a timer that is too far ahead for such a busy run. Shorten that ' +
   'timer, or set sim.duration.';
 
 const CUT_SHORT =
   'The run is too close to a limit to show the effects of its last fault. Make the fault ' +
   'earlier, or write a script’s endless loop with repeat.';
 
-const AWAITED =
-  'That may change at a timer or a count that is too far ahead for such a busy run. Shorten ' +
-  'it, or set sim.duration.';
+const COUNTDOWN =
+  'That may change when a counter or a clock reaches a limit that is too far ahead for such a ' +
+  'busy run. Shorten that limit, or set sim.duration.';
 
 const UNDECIDED =
   'The run never comes to rest, and Lightcone cannot tell whether the claim becomes true later. ' +

@@ -1,18 +1,16 @@
 /** Long runs of a protocol, which tell its ordinary runs how long to go on. */
 import type { Micros } from '../../base/time.ts';
-import type { Claim } from '../../checkers/claim.ts';
 import type { OpenEnd } from '../../lesson/scenario.ts';
-import type { Ending, Outlook, Precedents } from './ending.ts';
+import type { Ending, Outlook, Precedents, Probe } from './ending.ts';
 import { lookAhead, type OpenCluster, type WorldFactory } from './look-ahead.ts';
-import { createSeed, probeFaults, probeWithoutFaults } from './probes.ts';
+import { createSeed, probeFaults, probeWithoutFaults, type Baseline } from './probes.ts';
 import { isAboutStates, watchClaims } from './watch-claims.ts';
 
 /** The search for a precedent stops after this many events. A long run counts as a third. */
 const PRECEDENT_EVENTS = 30_000;
 
 interface SeedPrecedents extends Precedents {
-  /** True if something that no copy reaches may change the verdict on this claim. */
-  isAwaited(claim: Pick<Claim, 'name' | 'kind'>, hasFault: boolean): boolean;
+  probe(): Probe & Baseline;
 }
 
 /**
@@ -41,19 +39,13 @@ export function getPrecedents(openEnd: OpenEnd): Memory {
 function createPrecedents(openEnd: OpenEnd): SeedPrecedents {
   const endings: Ending[] = [];
   let spent = 0;
-  let calm: ReturnType<typeof probeWithoutFaults> | undefined;
-  let faulty: ReturnType<typeof probeFaults> | undefined;
-  const getCalm = () => (calm ??= probeWithoutFaults(openEnd));
-  const getFaulty = () => (faulty ??= probeFaults(openEnd));
-  const probes: Pick<SeedPrecedents, 'probe' | 'findHarm' | 'isAwaited'> = {
-    probe: getCalm,
-    findHarm: (_, { faultAt }) => (faultAt === null ? 0 : faultAt + getFaulty().delay),
-    isAwaited({ name, kind }, hasFault) {
-      if (kind === 'never') return (hasFault ? getFaulty() : getCalm()).awaited.includes(name);
-      // A fault has started a countdown.
-      const isAboutEnd = openEnd.claims.some((claim) => claim.name === name);
-      return isAboutEnd && hasFault && getFaulty().farLimits > getCalm().farLimits;
-    },
+  let calm: (Probe & Baseline) | undefined;
+  let delay: Micros | undefined;
+  const probe = () => (calm ??= probeWithoutFaults(openEnd));
+  const probes: Pick<SeedPrecedents, 'probe' | 'findHarm'> = {
+    probe,
+    findHarm: (_, { faultAt }) =>
+      faultAt === null ? 0 : faultAt + (delay ??= probeFaults(openEnd, probe())),
   };
   const earlier = { ...readPrecedents((matches) => endings.find(matches)), ...probes };
   const find: EndingFinder = (matches) => {

@@ -1,4 +1,5 @@
 /** Copies of runs that go on past the planned end, to find what happens only later. */
+import type { Crossing, Trends } from '../../base/courses.ts';
 import { keyedRng } from '../../base/rng.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
@@ -10,7 +11,7 @@ import type { Probe } from './ending.ts';
 import { createEndClaims, feedClaims, lookAhead } from './look-ahead.ts';
 import type { LookAhead, WorldFactory } from './look-ahead.ts';
 import { Relapses } from './relapses.ts';
-import { isAboutStates, isPossibility, isSafety, watchClaims } from './watch-claims.ts';
+import { isAboutStates, isSafety, watchClaims } from './watch-claims.ts';
 import type { ClaimWatcher, Violation } from './watch-claims.ts';
 
 /** The extra events of a run's own copy, without and with a limit to pass. */
@@ -19,6 +20,9 @@ const OWN_EVENTS = { usual: 2000, most: 20_000 };
 /** The most events of a copy that all runs share. */
 const MAX_SHARED_EVENTS = 80_000;
 
+/** A claim about the end that has been false for this many events has fallen for good. */
+const LASTING_EVENTS = 5000;
+
 const MAX_SEEDS_TO_FAULT = 200;
 
 /** No run waits for a possibility that one of this many seeds shows by the planned end. */
@@ -26,14 +30,29 @@ const WITNESS_SEEDS = 20;
 
 interface Findings extends LookAhead {
   readonly violations: readonly Violation[];
-  /** The number of limits that values approach, and that even a longer copy does not reach. */
-  readonly farLimits: number;
 }
 
-export interface SharedProbe {
-  readonly farLimits: number;
-  /** The possibilities that have not happened, although work or a limit still lies ahead. */
-  readonly awaited: readonly string[];
+interface LongFindings extends Findings {
+  /** Null if the run comes to rest. */
+  readonly trends: Trends | null;
+  /** The crossings that even a longer copy does not reach. */
+  readonly far: readonly Crossing[];
+}
+
+/** What the copies of all runs share. */
+export interface Baseline {
+  /** The possibilities that a run waits for. */
+  readonly rare: readonly string[];
+  /** Those of the run without faults. */
+  readonly trends: Trends | null;
+}
+
+export interface OwnCopy {
+  /** The time by which it violates a claim, or 0. */
+  readonly violatesBy: Micros;
+  readonly isCutShort: boolean;
+  /** True if a fault or a loss has sent a number towards a limit that the copy does not reach. */
+  readonly hasCountdown: boolean;
 }
 
 type Watch = (cluster: Cluster) => ClaimWatcher;
@@ -45,78 +64,65 @@ export function createSeed(cluster: Cluster, own: Seed): WorldFactory {
   return (recorders) => createWorldSpec(cluster, spec, {}, recorders);
 }
 
-export function probeWithoutFaults(openEnd: OpenEnd): Probe & SharedProbe {
-  const found = probeSeed(openEnd, { seed: 1, interventions: [{ do: 'noFaults' }] });
-  const { ending, events, planner, violatesBy, farLimits, awaited } = found;
+export function probeWithoutFaults(openEnd: OpenEnd): Probe & Baseline {
+  const rare = listRare(openEnd);
+  const found = probeSeed(openEnd, { seed: 1, interventions: [{ do: 'noFaults' }] }, rare);
+  const { ending, events, planner, violations, trends } = found;
   const eventsToRest = ending.at === Infinity ? events : null;
-  return { eventsToRest, violatesBy, habits: planner.habits, farLimits, awaited };
+  return { eventsToRest, violatesBy: findLatest(violations), habits: planner.habits, rare, trends };
 }
 
 /**
  * The first seed with a fault gets a longer copy, for harm that a run's own copy does not reach.
- * `delay` is how long after its last fault it violates a claim, or 0.
+ * Returns how long after its last fault it violates a claim, or 0.
  */
-export function probeFaults(openEnd: OpenEnd): SharedProbe & { readonly delay: Micros } {
+export function probeFaults(openEnd: OpenEnd, { rare }: Baseline): Micros {
   const { drawFaults } = openEnd.createCluster();
   const seeds = Array.from({ length: MAX_SEEDS_TO_FAULT }, (_, index) => index + 1);
   const seed = seeds.find((one) => drawFaults?.(keyedRng(one)).length);
-  if (seed === undefined) return { delay: 0, farLimits: 0, awaited: [] };
-  const { planner, violatesBy, farLimits, awaited } = probeSeed(openEnd, {
-    seed,
-    interventions: [],
-  });
-  const delay = Math.max(0, violatesBy - (planner.work.faultAt ?? Infinity));
-  return { delay, farLimits, awaited };
+  if (seed === undefined) return 0;
+  const { planner, violations } = probeSeed(openEnd, { seed, interventions: [] }, rare);
+  return Math.max(0, findLatest(violations) - (planner.work.faultAt ?? Infinity));
 }
 
-/** Takes a run's own copy. `violatesBy` is the time by which it violates a claim, or 0. */
 export function probeRun(
   openEnd: OpenEnd,
   createWorld: WorldFactory,
   calm: Micros,
-): { readonly violatesBy: Micros; readonly isCutShort: boolean } {
-  const watch: Watch = ({ claims }) => watchClaims(claims.filter(isSafety), calm);
-  const { violations, ending } = passLimits(OWN_EVENTS, openEnd, () => createWorld, watch);
-  return { violatesBy: findLatest(violations), isCutShort: ending.isCutShort ?? false };
+  { rare, trends: usual }: Baseline,
+): OwnCopy {
+  const isWatched = (claim: Claim) => isSafety(claim) || rare.includes(claim.name);
+  const watch: Watch = ({ claims }) => watchClaims(claims.filter(isWatched), calm);
+  const found = passLimits(OWN_EVENTS, openEnd, () => createWorld, watch);
+  const { violations, ending, planner, trends, far } = found;
+  const isNew = ({ site }: Crossing) => !usual?.crossings.some((one) => one.site === site);
+  // The code of a deadline is the same in both runs, but here the last renewal stays behind.
+  const hasStalled = [...(trends?.still ?? [])].some((name) => usual?.moving.has(name));
+  return {
+    violatesBy: findLatest(violations),
+    isCutShort: ending.isCutShort ?? false,
+    hasCountdown: planner.work.harmedAt !== null && far.some((one) => hasStalled || isNew(one)),
+  };
 }
 
-function probeSeed(
-  openEnd: OpenEnd,
-  seed: Seed,
-): Findings & SharedProbe & Pick<Probe, 'violatesBy'> {
-  const isWatched = (claim: Claim) => isAboutStates(claim) || isPossibility(claim);
+function probeSeed(openEnd: OpenEnd, seed: Seed, rare: readonly string[]): LongFindings {
+  const isWatched = (claim: Claim) => isAboutStates(claim) || rare.includes(claim.name);
   const watch: Watch = ({ claims, ends = 0 }) => watchClaims(claims.filter(isWatched), ends);
   const lengths = { usual: openEnd.maxEventsToRest, most: MAX_SHARED_EVENTS };
-  const found = passLimits(lengths, openEnd, (one) => createSeed(one, seed), watch);
-  const { violations, farLimits, leavesWork } = found;
-  const { claims, ends = 0 } = openEnd.createCluster();
-  const findTime = (name: string) => violations.find(({ claim }) => claim === name)?.at;
-  const mayHappen = farLimits > 0 || leavesWork;
-  const late = claims
-    .filter(isPossibility)
-    .map(({ name }) => name)
-    .filter((name) => (findTime(name) ?? (mayHappen ? Infinity : 0)) > ends);
-  const missed = listMissed(openEnd, late);
-  const violatesBy = findLatest(
-    violations.filter((one) => !isPossibility(one) || missed.includes(one.claim)),
-  );
-  return { ...found, violatesBy, awaited: missed.filter((one) => findTime(one) === undefined) };
+  return passLimits(lengths, openEnd, (one) => createSeed(one, seed), watch);
 }
 
-/** Returns those of the possibilities that the first seeds do not show by the planned end. */
-function listMissed(openEnd: OpenEnd, names: readonly string[]): readonly string[] {
-  let missed = names;
+/** Lists the possibilities that the first seeds do not show by the planned end. */
+function listRare(openEnd: OpenEnd): string[] {
+  const cluster = openEnd.createCluster();
+  let missed = cluster.claims.filter(({ kind }) => kind === 'never');
   for (let seed = 1; seed <= WITNESS_SEEDS && missed.length > 0; seed++) {
-    const cluster = openEnd.createCluster();
-    const claims = cluster.claims.filter(({ name }) => missed.includes(name));
-    const watcher = watchClaims(claims, Infinity);
-    const { events } = runWorld(
-      createSeed(cluster, { seed, interventions: [] })(watcher.recorders),
-    );
-    const seen = watcher.listViolations(events).map(({ claim }) => claim);
-    missed = missed.filter((name) => !seen.includes(name));
+    const watcher = watchClaims(missed, Infinity);
+    const createWorld = createSeed(cluster, { seed, interventions: [] });
+    const seen = watcher.listViolations(runWorld(createWorld(watcher.recorders)).events);
+    missed = missed.filter(({ name }) => !seen.some(({ claim }) => claim === name));
   }
-  return missed;
+  return missed.map(({ name }) => name);
 }
 
 function findLatest(violations: readonly Violation[]): Micros {
@@ -129,16 +135,17 @@ function passLimits(
   openEnd: OpenEnd,
   getFactory: (cluster: Cluster) => WorldFactory,
   watch: Watch,
-): Findings {
+): LongFindings {
   const follow = (maxEventsToRest: number, growth?: GrowthWatcher) =>
     runProbe({ ...openEnd, maxEventsToRest }, getFactory, watch, growth);
   const growth = openEnd.createCluster().watchGrowth?.();
   const first = follow(usual, growth);
-  const limits = first.ending.at === Infinity ? [] : (growth?.listLimits() ?? []);
-  const needed = limits.map((factor) => (factor - 1) * first.events + usual);
-  const length = Math.max(0, ...needed.filter((one) => one <= most));
+  const trends = first.ending.at === Infinity ? null : (growth?.findTrends() ?? null);
+  const countEvents = ({ time }: Crossing) => ((time - 1) / 2) * first.events + usual;
+  const crossings = trends?.crossings ?? [];
+  const length = Math.max(0, ...crossings.map(countEvents).filter((one) => one <= most));
   const { violations } = length > usual ? follow(length + OWN_EVENTS.usual) : first;
-  return { ...first, violations, farLimits: needed.filter((one) => one > most).length };
+  return { ...first, violations, trends, far: crossings.filter((one) => countEvents(one) > most) };
 }
 
 /** Takes a long run, and finds the time by which it has violated each claim that it violates. */
@@ -147,7 +154,7 @@ function runProbe(
   getFactory: (cluster: Cluster) => WorldFactory,
   watch: Watch,
   growth?: GrowthWatcher,
-): LookAhead & Pick<Findings, 'violations'> {
+): Findings {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
   const endClaims = createEndClaims(openEnd);
   const relapses = new Relapses(endClaims);
@@ -172,7 +179,7 @@ function runProbe(
     growth,
   );
   const { ending, events } = ahead;
-  const lasting = Math.min(events / 2, OWN_EVENTS.most);
+  const lasting = Math.min(events / 2, LASTING_EVENTS);
   const falls = relapses.list(ending.at === Infinity ? Infinity : events - lasting);
   return { ...ahead, violations: [...watcher.listViolations(events), ...falls] };
 }

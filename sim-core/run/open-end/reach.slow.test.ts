@@ -87,15 +87,39 @@ const toSessions = (durable, limit) => `
   s.onStart((me) => me.setTimer('sweep', 1000));
   s.onTimer('sweep', (me) => { me.setTimer('sweep', 1000);
     for (const id of c.names) if (++me.state.idle[id] > ${limit}) me.state.hasExpired = true; });
-  sim.crash('C1', { at: 500, for: 100 });
-  sim.atEnd('good', () => !s.state.hasExpired);`;
+  sim.crash('C1', { at: 500, for: 100 });`;
 
 it.each([
   [['id'], 86_400, 'holds'],
   [[], 86_400, 'unknown'],
   [[], 200, 'violated'],
 ])('judges a session with durable %j that expires after %d s', (durable, limit, outcome) => {
-  expect(judge(toSessions(durable, limit))).toBe(outcome);
+  const claim = `sim.atEnd('good', () => !s.state.hasExpired);`;
+  expect(judge(toSessions(durable, limit) + claim)).toBe(outcome);
+});
+
+it.each([
+  `sim.always('good', () => !s.state.hasExpired);`,
+  `sim.possible('good', () => s.state.hasExpired);`,
+])('doubts %s only in the seeds whose fault starts a countdown', (claim) => {
+  const body = toSessions([], 86_400).replace("'C1', {", "['C1', s], { count: 1,");
+  const protocol = loadBody(`${body} ${claim}`);
+  const outcomes = protocol.runSeeds(8).map((result) => getVerdict(result, 'good').outcome);
+  expect(new Set(outcomes)).toEqual(new Set(['holds', 'unknown']));
+});
+
+it.each([
+  [true, 'holds'],
+  [false, 'unknown'],
+])('judges a deadline of a day on the clock (renewed: %s)', (isRenewed, outcome) => {
+  const body = `const c = sim.role('c'); const s = sim.role('s', { state: { seen: 0, isOn: true } });
+    const ping = (me) => { me.send(s, 'ping'); me.setTimer('ping', 100); };
+    c.onStart(ping); c.onTimer('ping', ping); c.onRestart((me) => { if (${isRenewed}) ping(me); });
+    s.on('ping', (me) => void (me.state.seen = me.now()));
+    s.repeat((me) => { me.sleep(100); me.state.isOn = me.now() - me.state.seen < 86_400_000; });
+    sim.crash(c, { at: 500, for: 100 });
+    sim.atEnd('good', () => s.state.isOn);`;
+  expect(judge(body)).toBe(outcome);
 });
 
 it('passes a deadline in a handler beside a machine', () => {
@@ -111,7 +135,7 @@ it('passes a deadline in a handler beside a machine', () => {
 
 it.each([
   ['> 300', { ok: true, violated: 3 }],
-  ['> 864_000', { ok: true, violated: 0, unchecked: 'skipped' }],
+  ['> 864_000', { ok: false, violated: 0 }],
   ['< 0', { ok: false, violated: 0 }],
 ])('checks the possibility that the beats are %s', (test, expected) => {
   const protocol = loadBody(`const s = sim.role('s', { state: { beats: 0, isDue: false } });
@@ -119,4 +143,16 @@ it.each([
     sim.possible('good', () => s.state.isDue);`);
   const rows = protocol.check(3, 0);
   expect(rows.find(({ claim }) => claim === 'good')).toMatchObject(expected);
+});
+
+it.each([
+  [true, { ok: true, unchecked: 'skipped' }],
+  [false, { ok: false }],
+])('checks a possibility beside a daily timer (its cause: %s)', (isCause, expected) => {
+  const protocol = loadBody(`const s = sim.role('s', { state: { isDue: false } });
+    s.repeat((me) => me.sleep(100));
+    s.onStart((me) => me.setTimer('daily', 86_400_000));
+    s.onTimer('daily', (me) => void (me.state.isDue = ${isCause}));
+    sim.possible('good', () => s.state.isDue);`);
+  expect(protocol.check(3, 0).find(({ claim }) => claim === 'good')).toMatchObject(expected);
 });

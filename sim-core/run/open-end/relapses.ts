@@ -36,7 +36,7 @@ export class Relapses {
   list(before: number): Violation[] {
     this.examine();
     return [...this.falls].flatMap(([{ claim }, fall]) =>
-      fall && fall.events < before ? { claim: claim.name, kind: claim.kind, at: fall.at } : [],
+      fall && fall.events < before ? { claim: claim.name, at: fall.at } : [],
     );
   }
 

@@ -1,9 +1,10 @@
 /** The times at which a copy of a run violates its claims. */
 import type { Micros } from '../../base/time.ts';
-import { createMonitors, type Claim, type Verdict } from '../../checkers/claim.ts';
+import { createMonitors, type Claim } from '../../checkers/claim.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 
-export interface Violation extends Pick<Verdict, 'claim' | 'kind'> {
+export interface Violation {
+  readonly claim: string;
   readonly at: Micros;
 }
 
@@ -23,7 +24,7 @@ export function watchClaims(claims: readonly Claim[], ends: Micros): ClaimWatche
       monitors
         .verdicts({ events, cut: true })
         .filter(({ outcome }) => outcome === 'violated')
-        .map(({ claim, kind, witness }) => ({ claim, kind, at: times[witness.at(-1) ?? -1] ?? 0 })),
+        .map(({ claim, witness }) => ({ claim, at: times[witness.at(-1) ?? -1] ?? 0 })),
   };
 }
 
@@ -50,8 +51,4 @@ export function isSafety({ kind }: Claim): boolean {
 /** A claim about the history may need a long search, so the longest runs leave it out. */
 export function isAboutStates({ kind, historyModel }: Claim): boolean {
   return kind === 'always' && !historyModel;
-}
-
-export function isPossibility({ kind }: Pick<Claim, 'kind'>): boolean {
-  return kind === 'never';
 }

@@ -1,4 +1,5 @@
 /** Arithmetic on courses, and the rule for when a test has settled. */
+import type { Crossing } from '../../../base/courses.ts';
 import { getOrAdd } from '../../../base/get-or-add.ts';
 import { createRange, isUnbounded, listOwn, moves, OPAQUE, UNKNOWN } from './value.ts';
 import type { Amount, Value } from './value.ts';
@@ -24,7 +25,7 @@ const CHANCES = 10;
 const SHORT_COUNT = 5;
 
 export class Arithmetic {
-  readonly crossings: number[] = [];
+  readonly crossings: Crossing[] = [];
   /** True if a test may still get an outcome that the run has not seen. */
   private hasOpenTest = false;
   /** By reach: cycles, counts and the odds of draws. Their combinations must fit into it. */
@@ -52,7 +53,7 @@ export class Arithmetic {
   }
 
   /** Notes a comparison. */
-  compare(left: Value, right: Value, isEquality = true): void {
+  compare(left: Value, right: Value, isEquality = true, site = -1): void {
     const differences = listDifferences(left, right, isEquality);
     this.hasOpenTest ||= isOpaque(left) || isOpaque(right);
     // The order of texts is not that of their numbers.
@@ -60,7 +61,8 @@ export class Arithmetic {
     this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
     const open = differences.filter((one) => !this.isSettled(one));
     this.hasOpenTest ||= open.length > 0;
-    this.crossings.push(...open.map(findCrossing).filter(Number.isFinite));
+    const times = open.map(findCrossing).filter(Number.isFinite);
+    this.crossings.push(...times.map((time) => ({ site, time })));
     const drawn = differences.filter(
       ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
     );

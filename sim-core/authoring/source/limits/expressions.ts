@@ -167,10 +167,10 @@ function evaluateUnary({ arithmetic }: Flow, operator: UnaryOperator, value: Val
 }
 
 function evaluateBinary(flow: Flow, node: BinaryExpression, left: Value, right: Value): Value {
-  const { operator } = node;
+  const { operator, start } = node;
   if (operator === 'in') lookUp(flow, right, left);
-  else if (/^[=!]=/.test(operator)) flow.arithmetic.compare(left, right);
-  else if (/^[<>]=?$/.test(operator)) flow.arithmetic.compare(left, right, false);
+  else if (/^[=!]=/.test(operator)) flow.arithmetic.compare(left, right, true, start);
+  else if (/^[<>]=?$/.test(operator)) flow.arithmetic.compare(left, right, false, start);
   else if (operator !== 'instanceof') return flow.arithmetic.compute(operator, left, right);
   return [];
 }
