@@ -45,6 +45,8 @@ export interface Crossing {
   readonly site: number;
   /** From 0 to 1 for the run's second half. */
   readonly time: number;
+  /** False if both sides move, as two terms do. Their speeds may differ only by chance. */
+  readonly isFixed: boolean;
 }
 
 /** Where the numbers of a run are heading. */

@@ -98,10 +98,11 @@ export function probeRun(
   const isNew = ({ site }: Crossing) => !usual?.crossings.some((one) => one.site === site);
   // The code of a deadline is the same in both runs, but here the last renewal stays behind.
   const hasStalled = [...(trends?.still ?? [])].some((name) => usual?.moving.has(name));
+  const isCountdown = (one: Crossing) => one.isFixed && (hasStalled || isNew(one));
   return {
     violatesBy: findLatest(violations),
     isCutShort: ending.isCutShort ?? false,
-    hasCountdown: planner.work.harmedAt !== null && far.some((one) => hasStalled || isNew(one)),
+    hasCountdown: planner.work.harmedAt !== null && far.some(isCountdown),
   };
 }
 

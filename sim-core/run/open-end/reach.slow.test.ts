@@ -1,4 +1,5 @@
 /** No verdict rests on bad luck, or on what lies just beyond the end of a run. */
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { isDue } from '../../testing/depth.ts';
 import { getVerdict, loadBody, loadSource, toSource } from '../../testing/user-protocol.ts';
@@ -155,4 +156,9 @@ it.each([
     s.onTimer('daily', (me) => void (me.state.isDue = ${isCause}));
     sim.possible('good', () => s.state.isDue);`);
   expect(protocol.check(3, 0).find(({ claim }) => claim === 'good')).toMatchObject(expected);
+});
+
+it('takes two terms that rise at slightly different speeds for no countdown', () => {
+  const protocol = loadSource(readFileSync('examples/real-bugs/raft-membership.ts', 'utf8'));
+  expect(getVerdict(protocol.run(8), 'leader-completeness').outcome).toBe('holds');
 });

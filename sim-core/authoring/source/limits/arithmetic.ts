@@ -61,8 +61,11 @@ export class Arithmetic {
     this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
     const open = differences.filter((one) => !this.isSettled(one));
     this.hasOpenTest ||= open.length > 0;
-    const times = open.map(findCrossing).filter(Number.isFinite);
-    this.crossings.push(...times.map((time) => ({ site, time })));
+    const speeds = listOwn([...left, ...right]).map(({ change }) => Math.abs(change));
+    for (const one of open) {
+      const [time, isFixed] = [findCrossing(one), speeds.includes(Math.abs(one.change))];
+      if (Number.isFinite(time)) this.crossings.push({ site, time, isFixed });
+    }
     const drawn = differences.filter(
       ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
     );
