@@ -113,7 +113,8 @@ it.each([
   [true, 'holds'],
   [false, 'unknown'],
 ])('judges a deadline of a day on the clock (renewed: %s)', (isRenewed, outcome) => {
-  const body = `const c = sim.role('c'); const s = sim.role('s', { state: { seen: 0, isOn: true } });
+  const body = `const c = sim.role('c');
+    const s = sim.role('s', { state: { seen: 0, isOn: true } });
     const ping = (me) => { me.send(s, 'ping'); me.setTimer('ping', 100); };
     c.onStart(ping); c.onTimer('ping', ping); c.onRestart((me) => { if (${isRenewed}) ping(me); });
     s.on('ping', (me) => void (me.state.seen = me.now()));
@@ -124,7 +125,8 @@ it.each([
 });
 
 it('passes a deadline in a handler beside a machine', () => {
-  const body = `const poll = { target: 'up', reenter: true, actions: sendTo('s', { type: 'poll' }) };
+  const body = `const actions = sendTo('s', { type: 'poll' });
+    const poll = { target: 'up', reenter: true, actions };
     sim.machine('c', createMachine({ initial: 'up', on: {},
       states: { up: { after: { 100: poll } } } }));
     const s = sim.role('s', { state: { isLate: false } });
