@@ -55,12 +55,14 @@ const COUNTER = `
   a.repeat((me) => { me.sleep(900); me.state.n++; });
   sim.always('positive', () => a.state.n >= 0);`;
 const FEW = `sim.always('few', () => a.state.n < 3);`;
+const MANY = `sim.possible('many', () => a.state.n > 3);`;
 const IDLE = `const b = sim.role('b', { state: { n: 0 } });`;
 
 describe.each([
   ['a late violation', FEW, "toViolate('few')"],
   ['a violation after its own end', `${FEW} sim.duration(2000);`, "toHold('few');"],
-  ['an event after the end', `sim.possible('many', () => a.state.n > 3);`, "not.toHappen('many')"],
+  ['a late event', MANY, ").toHappen('many')"],
+  ['an event after its own end', `${MANY} sim.duration(2000);`, "not.toHappen('many')"],
   [
     'an idle node',
     `${IDLE} sim.always('zero', () => b.state.n === 0);`,
