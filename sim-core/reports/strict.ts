@@ -17,6 +17,8 @@ export function findUnchecked(row: CheckRow): Unchecked | null {
   if (search.outcome === 'not judged') return search.isPartial ? 'incomplete' : 'not judged';
   if (!search.isComplete) return 'incomplete';
   if (observation) return null;
+  // A seed that Lightcone cannot decide has gone on beyond the bounds of the search.
+  if (unknown > 0 && search.limit !== undefined) return 'incomplete';
   // Too few seeds can pass a planted bug that has a rate, although nothing has shown it.
   return search.exercised === false || expect !== 'holds' ? 'not exercised' : null;
 }

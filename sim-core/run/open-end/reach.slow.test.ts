@@ -164,3 +164,13 @@ it('takes two terms that rise at slightly different speeds for no countdown', ()
   const protocol = loadSource(readFileSync('examples/real-bugs/raft-membership.ts', 'utf8'));
   expect(getVerdict(protocol.run(8), 'leader-completeness').outcome).toBe('holds');
 });
+
+it.each([
+  [['id'], undefined],
+  [[], 'incomplete'],
+])('lets no search within timer budgets settle a countdown (durable: %j)', (durable, unchecked) => {
+  const body = toSessions(durable, 86_400).replace('count: 3', `names: ['C1']`);
+  const rows = loadBody(`${body} sim.always('good', () => !s.state.hasExpired);`).check(2);
+  const row = rows.find(({ claim }) => claim === 'good');
+  expect([row.search.isComplete, row.unchecked]).toEqual([true, unchecked]);
+});
