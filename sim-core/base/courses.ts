@@ -28,8 +28,15 @@ export interface Observations {
   readonly clocks: readonly Course[];
   /** The fewest iterations that a script has made in a loop, or Infinity if none loops. */
   readonly iterations: number;
-  /** The fewest random numbers that a node has drawn, or Infinity if none draws. */
+  /** The fewest draws or choices that a node has made, or Infinity if none makes any. */
   readonly draws: number;
+  /** True if the passes of a script vary in length, and are rarely at their longest. */
+  readonly hasStreaks?: boolean;
+  /**
+   * True if only the crossings matter. Every claim is then read, and not only those about the end.
+   * A field that moves is taken to keep moving.
+   */
+  readonly seeksCrossings?: boolean;
 }
 
 /** What the tests in a protocol's code will do, while the numbers keep their courses. */
@@ -37,12 +44,14 @@ export interface TestReport {
   /** True if no test can get a new outcome. */
   readonly hasSettled: boolean;
   readonly crossings: readonly Crossing[];
+  /** Returns the ids of the claims that these crossings may affect, or null for all claims. */
+  listAffected(crossings: readonly Crossing[]): readonly string[] | null;
 }
 
 /** A number reaches a limit that it approaches. */
 export interface Crossing {
-  /** The position of the comparison in the code, or -1 for another kind of test. */
-  readonly site: number;
+  /** The test in the code. It is the same object in all runs of a protocol. */
+  readonly site: object;
   /** From 0 to 1 for the run's second half. */
   readonly time: number;
   /** False if both sides move, as two terms do. Their speeds may differ only by chance. */
@@ -50,8 +59,7 @@ export interface Crossing {
 }
 
 /** Where the numbers of a run are heading. */
-export interface Trends {
-  readonly crossings: readonly Crossing[];
+export interface Trends extends Omit<TestReport, 'hasSettled'> {
   /** The names of the fields whose numbers all move, and of those with a number that does not. */
   readonly moving: ReadonlySet<string>;
   readonly still: ReadonlySet<string>;

@@ -128,8 +128,8 @@ export interface World {
   readonly needs: NeededEvents;
   /** True if a recorder may read the `text` of messages or calls. */
   readonly needsPayloadText: boolean;
-  /** The RNG, wrapped to report every draw to the recorder. */
-  readonly choices: Choices;
+  /** The RNG, wrapped to report every draw to the recorder. Only a look ahead replaces it. */
+  choices: Choices;
   decisions: DecisionLog;
   /** Replaced on each change, so that a saved environment can keep it. */
   sharedChoices: SharedChoices;

@@ -85,6 +85,7 @@ export class Confirmer {
     const steps = this.toSteps(suspicion, calm.length);
     const from = this.toSteps(suspicion, 0).length;
     if (isAtRest && this.isViolated(claim, steps, {})) return { steps, continuation: { from } };
+    if (this.runLong(claim, steps, EVENTS.short, true).result === 'recovers') return 'recovers';
     let lasso: FoundLasso | null = null;
     for (const one of hurried) lasso ??= this.findLasso({ ...suspicion, calm: one }, from);
     const isRepeated = lasso?.isExact && !lasso.isHurried;
@@ -156,8 +157,13 @@ export class Confirmer {
     return isValid && outcome === 'violated' && code !== 'claim-error';
   }
 
-  private runLong(claim: Claim, steps: readonly Step[], events: number): LongRun {
-    const run = runLong({ ...this.config, claims: [claim] }, this.seed, steps, events);
+  private runLong(
+    claim: Claim,
+    steps: readonly Step[],
+    events: number,
+    isExtreme = false,
+  ): LongRun {
+    const run = runLong({ ...this.config, claims: [claim] }, this.seed, steps, events, isExtreme);
     this.events += run.events;
     return run;
   }

@@ -37,6 +37,8 @@ interface Samples {
 interface Node {
   readonly kinds: Map<string, Samples>;
   readonly extremes: Extremes;
+  /** The number of waits and draws in each pass of its scripts. */
+  readonly passes: Extremes;
 }
 
 interface Choice {
@@ -69,7 +71,9 @@ export class Growth implements GrowthWatcher {
         this.seeChoices(step);
         const [before, after] = [readState(state).context, readState(result.state).context];
         const changed = Object.keys(after).filter((field) => after[field] !== before[field]);
-        const { kinds, extremes } = getOrAdd(this.nodes, machine, createNode);
+        const { kinds, extremes, passes } = getOrAdd(this.nodes, machine, createNode);
+        for (const [name, length] of listEndedPasses(before, after))
+          passes.see(length, step.index, name);
         for (const field of changed.filter(isOwnKey))
           extremes.see(after[field] ?? null, step.index, field);
         this.add(kinds, `${describeInput(step)} ${changed} ${result.effects.length}`, step);
@@ -79,7 +83,7 @@ export class Growth implements GrowthWatcher {
   }
 
   /** Judges the second half of the steps. */
-  mayProgress(): boolean {
+  mayProgress(isLossy = false): boolean {
     const isOpen = (choice: Choice) => this.isRecent(choice) && choice.unpicked.size > 0;
     if ([...this.choices.values()].some(isOpen)) return true;
     const nodes = [...this.nodes.values()];
@@ -87,7 +91,12 @@ export class Growth implements GrowthWatcher {
     const cycles = nodes.flatMap(({ extremes }) => extremes.listCycles(this.count / 2));
     if (mayMeetLater(cycles)) return true;
     const { hasTrend, ...observations } = this.observe();
-    return hasTrend || !this.readTests(observations).hasSettled;
+    const hasStreaks = !isLossy && this.hasStreaks();
+    return hasTrend || !this.readTests({ ...observations, hasStreaks }).hasSettled;
+  }
+
+  hasOpenStreak(): boolean {
+    return this.hasStreaks() && !this.readTests({ ...this.observe(), hasStreaks: true }).hasSettled;
   }
 
   findTrends(): Trends {
@@ -98,7 +107,11 @@ export class Growth implements GrowthWatcher {
       if (values.some(({ change }) => change === 0)) still.add(name);
       else if (values.length > 0) moving.add(name);
     }
-    return { crossings: this.readTests(observations).crossings, moving, still };
+    return { ...this.readTests({ ...observations, seeksCrossings: true }), moving, still };
+  }
+
+  private hasStreaks(): boolean {
+    return [...this.nodes.values()].some(({ passes }) => passes.listLoose(this.count / 2).size > 0);
   }
 
   /** `hasTrend` is true if a timer keeps changing its length, or a collection keeps shrinking. */
@@ -127,7 +140,7 @@ export class Growth implements GrowthWatcher {
       for (const points of this.follow(steps, readClocks))
         clocks.push({ ...findCourse(points, 0), steps: node.cycle });
       seen.draws = Math.min(seen.draws, ...drawing.map(({ count }) => count / 2));
-      for (const points of this.follow(steps, listJournals)) {
+      for (const points of this.follow(steps, (step) => listJournals(readContext(step)))) {
         const iterations = findCourse(points, Infinity).change / ENTRIES_PER_ITERATION;
         if (iterations > 0) seen.iterations = Math.min(seen.iterations, iterations);
       }
@@ -195,7 +208,7 @@ export class Growth implements GrowthWatcher {
 type Named = readonly [name: string, value: number];
 
 function createNode(): Node {
-  return { kinds: new Map(), extremes: new Extremes() };
+  return { kinds: new Map(), extremes: new Extremes(), passes: new Extremes() };
 }
 
 function describeInput({ input }: Step): string {
@@ -207,20 +220,20 @@ function readAnswers(input: Input): Fields {
 }
 
 function isRandom({ input }: Step): boolean {
-  return 'random' in readAnswers(input);
+  return ['random', 'choices'].some((name) => name in readAnswers(input));
 }
 
 function readContext({ result }: Step): Json {
   return readState(result.state).context;
 }
 
-function readRuntime(step: Step): Fields {
-  return getFields(getFields(readContext(step))['$runtime'] ?? null);
+function readRuntime(context: Json): Fields {
+  return getFields(getFields(context)['$runtime'] ?? null);
 }
 
 /** Returns the contexts of a machine's children, and its delayed events. */
 function readActors(step: Step): Json {
-  const { invoked = null, delayed = null } = readRuntime(step);
+  const { invoked = null, delayed = null } = readRuntime(readContext(step));
   return { invoked, delayed };
 }
 
@@ -239,12 +252,22 @@ function readClocks({ input }: Step): Named[] {
 }
 
 /** A script's own variables are in no state, but its journal grows while it loops. */
-function listJournals(step: Step): Named[] {
-  const { script = null, requests = null } = readRuntime(step);
+function listJournals(context: Json): Named[] {
+  const { script = null, requests = null } = readRuntime(context);
   return Object.entries({ ...getFields(requests), script }).flatMap(([name, state]) => {
     const { journal } = getFields(state);
     return Array.isArray(journal) ? [[name, journal.length] as const] : [];
   });
+}
+
+/** Returns the last length of each journal that a step has ended. All requests count as one. */
+function listEndedPasses(before: Json, after: Json): Named[] {
+  const lengths = new Map(listJournals(after));
+  return listJournals(before).flatMap(([name, length]) =>
+    (lengths.get(name) ?? -1) < length
+      ? [[name === 'script' ? name : 'request', length] as const]
+      : [],
+  );
 }
 
 function listTimers({ result }: Step): Named[] {

@@ -11,6 +11,7 @@ import { armedTimers } from '../../kernel/timers.ts';
 import type { World } from '../../kernel/world.ts';
 import { Load } from '../growth/load.ts';
 import { describeReads } from '../open-end/describe-reads.ts';
+import { withExtremeTiming } from '../open-end/luck.ts';
 import { RareTimers } from '../open-end/rare-timers.ts';
 import { createWorldSpec } from './judge-lasso.ts';
 import type { LassoCluster } from './repeat-loop.ts';
@@ -33,12 +34,14 @@ const GROWTH = 1.05;
 /**
  * @param cluster has one claim, which is about the end of a run
  * @param length the number of events after the steps
+ * @param isExtreme true to draw only the ends of each range of times
  */
 export function runLong(
   cluster: LassoCluster,
   seed: number,
   steps: readonly Step[],
   length: number,
+  isExtreme = false,
 ): LongRun {
   const claim = getItem(cluster.claims, 0);
   const monitor = claim.monitor();
@@ -49,6 +52,7 @@ export function runLong(
   const spec = createWorldSpec(cluster, seed, monitors);
   const { events, followed, ended } = runWorld({
     ...spec,
+    ...(isExtreme && { choices: withExtremeTiming(spec.choices) }),
     stepper: growth?.watch(spec.stepper) ?? spec.stepper,
     recorder,
     interventions: [{ do: 'steps', steps, goesOn: true }],

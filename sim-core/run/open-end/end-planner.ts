@@ -10,23 +10,21 @@
  * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads only steady values,
  * if neither a long timer nor a long pause makes it true, no rare timer is making progress
  * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`). In both cases, it must
- * also stay false in a lucky network (`luck.ts`).
+ * also stay false with lucky timing (`luck.ts`).
  */
+import type { Choices } from '../../base/choices.ts';
 import { DAY, ms, type Micros } from '../../base/time.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
-import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
-import type { EndClaim, Ending, Outlook, Precedents } from './ending.ts';
-import { makeNetworkLucky } from './luck.ts';
+import type { EndClaim, Ending, Outlook, PlannerContext } from './ending.ts';
+import { hasRandomLoss, listLuckyDraws, makeLucky } from './luck.ts';
 import { Phases } from './phases.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
-
-type Progress = Pick<GrowthWatcher, 'mayProgress'>;
 
 /** A run goes on for this long after its last fault. */
 export const SETTLING = ms(1000);
@@ -74,7 +72,7 @@ export class EndPlanner {
   private skippedAt: Micros | null = null;
   /** The sum of the skipped times. */
   private skipped: Micros = 0;
-  /** The outlooks before the long pause, or before the lucky network. */
+  /** The outlooks before the long pause, or before a lucky period. */
   private beforePause: ReadonlyMap<string, Outlook> | null = null;
   private routine: string | null = null;
   private isEndless = false;
@@ -85,7 +83,9 @@ export class EndPlanner {
   private readonly activities = new Set<string>();
   private readonly load = new Load();
   private rounds = 0;
-  private isLucky = false;
+  /** The draws of the lucky periods that are still ahead, once the first has begun. */
+  private luck: Choices[] | null = null;
+  private hopeless: readonly string[] | null = null;
   /** The last answer of `mayProgress`, and the number of events at which it was given. */
   private progress = { isPossible: false, events: -1 };
 
@@ -93,7 +93,7 @@ export class EndPlanner {
   constructor(
     private readonly planned: Micros,
     private readonly claims: readonly EndClaim[],
-    private readonly context: Pick<OpenEnd, 'isFull'> & Precedents & Progress,
+    private readonly context: PlannerContext,
     private readonly looksAhead: boolean,
   ) {
     this.first = Math.max(0, planned - WINDOW);
@@ -104,15 +104,15 @@ export class EndPlanner {
   plan(world: World, asked: Micros): Micros | Ending | null {
     const now = Math.max(asked, world.now);
     if (world.events < this.examinesAt) return world.queue.earliest() ?? now;
-    if (this.isLucky) return this.finish(world, true);
-    const next = this.decide(world, now);
+    const next = this.luck ? this.finish(world, true) : this.decide(world, now);
     if (next === null || typeof next === 'number') return next;
     if (![...next.outlooks.values()].includes('stays false')) return next;
-    this.isLucky = true;
+    const draws = (this.luck ??= listLuckyDraws(world.choices)).shift();
+    if (!draws) return next;
     this.beforePause = next.outlooks;
     this.skippedAt = next.at;
     this.examinesAt = world.events + LIMITS.short;
-    makeNetworkLucky(world);
+    makeLucky(world, draws);
     return world.queue.earliest() ?? next;
   }
 
@@ -146,8 +146,9 @@ export class EndPlanner {
 
   /** Returns the ending of a copy that has come to rest, or that a bound has cut off. */
   finish(world: World, isAtRest: boolean): Ending {
+    const [{ routine }, hopeless] = [this, this.hopeless ?? []];
     if (this.skippedAt === null && isAtRest)
-      return { at: Infinity, outlooks: new Map(), routine: this.routine, isEndless: false };
+      return { at: Infinity, outlooks: new Map(), routine, isEndless: false, hopeless };
     if (isAtRest) this.examine(world, world.now, true);
     return this.conclude(world, Math.max(this.planned, this.previous.at));
   }
@@ -260,8 +261,8 @@ export class EndPlanner {
     if (this.beforePause) return this.skipToRound(world, now) ?? this.conclude(world, now);
     const [due] = this.work.listDue(world, now);
     if (due) return this.skip(world, now, due.at);
-    if (this.isExactLoop(world, LIMITS.short) && !this.readsNewHistory(world))
-      return this.conclude(world, now);
+    const isLoop = this.isExactLoop(world, LIMITS.short) && !this.readsNewHistory(world);
+    if (isLoop && !this.context.growth?.hasOpenStreak()) return this.conclude(world, now);
     const round = this.skipToRound(world, now);
     if (round !== null) return round;
     const known = this.falseClaims.map((name) => this.context.findOutlook(name));
@@ -274,6 +275,7 @@ export class EndPlanner {
       for (const name of lasting) ending.outlooks.set(name, 'undecided');
       return ending;
     }
+    this.hopeless ??= this.mayProgress(world) ? [] : this.falseClaims;
     const used = Math.max(world.events / LIMITS.events, world.bytes / LIMITS.bytes);
     if (used * GROWTH * GROWTH < 1 && this.load.measure(world) < 1) return this.goOn(world, now);
     const isDrifting = this.phases.areDrifting(world.events / 2);
@@ -301,10 +303,12 @@ export class EndPlanner {
   }
 
   /** The test reads all the code, so a yes stands until the run is half as long again. */
-  private mayProgress({ events }: World, isFinal = false): boolean {
+  private mayProgress(world: World, isFinal = false): boolean {
+    const { events } = world;
     const { isPossible, events: tested } = this.progress;
+    const test = () => this.context.growth?.mayProgress(hasRandomLoss(world)) ?? false;
     if (events !== tested && (isFinal || !isPossible || events >= 1.5 * tested))
-      this.progress = { isPossible: this.context.mayProgress(), events };
+      this.progress = { isPossible: test(), events };
     return this.progress.isPossible;
   }
 
@@ -351,7 +355,8 @@ export class EndPlanner {
   private conclude(world: World, now: Micros): Ending & { outlooks: Map<string, Outlook> } {
     const { events } = world;
     const maySettle = this.looksAhead && !this.rareTimers.isProgressing(world);
-    const isLoop = this.repetition.hasLasted(world, LIMITS.short);
+    const isLoop =
+      this.repetition.hasLasted(world, LIMITS.short) && !this.context.growth?.hasOpenStreak();
     const middle = ((this.start ?? events) + events) / 2;
     const outlooks = new Map<string, Outlook>();
     for (const [name, { changed, held }] of this.courses) {
@@ -365,6 +370,7 @@ export class EndPlanner {
     }
     const { routine, isEndless, work } = this;
     const isCutShort = work.hasFaultSince(events - LIMITS.short) && this.isAtLimit(world);
-    return { at: this.findEnd(now), outlooks, routine, isEndless, isCutShort };
+    const hopeless = this.hopeless ?? [];
+    return { at: this.findEnd(now), outlooks, routine, isEndless, isCutShort, hopeless };
   }
 }

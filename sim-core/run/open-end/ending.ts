@@ -1,6 +1,7 @@
 /** What the planner of a run's end (`end-planner.ts`) is given, and what it decides. */
 import type { Micros } from '../../base/time.ts';
 import type { Claim, Monitor } from '../../checkers/claim.ts';
+import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import type { Habits } from './aftermath.ts';
 import type { SlowWork } from './slow-work.ts';
 
@@ -18,6 +19,8 @@ export interface Ending {
   readonly isEndless: boolean;
   /** True if a limit of the simulator ends the run too soon after a fault to show its effect. */
   readonly isCutShort?: boolean;
+  /** The claims that were false after a short look ahead, with no sign of a later recovery. */
+  readonly hopeless?: readonly string[];
 }
 
 /** The result of one long run without faults. */
@@ -42,8 +45,16 @@ export interface Precedents {
   findHarm(calm: Micros, work: Pick<SlowWork, 'faultAt' | 'harmedAt'>): Micros;
   /** True if the first seed with this routine never leaves it, as with endless retries. */
   isEndless(routine: string): boolean;
-  /** The outlook after a long run, in the first seed that leaves the claim false. */
+  /**
+   * The outlook after a long run, in the first seed that leaves the claim false. It is undecided
+   * if an earlier seed has recovered although it seemed hopeless.
+   */
   findOutlook(claim: string): Outlook | undefined;
+}
+
+export interface PlannerContext extends Precedents, Pick<OpenEnd, 'isFull'> {
+  /** Only a copy that looks ahead has one. */
+  readonly growth: GrowthWatcher | undefined;
 }
 
 export interface EndClaim {

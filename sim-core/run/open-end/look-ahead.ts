@@ -25,8 +25,8 @@ export function createPlanner(
   precedents: Precedents,
   copy: { readonly growth: GrowthWatcher | undefined } | null,
 ): EndPlanner {
-  const mayProgress = () => copy?.growth?.mayProgress() ?? false;
-  return new EndPlanner(ends, claims, { ...precedents, isFull, mayProgress }, copy !== null);
+  const growth = copy?.growth;
+  return new EndPlanner(ends, claims, { ...precedents, isFull, growth }, copy !== null);
 }
 
 export function toRecorder({ work }: EndPlanner, claims: readonly EndClaim[]): Recorder {

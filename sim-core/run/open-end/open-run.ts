@@ -85,10 +85,11 @@ export class OpenRun implements OpenEndedRun {
   private findDoubt({ claim: name, kind }: Verdict): string | null {
     if (this.threatened.includes(name)) return THREATENED;
     const { ending, ownCopy } = this;
-    if (kind === 'never') return ownCopy?.hasCountdown && this.isRare(name) ? COUNTDOWN : null;
+    const isLimited = ownCopy !== undefined && (ownCopy.limited?.includes(name) ?? true);
+    if (kind === 'never') return isLimited && this.isRare(name) ? COUNTDOWN : null;
     if (name === NO_ERRORS || (kind !== 'always' && !this.isAboutEnd(name))) return null;
     if (ending?.isCutShort || ownCopy?.isCutShort) return CUT_SHORT;
-    return ownCopy?.hasCountdown ? COUNTDOWN : null;
+    return isLimited ? COUNTDOWN : null;
   }
 
   private isRare(possibility: string): boolean {

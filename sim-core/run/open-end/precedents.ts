@@ -83,9 +83,11 @@ type EndingFinder = (matches: (ending: Ending) => boolean) => Ending | undefined
 function readPrecedents(find: EndingFinder): Omit<Precedents, 'probe' | 'findHarm'> {
   return {
     isEndless: (routine) => find((one) => one.routine === routine)?.isEndless ?? false,
-    findOutlook: (claim) =>
-      find(({ outlooks }) => (outlooks.get(claim) ?? 'recovers') !== 'recovers')?.outlooks.get(
-        claim,
-      ),
+    findOutlook(claim) {
+      const first = find(({ outlooks }) => (outlooks.get(claim) ?? 'recovers') !== 'recovers');
+      if (!first) return undefined;
+      const hopeless = find((one) => one === first || (one.hopeless ?? []).includes(claim));
+      return hopeless === first ? first.outlooks.get(claim) : 'undecided';
+    },
   };
 }

@@ -43,16 +43,17 @@ interface LongFindings extends Findings {
 export interface Baseline {
   /** The possibilities that a run waits for. */
   readonly rare: readonly string[];
-  /** Those of the run without faults. */
+  /** These two are those of the run without faults. */
   readonly trends: Trends | null;
+  readonly far: readonly Crossing[];
 }
 
 export interface OwnCopy {
   /** The time by which it violates a claim, or 0. */
   readonly violatesBy: Micros;
   readonly isCutShort: boolean;
-  /** True if a fault or a loss has sent a number towards a limit that the copy does not reach. */
-  readonly hasCountdown: boolean;
+  /** The claims that a limit beyond every copy may affect, or null for all claims. */
+  readonly limited: readonly string[] | null;
 }
 
 type Watch = (cluster: Cluster) => ClaimWatcher;
@@ -67,9 +68,10 @@ export function createSeed(cluster: Cluster, own: Seed): WorldFactory {
 export function probeWithoutFaults(openEnd: OpenEnd): Probe & Baseline {
   const rare = listRare(openEnd);
   const found = probeSeed(openEnd, { seed: 1, interventions: [{ do: 'noFaults' }] }, rare);
-  const { ending, events, planner, violations, trends } = found;
+  const { ending, events, planner, violations, trends, far } = found;
   const eventsToRest = ending.at === Infinity ? events : null;
-  return { eventsToRest, violatesBy: findLatest(violations), habits: planner.habits, rare, trends };
+  const violatesBy = findLatest(violations);
+  return { eventsToRest, violatesBy, habits: planner.habits, rare, trends, far };
 }
 
 /**
@@ -89,21 +91,27 @@ export function probeRun(
   openEnd: OpenEnd,
   createWorld: WorldFactory,
   calm: Micros,
-  { rare, trends: usual }: Baseline,
+  { rare, trends: usual, far: usualFar }: Baseline,
 ): OwnCopy {
   const isWatched = (claim: Claim) => isSafety(claim) || rare.includes(claim.name);
   const watch: Watch = ({ claims }) => watchClaims(claims.filter(isWatched), calm);
   const found = passLimits(OWN_EVENTS, openEnd, () => createWorld, watch);
   const { violations, ending, planner, trends, far } = found;
-  const isNew = ({ site }: Crossing) => !usual?.crossings.some((one) => one.site === site);
+  const isPassed = (crossing: Crossing) =>
+    isAmong(crossing, usual?.crossings ?? []) && !isAmong(crossing, usualFar);
   // The code of a deadline is the same in both runs, but here the last renewal stays behind.
-  const hasStalled = [...(trends?.still ?? [])].some((name) => usual?.moving.has(name));
-  const isCountdown = (one: Crossing) => one.isFixed && (hasStalled || isNew(one));
+  const still = planner.work.harmedAt === null ? [] : [...(trends?.still ?? [])];
+  const hasStalled = still.some((name) => usual?.moving.has(name));
+  const isDoubtful = (one: Crossing) => one.isFixed && (hasStalled || !isPassed(one));
   return {
     violatesBy: findLatest(violations),
     isCutShort: ending.isCutShort ?? false,
-    hasCountdown: planner.work.harmedAt !== null && far.some(isCountdown),
+    limited: trends ? trends.listAffected(far.filter(isDoubtful)) : [],
   };
+}
+
+function isAmong({ site }: Crossing, others: readonly Crossing[]): boolean {
+  return others.some((one) => one.site === site);
 }
 
 function probeSeed(openEnd: OpenEnd, seed: Seed, rare: readonly string[]): LongFindings {
@@ -145,8 +153,10 @@ function passLimits(
   const countEvents = ({ time }: Crossing) => ((time - 1) / 2) * first.events + usual;
   const crossings = trends?.crossings ?? [];
   const length = Math.max(0, ...crossings.map(countEvents).filter((one) => one <= most));
-  const { violations } = length > usual ? follow(length + OWN_EVENTS.usual) : first;
-  return { ...first, violations, trends, far: crossings.filter((one) => countEvents(one) > most) };
+  const { violations, ending, events } = length > usual ? follow(length + OWN_EVENTS.usual) : first;
+  // A limit of the simulator may end the second copy early.
+  const reached = ending.at === Infinity ? Infinity : (2 * events) / first.events - 1;
+  return { ...first, violations, trends, far: crossings.filter(({ time }) => time > reached) };
 }
 
 /** Takes a long run, and finds the time by which it has violated each claim that it violates. */

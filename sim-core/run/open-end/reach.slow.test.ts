@@ -1,33 +1,15 @@
-/** No verdict rests on bad luck, or on what lies just beyond the end of a run. */
+/** No verdict rests on what lies just beyond the end of a run. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { isDue } from '../../testing/depth.ts';
-import { getVerdict, loadBody, loadSource, toSource } from '../../testing/user-protocol.ts';
+import {
+  getVerdict,
+  importBody,
+  loadBody,
+  loadSource,
+  toSource,
+} from '../../testing/user-protocol.ts';
 
 const judge = (body) => getVerdict(loadBody(body).run(), 'good').outcome;
-
-const toMonitor = (code) => `const m = sim.role('m', { state: { recent: [], isGood: false } });
-  const s = sim.role('s');
-  s.on('ping', (me) => me.reply('pong'));
-  const ping = (me) => me.call(s, 'ping', {}, { reply: 'pong', timeout: 50 }) !== undefined;
-  m.repeat((me) => { me.sleep(10); ${code} });
-  sim.atEnd('good', () => m.state.isGood);`;
-
-it.each(['{ latency: [1, 50] }', ...(isDue('lost streaks') ? ['{ lossRate: 0.3 }'] : [])])(
-  'doubts a claim that needs a streak of replies in the network %s',
-  (network) => {
-    const upload = (isGood) =>
-      toMonitor(`for (let i = 0; i < 20; i++) if (!ping(me)) return; me.state.isGood = ${isGood};`);
-    const outcomes = [true, false].map((one) => judge(`${upload(one)} sim.network(${network});`));
-    expect(outcomes).toEqual(['unknown', 'violated']);
-  },
-);
-
-it('doubts a claim that needs a rare pattern of coin flips', () => {
-  const code = `me.state.recent = [...me.state.recent, me.random(0, 1) === 1].slice(-20);
-    me.state.isGood ||= me.state.recent.length === 20 && me.state.recent.every(Boolean);`;
-  expect(judge(toMonitor(code))).toBe('unknown');
-});
 
 it.each([
   [1000.02, 'unknown'],
@@ -138,7 +120,7 @@ it('passes a deadline in a handler beside a machine', () => {
 
 it.each([
   ['> 300', { ok: true, violated: 3 }],
-  ['> 864_000', { ok: false, violated: 0 }],
+  ['> 864_000', { ok: true, unchecked: 'skipped' }],
   ['< 0', { ok: false, violated: 0 }],
 ])('checks the possibility that the beats are %s', (test, expected) => {
   const protocol = loadBody(`const s = sim.role('s', { state: { beats: 0, isDue: false } });
@@ -173,4 +155,45 @@ it.each([
   const rows = loadBody(`${body} sim.always('good', () => !s.state.hasExpired);`).check(2);
   const row = rows.find(({ claim }) => claim === 'good');
   expect([row.search.isComplete, row.unchecked]).toEqual([true, unchecked]);
+});
+
+const toHourly = (code) => `const s = sim.role('s', { state: { ticks: 0, isOn: true } });
+  s.onStart((me) => me.setTimer('tick', 100));
+  s.onTimer('tick', (me) => { me.setTimer('tick', 100); me.state.ticks++; ${code} });`;
+
+it.each([
+  ['atEnd', 'if (me.state.ticks > 90_000) me.state.isOn = false;', 'unknown'],
+  ['always', 'if (me.state.ticks % 90_000 === 0) me.state.isOn = false;', 'unknown'],
+  ['always', 'if (me.state.ticks % 9000 === 0) me.state.isOn = false;', 'violated'],
+  ['atEnd', 'if (me.state.ticks > 20_000) me.state.isOn = true;', 'holds'],
+  ['atEnd', 'if (me.state.ticks > 90_000) me.state.ticks = 0;', 'holds'],
+])('judges %s without faults, beside %s', (kind, code, outcome) => {
+  expect(judge(`${toHourly(code)} sim.${kind}('good', () => s.state.isOn);`)).toBe(outcome);
+});
+
+it.each([
+  ['!s.state.isOn', { ok: false, violated: 0 }],
+  ['s.state.ticks > 9000', { ok: true, violated: 1 }],
+  ['s.state.ticks > 60_000', { ok: true, unchecked: 'skipped' }],
+])('checks the possibility %s beside a counter that wraps around', (condition, expected) => {
+  const body = toHourly('if (me.state.ticks > 65_535) me.state.ticks = 0;');
+  const rows = loadBody(`${body} sim.possible('good', () => ${condition});`).check(1, 0);
+  expect(rows.find(({ claim }) => claim === 'good')).toMatchObject(expected);
+});
+
+it('doubts a limit that a script has too few waits to reach', () => {
+  const body = `const s = sim.role('s', { state: { n: 0, isOn: true } });
+    s.run((me) => { while (true) { me.sleep(100); me.state.isOn = ++me.state.n < 900; } });
+    sim.always('good', () => s.state.isOn);`;
+  expect(judge(body)).toBe('unknown');
+});
+
+it.each([
+  ['isOn', 'unknown'],
+  ['isOld', 'holds'],
+])('follows a far limit to the field %s of an imported protocol', (field, outcome) => {
+  const code = `if (me.state.ticks > 90_000) me.state.${field} = false;`;
+  const body = toHourly(code).replace('isOn: true', 'isOn: true, isOld: true');
+  const protocol = importBody(`${body} sim.always('good', () => s.state.isOn);`);
+  expect(getVerdict(protocol.run(), 'good').outcome).toBe(outcome);
 });

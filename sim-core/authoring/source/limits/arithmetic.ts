@@ -1,6 +1,8 @@
 /** Arithmetic on courses, and the rule for when a test has settled. */
-import type { Crossing } from '../../../base/courses.ts';
+import type { AnyNode } from 'acorn';
+import type { Crossing, Observations } from '../../../base/courses.ts';
 import { getOrAdd } from '../../../base/get-or-add.ts';
+import { Odds, raise } from './odds.ts';
 import { createRange, isUnbounded, listOwn, moves, OPAQUE, UNKNOWN } from './value.ts';
 import type { Amount, Value } from './value.ts';
 
@@ -12,12 +14,6 @@ const OPERATIONS: Record<string, (a: number, b: number) => number> = {
   '<<': (a, b) => a * raise(2, b),
 };
 
-/** Engines differ in the last bits of a power, so this multiplies. */
-function raise(base: number, exponent: number): number {
-  if (!Number.isInteger(exponent) || exponent < 0 || exponent > 64) return NaN;
-  return Array.from({ length: exponent }).reduce<number>((product) => product * base, 1);
-}
-
 /** A random outcome is taken to have occurred after this many chances for it. */
 const CHANCES = 10;
 
@@ -26,17 +22,22 @@ const SHORT_COUNT = 5;
 
 export class Arithmetic {
   readonly crossings: Crossing[] = [];
+  readonly odds = new Odds();
+  /** The expression or statement that is being read. */
+  site: AnyNode | null = null;
   /** True if a test may still get an outcome that the run has not seen. */
   private hasOpenTest = false;
-  /** By reach: cycles, counts and the odds of draws. Their combinations must fit into it. */
+  /** By reach: cycles and counts. Their combinations must fit into it. */
   private readonly lengths = new Map<number, number[]>();
 
-  constructor(private readonly draws: number) {}
+  constructor(private readonly luck: Pick<Observations, 'draws' | 'hasStreaks'>) {}
 
   get hasSettled(): boolean {
     const fits = ([reach, all]: [number, number[]]) =>
       all.reduce((product, length) => product * length, 1) <= reach;
-    return !this.hasOpenTest && [...this.lengths].every(fits);
+    const [needed, { draws }] = [this.odds.countDraws(), this.luck];
+    const hasDrawn = needed === 1 || draws === Infinity || needed <= draws / CHANCES;
+    return !this.hasOpenTest && hasDrawn && [...this.lengths].every(fits);
   }
 
   doubt(): void {
@@ -53,7 +54,7 @@ export class Arithmetic {
   }
 
   /** Notes a comparison. */
-  compare(left: Value, right: Value, isEquality = true, site = -1): void {
+  compare(left: Value, right: Value, isEquality = true): void {
     const differences = listDifferences(left, right, isEquality);
     this.hasOpenTest ||= isOpaque(left) || isOpaque(right);
     // The order of texts is not that of their numbers.
@@ -61,20 +62,18 @@ export class Arithmetic {
     this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
     const open = differences.filter((one) => !this.isSettled(one));
     this.hasOpenTest ||= open.length > 0;
-    const speeds = listOwn([...left, ...right]).map(({ change }) => Math.abs(change));
-    for (const one of open) {
-      const [time, isFixed] = [findCrossing(one), speeds.includes(Math.abs(one.change))];
-      if (Number.isFinite(time)) this.crossings.push({ site, time, isFixed });
-    }
+    for (const one of open) this.addCrossing(one, [...left, ...right]);
     const drawn = differences.filter(
       ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
     );
-    const odds = Math.max(1, ...drawn.map(({ low, high }) => high - low + 1));
-    if (odds > 1) this.addLength(this.draws / CHANCES, odds, false);
-    const counts = differences.filter(({ reach = Infinity, noise }) => reach < Infinity && !noise);
+    this.odds.addTest(Math.max(1, ...drawn.map(({ low, high }) => high - low + 1)), false);
+    const counts = differences.filter(({ reach, noise }) => reach !== undefined && !noise);
     for (const [reach, alike] of Map.groupBy(counts, (one) => one.reach ?? 0)) {
       const length = Math.max(...alike.map(getDistance));
-      this.addLength(reach, length, length <= SHORT_COUNT);
+      this.odds.addLoop(length);
+      // The count may end a streak that the run has not had yet.
+      if (this.luck.hasStreaks && length > 1) this.doubt();
+      if (reach < Infinity) this.addLength(reach, length, length <= SHORT_COUNT);
     }
   }
 
@@ -85,8 +84,25 @@ export class Arithmetic {
 
   /** Returns the smaller or the greater value. */
   select(left: Value, right: Value): Value {
-    const isOpen = listDifferences(left, right, false).some((one) => !hasPassed(one));
-    return [...left, ...right, ...(isOpen ? [OPAQUE] : [])];
+    const open = listDifferences(left, right, false).filter((one) => !hasPassed(one));
+    for (const one of open) this.addCrossing(one, [...left, ...right]);
+    return [...left, ...right, ...(open.length > 0 ? [OPAQUE] : [])];
+  }
+
+  /** A slow number may not have reached its next integer. */
+  round(amount: Amount): Amount {
+    const { low, high, change } = amount;
+    if (change === 0 || Math.abs(change) >= 2)
+      return { ...amount, low: Math.floor(low), high: Math.ceil(high) };
+    this.addCrossing(add(amount, createRange(-Math.trunc(low) - Math.sign(change))), [amount]);
+    return OPAQUE;
+  }
+
+  private addCrossing(difference: Amount, operands: Value): void {
+    const [time, { site }] = [findCrossing(difference), this];
+    const speed = Math.abs(difference.change);
+    const isFixed = listOwn(operands).some(({ change }) => Math.abs(change) === speed);
+    if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed });
   }
 
   private isSettled(difference: Amount): boolean {
@@ -118,6 +134,7 @@ export class Arithmetic {
       a.change === 0
         ? (a.reach ?? Infinity)
         : Math.min(Math.abs(a.change) / 2, a.steps ?? Infinity);
+    if (b.change === 0 && length > reach) this.addCrossing(add(a, createRange(-length)), [a]);
     if (b.change !== 0 || !(length <= reach)) return OPAQUE;
     this.addLength(reach, length, true);
     return { ...createRange(a.low < 0 ? -length : 0, length), isRandom: a.isRandom ?? false };
@@ -126,13 +143,6 @@ export class Arithmetic {
 
 export function negate(amount: Amount): Amount {
   return { ...amount, low: -amount.high, high: -amount.low, change: 0 - amount.change };
-}
-
-/** A slow number may not have reached its next integer. */
-export function round(amount: Amount): Amount {
-  const { low, high, change } = amount;
-  if (change !== 0 && !(Math.abs(change) >= 2)) return OPAQUE;
-  return { ...amount, low: Math.floor(low), high: Math.ceil(high) };
 }
 
 function listDifferences(left: Value, right: Value, isEquality: boolean): Amount[] {

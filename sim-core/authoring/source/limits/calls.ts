@@ -1,20 +1,25 @@
 /** Calls of the protocol's own functions, of the language's and of the API's. */
-import type { AnyNode, CallExpression, NewExpression } from 'acorn';
-import { getProperty, unwrap } from '../tree.ts';
-import { negate, round } from './arithmetic.ts';
-import { COLLECTION_METHODS, createList, store, type MethodCall } from './collections.ts';
+import type { AnyNode } from 'acorn';
+import { negate } from './arithmetic.ts';
+import { DECLARING, describeCallee, isOfLanguage, OBSERVERS, resolveCallee } from './callees.ts';
+import type { Call } from './callees.ts';
+import { COLLECTION_METHODS, createList, findGreatestSize, store } from './collections.ts';
+import type { MethodCall } from './collections.ts';
 import type { Flow } from './flow.ts';
 import { readMember, readName } from './members.ts';
 import type { Scope } from './scope.ts';
-import { asKind, createRange, HOST, isUnbounded, iterate, listClosures } from './value.ts';
+import {
+  asKind,
+  createRange,
+  HOST,
+  isAmount,
+  isUnbounded,
+  iterate,
+  listClosures,
+} from './value.ts';
 import { listOwn, moves, OPAQUE, open, UNKNOWN, wrap, type Value } from './value.ts';
 
 type Model = (call: MethodCall & { readonly first: AnyNode | undefined }) => Value;
-
-/** Their code decides nothing about the course of a run, or about its end. */
-const OBSERVERS = /^(?:always|everyStep|forAllPairs|constraint|possible|question|lesson)$/;
-
-const GLOBALS = /^(?:Math|Object|JSON|Array|Number|String|Boolean|Date|\w*Error|console)\b/;
 
 const FUNCTIONS = listModels({
   'Number String BigInt parseInt parseFloat structuredClone Object.freeze': ({ args }) =>
@@ -25,7 +30,8 @@ const FUNCTIONS = listModels({
   ],
   'Set Map': ({ flow, args: [items] }) =>
     items ? [...items, ...asKind('key', listOwn(open(items)))] : createList(flow, [], () => []),
-  'Math.floor Math.ceil Math.round Math.trunc': ({ args }) => listOwn(args.flat()).map(round),
+  'Math.floor Math.ceil Math.round Math.trunc': ({ flow, args }) =>
+    listOwn(args.flat()).map((one) => flow.arithmetic.round(one)),
   'Math.abs': ({ args }) => listOwn(args.flat()).flatMap((one) => [one, negate(one)]),
   'Math.min Math.max': ({ flow, args }) => {
     const [first = [], ...rest] = args;
@@ -49,8 +55,16 @@ const API_METHODS = listModels({
   'receive call': callApi(({ flow }) => flow.message),
   'gather callMany': callApi(({ flow }) => [...flow.nodes, ...wrap(flow.message)]),
   'now trueTime': ({ flow }) => readClocks(flow),
-  choose: ({ args }) => open(args[0] ?? []),
-  chance: ({ args }) => (moves(args[0] ?? []) ? [OPAQUE] : []),
+  choose: ({ flow, args: [options = []] }) => {
+    flow.arithmetic.odds.addTest(findGreatestSize(options), true);
+    return open(options);
+  },
+  chance: ({ flow, args: [chance = []] }) => {
+    const ends = listOwn(chance).flatMap(({ low, high }) => [low, 1 - high]);
+    const rarest = Math.min(...ends.filter((one) => one !== 0));
+    flow.arithmetic.odds.addTest(rarest > 0 ? 1 / rarest : Infinity, true);
+    return moves(chance) ? [OPAQUE] : [];
+  },
   random: ({ args }) => {
     const ends = listOwn(args.flat());
     const range = createRange(
@@ -66,16 +80,7 @@ const API_METHODS = listModels({
   },
 });
 
-/** The methods that give the API code to run, or that return a role. */
-const DECLARING: ReadonlySet<string> = new Set(
-  'role machine on onStart onRestart onTimer run repeat serve command'.split(' '),
-);
-
-export function evaluateCall(
-  flow: Flow,
-  node: CallExpression | NewExpression,
-  scope: Scope,
-): Value {
+export function evaluateCall(flow: Flow, node: Call, scope: Scope): Value {
   const { callee, nodes } = resolveCallee(node);
   const read = (child: AnyNode) => flow.evaluate(child, scope);
   const member = callee.type === 'MemberExpression' ? callee : null;
@@ -84,7 +89,8 @@ export function evaluateCall(
   const other = callee.type === 'Super' ? flow.getField('super').value : null;
   const target = member ? readMember(flow, member, self, scope) : (other ?? read(callee));
   const closures = listClosures(target);
-  if (OBSERVERS.test(name) && closures.length === 0) return [];
+  const isObserver = OBSERVERS.test(name) && closures.length === 0;
+  if (isObserver && !flow.observations.seeksCrossings) return [];
   const args = nodes.map(read);
   const spread = nodes.findIndex(({ type }) => type === 'SpreadElement');
   const readArgument = (index: number) =>
@@ -95,54 +101,31 @@ export function evaluateCall(
   const model = FUNCTIONS.get(describeCallee(callee)) ?? ofApi ?? METHODS.get(name);
   const add = (value: Value) => void (member && store(flow, member.object, value, scope));
   if (model) return [...results, ...model({ flow, self, args, first: nodes[0], store: add })];
-  const isOfLanguage = GLOBALS.test(describeCallee(callee)) || isBuiltIn(name);
+  const isBuiltIn = isOfLanguage(callee);
   // A field of the protocol may share its name with a method of the API, as a machine's `on` does.
   const mayBeApi = self.includes(HOST) || listOwn(self).some(isUnbounded);
   const declares = mayBeApi && DECLARING.has(name);
-  if (!isOfLanguage && !declares && !listOwn(target).some(isUnbounded)) return results;
-  return [...results, ...callForeign(flow, self, args.flat(), isOfLanguage)];
+  if (!isBuiltIn && !declares && !listOwn(target).some(isUnbounded)) return results;
+  return [...results, ...callForeign(flow, self, args.flat(), isBuiltIn)];
 }
 
 /**
  * Unknown code may test any number that it can reach. A function of the language shows the outcome
  * only in its result or to a callback, but a package may act on it.
  */
-function callForeign(flow: Flow, self: Value, given: Value, isOfLanguage: boolean): Value {
+function callForeign(flow: Flow, self: Value, given: Value, isBuiltIn: boolean): Value {
   const closures = listClosures(given);
-  const state = given.includes(HOST) && !isOfLanguage ? flow.readField('state') : [];
+  const state = given.includes(HOST) && !isBuiltIn ? flow.readField('state') : [];
   const isMoving = moves([...given, ...state, ...(self.includes(HOST) ? [] : self)]);
-  if (isMoving && (!isOfLanguage || closures.length > 0)) flow.arithmetic.doubt();
+  if (isMoving && (!isBuiltIn || closures.length > 0)) flow.arithmetic.doubt();
   // A method such as `reduce` gives its callback the items, and its own earlier results.
-  const results = isOfLanguage
+  const results = isBuiltIn
     ? closures.flatMap((one) => flow.call(one, () => [UNKNOWN, ...iterate(self)]))
     : [];
-  if (!isOfLanguage) flow.escape(given);
-  return [UNKNOWN, ...(isMoving || moves(results) ? [OPAQUE] : []), ...closures];
-}
-
-/** A string has a method `repeat`, and in a protocol with a machine also `on`. */
-function isBuiltIn(name: string): boolean {
-  return !DECLARING.has(name) && [[], '', new Set(), 0].some((value) => name in Object(value));
-}
-
-/** A compiler calls an imported function as `(0, a.f)(…)` or as `a.f.call(void 0, …)`. */
-function resolveCallee({ callee, arguments: nodes }: CallExpression | NewExpression): {
-  readonly callee: AnyNode;
-  readonly nodes: readonly AnyNode[];
-} {
-  const inner = unwrap(callee);
-  if (inner.type === 'SequenceExpression')
-    return { callee: inner.expressions.at(-1) ?? inner, nodes };
-  const isCall = inner.type === 'MemberExpression' && getProperty(inner) === 'call';
-  const hasNoSelf = nodes[0]?.type === 'UnaryExpression' || nodes[0]?.type === 'ThisExpression';
-  return isCall && hasNoSelf
-    ? { callee: inner.object, nodes: nodes.slice(1) }
-    : { callee: inner, nodes };
-}
-
-function describeCallee(callee: AnyNode): string {
-  if (callee.type !== 'MemberExpression') return callee.type === 'Identifier' ? callee.name : '';
-  return `${describeCallee(callee.object)}.${getProperty(callee)}`;
+  if (!isBuiltIn) flow.escape(given);
+  const isRandom = [...given, ...self, ...results].some((part) => isAmount(part) && part.isRandom);
+  const result = { ...UNKNOWN, isRandom };
+  return [result, ...(isMoving || moves(results) ? [OPAQUE] : []), ...closures];
 }
 
 function callApi(getResult: Model): Model {

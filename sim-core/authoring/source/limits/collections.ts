@@ -63,6 +63,10 @@ export function isGrowing(value: Value): boolean {
   return listOwn(value, 'size').some(({ change, reach }) => change !== 0 || reach === 1);
 }
 
+export function findGreatestSize(collection: Value): number {
+  return Math.max(1, ...listOwn(collection, 'size').map(({ high }) => high));
+}
+
 export function readSize(flow: Flow, owner: Value, name: string): Value {
   const digits = listOwn(owner).flatMap((one) => {
     return one.change !== 0 ? OPAQUE : isUnbounded(one) ? one : [];
@@ -114,6 +118,7 @@ function visit({ flow, self, args }: MethodCall, other?: Value): Value {
   const second = other ?? [...countSome(self, 'value'), ...iterateKeys(self)];
   const given = [iterate(self), second, self];
   const { isRepeated } = flow;
+  flow.arithmetic.odds.addLoop(findGreatestSize(self));
   flow.isRepeated ||= isGrowing(self);
   const results = listClosures(args[0] ?? []).flatMap((one) =>
     flow.call(one, (index) => given[index] ?? []),

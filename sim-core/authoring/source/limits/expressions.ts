@@ -1,9 +1,9 @@
 /** The values of expressions, and the tests in expressions and statements. */
-import type { AnyNode, AssignmentExpression, BinaryExpression, Class, UnaryOperator } from 'acorn';
+import type { AnyNode, AssignmentExpression, BinaryOperator, Class, UnaryOperator } from 'acorn';
 import { getProperty, listChildren, unwrap } from '../tree.ts';
 import { negate } from './arithmetic.ts';
 import { evaluateCall } from './calls.ts';
-import { createList, isGrowing, lookUp, store } from './collections.ts';
+import { createList, findGreatestSize, isGrowing, lookUp, store } from './collections.ts';
 import type { Flow } from './flow.ts';
 import { readMember, readName, type Member } from './members.ts';
 import type { Scope } from './scope.ts';
@@ -14,6 +14,15 @@ const ONE = [createRange(1)];
 
 export function evaluate(flow: Flow, node: AnyNode | null | undefined, scope: Scope): Value {
   if (!node) return [];
+  const { arithmetic } = flow;
+  const { site } = arithmetic;
+  arithmetic.site = node;
+  const value = evaluateExpression(flow, node, scope);
+  arithmetic.site = site;
+  return value;
+}
+
+function evaluateExpression(flow: Flow, node: AnyNode, scope: Scope): Value {
   const read = (child: AnyNode | null | undefined) => evaluate(flow, child, scope);
   const { arithmetic } = flow;
   switch (node.type) {
@@ -53,7 +62,7 @@ export function evaluate(flow: Flow, node: AnyNode | null | undefined, scope: Sc
     case 'UnaryExpression':
       return evaluateUnary(flow, node.operator, read(node.argument));
     case 'BinaryExpression':
-      return evaluateBinary(flow, node, read(node.left), read(node.right));
+      return evaluateBinary(flow, node.operator, read(node.left), read(node.right));
     case 'LogicalExpression': {
       const left = read(node.left);
       arithmetic.compare(left, node.operator === '??' ? [] : [createRange(0)]);
@@ -100,6 +109,7 @@ function execute(flow: Flow, node: AnyNode, scope: Scope): Value {
       const target =
         node.left.type === 'VariableDeclaration' ? node.left.declarations[0]?.id : null;
       assign(flow, target ?? node.left, iterate(collection), scope);
+      arithmetic.odds.addLoop(findGreatestSize(collection));
       flow.isRepeated ||= isGrowing(collection);
       read(node.body);
       flow.isRepeated = isRepeated;
@@ -166,11 +176,10 @@ function evaluateUnary({ arithmetic }: Flow, operator: UnaryOperator, value: Val
   return [];
 }
 
-function evaluateBinary(flow: Flow, node: BinaryExpression, left: Value, right: Value): Value {
-  const { operator, start } = node;
+function evaluateBinary(flow: Flow, operator: BinaryOperator, left: Value, right: Value): Value {
   if (operator === 'in') lookUp(flow, right, left);
-  else if (/^[=!]=/.test(operator)) flow.arithmetic.compare(left, right, true, start);
-  else if (/^[<>]=?$/.test(operator)) flow.arithmetic.compare(left, right, false, start);
+  else if (/^[=!]=/.test(operator)) flow.arithmetic.compare(left, right);
+  else if (/^[<>]=?$/.test(operator)) flow.arithmetic.compare(left, right, false);
   else if (operator !== 'instanceof') return flow.arithmetic.compute(operator, left, right);
   return [];
 }
@@ -205,7 +214,11 @@ function count(flow: Flow, target: AnyNode, step: Value, scope: Scope): Value {
   const starts = listOwn(before).filter(({ change }) => change === 0);
   const counts = (isWhole ? starts : [UNKNOWN]).map((one) => ({ ...one, reach: flow.reach }));
   assign(flow, target, steps.some(({ change }) => change !== 0) ? [OPAQUE] : counts, scope);
-  return evaluate(flow, target, scope);
+  const after = evaluate(flow, target, scope);
+  // A sum of draws reaches its limit only if each draw is lucky.
+  if (listOwn(after).some(({ reach }) => reach !== undefined))
+    flow.arithmetic.test(steps.filter(({ isRandom }) => isRandom));
+  return after;
 }
 
 /** Returns what the member adds to its object. */

@@ -57,3 +57,21 @@ it.each(['role: 1, onTimer: {}', 'role() {}, onTimer() {}'])(
     expect([test(3), test(3000)]).toEqual([true, false]);
   },
 );
+
+it.each([
+  'for (let i = 0; i < K; i++) if (me.random(0, 1)) return;',
+  'for (let i = 0; i < K; i++) if (me.chance(0.5)) return;',
+  'for (let i = 0; i < K; i++) if (me.choose([true, false])) return;',
+  'const flip = () => me.random(0, 1) === 1; for (let i = 0; i < K; i++) if (flip()) return;',
+  'let heads = 0; while (heads < K) heads = me.random(0, 1) ? ++heads : 0;',
+  'let heads = 0; for (let i = 0; i < K; i++) heads += me.random(0, 1);',
+  'for (const one of [ITEMS]) if (me.random(0, 1)) return;',
+  '[ITEMS].every(() => me.random(0, 1));',
+  'const flip = () => me.random(0, 1) === 1; [FLIPS];',
+])('settles a short streak of draws but not a long one: %s', (code) => {
+  const test = (length) => {
+    const [items, flips] = ['1', 'flip()'].map((one) => Array(length).fill(one).join());
+    return hasSettled(code.replace('K', length).replace('ITEMS', items).replace('FLIPS', flips));
+  };
+  expect([test(2), test(9)]).toEqual([true, false]);
+});

@@ -5,12 +5,14 @@
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { getOrAdd } from '../../../base/get-or-add.ts';
-import type { Observations, TestReport } from '../../../base/courses.ts';
+import type { Crossing, Observations, TestReport } from '../../../base/courses.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { listChildren } from '../tree.ts';
 import { Arithmetic } from './arithmetic.ts';
 import { assign, evaluate } from './expressions.ts';
+import { listAffected } from './influence.ts';
 import { listDefined } from './members.ts';
+import { Mentions } from './mentions.ts';
 import { Scope } from './scope.ts';
 import { Cell, createRange, HOST, listClosures, moves, UNKNOWN, wrap } from './value.ts';
 import type { Amount, Closure, Rounds, Value } from './value.ts';
@@ -38,6 +40,7 @@ export class Flow implements Rounds {
   readonly defined = new Set(API_FIELDS);
   /** What a helper has stored in a collection that it was given. */
   readonly stored: Cell;
+  private readonly trees: AnyNode[] = [];
   private readonly fields = new Map<string, Cell>();
   private readonly scopes = new Map<AnyNode, Scope>();
 
@@ -45,7 +48,7 @@ export class Flow implements Rounds {
     readonly observations: Observations,
     readonly declaration: Declaration,
   ) {
-    this.arithmetic = new Arithmetic(observations.draws);
+    this.arithmetic = new Arithmetic(observations);
     this.stored = new Cell(this);
   }
 
@@ -77,16 +80,30 @@ export class Flow implements Rounds {
   run(functions: Value): TestReport {
     while (this.hasChanged && this.round++ < MAX_ROUNDS) {
       this.hasChanged = false;
-      this.arithmetic = new Arithmetic(this.observations.draws);
+      this.arithmetic = new Arithmetic(this.observations);
       this.isRepeated = false;
       this.escape(functions);
       for (const [node, scope] of this.scopes) {
         this.isRepeated = scope.isRepeated;
+        this.arithmetic.odds.scope = scope;
         scope.result.add(this.evaluate('params' in node ? node.body : node, scope));
       }
     }
     const { hasSettled, crossings } = this.arithmetic;
-    return { hasSettled: hasSettled && !this.hasChanged, crossings };
+    return {
+      hasSettled: hasSettled && !this.hasChanged,
+      crossings,
+      listAffected: (some) => this.listAffected(some),
+    };
+  }
+
+  private listAffected(crossings: readonly Crossing[]): string[] | null {
+    if (crossings.length === 0) return [];
+    // This has made the crossings, so their sites are nodes.
+    const tests = crossings.map(({ site }) => site as AnyNode);
+    const titles = listAffected(new Mentions(this.trees), tests);
+    const claims = this.declaration.claims.filter(({ title }) => titles?.includes(title));
+    return titles && claims.map(({ id }) => id);
   }
 
   evaluate(node: AnyNode, scope: Scope): Value {
@@ -109,8 +126,9 @@ export class Flow implements Rounds {
       if (!seen) return new Cell(this, api);
       const isMoving = moves(seen);
       // The samples show how the field counts, but not yet a rare change that depends on a counter.
+      const mayBeReset = !isMoving || !this.observations.seeksCrossings;
       const accepts = ({ change, reach }: Amount) =>
-        Number.isNaN(change) || (change === 0 ? reach === undefined : !isMoving);
+        Number.isNaN(change) || (change === 0 ? mayBeReset && reach === undefined : !isMoving);
       return new Cell(this, [...seen, ...api], accepts);
     });
   }
@@ -127,8 +145,14 @@ export class Flow implements Rounds {
     return [HOST, ...this.readField('body')];
   }
 
-  call({ node, scope: outer }: Closure, readArgument: (index: number) => Value): Value {
+  /** @param isOwn false if the API or a package calls it */
+  call(
+    { node, scope: outer }: Closure,
+    readArgument: (index: number) => Value,
+    isOwn = true,
+  ): Value {
     const scope = getOrAdd(this.scopes, node, () => new Scope(this, node, outer));
+    if (isOwn) this.arithmetic.odds.addCall(scope);
     this.hasChanged ||= this.isRepeated && !scope.isRepeated;
     scope.isRepeated ||= this.isRepeated;
     // Only functions become closures.
@@ -145,13 +169,15 @@ export class Flow implements Rounds {
   escape(value: Value, outer: readonly AnyNode[] = []): void {
     for (const closure of listClosures(value).filter(({ node }) => !outer.includes(node))) {
       const later = ['key', 'params'].flatMap((name) => this.readField(name));
-      const result = this.call(closure, (index) => [...this.message, ...(index > 0 ? later : [])]);
+      const readArgument = (index: number) => [...this.message, ...(index > 0 ? later : [])];
+      const result = this.call(closure, readArgument, false);
       this.arithmetic.test(result);
       this.escape(result, [...outer, closure.node]);
     }
   }
 
   private createRoot(tree: AnyNode, readOuter: (name: string) => Value): Scope {
+    this.trees.push(tree);
     for (const name of listDefined(tree)) this.defined.add(name);
     return new Scope(this, tree, readOuter);
   }
