@@ -160,10 +160,13 @@ export class Confirmer {
   private runLong(
     claim: Claim,
     steps: readonly Step[],
-    events: number,
+    length: number,
     isExtreme = false,
   ): LongRun {
-    const run = runLong({ ...this.config, claims: [claim] }, this.seed, steps, events, isExtreme);
+    const run = runLong({ ...this.config, claims: [claim] }, this.seed, steps, {
+      length,
+      isExtreme,
+    });
     this.events += run.events;
     return run;
   }

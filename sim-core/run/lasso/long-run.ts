@@ -28,20 +28,22 @@ export interface LongRun {
   readonly events: number;
 }
 
+interface LongRunOptions {
+  /** The number of events after the steps. */
+  readonly length: number;
+  /** True to draw only the ends of each range of times. */
+  readonly isExtreme: boolean;
+}
+
 /** The claim is evaluated whenever the run has grown by this factor. */
 const GROWTH = 1.05;
 
-/**
- * @param cluster has one claim, which is about the end of a run
- * @param length the number of events after the steps
- * @param isExtreme true to draw only the ends of each range of times
- */
+/** @param cluster has one claim, which is about the end of a run */
 export function runLong(
   cluster: LassoCluster,
   seed: number,
   steps: readonly Step[],
-  length: number,
-  isExtreme = false,
+  { length, isExtreme }: LongRunOptions,
 ): LongRun {
   const claim = getItem(cluster.claims, 0);
   const monitor = claim.monitor();

@@ -369,8 +369,8 @@ export class EndPlanner {
       outlooks.set(name, isDoubted ? 'undecided' : (before ?? own));
     }
     const { routine, isEndless, work } = this;
-    const isCutShort = work.hasFaultSince(events - LIMITS.short) && this.isAtLimit(world);
-    const hopeless = this.hopeless ?? [];
-    return { at: this.findEnd(now), outlooks, routine, isEndless, isCutShort, hopeless };
+    const [isAtLimit, hopeless] = [this.isAtLimit(world), this.hopeless ?? []];
+    const isCutShort = isAtLimit && work.hasFaultSince(events - LIMITS.short);
+    return { at: this.findEnd(now), outlooks, routine, isEndless, isAtLimit, isCutShort, hopeless };
   }
 }

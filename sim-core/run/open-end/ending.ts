@@ -17,7 +17,9 @@ export interface Ending {
   readonly routine: string | null;
   /** True if following that routine showed neither its end nor anything new. */
   readonly isEndless: boolean;
-  /** True if a limit of the simulator ends the run too soon after a fault to show its effect. */
+  /** True if a limit of the simulator ends the run. */
+  readonly isAtLimit?: boolean;
+  /** True if it does so too soon after a fault to show the fault's effect. */
   readonly isCutShort?: boolean;
   /** The claims that were false after a short look ahead, with no sign of a later recovery. */
   readonly hopeless?: readonly string[];

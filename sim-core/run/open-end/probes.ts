@@ -154,9 +154,9 @@ function passLimits(
   const crossings = trends?.crossings ?? [];
   const length = Math.max(0, ...crossings.map(countEvents).filter((one) => one <= most));
   const { violations, ending, events } = length > usual ? follow(length + OWN_EVENTS.usual) : first;
-  // A limit of the simulator may end the second copy early.
-  const reached = ending.at === Infinity ? Infinity : (2 * events) / first.events - 1;
-  return { ...first, violations, trends, far: crossings.filter(({ time }) => time > reached) };
+  const reached = ending.isAtLimit ? (2 * events) / first.events - 1 : Infinity;
+  const far = crossings.filter((one) => countEvents(one) > most || one.time > reached);
+  return { ...first, violations, trends, far };
 }
 
 /** Takes a long run, and finds the time by which it has violated each claim that it violates. */

@@ -171,11 +171,14 @@ function isBeyond(value: Value, limits: Value): boolean {
   return loose.length > 0 && !listOwn(limits).every(isReached);
 }
 
-/** Returns when a difference reaches zero. Two numbers that move together never do. */
+/**
+ * Returns when a difference reaches zero. Two numbers that move together never do. A count of some
+ * items of a growing collection has no known speed.
+ */
 function findCrossing(difference: Amount): number {
   const { low, high, change, noise, reach = 0 } = difference;
   if (change !== 0) return -(change > 0 ? low : high) / change;
-  return noise > 0 ? Infinity : getDistance(difference) / reach;
+  return noise > 0 || reach <= 1 ? Infinity : getDistance(difference) / reach;
 }
 
 function getDistance({ low, high }: Amount): number {
