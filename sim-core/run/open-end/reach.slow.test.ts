@@ -106,6 +106,19 @@ it.each([
   expect(judge(body)).toBe(outcome);
 });
 
+it('doubts a deadline that is no longer renewed, although other copies have passed it', () => {
+  const protocol = loadBody(`const c = sim.role('c');
+    const s = sim.role('s', { state: { seen: null, isOn: true } });
+    const ping = (me) => { me.send(s, 'ping'); me.setTimer('ping', 100); };
+    c.onStart(ping); c.onTimer('ping', ping); c.onRestart(() => {});
+    s.on('ping', (me) => void (me.state.seen = me.now()));
+    s.repeat((me) => { me.sleep(100); me.state.isOn = me.now() - (me.state.seen ?? 0) < 600_000; });
+    sim.crash([c, sim.role('idle')], { count: 1, at: 500, for: 100 });
+    sim.atEnd('good', () => s.state.isOn);`);
+  const outcomes = protocol.runSeeds(4).map((result) => getVerdict(result, 'good').outcome);
+  expect(new Set(outcomes)).toEqual(new Set(['holds', 'unknown']));
+});
+
 it('passes a deadline in a handler beside a machine', () => {
   const body = `const actions = sendTo('s', { type: 'poll' });
     const poll = { target: 'up', reenter: true, actions };

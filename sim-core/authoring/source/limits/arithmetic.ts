@@ -102,6 +102,8 @@ export class Arithmetic {
     const [time, { site }] = [findCrossing(difference), this];
     const speed = Math.abs(difference.change);
     const isFixed = listOwn(operands).some(({ change }) => Math.abs(change) === speed);
+    // An index is always near the size of its list, so one that has barely moved shows nothing.
+    if (site?.type === 'MemberExpression' && speed <= difference.noise) return;
     if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed });
   }
 
