@@ -107,13 +107,13 @@ it.each([
 });
 
 it('doubts a deadline that is no longer renewed, although other copies have passed it', () => {
-  const protocol = loadBody(`const c = sim.role('c');
+  const protocol = loadBody(`const [idle, c] = [sim.role('c'), sim.role('pinger')];
     const s = sim.role('s', { state: { seen: null, isOn: true } });
     const ping = (me) => { me.send(s, 'ping'); me.setTimer('ping', 100); };
     c.onStart(ping); c.onTimer('ping', ping); c.onRestart(() => {});
     s.on('ping', (me) => void (me.state.seen = me.now()));
-    s.repeat((me) => { me.sleep(100); me.state.isOn = me.now() - (me.state.seen ?? 0) < 600_000; });
-    sim.crash([c, sim.role('idle')], { count: 1, at: 500, for: 100 });
+    s.repeat((me) => { me.sleep(100); me.state.isOn = me.now() - (me.state.seen ?? 0) < 780_000; });
+    sim.crash([idle, c], { count: 1, at: 500, for: 100 });
     sim.atEnd('good', () => s.state.isOn);`);
   const outcomes = protocol.runSeeds(4).map((result) => getVerdict(result, 'good').outcome);
   expect(new Set(outcomes)).toEqual(new Set(['holds', 'unknown']));

@@ -20,6 +20,11 @@ const CHANCES = 10;
 /** Loops up to this length, as over the nodes, are taken to follow each other and not to nest. */
 const SHORT_COUNT = 5;
 
+const INT32 = 0x8000_0000;
+
+/** `n | 0` only rounds, unless `n` overflows within this many times the run's second half. */
+const MAX_TO_OVERFLOW = 100_000;
+
 export class Arithmetic {
   readonly crossings: Crossing[] = [];
   readonly odds = new Odds();
@@ -102,8 +107,9 @@ export class Arithmetic {
     const [time, { site }] = [findCrossing(difference), this];
     const speed = Math.abs(difference.change);
     const isFixed = listOwn(operands).some(({ change }) => Math.abs(change) === speed);
-    // An index is always near the size of its list, so one that has barely moved shows nothing.
-    if (site?.type === 'MemberExpression' && speed <= difference.noise) return;
+    // A number that changes often, but has barely moved, is on its way to nothing.
+    const { noise, steps = 0 } = difference;
+    if (speed <= noise && steps > CHANCES * noise && steps < Infinity) return;
     if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed });
   }
 
@@ -127,7 +133,11 @@ export class Arithmetic {
     if (a.change === 0 && b.change === 0) return combine(operator, a, b);
     if (operator === '/')
       return b.change === 0 ? scale(a, combine('/', createRange(1), b)) : OPAQUE;
-    return operator === '*' ? scale(a, b) : OPAQUE;
+    if (operator === '*') return scale(a, b);
+    const [moving, other] = a.change === 0 ? [b, a] : [a, b];
+    const limit = other.change === 0 ? findBitLimit(operator, other.high, moving) : NaN;
+    if (limit > 0) this.addCrossing(add(moving, createRange(-limit)), [moving]);
+    return OPAQUE;
   }
 
   private findRemainder(a: Amount, b: Amount): Amount {
@@ -145,6 +155,14 @@ export class Arithmetic {
 
 export function negate(amount: Amount): Amount {
   return { ...amount, low: -amount.high, high: -amount.low, change: 0 - amount.change };
+}
+
+/** Returns the value at which a number gains a bit that the operation keeps or loses. */
+function findBitLimit(operator: string, operand: number, { change }: Amount): number {
+  if (operator === '&') return operand + 1;
+  if (operator.startsWith('>>') && operand > 0) return raise(2, operand);
+  const mayOverflow = operator !== '**' && Math.abs(change) * MAX_TO_OVERFLOW > INT32;
+  return mayOverflow ? INT32 : NaN;
 }
 
 function listDifferences(left: Value, right: Value, isEquality: boolean): Amount[] {
