@@ -28,8 +28,10 @@ export interface Observations {
   readonly clocks: readonly Course[];
   /** The fewest iterations that a script has made in a loop, or Infinity if none loops. */
   readonly iterations: number;
-  /** The fewest draws or choices that a node has made, or Infinity if none makes any. */
+  /** The fewest random numbers that a node has drawn, or Infinity if none draws. */
   readonly draws: number;
+  /** The fewest steps with a draw or a choice that any one handler or script has taken. */
+  readonly tries?: number;
   /** True if the passes of a script vary in length, and are rarely at their longest. */
   readonly hasStreaks?: boolean;
   /**
@@ -44,8 +46,17 @@ export interface TestReport {
   /** True if no test can get a new outcome. */
   readonly hasSettled: boolean;
   readonly crossings: readonly Crossing[];
-  /** Returns the ids of the claims that these crossings may affect, or null for all claims. */
-  listAffected(crossings: readonly Crossing[]): readonly string[] | null;
+  /** Returns what may change when this crossing of the report is reached. */
+  findEffect(crossing: Crossing): LimitEffect;
+}
+
+export interface LimitEffect {
+  /** Null if the test is in another file, or the protocol is imported. */
+  readonly line: number | null;
+  /** The ids of the claims that may be affected. */
+  readonly claims: readonly string[];
+  /** True if any claim but `no-errors` may be, because the effect cannot be followed. */
+  readonly isOpen: boolean;
 }
 
 /** A number reaches a limit that it approaches. */
@@ -56,6 +67,8 @@ export interface Crossing {
   readonly time: number;
   /** False if both sides move, as two terms do. Their speeds may differ only by chance. */
   readonly isFixed: boolean;
+  /** True if time alone leads to it. */
+  readonly isClock: boolean;
 }
 
 /** Where the numbers of a run are heading. */

@@ -21,11 +21,11 @@ export function checkDecidedRuns(scenario: Scenario, variant: string, tally: Tal
     if (!isOnlyUndecided(outcomes)) return row;
     const { times, first } = outcomes.unknown;
     const mayHappen = isObservation(scenario.lesson, variant, row.claim);
-    if (!(row.ok || mayHappen) || row.violated > 0 || first === null)
-      return { ...row, unknown: times };
+    if (row.violated > 0 || first === null) return { ...row, unknown: times };
     const advice = runExample(scenario, toSeedSpec(scenario, variant, first), row.claim).sentence;
     const where = `${times} of ${count(row.runs, 'run')}, first with seed ${first}`;
-    return { ...row, ok: true, unknown: times, sentence: `Unknown in ${where}. ${advice}` };
+    const [ok, doubt] = [row.ok || mayHappen, `Unknown in ${where}. ${advice}`];
+    return { ...row, ok, unknown: times, sentence: ok ? doubt : `${row.sentence} ${doubt}` };
   });
 }
 

@@ -62,6 +62,12 @@ export function isWritten(node: AnyNode, path: Path): boolean {
   return parent !== undefined && isPart && isWritten(parent, path.slice(0, -1));
 }
 
+/** True if the code has a statement of these types, outside the functions that it defines. */
+export function hasExit(node: AnyNode, types: RegExp): boolean {
+  if (types.test(node.type)) return true;
+  return !('params' in node) && listChildren(node).some((child) => hasExit(child, types));
+}
+
 export function listNames(pattern: Pattern | null): string[] {
   switch (pattern?.type) {
     case 'Identifier':

@@ -119,7 +119,7 @@ export class Growth implements GrowthWatcher {
     let hasGrowingTimer = false;
     const fields = new FieldCourses();
     const clocks: Course[] = [];
-    const seen = { clocks, iterations: Infinity, draws: Infinity };
+    const seen = { clocks, iterations: Infinity, draws: Infinity, tries: Infinity };
     for (const { kinds, extremes } of this.nodes.values()) {
       const steps = [...kinds.values()].flatMap((one) => this.listRecent(one));
       steps.sort((a, b) => a.index - b.index);
@@ -139,6 +139,7 @@ export class Growth implements GrowthWatcher {
         fields.add(['body', 'event'], this.sample(alike, readBody), node);
       for (const points of this.follow(steps, readClocks))
         clocks.push({ ...findCourse(points, 0), steps: node.cycle });
+      seen.tries = Math.min(seen.tries, countTries([...kinds.values()], this.count / 2));
       seen.draws = Math.min(seen.draws, ...drawing.map(({ count }) => count / 2));
       for (const points of this.follow(steps, (step) => listJournals(readContext(step)))) {
         const iterations = findCourse(points, Infinity).change / ENTRIES_PER_ITERATION;
@@ -220,7 +221,19 @@ function readAnswers(input: Input): Fields {
 }
 
 function isRandom({ input }: Step): boolean {
-  return ['random', 'choices'].some((name) => name in readAnswers(input));
+  return 'random' in readAnswers(input);
+}
+
+/** Returns the fewest steps with a draw or a choice that one input has had, in half of the run. */
+function countTries(kinds: readonly Samples[], from: number): number {
+  const tries = new Map<string, number>();
+  for (const { count, latest } of kinds) {
+    const step = latest.at(-1);
+    if (!step || step.index < from) continue;
+    if (!isRandom(step) && !('choices' in readAnswers(step.input))) continue;
+    tries.set(step.input.type, (tries.get(step.input.type) ?? 0) + count / 2);
+  }
+  return Math.min(...tries.values());
 }
 
 function readContext({ result }: Step): Json {

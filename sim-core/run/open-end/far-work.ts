@@ -16,12 +16,18 @@ const MAX_SKIPS = 8;
 /** A claim about the end gets this many times `SETTLING` to become true again. */
 const MAX_RETRIES = 3;
 
+/** A copy skips to a time, and then runs for a while. */
+export interface Jump {
+  readonly to: Micros;
+  readonly lasts: Micros;
+}
+
 /** Returns the names of the claims, also about the end, that the work after this end violates. */
 export function listThreatened(
   safety: readonly Claim[],
   openEnd: OpenEnd,
   createWorld: WorldFactory,
-  ends: Micros,
+  { ends, jumps }: { readonly ends: Micros; readonly jumps: readonly Jump[] },
 ): string[] {
   const endClaims = createEndClaims(openEnd).filter(({ claim }) => claim.name !== NOT_STUCK);
   if (safety.length + endClaims.length === 0) return [];
@@ -39,6 +45,11 @@ export function listThreatened(
       hasWaited = true;
       if (patience > SETTLING) return now + patience;
       const [due] = work.listDue(world, now);
+      const jump = jumps.find(({ to }) => to > now);
+      if (jump && (!due || due.at > jump.to || skips >= MAX_SKIPS)) {
+        skipTime(world, now, jump.to);
+        return jump.to + jump.lasts;
+      }
       if (due && skips++ < MAX_SKIPS) {
         if (due.at - now > SETTLING) skipTime(world, now, due.at);
         return due.at + SETTLING;

@@ -7,7 +7,8 @@ import type { World, WorldSpec } from '../../kernel/world.ts';
 import { NOT_STUCK, type OpenEndedRun } from '../../lesson/scenario.ts';
 import type { EndPlanner } from './end-planner.ts';
 import type { Ending, Outlook, Precedents } from './ending.ts';
-import { listThreatened } from './far-work.ts';
+import { FarLimits } from './far-limits.ts';
+import { listThreatened, type Jump } from './far-work.ts';
 import { createEndClaims, createPlanner, lookAhead, toRecorder } from './look-ahead.ts';
 import type { OpenCluster, WorldFactory } from './look-ahead.ts';
 import { getPrecedents } from './precedents.ts';
@@ -23,6 +24,7 @@ export class OpenRun implements OpenEndedRun {
   private ending: Ending | null = null;
   private threatened: readonly string[] = [];
   private ownCopy: OwnCopy | undefined;
+  private farLimits: FarLimits | undefined;
 
   /** @param isTrial true for one of the many edited runs that a search tries */
   constructor(
@@ -61,7 +63,7 @@ export class OpenRun implements OpenEndedRun {
 
   judge(verdict: Verdict, ends: Micros): Verdict {
     const { claim, kind, outcome, code, sentence } = verdict;
-    const doubt = outcome === 'holds' ? this.findDoubt(verdict) : null;
+    const doubt = outcome === 'holds' ? this.findDoubt(verdict, ends) : null;
     if (doubt !== null) {
       const start = kind === 'never' ? 'It does not happen' : 'The claim holds';
       const text = `${start} until ${formatRoundedTime(ends)}. ${doubt}`;
@@ -82,14 +84,26 @@ export class OpenRun implements OpenEndedRun {
   }
 
   /** Returns why a claim that holds so far may not hold in a longer run. */
-  private findDoubt({ claim: name, kind }: Verdict): string | null {
+  private findDoubt({ claim: name, kind }: Verdict, ends: Micros): string | null {
     if (this.threatened.includes(name)) return THREATENED;
     const { ending, ownCopy } = this;
-    const isLimited = ownCopy !== undefined && (ownCopy.limited?.includes(name) ?? true);
-    if (kind === 'never') return isLimited && this.isRare(name) ? COUNTDOWN : null;
-    if (name === NO_ERRORS || (kind !== 'always' && !this.isAboutEnd(name))) return null;
-    if (ending?.isCutShort || ownCopy?.isCutShort) return CUT_SHORT;
-    return isLimited ? COUNTDOWN : null;
+    const isPossibility = kind === 'never';
+    if (isPossibility ? !this.isRare(name) : kind !== 'always' && !this.isAboutEnd(name))
+      return null;
+    const isCutShort = ending?.isCutShort || ownCopy?.isCutShort;
+    if (isCutShort && !isPossibility && name !== NO_ERRORS) return CUT_SHORT;
+    this.farLimits ??= new FarLimits(ownCopy?.limits ?? [], (jumps) => this.skip(ends, jumps));
+    const limit = this.farLimits.find(name);
+    return limit ? describeLimit(limit.line) : null;
+  }
+
+  /** Returns the claims that fail in a copy that skips to far timers, and makes these jumps. */
+  private skip(ends: Micros, jumps: readonly Jump[]): string[] {
+    const { claims, openEnd } = this.cluster;
+    const watched = claims.filter(
+      ({ name, kind }) => kind === 'always' || (kind === 'never' && this.isRare(name)),
+    );
+    return listThreatened(watched, openEnd, this.createWorld, { ends, jumps });
   }
 
   private isRare(possibility: string): boolean {
@@ -120,13 +134,7 @@ export class OpenRun implements OpenEndedRun {
     for (const [claim, outlook] of this.isTrial ? next.outlooks : [])
       if (outlook !== 'recovers' && this.trials.get(claim) !== 'stays false')
         this.trials.set(claim, outlook);
-    if (next.at <= now && this.planner.leavesWork(world, now)) {
-      const { claims, openEnd } = this.cluster;
-      const watched = claims.filter(
-        ({ name, kind }) => kind === 'always' || (kind === 'never' && this.isRare(name)),
-      );
-      this.threatened = listThreatened(watched, openEnd, this.createWorld, now);
-    }
+    if (next.at <= now && this.planner.leavesWork(world, now)) this.threatened = this.skip(now, []);
     return Math.min(next.at, MAX_RUN_TIME);
   }
 }
@@ -146,10 +154,14 @@ const CUT_SHORT =
   'The run is too close to a limit to show the effects of its last fault. Make the fault ' +
   'earlier, or write a script’s endless loop with repeat.';
 
-const COUNTDOWN =
-  'That may change when a counter or a clock reaches a limit that is too far ahead for such a ' +
-  'busy run. Shorten that limit, or set sim.duration.';
-
 const UNDECIDED =
   'The run never comes to rest, and Lightcone cannot tell whether the claim becomes true later. ' +
   'To set a deadline, use sim.duration.';
+
+function describeLimit(line: number | null): string {
+  const limit = line === null ? 'a limit that' : `the limit in line ${line}, which`;
+  return (
+    `That may change when a counter or a clock reaches ${limit} is too far ahead for such a ` +
+    'busy run. Shorten that limit, or set sim.duration.'
+  );
+}

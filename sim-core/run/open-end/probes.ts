@@ -1,13 +1,15 @@
 /** Copies of runs that go on past the planned end, to find what happens only later. */
 import type { Crossing, Trends } from '../../base/courses.ts';
 import { keyedRng } from '../../base/rng.ts';
-import type { Micros } from '../../base/time.ts';
+import { DAY, type Micros } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
+import type { Recorder } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
 import type { Cluster, GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
 import { createWorldSpec } from '../run.ts';
 import type { Probe } from './ending.ts';
+import type { FarLimit } from './far-limits.ts';
 import { createEndClaims, feedClaims, lookAhead } from './look-ahead.ts';
 import type { LookAhead, WorldFactory } from './look-ahead.ts';
 import { Relapses } from './relapses.ts';
@@ -23,6 +25,9 @@ const MAX_SHARED_EVENTS = 80_000;
 /** A claim about the end that has been false for this many events has fallen for good. */
 const LASTING_EVENTS = 5000;
 
+/** A limit that is further off is taken to be a guard or an initial value, such as `1e9`. */
+const HORIZON = 365 * DAY;
+
 const MAX_SEEDS_TO_FAULT = 200;
 
 /** No run waits for a possibility that one of this many seeds shows by the planned end. */
@@ -30,6 +35,7 @@ const WITNESS_SEEDS = 20;
 
 interface Findings extends LookAhead {
   readonly violations: readonly Violation[];
+  readonly lasts: Micros;
 }
 
 interface LongFindings extends Findings {
@@ -52,8 +58,7 @@ export interface OwnCopy {
   /** The time by which it violates a claim, or 0. */
   readonly violatesBy: Micros;
   readonly isCutShort: boolean;
-  /** The claims that a limit beyond every copy may affect, or null for all claims. */
-  readonly limited: readonly string[] | null;
+  readonly limits: readonly FarLimit[];
 }
 
 type Watch = (cluster: Cluster) => ClaimWatcher;
@@ -96,7 +101,7 @@ export function probeRun(
   const isWatched = (claim: Claim) => isSafety(claim) || rare.includes(claim.name);
   const watch: Watch = ({ claims }) => watchClaims(claims.filter(isWatched), calm);
   const found = passLimits(OWN_EVENTS, openEnd, () => createWorld, watch);
-  const { violations, ending, planner, trends, far } = found;
+  const { violations, ending, planner, trends, far, lasts } = found;
   const isPassed = (crossing: Crossing) =>
     isAmong(crossing, usual?.crossings ?? []) && !isAmong(crossing, usualFar);
   // The code of a deadline is the same in both runs, but here the last renewal stays behind.
@@ -106,7 +111,11 @@ export function probeRun(
   return {
     violatesBy: findLatest(violations),
     isCutShort: ending.isCutShort ?? false,
-    limited: trends ? trends.listAffected(far.filter(isDoubtful)) : [],
+    limits: far.filter(isDoubtful).flatMap((one) => {
+      const at = Math.ceil(((one.time + 1) / 2) * lasts);
+      const clock = one.isClock ? { at, lasts } : null;
+      return trends && at <= HORIZON ? { ...trends.findEffect(one), clock } : [];
+    }),
   };
 }
 
@@ -172,9 +181,11 @@ function runProbe(
   const watchers = endClaims.length > 0 ? [feedClaims(endClaims), relapses.recorder] : [];
   const watcher = watch(cluster);
   const createWorld = getFactory(cluster);
+  let lasts = 0;
+  const clock: Recorder = { event: ({ at }) => void (lasts = at) };
   const ahead = lookAhead(
     cluster,
-    (recorders) => createWorld([...recorders, ...watcher.recorders, ...watchers]),
+    (recorders) => createWorld([...recorders, ...watcher.recorders, ...watchers, clock]),
     {
       isEndless: () => false,
       findOutlook: () => undefined,
@@ -192,5 +203,5 @@ function runProbe(
   const { ending, events } = ahead;
   const lasting = Math.min(events / 2, LASTING_EVENTS);
   const falls = relapses.list(ending.at === Infinity ? Infinity : events - lasting);
-  return { ...ahead, violations: [...watcher.listViolations(events), ...falls] };
+  return { ...ahead, lasts, violations: [...watcher.listViolations(events), ...falls] };
 }

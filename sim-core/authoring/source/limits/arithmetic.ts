@@ -22,9 +22,6 @@ const SHORT_COUNT = 5;
 
 const INT32 = 0x8000_0000;
 
-/** `n | 0` only rounds, unless `n` overflows within this many times the run's second half. */
-const MAX_TO_OVERFLOW = 100_000;
-
 export class Arithmetic {
   readonly crossings: Crossing[] = [];
   readonly odds = new Odds();
@@ -35,13 +32,16 @@ export class Arithmetic {
   /** By reach: cycles and counts. Their combinations must fit into it. */
   private readonly lengths = new Map<number, number[]>();
 
-  constructor(private readonly luck: Pick<Observations, 'draws' | 'hasStreaks'>) {}
+  constructor(private readonly luck: Pick<Observations, 'draws' | 'tries' | 'hasStreaks'>) {}
 
   get hasSettled(): boolean {
     const fits = ([reach, all]: [number, number[]]) =>
       all.reduce((product, length) => product * length, 1) <= reach;
-    const [needed, { draws }] = [this.odds.countDraws(), this.luck];
-    const hasDrawn = needed === 1 || draws === Infinity || needed <= draws / CHANCES;
+    const { draws, tries = Infinity } = this.luck;
+    const combinations = this.odds.countCombinations();
+    const hasDrawn =
+      (combinations === 1 || combinations <= draws / CHANCES) &&
+      (tries === Infinity || this.odds.countStreakDraws() <= tries / CHANCES);
     return !this.hasOpenTest && hasDrawn && [...this.lengths].every(fits);
   }
 
@@ -50,10 +50,11 @@ export class Arithmetic {
   }
 
   compute(operator: string, left: Value, right: Value): Amount[] {
-    if (isOpaque(left) || isOpaque(right)) return [OPAQUE];
-    const results = listOwn(left).flatMap((a) =>
-      listOwn(right).flatMap((b) => this.apply(operator, a, b)),
+    const results = listFollowed(left).flatMap((a) =>
+      listFollowed(right).flatMap((b) => this.apply(operator, a, b)),
     );
+    // The other parts may still lead to a crossing.
+    if (isOpaque(left) || isOpaque(right)) return [...results.filter(isMoving), OPAQUE];
     // A word before or after a number leaves the number as it is.
     return results.length === 0 && operator === '+' ? listOwn([...left, ...right]) : results;
   }
@@ -71,13 +72,14 @@ export class Arithmetic {
     const drawn = differences.filter(
       ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
     );
-    this.odds.addTest(Math.max(1, ...drawn.map(({ low, high }) => high - low + 1)), false);
+    const odds = Math.max(1, ...drawn.map(({ low, high }) => high - low + 1));
+    this.odds.addTest(odds, this.site?.type === 'MemberExpression' ? 'index' : 'draw');
     const counts = differences.filter(({ reach, noise }) => reach !== undefined && !noise);
     for (const [reach, alike] of Map.groupBy(counts, (one) => one.reach ?? 0)) {
       const length = Math.max(...alike.map(getDistance));
-      this.odds.addLoop(length);
-      // The count may end a streak that the run has not had yet.
-      if (this.luck.hasStreaks && length > 1) this.doubt();
+      this.odds.addCount(length);
+      // The count may end a streak that not even a run with extreme timing has.
+      if (this.luck.hasStreaks && length > SHORT_COUNT) this.doubt();
       if (reach < Infinity) this.addLength(reach, length, length <= SHORT_COUNT);
     }
   }
@@ -99,8 +101,13 @@ export class Arithmetic {
     const { low, high, change } = amount;
     if (change === 0 || Math.abs(change) >= 2)
       return { ...amount, low: Math.floor(low), high: Math.ceil(high) };
-    this.addCrossing(add(amount, createRange(-Math.trunc(low) - Math.sign(change))), [amount]);
+    this.addCycle(amount, Math.trunc(low) + Math.sign(change));
     return OPAQUE;
+  }
+
+  /** Notes the first of many limits, which one jump of the clock does not pass. */
+  private addCycle(amount: Amount, first: number): void {
+    this.addCrossing({ ...add(amount, createRange(-first)), isClock: false }, [amount]);
   }
 
   private addCrossing(difference: Amount, operands: Value): void {
@@ -108,9 +115,9 @@ export class Arithmetic {
     const speed = Math.abs(difference.change);
     const isFixed = listOwn(operands).some(({ change }) => Math.abs(change) === speed);
     // A number that changes often, but has barely moved, is on its way to nothing.
-    const { noise, steps = 0 } = difference;
+    const { noise, steps = 0, isClock = false } = difference;
     if (speed <= noise && steps > CHANCES * noise && steps < Infinity) return;
-    if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed });
+    if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed, isClock });
   }
 
   private isSettled(difference: Amount): boolean {
@@ -135,8 +142,8 @@ export class Arithmetic {
       return b.change === 0 ? scale(a, combine('/', createRange(1), b)) : OPAQUE;
     if (operator === '*') return scale(a, b);
     const [moving, other] = a.change === 0 ? [b, a] : [a, b];
-    const limit = other.change === 0 ? findBitLimit(operator, other.high, moving) : NaN;
-    if (limit > 0) this.addCrossing(add(moving, createRange(-limit)), [moving]);
+    const limit = other.change === 0 ? findBitLimit(operator, other.high) : NaN;
+    if (limit > 0) this.addCycle(moving, limit);
     return OPAQUE;
   }
 
@@ -146,7 +153,7 @@ export class Arithmetic {
       a.change === 0
         ? (a.reach ?? Infinity)
         : Math.min(Math.abs(a.change) / 2, a.steps ?? Infinity);
-    if (b.change === 0 && length > reach) this.addCrossing(add(a, createRange(-length)), [a]);
+    if (b.change === 0 && length > reach) this.addCycle(a, length);
     if (b.change !== 0 || !(length <= reach)) return OPAQUE;
     this.addLength(reach, length, true);
     return { ...createRange(a.low < 0 ? -length : 0, length), isRandom: a.isRandom ?? false };
@@ -158,11 +165,10 @@ export function negate(amount: Amount): Amount {
 }
 
 /** Returns the value at which a number gains a bit that the operation keeps or loses. */
-function findBitLimit(operator: string, operand: number, { change }: Amount): number {
+function findBitLimit(operator: string, operand: number): number {
   if (operator === '&') return operand + 1;
   if (operator.startsWith('>>') && operand > 0) return raise(2, operand);
-  const mayOverflow = operator !== '**' && Math.abs(change) * MAX_TO_OVERFLOW > INT32;
-  return mayOverflow ? INT32 : NaN;
+  return operator === '**' ? NaN : INT32;
 }
 
 function listDifferences(left: Value, right: Value, isEquality: boolean): Amount[] {
@@ -172,6 +178,14 @@ function listDifferences(left: Value, right: Value, isEquality: boolean): Amount
   return listOwn(left).flatMap((a) =>
     listOwn(right).flatMap((b) => (isEcho(a, b) || isEcho(b, a) ? [] : add(a, negate(b)))),
   );
+}
+
+function listFollowed(value: Value): Amount[] {
+  return listOwn(value).filter(({ change }) => !Number.isNaN(change));
+}
+
+function isMoving({ change }: Amount): boolean {
+  return change !== 0;
 }
 
 /** It may also be a word, a boolean or null. */
@@ -217,8 +231,10 @@ function add(a: Amount, b: Amount): Amount {
   const isCount = (one: Amount) => one.reach !== undefined && one.noise === 0;
   if (Number.isNaN(change) || isCount(a) || isCount(b)) return OPAQUE;
   const range = createRange(a.low + b.low, a.high + b.high);
+  const isClock = [a, b].every((one) => one.isClock || one.change === 0);
+  const steps = Math.min(a.steps ?? Infinity, b.steps ?? Infinity);
   if (Math.abs(change) > noise || a.change === 0 || b.change === 0)
-    return { ...range, change, noise, steps: Math.min(a.steps ?? Infinity, b.steps ?? Infinity) };
+    return { ...range, change, noise, steps, isClock };
   // Two numbers move together. If one is really an old copy, it has fallen this far behind.
   return { ...range, noise, reach: Math.abs(a.change) + noise };
 }
@@ -229,6 +245,7 @@ function scale(moving: Amount, factor: Amount): Amount[] {
   return [factor.low, factor.high].map((by) => ({
     ...combine('*', moving, createRange(by)),
     steps: moving.steps ?? Infinity,
+    isClock: moving.isClock ?? false,
     change: moving.change * by,
     noise: moving.noise * Math.abs(by),
   }));

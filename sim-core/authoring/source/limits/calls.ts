@@ -3,7 +3,7 @@ import type { AnyNode } from 'acorn';
 import { negate } from './arithmetic.ts';
 import { DECLARING, describeCallee, isOfLanguage, OBSERVERS, resolveCallee } from './callees.ts';
 import type { Call } from './callees.ts';
-import { COLLECTION_METHODS, createList, findGreatestSize, store } from './collections.ts';
+import { COLLECTION_METHODS, createList, store } from './collections.ts';
 import type { MethodCall } from './collections.ts';
 import type { Flow } from './flow.ts';
 import { readMember, readName } from './members.ts';
@@ -55,14 +55,16 @@ const API_METHODS = listModels({
   'receive call': callApi(({ flow }) => flow.message),
   'gather callMany': callApi(({ flow }) => [...flow.nodes, ...wrap(flow.message)]),
   'now trueTime': ({ flow }) => readClocks(flow),
-  choose: ({ flow, args: [options = []] }) => {
-    flow.arithmetic.odds.addTest(findGreatestSize(options), true);
+  choose: ({ flow, first, args: [options = []] }) => {
+    // A choice among the nodes is no test.
+    if (first?.type === 'ArrayExpression')
+      flow.arithmetic.odds.addTest(first.elements.length, 'choice');
     return open(options);
   },
   chance: ({ flow, args: [chance = []] }) => {
     const ends = listOwn(chance).flatMap(({ low, high }) => [low, 1 - high]);
     const rarest = Math.min(...ends.filter((one) => one !== 0));
-    flow.arithmetic.odds.addTest(rarest > 0 ? 1 / rarest : Infinity, true);
+    flow.arithmetic.odds.addTest(rarest > 0 ? 1 / rarest : Infinity, 'choice');
     return moves(chance) ? [OPAQUE] : [];
   },
   random: ({ args }) => {
@@ -144,7 +146,7 @@ function keepArgument(index: number, field: string): Model {
 }
 
 function readClocks({ observations }: Flow): Value {
-  return observations.clocks.map((course) => ({ ...UNKNOWN, ...course }));
+  return observations.clocks.map((course) => ({ ...UNKNOWN, ...course, isClock: true }));
 }
 
 /** @param models each key lists several names */

@@ -48,7 +48,11 @@ export const COLLECTION_METHODS: Record<string, (call: MethodCall) => Value> = {
       flow.arithmetic.compare(index, asKind('value', listOwn(self, 'size')));
     return [...withoutSize(self), ...countSome(self, 'size')];
   },
-  'forEach some every': (call) => test(call, []),
+  forEach: (call) => test(call, []),
+  'some every': (call) => {
+    call.flow.arithmetic.odds.repeat(findGreatestSize(call.self), () => test(call, []));
+    return [];
+  },
   'find findLast': (call) => test(call, open(call.self)),
   'findIndex findLastIndex': (call) => test(call, countSome(call.self, 'value')),
   filter: (call) => test(call, [...withoutSize(call.self), ...countSome(call.self, 'size')]),
@@ -118,7 +122,6 @@ function visit({ flow, self, args }: MethodCall, other?: Value): Value {
   const second = other ?? [...countSome(self, 'value'), ...iterateKeys(self)];
   const given = [iterate(self), second, self];
   const { isRepeated } = flow;
-  flow.arithmetic.odds.addLoop(findGreatestSize(self));
   flow.isRepeated ||= isGrowing(self);
   const results = listClosures(args[0] ?? []).flatMap((one) =>
     flow.call(one, (index) => given[index] ?? []),

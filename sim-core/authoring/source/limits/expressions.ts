@@ -1,6 +1,6 @@
 /** The values of expressions, and the tests in expressions and statements. */
 import type { AnyNode, AssignmentExpression, BinaryOperator, Class, UnaryOperator } from 'acorn';
-import { getProperty, listChildren, unwrap } from '../tree.ts';
+import { getProperty, hasExit, listChildren, unwrap } from '../tree.ts';
 import { negate } from './arithmetic.ts';
 import { evaluateCall } from './calls.ts';
 import { createList, findGreatestSize, isGrowing, lookUp, store } from './collections.ts';
@@ -11,6 +11,8 @@ import { asKind, createRange, fromPrimitive, iterate, listClosures, listOwn } fr
 import { moves, OPAQUE, UNKNOWN, wrap, type Value } from './value.ts';
 
 const ONE = [createRange(1)];
+
+const ENDS_LOOP = /^(?:Return|Break)/;
 
 export function evaluate(flow: Flow, node: AnyNode | null | undefined, scope: Scope): Value {
   if (!node) return [];
@@ -109,9 +111,9 @@ function execute(flow: Flow, node: AnyNode, scope: Scope): Value {
       const target =
         node.left.type === 'VariableDeclaration' ? node.left.declarations[0]?.id : null;
       assign(flow, target ?? node.left, iterate(collection), scope);
-      arithmetic.odds.addLoop(findGreatestSize(collection));
       flow.isRepeated ||= isGrowing(collection);
-      read(node.body);
+      const turns = hasExit(node.body, ENDS_LOOP) ? findGreatestSize(collection) : 1;
+      arithmetic.odds.repeat(turns, () => read(node.body));
       flow.isRepeated = isRepeated;
       return [];
     }
@@ -124,7 +126,9 @@ function execute(flow: Flow, node: AnyNode, scope: Scope): Value {
       const test = 'test' in node ? node.test : null;
       const values = listChildren(node).flatMap((child) => {
         if (child !== test) return read(child);
+        arithmetic.odds.isInPlainLoop = node.type === 'ForStatement' && !hasExit(node, ENDS_LOOP);
         arithmetic.test(read(child));
+        arithmetic.odds.isInPlainLoop = false;
         return [];
       });
       return node.type === 'ConditionalExpression' ? values : [];

@@ -18,6 +18,7 @@ const OBSERVATIONS = {
   clocks: [],
   iterations: 100,
   draws: 1000,
+  tries: 1000,
 };
 
 function hasSettled(code) {
@@ -64,14 +65,23 @@ it.each([
   'for (let i = 0; i < K; i++) if (me.choose([true, false])) return;',
   'const flip = () => me.random(0, 1) === 1; for (let i = 0; i < K; i++) if (flip()) return;',
   'let heads = 0; while (heads < K) heads = me.random(0, 1) ? ++heads : 0;',
-  'let heads = 0; for (let i = 0; i < K; i++) heads += me.random(0, 1);',
+  'let heads = 0; for (let i = 0; i < K; i++) heads += me.random(0, 1); if (heads === K);',
   'for (const one of [ITEMS]) if (me.random(0, 1)) return;',
   '[ITEMS].every(() => me.random(0, 1));',
   'const flip = () => me.random(0, 1) === 1; [FLIPS];',
 ])('settles a short streak of draws but not a long one: %s', (code) => {
   const test = (length) => {
     const [items, flips] = ['1', 'flip()'].map((one) => Array(length).fill(one).join());
-    return hasSettled(code.replace('K', length).replace('ITEMS', items).replace('FLIPS', flips));
+    return hasSettled(code.replaceAll('K', length).replace('ITEMS', items).replace('FLIPS', flips));
   };
   expect([test(2), test(9)]).toEqual([true, false]);
+});
+
+it.each([
+  'for (let i = 0; i < 9; i++) if (me.chance(0.1)) me.send(me.name, `x`);',
+  'for (const one of [1, 2, 3, 4, 5, 6, 7, 8, 9]) if (me.random(0, 1)) me.note(one);',
+  'for (let i = 0; i < 9; i++) if (me.choose(me.peers.filter((one) => one))) return;',
+  'for (let i = 0; i < 9; i++) if ([5, 6, 7][me.random(0, 2)] > 9) return;',
+])('sees no streak in %s', (code) => {
+  expect(hasSettled(code)).toBe(true);
 });

@@ -5,12 +5,13 @@
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { getOrAdd } from '../../../base/get-or-add.ts';
-import type { Crossing, Observations, TestReport } from '../../../base/courses.ts';
+import type { LimitEffect, Observations, TestReport } from '../../../base/courses.ts';
+import { NO_ERRORS } from '../../../base/no-errors.ts';
 import type { Declaration } from '../../program/declaration.ts';
 import { listChildren } from '../tree.ts';
 import { Arithmetic } from './arithmetic.ts';
 import { assign, evaluate } from './expressions.ts';
-import { listAffected } from './influence.ts';
+import { findInfluence } from './influence.ts';
 import { listDefined } from './members.ts';
 import { Mentions } from './mentions.ts';
 import { Scope } from './scope.ts';
@@ -41,6 +42,9 @@ export class Flow implements Rounds {
   /** What a helper has stored in a collection that it was given. */
   readonly stored: Cell;
   private readonly trees: AnyNode[] = [];
+  private mainFile: AnyNode | undefined;
+  private mentions: Mentions | undefined;
+  private readonly effects = new Map<object, LimitEffect>();
   private readonly fields = new Map<string, Cell>();
   private readonly scopes = new Map<AnyNode, Scope>();
 
@@ -62,7 +66,9 @@ export class Flow implements Rounds {
     return [createRange(0, count, 'size'), ...wrap([createRange(0, count)])];
   }
 
+  /** The first file is the main one. */
   addFile(tree: AnyNode): void {
+    this.mainFile ??= tree;
     this.scopes.set(
       tree,
       this.createRoot(tree, () => [UNKNOWN]),
@@ -93,17 +99,18 @@ export class Flow implements Rounds {
     return {
       hasSettled: hasSettled && !this.hasChanged,
       crossings,
-      listAffected: (some) => this.listAffected(some),
+      findEffect: ({ site }) => getOrAdd(this.effects, site, () => this.findEffect(site)),
     };
   }
 
-  private listAffected(crossings: readonly Crossing[]): string[] | null {
-    if (crossings.length === 0) return [];
-    // This has made the crossings, so their sites are nodes.
-    const tests = crossings.map(({ site }) => site as AnyNode);
-    const titles = listAffected(new Mentions(this.trees), tests);
-    const claims = this.declaration.claims.filter(({ title }) => titles?.includes(title));
-    return titles && claims.map(({ id }) => id);
+  private findEffect(site: object): LimitEffect {
+    // This has made the crossing, so its site is a node.
+    const test = site as AnyNode;
+    const mentions = (this.mentions ??= new Mentions(this.trees));
+    const { titles, isOpen, mayThrow } = findInfluence(mentions, test);
+    const ids = this.declaration.claims.flatMap(({ id, title }) => (titles.has(title) ? id : []));
+    const line = mentions.findPath(test)[0] === this.mainFile ? test.loc?.start.line : null;
+    return { line: line ?? null, claims: [...ids, ...(mayThrow ? [NO_ERRORS] : [])], isOpen };
   }
 
   evaluate(node: AnyNode, scope: Scope): Value {

@@ -25,7 +25,10 @@ function listAffected(code, more = '') {
   const { readTests } = unwrap(program.build({ variant: null, parameters: {} }));
   const report = readTests(OBSERVATIONS);
   expect(report.crossings).not.toEqual([]);
-  return report.listAffected(report.crossings);
+  const effects = report.crossings.map(report.findEffect);
+  return effects.some(({ isOpen }) => isOpen)
+    ? null
+    : [...new Set(effects.flatMap(({ claims }) => claims))];
 }
 
 it.each([
@@ -37,6 +40,10 @@ it.each([
   ['me.state.a = Number(FAR);', '', ['a']],
   ['const isFar = FAR; if (isFar) me.state.a++;', '', ['a']],
   ['if (FAR) return; me.state.a = 0;', '', ['a']],
+  ['me.state.a = 0; if (FAR) return; me.state.c = 1;', '', []],
+  ['if (me.index) { if (FAR) return; } me.state.a = 0;', '', ['a']],
+  ['const own = me.state; if (FAR) own.a = 1;', '', ['a']],
+  ['me.state.ticks = (me.state.ticks + 1) % 36_000; me.state.a = me.state.ticks;', '', ['a']],
   ['for (const id of me.peers) { if (FAR) break; me.state.a = 0; }', '', ['a']],
   ['if (FAR) me.state.c = 1;', `s.onRestart((me) => { me.state.a = me.state['c']; });`, ['a']],
   ['if (FAR) expire(me);', 'function expire(me) { me.state.a = 1; }', ['a']],
@@ -65,6 +72,8 @@ it.each([
   [`if (FAR) me.mark('late');`, ''],
   ['if (FAR) me.send(s, me.name);', ''],
   ['const list = me.state.b; if (FAR) list.push(1);', ''],
+  ['const list = me.state.b; if (FAR) list.length = 0;', ''],
+  ['const { b } = me.state; if (FAR) delete b.first;', ''],
   ['if (FAR) me.state[me.name] = 1;', ''],
   ['if (FAR) Object.assign(me.state, { a: 1 });', ''],
   [`if (FAR) me.send(s, 'x');`, `s.run((me) => { me.receive('x'); me.state.a = 1; });`],

@@ -4,14 +4,18 @@
  * that mentions them. Whatever this cannot follow affects every claim.
  */
 import type { AnyNode } from 'acorn';
-import { getProperty, isWritten, listChildren, listNames, unwrap, walk } from '../tree.ts';
+import { getProperty, hasExit, isWritten, listChildren, listNames, unwrap, walk } from '../tree.ts';
 import type { Path } from '../tree.ts';
 import { describeCallee, isCall, resolveCallee, type Call } from './callees.ts';
-import { ANY_FIELD, ANY_PART, ANY_TYPE, getName, isFunction } from './mentions.ts';
+import { ANY_FIELD, ANY_TYPE, getName, isFunction } from './mentions.ts';
 import { nameFunction, readText, toType, type Mentions } from './mentions.ts';
 
 /** Takes the place of a name, where the change cannot be followed. */
 const EVERYTHING = 'every name';
+
+const THROWS = 'an error';
+
+const EXITS = /^(?:Return|Break|Continue|Yield)/;
 
 const CLAIMS = /^(?:always|atEnd|possible|everyStep|forAllPairs)$/;
 
@@ -28,65 +32,91 @@ const SIGNALS: ReadonlyMap<string, number> = new Map(
   Object.entries({ broadcast: 0, reply: 0, setTimer: 0, cancelTimer: 0, send: 1, replyTo: 1 }),
 );
 
-/** Returns the titles of the claims, or null if any claim may be affected. */
-export function listAffected(mentions: Mentions, tests: readonly AnyNode[]): string[] | null {
-  const [reached, regions] = [new Set(tests), new Set<AnyNode>()];
-  const titles = new Set<string>();
+export interface Influence {
+  readonly titles: ReadonlySet<string>;
+  /** True if any claim may be affected. */
+  readonly isOpen: boolean;
+  readonly mayThrow: boolean;
+}
+
+export function findInfluence(mentions: Mentions, test: AnyNode): Influence {
+  const [reached, regions] = [new Set([test]), new Set<AnyNode>()];
+  const [titles, changed] = [new Set<string>(), new Set<string>()];
   for (const node of reached) {
     const observer = mentions.findObserver(node);
-    if (observer && !CLAIMS.test(getProperty(observer.callee))) continue;
     if (observer) {
-      const title = readText(observer.arguments[0]);
-      if (title === null) return null;
-      titles.add(title);
+      const isClaim = CLAIMS.test(getProperty(observer.callee));
+      if (isClaim) titles.add(readText(observer.arguments[0]) ?? EVERYTHING);
       continue;
     }
-    const region = findRegion(mentions.findPath(node));
-    if (!region) return null;
-    const names = regions.has(region) ? [] : listChanges(mentions, region);
-    regions.add(region);
-    if (names.includes(EVERYTHING)) return null;
-    for (const name of names) for (const one of mentions.list(name)) reached.add(one);
+    const own = listRegions(mentions.findPath(node));
+    const names = own?.flatMap((one) => (regions.has(one) ? [] : listChanges(mentions, one)));
+    for (const one of own ?? []) regions.add(one);
+    for (const name of names ?? [EVERYTHING]) {
+      if (!changed.has(name)) for (const one of mentions.list(name)) reached.add(one);
+      changed.add(name);
+    }
   }
-  return [...titles];
+  const mayThrow = changed.has(THROWS);
+  return {
+    titles,
+    isOpen: mayThrow || changed.has(EVERYTHING) || titles.has(EVERYTHING),
+    mayThrow,
+  };
 }
 
 /**
- * Returns the statement whose effects depend on the last node of a path. After an early exit, that
- * is the statement around the whole function. An imported function has none.
+ * Lists the statements whose effects depend on the last node of a path. Returns null if they are
+ * among the callers of an imported function.
  */
-function findRegion(path: Path): AnyNode | null {
+function listRegions(path: Path): AnyNode[] | null {
   const at = path.findLastIndex(isStatement);
-  const statement = path[at];
+  const [statement, outer] = [path[at], path.slice(0, at)];
   if (!statement) return null;
-  const outer = path.slice(0, at);
   if (statement.type === 'VariableDeclaration' && outer.at(-1)?.type.startsWith('For'))
-    return findRegion(outer);
-  if (hasExit(statement)) return findRegion(outer.slice(0, outer.findLastIndex(isFunction) + 1));
+    return listRegions(outer);
+  if (hasExit(statement, EXITS)) {
+    const start = outer.findLastIndex(isFunction) + 1;
+    const inner = path.slice(start, at + 1);
+    return inner.some(hasResult) ? listRegions(path.slice(0, start)) : listSkipped(inner);
+  }
   const isImported =
     statement.type === 'ExpressionStatement' && statement.expression.type.startsWith('Parenth');
-  return isImported && outer.length === 1 ? null : statement;
+  return isImported && outer.length === 1 ? null : [statement];
+}
+
+/** Lists a statement with an exit, and what that may skip. The path starts within a function. */
+function listSkipped(path: Path): AnyNode[] {
+  return path.flatMap((node, at) => {
+    const next = path[at + 1];
+    if (!next) return [node];
+    if (node.type === 'BlockStatement') return node.body.filter(({ start }) => start >= next.end);
+    return node.type === 'IfStatement' ? [] : [node];
+  });
 }
 
 function isStatement({ type }: AnyNode): boolean {
   return /(?:Statement|Declaration)$/.test(type) && type !== 'BlockStatement';
 }
 
-function hasExit(node: AnyNode): boolean {
-  if (/^(?:Return|Break|Continue|Yield)/.test(node.type)) return true;
-  return !isFunction(node) && listChildren(node).some(hasExit);
+function hasResult(node: AnyNode): boolean {
+  if (node.type === 'ReturnStatement') return !!node.argument;
+  return (
+    node.type === 'YieldExpression' || (!isFunction(node) && listChildren(node).some(hasResult))
+  );
 }
 
 /** Lists the names whose values or calls depend on this code. */
 function listChanges(mentions: Mentions, region: AnyNode): string[] {
   const names: string[] = [];
   walk(region, (node, path) => {
-    if (node.type === 'ThrowStatement') names.push(EVERYTHING);
+    if (node.type === 'ThrowStatement') names.push(THROWS);
     if (node.type === 'VariableDeclarator') names.push(...listNames(node.id));
     if (isCall(node)) names.push(...listEffects(mentions, node));
     names.push(mentions.namesFunction(node) ? getName(node) : nameFunction(node));
     if (node.type === 'Identifier' && isWritten(node, path)) names.push(node.name);
-    if (node.type === 'MemberExpression' && isWritten(node, path)) names.push(...listOwners(node));
+    if (node.type === 'MemberExpression' && isWritten(node, path))
+      names.push(...listOwners(mentions, node));
   });
   return names.filter((name) => name !== '');
 }
@@ -99,7 +129,8 @@ function listEffects(mentions: Mentions, call: Call): string[] {
     const type = readText(nodes[position]);
     return type === null ? [EVERYTHING] : [toType(type), ANY_TYPE, 'inFlight'];
   }
-  if (callee.type === 'MemberExpression' && MUTATORS.test(method)) return listOwners(callee.object);
+  if (callee.type === 'MemberExpression' && MUTATORS.test(method))
+    return listOwners(mentions, callee.object);
   const isFollowed = HANDLERS.test(method)
     ? nodes.some((one) => isFunction(one) || mentions.namesFunction(one))
     : mentions.isKnown(callee) || PASSIVE.test(described);
@@ -107,16 +138,27 @@ function listEffects(mentions: Mentions, call: Call): string[] {
 }
 
 /** Lists the fields that change with a member or a collection. */
-function listOwners(target: AnyNode): string[] {
+function listOwners(mentions: Mentions, target: AnyNode): string[] {
   const path = listMembers(target);
-  const fields = path.slice(path.lastIndexOf('state') + 1);
-  const isDirect = path.includes('state') || describeCallee(target).startsWith('state.');
-  // A variable may stand for any part of a state, so the change is known only by its first field.
-  if (!fields[0]) return [EVERYTHING];
-  return [...fields, ANY_FIELD, ...(isDirect ? [] : [ANY_PART])];
+  const root = path.findLastIndex((one) => isState(mentions, one));
+  const fields = path.slice(root + 1).map(getName);
+  // Any other variable may stand for any part of a state.
+  return root < 0 || !fields[0] ? [EVERYTHING] : [...fields, ANY_FIELD];
 }
 
-function listMembers(node: AnyNode): string[] {
+/** Returns `a`, `a.b` and `a.b.c` for `a.b.c`. */
+function listMembers(node: AnyNode): AnyNode[] {
   const inner = node.type === 'ChainExpression' ? node.expression : unwrap(node);
-  return inner.type === 'MemberExpression' ? [...listMembers(inner.object), getName(inner)] : [];
+  return [...(inner.type === 'MemberExpression' ? listMembers(inner.object) : []), inner];
+}
+
+/** True for `me.state`, and for `s` in a function that begins with `const s = me.state`. */
+function isState(mentions: Mentions, node: AnyNode): boolean {
+  if (node.type !== 'Identifier') return getName(node) === 'state';
+  const owner = mentions.findPath(node).findLast(isFunction);
+  const body = owner && 'params' in owner ? listChildren(owner.body) : [];
+  return body.flatMap(listChildren).some((one) => {
+    if (one.type !== 'VariableDeclarator' || !listNames(one.id).includes(node.name)) return false;
+    return getName(one.id.type === 'Identifier' && one.init ? one.init : node) === 'state';
+  });
 }

@@ -9,9 +9,6 @@ import { readName } from './members.ts';
 /** Mentioned by code that may read any field of a state, as `JSON.stringify(state)` does. */
 export const ANY_FIELD = 'any field';
 
-/** Mentioned by code that reads the parts of a field without their names, as `log[i]` does. */
-export const ANY_PART = 'any part';
-
 /** Mentioned by code that may take a message or a timer of any type. */
 export const ANY_TYPE = 'any type';
 
@@ -136,8 +133,9 @@ export function nameFunction(node: AnyNode): string {
   return 'id' in node && node.id && isFunction(value) ? getName(node.id) : '';
 }
 
+/** A read of a field's parts mentions that field anyway. */
 function nameContents(owner: AnyNode): string {
   const name = getName(owner);
   const isField = owner.type === 'MemberExpression' && name !== '' && !STATES.test(name);
-  return isField ? ANY_PART : ANY_FIELD;
+  return isField ? '' : ANY_FIELD;
 }

@@ -1,44 +1,65 @@
 /**
- * The odds against the rarest outcome of a protocol's random tests. A test in a loop, or in a
- * helper with several callers, may have to come out the same way each time.
+ * The odds against the rarest outcome of a protocol's random tests. A test may have to come out the
+ * same way many times in a row: in a loop that it can end, or beside a count of its outcomes.
  */
 import { getOrAdd } from '../../../base/get-or-add.ts';
 import type { Scope } from './scope.ts';
 
-interface RandomTest {
+interface Place {
   readonly scope: Scope | null;
-  readonly odds: number;
-  /** The run itself shows whether a single choice has had each outcome. */
-  readonly isChoice: boolean;
+  /** The length of the collections around it. */
+  readonly turns: number;
 }
+
+/** The run itself shows whether a single `choice` has had each outcome. An `index` is no test. */
+type TestKind = 'draw' | 'choice' | 'index';
 
 export class Odds {
   /** The function whose code is being read. */
   scope: Scope | null = null;
-  private readonly tests: RandomTest[] = [];
-  private readonly longestLoops = new Map<Scope | null, number>();
-  private readonly callers = new Map<Scope | null, (Scope | null)[]>();
+  /** True in the test of a loop that always takes all its turns. */
+  isInPlainLoop = false;
+  private turns = 1;
+  private readonly tests: (Place & { readonly odds: number; readonly kind: TestKind })[] = [];
+  private readonly longestCounts = new Map<Scope | null, number>();
+  private readonly callers = new Map<Scope | null, Place[]>();
   private readonly runs = new Map<Scope | null, number>();
 
-  addTest(odds: number, isChoice: boolean): void {
-    if (odds > 1) this.tests.push({ scope: this.scope, odds, isChoice });
+  addTest(odds: number, kind: TestKind): void {
+    if (odds > 1) this.tests.push({ scope: this.scope, turns: this.turns, odds, kind });
   }
 
-  /** Notes a loop or a count. All of the function is taken to be within it. */
-  addLoop(length: number): void {
-    this.longestLoops.set(this.scope, Math.max(length, this.longestLoops.get(this.scope) ?? 1));
+  /** Notes the limit of a variable that counts. Any test of the function may feed it. */
+  addCount(length: number): void {
+    const longest = this.longestCounts.get(this.scope) ?? 1;
+    if (!this.isInPlainLoop) this.longestCounts.set(this.scope, Math.max(length, longest));
   }
 
   addCall(callee: Scope): void {
-    getOrAdd(this.callers, callee, () => []).push(this.scope);
+    getOrAdd(this.callers, callee, () => []).push({ scope: this.scope, turns: this.turns });
   }
 
-  /** Returns the number of draws in which each combination is expected once. */
-  countDraws(): number {
-    return this.tests.reduce((product, { scope, odds, isChoice }) => {
-      const runs = this.countRuns(scope);
-      return isChoice && runs === 1 ? product : product * runs * raise(odds, runs);
-    }, 1);
+  /** Reads the body of a loop over a collection. */
+  repeat(turns: number, read: () => void): void {
+    const outer = this.turns;
+    this.turns *= turns;
+    read();
+    this.turns = outer;
+  }
+
+  /** Returns the number of combinations of all draws, if each is made once. */
+  countCombinations(): number {
+    const draws = this.tests.filter(({ kind }) => kind !== 'choice');
+    return draws.reduce((product, { odds }) => product * odds, 1);
+  }
+
+  /** Returns the number of draws in which the rarest streak is expected once, or 0. */
+  countStreakDraws(): number {
+    const needs = this.tests.map(({ scope, turns, odds, kind }) => {
+      const runs = Math.ceil(turns * this.countRuns(scope));
+      return runs === 1 || kind === 'index' ? 0 : runs * raise(odds, runs);
+    });
+    return Math.max(0, ...needs);
   }
 
   /** Returns how often a function's code may run in one pass of a handler or a script. */
@@ -47,9 +68,11 @@ export class Odds {
     if (known !== undefined) return known;
     // A recursion reads this entry.
     this.runs.set(scope, Infinity);
-    const callers = this.callers.get(scope) ?? [];
-    const calls = callers.reduce((sum, caller) => sum + this.countRuns(caller), 0);
-    const runs = Math.ceil((calls || 1) * (this.longestLoops.get(scope) ?? 1));
+    const byCaller = Map.groupBy(this.callers.get(scope) ?? [], (place) => place.scope);
+    const calls = [...byCaller].map(([caller, places]) => {
+      return this.countRuns(caller) * places.reduce((sum, { turns }) => sum + turns, 0);
+    });
+    const runs = Math.max(1, ...calls) * (this.longestCounts.get(scope) ?? 1);
     this.runs.set(scope, runs);
     return runs;
   }

@@ -13,6 +13,8 @@ export interface Amount extends Course {
   readonly reach?: number;
   /** True for a number that is drawn from its range. */
   readonly isRandom?: boolean;
+  /** True for a number that moves only with a clock. */
+  readonly isClock?: boolean;
 }
 
 export interface Closure {

@@ -1,0 +1,90 @@
+/** A limit that no copy of a run reaches leaves the claims that it may affect unknown. */
+import { expect, it } from 'vitest';
+import { getVerdict, importBody, loadBody } from '../../testing/user-protocol.ts';
+
+const judge = (body) => getVerdict(loadBody(body).run(), 'good').outcome;
+
+const toHourly = (code) => `const s = sim.role('s', { state: { ticks: 0, isOn: true } });
+  s.onStart((me) => me.setTimer('tick', 100));
+  s.onTimer('tick', (me) => { me.setTimer('tick', 100); me.state.ticks++; ${code} });`;
+
+it.each([
+  ['atEnd', 'if (me.state.ticks > 90_000) me.state.isOn = false;', 'unknown'],
+  ['always', 'if (me.state.ticks % 90_000 === 0) me.state.isOn = false;', 'unknown'],
+  ['always', 'if (me.state.ticks % 9000 === 0) me.state.isOn = false;', 'violated'],
+  ['always', 'if (me.state.ticks > 1e9) me.state.isOn = false;', 'holds'],
+  ['atEnd', 'if (me.state.ticks > 20_000) me.state.isOn = true;', 'holds'],
+  ['atEnd', 'if (me.state.ticks > 90_000) me.state.ticks = 0;', 'holds'],
+])('judges %s without faults, beside %s', (kind, code, outcome) => {
+  expect(judge(`${toHourly(code)} sim.${kind}('good', () => s.state.isOn);`)).toBe(outcome);
+});
+
+it.each([
+  ['!s.state.isOn', { ok: false, violated: 0 }],
+  ['s.state.ticks > 9000', { ok: true, violated: 1 }],
+  ['s.state.ticks > 60_000', { ok: true, unchecked: 'skipped' }],
+])('checks the possibility %s beside a counter that wraps around', (condition, expected) => {
+  const body = toHourly('if (me.state.ticks > 65_535) me.state.ticks = 0;');
+  const rows = loadBody(`${body} sim.possible('good', () => ${condition});`).check(1, 0);
+  expect(rows.find(({ claim }) => claim === 'good')).toMatchObject(expected);
+});
+
+it('doubts a limit that a script has too few waits to reach', () => {
+  const body = `const s = sim.role('s', { state: { n: 0, isOn: true } });
+    s.run((me) => { while (true) { me.sleep(100); me.state.isOn = ++me.state.n < 900; } });
+    sim.always('good', () => s.state.isOn);`;
+  expect(judge(body)).toBe('unknown');
+});
+
+it.each([
+  ['isOn', 'unknown'],
+  ['isOld', 'holds'],
+])('follows a far limit to the field %s of an imported protocol', (field, outcome) => {
+  const code = `if (me.state.ticks > 90_000) me.state.${field} = false;`;
+  const body = toHourly(code).replace('isOn: true', 'isOn: true, isOld: true');
+  const protocol = importBody(`${body} sim.always('good', () => s.state.isOn);`);
+  expect(getVerdict(protocol.run(), 'good').outcome).toBe(outcome);
+});
+
+it('names the line of the limit, and doubts no-errors if it may throw', () => {
+  const run = loadBody(toHourly(`\n\nif (me.state.ticks > 90_000) throw new Error();`)).run();
+  expect(getVerdict(run, 'no-errors')).toMatchObject({
+    outcome: 'unknown',
+    sentence: expect.stringContaining('the limit in line 5,'),
+  });
+});
+
+it.each(['% 4096', '& 0xfff'])('passes the end of a sequence number %s', (wrap) => {
+  const body = `const s = sim.role('s', { state: { seq: 0, isOn: true } });
+    s.repeat((me) => { me.sleep(100); const { seq } = me.state;
+      me.state.seq = (seq + 1) ${wrap}; me.state.isOn &&= me.state.seq > seq; });
+    sim.always('good', () => s.state.isOn);`;
+  expect(judge(body)).toBe('violated');
+});
+
+it.each([
+  ['me.now() + 3_600_000', 'holds'],
+  ['3_600_000', 'unknown'],
+])('skips to the renewal of a lease until %s, and to its end', (until, outcome) => {
+  const body = `const c = sim.role('c', { state: { until: 3_600_000, isOn: true } });
+    c.repeat((me) => { me.sleep(100);
+      if (me.state.until - me.now() < 1_800_000) { me.sleep(5); me.state.until = ${until}; }
+      me.state.isOn = me.now() < me.state.until; });
+    sim.always('good', () => c.state.isOn);`;
+  expect(judge(body)).toBe(outcome);
+});
+
+it('does not pass an hour of the day with one jump', () => {
+  const code = 'me.state.isOn = Math.floor(me.now() / 3_600_000) % 24 !== 3;';
+  expect(judge(`${toHourly(code)} sim.always('good', () => s.state.isOn);`)).toBe('unknown');
+});
+
+it('says that the runs of a planted bug are unknown', () => {
+  const body = `sim.defaultVariant('main', { breaks: 'good' });
+    ${toHourly('me.state.isOn = me.state.ticks < 90_000;')}
+    sim.always('good', () => s.state.isOn);`;
+  const row = loadBody(body)
+    .check(2, 0)
+    .find(({ claim }) => claim === 'good');
+  expect(row.sentence).toContain('(expected at least once). Unknown in 2 of 2 runs');
+});
