@@ -74,6 +74,13 @@ it.each([
   expect(judge(body)).toBe(outcome);
 });
 
+it('takes a deadline in ticks that keeps being renewed for no limit', () => {
+  const code = `if (me.state.ticks - me.state.seen > 90_000) me.state.isOn = false;
+    me.state.seen = me.state.ticks;`;
+  const body = toHourly(code).replace('ticks: 0', 'ticks: 0, seen: 0');
+  expect(judge(`${body} sim.always('good', () => s.state.isOn);`)).toBe('holds');
+});
+
 it('does not pass an hour of the day with one jump', () => {
   const code = 'me.state.isOn = Math.floor(me.now() / 3_600_000) % 24 !== 3;';
   expect(judge(`${toHourly(code)} sim.always('good', () => s.state.isOn);`)).toBe('unknown');
