@@ -32,8 +32,6 @@ export interface Observations {
   readonly draws: number;
   /** The fewest steps with a draw or a choice that any one handler or script has taken. */
   readonly tries?: number;
-  /** True if the passes of a script vary in length, and are rarely at their longest. */
-  readonly hasStreaks?: boolean;
   /**
    * True if only the crossings matter. Every claim is then read, and not only those about the end.
    * A field that moves is taken to keep moving.
@@ -67,8 +65,8 @@ export interface Crossing {
   readonly time: number;
   /** False if both sides move, as two terms do. Their speeds may differ only by chance. */
   readonly isFixed: boolean;
-  /** True if time alone leads to it. */
-  readonly isClock: boolean;
+  /** If time alone leads to it: the milliseconds that are left at the end of the run. */
+  readonly wait: number | null;
 }
 
 /** Where the numbers of a run are heading. */

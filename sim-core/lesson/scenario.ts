@@ -262,13 +262,8 @@ export interface Cluster {
 
 export interface GrowthWatcher {
   watch(stepper: Stepper): Stepper;
-  /**
-   * True if a value that has grown or shrunk in the watched steps may lead to something new.
-   * @param isLossy true if messages are lost at random. A streak of losses is no recovery.
-   */
-  mayProgress(isLossy?: boolean): boolean;
-  /** True if a script may be waiting for a longer streak of luck than it has had. */
-  hasOpenStreak(): boolean;
+  /** True if a value that has grown or shrunk in the watched steps may lead to something new. */
+  mayProgress(): boolean;
   findTrends(): Trends;
 }
 

@@ -50,7 +50,11 @@ export interface ProtocolModule {
   readonly texts?: readonly string[];
   readonly readClosure?: ClosureReader;
   readonly findLoops?: LoopFinder;
-  createSettlingTest?(functions: readonly object[], declaration: Declaration): SettlingTest;
+  createSettlingTest?(
+    functions: readonly object[],
+    declaration: Declaration,
+    variant: string | null,
+  ): SettlingTest;
   /** Runs the file's top level and returns its default export. It is called once per build. */
   load(): unknown;
 }
@@ -133,6 +137,7 @@ function createBuild(module: ProtocolModule, setup: Setup): Result<Build> {
   const readTests = module.createSettlingTest?.(
     [loadProtocol(module).describe, ...ofMachines.flatMap(listCode)],
     declaration,
+    setup.variant,
   );
   return ok({
     declaration,

@@ -7,6 +7,8 @@
  * - a fair loop in which no field grows, unless a counter gets ahead in a timed run;
  * - a long timed run in which the claim stays false, and nothing suggests a slow recovery.
  */
+import type { Choices } from '../../base/choices.ts';
+import { keyedRng } from '../../base/rng.ts';
 import { ms } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import type { Step } from '../../kernel/interventions.ts';
@@ -16,6 +18,7 @@ import { getLivenessModel, type MinimalModel } from '../../lesson/scenario.ts';
 import type { Continuation } from '../../reports/search.ts';
 import { verifyLasso } from '../../run/lasso/judge-lasso.ts';
 import { runLong, type LongRun } from '../../run/lasso/long-run.ts';
+import { listLuckyDraws, LUCKY_EVENTS } from '../../run/open-end/luck.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
@@ -85,7 +88,9 @@ export class Confirmer {
     const steps = this.toSteps(suspicion, calm.length);
     const from = this.toSteps(suspicion, 0).length;
     if (isAtRest && this.isViolated(claim, steps, {})) return { steps, continuation: { from } };
-    if (this.runLong(claim, steps, EVENTS.short, true).result === 'recovers') return 'recovers';
+    for (const choices of listLuckyDraws(keyedRng(this.seed)))
+      if (this.runLong(claim, steps, LUCKY_EVENTS, choices).result === 'recovers')
+        return 'recovers';
     let lasso: FoundLasso | null = null;
     for (const one of hurried) lasso ??= this.findLasso({ ...suspicion, calm: one }, from);
     const isRepeated = lasso?.isExact && !lasso.isHurried;
@@ -161,11 +166,11 @@ export class Confirmer {
     claim: Claim,
     steps: readonly Step[],
     length: number,
-    isExtreme = false,
+    choices?: Choices,
   ): LongRun {
     const run = runLong({ ...this.config, claims: [claim] }, this.seed, steps, {
       length,
-      isExtreme,
+      choices,
     });
     this.events += run.events;
     return run;

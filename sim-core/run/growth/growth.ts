@@ -37,8 +37,6 @@ interface Samples {
 interface Node {
   readonly kinds: Map<string, Samples>;
   readonly extremes: Extremes;
-  /** The number of waits and draws in each pass of its scripts. */
-  readonly passes: Extremes;
 }
 
 interface Choice {
@@ -71,9 +69,7 @@ export class Growth implements GrowthWatcher {
         this.seeChoices(step);
         const [before, after] = [readState(state).context, readState(result.state).context];
         const changed = Object.keys(after).filter((field) => after[field] !== before[field]);
-        const { kinds, extremes, passes } = getOrAdd(this.nodes, machine, createNode);
-        for (const [name, length] of listEndedPasses(before, after))
-          passes.see(length, step.index, name);
+        const { kinds, extremes } = getOrAdd(this.nodes, machine, createNode);
         for (const field of changed.filter(isOwnKey))
           extremes.see(after[field] ?? null, step.index, field);
         this.add(kinds, `${describeInput(step)} ${changed} ${result.effects.length}`, step);
@@ -83,7 +79,7 @@ export class Growth implements GrowthWatcher {
   }
 
   /** Judges the second half of the steps. */
-  mayProgress(isLossy = false): boolean {
+  mayProgress(): boolean {
     const isOpen = (choice: Choice) => this.isRecent(choice) && choice.unpicked.size > 0;
     if ([...this.choices.values()].some(isOpen)) return true;
     const nodes = [...this.nodes.values()];
@@ -91,12 +87,7 @@ export class Growth implements GrowthWatcher {
     const cycles = nodes.flatMap(({ extremes }) => extremes.listCycles(this.count / 2));
     if (mayMeetLater(cycles)) return true;
     const { hasTrend, ...observations } = this.observe();
-    const hasStreaks = !isLossy && this.hasStreaks();
-    return hasTrend || !this.readTests({ ...observations, hasStreaks }).hasSettled;
-  }
-
-  hasOpenStreak(): boolean {
-    return this.hasStreaks() && !this.readTests({ ...this.observe(), hasStreaks: true }).hasSettled;
+    return hasTrend || !this.readTests(observations).hasSettled;
   }
 
   findTrends(): Trends {
@@ -108,10 +99,6 @@ export class Growth implements GrowthWatcher {
       else if (values.length > 0) moving.add(name);
     }
     return { ...this.readTests({ ...observations, seeksCrossings: true }), moving, still };
-  }
-
-  private hasStreaks(): boolean {
-    return [...this.nodes.values()].some(({ passes }) => passes.listLoose(this.count / 2).size > 0);
   }
 
   /** `hasTrend` is true if a timer keeps changing its length, or a collection keeps shrinking. */
@@ -141,7 +128,7 @@ export class Growth implements GrowthWatcher {
         clocks.push({ ...findCourse(points, 0), steps: node.cycle });
       seen.tries = Math.min(seen.tries, countTries([...kinds.values()], this.count / 2));
       seen.draws = Math.min(seen.draws, ...drawing.map(({ count }) => count / 2));
-      for (const points of this.follow(steps, (step) => listJournals(readContext(step)))) {
+      for (const points of this.follow(steps, listJournals)) {
         const iterations = findCourse(points, Infinity).change / ENTRIES_PER_ITERATION;
         if (iterations > 0) seen.iterations = Math.min(seen.iterations, iterations);
       }
@@ -209,7 +196,7 @@ export class Growth implements GrowthWatcher {
 type Named = readonly [name: string, value: number];
 
 function createNode(): Node {
-  return { kinds: new Map(), extremes: new Extremes(), passes: new Extremes() };
+  return { kinds: new Map(), extremes: new Extremes() };
 }
 
 function describeInput({ input }: Step): string {
@@ -240,13 +227,13 @@ function readContext({ result }: Step): Json {
   return readState(result.state).context;
 }
 
-function readRuntime(context: Json): Fields {
-  return getFields(getFields(context)['$runtime'] ?? null);
+function readRuntime(step: Step): Fields {
+  return getFields(getFields(readContext(step))['$runtime'] ?? null);
 }
 
 /** Returns the contexts of a machine's children, and its delayed events. */
 function readActors(step: Step): Json {
-  const { invoked = null, delayed = null } = readRuntime(readContext(step));
+  const { invoked = null, delayed = null } = readRuntime(step);
   return { invoked, delayed };
 }
 
@@ -265,22 +252,12 @@ function readClocks({ input }: Step): Named[] {
 }
 
 /** A script's own variables are in no state, but its journal grows while it loops. */
-function listJournals(context: Json): Named[] {
-  const { script = null, requests = null } = readRuntime(context);
+function listJournals(step: Step): Named[] {
+  const { script = null, requests = null } = readRuntime(step);
   return Object.entries({ ...getFields(requests), script }).flatMap(([name, state]) => {
     const { journal } = getFields(state);
     return Array.isArray(journal) ? [[name, journal.length] as const] : [];
   });
-}
-
-/** Returns the last length of each journal that a step has ended. All requests count as one. */
-function listEndedPasses(before: Json, after: Json): Named[] {
-  const lengths = new Map(listJournals(after));
-  return listJournals(before).flatMap(([name, length]) =>
-    (lengths.get(name) ?? -1) < length
-      ? [[name === 'script' ? name : 'request', length] as const]
-      : [],
-  );
 }
 
 function listTimers({ result }: Step): Named[] {

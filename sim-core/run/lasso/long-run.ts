@@ -3,6 +3,7 @@
  * from a slow recovery where no loop repeats exactly, as when each heartbeat has a higher number.
  */
 import { getItem } from '../../base/checked.ts';
+import type { Choices } from '../../base/choices.ts';
 import { createMonitors, type Monitor } from '../../checkers/claim.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import { combineRecorders } from '../../kernel/recorder.ts';
@@ -11,7 +12,6 @@ import { armedTimers } from '../../kernel/timers.ts';
 import type { World } from '../../kernel/world.ts';
 import { Load } from '../growth/load.ts';
 import { describeReads } from '../open-end/describe-reads.ts';
-import { withExtremeTiming } from '../open-end/luck.ts';
 import { RareTimers } from '../open-end/rare-timers.ts';
 import { createWorldSpec } from './judge-lasso.ts';
 import type { LassoCluster } from './repeat-loop.ts';
@@ -31,8 +31,8 @@ export interface LongRun {
 interface LongRunOptions {
   /** The number of events after the steps. */
   readonly length: number;
-  /** True to draw only the ends of each range of times. */
-  readonly isExtreme: boolean;
+  /** They replace the seed's draws. */
+  readonly choices?: Choices | undefined;
 }
 
 /** The claim is evaluated whenever the run has grown by this factor. */
@@ -43,7 +43,7 @@ export function runLong(
   cluster: LassoCluster,
   seed: number,
   steps: readonly Step[],
-  { length, isExtreme }: LongRunOptions,
+  { length, choices }: LongRunOptions,
 ): LongRun {
   const claim = getItem(cluster.claims, 0);
   const monitor = claim.monitor();
@@ -54,7 +54,7 @@ export function runLong(
   const spec = createWorldSpec(cluster, seed, monitors);
   const { events, followed, ended } = runWorld({
     ...spec,
-    ...(isExtreme && { choices: withExtremeTiming(spec.choices) }),
+    choices: choices ?? spec.choices,
     stepper: growth?.watch(spec.stepper) ?? spec.stepper,
     recorder,
     interventions: [{ do: 'steps', steps, goesOn: true }],

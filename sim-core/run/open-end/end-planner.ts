@@ -20,7 +20,7 @@ import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
 import type { EndClaim, Ending, Outlook, PlannerContext } from './ending.ts';
-import { hasRandomLoss, listLuckyDraws, makeLucky } from './luck.ts';
+import { listLuckyDraws, LUCKY_EVENTS, makeLucky } from './luck.ts';
 import { Phases } from './phases.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
@@ -111,7 +111,7 @@ export class EndPlanner {
     if (!draws) return next;
     this.beforePause = next.outlooks;
     this.skippedAt = next.at;
-    this.examinesAt = world.events + LIMITS.short;
+    this.examinesAt = world.events + LUCKY_EVENTS;
     makeLucky(world, draws);
     return world.queue.earliest() ?? next;
   }
@@ -261,8 +261,8 @@ export class EndPlanner {
     if (this.beforePause) return this.skipToRound(world, now) ?? this.conclude(world, now);
     const [due] = this.work.listDue(world, now);
     if (due) return this.skip(world, now, due.at);
-    const isLoop = this.isExactLoop(world, LIMITS.short) && !this.readsNewHistory(world);
-    if (isLoop && !this.context.growth?.hasOpenStreak()) return this.conclude(world, now);
+    if (this.isExactLoop(world, LIMITS.short) && !this.readsNewHistory(world))
+      return this.conclude(world, now);
     const round = this.skipToRound(world, now);
     if (round !== null) return round;
     const known = this.falseClaims.map((name) => this.context.findOutlook(name));
@@ -303,12 +303,10 @@ export class EndPlanner {
   }
 
   /** The test reads all the code, so a yes stands until the run is half as long again. */
-  private mayProgress(world: World, isFinal = false): boolean {
-    const { events } = world;
+  private mayProgress({ events }: World, isFinal = false): boolean {
     const { isPossible, events: tested } = this.progress;
-    const test = () => this.context.growth?.mayProgress(hasRandomLoss(world)) ?? false;
     if (events !== tested && (isFinal || !isPossible || events >= 1.5 * tested))
-      this.progress = { isPossible: test(), events };
+      this.progress = { isPossible: this.context.growth?.mayProgress() ?? false, events };
     return this.progress.isPossible;
   }
 
@@ -355,8 +353,7 @@ export class EndPlanner {
   private conclude(world: World, now: Micros): Ending & { outlooks: Map<string, Outlook> } {
     const { events } = world;
     const maySettle = this.looksAhead && !this.rareTimers.isProgressing(world);
-    const isLoop =
-      this.repetition.hasLasted(world, LIMITS.short) && !this.context.growth?.hasOpenStreak();
+    const isLoop = this.repetition.hasLasted(world, LIMITS.short);
     const middle = ((this.start ?? events) + events) / 2;
     const outlooks = new Map<string, Outlook>();
     for (const [name, { changed, held }] of this.courses) {

@@ -95,3 +95,39 @@ it('says that the runs of a planted bug are unknown', () => {
     .find(({ claim }) => claim === 'good');
   expect(row.sentence).toContain('(expected at least once). Unknown in 2 of 2 runs');
 });
+
+it.each([
+  ['main', 'holds'],
+  ['bug', 'unknown'],
+])('reads only the limits of the variant %s', (variant, outcome) => {
+  const body = toHourly('if (bug && me.state.ticks > 90_000) me.state.isOn = false;');
+  const claim = `const bug = sim.variant('bug'); sim.atEnd('good', () => s.state.isOn);`;
+  expect(getVerdict(loadBody(body + claim, variant).run(), 'good').outcome).toBe(outcome);
+});
+
+it.each([
+  [120_000, 'violated'],
+  [3_600_000, 'unknown'],
+])('follows a deadline of %d ms to the next one', (time, outcome) => {
+  const code = `const { state } = me;
+    if (!state.since && me.now() > ${time}) state.since = me.now();
+    if (state.since && me.now() - state.since > ${4 * time}) state.isOn = false;`;
+  const body = toHourly(code).replace('ticks: 0', 'ticks: 0, since: 0');
+  expect(judge(`${body} sim.always('good', () => s.state.isOn);`)).toBe(outcome);
+});
+
+it('follows a deadline to a count that it starts', () => {
+  const code = 'if (me.now() > 3_600_000 && ++me.state.misses > 90_000) me.state.isOn = false;';
+  const body = toHourly(code).replace('ticks: 0', 'ticks: 0, misses: 0');
+  expect(judge(`${body} sim.always('good', () => s.state.isOn);`)).toBe('unknown');
+});
+
+it.each([
+  [-1000, 'holds'],
+  [1000, 'unknown'],
+])('sees a token of an hour that is renewed %d ms after its end', (delay, outcome) => {
+  const code = `if (me.now() > me.state.ends + ${delay}) me.state.ends = me.now() + 3_600_000;
+    me.state.isOn = me.now() < me.state.ends;`;
+  const body = toHourly(code).replace('ticks: 0', 'ticks: 0, ends: 3_600_000');
+  expect(judge(`${body} sim.always('good', () => s.state.isOn);`)).toBe(outcome);
+});

@@ -1,52 +1,37 @@
-/**
- * Limits in the code that no copy of a run reaches, such as a count to a million. They leave each
- * claim that they may affect unknown. A copy can skip to a deadline on a clock, which leaves only
- * the claims that fail there.
- */
-import type { LimitEffect } from '../../base/courses.ts';
+/** Limits in the code that no copy of a run reaches, such as a count to a million. */
+import type { Crossing, LimitEffect, Trends } from '../../base/courses.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
-import type { Micros } from '../../base/time.ts';
-import type { Jump } from './far-work.ts';
+import { DAY, type Micros } from '../../base/time.ts';
 
 export interface FarLimit extends LimitEffect {
-  /** For a deadline on a clock: when it is due, and for how long a copy has watched it. */
-  readonly clock: { readonly at: Micros; readonly lasts: Micros } | null;
+  readonly site: object;
+  /** The time that is left until it is reached. */
+  readonly wait: Micros;
+  /** True if a copy can skip to it (`deadlines.ts`). */
+  readonly isClock: boolean;
 }
 
-/** A jump goes this much further, because the time of a deadline is an estimate. */
-const MARGIN = 1.05;
+/** A limit that is further off is taken to be a guard or an initial value, such as `1e9`. */
+const HORIZON = 365 * DAY;
 
-const MAX_JUMPS = 8;
+/**
+ * Returns the crossings that may affect a claim.
+ * @param lasts the time in which the trends were measured
+ */
+export function toFarLimits(
+  trends: Trends,
+  crossings: readonly Crossing[],
+  lasts: Micros,
+): FarLimit[] {
+  return crossings.flatMap((crossing) => {
+    const { site, time, isFixed } = crossing;
+    const isClock = crossing.wait !== null;
+    const wait = Math.ceil(isClock ? crossing.wait * 1000 : ((time - 1) / 2) * lasts);
+    const effect = isFixed && wait <= HORIZON ? trends.findEffect(crossing) : null;
+    return effect?.isOpen || effect?.claims.length ? { ...effect, site, wait, isClock } : [];
+  });
+}
 
-export class FarLimits {
-  private threatened: readonly string[] | undefined;
-
-  /** @param listThreatened returns the claims that fail in a copy with these jumps */
-  constructor(
-    private readonly limits: readonly FarLimit[],
-    private readonly listThreatened: (jumps: readonly Jump[]) => readonly string[],
-  ) {}
-
-  /** Returns a limit after which the claim may be false. */
-  find(claim: string): FarLimit | undefined {
-    const own = this.limits.filter(({ claims, isOpen }) => {
-      return claims.includes(claim) || (isOpen && claim !== NO_ERRORS);
-    });
-    const counted = own.find(({ clock }) => clock === null);
-    if (counted || own.length === 0) return counted;
-    const jumps = this.listJumps();
-    if (jumps.length > MAX_JUMPS) return own[0];
-    return (this.threatened ??= this.listThreatened(jumps)).includes(claim) ? own[0] : undefined;
-  }
-
-  /** Deadlines that are close together share a jump. */
-  private listJumps(): Jump[] {
-    const deadlines = this.limits.flatMap(({ clock }) => clock ?? []).sort((a, b) => b.at - a.at);
-    const jumps: Jump[] = [];
-    for (const { at, lasts } of deadlines) {
-      const to = Math.ceil(at * MARGIN);
-      if (to * MARGIN < (jumps[0]?.to ?? Infinity)) jumps.unshift({ to, lasts });
-    }
-    return jumps;
-  }
+export function affects({ claims, isOpen }: FarLimit, claim: string): boolean {
+  return claims.includes(claim) || (isOpen && claim !== NO_ERRORS);
 }

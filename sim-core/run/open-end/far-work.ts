@@ -6,6 +6,7 @@ import type { Micros } from '../../base/time.ts';
 import { createMonitors, type Claim } from '../../checkers/claim.ts';
 import { isBound, runWorld } from '../../kernel/run-world.ts';
 import { NOT_STUCK, type OpenEnd } from '../../lesson/scenario.ts';
+import type { Deadlines } from './deadlines.ts';
 import { SETTLING } from './end-planner.ts';
 import type { EndClaim } from './ending.ts';
 import { createEndClaims, feedClaims, type WorldFactory } from './look-ahead.ts';
@@ -16,10 +17,10 @@ const MAX_SKIPS = 8;
 /** A claim about the end gets this many times `SETTLING` to become true again. */
 const MAX_RETRIES = 3;
 
-/** A copy skips to a time, and then runs for a while. */
-export interface Jump {
-  readonly to: Micros;
-  readonly lasts: Micros;
+/** Where the copy begins, and what else it passes. */
+interface Route {
+  readonly ends: Micros;
+  readonly deadlines?: Deadlines | undefined;
 }
 
 /** Returns the names of the claims, also about the end, that the work after this end violates. */
@@ -27,7 +28,7 @@ export function listThreatened(
   safety: readonly Claim[],
   openEnd: OpenEnd,
   createWorld: WorldFactory,
-  { ends, jumps }: { readonly ends: Micros; readonly jumps: readonly Jump[] },
+  { ends, deadlines }: Route,
 ): string[] {
   const endClaims = createEndClaims(openEnd).filter(({ claim }) => claim.name !== NOT_STUCK);
   if (safety.length + endClaims.length === 0) return [];
@@ -37,19 +38,18 @@ export function listThreatened(
   let falseClaims = endClaims;
   const isFalse = ({ monitor }: EndClaim, events: number) =>
     monitor.verdict({ events, cut: false }).outcome === 'violated';
+  const spec = createWorld([monitors.recorder, feedClaims(endClaims, work)]);
   const { events, ended } = runWorld({
-    ...createWorld([monitors.recorder, feedClaims(endClaims, work)]),
+    ...spec,
+    stepper: deadlines?.watch(spec.stepper) ?? spec.stepper,
     ends,
     postponeEnd(world, now) {
       const patience = hasWaited ? 0 : work.findPatience();
       hasWaited = true;
       if (patience > SETTLING) return now + patience;
       const [due] = work.listDue(world, now);
-      const jump = jumps.find(({ to }) => to > now);
-      if (jump && (!due || due.at > jump.to || skips >= MAX_SKIPS)) {
-        skipTime(world, now, jump.to);
-        return jump.to + jump.lasts;
-      }
+      const next = deadlines?.plan(world, now, due?.at ?? Infinity) ?? null;
+      if (next !== null) return next;
       if (due && skips++ < MAX_SKIPS) {
         if (due.at - now > SETTLING) skipTime(world, now, due.at);
         return due.at + SETTLING;

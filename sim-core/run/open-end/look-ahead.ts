@@ -57,10 +57,10 @@ export function lookAhead(
   cluster: OpenCluster,
   createWorld: WorldFactory,
   precedents: Precedents,
-  watcher?: GrowthWatcher,
+  watcher?: Pick<GrowthWatcher, 'watch'>,
 ): LookAhead {
   const claims = createEndClaims(cluster.openEnd);
-  const growth = claims.length > 0 ? cluster.watchGrowth?.() : watcher;
+  const growth = claims.length > 0 ? cluster.watchGrowth?.() : undefined;
   const planner = createPlanner(cluster, claims, precedents, { growth });
   const { repetition, rareTimers, phases } = planner;
   const spec = createWorld([
@@ -73,7 +73,7 @@ export function lookAhead(
   const { ended, events } = runWorld({
     ...spec,
     bounds: { ...spec.bounds, events: MAX_COPY_EVENTS },
-    stepper: repetition.watch(growth?.watch(spec.stepper) ?? spec.stepper),
+    stepper: repetition.watch((growth ?? watcher)?.watch(spec.stepper) ?? spec.stepper),
     ends: planner.first,
     postponeEnd(world, now) {
       const next = planner.plan(world, now);

@@ -41,16 +41,22 @@ const toRace = (code) => `const m = sim.role('m', { state: { isGood: false } });
   sim.atEnd('good', () => m.state.isGood);`;
 
 it.each([
-  [30, 'unknown'],
-  [3, 'violated'],
-])('judges a false claim beside a loop of %d races between timers', (length, outcome) => {
-  const code = `for (let i = 0; i < ${length}; i++) if (!isPrompt(me)) return; me.note('won');`;
+  [true, 'unknown'],
+  [false, 'violated'],
+])('judges a streak of races between timers (helps: %s)', (isGood, outcome) => {
+  const code = `for (let i = 0; i < 30; i++) if (!isPrompt(me)) return;
+    me.state.isGood = ${isGood};`;
   expect(judge(toRace(code))).toBe(outcome);
 });
 
-it('takes a streak of losses for no recovery', () => {
-  const body = toMonitor('for (let i = 0; i < 30; i++) if (ping(me)) return;');
-  expect(judge(`${body} sim.network({ lossRate: 0.1 });`)).toBe('violated');
+it.each([
+  ['latency: [1, 26]', 'unknown'],
+  ['lossRate: 0.1', 'violated'],
+])('judges a claim that needs a streak of timeouts, with %s', (network, outcome) => {
+  const body = toMonitor(
+    'for (let i = 0; i < 30; i++) if (ping(me)) return; me.state.isGood = true;',
+  );
+  expect(judge(`${body} sim.network({ ${network} });`)).toBe(outcome);
 });
 
 const toRare = (range) => `const m = sim.role('m', { state: { isGood: false } });

@@ -1,6 +1,6 @@
 /**
  * The corners of a declared timing, which even a long run is too short to draw. A claim may need a
- * long streak of prompt replies, or one timer at its shortest while another is at its longest.
+ * long streak of prompt or late replies, or a timer at its shortest.
  */
 import type { Choices } from '../../base/choices.ts';
 import { rulesChanged } from '../../kernel/transport.ts';
@@ -9,9 +9,24 @@ import type { Rule } from '../../network/rules.ts';
 
 const GREATEST_DRAW = 0xffff_ffff;
 
+/** The length of each period of luck. */
+export const LUCKY_EVENTS = 500;
+
+/** Gives a timer or a message its least time, its greatest time, or either. */
+type Extreme = (draw: number) => number;
+
+const least: Extreme = () => 0;
+const greatest: Extreme = () => GREATEST_DRAW;
+const either: Extreme = (draw) => (draw % 2) * GREATEST_DRAW;
+
 /** Returns the draws for each period of luck. */
 export function listLuckyDraws(usual: Choices): Choices[] {
-  return [withLeastLatency(usual), withExtremeTiming(usual)];
+  return [
+    withTiming(usual, least, greatest),
+    withTiming(usual, least, least),
+    withTiming(usual, greatest, least),
+    withTiming(usual, either, either),
+  ];
 }
 
 /** From now on, no message is lost by chance. */
@@ -21,28 +36,16 @@ export function makeLucky(world: World, choices: Choices): void {
   rulesChanged(world);
 }
 
-/** Each timer and each message takes either its least or its greatest time. */
-export function withExtremeTiming(usual: Choices): Choices {
+function withTiming(usual: Choices, latency: Extreme, timer: Extreme): Choices {
   return {
     u32(domain, key, counter) {
       const draw = usual.u32(domain, key, counter);
-      const isTiming = domain === 'timer' || domain === 'latency' || domain === 'tail';
-      return isTiming ? (draw % 2) * GREATEST_DRAW : draw;
+      if (domain === 'timer') return timer(draw);
+      // A low draw picks the tail.
+      if (domain === 'tail') return GREATEST_DRAW - latency(draw);
+      return domain === 'latency' ? latency(draw) : draw;
     },
   };
-}
-
-function withLeastLatency(usual: Choices): Choices {
-  return {
-    u32(domain, key, counter) {
-      if (domain === 'tail') return GREATEST_DRAW;
-      return domain === 'latency' ? 0 : usual.u32(domain, key, counter);
-    },
-  };
-}
-
-export function hasRandomLoss({ rules }: World): boolean {
-  return rules.some(isRandomLoss);
 }
 
 function isRandomLoss(rule: Rule): boolean {

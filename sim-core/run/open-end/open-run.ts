@@ -5,10 +5,11 @@ import { holds, unknown, type Claim, type Monitor, type Verdict } from '../../ch
 import type { Recorder } from '../../kernel/recorder.ts';
 import type { World, WorldSpec } from '../../kernel/world.ts';
 import { NOT_STUCK, type OpenEndedRun } from '../../lesson/scenario.ts';
+import { Deadlines } from './deadlines.ts';
 import type { EndPlanner } from './end-planner.ts';
 import type { Ending, Outlook, Precedents } from './ending.ts';
-import { FarLimits } from './far-limits.ts';
-import { listThreatened, type Jump } from './far-work.ts';
+import { affects, type FarLimit } from './far-limits.ts';
+import { listThreatened } from './far-work.ts';
 import { createEndClaims, createPlanner, lookAhead, toRecorder } from './look-ahead.ts';
 import type { OpenCluster, WorldFactory } from './look-ahead.ts';
 import { getPrecedents } from './precedents.ts';
@@ -24,7 +25,8 @@ export class OpenRun implements OpenEndedRun {
   private ending: Ending | null = null;
   private threatened: readonly string[] = [];
   private ownCopy: OwnCopy | undefined;
-  private farLimits: FarLimits | undefined;
+  /** What a copy has found that skips to the deadlines on the clocks. */
+  private journey: { threatened: string[]; left: readonly FarLimit[] | null } | undefined;
 
   /** @param isTrial true for one of the many edited runs that a search tries */
   constructor(
@@ -92,18 +94,32 @@ export class OpenRun implements OpenEndedRun {
       return null;
     const isCutShort = ending?.isCutShort || ownCopy?.isCutShort;
     if (isCutShort && !isPossibility && name !== NO_ERRORS) return CUT_SHORT;
-    this.farLimits ??= new FarLimits(ownCopy?.limits ?? [], (jumps) => this.skip(ends, jumps));
-    const limit = this.farLimits.find(name);
+    const limit = this.findLimit(name, ends);
     return limit ? describeLimit(limit.line) : null;
   }
 
-  /** Returns the claims that fail in a copy that skips to far timers, and makes these jumps. */
-  private skip(ends: Micros, jumps: readonly Jump[]): string[] {
+  /** Returns a limit beyond the reach of the copies, after which the claim may be false. */
+  private findLimit(claim: string, ends: Micros): FarLimit | undefined {
+    const limits = this.ownCopy?.limits.filter((one) => affects(one, claim)) ?? [];
+    const [counted, { watchGrowth }] = [limits.find(({ isClock }) => !isClock), this.cluster];
+    if (counted || limits.length === 0 || !watchGrowth) return counted;
+    if (!this.journey) {
+      const deadlines = new Deadlines(watchGrowth);
+      this.journey = { threatened: this.skip(ends, deadlines), left: deadlines.left };
+    }
+    const { threatened, left } = this.journey;
+    return !left || threatened.includes(claim)
+      ? limits[0]
+      : left.find((one) => affects(one, claim));
+  }
+
+  /** Returns the claims that fail in a copy that skips to far timers, and to these deadlines. */
+  private skip(ends: Micros, deadlines?: Deadlines): string[] {
     const { claims, openEnd } = this.cluster;
     const watched = claims.filter(
       ({ name, kind }) => kind === 'always' || (kind === 'never' && this.isRare(name)),
     );
-    return listThreatened(watched, openEnd, this.createWorld, { ends, jumps });
+    return listThreatened(watched, openEnd, this.createWorld, { ends, deadlines });
   }
 
   private isRare(possibility: string): boolean {
@@ -134,7 +150,7 @@ export class OpenRun implements OpenEndedRun {
     for (const [claim, outlook] of this.isTrial ? next.outlooks : [])
       if (outlook !== 'recovers' && this.trials.get(claim) !== 'stays false')
         this.trials.set(claim, outlook);
-    if (next.at <= now && this.planner.leavesWork(world, now)) this.threatened = this.skip(now, []);
+    if (next.at <= now && this.planner.leavesWork(world, now)) this.threatened = this.skip(now);
     return Math.min(next.at, MAX_RUN_TIME);
   }
 }

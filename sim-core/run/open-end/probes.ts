@@ -1,15 +1,15 @@
 /** Copies of runs that go on past the planned end, to find what happens only later. */
 import type { Crossing, Trends } from '../../base/courses.ts';
 import { keyedRng } from '../../base/rng.ts';
-import { DAY, type Micros } from '../../base/time.ts';
+import type { Micros } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
-import type { Recorder } from '../../kernel/recorder.ts';
 import { runWorld } from '../../kernel/run-world.ts';
-import type { Cluster, GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
+import type { Cluster, OpenEnd } from '../../lesson/scenario.ts';
 import type { RunSpec } from '../../spec/spec.ts';
+import { LateGrowth } from '../growth/late-growth.ts';
 import { createWorldSpec } from '../run.ts';
 import type { Probe } from './ending.ts';
-import type { FarLimit } from './far-limits.ts';
+import { toFarLimits, type FarLimit } from './far-limits.ts';
 import { createEndClaims, feedClaims, lookAhead } from './look-ahead.ts';
 import type { LookAhead, WorldFactory } from './look-ahead.ts';
 import { Relapses } from './relapses.ts';
@@ -25,8 +25,8 @@ const MAX_SHARED_EVENTS = 80_000;
 /** A claim about the end that has been false for this many events has fallen for good. */
 const LASTING_EVENTS = 5000;
 
-/** A limit that is further off is taken to be a guard or an initial value, such as `1e9`. */
-const HORIZON = 365 * DAY;
+/** One limit may start the count to the next, as when a suspect is evicted later. */
+const MAX_STAGES = 4;
 
 const MAX_SEEDS_TO_FAULT = 200;
 
@@ -35,23 +35,22 @@ const WITNESS_SEEDS = 20;
 
 interface Findings extends LookAhead {
   readonly violations: readonly Violation[];
+  /** Null if the run comes to rest. */
+  readonly trends: Trends | null;
+  /** The time in which the trends were measured. */
   readonly lasts: Micros;
 }
 
 interface LongFindings extends Findings {
-  /** Null if the run comes to rest. */
-  readonly trends: Trends | null;
-  /** The crossings that even a longer copy does not reach. */
-  readonly far: readonly Crossing[];
+  /** The limits that a longer copy has passed, and those that none reaches. */
+  readonly passed: ReadonlySet<object>;
+  readonly far: readonly FarLimit[];
 }
 
-/** What the copies of all runs share. */
-export interface Baseline {
+/** What the copies of all runs share, mostly from the run without faults. */
+export interface Baseline extends Pick<LongFindings, 'trends' | 'passed' | 'far'> {
   /** The possibilities that a run waits for. */
   readonly rare: readonly string[];
-  /** These two are those of the run without faults. */
-  readonly trends: Trends | null;
-  readonly far: readonly Crossing[];
 }
 
 export interface OwnCopy {
@@ -73,10 +72,10 @@ export function createSeed(cluster: Cluster, own: Seed): WorldFactory {
 export function probeWithoutFaults(openEnd: OpenEnd): Probe & Baseline {
   const rare = listRare(openEnd);
   const found = probeSeed(openEnd, { seed: 1, interventions: [{ do: 'noFaults' }] }, rare);
-  const { ending, events, planner, violations, trends, far } = found;
+  const { ending, events, planner, violations, trends, passed, far } = found;
   const eventsToRest = ending.at === Infinity ? events : null;
   const violatesBy = findLatest(violations);
-  return { eventsToRest, violatesBy, habits: planner.habits, rare, trends, far };
+  return { eventsToRest, violatesBy, habits: planner.habits, rare, trends, passed, far };
 }
 
 /**
@@ -96,31 +95,20 @@ export function probeRun(
   openEnd: OpenEnd,
   createWorld: WorldFactory,
   calm: Micros,
-  { rare, trends: usual, far: usualFar }: Baseline,
+  { rare, trends: usual, passed, far: usualFar }: Baseline,
 ): OwnCopy {
   const isWatched = (claim: Claim) => isSafety(claim) || rare.includes(claim.name);
   const watch: Watch = ({ claims }) => watchClaims(claims.filter(isWatched), calm);
   const found = passLimits(OWN_EVENTS, openEnd, () => createWorld, watch);
-  const { violations, ending, planner, trends, far, lasts } = found;
-  const isPassed = (crossing: Crossing) =>
-    isAmong(crossing, usual?.crossings ?? []) && !isAmong(crossing, usualFar);
+  const { violations, ending, planner, trends, far } = found;
   // The code of a deadline is the same in both runs, but here the last renewal stays behind.
   const still = planner.work.harmedAt === null ? [] : [...(trends?.still ?? [])];
   const hasStalled = still.some((name) => usual?.moving.has(name));
-  const isDoubtful = (one: Crossing) => one.isFixed && (hasStalled || !isPassed(one));
-  return {
-    violatesBy: findLatest(violations),
-    isCutShort: ending.isCutShort ?? false,
-    limits: far.filter(isDoubtful).flatMap((one) => {
-      const at = Math.ceil(((one.time + 1) / 2) * lasts);
-      const clock = one.isClock ? { at, lasts } : null;
-      return trends && at <= HORIZON ? { ...trends.findEffect(one), clock } : [];
-    }),
-  };
-}
-
-function isAmong({ site }: Crossing, others: readonly Crossing[]): boolean {
-  return others.some((one) => one.site === site);
+  const own = far.filter(({ site }) => hasStalled || !passed.has(site));
+  // A limit that only the longer copy has passed may have started another one.
+  const later = far.some(({ site }) => passed.has(site)) ? usualFar : [];
+  const isCutShort = ending.isCutShort ?? false;
+  return { violatesBy: findLatest(violations), isCutShort, limits: [...own, ...later] };
 }
 
 function probeSeed(openEnd: OpenEnd, seed: Seed, rare: readonly string[]): LongFindings {
@@ -147,33 +135,54 @@ function findLatest(violations: readonly Violation[]): Micros {
   return Math.max(0, ...violations.map(({ at }) => at));
 }
 
-/** Takes a copy. If a counter or a clock is then on its way to a limit, a second one goes past. */
+/** Takes a copy. While a counter or a clock approaches a new limit, a longer one goes past it. */
 function passLimits(
   { usual, most }: typeof OWN_EVENTS,
   openEnd: OpenEnd,
   getFactory: (cluster: Cluster) => WorldFactory,
   watch: Watch,
 ): LongFindings {
-  const follow = (maxEventsToRest: number, growth?: GrowthWatcher) =>
-    runProbe({ ...openEnd, maxEventsToRest }, getFactory, watch, growth);
-  const growth = openEnd.createCluster().watchGrowth?.();
-  const first = follow(usual, growth);
-  const trends = first.ending.at === Infinity ? null : (growth?.findTrends() ?? null);
-  const countEvents = ({ time }: Crossing) => ((time - 1) / 2) * first.events + usual;
-  const crossings = trends?.crossings ?? [];
-  const length = Math.max(0, ...crossings.map(countEvents).filter((one) => one <= most));
-  const { violations, ending, events } = length > usual ? follow(length + OWN_EVENTS.usual) : first;
-  const reached = ending.isAtLimit ? (2 * events) / first.events - 1 : Infinity;
-  const far = crossings.filter((one) => countEvents(one) > most || one.time > reached);
-  return { ...first, violations, trends, far };
+  const follow = (maxEventsToRest: number, from: number) =>
+    runProbe({ ...openEnd, maxEventsToRest }, getFactory, watch, from);
+  const first = follow(usual, 0);
+  const [passed, far] = [new Set<object>(), new Map<object, FarLimit>()];
+  let [last, from] = [first, 0];
+  for (let stage = 1; last.trends; stage++) {
+    const { trends, events, lasts } = last;
+    const countEvents = ({ time }: Crossing) => from + ((time + 1) / 2) * (events - from);
+    // A deadline may have been passed while a flag kept it from counting.
+    const isNew = ({ site, wait }: Crossing) => !passed.has(site) || (wait !== null && stage === 2);
+    const ahead = trends.crossings.filter((one) => one.time > 1 && isNew(one));
+    const isNear = (one: Crossing) => countEvents(one) - first.events + usual <= most;
+    const near = stage < MAX_STAGES ? ahead.filter(isNear) : [];
+    const end = Math.max(0, ...near.map(countEvents));
+    if (end > 0) last = follow(end - first.events + usual + OWN_EVENTS.usual, end);
+    // A limit of the simulator may end that copy early.
+    const reached = last.ending.isAtLimit ? last.events : Infinity;
+    const rest = ahead.filter((one) => !near.includes(one) || countEvents(one) > reached);
+    for (const { site } of near) passed.add(site);
+    for (const one of toFarLimits(trends, rest, lasts)) far.set(one.site, one);
+    if (end === 0 || last.ending.isAtLimit) break;
+    from = end;
+  }
+  for (const site of far.keys()) passed.delete(site);
+  return {
+    ...first,
+    violations: last.violations,
+    passed,
+    far: last.trends ? [...far.values()] : [],
+  };
 }
 
-/** Takes a long run, and finds the time by which it has violated each claim that it violates. */
+/**
+ * Takes a long run, and finds the time by which it has violated each claim that it violates.
+ * @param from the trends are those after this many events
+ */
 function runProbe(
   openEnd: OpenEnd,
   getFactory: (cluster: Cluster) => WorldFactory,
   watch: Watch,
-  growth?: GrowthWatcher,
+  from: number,
 ): Findings {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
   const endClaims = createEndClaims(openEnd);
@@ -181,11 +190,10 @@ function runProbe(
   const watchers = endClaims.length > 0 ? [feedClaims(endClaims), relapses.recorder] : [];
   const watcher = watch(cluster);
   const createWorld = getFactory(cluster);
-  let lasts = 0;
-  const clock: Recorder = { event: ({ at }) => void (lasts = at) };
+  const growth = new LateGrowth(cluster.watchGrowth?.(), from);
   const ahead = lookAhead(
     cluster,
-    (recorders) => createWorld([...recorders, ...watcher.recorders, ...watchers, clock]),
+    (recorders) => createWorld([...recorders, ...watcher.recorders, ...watchers, growth.recorder]),
     {
       isEndless: () => false,
       findOutlook: () => undefined,
@@ -203,5 +211,7 @@ function runProbe(
   const { ending, events } = ahead;
   const lasting = Math.min(events / 2, LASTING_EVENTS);
   const falls = relapses.list(ending.at === Infinity ? Infinity : events - lasting);
-  return { ...ahead, lasts, violations: [...watcher.listViolations(events), ...falls] };
+  const violations = [...watcher.listViolations(events), ...falls];
+  const trends = ending.at === Infinity ? null : growth.findTrends();
+  return { ...ahead, violations, trends, lasts: growth.lasts };
 }

@@ -32,7 +32,7 @@ export class Arithmetic {
   /** By reach: cycles and counts. Their combinations must fit into it. */
   private readonly lengths = new Map<number, number[]>();
 
-  constructor(private readonly luck: Pick<Observations, 'draws' | 'tries' | 'hasStreaks'>) {}
+  constructor(private readonly luck: Pick<Observations, 'draws' | 'tries'>) {}
 
   get hasSettled(): boolean {
     const fits = ([reach, all]: [number, number[]]) =>
@@ -78,8 +78,6 @@ export class Arithmetic {
     for (const [reach, alike] of Map.groupBy(counts, (one) => one.reach ?? 0)) {
       const length = Math.max(...alike.map(getDistance));
       this.odds.addCount(length);
-      // The count may end a streak that not even a run with extreme timing has.
-      if (this.luck.hasStreaks && length > SHORT_COUNT) this.doubt();
       if (reach < Infinity) this.addLength(reach, length, length <= SHORT_COUNT);
     }
   }
@@ -107,7 +105,7 @@ export class Arithmetic {
 
   /** Notes the first of many limits, which one jump of the clock does not pass. */
   private addCycle(amount: Amount, first: number): void {
-    this.addCrossing({ ...add(amount, createRange(-first)), isClock: false }, [amount]);
+    this.addCrossing({ ...add(amount, createRange(-first)), clock: undefined }, [amount]);
   }
 
   private addCrossing(difference: Amount, operands: Value): void {
@@ -115,9 +113,10 @@ export class Arithmetic {
     const speed = Math.abs(difference.change);
     const isFixed = listOwn(operands).some(({ change }) => Math.abs(change) === speed);
     // A number that changes often, but has barely moved, is on its way to nothing.
-    const { noise, steps = 0, isClock = false } = difference;
+    const { noise, steps = 0, clock } = difference;
     if (speed <= noise && steps > CHANCES * noise && steps < Infinity) return;
-    if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed, isClock });
+    const wait = clock === undefined ? null : (time - 1) * clock;
+    if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed, wait });
   }
 
   private isSettled(difference: Amount): boolean {
@@ -231,10 +230,10 @@ function add(a: Amount, b: Amount): Amount {
   const isCount = (one: Amount) => one.reach !== undefined && one.noise === 0;
   if (Number.isNaN(change) || isCount(a) || isCount(b)) return OPAQUE;
   const range = createRange(a.low + b.low, a.high + b.high);
-  const isClock = [a, b].every((one) => one.isClock || one.change === 0);
+  const clock = a.change === 0 ? b.clock : b.change === 0 ? a.clock : undefined;
   const steps = Math.min(a.steps ?? Infinity, b.steps ?? Infinity);
   if (Math.abs(change) > noise || a.change === 0 || b.change === 0)
-    return { ...range, change, noise, steps, isClock };
+    return { ...range, change, noise, steps, clock };
   // Two numbers move together. If one is really an old copy, it has fallen this far behind.
   return { ...range, noise, reach: Math.abs(a.change) + noise };
 }
@@ -245,7 +244,7 @@ function scale(moving: Amount, factor: Amount): Amount[] {
   return [factor.low, factor.high].map((by) => ({
     ...combine('*', moving, createRange(by)),
     steps: moving.steps ?? Infinity,
-    isClock: moving.isClock ?? false,
+    clock: moving.clock,
     change: moving.change * by,
     noise: moving.noise * Math.abs(by),
   }));

@@ -146,7 +146,7 @@ function keepArgument(index: number, field: string): Model {
 }
 
 function readClocks({ observations }: Flow): Value {
-  return observations.clocks.map((course) => ({ ...UNKNOWN, ...course, isClock: true }));
+  return observations.clocks.map((course) => ({ ...UNKNOWN, ...course, clock: course.change }));
 }
 
 /** @param models each key lists several names */

@@ -68,7 +68,8 @@ function evaluateExpression(flow: Flow, node: AnyNode, scope: Scope): Value {
     case 'LogicalExpression': {
       const left = read(node.left);
       arithmetic.compare(left, node.operator === '??' ? [] : [createRange(0)]);
-      return [...(node.operator === '&&' ? [] : left), ...read(node.right)];
+      const isSkipped = flow.switches.skips(node, node.right, scope);
+      return [...(node.operator === '&&' ? [] : left), ...(isSkipped ? [] : read(node.right))];
     }
     case 'UpdateExpression':
       return count(flow, node.argument, ONE, scope);
@@ -94,8 +95,11 @@ function execute(flow: Flow, node: AnyNode, scope: Scope): Value {
       if (node.id) scope.find(node.id.name).add(value);
       return value;
     }
-    case 'VariableDeclarator':
-      assign(flow, node.id, read(node.init), scope);
+    case 'VariableDeclaration':
+      for (const one of node.declarations) {
+        if (node.kind === 'const') flow.switches.declare(one, scope);
+        assign(flow, one.id, read(one.init), scope);
+      }
       return [];
     case 'ReturnStatement':
       scope.result.add(read(node.argument));
@@ -122,18 +126,24 @@ function execute(flow: Flow, node: AnyNode, scope: Scope): Value {
       return [OPAQUE];
     case 'TaggedTemplateExpression':
       return [OPAQUE];
-    default: {
-      const test = 'test' in node ? node.test : null;
-      const values = listChildren(node).flatMap((child) => {
-        if (child !== test) return read(child);
-        arithmetic.odds.isInPlainLoop = node.type === 'ForStatement' && !hasExit(node, ENDS_LOOP);
-        arithmetic.test(read(child));
-        arithmetic.odds.isInPlainLoop = false;
-        return [];
-      });
-      return node.type === 'ConditionalExpression' ? values : [];
-    }
+    default:
+      return executeChildren(flow, node, scope);
   }
+}
+
+/** Handles any other statement, and a conditional expression. */
+function executeChildren(flow: Flow, node: AnyNode, scope: Scope): Value {
+  const { arithmetic } = flow;
+  const test = 'test' in node ? node.test : null;
+  const values = listChildren(node).flatMap((child) => {
+    if (child !== test)
+      return flow.switches.skips(node, child, scope) ? [] : evaluate(flow, child, scope);
+    arithmetic.odds.isInPlainLoop = node.type === 'ForStatement' && !hasExit(node, ENDS_LOOP);
+    arithmetic.test(evaluate(flow, child, scope));
+    arithmetic.odds.isInPlainLoop = false;
+    return [];
+  });
+  return node.type === 'ConditionalExpression' ? values : [];
 }
 
 export function assign(flow: Flow, target: AnyNode | null, value: Value, scope: Scope): void {

@@ -15,6 +15,7 @@ import { findInfluence } from './influence.ts';
 import { listDefined } from './members.ts';
 import { Mentions } from './mentions.ts';
 import { Scope } from './scope.ts';
+import { Switches } from './switches.ts';
 import { Cell, createRange, HOST, listClosures, moves, UNKNOWN, wrap } from './value.ts';
 import type { Amount, Closure, Rounds, Value } from './value.ts';
 
@@ -41,6 +42,7 @@ export class Flow implements Rounds {
   readonly defined = new Set(API_FIELDS);
   /** What a helper has stored in a collection that it was given. */
   readonly stored: Cell;
+  readonly switches: Switches;
   private readonly trees: AnyNode[] = [];
   private mainFile: AnyNode | undefined;
   private mentions: Mentions | undefined;
@@ -51,7 +53,10 @@ export class Flow implements Rounds {
   constructor(
     readonly observations: Observations,
     readonly declaration: Declaration,
+    variant: string | null,
   ) {
+    const selected = declaration.variants.find(({ id }) => id === (variant ?? id));
+    this.switches = new Switches(selected?.title ?? '');
     this.arithmetic = new Arithmetic(observations);
     this.stored = new Cell(this);
   }
@@ -106,7 +111,7 @@ export class Flow implements Rounds {
   private findEffect(site: object): LimitEffect {
     // This has made the crossing, so its site is a node.
     const test = site as AnyNode;
-    const mentions = (this.mentions ??= new Mentions(this.trees));
+    const mentions = (this.mentions ??= new Mentions(this.trees, this.switches.unused));
     const { titles, isOpen, mayThrow } = findInfluence(mentions, test);
     const ids = this.declaration.claims.flatMap(({ id, title }) => (titles.has(title) ? id : []));
     const line = mentions.findPath(test)[0] === this.mainFile ? test.loc?.start.line : null;

@@ -52,6 +52,13 @@ it.each([
   [`if (FAR) me.send(s, 'x');`, `s.on('x', (me) => { me.state.a = 1; }); s.on('y', add);`, ['a']],
   [`if (FAR) me.send(s, 'y');`, `s.on('x', (me) => { me.state.a = 1; }); s.on('y', add);`, ['b']],
   [`if (FAR) me.setTimer('x', 5);`, `for (const name of ['x']) s.onTimer(name + '', add);`, ['b']],
+  [
+    `me.send(s, 'x', { isFar: FAR });`,
+    `s.on('x', (me, { isFar: is }) => { me.state.a = is; me.state.b = []; });`,
+    ['a'],
+  ],
+  ['if (FAR) { if (bug) me.state.a = 1; }', `const bug = sim.variant('bug');`, []],
+  ['if (FAR) { if (!bug) me.state.a = 1; }', `const bug = sim.variant('bug');`, ['a']],
   ['if (me.state.ticks % 36_000 === 0) me.state.a = 1;', '', ['a']],
   ['me.state.a = me.state.ticks & 0xffff;', '', ['a']],
   ['me.state.a = me.state.ticks >> 16;', '', ['a']],

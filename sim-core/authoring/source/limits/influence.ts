@@ -7,6 +7,7 @@ import type { AnyNode } from 'acorn';
 import { getProperty, hasExit, isWritten, listChildren, listNames, unwrap, walk } from '../tree.ts';
 import type { Path } from '../tree.ts';
 import { describeCallee, isCall, resolveCallee, type Call } from './callees.ts';
+import { readName } from './members.ts';
 import { ANY_FIELD, ANY_TYPE, getName, isFunction } from './mentions.ts';
 import { nameFunction, readText, toType, type Mentions } from './mentions.ts';
 
@@ -49,8 +50,11 @@ export function findInfluence(mentions: Mentions, test: AnyNode): Influence {
       if (isClaim) titles.add(readText(observer.arguments[0]) ?? EVERYTHING);
       continue;
     }
-    const own = listRegions(mentions.findPath(node));
-    const names = own?.flatMap((one) => (regions.has(one) ? [] : listChanges(mentions, one)));
+    const path = mentions.findPath(node);
+    const copies = listCopies(mentions, path);
+    const own = copies ? [] : listRegions(path);
+    const names =
+      copies ?? own?.flatMap((one) => (regions.has(one) ? [] : listChanges(mentions, one)));
     for (const one of own ?? []) regions.add(one);
     for (const name of names ?? [EVERYTHING]) {
       if (!changed.has(name)) for (const one of mentions.list(name)) reached.add(one);
@@ -63,6 +67,21 @@ export function findInfluence(mentions: Mentions, test: AnyNode): Influence {
     isOpen: mayThrow || changed.has(EVERYTHING) || titles.has(EVERYTHING),
     mayThrow,
   };
+}
+
+/**
+ * If the last node of a path only passes a value on, as a field of a message or as a parameter,
+ * returns the names that get it.
+ */
+function listCopies(mentions: Mentions, path: Path): string[] | null {
+  const at = path.findLastIndex(({ type }) => type === 'Property');
+  const [owner, object, field, inner] = [path[at - 2], path[at - 1], path[at], path.slice(at + 1)];
+  if (field?.type !== 'Property' || field.computed || inner.length === 0) return null;
+  if (object?.type === 'ObjectPattern')
+    return isFunction(owner) && field.value.type === 'Identifier' ? [field.value.name] : null;
+  const isSent = owner !== undefined && isCall(owner) && SIGNALS.has(getProperty(owner.callee));
+  const isPure = !inner.some(isFunction) && listChanges(mentions, field.value).length === 0;
+  return isSent && isPure ? [readName(field), ANY_FIELD, 'inFlight'] : null;
 }
 
 /**
@@ -110,6 +129,7 @@ function hasResult(node: AnyNode): boolean {
 function listChanges(mentions: Mentions, region: AnyNode): string[] {
   const names: string[] = [];
   walk(region, (node, path) => {
+    if (!mentions.isUsed(node)) return;
     if (node.type === 'ThrowStatement') names.push(THROWS);
     if (node.type === 'VariableDeclarator') names.push(...listNames(node.id));
     if (isCall(node)) names.push(...listEffects(mentions, node));

@@ -22,7 +22,11 @@ export class Mentions {
   private readonly nodes = new Map<string, AnyNode[]>();
   private readonly functions = new Set<string>();
 
-  constructor(trees: readonly AnyNode[]) {
+  /** @param unused branches that never run */
+  constructor(
+    trees: readonly AnyNode[],
+    private readonly unused: ReadonlySet<AnyNode>,
+  ) {
     for (const tree of trees)
       walk(tree, (node, path) => {
         const [parent, name] = [path.at(-1), nameFunction(node)];
@@ -35,7 +39,11 @@ export class Mentions {
   }
 
   list(name: string): readonly AnyNode[] {
-    return this.nodes.get(name) ?? [];
+    return (this.nodes.get(name) ?? []).filter((node) => this.isUsed(node));
+  }
+
+  isUsed(node: AnyNode): boolean {
+    return !this.findPath(node).some((one) => this.unused.has(one));
   }
 
   /** Returns the node and its ancestors, the root first. */

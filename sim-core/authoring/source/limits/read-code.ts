@@ -31,7 +31,7 @@ export function withSettlingTest(program: Program, source: string): Program {
       const build = program.build(setup);
       if (!build.ok) return build;
       const readTests: SettlingTest = (observations) => {
-        const flow = new Flow(observations, build.value.declaration);
+        const flow = new Flow(observations, build.value.declaration, setup.variant);
         for (const tree of (trees ??= parseFiles(source))) flow.addFile(tree);
         return flow.run([]);
       };
@@ -56,7 +56,11 @@ type Parsed = { tree: AnyNode; variables: ReadonlyMap<string, unknown> | null } 
 /** Returns the test for an imported protocol, whose code is in its functions and their closures. */
 export function createImportedTest(
   read?: ClosureReader,
-): (functions: readonly object[], declaration: Declaration) => SettlingTest {
+): (
+  functions: readonly object[],
+  declaration: Declaration,
+  variant: string | null,
+) => SettlingTest {
   const known = new Map<object, Parsed>();
   const parse = (code: object): Parsed =>
     getOrAdd(known, code, () => {
@@ -64,8 +68,8 @@ export function createImportedTest(
       const variables = parsed && read?.(code, new Set(tokenize(parsed.code)));
       return parsed && { tree: parsed.tree, variables: variables ?? null };
     });
-  return (functions, declaration) => (observations) => {
-    const flow = new Flow(observations, declaration);
+  return (functions, declaration, variant) => (observations) => {
+    const flow = new Flow(observations, declaration, variant);
     const importer = new Importer(flow, parse);
     return flow.run(functions.flatMap((one) => importer.read(one)));
   };

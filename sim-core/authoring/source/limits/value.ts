@@ -13,8 +13,8 @@ export interface Amount extends Course {
   readonly reach?: number;
   /** True for a number that is drawn from its range. */
   readonly isRandom?: boolean;
-  /** True for a number that moves only with a clock. */
-  readonly isClock?: boolean;
+  /** For a number that moves only with a clock: the `change` of that clock. */
+  readonly clock?: number | undefined;
 }
 
 export interface Closure {

@@ -1,0 +1,92 @@
+/**
+ * Takes a copy of a run through the deadlines on its clocks, such as the end of a lease of an hour.
+ * The copy measures how far off the next one is, skips most of that time, and measures again. It
+ * runs through the last stretch, and then looks for the deadlines that this one has started.
+ */
+import { ms, type Micros } from '../../base/time.ts';
+import type { Stepper } from '../../kernel/stepper.ts';
+import type { World } from '../../kernel/world.ts';
+import type { GrowthWatcher } from '../../lesson/scenario.ts';
+import { toFarLimits, type FarLimit } from './far-limits.ts';
+import { skipTime } from './slow-work.ts';
+
+/** The events of one measurement. */
+const PERIOD = 400;
+
+const MAX_PERIODS = 40;
+
+/** The copy runs through a limit that is at most this many periods away. */
+const NEAR = { clock: 2, counter: 10 };
+
+/** A clock may run fast, so a skip covers only this share of the time. */
+const SHARE = 0.9;
+
+/** A limit that has been passed this often is routine. */
+const ROUTINE = 2;
+
+export class Deadlines {
+  /** The limits that the copy has not passed. Null until it has passed all that it can. */
+  left: readonly FarLimit[] | null = null;
+  private period: { at: Micros; events: number; growth: GrowthWatcher } | null = null;
+  private periods = 0;
+  private wasQuiet = false;
+  private readonly passes = new Map<object, number>();
+  /** The deadline of the last skip, and the time beyond which it has receded. */
+  private target: { readonly site: object; readonly by: Micros } | null = null;
+
+  constructor(private readonly createGrowth: () => GrowthWatcher) {}
+
+  watch(stepper: Stepper): Stepper {
+    return {
+      start: (machine, input) => stepper.start(machine, input),
+      step: (...step) => (this.period?.growth.watch(stepper) ?? stepper).step(...step),
+    };
+  }
+
+  /**
+   * Returns the next time at which to ask, or null if no deadline is left.
+   * @param due no skip goes beyond this time
+   */
+  plan(world: World, now: Micros, due: Micros): Micros | null {
+    if (this.left) return null;
+    const { events } = world;
+    const period = (this.period ??= { at: now, events, growth: this.createGrowth() });
+    if (events < period.events + PERIOD) return Math.max(now + 1, world.queue.earliest() ?? now);
+    this.period = null;
+    const lasts = now - period.at;
+    const limits = this.listAhead(period.growth, now, lasts);
+    const isNear = ({ wait, isClock }: FarLimit) =>
+      wait <= lasts * (isClock ? NEAR.clock : NEAR.counter);
+    const next = limits.find((one) => one.isClock || isNear(one));
+    // A limit that was passed within this period has blurred its trends, so a second one follows.
+    const isRepeated = !next && !this.wasQuiet;
+    this.wasQuiet = !next;
+    if (isRepeated) return now + 1;
+    if (!next || ++this.periods > MAX_PERIODS) {
+      this.left = limits;
+      return null;
+    }
+    const { site, wait } = next;
+    if (isNear(next)) {
+      this.passes.set(site, (this.passes.get(site) ?? 0) + 1);
+      return now + Math.ceil(wait / SHARE) + ms(1);
+    }
+    const until = Math.max(now + 1, Math.min(due, now + Math.floor(wait * SHARE)));
+    this.target = { site, by: now + 1.5 * wait };
+    skipTime(world, now, until);
+    return until;
+  }
+
+  /** Lists the limits that are not yet routine, the nearest first. */
+  private listAhead(growth: GrowthWatcher, now: Micros, lasts: Micros): FarLimit[] {
+    const trends = growth.findTrends();
+    const ahead = trends.crossings.filter(({ time }) => time > 1);
+    const limits = toFarLimits(trends, ahead, lasts).sort((a, b) => a.wait - b.wait);
+    const { target, passes } = this;
+    this.target = null;
+    // A lease that is renewed in time never reaches its end.
+    const again = limits.find(({ site }) => site === target?.site);
+    if (target && again && now + again.wait > target.by) passes.set(target.site, ROUTINE);
+    return limits.filter(({ site }) => (passes.get(site) ?? 0) < ROUTINE);
+  }
+}
