@@ -65,6 +65,8 @@ export interface Crossing {
   readonly time: number;
   /** False if both sides move, as two terms do. Their speeds may differ only by chance. */
   readonly isFixed: boolean;
+  /** True if it is fixed, and the number approaches it at an even pace. A short run shows that. */
+  readonly isSteady: boolean;
   /** If time alone leads to it: the milliseconds that are left at the end of the run. */
   readonly wait: number | null;
 }

@@ -80,7 +80,7 @@ export class Deadlines {
   /** Lists the limits that are not yet routine, the nearest first. */
   private listAhead(growth: GrowthWatcher, now: Micros, lasts: Micros): FarLimit[] {
     const trends = growth.findTrends();
-    const ahead = trends.crossings.filter(({ time }) => time > 1);
+    const ahead = trends.crossings.filter(({ time, isSteady }) => time > 1 && isSteady);
     const limits = toFarLimits(trends, ahead, lasts).sort((a, b) => a.wait - b.wait);
     const { target, passes } = this;
     this.target = null;

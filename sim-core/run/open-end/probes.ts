@@ -152,7 +152,9 @@ function passLimits(
     const countEvents = ({ time }: Crossing) => from + ((time + 1) / 2) * (events - from);
     // A deadline may have been passed while a flag kept it from counting.
     const isNew = ({ site, wait }: Crossing) => !passed.has(site) || (wait !== null && stage === 2);
-    const ahead = trends.crossings.filter((one) => one.time > 1 && isNew(one));
+    const ahead = trends.crossings.filter(
+      (one) => one.time > 1 && isNew(one) && (stage === 1 || one.isSteady),
+    );
     const isNear = (one: Crossing) => countEvents(one) - first.events + usual <= most;
     const near = stage < MAX_STAGES ? ahead.filter(isNear) : [];
     const end = Math.max(0, ...near.map(countEvents));
@@ -162,7 +164,7 @@ function passLimits(
     const rest = ahead.filter((one) => !near.includes(one) || countEvents(one) > reached);
     for (const { site } of near) passed.add(site);
     for (const one of toFarLimits(trends, rest, lasts)) far.set(one.site, one);
-    if (end === 0 || last.ending.isAtLimit) break;
+    if (!near.some(({ isSteady }) => isSteady) || last.ending.isAtLimit) break;
     from = end;
   }
   for (const site of far.keys()) passed.delete(site);

@@ -20,6 +20,9 @@ const CHANCES = 10;
 /** Loops up to this length, as over the nodes, are taken to follow each other and not to nest. */
 const SHORT_COUNT = 5;
 
+/** A steady trend is this many times its error. */
+const STEADY = 3;
+
 const INT32 = 0x8000_0000;
 
 export class Arithmetic {
@@ -115,8 +118,9 @@ export class Arithmetic {
     // A number that changes often, but has barely moved, is on its way to nothing.
     const { noise, steps = 0, clock } = difference;
     if (speed <= noise && steps > CHANCES * noise && steps < Infinity) return;
+    const isSteady = isFixed && speed > STEADY * noise;
     const wait = clock === undefined ? null : (time - 1) * clock;
-    if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed, wait });
+    if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed, isSteady, wait });
   }
 
   private isSettled(difference: Amount): boolean {
