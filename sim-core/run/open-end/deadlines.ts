@@ -34,7 +34,11 @@ export class Deadlines {
   /** The deadline of the last skip, and the time beyond which it has receded. */
   private target: { readonly site: object; readonly by: Micros } | null = null;
 
-  constructor(private readonly createGrowth: () => GrowthWatcher) {}
+  /** @param unseen those that a longer copy has found. A period may be too short to show one. */
+  constructor(
+    private unseen: readonly FarLimit[],
+    private readonly createGrowth: () => GrowthWatcher,
+  ) {}
 
   watch(stepper: Stepper): Stepper {
     return {
@@ -63,7 +67,7 @@ export class Deadlines {
     this.wasQuiet = !next;
     if (isRepeated) return now + 1;
     if (!next || ++this.periods > MAX_PERIODS) {
-      this.left = limits;
+      this.left = [...limits, ...this.unseen];
       return null;
     }
     const { site, wait } = next;
@@ -84,6 +88,7 @@ export class Deadlines {
     const limits = toFarLimits(trends, ahead, lasts).sort((a, b) => a.wait - b.wait);
     const { target, passes } = this;
     this.target = null;
+    this.unseen = this.unseen.filter(({ site }) => limits.every((one) => one.site !== site));
     // A lease that is renewed in time never reaches its end.
     const again = limits.find(({ site }) => site === target?.site);
     if (target && again && now + again.wait > target.by) passes.set(target.site, ROUTINE);

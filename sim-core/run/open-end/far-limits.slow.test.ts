@@ -131,3 +131,9 @@ it.each([
   const body = toHourly(code).replace('ticks: 0', 'ticks: 0, ends: 3_600_000');
   expect(judge(`${body} sim.always('good', () => s.state.isOn);`)).toBe(outcome);
 });
+
+it('doubts a deadline that a busy system tests too rarely to skip to it', () => {
+  const body = `sim.role('busy').repeat((me) => me.sleep(0.5));
+    ${toHourly('me.state.isOn = me.now() < 3_600_000;')} sim.always('good', () => s.state.isOn);`;
+  expect(judge(body)).toBe('unknown');
+});

@@ -100,11 +100,12 @@ export class OpenRun implements OpenEndedRun {
 
   /** Returns a limit beyond the reach of the copies, after which the claim may be false. */
   private findLimit(claim: string, ends: Micros): FarLimit | undefined {
-    const limits = this.ownCopy?.limits.filter((one) => affects(one, claim)) ?? [];
+    const all = this.ownCopy?.limits ?? [];
+    const limits = all.filter((one) => affects(one, claim));
     const [counted, { watchGrowth }] = [limits.find(({ isClock }) => !isClock), this.cluster];
     if (counted || limits.length === 0 || !watchGrowth) return counted;
     if (!this.journey) {
-      const deadlines = new Deadlines(watchGrowth);
+      const deadlines = new Deadlines(all, watchGrowth);
       this.journey = { threatened: this.skip(ends, deadlines), left: deadlines.left };
     }
     const { threatened, left } = this.journey;

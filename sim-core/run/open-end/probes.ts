@@ -145,7 +145,8 @@ function passLimits(
   const follow = (maxEventsToRest: number, from: number) =>
     runProbe({ ...openEnd, maxEventsToRest }, getFactory, watch, from);
   const first = follow(usual, 0);
-  const [passed, far] = [new Set<object>(), new Map<object, FarLimit>()];
+  const passed = new Set<object>();
+  const far: FarLimit[] = [];
   let [last, from] = [first, 0];
   for (let stage = 1; last.trends; stage++) {
     const { trends, events, lasts } = last;
@@ -163,16 +164,16 @@ function passLimits(
     const reached = last.ending.isAtLimit ? last.events : Infinity;
     const rest = ahead.filter((one) => !near.includes(one) || countEvents(one) > reached);
     for (const { site } of near) passed.add(site);
-    for (const one of toFarLimits(trends, rest, lasts)) far.set(one.site, one);
+    far.push(...toFarLimits(trends, rest, lasts));
     if (!near.some(({ isSteady }) => isSteady) || last.ending.isAtLimit) break;
     from = end;
   }
-  for (const site of far.keys()) passed.delete(site);
+  for (const { site } of far) passed.delete(site);
   return {
     ...first,
     violations: last.violations,
     passed,
-    far: last.trends ? [...far.values()] : [],
+    far: last.trends ? far : [],
   };
 }
 
