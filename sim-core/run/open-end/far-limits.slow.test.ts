@@ -106,7 +106,7 @@ it.each([
 });
 
 it.each([
-  [120_000, 'violated'],
+  [400_000, 'violated'],
   [3_600_000, 'unknown'],
 ])('follows a deadline of %d ms to the next one', (time, outcome) => {
   const code = `const { state } = me;
