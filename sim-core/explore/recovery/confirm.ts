@@ -18,7 +18,7 @@ import { getLivenessModel, type MinimalModel } from '../../lesson/scenario.ts';
 import type { Continuation } from '../../reports/search.ts';
 import { verifyLasso } from '../../run/lasso/judge-lasso.ts';
 import { runLong, type LongRun } from '../../run/lasso/long-run.ts';
-import { listLuckyDraws, LUCKY_EVENTS } from '../../run/open-end/luck.ts';
+import { listExtremeTimings, EXTREME_EVENTS } from '../../run/open-end/extreme-timing.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
@@ -88,8 +88,8 @@ export class Confirmer {
     const steps = this.toSteps(suspicion, calm.length);
     const from = this.toSteps(suspicion, 0).length;
     if (isAtRest && this.isViolated(claim, steps, {})) return { steps, continuation: { from } };
-    for (const choices of listLuckyDraws(keyedRng(this.seed)))
-      if (this.runLong(claim, steps, LUCKY_EVENTS, choices).result === 'recovers')
+    for (const choices of listExtremeTimings(keyedRng(this.seed)))
+      if (this.runLong(claim, steps, EXTREME_EVENTS, choices).result === 'recovers')
         return 'recovers';
     let lasso: FoundLasso | null = null;
     for (const one of hurried) lasso ??= this.findLasso({ ...suspicion, calm: one }, from);

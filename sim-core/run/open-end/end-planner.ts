@@ -10,7 +10,7 @@
  * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads only steady values,
  * if neither a long timer nor a long pause makes it true, no rare timer is making progress
  * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`). In both cases, it must
- * also stay false with lucky timing (`luck.ts`).
+ * also stay false with extreme timing (`extreme-timing.ts`).
  */
 import type { Choices } from '../../base/choices.ts';
 import { DAY, ms, type Micros } from '../../base/time.ts';
@@ -20,7 +20,7 @@ import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
 import type { EndClaim, Ending, Outlook, PlannerContext } from './ending.ts';
-import { listLuckyDraws, LUCKY_EVENTS, makeLucky } from './luck.ts';
+import { listExtremeTimings, EXTREME_EVENTS, applyTiming } from './extreme-timing.ts';
 import { Phases } from './phases.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
@@ -72,7 +72,7 @@ export class EndPlanner {
   private skippedAt: Micros | null = null;
   /** The sum of the skipped times. */
   private skipped: Micros = 0;
-  /** The outlooks before the long pause, or before a lucky period. */
+  /** The outlooks before the long pause, or before an extreme timing. */
   private beforePause: ReadonlyMap<string, Outlook> | null = null;
   private routine: string | null = null;
   private isEndless = false;
@@ -83,8 +83,8 @@ export class EndPlanner {
   private readonly activities = new Set<string>();
   private readonly load = new Load();
   private rounds = 0;
-  /** The draws of the lucky periods that are still ahead, once the first has begun. */
-  private luck: Choices[] | null = null;
+  /** The extreme timings that are still ahead, once the first has begun. */
+  private timings: Choices[] | null = null;
   private hopeless: readonly string[] | null = null;
   /** The last answer of `mayProgress`, and the number of events at which it was given. */
   private progress = { isPossible: false, events: -1 };
@@ -104,15 +104,15 @@ export class EndPlanner {
   plan(world: World, asked: Micros): Micros | Ending | null {
     const now = Math.max(asked, world.now);
     if (world.events < this.examinesAt) return world.queue.earliest() ?? now;
-    const next = this.luck ? this.finish(world, true) : this.decide(world, now);
+    const next = this.timings ? this.finish(world, true) : this.decide(world, now);
     if (next === null || typeof next === 'number') return next;
     if (![...next.outlooks.values()].includes('stays false')) return next;
-    const draws = (this.luck ??= listLuckyDraws(world.choices)).shift();
+    const draws = (this.timings ??= listExtremeTimings(world.choices)).shift();
     if (!draws) return next;
     this.beforePause = next.outlooks;
     this.skippedAt = next.at;
-    this.examinesAt = world.events + LUCKY_EVENTS;
-    makeLucky(world, draws);
+    this.examinesAt = world.events + EXTREME_EVENTS;
+    applyTiming(world, draws);
     return world.queue.earliest() ?? next;
   }
 
@@ -361,7 +361,7 @@ export class EndPlanner {
       const isSteady = () =>
         maySettle && changed < middle && (isLoop || !this.mayProgress(world, true));
       const own = held >= middle ? 'recovers' : isSteady() ? 'stays false' : 'undecided';
-      // No real run has such a pause or such luck, so neither proves a recovery.
+      // No real run has such a pause or such timing, so neither proves a recovery.
       const isDoubted = before === 'stays false' && own === 'recovers';
       outlooks.set(name, isDoubted ? 'undecided' : (before ?? own));
     }

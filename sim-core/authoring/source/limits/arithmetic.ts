@@ -35,12 +35,12 @@ export class Arithmetic {
   /** By reach: cycles and counts. Their combinations must fit into it. */
   private readonly lengths = new Map<number, number[]>();
 
-  constructor(private readonly luck: Pick<Observations, 'draws' | 'tries'>) {}
+  constructor(private readonly observed: Pick<Observations, 'draws' | 'tries'>) {}
 
   get hasSettled(): boolean {
     const fits = ([reach, all]: [number, number[]]) =>
       all.reduce((product, length) => product * length, 1) <= reach;
-    const { draws, tries = Infinity } = this.luck;
+    const { draws, tries = Infinity } = this.observed;
     const combinations = this.odds.countCombinations();
     const hasDrawn =
       (combinations === 1 || combinations <= draws / CHANCES) &&

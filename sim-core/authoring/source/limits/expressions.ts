@@ -229,7 +229,7 @@ function count(flow: Flow, target: AnyNode, step: Value, scope: Scope): Value {
   const counts = (isWhole ? starts : [UNKNOWN]).map((one) => ({ ...one, reach: flow.reach }));
   assign(flow, target, steps.some(({ change }) => change !== 0) ? [OPAQUE] : counts, scope);
   const after = evaluate(flow, target, scope);
-  // A sum of draws reaches its limit only if each draw is lucky.
+  // A sum of draws reaches its limit only if each draw is high.
   if (listOwn(after).some(({ reach }) => reach !== undefined))
     flow.arithmetic.test(steps.filter(({ isRandom }) => isRandom));
   return after;

@@ -1,4 +1,4 @@
-/** No verdict rests on bad luck. */
+/** No claim is violated only because a random outcome is rare. */
 import { expect, it } from 'vitest';
 import { getVerdict, loadBody } from '../../testing/user-protocol.ts';
 

@@ -9,8 +9,8 @@ import type { Rule } from '../../network/rules.ts';
 
 const GREATEST_DRAW = 0xffff_ffff;
 
-/** The length of each period of luck. */
-export const LUCKY_EVENTS = 500;
+/** The length of each period of extreme timing. */
+export const EXTREME_EVENTS = 500;
 
 /** Gives a timer or a message its least time, its greatest time, or either. */
 type Extreme = (draw: number) => number;
@@ -19,8 +19,8 @@ const least: Extreme = () => 0;
 const greatest: Extreme = () => GREATEST_DRAW;
 const either: Extreme = (draw) => (draw % 2) * GREATEST_DRAW;
 
-/** Returns the draws for each period of luck. */
-export function listLuckyDraws(usual: Choices): Choices[] {
+/** Returns the draws for each period of extreme timing. */
+export function listExtremeTimings(usual: Choices): Choices[] {
   return [
     withTiming(usual, least, greatest),
     withTiming(usual, least, least),
@@ -30,7 +30,7 @@ export function listLuckyDraws(usual: Choices): Choices[] {
 }
 
 /** From now on, no message is lost by chance. */
-export function makeLucky(world: World, choices: Choices): void {
+export function applyTiming(world: World, choices: Choices): void {
   world.choices = choices;
   world.rules = world.rules.filter((rule) => !isRandomLoss(rule));
   rulesChanged(world);
