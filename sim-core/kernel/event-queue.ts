@@ -69,10 +69,15 @@ export class EventQueue<Action> {
     }
   }
 
+  /** Returns the earliest entry, or null. */
+  peek(): QueueEntry<Action> | null {
+    while (this.heap.first?.cancelled) this.heap.take();
+    return this.heap.first ?? null;
+  }
+
   /** Returns the time of the earliest entry, or null. */
   earliest(): Instant | null {
-    while (this.heap.first?.cancelled) this.heap.take();
-    return this.heap.first?.at ?? null;
+    return this.peek()?.at ?? null;
   }
 
   /** Returns the time of the latest entry, or null. */
@@ -88,6 +93,16 @@ export class EventQueue<Action> {
 
   clear(): void {
     this.heap.clear();
+  }
+
+  /** Gives each pending entry a new time. */
+  retime(getTime: (entry: QueueEntry<Action>) => Instant): void {
+    const entries = this.pending();
+    this.clear();
+    for (const entry of entries) {
+      entry.at = getTime(entry);
+      this.add(entry);
+    }
   }
 
   /** Returns the earliest entry that matches, or null. */

@@ -6,8 +6,9 @@
  * - a timed run that comes to rest with the claim false;
  * - a fair loop in which no field grows, unless a counter gets ahead in a timed run;
  * - a long timed run in which the claim stays false, and nothing suggests a slow recovery.
+ *
+ * In the last two cases, neither extreme timing nor a rare order may make the claim true.
  */
-import type { Choices } from '../../base/choices.ts';
 import { keyedRng } from '../../base/rng.ts';
 import { ms } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
@@ -17,7 +18,7 @@ import { standardStepper } from '../../kernel/stepper.ts';
 import { getLivenessModel, type MinimalModel } from '../../lesson/scenario.ts';
 import type { Continuation } from '../../reports/search.ts';
 import { verifyLasso } from '../../run/lasso/judge-lasso.ts';
-import { runLong, type LongRun } from '../../run/lasso/long-run.ts';
+import { runLong, type LongRun, type LongRunOptions } from '../../run/lasso/long-run.ts';
 import { listExtremeTimings, EXTREME_EVENTS } from '../../run/open-end/extreme-timing.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
@@ -84,13 +85,21 @@ export class Confirmer {
   }
 
   confirm(suspicion: Suspicion): Confirmation {
-    const { claim, calm, hurried, isAtRest } = suspicion;
+    const { claim, calm, isAtRest } = suspicion;
     const steps = this.toSteps(suspicion, calm.length);
     const from = this.toSteps(suspicion, 0).length;
     if (isAtRest && this.isViolated(claim, steps, {})) return { steps, continuation: { from } };
     for (const choices of listExtremeTimings(keyedRng(this.seed)))
-      if (this.runLong(claim, steps, EXTREME_EVENTS, choices).result === 'recovers')
+      if (this.runLong(claim, steps, EXTREME_EVENTS, { choices }).result === 'recovers')
         return 'recovers';
+    const found = this.confirmBusy(suspicion, steps, from);
+    return typeof found === 'object' && this.recoversInRareOrder(claim, steps)
+      ? 'undecided'
+      : found;
+  }
+
+  private confirmBusy(suspicion: Suspicion, steps: readonly Step[], from: number): Confirmation {
+    const { claim, hurried } = suspicion;
     let lasso: FoundLasso | null = null;
     for (const one of hurried) lasso ??= this.findLasso({ ...suspicion, calm: one }, from);
     const isRepeated = lasso?.isExact && !lasso.isHurried;
@@ -104,6 +113,12 @@ export class Confirmer {
     if (long !== 'stays false') return long === 'waits' ? long : 'undecided';
     if (suspicion.readsClock && !this.outlastsPause(claim, steps)) return 'undecided';
     return lasso?.run ?? this.findBusyRun(suspicion, from) ?? 'undecided';
+  }
+
+  private recoversInRareOrder(claim: Claim, steps: readonly Step[]): boolean {
+    const run = (length: number) => this.runLong(claim, steps, length, { hasRareOrders: true });
+    const { result, hasSlowTimer } = run(EVENTS.short);
+    return result === 'recovers' || (hasSlowTimer && run(EVENTS.long).result === 'recovers');
   }
 
   /** True if the claim also stays false when every lease and deadline has passed. */
@@ -166,11 +181,11 @@ export class Confirmer {
     claim: Claim,
     steps: readonly Step[],
     length: number,
-    choices?: Choices,
+    timing: Omit<LongRunOptions, 'length'> = {},
   ): LongRun {
     const run = runLong({ ...this.config, claims: [claim] }, this.seed, steps, {
       length,
-      choices,
+      ...timing,
     });
     this.events += run.events;
     return run;

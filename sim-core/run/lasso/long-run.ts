@@ -12,6 +12,7 @@ import { armedTimers } from '../../kernel/timers.ts';
 import type { World } from '../../kernel/world.ts';
 import { Load } from '../growth/load.ts';
 import { describeReads } from '../open-end/describe-reads.ts';
+import { RareOrders } from '../open-end/rare-orders.ts';
 import { RareTimers } from '../open-end/rare-timers.ts';
 import { createWorldSpec } from './judge-lasso.ts';
 import type { LassoCluster } from './repeat-loop.ts';
@@ -25,31 +26,43 @@ export interface LongRun {
   readonly result: 'recovers' | 'stays false' | 'changes' | 'waits' | 'invalid';
   /** True if a counter may be on its way to a limit (`run/growth/`). */
   mayProgress(): boolean;
+  /** True if a timer is set that has had few rounds, or none. */
+  readonly hasSlowTimer: boolean;
   readonly events: number;
 }
 
-interface LongRunOptions {
+export interface LongRunOptions {
   /** The number of events after the steps. */
   readonly length: number;
   /** They replace the seed's draws. */
-  readonly choices?: Choices | undefined;
+  readonly choices?: Choices;
+  /** True to try orders that the draws rarely give. The result is then no real run. */
+  readonly hasRareOrders?: boolean;
 }
 
 /** The claim is evaluated whenever the run has grown by this factor. */
 const GROWTH = 1.05;
+
+/** A timer is slow once it has been running for this many events. */
+const SLOW_EVENTS = 200;
 
 /** @param cluster has one claim, which is about the end of a run */
 export function runLong(
   cluster: LassoCluster,
   seed: number,
   steps: readonly Step[],
-  { length, choices }: LongRunOptions,
+  { length, choices, hasRareOrders = false }: LongRunOptions,
 ): LongRun {
   const claim = getItem(cluster.claims, 0);
   const monitor = claim.monitor();
   const monitors = createMonitors([{ ...claim, monitor: () => monitor }]);
   const watcher = new Watcher(monitor, length);
-  const recorder = combineRecorders([monitors.recorder, watcher.rareTimers.recorder]);
+  const orders = new RareOrders();
+  const recorder = combineRecorders([
+    monitors.recorder,
+    watcher.rareTimers.recorder,
+    orders.recorder,
+  ]);
   const growth = cluster.watchGrowth?.();
   const spec = createWorldSpec(cluster, seed, monitors);
   const { events, followed, ended } = runWorld({
@@ -58,10 +71,15 @@ export function runLong(
     stepper: growth?.watch(spec.stepper) ?? spec.stepper,
     recorder,
     interventions: [{ do: 'steps', steps, goesOn: true }],
-    afterStep: (world) => watcher.see(world),
+    afterStep(world) {
+      orders.isOn = hasRareOrders;
+      orders.reorder(world);
+      return watcher.see(world);
+    },
   });
   const { outcome, code } = monitor.verdict({ events, cut: false });
-  const run = { events, mayProgress: () => ended !== 'quiet' && (growth?.mayProgress() ?? false) };
+  const mayProgress = () => ended !== 'quiet' && (growth?.mayProgress() ?? false);
+  const run = { events, mayProgress, hasSlowTimer: watcher.hasSlowTimer };
   if (followed?.taken.includes(null) || code === 'claim-error')
     return { ...run, result: 'invalid' };
   if (outcome === 'holds') return { ...run, result: 'recovers' };
@@ -73,6 +91,7 @@ export function runLong(
 class Watcher {
   isSteady = true;
   isWaiting = false;
+  hasSlowTimer = false;
   readonly rareTimers = new RareTimers();
   private first: number | null = null;
   private due = 0;
@@ -102,6 +121,8 @@ class Watcher {
     const timers = nodes.flatMap(({ parts }) => parts.flatMap(armedTimers));
     this.isWaiting = timers.some(({ set }) => set < events - length / 2);
     this.isWaiting ||= this.rareTimers.isProgressing(world);
+    this.hasSlowTimer = timers.some(({ set }) => set < events - SLOW_EVENTS);
+    this.hasSlowTimer ||= this.rareTimers.list(world).length > 0;
     return false;
   }
 }

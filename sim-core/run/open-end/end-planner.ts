@@ -10,7 +10,7 @@
  * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads only steady values,
  * if neither a long timer nor a long pause makes it true, no rare timer is making progress
  * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`). In both cases, it must
- * also stay false with extreme timing (`extreme-timing.ts`).
+ * also stay false in rare orders (`rare-orders.ts`), and with extreme timing (`extreme-timing.ts`).
  */
 import type { Choices } from '../../base/choices.ts';
 import { DAY, ms, type Micros } from '../../base/time.ts';
@@ -22,6 +22,7 @@ import { describeReads } from './describe-reads.ts';
 import type { EndClaim, Ending, Outlook, PlannerContext } from './ending.ts';
 import { listExtremeTimings, EXTREME_EVENTS, applyTiming } from './extreme-timing.ts';
 import { Phases } from './phases.ts';
+import { RareOrders } from './rare-orders.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
@@ -52,10 +53,11 @@ const A_MONTH = 30 * DAY;
 
 export class EndPlanner {
   readonly work: SlowWork;
-  /** Only a copy that looks ahead feeds these three. */
+  /** Only a copy that looks ahead feeds these four. */
   readonly phases = new Phases();
   readonly repetition = new Repetition();
   readonly rareTimers = new RareTimers();
+  readonly rareOrders = new RareOrders();
   /** The first time at which the kernel should ask. */
   readonly first: Micros;
   private previous = { at: 0, events: 0 };
@@ -72,7 +74,7 @@ export class EndPlanner {
   private skippedAt: Micros | null = null;
   /** The sum of the skipped times. */
   private skipped: Micros = 0;
-  /** The outlooks before the long pause, or before an extreme timing. */
+  /** The outlooks before the long pause, the rare orders or an extreme timing. */
   private beforePause: ReadonlyMap<string, Outlook> | null = null;
   private routine: string | null = null;
   private isEndless = false;
@@ -107,6 +109,10 @@ export class EndPlanner {
     const next = this.timings ? this.finish(world, true) : this.decide(world, now);
     if (next === null || typeof next === 'number') return next;
     if (![...next.outlooks.values()].includes('stays false')) return next;
+    if (!this.rareOrders.isOn) {
+      this.beginRareOrders(next);
+      return world.queue.earliest() ?? next;
+    }
     const draws = (this.timings ??= listExtremeTimings(world.choices)).shift();
     if (!draws) return next;
     this.beforePause = next.outlooks;
@@ -279,12 +285,20 @@ export class EndPlanner {
     const used = Math.max(world.events / LIMITS.events, world.bytes / LIMITS.bytes);
     if (used * GROWTH * GROWTH < 1 && this.load.measure(world) < 1) return this.goOn(world, now);
     const isDrifting = this.phases.areDrifting(world.events / 2);
-    const { outlooks } = this.conclude(world, now);
-    for (const [name, outlook] of isDrifting ? outlooks : [])
-      if (outlook === 'stays false') outlooks.set(name, 'undecided');
-    this.beforePause = outlooks;
-    this.rounds = 0;
+    const ending = this.conclude(world, now);
+    for (const [name, outlook] of isDrifting ? ending.outlooks : [])
+      if (outlook === 'stays false') ending.outlooks.set(name, 'undecided');
+    this.beginRareOrders(ending);
     return this.skip(world, now, now + A_MONTH);
+  }
+
+  /** Looks ahead once more, only to doubt this ending. */
+  private beginRareOrders({ at, outlooks }: Ending): void {
+    this.beforePause = outlooks;
+    this.skippedAt = at;
+    this.start = null;
+    this.rounds = 0;
+    this.rareOrders.isOn = true;
   }
 
   /** True if this many events have repeated both their steps and the phases of their timers. */

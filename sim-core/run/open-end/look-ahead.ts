@@ -62,12 +62,12 @@ export function lookAhead(
   const claims = createEndClaims(cluster.openEnd);
   const growth = claims.length > 0 ? cluster.watchGrowth?.() : undefined;
   const planner = createPlanner(cluster, claims, precedents, { growth });
-  const { repetition, rareTimers, phases } = planner;
+  const { repetition, rareTimers, rareOrders, phases } = planner;
   const spec = createWorld([
     toRecorder(planner, claims),
     { event: (one) => repetition.see(one) },
     { event: (one) => phases.see(one) },
-    ...(claims.length > 0 ? [rareTimers.recorder] : []),
+    ...(claims.length > 0 ? [rareTimers.recorder, rareOrders.recorder] : []),
   ]);
   const found: { ending?: Ending; world?: World } = {};
   const { ended, events } = runWorld({
@@ -75,6 +75,10 @@ export function lookAhead(
     bounds: { ...spec.bounds, events: MAX_COPY_EVENTS },
     stepper: repetition.watch((growth ?? watcher)?.watch(spec.stepper) ?? spec.stepper),
     ends: planner.first,
+    afterStep(world) {
+      rareOrders.reorder(world);
+      return true;
+    },
     postponeEnd(world, now) {
       const next = planner.plan(world, now);
       found.world = world;

@@ -211,12 +211,7 @@ export class SlowWork {
 
 /** Postpones everything that is due before a time, as if the system were paused until then. */
 export function skipTime({ queue }: World, now: Micros, until: Micros): void {
-  const entries = queue.pending();
-  queue.clear();
-  for (const entry of entries) {
-    if (entry.at < until) entry.at = later(entry.at, until - now);
-    queue.add(entry);
-  }
+  queue.retime(({ at }) => (at < until ? later(at, until - now) : at));
 }
 
 function isRoutine(setting: Setting, now: Micros): boolean {
