@@ -246,8 +246,11 @@ export interface Cluster {
   readonly openEnd?: OpenEnd | undefined;
   /** If `ends` is a deadline: what tells a deadlock from a wait that would end after it. */
   readonly beyondEnd?: OpenEnd | undefined;
-  /** For a user's protocol: tells a slow job from a counter that only counts (`run/growth/`). */
-  readonly watchGrowth?: (() => GrowthWatcher) | undefined;
+  /**
+   * For a user's protocol: tells a slow job from a counter that only counts (`run/growth/`).
+   * @param ignored the share of the steps that it does not judge, by default the first half
+   */
+  readonly watchGrowth?: ((ignored?: number) => GrowthWatcher) | undefined;
   /** Minimum duration. The run continues even if it is idle, and blocked callers keep waiting. */
   readonly lasts?: Micros;
   /** Duration of a disk sync. Defaults to zero. */

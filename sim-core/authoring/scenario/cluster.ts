@@ -61,7 +61,8 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
     ...(declaration.isOpenEnded
       ? { openEnd: createOpenEnd(build, claims) }
       : looksBeyondEnd && { beyondEnd: createOpenEnd(build, []) }),
-    ...(readTests && !declaration.hasOldRules && { watchGrowth: () => new Growth(readTests) }),
+    ...(readTests &&
+      !declaration.hasOldRules && { watchGrowth: (ignored) => new Growth(readTests, ignored) }),
     // A typical message then takes half a second.
     live: { pace: Math.max(low + high, MIN_PACE), settles: duration },
     ...(syncLatency && { disks: syncLatency }),

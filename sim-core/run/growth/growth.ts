@@ -58,7 +58,16 @@ export class Growth implements GrowthWatcher {
   private asked: Choice | null = null;
   private count = 0;
 
-  constructor(private readonly readTests: (observations: Observations) => TestReport) {}
+  /** @param ignored the share of the steps that counts as the first half */
+  constructor(
+    private readonly readTests: (observations: Observations) => TestReport,
+    private readonly ignored = 1 / 2,
+  ) {}
+
+  /** The first step of the second half. */
+  private get start(): number {
+    return this.count * this.ignored;
+  }
 
   watch(stepper: Stepper): Stepper {
     return {
@@ -83,8 +92,8 @@ export class Growth implements GrowthWatcher {
     const isOpen = (choice: Choice) => this.isRecent(choice) && choice.unpicked.size > 0;
     if ([...this.choices.values()].some(isOpen)) return true;
     const nodes = [...this.nodes.values()];
-    if (nodes.some(({ extremes }) => extremes.patterns.haveNewsSince(this.count / 2))) return true;
-    const cycles = nodes.flatMap(({ extremes }) => extremes.listCycles(this.count / 2));
+    if (nodes.some(({ extremes }) => extremes.patterns.haveNewsSince(this.start))) return true;
+    const cycles = nodes.flatMap(({ extremes }) => extremes.listCycles(this.start));
     if (mayMeetLater(cycles)) return true;
     const { hasTrend, ...observations } = this.observe();
     return hasTrend || !this.readTests(observations).hasSettled;
@@ -113,7 +122,7 @@ export class Growth implements GrowthWatcher {
       hasGrowingTimer ||= this.hasGrowingTimer(steps);
       const drawing = [...kinds.values()].filter((one) => this.listRecent(one).some(isRandom));
       const counts = [...kinds.values()].map((one) => one.count / 2);
-      const loose = extremes.listLoose(this.count / 2);
+      const loose = extremes.listLoose(this.start);
       const makesChoices = steps.some(({ input }) => 'choices' in readAnswers(input));
       const isLoose = (field: string) => makesChoices || loose.has(field);
       const changes = new Map<string, number>();
@@ -126,7 +135,7 @@ export class Growth implements GrowthWatcher {
         fields.add(['body', 'event'], this.sample(alike, readBody), node);
       for (const points of this.follow(steps, readClocks))
         clocks.push({ ...findCourse(points, 0), steps: node.cycle });
-      seen.tries = Math.min(seen.tries, countTries([...kinds.values()], this.count / 2));
+      seen.tries = Math.min(seen.tries, countTries([...kinds.values()], this.start));
       seen.draws = Math.min(seen.draws, ...drawing.map(({ count }) => count / 2));
       for (const points of this.follow(steps, listJournals)) {
         const iterations = findCourse(points, Infinity).change / ENTRIES_PER_ITERATION;
@@ -174,14 +183,18 @@ export class Growth implements GrowthWatcher {
   }
 
   private isRecent({ index }: { readonly index: number }): boolean {
-    return index >= this.count / 2;
+    return index >= this.start;
   }
 
   private sample<Data>(
     steps: readonly Step[],
     read: (step: Step) => Data,
   ): { time: number; data: Data }[] {
-    return steps.map((step) => ({ time: (2 * step.index) / this.count - 1, data: read(step) }));
+    const { start, count } = this;
+    return steps.map((step) => ({
+      time: (step.index - start) / (count - start),
+      data: read(step),
+    }));
   }
 
   /** Returns the points of each named number. */

@@ -18,7 +18,7 @@ export class LateGrowth {
   /** @param from the first event to watch */
   constructor(
     private readonly growth: GrowthWatcher | undefined,
-    private readonly from: number,
+    public from: number,
   ) {}
 
   watch(stepper: Stepper): Stepper {

@@ -12,7 +12,10 @@ it.each([
   ['atEnd', 'if (me.state.ticks > 90_000) me.state.isOn = false;', 'unknown'],
   ['always', 'if (me.state.ticks % 90_000 === 0) me.state.isOn = false;', 'unknown'],
   ['always', 'if (me.state.ticks % 9000 === 0) me.state.isOn = false;', 'violated'],
-  ['always', 'if (me.state.ticks > 1e9) me.state.isOn = false;', 'holds'],
+  ['always', 'if (me.state.ticks > 1e9) me.state.isOn = false;', 'unknown'],
+  ['always', 'let low = 1e9; me.state.isOn = Math.min(low, (low = me.state.ticks)) > 0;', 'holds'],
+  ['always', 'me.state.isOn = (me.state.ticks | 0) > 0;', 'holds'],
+  ['always', 'me.state.isOn = me.now() < 2 * 365 * 86_400_000;', 'unknown'],
   ['atEnd', 'if (me.state.ticks > 20_000) me.state.isOn = true;', 'holds'],
   ['atEnd', 'if (me.state.ticks > 90_000) me.state.ticks = 0;', 'holds'],
 ])('judges %s without faults, beside %s', (kind, code, outcome) => {
@@ -136,4 +139,21 @@ it('doubts a deadline that a busy system tests too rarely to skip to it', () => 
   const body = `sim.role('busy').repeat((me) => me.sleep(0.5));
     ${toHourly('me.state.isOn = me.now() < 3_600_000;')} sim.always('good', () => s.state.isOn);`;
   expect(judge(body)).toBe('unknown');
+});
+
+const ROUNDS = {
+  deadline: (code) =>
+    toHourly(`if (me.now() > me.state.ends) { me.state.ends = me.now() + 3_600_000; ${code} }`),
+  timer: (code) => `${toHourly('if (me.state.ticks === 1) me.setTimer("round", 3_600_000);')}
+    s.onTimer('round', (me) => { me.setTimer('round', 3_600_000); ${code} });`,
+};
+
+it.each(['deadline', 'timer'])('doubts a count of the rounds of an hourly %s', (kind) => {
+  const judgeTest = (test) => {
+    const body = ROUNDS[kind](`me.state.strikes++; me.state.isOn = ${test};`);
+    const fields = 'ticks: 0, strikes: 0, ends: 3_600_000';
+    return judge(`${body.replace('ticks: 0', fields)} sim.always('good', () => s.state.isOn);`);
+  };
+  const tests = ['me.state.strikes <= 2', 'me.state.strikes < 24', 'me.state.strikes > 0'];
+  expect(tests.map(judgeTest)).toEqual(['unknown', 'unknown', 'holds']);
 });

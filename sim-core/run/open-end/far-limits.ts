@@ -1,7 +1,7 @@
 /** Limits in the code that no copy of a run reaches, such as a count to a million. */
 import type { Crossing, LimitEffect, Trends } from '../../base/courses.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
-import { DAY, type Micros } from '../../base/time.ts';
+import { DAY, MAX_RUN_TIME, type Micros } from '../../base/time.ts';
 
 export interface FarLimit extends LimitEffect {
   readonly site: object;
@@ -11,7 +11,7 @@ export interface FarLimit extends LimitEffect {
   readonly isClock: boolean;
 }
 
-/** A limit that is further off is taken to be a guard or an initial value, such as `1e9`. */
+/** An incidental limit counts only within this time, or `n | 0` would leave many claims unknown. */
 const HORIZON = 365 * DAY;
 
 /**
@@ -24,10 +24,11 @@ export function toFarLimits(
   lasts: Micros,
 ): FarLimit[] {
   return crossings.flatMap((crossing) => {
-    const { site, time, isFixed } = crossing;
+    const { site, time, isFixed, isIncidental } = crossing;
     const isClock = crossing.wait !== null;
     const wait = Math.ceil(isClock ? crossing.wait * 1000 : ((time - 1) / 2) * lasts);
-    const effect = isFixed && wait <= HORIZON ? trends.findEffect(crossing) : null;
+    const isInReach = wait <= (isIncidental ? HORIZON : MAX_RUN_TIME);
+    const effect = isFixed && isInReach ? trends.findEffect(crossing) : null;
     return effect?.isOpen || effect?.claims.length ? { ...effect, site, wait, isClock } : [];
   });
 }

@@ -5,10 +5,12 @@
 import type { Micros } from '../../base/time.ts';
 import { createMonitors, type Claim } from '../../checkers/claim.ts';
 import { isBound, runWorld } from '../../kernel/run-world.ts';
-import { NOT_STUCK, type OpenEnd } from '../../lesson/scenario.ts';
+import { NOT_STUCK, type GrowthWatcher, type OpenEnd } from '../../lesson/scenario.ts';
+import { LateGrowth } from '../growth/late-growth.ts';
 import type { Deadlines } from './deadlines.ts';
 import { SETTLING } from './end-planner.ts';
 import type { EndClaim } from './ending.ts';
+import { toFarLimits, type FarLimit } from './far-limits.ts';
 import { createEndClaims, feedClaims, type WorldFactory } from './look-ahead.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
 
@@ -21,29 +23,47 @@ const MAX_RETRIES = 3;
 interface Route {
   readonly ends: Micros;
   readonly deadlines?: Deadlines | undefined;
+  /** It gets all steps after `ends`. */
+  readonly growth: GrowthWatcher | undefined;
 }
 
-/** Returns the names of the claims, also about the end, that the work after this end violates. */
-export function listThreatened(
+export interface FarWork {
+  /** The names of the claims, also about the end, that the work violates. */
+  readonly threatened: readonly string[];
+  /** The limits that a count of its rounds approaches, as in “three strikes”. */
+  readonly limits: readonly FarLimit[];
+}
+
+export const NO_WORK: FarWork = { threatened: [], limits: [] };
+
+/** A count that has got this far may have reached its limit without passing it. */
+const NEARLY_THERE = 0.9;
+
+/** A number with more steps belongs to the routine. One that has changed only once has no steps. */
+const MAX_ROUND_STEPS = 10;
+
+export function followFarWork(
   safety: readonly Claim[],
   openEnd: OpenEnd,
   createWorld: WorldFactory,
-  { ends, deadlines }: Route,
-): string[] {
+  { ends, deadlines, growth }: Route,
+): FarWork {
   const endClaims = createEndClaims(openEnd).filter(({ claim }) => claim.name !== NOT_STUCK);
-  if (safety.length + endClaims.length === 0) return [];
+  if (safety.length + endClaims.length === 0) return NO_WORK;
   const monitors = createMonitors(safety);
   const work = new SlowWork(ends);
   let [hasWaited, skips, retries] = [false, 0, 0];
   let falseClaims = endClaims;
   const isFalse = ({ monitor }: EndClaim, events: number) =>
     monitor.verdict({ events, cut: false }).outcome === 'violated';
-  const spec = createWorld([monitors.recorder, feedClaims(endClaims, work)]);
+  const late = new LateGrowth(growth, Infinity);
+  const spec = createWorld([monitors.recorder, feedClaims(endClaims, work), late.recorder]);
   const { events, ended } = runWorld({
     ...spec,
-    stepper: deadlines?.watch(spec.stepper) ?? spec.stepper,
+    stepper: late.watch(deadlines?.watch(spec.stepper) ?? spec.stepper),
     ends,
     postponeEnd(world, now) {
+      late.from = 0;
       const patience = hasWaited ? 0 : work.findPatience();
       hasWaited = true;
       if (patience > SETTLING) return now + patience;
@@ -60,8 +80,18 @@ export function listThreatened(
   });
   const verdicts = monitors.verdicts({ events, cut: true });
   const lasting = isBound(ended) ? [] : falseClaims.filter((one) => isFalse(one, events));
-  return [
+  const threatened = [
     ...verdicts.flatMap(({ claim, outcome }) => (outcome === 'violated' ? claim : [])),
     ...lasting.map(({ claim }) => claim.name),
   ];
+  return { threatened, limits: ended === 'quiet' ? [] : listRoundLimits(late) };
+}
+
+function listRoundLimits(late: LateGrowth): FarLimit[] {
+  const trends = late.findTrends();
+  if (!trends) return [];
+  const counts = trends.crossings.filter(
+    ({ time, steps, wait }) => wait === null && steps <= MAX_ROUND_STEPS && time > NEARLY_THERE,
+  );
+  return toFarLimits(trends, counts, late.lasts);
 }

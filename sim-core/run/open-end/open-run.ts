@@ -9,7 +9,7 @@ import { Deadlines } from './deadlines.ts';
 import type { EndPlanner } from './end-planner.ts';
 import type { Ending, Outlook, Precedents } from './ending.ts';
 import { affects, type FarLimit } from './far-limits.ts';
-import { listThreatened } from './far-work.ts';
+import { followFarWork, NO_WORK, type FarWork } from './far-work.ts';
 import { createEndClaims, createPlanner, lookAhead, toRecorder } from './look-ahead.ts';
 import type { OpenCluster, WorldFactory } from './look-ahead.ts';
 import { getPrecedents } from './precedents.ts';
@@ -23,10 +23,10 @@ export class OpenRun implements OpenEndedRun {
   private readonly trials: Map<string, Outlook>;
   private readonly stuck: Monitor | undefined;
   private ending: Ending | null = null;
-  private threatened: readonly string[] = [];
+  private farWork = NO_WORK;
   private ownCopy: OwnCopy | undefined;
   /** What a copy has found that skips to the deadlines on the clocks. */
-  private journey: { threatened: string[]; left: readonly FarLimit[] | null } | undefined;
+  private journey: (FarWork & Pick<Deadlines, 'left'>) | undefined;
 
   /** @param isTrial true for one of the many edited runs that a search tries */
   constructor(
@@ -87,14 +87,14 @@ export class OpenRun implements OpenEndedRun {
 
   /** Returns why a claim that holds so far may not hold in a longer run. */
   private findDoubt({ claim: name, kind }: Verdict, ends: Micros): string | null {
-    if (this.threatened.includes(name)) return THREATENED;
+    if (this.farWork.threatened.includes(name)) return THREATENED;
     const { ending, ownCopy } = this;
     const isPossibility = kind === 'never';
     if (isPossibility ? !this.isRare(name) : kind !== 'always' && !this.isAboutEnd(name))
       return null;
     const isCutShort = ending?.isCutShort || ownCopy?.isCutShort;
     if (isCutShort && !isPossibility && name !== NO_ERRORS) return CUT_SHORT;
-    const limit = this.findLimit(name, ends);
+    const limit = this.findLimit(name, ends) ?? this.findRoundLimit(name, this.farWork);
     return limit ? describeLimit(limit.line) : null;
   }
 
@@ -106,21 +106,26 @@ export class OpenRun implements OpenEndedRun {
     if (counted || limits.length === 0 || !watchGrowth) return counted;
     if (!this.journey) {
       const deadlines = new Deadlines(all, watchGrowth);
-      this.journey = { threatened: this.skip(ends, deadlines), left: deadlines.left };
+      this.journey = { ...this.skip(ends, deadlines), left: deadlines.left };
     }
     const { threatened, left } = this.journey;
     return !left || threatened.includes(claim)
       ? limits[0]
-      : left.find((one) => affects(one, claim));
+      : (left.find((one) => affects(one, claim)) ?? this.findRoundLimit(claim, this.journey));
   }
 
-  /** Returns the claims that fail in a copy that skips to far timers, and to these deadlines. */
-  private skip(ends: Micros, deadlines?: Deadlines): string[] {
-    const { claims, openEnd } = this.cluster;
+  private findRoundLimit(claim: string, { limits }: FarWork): FarLimit | undefined {
+    return limits.find((one) => affects(one, claim) && !this.ownCopy?.passed.has(one.site));
+  }
+
+  /** Takes a copy that skips to far timers, and to these deadlines. */
+  private skip(ends: Micros, deadlines?: Deadlines): FarWork {
+    const { claims, openEnd, watchGrowth } = this.cluster;
     const watched = claims.filter(
       ({ name, kind }) => kind === 'always' || (kind === 'never' && this.isRare(name)),
     );
-    return listThreatened(watched, openEnd, this.createWorld, { ends, deadlines });
+    const growth = this.isTrial ? undefined : watchGrowth?.(0);
+    return followFarWork(watched, openEnd, this.createWorld, { ends, deadlines, growth });
   }
 
   private isRare(possibility: string): boolean {
@@ -151,7 +156,7 @@ export class OpenRun implements OpenEndedRun {
     for (const [claim, outlook] of this.isTrial ? next.outlooks : [])
       if (outlook !== 'recovers' && this.trials.get(claim) !== 'stays false')
         this.trials.set(claim, outlook);
-    if (next.at <= now && this.planner.leavesWork(world, now)) this.threatened = this.skip(now);
+    if (next.at <= now && this.planner.leavesWork(world, now)) this.farWork = this.skip(now);
     return Math.min(next.at, MAX_RUN_TIME);
   }
 }

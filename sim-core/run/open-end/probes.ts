@@ -58,6 +58,8 @@ export interface OwnCopy {
   readonly violatesBy: Micros;
   readonly isCutShort: boolean;
   readonly limits: readonly FarLimit[];
+  /** The limits that this copy or the run without faults has passed. */
+  readonly passed: ReadonlySet<object>;
 }
 
 type Watch = (cluster: Cluster) => ClaimWatcher;
@@ -108,7 +110,13 @@ export function probeRun(
   // A limit that only the longer copy has passed may have started another one.
   const later = far.some(({ site }) => passed.has(site)) ? usualFar : [];
   const isCutShort = ending.isCutShort ?? false;
-  return { violatesBy: findLatest(violations), isCutShort, limits: [...own, ...later] };
+  const limits = [...own, ...later];
+  return {
+    violatesBy: findLatest(violations),
+    isCutShort,
+    limits,
+    passed: new Set([...passed, ...found.passed]),
+  };
 }
 
 function probeSeed(openEnd: OpenEnd, seed: Seed, rare: readonly string[]): LongFindings {

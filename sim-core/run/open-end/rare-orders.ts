@@ -4,9 +4,9 @@
  * each order only its share of the time.
  *
  * This lets other timers and messages overtake the next one. It changes one earlier random delay
- * within its range, and moves all that is pending as a result of that delay. A timeout and the reply
- * to its request therefore keep their order, unless the latency can change it. What has already
- * happened stays as it is, so the result is no real run.
+ * within its range, and moves all that is pending as a result of that delay. A timeout and the
+ * reply to its request therefore keep their order, unless the latency can change it. What has
+ * already happened stays as it is, so the result is no real run.
  */
 import { getOrAdd } from '../../base/get-or-add.ts';
 import { uniformBelow } from '../../base/integers.ts';
@@ -22,7 +22,7 @@ type Entry = QueueEntry<PendingAction>;
 /** The turns of one kind of timer or message at the head of the queue. */
 interface Turns {
   count: number;
-  /** The turns in which something has overtaken it. */
+  /** Those of them in which something has overtaken it. */
   overtaken: number;
   /** The longest time since the previous step of its node. */
   longestGap: Micros;
@@ -49,8 +49,11 @@ const MAX_OVERTAKES = 8;
 /** Later entries do not overtake. */
 const MAX_RIVALS = 50;
 
-/** A window is brief if it is this many times shorter than a round of a loop. */
+/** A window is brief if it is this many times shorter than the time before it. */
 const BRIEF = 20;
+
+/** Other turns are used only once in this many. They would leave nothing for the window. */
+const SPARING = 4;
 
 export class RareOrders {
   isOn = false;
@@ -63,8 +66,8 @@ export class RareOrders {
   private readonly overtakes = new WeakMap<Entry, number>();
   /** How far each delay has been changed. */
   private readonly shifts = new WeakMap<Delay, Micros>();
-  /** By node: the time of its last step. */
-  private readonly lastSteps = new Map<number, Micros>();
+  /** By node: the time of its last step, and the gap before that step. */
+  private readonly lastSteps = new Map<number, { time: Micros; gap: Micros }>();
 
   /** Call this after each step. */
   reorder(world: World): void {
@@ -74,7 +77,11 @@ export class RareOrders {
     const move = delay && next.at > world.now ? this.takeTurn(world, next, delay) : undefined;
     if (move) this.apply(world, move);
     const due = world.queue.peek() ?? next;
-    this.lastSteps.set(due.target, due.at);
+    this.lastSteps.set(due.target, { time: due.at, gap: this.findGap(due) });
+  }
+
+  private findGap({ target, at: time }: Entry): Micros {
+    return time - (this.lastSteps.get(target)?.time ?? time);
   }
 
   private takeTurn(world: World, next: Entry, { label, length }: Delay): Move | undefined {
@@ -82,9 +89,13 @@ export class RareOrders {
     const kind = `${label} ${next.action.happens === 'timer' ? Math.clz32(length ?? 0) : ''}`;
     const turns = getOrAdd(this.turns, kind, () => ({ count: 0, overtaken: 0, longestGap: 0 }));
     const overtakes = this.overtakes.get(next) ?? 0;
+    const draw = (key: string, count: number) =>
+      uniformBelow(count, world.choices.u32('overtake', key, world.events));
     if (overtakes === 0) {
-      const gap = next.at - (this.lastSteps.get(next.target) ?? next.at);
+      const gap = this.findGap(next);
       turns.longestGap = Math.max(turns.longestGap, gap);
+      const isBrief = BRIEF * gap < (this.lastSteps.get(next.target)?.gap ?? 0);
+      if (!isBrief && draw('turn', SPARING) > 0) return;
       if (++turns.count > MAX_TURNS.tried || turns.overtaken >= MAX_TURNS.overtaken) return;
     }
     if (overtakes >= MAX_OVERTAKES) return;
@@ -93,7 +104,7 @@ export class RareOrders {
     if (moves.length === 0) return;
     this.overtakes.set(next, overtakes + 1);
     if (overtakes === 0) turns.overtaken++;
-    return moves[uniformBelow(moves.length, world.choices.u32('overtake', '', world.events))];
+    return moves[draw('move', moves.length)];
   }
 
   /** @param window the length of the window that the next entry closes */
@@ -118,8 +129,8 @@ export class RareOrders {
   }
 
   /**
-   * Lists the random delays of a loop's last round. Those of its earlier rounds add up to any phase,
-   * however narrow their range is, so the loop may meet any brief window.
+   * Lists the random delays of a loop's last round. Those of its earlier rounds add up to any
+   * phase, however narrow their range is, so the loop may meet any brief window.
    */
   private listSlacks(causes: readonly Delay[], window: Micros): Slack[] {
     const slacks: Slack[] = [];

@@ -5,6 +5,7 @@ import { getOrAdd } from '../../../base/get-or-add.ts';
 import { Odds, raise } from './odds.ts';
 import { createRange, isUnbounded, listOwn, moves, OPAQUE, UNKNOWN } from './value.ts';
 import type { Amount, Value } from './value.ts';
+import { Windows } from './windows.ts';
 
 const OPERATIONS: Record<string, (a: number, b: number) => number> = {
   '+': (a, b) => a + b,
@@ -28,6 +29,7 @@ const INT32 = 0x8000_0000;
 export class Arithmetic {
   readonly crossings: Crossing[] = [];
   readonly odds = new Odds();
+  private readonly windows = new Windows();
   /** The expression or statement that is being read. */
   site: AnyNode | null = null;
   /** True if a test may still get an outcome that the run has not seen. */
@@ -35,17 +37,18 @@ export class Arithmetic {
   /** By reach: cycles and counts. Their combinations must fit into it. */
   private readonly lengths = new Map<number, number[]>();
 
-  constructor(private readonly observed: Pick<Observations, 'draws' | 'tries'>) {}
+  constructor(private readonly observed: Pick<Observations, 'draws' | 'tries' | 'clocks'>) {}
 
   get hasSettled(): boolean {
     const fits = ([reach, all]: [number, number[]]) =>
       all.reduce((product, length) => product * length, 1) <= reach;
-    const { draws, tries = Infinity } = this.observed;
+    const { draws, tries = Infinity, clocks } = this.observed;
     const combinations = this.odds.countCombinations();
     const hasDrawn =
       (combinations === 1 || combinations <= draws / CHANCES) &&
       (tries === Infinity || this.odds.countStreakDraws() <= tries / CHANCES);
-    return !this.hasOpenTest && hasDrawn && [...this.lengths].every(fits);
+    const hasHit = clocks.every(({ steps = 0 }) => this.windows.odds <= 1 + steps / CHANCES);
+    return !this.hasOpenTest && hasDrawn && hasHit && [...this.lengths].every(fits);
   }
 
   doubt(): void {
@@ -71,7 +74,8 @@ export class Arithmetic {
     this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
     const open = differences.filter((one) => !this.isSettled(one));
     this.hasOpenTest ||= open.length > 0;
-    for (const one of open) this.addCrossing(one, [...left, ...right]);
+    for (const one of open) this.addCrossing(one, [...left, ...right], hasInitial(left, right));
+    for (const one of differences) this.windows.addTest(one, isEquality);
     const drawn = differences.filter(
       ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
     );
@@ -93,25 +97,25 @@ export class Arithmetic {
   /** Returns the smaller or the greater value. */
   select(left: Value, right: Value): Value {
     const open = listDifferences(left, right, false).filter((one) => !hasPassed(one));
-    for (const one of open) this.addCrossing(one, [...left, ...right]);
+    for (const one of open) this.addCrossing(one, [...left, ...right], hasInitial(left, right));
     return [...left, ...right, ...(open.length > 0 ? [OPAQUE] : [])];
   }
 
   /** A slow number may not have reached its next integer. */
   round(amount: Amount): Amount {
-    const { low, high, change } = amount;
+    const { low, high, change, grain } = amount;
     if (change === 0 || Math.abs(change) >= 2)
-      return { ...amount, low: Math.floor(low), high: Math.ceil(high) };
+      return { ...amount, low: Math.floor(low), high: Math.ceil(high), grain: grain && 1 };
     this.addCycle(amount, Math.trunc(low) + Math.sign(change));
     return OPAQUE;
   }
 
   /** Notes the first of many limits, which one jump of the clock does not pass. */
   private addCycle(amount: Amount, first: number): void {
-    this.addCrossing({ ...add(amount, createRange(-first)), clock: undefined }, [amount]);
+    this.addCrossing({ ...add(amount, createRange(-first)), clock: undefined }, [amount], true);
   }
 
-  private addCrossing(difference: Amount, operands: Value): void {
+  private addCrossing(difference: Amount, operands: Value, isIncidental: boolean): void {
     const [time, { site }] = [findCrossing(difference), this];
     const speed = Math.abs(difference.change);
     const isFixed = listOwn(operands).some(({ change }) => Math.abs(change) === speed);
@@ -120,7 +124,8 @@ export class Arithmetic {
     if (speed <= noise && steps > CHANCES * noise && steps < Infinity) return;
     const isSteady = isFixed && speed > STEADY * noise;
     const wait = clock === undefined ? null : (time - 1) * clock;
-    if (site && Number.isFinite(time)) this.crossings.push({ site, time, isFixed, isSteady, wait });
+    if (site && Number.isFinite(time))
+      this.crossings.push({ site, time, steps, isFixed, isSteady, isIncidental, wait });
   }
 
   private isSettled(difference: Amount): boolean {
@@ -159,7 +164,8 @@ export class Arithmetic {
     if (b.change === 0 && length > reach) this.addCycle(a, length);
     if (b.change !== 0 || !(length <= reach)) return OPAQUE;
     this.addLength(reach, length, true);
-    return { ...createRange(a.low < 0 ? -length : 0, length), isRandom: a.isRandom ?? false };
+    const { isRandom = false, grain } = a;
+    return { ...createRange(a.low < 0 ? -length : 0, length), isRandom, grain };
   }
 }
 
@@ -200,6 +206,14 @@ function isTextLimit(limit: Value, value: Value): boolean {
   return listOwn(limit, 'size').length > 0 && !moves(limit) && moves(listOwn(value));
 }
 
+/** True if the greatest constant is in a variable that moving numbers replace, as in a minimum. */
+function hasInitial(...sides: Value[]): boolean {
+  const findGreatest = (side: Value) =>
+    Math.max(0, ...listOwn(side).map((one) => (isMoving(one) ? 0 : getDistance(one))));
+  const greatest = findGreatest(sides.flat());
+  return sides.some((side) => moves(listOwn(side)) && findGreatest(side) === greatest);
+}
+
 /** True if a loose number is compared with a limit that it has not been seen to reach. */
 function isBeyond(value: Value, limits: Value): boolean {
   const loose = listOwn(value).filter(({ isLoose }) => isLoose);
@@ -236,10 +250,11 @@ function add(a: Amount, b: Amount): Amount {
   const range = createRange(a.low + b.low, a.high + b.high);
   const clock = a.change === 0 ? b.clock : b.change === 0 ? a.clock : undefined;
   const steps = Math.min(a.steps ?? Infinity, b.steps ?? Infinity);
+  const grain = a.grain ?? b.grain;
   if (Math.abs(change) > noise || a.change === 0 || b.change === 0)
-    return { ...range, change, noise, steps, clock };
+    return { ...range, change, noise, steps, clock, grain };
   // Two numbers move together. If one is really an old copy, it has fallen this far behind.
-  return { ...range, noise, reach: Math.abs(a.change) + noise };
+  return { ...range, noise, grain, reach: Math.abs(a.change) + noise };
 }
 
 /** Returns one course for each end of the factor's range. */
@@ -249,6 +264,7 @@ function scale(moving: Amount, factor: Amount): Amount[] {
     ...combine('*', moving, createRange(by)),
     steps: moving.steps ?? Infinity,
     clock: moving.clock,
+    grain: moving.grain && moving.grain * Math.abs(by),
     change: moving.change * by,
     noise: moving.noise * Math.abs(by),
   }));
@@ -269,6 +285,7 @@ function combine(operator: string, a: Amount, b: Amount): Amount {
     noise: Math.max(a.noise, b.noise),
     isRandom: Boolean(a.isRandom || b.isRandom),
     isLoose: Boolean(a.isLoose || b.isLoose),
+    grain: operator === '+' ? (a.grain ?? b.grain) : undefined,
     ...(reaches.length > 0 && { reach: Math.min(...reaches) }),
   };
 }

@@ -21,6 +21,9 @@ import { listOwn, moves, OPAQUE, open, UNKNOWN, wrap, type Value } from './value
 
 type Model = (call: MethodCall & { readonly first: AnyNode | undefined }) => Value;
 
+/** A clock counts microseconds, and the code reads milliseconds. */
+const CLOCK_GRAIN = 0.001;
+
 const FUNCTIONS = listModels({
   'Number String BigInt parseInt parseFloat structuredClone Object.freeze': ({ args }) =>
     args[0] ?? [],
@@ -146,7 +149,12 @@ function keepArgument(index: number, field: string): Model {
 }
 
 function readClocks({ observations }: Flow): Value {
-  return observations.clocks.map((course) => ({ ...UNKNOWN, ...course, clock: course.change }));
+  return observations.clocks.map((course) => ({
+    ...UNKNOWN,
+    ...course,
+    clock: course.change,
+    grain: CLOCK_GRAIN,
+  }));
 }
 
 /** @param models each key lists several names */

@@ -13,9 +13,10 @@ const OBSERVATIONS = {
     ['n', rising(700, 700)],
     ['last', rising(699, 700)],
     ['goal', rising(1500, 600)],
+    ['at', [{ ...rising(69_950, 70_000)[0], noise: 100 }]],
     ['streak', [{ ...rising(0, 0)[0], high: 7, noise: 0, isLoose: true }]],
   ]),
-  clocks: [],
+  clocks: [{ ...rising(70_000, 70_000)[0], noise: 100, steps: 20_000 }],
   iterations: 100,
   draws: 1000,
   tries: 1000,
@@ -23,7 +24,7 @@ const OBSERVATIONS = {
 
 function hasSettled(code) {
   const source = toSource(`sim.role('s').onTimer('t', (me) => {
-    const { n, last, goal } = me.state; ${code} });`);
+    const { n, last, goal, at } = me.state; ${code} });`);
   const program = withSettlingTest(unwrap(loadTrustedProgram(source)), source);
   return unwrap(program.build({ variant: null, parameters: {} })).readTests(OBSERVATIONS)
     .hasSettled;
@@ -44,6 +45,9 @@ it.each([
   ['me.note(`at ${n}`);', 'me.helper(n);'],
   ['for (let i = 0; i < 30; i++);', 'for (let i = 0; i < 30; i++) for (let j = 0; j < 30; j++);'],
   ['if (me.random(1, 20) === 1);', 'if (me.random(1, 20) === 1 && me.random(1, 20) === 1);'],
+  ['if (me.now() % 100 < 10);', 'if (me.now() % 100 < 0.01);'],
+  ['if (Math.floor(me.now()) % 100 === 7);', 'if (me.now() % 100 === 7);'],
+  [60, 50.01].map((end) => `const age = me.now() - at; if (age > 50 && age < ${end});`),
   [5, 12].map(
     (limit) => `me.state.streak = n ? me.state.streak + 1 : 0; if (me.state.streak > ${limit});`,
   ),

@@ -15,6 +15,8 @@ export interface Amount extends Course {
   readonly isRandom?: boolean;
   /** For a number that moves only with a clock: the `change` of that clock. */
   readonly clock?: number | undefined;
+  /** For a number that is computed from a clock: the least distance between two of its values. */
+  readonly grain?: number | undefined;
 }
 
 export interface Closure {
@@ -173,6 +175,6 @@ export class Cell {
   }
 }
 
-function toKey({ kind, isInside, change, noise, reach, isRandom, isLoose }: Amount): string {
-  return `${kind} ${isInside} ${change} ${noise} ${reach} ${!isRandom} ${!isLoose}`;
+function toKey({ kind, isInside, change, noise, reach, isRandom, isLoose, grain }: Amount): string {
+  return `${kind} ${isInside} ${change} ${noise} ${reach} ${!isRandom} ${!isLoose} ${grain}`;
 }
