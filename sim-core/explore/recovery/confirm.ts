@@ -90,7 +90,7 @@ export class Confirmer {
     const from = this.toSteps(suspicion, 0).length;
     if (isAtRest && this.isViolated(claim, steps, {})) return { steps, continuation: { from } };
     for (const choices of listExtremeTimings(keyedRng(this.seed)))
-      if (this.runLong(claim, steps, EXTREME_EVENTS, { choices }).result === 'recovers')
+      if (this.runLong(claim, steps, EXTREME_EVENTS.long, { choices }).result === 'recovers')
         return 'recovers';
     const found = this.confirmBusy(suspicion, steps, from);
     return typeof found === 'object' && this.recoversInRareOrder(claim, steps)

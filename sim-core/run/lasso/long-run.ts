@@ -12,6 +12,7 @@ import { armedTimers } from '../../kernel/timers.ts';
 import type { World } from '../../kernel/world.ts';
 import { Load } from '../growth/load.ts';
 import { describeReads } from '../open-end/describe-reads.ts';
+import { applyTiming } from '../open-end/extreme-timing.ts';
 import { RareOrders } from '../open-end/rare-orders.ts';
 import { RareTimers } from '../open-end/rare-timers.ts';
 import { createWorldSpec } from './judge-lasso.ts';
@@ -34,7 +35,7 @@ export interface LongRun {
 export interface LongRunOptions {
   /** The number of events after the steps. */
   readonly length: number;
-  /** They replace the seed's draws. */
+  /** They replace the seed's draws after the steps. */
   readonly choices?: Choices;
   /** True to try orders that the draws rarely give. The result is then no real run. */
   readonly hasRareOrders?: boolean;
@@ -67,11 +68,11 @@ export function runLong(
   const spec = createWorldSpec(cluster, seed, monitors);
   const { events, followed, ended } = runWorld({
     ...spec,
-    choices: choices ?? spec.choices,
     stepper: growth?.watch(spec.stepper) ?? spec.stepper,
     recorder,
     interventions: [{ do: 'steps', steps, goesOn: true }],
     afterStep(world) {
+      if (choices && !watcher.hasBegun) applyTiming(world, choices);
       orders.isOn = hasRareOrders;
       orders.reorder(world);
       return watcher.see(world);
@@ -103,6 +104,10 @@ class Watcher {
     private readonly monitor: Monitor,
     private length: number,
   ) {}
+
+  get hasBegun(): boolean {
+    return this.first !== null;
+  }
 
   /** Returns false to end the run. */
   see(world: World): boolean {

@@ -117,7 +117,10 @@ export class EndPlanner {
     if (!draws) return next;
     this.beforePause = next.outlooks;
     this.skippedAt = next.at;
-    this.examinesAt = world.events + EXTREME_EVENTS;
+    const isKnown = this.falseClaims.every(
+      (one) => this.context.findOutlook(one) === 'stays false',
+    );
+    this.examinesAt = world.events + (isKnown ? EXTREME_EVENTS.short : EXTREME_EVENTS.long);
     applyTiming(world, draws);
     return world.queue.earliest() ?? next;
   }

@@ -3,14 +3,18 @@
  * long streak of prompt or late replies, or a timer at its shortest.
  */
 import type { Choices } from '../../base/choices.ts';
+import type { Micros } from '../../base/time.ts';
 import { rulesChanged } from '../../kernel/transport.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Rule } from '../../network/rules.ts';
 
 const GREATEST_DRAW = 0xffff_ffff;
 
-/** The length of each period of extreme timing. */
-export const EXTREME_EVENTS = 500;
+/** The length of each period of extreme timing. A run with a precedent gets the shorter one. */
+export const EXTREME_EVENTS = { short: 500, long: 2500 };
+
+/** A loop whose least delay is 0 would stop the time. It takes this many rounds at one instant. */
+const MAX_REPEATS = 10;
 
 /** Gives a timer or a message its least time, its greatest time, or either. */
 type Extreme = (draw: number) => number;
@@ -31,7 +35,16 @@ export function listExtremeTimings(usual: Choices): Choices[] {
 
 /** From now on, no message is lost by chance. */
 export function applyTiming(world: World, choices: Choices): void {
-  world.choices = choices;
+  const repeats = new Map<string, { at: Micros; count: number }>();
+  world.choices = {
+    u32(domain, key, counter) {
+      if (domain !== 'timer' && domain !== 'latency') return choices.u32(domain, key, counter);
+      const last = repeats.get(key);
+      const count = last?.at === world.now ? last.count + 1 : 0;
+      repeats.set(key, { at: world.now, count });
+      return count < MAX_REPEATS ? choices.u32(domain, key, counter) : GREATEST_DRAW;
+    },
+  };
   world.rules = world.rules.filter((rule) => !isRandomLoss(rule));
   rulesChanged(world);
 }

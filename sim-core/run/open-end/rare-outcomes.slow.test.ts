@@ -54,7 +54,7 @@ it.each([
   ['lossRate: 0.1', 'violated'],
 ])('judges a claim that needs a streak of timeouts, with %s', (network, outcome) => {
   const body = toMonitor(
-    'for (let i = 0; i < 30; i++) if (ping(me)) return; me.state.isGood = true;',
+    'for (let i = 0; i < 100; i++) if (ping(me)) return; me.state.isGood = true;',
   );
   expect(judge(`${body} sim.network({ ${network} });`)).toBe(outcome);
 });
@@ -83,4 +83,10 @@ it('gives no seed the result of another, once one has recovered without a sign',
     sim.atEnd('good', () => m.state.isGood);`);
   const outcomes = protocol.runSeeds(8).map((result) => getVerdict(result, 'good').outcome);
   expect(outcomes).not.toContain('violated');
+});
+
+it('tries the shortest timers beside a loop whose shortest sleep is 0', () => {
+  const code = 'for (let i = 0; i < 30; i++) if (!isPrompt(me)) return; me.state.isGood = true;';
+  const idler = `sim.role('idler').repeat((me) => me.sleep([0, 100]));`;
+  expect(judge(toRace(code) + idler)).toBe('unknown');
 });
