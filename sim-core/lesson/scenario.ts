@@ -277,8 +277,8 @@ export const NOT_STUCK = '$not-stuck';
 export interface OpenEnd {
   /** The claims about the end, and perhaps `NOT_STUCK`. */
   readonly claims: readonly Claim[];
-  /** True if the node could not go on much longer, because of a limit of the simulator. */
-  readonly isFull: (node: NodeView) => boolean;
+  /** Returns the load of the node's scripts. A run should end at 1, and they fail beyond 1.4. */
+  readonly measureScripts: (node: NodeView) => number;
   /** It never rests if its run without faults is still busy after this many more events. */
   readonly maxEventsToRest: number;
   /** Returns the cluster of the protocol's seeded runs. */

@@ -75,7 +75,7 @@ function createOpenEnd(build: Build, claims: readonly Claim[]): OpenEnd {
   const stuck = createStuckClaim(build);
   return {
     claims: [...claims.filter(({ name }) => ids.includes(name)), ...(stuck ? [stuck] : [])],
-    isFull: ({ fields }) => hasLongJournal(fields[RUNTIME_FIELD] ?? null),
+    measureScripts: ({ fields }) => countWaits(fields[RUNTIME_FIELD] ?? null) / LONG_JOURNAL,
     // A machine's step takes many calls, which are slow in a sandbox.
     maxEventsToRest: declaration.roles.some(({ machine }) => machine) ? 2000 : 10_000,
     createCluster: () => createCluster(build, null),
@@ -84,11 +84,10 @@ function createOpenEnd(build: Build, claims: readonly Claim[]): OpenEnd {
   };
 }
 
-function hasLongJournal(runtime: Json): boolean {
+function countWaits(runtime: Json): number {
   const requests = Object.values(getFields(getFields(runtime)['requests'] ?? null));
-  return [getScript(runtime), ...requests.map(getFields)].some(
-    ({ journal }) => Array.isArray(journal) && journal.length >= LONG_JOURNAL,
-  );
+  const scripts = [getScript(runtime), ...requests.map(getFields)];
+  return Math.max(...scripts.map(({ journal }) => (Array.isArray(journal) ? journal.length : 0)));
 }
 
 function createNodes(build: Build, tracer: LineTracer | null): NodeSpec[] {

@@ -10,19 +10,18 @@
  * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads only steady values,
  * if neither a long timer nor a long pause makes it true, no rare timer is making progress
  * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`). In both cases, it must
- * also stay false in rare orders (`rare-orders.ts`), and with extreme timing (`extreme-timing.ts`).
+ * also stay false in rare orders and with extreme timing (`last-tries.ts`).
  */
-import type { Choices } from '../../base/choices.ts';
 import { DAY, ms, type Micros } from '../../base/time.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
-import type { EndClaim, Ending, Outlook, PlannerContext } from './ending.ts';
-import { listExtremeTimings, EXTREME_EVENTS, applyTiming } from './extreme-timing.ts';
+import { doubt, type EndClaim, type Ending, type Outlook, type PlannerContext } from './ending.ts';
+import { EXTREME_EVENTS } from './extreme-timing.ts';
+import { LastTries } from './last-tries.ts';
 import { Phases } from './phases.ts';
-import { RareOrders } from './rare-orders.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
@@ -57,7 +56,7 @@ export class EndPlanner {
   readonly phases = new Phases();
   readonly repetition = new Repetition();
   readonly rareTimers = new RareTimers();
-  readonly rareOrders = new RareOrders();
+  readonly lastTries = new LastTries((world) => this.measureScripts(world));
   /** The first time at which the kernel should ask. */
   readonly first: Micros;
   private previous = { at: 0, events: 0 };
@@ -74,8 +73,6 @@ export class EndPlanner {
   private skippedAt: Micros | null = null;
   /** The sum of the skipped times. */
   private skipped: Micros = 0;
-  /** The outlooks before the long pause, the rare orders or an extreme timing. */
-  private beforePause: ReadonlyMap<string, Outlook> | null = null;
   private routine: string | null = null;
   private isEndless = false;
   private sample: Sample | null = null;
@@ -85,8 +82,6 @@ export class EndPlanner {
   private readonly activities = new Set<string>();
   private readonly load = new Load();
   private rounds = 0;
-  /** The extreme timings that are still ahead, once the first has begun. */
-  private timings: Choices[] | null = null;
   private hopeless: readonly string[] | null = null;
   /** The last answer of `mayProgress`, and the number of events at which it was given. */
   private progress = { isPossible: false, events: -1 };
@@ -105,23 +100,16 @@ export class EndPlanner {
   /** Returns the next time at which to ask, the ending, or null if only a look ahead can tell. */
   plan(world: World, asked: Micros): Micros | Ending | null {
     const now = Math.max(asked, world.now);
-    if (world.events < this.examinesAt) return world.queue.earliest() ?? now;
-    const next = this.timings ? this.finish(world, true) : this.decide(world, now);
+    const { lastTries } = this;
+    const isStageOver = lastTries.hasUsedShare(world);
+    if (world.events < this.examinesAt && !isStageOver) return world.queue.earliest() ?? now;
+    const next =
+      isStageOver || lastTries.isExtreme ? this.finish(world, true) : this.decide(world, now);
     if (next === null || typeof next === 'number') return next;
     if (![...next.outlooks.values()].includes('stays false')) return next;
-    if (!this.rareOrders.isOn) {
-      this.beginRareOrders(next);
-      return world.queue.earliest() ?? next;
-    }
-    const draws = (this.timings ??= listExtremeTimings(world.choices)).shift();
-    if (!draws) return next;
-    this.beforePause = next.outlooks;
-    this.skippedAt = next.at;
-    const isKnown = this.falseClaims.every(
-      (one) => this.context.findOutlook(one) === 'stays false',
-    );
-    this.examinesAt = world.events + (isKnown ? EXTREME_EVENTS.short : EXTREME_EVENTS.long);
-    applyTiming(world, draws);
+    if (!lastTries.ending) this.beginLastTries(world, next);
+    else if (lastTries.beginPeriod(world)) this.examinesAt = world.events + this.findPeriod();
+    else return next;
     return world.queue.earliest() ?? next;
   }
 
@@ -169,12 +157,16 @@ export class EndPlanner {
   }
 
   private isSpent(world: World): boolean {
-    return this.work.hasRunaway(world) || this.isAtLimit(world);
+    return this.work.hasRunaway(world) || (!this.lastTries.ending && this.isAtLimit(world));
   }
 
-  private isAtLimit({ events, bytes, nodes }: World): boolean {
-    if (events >= LIMITS.events || bytes >= LIMITS.bytes) return true;
-    return nodes.some((node) => this.context.isFull(viewNode(node)));
+  private isAtLimit(world: World): boolean {
+    const { events, bytes } = world;
+    return events >= LIMITS.events || bytes >= LIMITS.bytes || this.measureScripts(world) >= 1;
+  }
+
+  private measureScripts({ nodes }: World): number {
+    return Math.max(...nodes.map((node) => this.context.measureScripts(viewNode(node))));
   }
 
   /** Returns the next time at which to ask, if slow work is within reach at the present pace. */
@@ -267,7 +259,7 @@ export class EndPlanner {
     // A script's steps grow with its journal, so a short run gets a shorter look ahead.
     if (ahead < Math.min(LIMITS.short, Math.max(LIMITS.least, world.events - ahead)))
       return this.goOn(world, now);
-    if (this.beforePause) return this.skipToRound(world, now) ?? this.conclude(world, now);
+    if (this.lastTries.ending) return this.skipToRound(world, now) ?? this.conclude(world, now);
     const [due] = this.work.listDue(world, now);
     if (due) return this.skip(world, now, due.at);
     if (this.isExactLoop(world, LIMITS.short) && !this.readsNewHistory(world))
@@ -278,30 +270,28 @@ export class EndPlanner {
     const isKnown = known.every((one) => one === 'stays false' || one === 'undecided');
     // Another seed's deadlock says nothing about a job that is still counting in this one.
     if (isKnown && (known.includes('undecided') || !this.mayProgress(world))) {
-      const ending = this.conclude(world, now);
       const doubtful = this.falseClaims.filter((_, index) => known[index] === 'undecided');
-      const lasting = doubtful.filter((name) => ending.outlooks.get(name) === 'stays false');
-      for (const name of lasting) ending.outlooks.set(name, 'undecided');
-      return ending;
+      return doubt(this.conclude(world, now), doubtful);
     }
     this.hopeless ??= this.mayProgress(world) ? [] : this.falseClaims;
     const used = Math.max(world.events / LIMITS.events, world.bytes / LIMITS.bytes);
     if (used * GROWTH * GROWTH < 1 && this.load.measure(world) < 1) return this.goOn(world, now);
     const isDrifting = this.phases.areDrifting(world.events / 2);
     const ending = this.conclude(world, now);
-    for (const [name, outlook] of isDrifting ? ending.outlooks : [])
-      if (outlook === 'stays false') ending.outlooks.set(name, 'undecided');
-    this.beginRareOrders(ending);
+    this.beginLastTries(world, doubt(ending, isDrifting ? this.falseClaims : []));
     return this.skip(world, now, now + A_MONTH);
   }
 
-  /** Looks ahead once more, only to doubt this ending. */
-  private beginRareOrders({ at, outlooks }: Ending): void {
-    this.beforePause = outlooks;
-    this.skippedAt = at;
+  private beginLastTries(world: World, ending: Ending): void {
+    this.lastTries.begin(world, ending);
+    this.skippedAt = ending.at;
     this.start = null;
     this.rounds = 0;
-    this.rareOrders.isOn = true;
+  }
+
+  private findPeriod(): number {
+    const known = this.falseClaims.map((name) => this.context.findOutlook(name));
+    return known.every((one) => one === 'stays false') ? EXTREME_EVENTS.short : EXTREME_EVENTS.long;
   }
 
   /** True if this many events have repeated both their steps and the phases of their timers. */
@@ -367,20 +357,22 @@ export class EndPlanner {
   }
 
   /** Judges each claim by the second half of the look ahead. */
-  private conclude(world: World, now: Micros): Ending & { outlooks: Map<string, Outlook> } {
-    const { events } = world;
+  private conclude(world: World, now: Micros): Ending {
+    const [{ events }, { lastTries }] = [world, this];
+    const middle = ((this.start ?? events) + events) / 2;
+    if (lastTries.ending) {
+      const recovered = [...this.courses].flatMap(([name, { held }]) =>
+        held >= middle ? name : [],
+      );
+      return (lastTries.ending = doubt(lastTries.ending, recovered));
+    }
     const maySettle = this.looksAhead && !this.rareTimers.isProgressing(world);
     const isLoop = this.repetition.hasLasted(world, LIMITS.short);
-    const middle = ((this.start ?? events) + events) / 2;
     const outlooks = new Map<string, Outlook>();
     for (const [name, { changed, held }] of this.courses) {
-      const before = this.beforePause?.get(name);
       const isSteady = () =>
         maySettle && changed < middle && (isLoop || !this.mayProgress(world, true));
-      const own = held >= middle ? 'recovers' : isSteady() ? 'stays false' : 'undecided';
-      // No real run has such a pause or such timing, so neither proves a recovery.
-      const isDoubted = before === 'stays false' && own === 'recovers';
-      outlooks.set(name, isDoubted ? 'undecided' : (before ?? own));
+      outlooks.set(name, held >= middle ? 'recovers' : isSteady() ? 'stays false' : 'undecided');
     }
     const { routine, isEndless, work } = this;
     const [isAtLimit, hopeless] = [this.isAtLimit(world), this.hopeless ?? []];

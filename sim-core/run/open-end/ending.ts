@@ -54,7 +54,7 @@ export interface Precedents {
   findOutlook(claim: string): Outlook | undefined;
 }
 
-export interface PlannerContext extends Precedents, Pick<OpenEnd, 'isFull'> {
+export interface PlannerContext extends Precedents, Pick<OpenEnd, 'measureScripts'> {
   /** Only a copy that looks ahead has one. */
   readonly growth: GrowthWatcher | undefined;
 }
@@ -62,4 +62,12 @@ export interface PlannerContext extends Precedents, Pick<OpenEnd, 'isFull'> {
 export interface EndClaim {
   readonly claim: Claim;
   readonly monitor: Monitor;
+}
+
+/** Returns the ending without the certainty that these claims stay false. */
+export function doubt(ending: Ending, claims: readonly string[]): Ending {
+  const outlooks = new Map(ending.outlooks);
+  for (const name of claims)
+    if (outlooks.get(name) === 'stays false') outlooks.set(name, 'undecided');
+  return { ...ending, outlooks };
 }

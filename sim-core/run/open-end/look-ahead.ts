@@ -20,13 +20,13 @@ export function createEndClaims({ claims }: OpenEnd): EndClaim[] {
 
 /** @param copy null for the run itself, which does not look ahead */
 export function createPlanner(
-  { ends = 0, openEnd: { isFull } }: OpenCluster,
+  { ends = 0, openEnd: { measureScripts } }: OpenCluster,
   claims: readonly EndClaim[],
   precedents: Precedents,
   copy: { readonly growth: GrowthWatcher | undefined } | null,
 ): EndPlanner {
   const growth = copy?.growth;
-  return new EndPlanner(ends, claims, { ...precedents, isFull, growth }, copy !== null);
+  return new EndPlanner(ends, claims, { ...precedents, measureScripts, growth }, copy !== null);
 }
 
 export function toRecorder({ work }: EndPlanner, claims: readonly EndClaim[]): Recorder {
@@ -62,7 +62,8 @@ export function lookAhead(
   const claims = createEndClaims(cluster.openEnd);
   const growth = claims.length > 0 ? cluster.watchGrowth?.() : undefined;
   const planner = createPlanner(cluster, claims, precedents, { growth });
-  const { repetition, rareTimers, rareOrders, phases } = planner;
+  const { repetition, rareTimers, phases } = planner;
+  const rareOrders = planner.lastTries.orders;
   const spec = createWorld([
     toRecorder(planner, claims),
     { event: (one) => repetition.see(one) },

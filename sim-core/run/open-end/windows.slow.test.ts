@@ -63,3 +63,16 @@ it('doubts a window on a clock', () => {
   const isOpen = 'me.now() > me.state.at + 50 && me.now() < me.state.at + 50.002';
   expect(judge(toDoor(code, isOpen))).toBe('unknown');
 });
+
+it('tries a window of a script that is close to its limit of waits', () => {
+  const code = `s.run((me) => { while (true) { me.sleep(50); ${WINDOW} } });
+    m.repeat((me) => { me.sleep([0, 100]); me.send(s, 'try'); });`;
+  expect(judge(toDoor(code))).toBe('unknown');
+});
+
+it('takes the failure of a script at that limit for no recovery', () => {
+  const code = `m.run((me) => { while (true) { me.sleep(10); me.send(s, 'beat'); } });
+    s.on('beat', (me) => me.setTimer('silence', 200));
+    s.onTimer('silence', (me) => me.send(m, 'in'));`;
+  expect(judge(toDoor(code))).toBe('violated');
+});
