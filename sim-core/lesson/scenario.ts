@@ -248,9 +248,9 @@ export interface Cluster {
   readonly beyondEnd?: OpenEnd | undefined;
   /**
    * For a user's protocol: tells a slow job from a counter that only counts (`run/growth/`).
-   * @param ignored the share of the steps that it does not judge, by default the first half
+   * @param judged the share of the steps that it judges, by default the second half
    */
-  readonly watchGrowth?: ((ignored?: number) => GrowthWatcher) | undefined;
+  readonly watchGrowth?: ((judged?: number) => GrowthWatcher) | undefined;
   /** Minimum duration. The run continues even if it is idle, and blocked callers keep waiting. */
   readonly lasts?: Micros;
   /** Duration of a disk sync. Defaults to zero. */

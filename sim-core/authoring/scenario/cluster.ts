@@ -62,7 +62,7 @@ export function createCluster(build: Build, tracer: LineTracer | null): Cluster 
       ? { openEnd: createOpenEnd(build, claims) }
       : looksBeyondEnd && { beyondEnd: createOpenEnd(build, []) }),
     ...(readTests &&
-      !declaration.hasOldRules && { watchGrowth: (ignored) => new Growth(readTests, ignored) }),
+      !declaration.hasOldRules && { watchGrowth: (judged) => new Growth(readTests, judged) }),
     // A typical message then takes half a second.
     live: { pace: Math.max(low + high, MIN_PACE), settles: duration },
     ...(syncLatency && { disks: syncLatency }),

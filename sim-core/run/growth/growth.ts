@@ -58,15 +58,15 @@ export class Growth implements GrowthWatcher {
   private asked: Choice | null = null;
   private count = 0;
 
-  /** @param ignored the share of the steps that counts as the first half */
+  /** @param judged the share of the steps that it judges, here called the second half */
   constructor(
     private readonly readTests: (observations: Observations) => TestReport,
-    private readonly ignored = 1 / 2,
+    private readonly judged = 1 / 2,
   ) {}
 
   /** The first step of the second half. */
   private get start(): number {
-    return this.count * this.ignored;
+    return this.count * (1 - this.judged);
   }
 
   watch(stepper: Stepper): Stepper {
@@ -121,7 +121,7 @@ export class Growth implements GrowthWatcher {
       steps.sort((a, b) => a.index - b.index);
       hasGrowingTimer ||= this.hasGrowingTimer(steps);
       const drawing = [...kinds.values()].filter((one) => this.listRecent(one).some(isRandom));
-      const counts = [...kinds.values()].map((one) => one.count / 2);
+      const counts = [...kinds.values()].map((one) => one.count * this.judged);
       const loose = extremes.listLoose(this.start);
       const makesChoices = steps.some(({ input }) => 'choices' in readAnswers(input));
       const isLoose = (field: string) => makesChoices || loose.has(field);
@@ -136,7 +136,7 @@ export class Growth implements GrowthWatcher {
       for (const points of this.follow(steps, readClocks))
         clocks.push({ ...findCourse(points, 0), steps: node.cycle });
       seen.tries = Math.min(seen.tries, countTries([...kinds.values()], this.start));
-      seen.draws = Math.min(seen.draws, ...drawing.map(({ count }) => count / 2));
+      seen.draws = Math.min(seen.draws, ...drawing.map(({ count }) => count * this.judged));
       for (const points of this.follow(steps, listJournals)) {
         const iterations = findCourse(points, Infinity).change / ENTRIES_PER_ITERATION;
         if (iterations > 0) seen.iterations = Math.min(seen.iterations, iterations);

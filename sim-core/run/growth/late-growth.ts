@@ -10,16 +10,20 @@ export class LateGrowth {
   lasts: Micros = 0;
   readonly recorder: Recorder = {
     event: ({ index, at }) => {
-      if (index >= this.from) this.lasts = at - (this.start ??= at);
+      if (this.from !== null && index >= this.from) this.lasts = at - (this.start ??= at);
     },
   };
   private start: Micros | null = null;
 
-  /** @param from the first event to watch */
+  /** @param from the first event to watch, or null to wait for `begin` */
   constructor(
     private readonly growth: GrowthWatcher | undefined,
-    public from: number,
+    private from: number | null,
   ) {}
+
+  begin(): void {
+    this.from = 0;
+  }
 
   watch(stepper: Stepper): Stepper {
     const watched = this.growth?.watch(stepper) ?? stepper;

@@ -13,6 +13,7 @@ import type { World } from '../../kernel/world.ts';
 import { Load } from '../growth/load.ts';
 import { describeReads } from '../open-end/describe-reads.ts';
 import { applyTiming } from '../open-end/extreme-timing.ts';
+import { Novelty } from '../open-end/novelty.ts';
 import { RareOrders } from '../open-end/rare-orders.ts';
 import { RareTimers } from '../open-end/rare-timers.ts';
 import { createWorldSpec } from './judge-lasso.ts';
@@ -20,8 +21,8 @@ import type { LassoCluster } from './repeat-loop.ts';
 
 export interface LongRun {
   /**
-   * If the claim is still false, the run's second half may suggest a recovery: a field that the
-   * claim reads `changes`, or the run `waits` for one timer, or for more rounds of a rare one. An
+   * If the claim is still false, the run's second half may suggest a recovery: what the claim
+   * reads `changes` to new values, or the run `waits` for one timer, or for more rounds of a rare one. An
    * `invalid` run cannot take its steps, or ends with an error in the claim's code.
    */
   readonly result: 'recovers' | 'stays false' | 'changes' | 'waits' | 'invalid';
@@ -97,8 +98,7 @@ class Watcher {
   private first: number | null = null;
   private due = 0;
   private readonly load = new Load();
-  /** The values that the claim has read in the middle of the run. */
-  private middle: string | null = null;
+  private readonly reads = new Novelty();
 
   constructor(
     private readonly monitor: Monitor,
@@ -119,9 +119,8 @@ class Watcher {
     const { monitor, length } = this;
     this.due = Math.min(length, done * GROWTH + 1);
     if (monitor.verdict({ events, cut: false }).outcome === 'holds') return false;
-    if (done < length / 2) return true;
-    const values = describeReads(world, monitor);
-    this.isSteady &&= values === (this.middle ??= values);
+    const isNew = this.reads.isNew(describeReads(world, monitor));
+    if (isNew && done > (GROWTH * length) / 2) this.isSteady = false;
     if (done < length) return true;
     const timers = nodes.flatMap(({ parts }) => parts.flatMap(armedTimers));
     this.isWaiting = timers.some(({ set }) => set < events - length / 2);

@@ -8,12 +8,13 @@ import type { Stepper } from '../../kernel/stepper.ts';
 import type { World } from '../../kernel/world.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
 import { toFarLimits, type FarLimit } from './far-limits.ts';
+import { Novelty } from './novelty.ts';
 import { skipTime } from './slow-work.ts';
 
 /** The events of one measurement. */
 const PERIOD = 400;
 
-const MAX_PERIODS = 40;
+const MAX_PERIODS = 80;
 
 /** The copy runs through a limit that is at most this many periods away. */
 const NEAR = { clock: 2, counter: 10 };
@@ -24,6 +25,9 @@ const SHARE = 0.9;
 /** A limit that has been passed this often is routine. */
 const ROUTINE = 2;
 
+/** This many passes do not count for that if they lead to new states. */
+const MAX_NEWS = 6;
+
 export class Deadlines {
   /** The limits that the copy has not passed. Null until it has passed all that it can. */
   left: readonly FarLimit[] | null = null;
@@ -31,6 +35,10 @@ export class Deadlines {
   private periods = 0;
   private wasQuiet = false;
   private readonly passes = new Map<object, number>();
+  private readonly states = new Novelty();
+  private news = 0;
+  /** The limit that the copy has just run through. */
+  private lastPass: object | null = null;
   /** The deadline of the last skip, and the time beyond which it has receded. */
   private target: { readonly site: object; readonly by: Micros } | null = null;
 
@@ -57,6 +65,7 @@ export class Deadlines {
     const period = (this.period ??= { at: now, events, growth: this.createGrowth() });
     if (events < period.events + PERIOD) return Math.max(now + 1, world.queue.earliest() ?? now);
     this.period = null;
+    this.countPass(world);
     const lasts = now - period.at;
     const limits = this.listAhead(period.growth, now, lasts);
     const isNear = ({ wait, isClock }: FarLimit) =>
@@ -72,13 +81,21 @@ export class Deadlines {
     }
     const { site, wait } = next;
     if (isNear(next)) {
-      this.passes.set(site, (this.passes.get(site) ?? 0) + 1);
+      this.lastPass = site;
       return now + Math.ceil(wait / SHARE) + ms(1);
     }
     const until = Math.max(now + 1, Math.min(due, now + Math.floor(wait * SHARE)));
     this.target = { site, by: now + 1.5 * wait };
     skipTime(world, now, until);
     return until;
+  }
+
+  private countPass(world: World): void {
+    const { lastPass, passes } = this;
+    const isNews = this.states.hasNewShape(world) && this.news < MAX_NEWS;
+    this.lastPass = null;
+    if (lastPass && isNews) this.news++;
+    else if (lastPass) passes.set(lastPass, (passes.get(lastPass) ?? 0) + 1);
   }
 
   /** Lists the limits that are not yet routine, the nearest first. */

@@ -1,8 +1,9 @@
 /** The timers and messages that have led to each pending one, and how far their times may vary. */
-import { getOrAdd } from '../../base/get-or-add.ts';
 import { getFields } from '../../base/fields.ts';
+import { getOrAdd } from '../../base/get-or-add.ts';
 import type { Range } from '../../base/integers.ts';
 import type { Micros } from '../../base/time.ts';
+import type { QueueEntry } from '../../kernel/event-queue.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
@@ -16,7 +17,17 @@ export interface Delay {
   /** A message has none until it has been looked up. */
   length: Micros | null;
   /** Only for a timer with a declared range. */
-  range: Range | null;
+  range?: Range;
+  /** Only once it has ended. */
+  end?: NodeStep;
+}
+
+/** A step, and its neighbours among the steps of its node. */
+export interface NodeStep {
+  readonly time: Micros;
+  readonly delay: Delay | undefined;
+  readonly previous: NodeStep | undefined;
+  next?: NodeStep;
 }
 
 /** The lengths of a label that are kept. */
@@ -28,6 +39,8 @@ const CONSTANT_SHARE = 0.2;
 const MAX_CAUSES = 64;
 
 export class Delays {
+  /** By the node's index. */
+  readonly lastSteps = new Map<number, NodeStep>();
   /** By event: the last delay before it, or the one that it starts. */
   private readonly byEvent = new Map<number, Delay>();
   private readonly samples = new Map<string, Micros[]>();
@@ -36,9 +49,17 @@ export class Delays {
     const last = this.byEvent.get(cause);
     if (kind !== 'timerSet' && kind !== 'send') return void (last && this.byEvent.set(index, last));
     const label = `${kind} ${node} ${peer} ${type}`;
-    const delay = { label, start: at, cause: last, length: null, range: null };
+    const delay = { label, start: at, cause: last, length: null };
     this.byEvent.set(index, delay);
     if (kind === 'timerSet') this.measure(delay, Number(getFields(data)['length']));
+  }
+
+  /** Takes the entry that is performed next. */
+  addStep({ at, target, action }: QueueEntry<PendingAction>): void {
+    const step = { time: at, delay: this.lookUp(action), previous: this.lastSteps.get(target) };
+    if (step.previous) step.previous.next = step;
+    if (step.delay) step.delay.end = step;
+    this.lastSteps.set(target, step);
   }
 
   /** Returns the delay that ends with this action, and notes what only the action shows. */
@@ -54,24 +75,20 @@ export class Delays {
     return delay;
   }
 
-  /** Lists the delay that ends with this action, and then those that have led to it. */
-  listCauses(action: PendingAction): Delay[] {
-    const causes: Delay[] = [];
-    for (let one = this.lookUp(action); one && causes.length < MAX_CAUSES; one = one.cause)
-      causes.push(one);
-    return causes;
+  /** Returns the changes of length that a delay's range allows, or null if it is fixed. */
+  findSlack({ label, length, range }: Delay): Range | null {
+    if (length === null) return null;
+    const { low, high } = range ?? this.findRange(label, length);
+    return low < high ? { low: low - length, high: high - length } : null;
   }
 
-  /** Returns the lengths that a delay could have had instead, or null if it is fixed. */
-  findRange({ label, length, range }: Delay): Range | null {
-    if (range || length === null) return range;
-    // The network or the code has computed it. All sleeps of a script have one label.
+  /** For a length that the network or the code has computed. A script's sleeps have one label. */
+  private findRange(label: string, length: Micros): Range {
     const samples = this.samples.get(label) ?? [];
-    const groups = [...Map.groupBy(samples, (one) => one).values()];
-    const rare = groups.filter((one) => one.length < CONSTANT_SHARE * samples.length).flat();
-    const isConstant = samples.includes(length) && !rare.includes(length);
-    if (isConstant || rare.length === 0) return null;
-    return { low: Math.min(...rare, length), high: Math.max(...rare, length) };
+    const isRare = (alike: readonly Micros[]) => alike.length < CONSTANT_SHARE * samples.length;
+    if (!isRare(samples.filter((one) => one === length))) return { low: length, high: length };
+    const rare = [...Map.groupBy(samples, (one) => one).values()].filter(isRare).flat();
+    return { low: Math.min(length, ...rare), high: Math.max(length, ...rare) };
   }
 
   private measure(delay: Delay, length: Micros): void {
@@ -79,4 +96,26 @@ export class Delays {
     const samples = getOrAdd(this.samples, delay.label, () => []);
     if (samples.length < MAX_SAMPLES) samples.push(length);
   }
+}
+
+/** Lists a delay, and then those that have led to it. */
+export function listCauses(delay: Delay | undefined): Delay[] {
+  const causes: Delay[] = [];
+  for (let one = delay; one && causes.length < MAX_CAUSES; one = one.cause) causes.push(one);
+  return causes;
+}
+
+/**
+ * Narrows the changes of a delay, so that no step that it has led to passes another step of its
+ * node. A read therefore stays before the write that followed it.
+ * @param results the delay, and those that it has led to
+ */
+export function keepPastOrder(slack: Range, delay: Delay, results: readonly Delay[]): Range {
+  const isFixed = (step: NodeStep) => !listCauses(step.delay).includes(delay);
+  let { low, high } = slack;
+  for (const { time, previous, next } of results.flatMap(({ end }) => end ?? [])) {
+    if (previous && isFixed(previous)) low = Math.max(low, previous.time - time);
+    if (next && isFixed(next)) high = Math.min(high, next.time - time);
+  }
+  return { low, high };
 }

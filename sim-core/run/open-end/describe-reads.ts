@@ -1,4 +1,4 @@
-/** What a violated claim has read, as a text. While that text changes, the claim may recover. */
+/** What a violated claim has read, as a text. While that text is new, the claim may recover. */
 import { canonical } from '../../base/json.ts';
 import type { Monitor } from '../../checkers/claim.ts';
 import { viewNode } from '../../kernel/view-world.ts';

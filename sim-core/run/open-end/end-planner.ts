@@ -7,7 +7,7 @@
  *
  * Otherwise a copy of the run looks ahead, so that the run itself stays short. The copy applies the
  * model checker's rules of recovery (`explore/recovery/`). A claim that it leaves false is violated
- * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads only steady values,
+ * if the copy is in an exact loop (`repetition.ts`). So is a claim that reads no new values,
  * if neither a long timer nor a long pause makes it true, no rare timer is making progress
  * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`). In both cases, it must
  * also stay false in rare orders and with extreme timing (`last-tries.ts`).
@@ -21,6 +21,7 @@ import { describeReads } from './describe-reads.ts';
 import { doubt, type EndClaim, type Ending, type Outlook, type PlannerContext } from './ending.ts';
 import { EXTREME_EVENTS } from './extreme-timing.ts';
 import { LastTries } from './last-tries.ts';
+import { Novelty } from './novelty.ts';
 import { Phases } from './phases.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
@@ -64,8 +65,8 @@ export class EndPlanner {
   private falseClaims: readonly string[] = [];
   /** The first time at which exactly these claims were false. */
   private readonly firstTimes = new Map<string, Micros>();
-  /** By claim: what it read last, and the number of events at its last change and truth. */
-  private readonly courses = new Map<string, { reads: string; changed: number; held: number }>();
+  /** By claim: what it has read, and the number of events at its last news and truth. */
+  private readonly courses = new Map<string, { reads: Novelty; changed: number; held: number }>();
   /** The number of events at which the look ahead began, or began again after slow work. */
   private start: number | null = null;
   private examinesAt = 0;
@@ -190,10 +191,11 @@ export class EndPlanner {
     this.falseClaims = this.claims.flatMap(({ claim: { name }, monitor }) => {
       const { outcome, code } = monitor.verdict({ events, cut: false });
       const isFalse = outcome === 'violated' && code !== 'claim-error';
-      const course = this.courses.get(name) ?? { reads: '', changed: events, held: -1 };
-      const reads = isFalse && this.looksAhead ? describeReads(world, monitor) : '';
-      const changed = reads === course.reads ? course.changed : events;
-      this.courses.set(name, { reads, changed, held: isFalse ? course.held : events });
+      const course = this.courses.get(name) ?? { reads: new Novelty(), changed: events, held: -1 };
+      if (!isFalse) course.held = course.changed = events;
+      else if (this.looksAhead && course.reads.isNew(describeReads(world, monitor)))
+        course.changed = events;
+      this.courses.set(name, course);
       return isFalse ? name : [];
     });
     const { disturbedAt } = this.work;
@@ -250,7 +252,8 @@ export class EndPlanner {
     const ahead = this.countAhead(world);
     const mayLoop = ahead >= LIMITS.least && world.events > (probe?.leastEvents ?? 0);
     const isLoop = mayLoop && this.isExactLoop(world, LIMITS.least);
-    const isOver = isLoop || ahead >= Math.max(LIMITS.short, 2 * toRest);
+    const hasRounds = probe?.followsRounds && this.rareTimers.isProgressing(world);
+    const isOver = isLoop || (!hasRounds && ahead >= Math.max(LIMITS.short, 2 * toRest));
     return isOver ? this.conclude(world, now) : this.goOn(world, now);
   }
 

@@ -4,6 +4,9 @@
  */
 import type { Micros } from '../../base/time.ts';
 import { createMonitors, type Claim } from '../../checkers/claim.ts';
+import type { QueueEntry } from '../../kernel/event-queue.ts';
+import type { PendingAction } from '../../kernel/perform.ts';
+import type { World } from '../../kernel/world.ts';
 import { isBound, runWorld } from '../../kernel/run-world.ts';
 import { NOT_STUCK, type GrowthWatcher, type OpenEnd } from '../../lesson/scenario.ts';
 import { LateGrowth } from '../growth/late-growth.ts';
@@ -12,9 +15,13 @@ import { SETTLING } from './end-planner.ts';
 import type { EndClaim } from './ending.ts';
 import { toFarLimits, type FarLimit } from './far-limits.ts';
 import { createEndClaims, feedClaims, type WorldFactory } from './look-ahead.ts';
+import { Novelty } from './novelty.ts';
 import { skipTime, SlowWork } from './slow-work.ts';
 
 const MAX_SKIPS = 8;
+
+/** A periodic timer gets more rounds until `quiet` in a row have led to nothing new. */
+const ROUNDS = { most: 12, quiet: 2 };
 
 /** A claim about the end gets this many times `SETTLING` to become true again. */
 const MAX_RETRIES = 3;
@@ -39,7 +46,7 @@ export const NO_WORK: FarWork = { threatened: [], limits: [] };
 /** A count that has got this far may have reached its limit without passing it. */
 const NEARLY_THERE = 0.9;
 
-/** A number with more steps belongs to the routine. One that has changed only once has no steps. */
+/** A number with more `steps` than the copy has rounds belongs to the routine. */
 const MAX_ROUND_STEPS = 10;
 
 export function followFarWork(
@@ -56,23 +63,26 @@ export function followFarWork(
   let falseClaims = endClaims;
   const isFalse = ({ monitor }: EndClaim, events: number) =>
     monitor.verdict({ events, cut: false }).outcome === 'violated';
-  const late = new LateGrowth(growth, Infinity);
+  const late = new LateGrowth(growth, null);
+  const rounds = new Rounds(work);
   const spec = createWorld([monitors.recorder, feedClaims(endClaims, work), late.recorder]);
   const { events, ended } = runWorld({
     ...spec,
     stepper: late.watch(deadlines?.watch(spec.stepper) ?? spec.stepper),
     ends,
     postponeEnd(world, now) {
-      late.from = 0;
+      late.begin();
       const patience = hasWaited ? 0 : work.findPatience();
       hasWaited = true;
       if (patience > SETTLING) return now + patience;
       const [due] = work.listDue(world, now);
       const next = deadlines?.plan(world, now, due?.at ?? Infinity) ?? null;
       if (next !== null) return next;
-      if (due && skips++ < MAX_SKIPS) {
-        if (due.at - now > SETTLING) skipTime(world, now, due.at);
-        return due.at + SETTLING;
+      const until = due && skips++ < MAX_SKIPS ? due.at : rounds.findNext(world, now);
+      if (until !== undefined) {
+        rounds.seeSkip(until - now);
+        if (until - now > SETTLING) skipTime(world, now, until);
+        return until + SETTLING;
       }
       falseClaims = falseClaims.filter((one) => isFalse(one, world.events));
       return falseClaims.length > 0 && retries++ < MAX_RETRIES ? now + SETTLING : now;
@@ -85,6 +95,30 @@ export function followFarWork(
     ...lasting.map(({ claim }) => claim.name),
   ];
   return { threatened, limits: ended === 'quiet' ? [] : listRoundLimits(late) };
+}
+
+/** Further rounds of the periodic timers that the copy has skipped to. */
+class Rounds {
+  private readonly states = new Novelty();
+  private shortestSkip: Micros = Infinity;
+  private count = 0;
+  private quiet = 0;
+
+  constructor(private readonly work: SlowWork) {}
+
+  seeSkip(length: Micros): void {
+    if (length > SETTLING) this.shortestSkip = Math.min(this.shortestSkip, length);
+  }
+
+  findNext(world: World, now: Micros): Micros | undefined {
+    this.quiet = this.states.hasNewShape(world) ? 0 : this.quiet + 1;
+    if (this.quiet >= ROUNDS.quiet || this.count++ >= ROUNDS.most) return undefined;
+    const isFar = ({ at, action }: QueueEntry<PendingAction>) =>
+      action.happens === 'timer' &&
+      at - now > this.shortestSkip / 2 &&
+      !this.work.isRestarted(action.set, now);
+    return world.queue.first(isFar)?.at;
+  }
 }
 
 function listRoundLimits(late: LateGrowth): FarLimit[] {

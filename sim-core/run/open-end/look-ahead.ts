@@ -68,7 +68,8 @@ export function lookAhead(
     toRecorder(planner, claims),
     { event: (one) => repetition.see(one) },
     { event: (one) => phases.see(one) },
-    ...(claims.length > 0 ? [rareTimers.recorder, rareOrders.recorder] : []),
+    ...(claims.length > 0 ? [rareOrders.recorder] : []),
+    ...(claims.length > 0 || precedents.probe().followsRounds ? [rareTimers.recorder] : []),
   ]);
   const found: { ending?: Ending; world?: World } = {};
   const { ended, events } = runWorld({

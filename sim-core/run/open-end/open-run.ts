@@ -124,7 +124,7 @@ export class OpenRun implements OpenEndedRun {
     const watched = claims.filter(
       ({ name, kind }) => kind === 'always' || (kind === 'never' && this.isRare(name)),
     );
-    const growth = this.isTrial ? undefined : watchGrowth?.(0);
+    const growth = this.isTrial ? undefined : watchGrowth?.(1);
     return followFarWork(watched, openEnd, this.createWorld, { ends, deadlines, growth });
   }
 

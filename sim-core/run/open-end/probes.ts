@@ -151,7 +151,10 @@ function passLimits(
   watch: Watch,
 ): LongFindings {
   const follow = (maxEventsToRest: number, from: number) =>
-    runProbe({ ...openEnd, maxEventsToRest }, getFactory, watch, from);
+    runProbe({ ...openEnd, maxEventsToRest }, getFactory, watch, {
+      from,
+      followsRounds: most === MAX_SHARED_EVENTS,
+    });
   const first = follow(usual, 0);
   const passed = new Set<object>();
   const far: FarLimit[] = [];
@@ -193,7 +196,7 @@ function runProbe(
   openEnd: OpenEnd,
   getFactory: (cluster: Cluster) => WorldFactory,
   watch: Watch,
-  from: number,
+  { from, followsRounds }: { readonly from: number; readonly followsRounds: boolean },
 ): Findings {
   const cluster = { ...openEnd.createCluster(), openEnd: { ...openEnd, claims: [] } };
   const endClaims = createEndClaims(openEnd);
@@ -214,7 +217,7 @@ function runProbe(
       probe: () => {
         const fall = relapses.findLastFall();
         const eventsToRest = Math.max(openEnd.maxEventsToRest / 2, fall);
-        return { eventsToRest, leastEvents: 2 * fall, violatesBy: 0, habits: null };
+        return { eventsToRest, leastEvents: 2 * fall, followsRounds, violatesBy: 0, habits: null };
       },
     },
     growth,

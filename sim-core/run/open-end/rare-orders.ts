@@ -3,36 +3,33 @@
  * A claim may need a request to arrive in a window of a few microseconds, whereas random draws give
  * each order only its share of the time.
  *
- * This lets other timers and messages overtake the next one. It changes one earlier random delay
- * within its range, and moves all that is pending as a result of that delay. A timeout and the
- * reply to its request therefore keep their order, unless the latency can change it. What has
- * already happened stays as it is, so the result is no real run.
+ * This lets other timers and messages overtake the next one. It changes an earlier random delay,
+ * and moves all that is pending as a result of that delay. A timeout and the reply to its request
+ * therefore keep their order, unless the latency can change it. The clocks that nodes have already
+ * read stay as they are, so the result is no real run.
  */
 import { getOrAdd } from '../../base/get-or-add.ts';
-import { uniformBelow } from '../../base/integers.ts';
+import { uniformBelow, type Range } from '../../base/integers.ts';
 import { at, type Micros } from '../../base/time.ts';
 import type { QueueEntry } from '../../kernel/event-queue.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import type { World } from '../../kernel/world.ts';
-import { Delays, type Delay } from './delays.ts';
+import { Delays, keepPastOrder, listCauses, type Delay } from './delays.ts';
 
 type Entry = QueueEntry<PendingAction>;
 
 /** The turns of one kind of timer or message at the head of the queue. */
 interface Turns {
-  count: number;
-  /** Those of them in which something has overtaken it. */
+  tried: number;
   overtaken: number;
   /** The longest time since the previous step of its node. */
   longestGap: Micros;
 }
 
-/** How far a delay may be from its drawn length. */
-interface Slack {
+/** The changes of length that a delay allows. */
+interface Slack extends Range {
   readonly delay: Delay;
-  readonly least: Micros;
-  readonly most: Micros;
 }
 
 interface Move {
@@ -40,7 +37,6 @@ interface Move {
   readonly by: Micros;
 }
 
-/** For each kind: the turns in which to try, and those in which to overtake it. */
 const MAX_TURNS = { tried: 100, overtaken: 30 };
 
 /** A message may need this many steps to get to the window. */
@@ -49,11 +45,14 @@ const MAX_OVERTAKES = 8;
 /** Later entries do not overtake. */
 const MAX_RIVALS = 50;
 
-/** A window is brief if it is this many times shorter than the time before it. */
+/** A gap between two steps is brief if another time is this many times longer. */
 const BRIEF = 20;
 
-/** Other turns are used only once in this many. They would leave nothing for the window. */
-const SPARING = 4;
+/**
+ * After a gap that is not brief, only one in this many turns is tried. Otherwise each request would
+ * overtake the step that opens a window, and none would be left for the step that closes it.
+ */
+const TURNS_PER_TRY = 4;
 
 export class RareOrders {
   isOn = false;
@@ -66,8 +65,6 @@ export class RareOrders {
   private readonly overtakes = new WeakMap<Entry, number>();
   /** How far each delay has been changed. */
   private readonly shifts = new WeakMap<Delay, Micros>();
-  /** By node: the time of its last step, and the gap before that step. */
-  private readonly lastSteps = new Map<number, { time: Micros; gap: Micros }>();
 
   /** Call this after each step. */
   reorder(world: World): void {
@@ -76,81 +73,90 @@ export class RareOrders {
     const delay = this.delays.lookUp(next.action);
     const move = delay && next.at > world.now ? this.takeTurn(world, next, delay) : undefined;
     if (move) this.apply(world, move);
-    const due = world.queue.peek() ?? next;
-    this.lastSteps.set(due.target, { time: due.at, gap: this.findGap(due) });
-  }
-
-  private findGap({ target, at: time }: Entry): Micros {
-    return time - (this.lastSteps.get(target)?.time ?? time);
+    this.delays.addStep(world.queue.peek() ?? next);
   }
 
   private takeTurn(world: World, next: Entry, { label, length }: Delay): Move | undefined {
+    const isTimer = next.action.happens === 'timer';
     // The sleeps of a script differ only in their lengths.
-    const kind = `${label} ${next.action.happens === 'timer' ? Math.clz32(length ?? 0) : ''}`;
-    const turns = getOrAdd(this.turns, kind, () => ({ count: 0, overtaken: 0, longestGap: 0 }));
+    const kind = `${label} ${isTimer ? Math.clz32(length ?? 0) : ''}`;
+    const turns = getOrAdd(this.turns, kind, () => ({ tried: 0, overtaken: 0, longestGap: 0 }));
     const overtakes = this.overtakes.get(next) ?? 0;
-    const draw = (key: string, count: number) =>
-      uniformBelow(count, world.choices.u32('overtake', key, world.events));
-    if (overtakes === 0) {
-      const gap = this.findGap(next);
-      turns.longestGap = Math.max(turns.longestGap, gap);
-      const isBrief = BRIEF * gap < (this.lastSteps.get(next.target)?.gap ?? 0);
-      if (!isBrief && draw('turn', SPARING) > 0) return;
-      if (++turns.count > MAX_TURNS.tried || turns.overtaken >= MAX_TURNS.overtaken) return;
-    }
-    if (overtakes >= MAX_OVERTAKES) return;
-    const isWindow = next.action.happens === 'timer' && turns.count > 1;
-    const moves = this.listMoves(world, next, isWindow ? turns.longestGap : Infinity);
+    if (overtakes === 0 ? !this.beginTurn(world, next, turns) : overtakes >= MAX_OVERTAKES) return;
+    // The first gap may be short by chance.
+    const gap = isTimer && turns.tried > 1 ? turns.longestGap : Infinity;
+    const moves = this.listMoves(world, next, gap);
     if (moves.length === 0) return;
     this.overtakes.set(next, overtakes + 1);
     if (overtakes === 0) turns.overtaken++;
-    return moves[draw('move', moves.length)];
+    return moves[draw(world, 'move', moves.length)];
   }
 
-  /** @param window the length of the window that the next entry closes */
-  private listMoves({ queue }: World, next: Entry, window: Micros): Move[] {
+  /** Returns true if the turn is tried. */
+  private beginTurn(world: World, next: Entry, turns: Turns): boolean {
+    const { time = next.at, previous } = this.delays.lastSteps.get(next.target) ?? {};
+    turns.longestGap = Math.max(turns.longestGap, next.at - time);
+    if (turns.tried >= MAX_TURNS.tried || turns.overtaken >= MAX_TURNS.overtaken) return false;
+    const isBrief = BRIEF * (next.at - time) < time - (previous?.time ?? time);
+    const isTried = isBrief || draw(world, 'turn', TURNS_PER_TRY) === 0;
+    if (isTried) turns.tried++;
+    return isTried;
+  }
+
+  /** @param gap the longest one that such an entry has ended */
+  private listMoves({ queue }: World, next: Entry, gap: Micros): Move[] {
     const rivals = queue.pending().slice(0, MAX_RIVALS);
-    const causes = rivals.map(({ action }) => this.delays.listCauses(action));
+    const causes = rivals.map((one) => this.listCauses(one));
     const seen = new Set<Delay>();
     return rivals.flatMap((entry, index) => {
       const own = causes[index] ?? [];
       // An earlier entry would move along with this one, and into the past.
-      const slacks = this.listSlacks(own, window).filter(({ delay }) => !seen.has(delay));
+      const slacks = this.listSlacks(own, gap).filter(({ delay }) => !seen.has(delay));
       for (const one of own) seen.add(one);
-      return slacks.flatMap(({ delay, least, most }) => {
+      return slacks.flatMap(({ delay, ...slack }) => {
+        const { low, high } = keepPastOrder(slack, delay, own.slice(0, own.indexOf(delay) + 1));
         const others = rivals.filter((_, other) => !causes[other]?.includes(delay));
         const changes =
           entry === next ? others.map((one) => one.at - next.at + 1) : [next.at - entry.at - 1];
         const shift = this.shifts.get(delay) ?? 0;
-        const allowed = changes.filter((by) => shift + by >= least && shift + by <= most);
+        const allowed = changes.filter((by) => shift + by >= low && shift + by <= high);
         return allowed.map((by) => ({ delay, by }));
       });
     });
   }
 
   /**
-   * Lists the random delays of a loop's last round. Those of its earlier rounds add up to any
-   * phase, however narrow their range is, so the loop may meet any brief window.
+   * Lists the random delays of a loop's last round, within their ranges. Those of its earlier
+   * rounds add up to any phase, however narrow their ranges are. To meet a brief gap, the first of
+   * them may therefore change by a whole round.
    */
-  private listSlacks(causes: readonly Delay[], window: Micros): Slack[] {
+  private listSlacks(causes: readonly Delay[], gap: Micros): Slack[] {
     const slacks: Slack[] = [];
     for (const delay of causes) {
-      const range = this.delays.findRange(delay);
-      if (!range || delay.length === null) continue;
+      const slack = this.delays.findSlack(delay);
+      if (!slack) continue;
       const again = slacks.find((one) => one.delay.label === delay.label);
       if (again) {
         const round = again.delay.start - delay.start;
-        return round > BRIEF * window ? [...slacks, { delay, least: -round, most: round }] : slacks;
+        return round > BRIEF * gap ? [...slacks, { delay, low: -round, high: round }] : slacks;
       }
-      slacks.push({ delay, least: range.low - delay.length, most: range.high - delay.length });
+      slacks.push({ delay, ...slack });
     }
     return slacks;
+  }
+
+  private listCauses({ action }: Entry): Delay[] {
+    return listCauses(this.delays.lookUp(action));
   }
 
   private apply({ queue }: World, { delay, by }: Move): void {
     this.shifts.set(delay, (this.shifts.get(delay) ?? 0) + by);
     queue.retime((entry) =>
-      this.delays.listCauses(entry.action).includes(delay) ? at(entry.at + by) : entry.at,
+      this.listCauses(entry).includes(delay) ? at(entry.at + by) : entry.at,
     );
   }
+}
+
+function draw({ choices, events }: World, key: string, count: number): number {
+  return uniformBelow(count, choices.u32('overtake', key, events));
 }

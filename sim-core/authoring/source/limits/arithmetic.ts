@@ -47,7 +47,7 @@ export class Arithmetic {
     const hasDrawn =
       (combinations === 1 || combinations <= draws / CHANCES) &&
       (tries === Infinity || this.odds.countStreakDraws() <= tries / CHANCES);
-    const hasHit = clocks.every(({ steps = 0 }) => this.windows.odds <= 1 + steps / CHANCES);
+    const hasHit = clocks.every(({ steps = 0 }) => this.windows.odds <= steps / CHANCES);
     return !this.hasOpenTest && hasDrawn && hasHit && [...this.lengths].every(fits);
   }
 
@@ -74,8 +74,10 @@ export class Arithmetic {
     this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
     const open = differences.filter((one) => !this.isSettled(one));
     this.hasOpenTest ||= open.length > 0;
-    for (const one of open) this.addCrossing(one, [...left, ...right], hasInitial(left, right));
-    for (const one of differences) this.windows.addTest(one, isEquality);
+    for (const one of open)
+      this.addCrossing(one, [...left, ...right], isIncidentalLimit(left, right));
+    for (const one of differences)
+      this.windows.addTest(one, findGreatest([...left, ...right]), isEquality);
     const drawn = differences.filter(
       ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
     );
@@ -97,7 +99,8 @@ export class Arithmetic {
   /** Returns the smaller or the greater value. */
   select(left: Value, right: Value): Value {
     const open = listDifferences(left, right, false).filter((one) => !hasPassed(one));
-    for (const one of open) this.addCrossing(one, [...left, ...right], hasInitial(left, right));
+    for (const one of open)
+      this.addCrossing(one, [...left, ...right], isIncidentalLimit(left, right));
     return [...left, ...right, ...(open.length > 0 ? [OPAQUE] : [])];
   }
 
@@ -206,11 +209,16 @@ function isTextLimit(limit: Value, value: Value): boolean {
   return listOwn(limit, 'size').length > 0 && !moves(limit) && moves(listOwn(value));
 }
 
-/** True if the greatest constant is in a variable that moving numbers replace, as in a minimum. */
-function hasInitial(...sides: Value[]): boolean {
-  const findGreatest = (side: Value) =>
-    Math.max(0, ...listOwn(side).map((one) => (isMoving(one) ? 0 : getDistance(one))));
+/** Returns the size of the greatest number that does not move. */
+function findGreatest(value: Value): number {
+  const constants = listOwn(value).filter((one) => !isMoving(one) && one.grain === undefined);
+  return Math.max(0, ...constants.map(getDistance));
+}
+
+/** True if the greatest constant is the end of a word, or an initial value as in a minimum. */
+function isIncidentalLimit(...sides: Value[]): boolean {
   const greatest = findGreatest(sides.flat());
+  if ([INT32, 2 * INT32].some((end) => Math.abs(greatest - end) <= 1)) return true;
   return sides.some((side) => moves(listOwn(side)) && findGreatest(side) === greatest);
 }
 

@@ -5,22 +5,35 @@
 import { getOrAdd } from '../../../base/get-or-add.ts';
 import type { Amount } from './value.ts';
 
+/**
+ * The samples do not show the range of an elapsed time. It is taken to reach its limit, and to be
+ * at least this many milliseconds.
+ */
+const LEAST_RANGE = 100;
+
+/** Every run hits a window with these odds, such as the band between two limits of a round trip. */
+const WIDE = 100;
+
 export class Windows {
+  /** The greatest ratio of an elapsed time's range to a narrow window in it, or 0. */
+  odds = 0;
   /** By elapsed time, which its noise identifies: how far from it each of its limits lies. */
   private readonly limits = new Map<number, number[]>();
-  /** The greatest ratio of an elapsed time's range to a window in it. */
-  odds = 1;
 
-  /** Takes the difference between the two sides of a comparison. */
-  addTest({ grain, low, high, change, noise }: Amount, isEquality: boolean): void {
-    const range = high - low + noise;
-    const isInReach = low - range <= 0 && high + range >= 0;
-    if (grain === undefined || change !== 0 || !isInReach || range === Infinity) return;
-    // A remainder's range ends at zero.
-    const others = getOrAdd(this.limits, noise, () => (noise === 0 ? [0] : []));
+  /**
+   * @param difference that of the two sides of a comparison
+   * @param constant the greatest one on either side
+   */
+  addTest(difference: Amount, constant: number, isEquality: boolean): void {
+    const { grain, low, high, change, noise } = difference;
+    if (grain === undefined || change !== 0 || high - low === Infinity) return;
+    const isRemainder = noise === 0;
+    const range = isRemainder ? high - low : Math.max(LEAST_RANGE, constant);
+    const others = getOrAdd(this.limits, noise, () => (isRemainder ? [0] : []));
     const limit = Math.min(Math.abs(low), Math.abs(high));
     const widths = others.map((other) => Math.abs(other - limit)).filter((one) => one > grain / 2);
-    this.odds = Math.max(this.odds, range / (isEquality ? grain : Math.min(...widths)));
+    const odds = range / (isEquality ? grain : Math.min(...widths));
+    if (odds > WIDE) this.odds = Math.max(this.odds, odds);
     others.push(limit);
   }
 }
