@@ -19,7 +19,11 @@ import { getLivenessModel, type MinimalModel } from '../../lesson/scenario.ts';
 import type { Continuation } from '../../reports/search.ts';
 import { verifyLasso } from '../../run/lasso/judge-lasso.ts';
 import { runLong, type LongRun, type LongRunOptions } from '../../run/lasso/long-run.ts';
-import { listExtremeTimings, EXTREME_EVENTS } from '../../run/open-end/extreme-timing.ts';
+import {
+  createQuietTiming,
+  listExtremeTimings,
+  EXTREME_EVENTS,
+} from '../../run/open-end/extreme-timing.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
@@ -116,9 +120,12 @@ export class Confirmer {
   }
 
   private recoversInRareOrder(claim: Claim, steps: readonly Step[]): boolean {
-    const run = (length: number) => this.runLong(claim, steps, length, { hasRareOrders: true });
-    const { result, hasSlowTimer } = run(EVENTS.short);
-    return result === 'recovers' || (hasSlowTimer && run(EVENTS.long).result === 'recovers');
+    const run = (length: number, timing = {}) =>
+      this.runLong(claim, steps, length, { ...timing, hasRareOrders: true });
+    const usual = run(EVENTS.short);
+    const quiet = run(EVENTS.short, { choices: createQuietTiming(keyedRng(this.seed)) });
+    if (usual.result === 'recovers' || quiet.result === 'recovers') return true;
+    return usual.hasSlowTimer && run(EVENTS.long).result === 'recovers';
   }
 
   /** True if the claim also stays false when every lease and deadline has passed. */

@@ -18,13 +18,15 @@ export interface Delay {
   length: Micros | null;
   /** Only for a timer with a declared range. */
   range?: Range;
+  /** How far its length has been changed. */
+  shift: Micros;
   /** Only once it has ended. */
   end?: NodeStep;
 }
 
 /** A step, and its neighbours among the steps of its node. */
 export interface NodeStep {
-  readonly time: Micros;
+  time: Micros;
   readonly delay: Delay | undefined;
   readonly previous: NodeStep | undefined;
   next?: NodeStep;
@@ -49,7 +51,7 @@ export class Delays {
     const last = this.byEvent.get(cause);
     if (kind !== 'timerSet' && kind !== 'send') return void (last && this.byEvent.set(index, last));
     const label = `${kind} ${node} ${peer} ${type}`;
-    const delay = { label, start: at, cause: last, length: null };
+    const delay = { label, start: at, cause: last, length: null, shift: 0 };
     this.byEvent.set(index, delay);
     if (kind === 'timerSet') this.measure(delay, Number(getFields(data)['length']));
   }
@@ -105,15 +107,18 @@ export function listCauses(delay: Delay | undefined): Delay[] {
   return causes;
 }
 
+/** Lists the steps from the end of a delay to the start of the first of these causes. */
+export function listSteps(causes: readonly Delay[], delay: Delay): NodeStep[] {
+  return causes.slice(0, causes.indexOf(delay) + 1).flatMap(({ end }) => end ?? []);
+}
+
 /**
- * Narrows the changes of a delay, so that no step that it has led to passes another step of its
- * node. A read therefore stays before the write that followed it.
- * @param results the delay, and those that it has led to
+ * Narrows the changes of a delay, so that none of the steps that it has led to passes another step
+ * of its node. A read therefore stays between the same two writes.
  */
-export function keepPastOrder(slack: Range, delay: Delay, results: readonly Delay[]): Range {
+export function keepOrder({ low, high }: Range, delay: Delay, steps: readonly NodeStep[]): Range {
   const isFixed = (step: NodeStep) => !listCauses(step.delay).includes(delay);
-  let { low, high } = slack;
-  for (const { time, previous, next } of results.flatMap(({ end }) => end ?? [])) {
+  for (const { time, previous, next } of steps) {
     if (previous && isFixed(previous)) low = Math.max(low, previous.time - time);
     if (next && isFixed(next)) high = Math.min(high, next.time - time);
   }

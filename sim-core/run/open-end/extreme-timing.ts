@@ -11,7 +11,7 @@ import type { Rule } from '../../network/rules.ts';
 const GREATEST_DRAW = 0xffff_ffff;
 
 /** The length of each period of extreme timing. A run with a precedent gets the shorter one. */
-export const EXTREME_EVENTS = { short: 500, long: 2500 };
+export const EXTREME_EVENTS = { short: 500, long: 2000 };
 
 /** A loop whose least delay is 0 would stop the time. It takes this many rounds at one instant. */
 const MAX_REPEATS = 10;
@@ -26,11 +26,16 @@ const either: Extreme = (draw) => (draw % 2) * GREATEST_DRAW;
 /** Returns the draws for each period of extreme timing. */
 export function listExtremeTimings(usual: Choices): Choices[] {
   return [
-    withTiming(usual, least, greatest),
+    createQuietTiming(usual),
     withTiming(usual, least, least),
     withTiming(usual, greatest, least),
     withTiming(usual, either, either),
   ];
+}
+
+/** Rare orders bring loops together, and their longest timers then leave the longest silence. */
+export function createQuietTiming(usual: Choices): Choices {
+  return withTiming(usual, least, greatest);
 }
 
 /** From now on, no message is lost by chance. */

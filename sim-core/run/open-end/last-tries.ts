@@ -1,14 +1,15 @@
 /**
- * The last stages of a look ahead that has left a claim false: one with rare orders, and then the
- * periods of extreme timing. No real run is like them, so they can only put an outlook in doubt.
+ * The last stages of a look ahead that has left a claim false: one with rare orders, one that adds
+ * the longest timers, and then the periods of extreme timing. No real run is like them, so they can
+ * only put an outlook in doubt.
  */
 import type { Choices } from '../../base/choices.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Ending } from './ending.ts';
-import { applyTiming, listExtremeTimings } from './extreme-timing.ts';
+import { applyTiming, createQuietTiming, listExtremeTimings } from './extreme-timing.ts';
 import { RareOrders } from './rare-orders.ts';
 
-/** What each stage may add to the scripts' load. All five stay below the scripts' limit. */
+/** What each stage may add to the scripts' load. All six stay below the scripts' limit. */
 const SCRIPT_SHARE = 0.05;
 
 /** The scripts are measured once in this many events. */
@@ -37,7 +38,13 @@ export class LastTries {
 
   /** Returns false if no period is left. */
   beginPeriod(world: World): boolean {
-    const timing = (this.timings ??= listExtremeTimings(world.choices)).shift();
+    const { choices } = world;
+    this.orders.isOn = this.timings === null;
+    this.orders.reset();
+    const timing = (this.timings ??= [
+      createQuietTiming(choices),
+      ...listExtremeTimings(choices),
+    ]).shift();
     if (timing) applyTiming(world, timing);
     this.allowShare(world);
     return timing !== undefined;

@@ -15,7 +15,7 @@ import type { QueueEntry } from '../../kernel/event-queue.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import type { World } from '../../kernel/world.ts';
-import { Delays, keepPastOrder, listCauses, type Delay } from './delays.ts';
+import { Delays, keepOrder, listCauses, listSteps, type Delay } from './delays.ts';
 
 type Entry = QueueEntry<PendingAction>;
 
@@ -30,6 +30,8 @@ interface Turns {
 /** The changes of length that a delay allows. */
 interface Slack extends Range {
   readonly delay: Delay;
+  /** A change up to this size need not keep the order of past steps. It stands for many rounds. */
+  readonly drift?: Micros;
 }
 
 interface Move {
@@ -63,8 +65,11 @@ export class RareOrders {
   private readonly delays = new Delays();
   private readonly turns = new Map<string, Turns>();
   private readonly overtakes = new WeakMap<Entry, number>();
-  /** How far each delay has been changed. */
-  private readonly shifts = new WeakMap<Delay, Micros>();
+
+  /** Gives each kind of timer and message its turns again. */
+  reset(): void {
+    this.turns.clear();
+  }
 
   /** Call this after each step. */
   reorder(world: World): void {
@@ -113,14 +118,11 @@ export class RareOrders {
       // An earlier entry would move along with this one, and into the past.
       const slacks = this.listSlacks(own, gap).filter(({ delay }) => !seen.has(delay));
       for (const one of own) seen.add(one);
-      return slacks.flatMap(({ delay, ...slack }) => {
-        const { low, high } = keepPastOrder(slack, delay, own.slice(0, own.indexOf(delay) + 1));
-        const others = rivals.filter((_, other) => !causes[other]?.includes(delay));
-        const changes =
+      return slacks.flatMap((slack) => {
+        const others = rivals.filter((_, other) => !causes[other]?.includes(slack.delay));
+        const wanted =
           entry === next ? others.map((one) => one.at - next.at + 1) : [next.at - entry.at - 1];
-        const shift = this.shifts.get(delay) ?? 0;
-        const allowed = changes.filter((by) => shift + by >= low && shift + by <= high);
-        return allowed.map((by) => ({ delay, by }));
+        return listChanges(slack, own, wanted).map((by) => ({ delay: slack.delay, by }));
       });
     });
   }
@@ -138,7 +140,8 @@ export class RareOrders {
       const again = slacks.find((one) => one.delay.label === delay.label);
       if (again) {
         const round = again.delay.start - delay.start;
-        return round > BRIEF * gap ? [...slacks, { delay, low: -round, high: round }] : slacks;
+        const phase = { delay, low: -round, high: round, drift: Math.floor(round / BRIEF) };
+        return round > BRIEF * gap ? [...slacks, phase] : slacks;
       }
       slacks.push({ delay, ...slack });
     }
@@ -150,11 +153,24 @@ export class RareOrders {
   }
 
   private apply({ queue }: World, { delay, by }: Move): void {
-    this.shifts.set(delay, (this.shifts.get(delay) ?? 0) + by);
+    delay.shift += by;
+    const steps = queue.pending().flatMap((entry) => listSteps(this.listCauses(entry), delay));
+    for (const step of new Set(steps)) step.time += by;
     queue.retime((entry) =>
       this.listCauses(entry).includes(delay) ? at(entry.at + by) : entry.at,
     );
   }
+}
+
+/** Lists the wanted changes that a delay allows. If there is none, its loop drifts that way. */
+function listChanges(slack: Slack, causes: readonly Delay[], wanted: readonly Micros[]): Micros[] {
+  const { delay, drift = 0 } = slack;
+  const left = { low: slack.low - delay.shift, high: slack.high - delay.shift };
+  const { low, high } = keepOrder(left, delay, listSteps(causes, delay));
+  const isSlight = (by: Micros) => Math.abs(delay.shift + by) <= drift;
+  const allowed = wanted.filter((by) => (by >= low && by <= high) || isSlight(by));
+  const mayDrift = allowed.length === 0 && drift > 0 && delay.shift === 0;
+  return mayDrift ? wanted.slice(0, 1).map((by) => Math.sign(by) * drift) : allowed;
 }
 
 function draw({ choices, events }: World, key: string, count: number): number {
