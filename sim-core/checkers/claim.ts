@@ -140,6 +140,8 @@ export interface RunEnd {
   readonly isOpen?: boolean;
   /** Given if the spec sets the end. True if the run had more to do then. */
   readonly isBusy?: boolean;
+  /** True if the sentence and the witness may be incomplete. They take long in a long run. */
+  readonly isOutcomeOnly?: boolean;
   /** True if the run has come to rest: no message is in flight, and no timer is set. */
   readonly isAtRest?: boolean;
   /** Time of the last event. It is given whenever a monitor may not have received that event. */

@@ -70,12 +70,13 @@ export class ClaimMonitor implements Monitor {
     if (isStale) this.evaluate(event, { system, history });
   }
 
-  verdict({ events, cut, isOpen, isBusy }: RunEnd): Judgement {
+  verdict({ events, cut, isOpen, isBusy, isOutcomeOnly }: RunEnd): Judgement {
     const { claim, system } = this;
     const name = `“${claim.title}”`;
     if (claim.kind === 'atEnd' && system !== null) {
       this.explained = null;
-      this.evaluate(events - 1, { system, history: this.history?.data ?? null });
+      const changes = isOutcomeOnly ? this.changes.map((all) => all.slice(-1)) : this.changes;
+      this.evaluate(events - 1, { system, history: this.history?.data ?? null }, changes);
       const judgement = this.takeJudgement();
       if (judgement && cut) return unknown('The run stopped too early to decide.');
       if (!judgement) return holds(`${name} is true ${isOpen ? 'now' : 'when the run ends'}.`, 1);
@@ -158,8 +159,8 @@ export class ClaimMonitor implements Monitor {
     this.evaluate(event, { system: null, history: null, change: [before, after] });
   }
 
-  private evaluate(event: number, subject: Subject): void {
-    const { claim, changes, history } = this;
+  private evaluate(event: number, subject: Subject, changes = this.changes): void {
+    const { claim, history } = this;
     const answer = askClaim(claim, subject);
     this.last = { answer, history: subject.history };
     this.evaluations++;

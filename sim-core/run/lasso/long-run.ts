@@ -21,8 +21,8 @@ import type { LassoCluster } from './repeat-loop.ts';
 
 export interface LongRun {
   /**
-   * If the claim is still false, the run's second half may suggest a recovery: what the claim
-   * reads `changes` to new values, or the run `waits` for one timer, or for more rounds of a rare one. An
+   * If the claim is still false, the run's second half may suggest a recovery: what the claim reads
+   * `changes` to new values, or the run `waits` for one timer, or for more rounds of a rare one. An
    * `invalid` run cannot take its steps, or ends with an error in the claim's code.
    */
   readonly result: 'recovers' | 'stays false' | 'changes' | 'waits' | 'invalid';
@@ -79,7 +79,7 @@ export function runLong(
       return watcher.see(world);
     },
   });
-  const { outcome, code } = monitor.verdict({ events, cut: false });
+  const { outcome, code } = monitor.verdict({ events, cut: false, isOutcomeOnly: true });
   const mayProgress = () => ended !== 'quiet' && (growth?.mayProgress() ?? false);
   const run = { events, mayProgress, hasSlowTimer: watcher.hasSlowTimer };
   if (followed?.taken.includes(null) || code === 'claim-error')
@@ -118,7 +118,8 @@ class Watcher {
     if (this.load.measure(world) >= 1 / 4) this.length = Math.min(this.length, 2 * done);
     const { monitor, length } = this;
     this.due = Math.min(length, done * GROWTH + 1);
-    if (monitor.verdict({ events, cut: false }).outcome === 'holds') return false;
+    if (monitor.verdict({ events, cut: false, isOutcomeOnly: true }).outcome === 'holds')
+      return false;
     const isNew = this.reads.isNew(describeReads(world, monitor));
     if (isNew && done > (GROWTH * length) / 2) this.isSteady = false;
     if (done < length) return true;

@@ -14,6 +14,8 @@ export interface Delay {
   readonly start: Micros;
   /** The delay whose end has started this one. */
   readonly cause: Delay | undefined;
+  /** The delays that its end has started. */
+  readonly results: Delay[];
   /** A message has none until it has been looked up. */
   length: Micros | null;
   /** Only for a timer with a declared range. */
@@ -33,25 +35,27 @@ export interface NodeStep {
 }
 
 /** The lengths of a label that are kept. */
-const MAX_SAMPLES = 200;
+const MAX_SAMPLES = 100;
 
 /** A length that makes up this share of its label's samples is a constant in the code. */
 const CONSTANT_SHARE = 0.2;
 
 const MAX_CAUSES = 64;
+const MAX_RESULTS = 200;
 
 export class Delays {
   /** By the node's index. */
   readonly lastSteps = new Map<number, NodeStep>();
   /** By event: the last delay before it, or the one that it starts. */
   private readonly byEvent = new Map<number, Delay>();
-  private readonly samples = new Map<string, Micros[]>();
+  private readonly samples = new Map<string, { total: number; counts: Map<Micros, number> }>();
 
   see({ kind, index, cause, at, node, peer, type, data }: TraceEvent): void {
     const last = this.byEvent.get(cause);
     if (kind !== 'timerSet' && kind !== 'send') return void (last && this.byEvent.set(index, last));
     const label = `${kind} ${node} ${peer} ${type}`;
-    const delay = { label, start: at, cause: last, length: null, shift: 0 };
+    const delay = { label, start: at, cause: last, results: [], length: null, shift: 0 };
+    last?.results.push(delay);
     this.byEvent.set(index, delay);
     if (kind === 'timerSet') this.measure(delay, Number(getFields(data)['length']));
   }
@@ -86,17 +90,23 @@ export class Delays {
 
   /** For a length that the network or the code has computed. A script's sleeps have one label. */
   private findRange(label: string, length: Micros): Range {
-    const samples = this.samples.get(label) ?? [];
-    const isRare = (alike: readonly Micros[]) => alike.length < CONSTANT_SHARE * samples.length;
-    if (!isRare(samples.filter((one) => one === length))) return { low: length, high: length };
-    const rare = [...Map.groupBy(samples, (one) => one).values()].filter(isRare).flat();
-    return { low: Math.min(length, ...rare), high: Math.max(length, ...rare) };
+    const { total = 0, counts = [] } = this.samples.get(label) ?? {};
+    const range = { low: length, high: length };
+    for (const [one, count] of counts) {
+      if (count < CONSTANT_SHARE * total) {
+        range.low = Math.min(range.low, one);
+        range.high = Math.max(range.high, one);
+      } else if (one === length) return { low: length, high: length };
+    }
+    return range;
   }
 
   private measure(delay: Delay, length: Micros): void {
     delay.length = length;
-    const samples = getOrAdd(this.samples, delay.label, () => []);
-    if (samples.length < MAX_SAMPLES) samples.push(length);
+    const samples = getOrAdd(this.samples, delay.label, () => ({ total: 0, counts: new Map() }));
+    if (samples.total >= MAX_SAMPLES) return;
+    samples.total++;
+    samples.counts.set(length, (samples.counts.get(length) ?? 0) + 1);
   }
 }
 
@@ -107,18 +117,24 @@ export function listCauses(delay: Delay | undefined): Delay[] {
   return causes;
 }
 
-/** Lists the steps from the end of a delay to the start of the first of these causes. */
-export function listSteps(causes: readonly Delay[], delay: Delay): NodeStep[] {
-  return causes.slice(0, causes.indexOf(delay) + 1).flatMap(({ end }) => end ?? []);
+/** Returns a delay and those that it has led to, or null if they are too many. */
+export function collectResults(delay: Delay): Set<Delay> | null {
+  const results = new Set([delay]);
+  for (const one of results) {
+    for (const result of one.results) results.add(result);
+    if (results.size > MAX_RESULTS) return null;
+  }
+  return results;
 }
 
 /**
- * Narrows the changes of a delay, so that none of the steps that it has led to passes another step
- * of its node. A read therefore stays between the same two writes.
+ * Returns how far the steps at the ends of these delays can move together, before one passes
+ * another step of its node. Within that range, a read stays between the same two writes.
  */
-export function keepOrder({ low, high }: Range, delay: Delay, steps: readonly NodeStep[]): Range {
-  const isFixed = (step: NodeStep) => !listCauses(step.delay).includes(delay);
-  for (const { time, previous, next } of steps) {
+export function findRoom(delays: ReadonlySet<Delay>): Range {
+  const isFixed = ({ delay }: NodeStep) => !delay || !delays.has(delay);
+  let [low, high] = [-Infinity, Infinity];
+  for (const { time, previous, next } of [...delays].flatMap(({ end }) => end ?? [])) {
     if (previous && isFixed(previous)) low = Math.max(low, previous.time - time);
     if (next && isFixed(next)) high = Math.min(high, next.time - time);
   }

@@ -189,7 +189,7 @@ export class EndPlanner {
   private examine(world: World, now: Micros, mayEnd: boolean): void {
     const { events } = world;
     this.falseClaims = this.claims.flatMap(({ claim: { name }, monitor }) => {
-      const { outcome, code } = monitor.verdict({ events, cut: false });
+      const { outcome, code } = monitor.verdict({ events, cut: false, isOutcomeOnly: true });
       const isFalse = outcome === 'violated' && code !== 'claim-error';
       const course = this.courses.get(name) ?? { reads: new Novelty(), changed: events, held: -1 };
       if (!isFalse) course.held = course.changed = events;

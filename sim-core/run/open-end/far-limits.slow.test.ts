@@ -15,6 +15,7 @@ it.each([
   ['always', 'if (me.state.ticks > 1e9) me.state.isOn = false;', 'unknown'],
   ['always', 'let low = 1e9; me.state.isOn = Math.min(low, (low = me.state.ticks)) > 0;', 'holds'],
   ['always', 'me.state.isOn = (me.state.ticks | 0) > 0;', 'holds'],
+  ['always', 'if (me.state.ticks > 2 ** 31 - 1) throw new Error();', 'holds'],
   ['always', 'me.state.isOn = me.now() < 2 * 365 * 86_400_000;', 'unknown'],
   ['atEnd', 'if (me.state.ticks > 20_000) me.state.isOn = true;', 'holds'],
   ['atEnd', 'if (me.state.ticks > 90_000) me.state.ticks = 0;', 'holds'],
@@ -144,16 +145,31 @@ it('doubts a deadline that a busy system tests too rarely to skip to it', () => 
 const ROUNDS = {
   deadline: (code) =>
     toHourly(`if (me.now() > me.state.ends) { me.state.ends = me.now() + 3_600_000; ${code} }`),
-  timer: (code) => `${toHourly('if (me.state.ticks === 1) me.setTimer("round", 3_600_000);')}
-    s.onTimer('round', (me) => { me.setTimer('round', 3_600_000); ${code} });`,
+  timer: (code, time = 3_600_000) => `
+    ${toHourly(`if (me.state.ticks === 1) me.setTimer('round', ${time});`)}
+    s.onTimer('round', (me) => { me.setTimer('round', ${time}); ${code} });`,
 };
 
+const judgeRounds = (body) => {
+  const fields = `ticks: 0, strikes: 0, list: [], phase: 'a', ends: 3_600_000`;
+  return judge(`${body.replace('ticks: 0', fields)} sim.always('good', () => s.state.isOn);`);
+};
+
+const PHASES = `me.state.phase = { a: 'b', b: 'c', c: 'd' }[me.state.phase] ?? 'end';
+  me.state.isOn = me.state.phase !== 'end';`;
+
 it.each(['deadline', 'timer'])('doubts a count of the rounds of an hourly %s', (kind) => {
-  const judgeTest = (test) => {
-    const body = ROUNDS[kind](`me.state.strikes++; me.state.isOn = ${test};`);
-    const fields = 'ticks: 0, strikes: 0, ends: 3_600_000';
-    return judge(`${body.replace('ticks: 0', fields)} sim.always('good', () => s.state.isOn);`);
-  };
-  const tests = ['me.state.strikes <= 2', 'me.state.strikes < 24', 'me.state.strikes > 0'];
-  expect(tests.map(judgeTest)).toEqual(['unknown', 'unknown', 'holds']);
+  const counts = [
+    'me.state.isOn = ++me.state.strikes <= 2;',
+    'me.state.isOn = ++me.state.strikes < 24;',
+    `me.state.isOn = me.state.list.push('late') < 24;`,
+    PHASES,
+    `me.state.isOn = ++me.state.strikes > 0 && me.state.list.push('late') > 0;`,
+  ];
+  const outcomes = counts.map((code) => judgeRounds(ROUNDS[kind](code)));
+  expect(outcomes).toEqual(['unknown', 'unknown', 'unknown', 'unknown', 'holds']);
+});
+
+it('follows the rounds of a timer within reach while they lead to new states', () => {
+  expect(judgeRounds(ROUNDS.timer(PHASES, 400_000))).toBe('violated');
 });

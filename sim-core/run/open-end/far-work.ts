@@ -62,7 +62,7 @@ export function followFarWork(
   let [hasWaited, skips, retries] = [false, 0, 0];
   let falseClaims = endClaims;
   const isFalse = ({ monitor }: EndClaim, events: number) =>
-    monitor.verdict({ events, cut: false }).outcome === 'violated';
+    monitor.verdict({ events, cut: false, isOutcomeOnly: true }).outcome === 'violated';
   const late = new LateGrowth(growth, null);
   const rounds = new Rounds(work);
   const spec = createWorld([monitors.recorder, feedClaims(endClaims, work), late.recorder]);

@@ -15,7 +15,7 @@ import type { QueueEntry } from '../../kernel/event-queue.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 import type { World } from '../../kernel/world.ts';
-import { Delays, keepOrder, listCauses, listSteps, type Delay } from './delays.ts';
+import { collectResults, Delays, findRoom, listCauses, type Delay } from './delays.ts';
 
 type Entry = QueueEntry<PendingAction>;
 
@@ -122,7 +122,7 @@ export class RareOrders {
         const others = rivals.filter((_, other) => !causes[other]?.includes(slack.delay));
         const wanted =
           entry === next ? others.map((one) => one.at - next.at + 1) : [next.at - entry.at - 1];
-        return listChanges(slack, own, wanted).map((by) => ({ delay: slack.delay, by }));
+        return listChanges(slack, wanted).map((by) => ({ delay: slack.delay, by }));
       });
     });
   }
@@ -154,8 +154,7 @@ export class RareOrders {
 
   private apply({ queue }: World, { delay, by }: Move): void {
     delay.shift += by;
-    const steps = queue.pending().flatMap((entry) => listSteps(this.listCauses(entry), delay));
-    for (const step of new Set(steps)) step.time += by;
+    for (const { end } of collectResults(delay) ?? []) if (end) end.time += by;
     queue.retime((entry) =>
       this.listCauses(entry).includes(delay) ? at(entry.at + by) : entry.at,
     );
@@ -163,12 +162,13 @@ export class RareOrders {
 }
 
 /** Lists the wanted changes that a delay allows. If there is none, its loop drifts that way. */
-function listChanges(slack: Slack, causes: readonly Delay[], wanted: readonly Micros[]): Micros[] {
-  const { delay, drift = 0 } = slack;
-  const left = { low: slack.low - delay.shift, high: slack.high - delay.shift };
-  const { low, high } = keepOrder(left, delay, listSteps(causes, delay));
+function listChanges({ delay, drift = 0, ...range }: Slack, wanted: readonly Micros[]): Micros[] {
+  const isWithin = (by: Micros, { low, high }: Range) => by >= low && by <= high;
+  const inRange = wanted.filter((by) => isWithin(delay.shift + by, range));
+  const results = inRange.length > 0 ? collectResults(delay) : null;
+  const room = results && findRoom(results);
   const isSlight = (by: Micros) => Math.abs(delay.shift + by) <= drift;
-  const allowed = wanted.filter((by) => (by >= low && by <= high) || isSlight(by));
+  const allowed = inRange.filter((by) => (room && isWithin(by, room)) || isSlight(by));
   const mayDrift = allowed.length === 0 && drift > 0 && delay.shift === 0;
   return mayDrift ? wanted.slice(0, 1).map((by) => Math.sign(by) * drift) : allowed;
 }

@@ -90,3 +90,13 @@ it('tries the shortest timers beside a loop whose shortest sleep is 0', () => {
   const idler = `sim.role('idler').repeat((me) => me.sleep([0, 100]));`;
   expect(judge(toRace(code) + idler)).toBe('unknown');
 });
+
+it.each([
+  ['me.state.term % 2', 'violated'],
+  ['me.state.term', 'unknown'],
+])('judges a false claim about a field that keeps changing to %s', (value, outcome) => {
+  const body = `const s = sim.role('s', { count: 3, state: { term: 0, role: 0 } });
+    s.repeat((me) => { me.sleep([150, 300]); me.state.term++; me.state.role = ${value}; });
+    sim.atEnd('good', () => s.nodes.some(({ state }) => state.role < 0));`;
+  expect(judge(body)).toBe(outcome);
+});

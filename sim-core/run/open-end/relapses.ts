@@ -51,7 +51,7 @@ export class Relapses {
     const { events, at } = this.latest;
     this.latest = null;
     for (const one of this.claims) {
-      const { outcome } = one.monitor.verdict({ events, cut: false });
+      const { outcome } = one.monitor.verdict({ events, cut: false, isOutcomeOnly: true });
       if (outcome !== 'violated') this.falls.set(one, null);
       else if (this.falls.get(one) === null) this.falls.set(one, { events, at });
     }

@@ -76,3 +76,25 @@ it('takes the failure of a script at that limit for no recovery', () => {
     s.onTimer('silence', (me) => me.send(m, 'in'));`;
   expect(judge(toDoor(code))).toBe('violated');
 });
+
+it('lets a loop drift into a window, although a call ties each round to the other node', () => {
+  const body = toDoor(`sim.network({ latency: [4, 6] });
+    s.repeat((me) => { me.sleep(500); ${WINDOW} me.sleep(509.998); });
+    s.on('ping', (me) => me.reply('pong'));
+    m.repeat((me) => { me.sleep(1000); me.call(s, 'ping', {}, { reply: 'pong' });
+      me.send(s, 'try'); });`);
+  expect(judge(body)).toBe('unknown');
+});
+
+it.each([
+  ['20', 'violated'],
+  ['[10, 210]', 'unknown'],
+])('judges a transaction of 200 ms beside writers that pause for %s ms', (pause, outcome) => {
+  const body = toDoor(`
+    sim.role('w', { count: 3 }).repeat((me) => { me.send(s, 'write'); me.sleep(${pause}); });
+    s.on('write', (me) => void (me.state.isOpen = false));
+    s.on('read', (me) => void (me.state.isOpen = true));
+    m.repeat((me) => { me.send(s, 'read'); me.sleep(200); me.send(s, 'try');
+      me.sleep([100, 1000]); });`);
+  expect(judge(body)).toBe(outcome);
+});
