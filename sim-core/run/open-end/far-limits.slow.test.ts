@@ -50,6 +50,14 @@ it.each([
   expect(getVerdict(protocol.run(), 'good').outcome).toBe(outcome);
 });
 
+it('doubts only the claims that a far limit may affect', () => {
+  const run = loadBody(`${toHourly('if (me.state.ticks > 90_000) me.state.isOn = false;')}
+    const other = sim.role('other', { state: { isReady: true } });
+    sim.always('good', () => s.state.isOn); sim.always('ready', () => other.state.isReady);`).run();
+  const outcomes = ['good', 'ready'].map((claim) => getVerdict(run, claim).outcome);
+  expect(outcomes).toEqual(['unknown', 'holds']);
+});
+
 it('names the line of the limit, and doubts no-errors if it may throw', () => {
   const run = loadBody(toHourly(`\n\nif (me.state.ticks > 90_000) throw new Error();`)).run();
   expect(getVerdict(run, 'no-errors')).toMatchObject({

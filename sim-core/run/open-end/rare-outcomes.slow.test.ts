@@ -59,6 +59,12 @@ it.each([
   expect(judge(`${body} sim.network({ ${network} });`)).toBe(outcome);
 });
 
+it('finds no counterexample where a streak of timeouts recovers', () => {
+  const code = 'for (let i = 0; i < 30; i++) if (ping(me)) return; me.state.isGood = true;';
+  const rows = loadBody(`${toMonitor(code)} sim.network({ latency: [1, 26] });`).check(1, 300);
+  expect(rows.find(({ claim }) => claim === 'good')).toMatchObject({ ok: true });
+});
+
 const toRare = (range) => `const m = sim.role('m', { state: { isGood: false } });
   m.repeat((me) => { me.setTimer('rare', ${range}); me.sleep(2); });
   m.onTimer('rare', (me) => void (me.state.isGood = true));
