@@ -45,6 +45,9 @@ const AFTERMATH_EVENTS = 2000;
 /** How many rounds of rare timers a look ahead skips to, and how many events each one gets. */
 const ROUNDS = { progressing: 200, idle: 30, events: 50 };
 
+/** For this many rounds of a rare timer, a probe may be this many times as long as usual. */
+const PROBED = { rounds: 8, factor: 8 };
+
 /** While it looks ahead, a run is examined whenever it has grown by this factor. */
 const GROWTH = 1.05;
 
@@ -252,8 +255,9 @@ export class EndPlanner {
     const ahead = this.countAhead(world);
     const mayLoop = ahead >= LIMITS.least && world.events > (probe?.leastEvents ?? 0);
     const isLoop = mayLoop && this.isExactLoop(world, LIMITS.least);
-    const hasRounds = probe?.followsRounds && this.rareTimers.isProgressing(world);
-    const isOver = isLoop || (!hasRounds && ahead >= Math.max(LIMITS.short, 2 * toRest));
+    const hasRounds = probe?.followsRounds && this.rareTimers.isProgressing(world, PROBED.rounds);
+    const length = Math.max(LIMITS.short, 2 * toRest) * (hasRounds ? PROBED.factor : 1);
+    const isOver = isLoop || ahead >= length;
     return isOver ? this.conclude(world, now) : this.goOn(world, now);
   }
 

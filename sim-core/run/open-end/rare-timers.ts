@@ -36,6 +36,7 @@ interface RareRound {
   readonly at: Micros;
   /** The event that has set the timer. */
   readonly set: number;
+  readonly rounds: number;
   readonly isProgressing: boolean;
 }
 
@@ -58,13 +59,17 @@ export class RareTimers {
       if (action.happens !== 'timer') return [];
       const { set } = action;
       const timer = this.find(this.settings.get(set));
-      return timer ? { at, set, isProgressing: timer.lastNews > timer.rounds / 2 } : [];
+      if (!timer) return [];
+      const { rounds, lastNews } = timer;
+      return { at, set, rounds, isProgressing: lastNews > rounds / 2 };
     });
   }
 
   /** True if a rare timer is set, and the second half of its rounds has led to a new state. */
-  isProgressing(world: World): boolean {
-    return this.list(world).some(({ isProgressing }) => isProgressing);
+  isProgressing(world: World, maxRounds = Infinity): boolean {
+    return this.list(world).some(
+      ({ rounds, isProgressing }) => isProgressing && rounds < maxRounds,
+    );
   }
 
   private find(setting: Setting | undefined): RareTimer | undefined {
