@@ -10,7 +10,6 @@
  * In the last two cases, neither extreme timing nor a rare order may make the claim true.
  */
 import { keyedRng } from '../../base/rng.ts';
-import { ms } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import { memoizeStepper } from '../../kernel/memoized-stepper.ts';
@@ -24,6 +23,7 @@ import {
   listExtremeTimings,
   EXTREME_EVENTS,
 } from '../../run/open-end/extreme-timing.ts';
+import { LONG_PAUSE } from '../../run/open-end/slow-work.ts';
 import { runCluster } from '../../run/run.ts';
 import { withSteps } from '../../run/steps.ts';
 import { MAX_STEPS } from '../../spec/intervention-schema.ts';
@@ -65,9 +65,6 @@ interface FoundLasso {
 
 /** The lengths of the timed runs. A seeded run is cut off at the longer one. */
 const EVENTS = { short: 2000, afterPause: 10_000, long: 100_000 };
-
-/** No deadline that a node compares with its clock is expected to be further off than this. */
-const A_MONTH = ms(30 * 24 * 3_600_000);
 
 const MAX_LOOPS_TRIED = 8;
 
@@ -131,7 +128,7 @@ export class Confirmer {
   /** True if the claim also stays false when every lease and deadline has passed. */
   private outlastsPause(claim: Claim, steps: readonly Step[]): boolean {
     const paused = steps.map((step, i) =>
-      i === steps.length - 1 ? { ...step, at: Math.max(A_MONTH, this.config.ends ?? 0) } : step,
+      i === steps.length - 1 ? { ...step, at: Math.max(LONG_PAUSE, this.config.ends ?? 0) } : step,
     );
     return this.runLong(claim, paused, EVENTS.afterPause).result !== 'recovers';
   }

@@ -58,7 +58,7 @@ export class Growth implements GrowthWatcher {
   private asked: Choice | null = null;
   private count = 0;
 
-  /** @param judged the share of the steps that it judges, here called the second half */
+  /** @param judged the share of the latest steps that it judges. It is usually the second half. */
   constructor(
     private readonly readTests: (observations: Observations) => TestReport,
     private readonly judged = 1 / 2,

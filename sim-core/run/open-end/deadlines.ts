@@ -5,6 +5,7 @@
  */
 import { ms, type Micros } from '../../base/time.ts';
 import type { Stepper } from '../../kernel/stepper.ts';
+import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import type { GrowthWatcher } from '../../lesson/scenario.ts';
 import { toFarLimits, type FarLimit } from './far-limits.ts';
@@ -25,13 +26,17 @@ const SHARE = 0.9;
 /** A limit that has been passed this often is routine. */
 const ROUTINE = 2;
 
-/** This many passes do not count for that if they lead to new states. */
+/** A pass that leads to a new state is not counted, up to this many times. */
 const MAX_NEWS = 6;
+
+/** Large numbers are taken to be times, which are new in each round. */
+const TIMES = /\d{4,}(?:\.\d+)?/g;
 
 export class Deadlines {
   /** The limits that the copy has not passed. Null until it has passed all that it can. */
   left: readonly FarLimit[] | null = null;
-  private period: { at: Micros; events: number; growth: GrowthWatcher } | null = null;
+  private period: { at: Micros; events: number; growth: GrowthWatcher; fields: string[] } | null =
+    null;
   private periods = 0;
   private wasQuiet = false;
   private readonly passes = new Map<object, number>();
@@ -62,10 +67,15 @@ export class Deadlines {
   plan(world: World, now: Micros, due: Micros): Micros | null {
     if (this.left) return null;
     const { events } = world;
-    const period = (this.period ??= { at: now, events, growth: this.createGrowth() });
+    const period = (this.period ??= {
+      at: now,
+      events,
+      growth: this.createGrowth(),
+      fields: listFields(world),
+    });
     if (events < period.events + PERIOD) return Math.max(now + 1, world.queue.earliest() ?? now);
     this.period = null;
-    this.countPass(world);
+    this.countPass(new Set(period.fields), listFields(world));
     const lasts = now - period.at;
     const limits = this.listAhead(period.growth, now, lasts);
     const isNear = ({ wait, isClock }: FarLimit) =>
@@ -90,9 +100,11 @@ export class Deadlines {
     return until;
   }
 
-  private countPass(world: World): void {
+  /** Only the fields that have stayed the same during the period tell a new state. */
+  private countPass(before: ReadonlySet<string>, after: readonly string[]): void {
     const { lastPass, passes } = this;
-    const isNews = this.states.hasNewShape(world) && this.news < MAX_NEWS;
+    const steady = after.filter((one) => before.has(one)).join();
+    const isNews = this.states.isNew(steady.replace(TIMES, '')) && this.news < MAX_NEWS;
     this.lastPass = null;
     if (lastPass && isNews) this.news++;
     else if (lastPass) passes.set(lastPass, (passes.get(lastPass) ?? 0) + 1);
@@ -111,4 +123,11 @@ export class Deadlines {
     if (target && again && now + again.wait > target.by) passes.set(target.site, ROUTINE);
     return limits.filter(({ site }) => (passes.get(site) ?? 0) < ROUTINE);
   }
+}
+
+function listFields({ nodes }: World): string[] {
+  return nodes.flatMap((node) => {
+    const { value, fields } = viewNode(node);
+    return [value, ...Object.entries(fields)].map((one) => JSON.stringify([node.name, one]));
+  });
 }

@@ -12,7 +12,7 @@
  * (`rare-timers.ts`), and no counter is on its way to a limit (`growth/`). In both cases, it must
  * also stay false in rare orders and with extreme timing (`last-tries.ts`).
  */
-import { DAY, ms, type Micros } from '../../base/time.ts';
+import { ms, type Micros } from '../../base/time.ts';
 import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import { Load } from '../growth/load.ts';
@@ -25,7 +25,7 @@ import { Novelty } from './novelty.ts';
 import { Phases } from './phases.ts';
 import { RareTimers } from './rare-timers.ts';
 import { Repetition } from './repetition.ts';
-import { skipTime, SlowWork } from './slow-work.ts';
+import { findFarLength, LONG_PAUSE, skipTime, SlowWork } from './slow-work.ts';
 
 /** A run goes on for this long after its last fault. */
 export const SETTLING = ms(1000);
@@ -50,9 +50,6 @@ const PROBED = { rounds: 8, factor: 8 };
 
 /** While it looks ahead, a run is examined whenever it has grown by this factor. */
 const GROWTH = 1.05;
-
-/** No deadline that a node compares with its clock is expected to be further off than this. */
-const A_MONTH = 30 * DAY;
 
 export class EndPlanner {
   readonly work: SlowWork;
@@ -154,10 +151,12 @@ export class EndPlanner {
     return this.conclude(world, Math.max(this.planned, this.previous.at));
   }
 
-  /** True if the run ends before slow work, or before a fault shows in a rare restart. */
+  /** True if the run ends before slow work or a far round, or before a fault shows in a rare restart. */
   leavesWork(world: World, now: Micros): boolean {
     if (this.isSpent(world)) return false;
-    return this.work.listDue(world, now).length > 0 || this.work.findPatience() > SETTLING;
+    const { work } = this;
+    if (work.findLongTimer(world, now, findFarLength(world, now)) !== undefined) return true;
+    return work.listDue(world, now).length > 0 || work.findPatience() > SETTLING;
   }
 
   private isSpent(world: World): boolean {
@@ -255,7 +254,9 @@ export class EndPlanner {
     const ahead = this.countAhead(world);
     const mayLoop = ahead >= LIMITS.least && world.events > (probe?.leastEvents ?? 0);
     const isLoop = mayLoop && this.isExactLoop(world, LIMITS.least);
-    const hasRounds = probe?.followsRounds && this.rareTimers.isProgressing(world, PROBED.rounds);
+    const hasRounds =
+      probe?.followsRounds &&
+      this.rareTimers.list(world).some(({ rounds }) => rounds < PROBED.rounds);
     const length = Math.max(LIMITS.short, 2 * toRest) * (hasRounds ? PROBED.factor : 1);
     const isOver = isLoop || ahead >= length;
     return isOver ? this.conclude(world, now) : this.goOn(world, now);
@@ -286,7 +287,7 @@ export class EndPlanner {
     const isDrifting = this.phases.areDrifting(world.events / 2);
     const ending = this.conclude(world, now);
     this.beginLastTries(world, doubt(ending, isDrifting ? this.falseClaims : []));
-    return this.skip(world, now, now + A_MONTH);
+    return this.skip(world, now, now + LONG_PAUSE);
   }
 
   private beginLastTries(world: World, ending: Ending): void {

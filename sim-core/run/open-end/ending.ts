@@ -31,7 +31,7 @@ export interface Probe {
   readonly eventsToRest: number | null;
   /** Only for the probe itself: a loop ends it after no fewer events than this. */
   readonly leastEvents?: number;
-  /** Only for the probe itself: true if it goes on while a rare timer leads to new states. */
+  /** Only for the probe itself: true if it waits for several rounds of a rare timer. */
   readonly followsRounds?: boolean;
   /** The time by which it has violated each claim that it violates at all. */
   readonly violatesBy: Micros;

@@ -169,15 +169,35 @@ const PHASES = `me.state.phase = { a: 'b', b: 'c', c: 'd' }[me.state.phase] ?? '
 it.each(['deadline', 'timer'])('doubts a count of the rounds of an hourly %s', (kind) => {
   const counts = [
     'me.state.isOn = ++me.state.strikes <= 2;',
-    'me.state.isOn = ++me.state.strikes < 24;',
-    `me.state.isOn = me.state.list.push('late') < 24;`,
+    'me.state.isOn = ++me.state.strikes < 500;',
+    `me.state.isOn = me.state.list.push('late') < 500;`,
+    'me.state.strikes = (me.state.strikes + 1) % 5; me.state.isOn = me.state.strikes > 0;',
     PHASES,
     `me.state.isOn = ++me.state.strikes > 0 && me.state.list.push('late') > 0;`,
   ];
   const outcomes = counts.map((code) => judgeRounds(ROUNDS[kind](code)));
-  expect(outcomes).toEqual(['unknown', 'unknown', 'unknown', 'unknown', 'holds']);
+  expect(outcomes).toEqual([...Array(5).fill('unknown'), 'holds']);
 });
 
-it('follows the rounds of a timer within reach while they lead to new states', () => {
-  expect(judgeRounds(ROUNDS.timer(PHASES, 400_000))).toBe('violated');
+it('follows several rounds of a rare timer within reach', () => {
+  expect(judgeRounds(ROUNDS.timer(PHASES, 200_000))).toBe('violated');
+});
+
+it('passes each slot of an hourly cycle', () => {
+  const code =
+    'me.state.strikes = (me.state.strikes + 1) % 24; me.state.isOn = me.state.strikes < 24;';
+  expect(judgeRounds(ROUNDS.timer(code))).toBe('holds');
+});
+
+it.each([120_000, 400_000, 3_600_000])(
+  'doubts an expiry that a sweep tests every %d ms',
+  (time) => {
+    const code = `me.state.isOn = me.now() < ${1000 * time};`;
+    expect(judgeRounds(ROUNDS.timer(code, time))).toBe('unknown');
+  },
+);
+
+it('does not fail a claim that an hourly sweep makes true after 90 days', () => {
+  const body = ROUNDS.timer('me.state.isOn = me.now() < 90 * 86_400_000;');
+  expect(judge(`${body} sim.atEnd('good', () => !s.state.isOn);`)).toBe('unknown');
 });

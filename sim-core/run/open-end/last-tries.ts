@@ -9,7 +9,7 @@ import type { Ending } from './ending.ts';
 import { applyTiming, createQuietTiming, listExtremeTimings } from './extreme-timing.ts';
 import { RareOrders } from './rare-orders.ts';
 
-/** What each stage may add to the scripts' load. All six stay below the scripts' limit. */
+/** What each stage may add to the scripts' load. All six add less than its margin of 0.4. */
 const SCRIPT_SHARE = 0.05;
 
 /** The scripts are measured once in this many events. */
@@ -38,13 +38,12 @@ export class LastTries {
 
   /** Returns false if no period is left. */
   beginPeriod(world: World): boolean {
-    const { choices } = world;
-    this.orders.isOn = this.timings === null;
+    const isFirst = this.timings === null;
+    this.timings ??= listExtremeTimings(world.choices);
+    // The quiet timing comes twice, first with rare orders.
+    const timing = isFirst ? createQuietTiming(world.choices) : this.timings.shift();
+    this.orders.isOn = isFirst;
     this.orders.reset();
-    const timing = (this.timings ??= [
-      createQuietTiming(choices),
-      ...listExtremeTimings(choices),
-    ]).shift();
     if (timing) applyTiming(world, timing);
     this.allowShare(world);
     return timing !== undefined;

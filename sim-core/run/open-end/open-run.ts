@@ -115,7 +115,7 @@ export class OpenRun implements OpenEndedRun {
   }
 
   private findRoundLimit(claim: string, { limits }: FarWork): FarLimit | undefined {
-    return limits.find((one) => affects(one, claim) && !this.ownCopy?.passed.has(one.site));
+    return limits.find((one) => affects(one, claim) && !this.ownCopy?.sites.has(one.site));
   }
 
   /** Takes a copy that skips to far timers, and to these deadlines. */
@@ -124,7 +124,8 @@ export class OpenRun implements OpenEndedRun {
     const watched = claims.filter(
       ({ name, kind }) => kind === 'always' || (kind === 'never' && this.isRare(name)),
     );
-    const growth = this.isTrial ? undefined : watchGrowth?.(1);
+    // Deadlines get too few rounds to leave out half of them.
+    const growth = this.isTrial ? undefined : watchGrowth?.(deadlines ? 1 : 1 / 2);
     return followFarWork(watched, openEnd, this.createWorld, { ends, deadlines, growth });
   }
 

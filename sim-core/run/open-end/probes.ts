@@ -58,8 +58,8 @@ export interface OwnCopy {
   readonly violatesBy: Micros;
   readonly isCutShort: boolean;
   readonly limits: readonly FarLimit[];
-  /** The limits that this copy or the run without faults has passed. */
-  readonly passed: ReadonlySet<object>;
+  /** The limits that this copy or the run without faults has found, near or far. */
+  readonly sites: ReadonlySet<object>;
 }
 
 type Watch = (cluster: Cluster) => ClaimWatcher;
@@ -108,15 +108,13 @@ export function probeRun(
   const hasStalled = still.some((name) => usual?.moving.has(name));
   const own = far.filter(({ site }) => hasStalled || !passed.has(site));
   // A limit that only the longer copy has passed may have started another one.
-  const later = far.some(({ site }) => passed.has(site)) ? usualFar : [];
+  const hasPassed = far.some(({ site }) => passed.has(site));
+  // This copy is too short to show a limit that only a rare timer tests.
+  const later = usualFar.filter(({ site }) => hasPassed || far.every((one) => one.site !== site));
   const isCutShort = ending.isCutShort ?? false;
   const limits = [...own, ...later];
-  return {
-    violatesBy: findLatest(violations),
-    isCutShort,
-    limits,
-    passed: new Set([...passed, ...found.passed]),
-  };
+  const sites = new Set([...passed, ...found.passed, ...limits.map(({ site }) => site)]);
+  return { violatesBy: findLatest(violations), isCutShort, limits, sites };
 }
 
 function probeSeed(openEnd: OpenEnd, seed: Seed, rare: readonly string[]): LongFindings {

@@ -66,10 +66,8 @@ export class RareTimers {
   }
 
   /** True if a rare timer is set, and the second half of its rounds has led to a new state. */
-  isProgressing(world: World, maxRounds = Infinity): boolean {
-    return this.list(world).some(
-      ({ rounds, isProgressing }) => isProgressing && rounds < maxRounds,
-    );
+  isProgressing(world: World): boolean {
+    return this.list(world).some(({ isProgressing }) => isProgressing);
   }
 
   private find(setting: Setting | undefined): RareTimer | undefined {

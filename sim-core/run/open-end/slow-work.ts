@@ -4,7 +4,7 @@
  * steps keep restarting. A timer that is set once, or that backs off, is slow work.
  */
 import { getFields } from '../../base/fields.ts';
-import { HOUR, later, MAX_DELAY, type Micros } from '../../base/time.ts';
+import { DAY, HOUR, later, MAX_DELAY, type Micros } from '../../base/time.ts';
 import type { PendingAction } from '../../kernel/perform.ts';
 import { armedTimers } from '../../kernel/timers.ts';
 import type { World } from '../../kernel/world.ts';
@@ -48,6 +48,12 @@ const GROWTH = 1.3;
 
 /** A backoff that has grown beyond this would soon be refused as too long. */
 const RUNAWAY = MAX_DELAY / 100;
+
+/** This pause passes the deadlines on clocks. Code may still set a timer of its length. */
+export const LONG_PAUSE = 8 * 365 * DAY;
+
+/** A timer is far if each of its rounds takes this many events. */
+const FAR_EVENTS = 10_000;
 
 const DISTURBANCES: ReadonlySet<EventKind> = new Set([
   'crash',
@@ -143,6 +149,14 @@ export class SlowWork {
     return setting !== undefined && isRestarted(setting, now);
   }
 
+  /** Returns when the next timer of at least this length fires, unless steps keep restarting it. */
+  findLongTimer({ queue }: World, now: Micros, length: Micros): Micros | undefined {
+    return queue.first(({ action }) => {
+      const setting = action.happens === 'timer' && this.settings.get(action.set);
+      return setting ? setting.length >= length && !isRestarted(setting, now) : false;
+    })?.at;
+  }
+
   /** Lists the times at which slow work is due, the earliest first. */
   listDue({ queue }: World, now: Micros): { readonly at: Micros; readonly isFault: boolean }[] {
     return queue.pending().flatMap(({ at, action }) => {
@@ -207,6 +221,11 @@ export class SlowWork {
     if (!history) ofNode.set(timer, (history = { ...UNUSED, activity: `timer ${role} ${timer}` }));
     return history;
   }
+}
+
+/** Returns the length from which a periodic timer is too slow for any copy to see many rounds. */
+export function findFarLength({ events }: World, now: Micros): Micros {
+  return (FAR_EVENTS * now) / events;
 }
 
 /** Postpones everything that is due before a time, as if the system were paused until then. */

@@ -47,6 +47,7 @@ it.each([
   ['if (me.random(1, 20) === 1);', 'if (me.random(1, 20) === 1 && me.random(1, 20) === 1);'],
   ['if (me.now() % 100 < 10);', 'if (me.now() % 100 < 0.01);'],
   ['if (Math.floor(me.now()) % 100 === 7);', 'if (me.now() % 100 === 7);'],
+  ['if (me.now() - at === 0);', 'if (me.now() - at === 50);'],
   [51, 50.01].map((end) => `const age = me.now() - at; if (age > 50 && age < ${end});`),
   [5, 12].map(
     (limit) => `me.state.streak = n ? me.state.streak + 1 : 0; if (me.state.streak > ${limit});`,

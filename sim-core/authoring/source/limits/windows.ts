@@ -32,7 +32,9 @@ export class Windows {
     const others = getOrAdd(this.limits, noise, () => (isRemainder ? [0] : []));
     const limit = Math.min(Math.abs(low), Math.abs(high));
     const widths = others.map((other) => Math.abs(other - limit)).filter((one) => one > grain / 2);
-    const odds = range / (isEquality ? grain : Math.min(...widths));
+    // A test for an elapsed time of zero only asks whether any time has passed.
+    const isPoint = isEquality && (isRemainder || constant > 1);
+    const odds = range / (isPoint ? grain : Math.min(...widths));
     if (odds > WIDE) this.odds = Math.max(this.odds, odds);
     others.push(limit);
   }
