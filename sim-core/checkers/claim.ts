@@ -42,6 +42,8 @@ export interface Claim {
   readonly refines?: string;
   /** For a claim about a history: the model that the operations are checked against. */
   readonly historyModel?: HistoryModel;
+  /** True for a user's claim that reads the marks or operations, perhaps all pairs of them. */
+  readonly readsHistory?: boolean;
   /** Creates a monitor for one run. */
   monitor(): Monitor;
   /** State for model checking. If omitted, the model checker never merges two runs. */

@@ -67,6 +67,7 @@ function createUserClaim(claim: UserClaim, onReadsMessages: () => void): Claim {
     kind: KINDS[kind],
     sentence: title.replace(/[.?!]?$/, (end) => end || '.'),
     source: line === 0 ? OWN_CLAIM_SOURCE : `${OWN_CLAIM_SOURCE}, ${describeLine(line)}`,
+    readsHistory: usesHistory,
     monitor: () => new ClaimMonitor(claim),
     isFinal: kind !== 'atEnd',
     ...(isTimed

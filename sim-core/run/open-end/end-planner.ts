@@ -151,7 +151,7 @@ export class EndPlanner {
     return this.conclude(world, Math.max(this.planned, this.previous.at));
   }
 
-  /** True if the run ends before slow work or a far round, or before a fault shows in a rare restart. */
+  /** True if the run ends before far work, or before a fault shows in a rare restart. */
   leavesWork(world: World, now: Micros): boolean {
     if (this.isSpent(world)) return false;
     const { work } = this;

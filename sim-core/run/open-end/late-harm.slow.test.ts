@@ -241,3 +241,24 @@ it('sees a collision of two timers that drift', () => {
     sim.always('safe', () => s.state.isSafe);`);
   expect(getVerdict(protocol.run(), 'safe').outcome).toBe('violated');
 });
+
+it.each([
+  [256, 'unknown'],
+  [2000, 'unknown'],
+  [Infinity, 'holds'],
+])('judges ids that wrap at %d, after more marks than a copy follows', (length, outcome) => {
+  const next = length === Infinity ? 'me.state.id + 1' : `(me.state.id + 1) % ${length}`;
+  const run = loadBody(`const s = sim.role('s', { state: { id: 0 } });
+    s.repeat((me) => { me.sleep(100); me.state.id = ${next};
+      me.mark('id', { id: me.state.id }); });
+    sim.always('unique', ({ marks }) =>
+      new Set(marks.map(({ data }) => data.id)).size === marks.length);`).run();
+  expect(getVerdict(run, 'unique').outcome).toBe(outcome);
+});
+
+it('watches a claim about states beyond those marks', () => {
+  const run = loadBody(`const s = sim.role('s', { state: { ticks: 0 } });
+    s.repeat((me) => { me.sleep(100); me.state.ticks++; me.record('tick'); });
+    sim.always('young', () => s.state.ticks < 300);`).run();
+  expect(getVerdict(run, 'young').outcome).toBe('violated');
+});

@@ -92,6 +92,7 @@ export class OpenRun implements OpenEndedRun {
     const isPossibility = kind === 'never';
     if (isPossibility ? !this.isRare(name) : kind !== 'always' && !this.isAboutEnd(name))
       return null;
+    if (ownCopy?.doubted.includes(name)) return LONG_HISTORY;
     const isCutShort = ending?.isCutShort || ownCopy?.isCutShort;
     if (isCutShort && !isPossibility && name !== NO_ERRORS) return CUT_SHORT;
     const limit = this.findLimit(name, ends) ?? this.findRoundLimit(name, this.farWork);
@@ -172,6 +173,10 @@ const MAY_BE_STUCK =
 const THREATENED =
   'That may change after a timer that is too far ahead for such a busy run. Shorten that ' +
   'timer, or set sim.duration.';
+
+const LONG_HISTORY =
+  'That may change in a history that is too long to check at each step. To test a longer run, ' +
+  'set sim.duration.';
 
 const CUT_SHORT =
   'The run is too close to a limit to show the effects of its last fault. Make the fault ' +

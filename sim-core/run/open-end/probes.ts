@@ -9,12 +9,12 @@ import type { RunSpec } from '../../spec/spec.ts';
 import { LateGrowth } from '../growth/late-growth.ts';
 import { createWorldSpec } from '../run.ts';
 import type { Probe } from './ending.ts';
-import { toFarLimits, type FarLimit } from './far-limits.ts';
+import { affects, toFarLimits, type FarLimit } from './far-limits.ts';
 import { createEndClaims, feedClaims, lookAhead } from './look-ahead.ts';
 import type { LookAhead, WorldFactory } from './look-ahead.ts';
 import { Relapses } from './relapses.ts';
 import { isAboutStates, isSafety, watchClaims } from './watch-claims.ts';
-import type { ClaimWatcher, Violation } from './watch-claims.ts';
+import type { ClaimWatcher, LongHistory, Violation } from './watch-claims.ts';
 
 /** The extra events of a run's own copy, without and with a limit to pass. */
 const OWN_EVENTS = { usual: 2000, most: 20_000 };
@@ -35,6 +35,7 @@ const WITNESS_SEEDS = 20;
 
 interface Findings extends LookAhead {
   readonly violations: readonly Violation[];
+  readonly history: LongHistory;
   /** Null if the run comes to rest. */
   readonly trends: Trends | null;
   /** The time in which the trends were measured. */
@@ -45,15 +46,17 @@ interface LongFindings extends Findings {
   /** The limits that a longer copy has passed, and those that none reaches. */
   readonly passed: ReadonlySet<object>;
   readonly far: readonly FarLimit[];
+  /** The claims that may be false for a longer history than a run can have. */
+  readonly doubted: readonly string[];
 }
 
 /** What the copies of all runs share, mostly from the run without faults. */
-export interface Baseline extends Pick<LongFindings, 'trends' | 'passed' | 'far'> {
+export interface Baseline extends Pick<LongFindings, 'trends' | 'passed' | 'far' | 'doubted'> {
   /** The possibilities that a run waits for. */
   readonly rare: readonly string[];
 }
 
-export interface OwnCopy {
+export interface OwnCopy extends Pick<LongFindings, 'doubted'> {
   /** The time by which it violates a claim, or 0. */
   readonly violatesBy: Micros;
   readonly isCutShort: boolean;
@@ -74,10 +77,10 @@ export function createSeed(cluster: Cluster, own: Seed): WorldFactory {
 export function probeWithoutFaults(openEnd: OpenEnd): Probe & Baseline {
   const rare = listRare(openEnd);
   const found = probeSeed(openEnd, { seed: 1, interventions: [{ do: 'noFaults' }] }, rare);
-  const { ending, events, planner, violations, trends, passed, far } = found;
+  const { ending, events, planner, violations, trends, passed, far, doubted } = found;
   const eventsToRest = ending.at === Infinity ? events : null;
   const violatesBy = findLatest(violations);
-  return { eventsToRest, violatesBy, habits: planner.habits, rare, trends, passed, far };
+  return { eventsToRest, violatesBy, habits: planner.habits, rare, trends, passed, far, doubted };
 }
 
 /**
@@ -97,7 +100,7 @@ export function probeRun(
   openEnd: OpenEnd,
   createWorld: WorldFactory,
   calm: Micros,
-  { rare, trends: usual, passed, far: usualFar }: Baseline,
+  { rare, trends: usual, passed, far: usualFar, doubted: usualDoubted }: Baseline,
 ): OwnCopy {
   const isWatched = (claim: Claim) => isSafety(claim) || rare.includes(claim.name);
   const watch: Watch = ({ claims }) => watchClaims(claims.filter(isWatched), calm);
@@ -114,7 +117,8 @@ export function probeRun(
   const isCutShort = ending.isCutShort ?? false;
   const limits = [...own, ...later];
   const sites = new Set([...passed, ...found.passed, ...limits.map(({ site }) => site)]);
-  return { violatesBy: findLatest(violations), isCutShort, limits, sites };
+  const doubted = [...found.doubted, ...usualDoubted];
+  return { violatesBy: findLatest(violations), isCutShort, limits, sites, doubted };
 }
 
 function probeSeed(openEnd: OpenEnd, seed: Seed, rare: readonly string[]): LongFindings {
@@ -156,6 +160,7 @@ function passLimits(
   const first = follow(usual, 0);
   const passed = new Set<object>();
   const far: FarLimit[] = [];
+  const doubted = [...first.history.failed];
   let [last, from] = [first, 0];
   for (let stage = 1; last.trends; stage++) {
     const { trends, events, lasts } = last;
@@ -174,6 +179,10 @@ function passLimits(
     const rest = ahead.filter((one) => !near.includes(one) || countEvents(one) > reached);
     for (const { site } of near) passed.add(site);
     far.push(...toFarLimits(trends, rest, lasts));
+    const { failed, unseen } = last.history;
+    const isAffected = (claim: string) =>
+      toFarLimits(trends, near, lasts).some((one) => affects(one, claim));
+    doubted.push(...failed, ...unseen.filter(isAffected));
     if (!near.some(({ isSteady }) => isSteady) || last.ending.isAtLimit) break;
     from = end;
   }
@@ -182,6 +191,7 @@ function passLimits(
     ...first,
     violations: last.violations,
     passed,
+    doubted,
     far: last.trends ? far : [],
   };
 }
@@ -225,5 +235,6 @@ function runProbe(
   const falls = relapses.list(ending.at === Infinity ? Infinity : events - lasting);
   const violations = [...watcher.listViolations(events), ...falls];
   const trends = ending.at === Infinity ? null : growth.findTrends();
-  return { ...ahead, violations, trends, lasts: growth.lasts };
+  const history = watcher.judgeLongHistory(events);
+  return { ...ahead, violations, history, trends, lasts: growth.lasts };
 }

@@ -1,6 +1,6 @@
 /** The times at which a copy of a run violates its claims. */
 import type { Micros } from '../../base/time.ts';
-import { createMonitors, type Claim } from '../../checkers/claim.ts';
+import { createMonitors, type Claim, type Monitors, type Verdict } from '../../checkers/claim.ts';
 import type { Recorder } from '../../kernel/recorder.ts';
 
 export interface Violation {
@@ -12,36 +12,61 @@ export interface ClaimWatcher {
   readonly recorders: readonly Recorder[];
   /** Lists the claims that the run has violated. A possibility is violated when it happens. */
   listViolations(events: number): Violation[];
+  /** Call this after `listViolations`. */
+  judgeLongHistory(events: number): LongHistory;
 }
+
+/** The claims that read a history which has grown too long to evaluate them at each step. */
+export interface LongHistory {
+  /** Those that one more evaluation finds false. */
+  readonly failed: readonly string[];
+  /** All of them, if the history is too long even for that. */
+  readonly unseen: readonly string[];
+}
+
+/**
+ * A claim may compare all pairs of marks. After the planned end, it is evaluated at each step for
+ * the `watched` marks. It is evaluated once more at the end, if all marks have been `kept`.
+ */
+const LATE_MARKS = { watched: 200, kept: 1200 };
 
 export function watchClaims(claims: readonly Claim[], ends: Micros): ClaimWatcher {
-  const monitors = createMonitors(claims);
+  const readers = claims.filter(({ readsHistory }) => readsHistory);
+  const ofHistory = createMonitors(readers);
+  const ofStates = createMonitors(claims.filter((one) => !readers.includes(one)));
   const times: Micros[] = [];
-  const clock: Recorder = { event: ({ index, at }) => void (times[index] = at) };
+  let marks = 0;
+  let evaluateAgain: (() => void) | null = null;
+  const limited: Recorder = {
+    event(event) {
+      times[event.index] = event.at;
+      if (event.kind === 'fact' && event.type === 'marked' && event.at > ends) marks++;
+      if (marks <= LATE_MARKS.kept) ofHistory.see(event);
+    },
+    changed(event, system) {
+      const evaluate = () => ofHistory.recorder.changed?.(event, system);
+      if (marks <= LATE_MARKS.watched) evaluate();
+      else evaluateAgain = evaluate;
+    },
+  };
   return {
-    recorders: [limitHistory(monitors.recorder, ends), clock],
+    recorders: [ofStates.recorder, limited],
     listViolations: (events) =>
-      monitors
-        .verdicts({ events, cut: true })
-        .filter(({ outcome }) => outcome === 'violated')
+      [ofStates, ofHistory]
+        .flatMap((monitors) => listViolated(monitors, events))
         .map(({ claim, witness }) => ({ claim, at: times[witness.at(-1) ?? -1] ?? 0 })),
+    judgeLongHistory(events) {
+      const known = listViolated(ofHistory, events).map(({ claim }) => claim);
+      if (marks > LATE_MARKS.kept) return { failed: [], unseen: readers.map(({ name }) => name) };
+      evaluateAgain?.();
+      const all = listViolated(ofHistory, events).map(({ claim }) => claim);
+      return { failed: all.filter((name) => !known.includes(name)), unseen: [] };
+    },
   };
 }
 
-/** A claim may compare all pairs of marks at each step, so it sees only this many later ones. */
-const MAX_LATE_MARKS = 200;
-
-function limitHistory(recorder: Recorder, planned: Micros): Recorder {
-  let marks = 0;
-  return {
-    event(event) {
-      if (event.kind === 'fact' && event.type === 'marked' && event.at > planned) marks++;
-      if (marks <= MAX_LATE_MARKS) recorder.event(event);
-    },
-    changed(event, system) {
-      if (marks <= MAX_LATE_MARKS) recorder.changed?.(event, system);
-    },
-  };
+function listViolated(monitors: Monitors, events: number): Verdict[] {
+  return monitors.verdicts({ events, cut: true }).filter(({ outcome }) => outcome === 'violated');
 }
 
 export function isSafety({ kind }: Claim): boolean {

@@ -71,7 +71,8 @@ it('tries a window of a script that is close to its limit of waits', () => {
 });
 
 it('takes the failure of a script at that limit for no recovery', () => {
-  const code = `sim.role('leader').run((me) => { while (true) { me.sleep(10); me.send(s, 'beat'); } });
+  const code = `
+    sim.role('leader').run((me) => { while (true) { me.sleep(10); me.send(s, 'beat'); } });
     s.on('beat', (me) => me.setTimer('silence', 200));
     s.onTimer('silence', (me) => me.send(m, 'in'));`;
   expect(judge(toDoor(code))).toBe('violated');
