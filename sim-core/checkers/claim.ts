@@ -78,6 +78,7 @@ export type ClaimInfo = Omit<
   | 'isIdleInSearch'
   | 'allowsRecovery'
   | 'isFinal'
+  | 'readsHistory'
   | 'coordinator'
   | 'mayBeAbsent'
 >;

@@ -115,7 +115,11 @@ export class Arithmetic {
 
   /** Notes the first of many limits, which one jump of the clock does not pass. */
   private addCycle(amount: Amount, first: number): void {
-    this.addCrossing({ ...add(amount, createRange(-first)), clock: undefined }, [amount], true);
+    this.addCrossing(
+      { ...add(amount, createRange(-first)), clock: undefined },
+      [amount],
+      first >= INT32,
+    );
   }
 
   private addCrossing(difference: Amount, operands: Value, isIncidental: boolean): void {
