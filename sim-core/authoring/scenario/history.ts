@@ -23,6 +23,7 @@ export class HistoryRecorder {
   lastEvent = -1;
   private readonly keepsTimes: boolean;
   private readonly keepsOrder: boolean;
+  private readonly records = new Set<string>();
   private returned: VectorClock = {};
   private operationCount = 0;
   private markCount = 0;
@@ -93,7 +94,11 @@ export class HistoryRecorder {
     };
     const { marks } = this.data;
     const earlier = getOwn(marks, node) ?? [];
-    if (isRecord && earlier.some((other) => isSameRecord(mark, other))) return;
+    if (isRecord) {
+      const key = canonical([node, mark.label, mark.exactData ?? mark.data]);
+      if (this.records.has(key)) return;
+      this.records.add(key);
+    }
     this.data = { ...this.data, marks: { ...marks, [node]: [...earlier, mark] } };
     this.markEvents.set(node, [...(this.markEvents.get(node) ?? []), index]);
   }
@@ -106,9 +111,4 @@ export class HistoryRecorder {
   private setOperations(node: string, list: readonly OperationData[]): void {
     this.data = { ...this.data, operations: { ...this.data.operations, [node]: list } };
   }
-}
-
-function isSameRecord(a: MarkData, b: MarkData): boolean {
-  if (a.order !== b.order || a.label !== b.label) return false;
-  return canonical(a.exactData ?? a.data) === canonical(b.exactData ?? b.data);
 }

@@ -74,10 +74,10 @@ export class Arithmetic {
     this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
     const open = differences.filter((one) => !this.isSettled(one));
     this.hasOpenTest ||= open.length > 0;
-    for (const one of open)
-      this.addCrossing(one, [...left, ...right], isIncidentalLimit(left, right));
-    for (const one of differences)
-      this.windows.addTest(one, findGreatest([...left, ...right]), isEquality);
+    this.addCrossings(open, left, right);
+    const times = differences.filter(({ grain }) => grain !== undefined);
+    const constant = times.length > 0 ? findGreatest([...left, ...right]) : 0;
+    for (const one of times) this.windows.addTest(one, constant, isEquality);
     const drawn = differences.filter(
       ({ isRandom, low, high }) => isRandom && low <= 0 && high >= 0,
     );
@@ -99,8 +99,7 @@ export class Arithmetic {
   /** Returns the smaller or the greater value. */
   select(left: Value, right: Value): Value {
     const open = listDifferences(left, right, false).filter((one) => !hasPassed(one));
-    for (const one of open)
-      this.addCrossing(one, [...left, ...right], isIncidentalLimit(left, right));
+    this.addCrossings(open, left, right);
     return [...left, ...right, ...(open.length > 0 ? [OPAQUE] : [])];
   }
 
@@ -120,6 +119,12 @@ export class Arithmetic {
       [amount],
       first >= INT32,
     );
+  }
+
+  private addCrossings(differences: readonly Amount[], left: Value, right: Value): void {
+    if (differences.length === 0) return;
+    const [operands, isIncidental] = [[...left, ...right], isIncidentalLimit(left, right)];
+    for (const one of differences) this.addCrossing(one, operands, isIncidental);
   }
 
   private addCrossing(difference: Amount, operands: Value, isIncidental: boolean): void {
