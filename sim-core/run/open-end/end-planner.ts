@@ -13,12 +13,12 @@
  * also stay false in rare orders and with extreme timing (`last-tries.ts`).
  */
 import { ms, type Micros } from '../../base/time.ts';
-import { viewNode } from '../../kernel/view-world.ts';
 import type { World } from '../../kernel/world.ts';
 import { Load } from '../growth/load.ts';
 import { Sample, type Habits } from './aftermath.ts';
 import { describeReads } from './describe-reads.ts';
-import { doubt, type EndClaim, type Ending, type Outlook, type PlannerContext } from './ending.ts';
+import { doubt, measureScripts } from './ending.ts';
+import type { EndClaim, Ending, Outlook, PlannerContext } from './ending.ts';
 import { EXTREME_EVENTS } from './extreme-timing.ts';
 import { LastTries } from './last-tries.ts';
 import { Novelty } from './novelty.ts';
@@ -57,7 +57,7 @@ export class EndPlanner {
   readonly phases = new Phases();
   readonly repetition = new Repetition();
   readonly rareTimers = new RareTimers();
-  readonly lastTries = new LastTries((world) => this.measureScripts(world));
+  readonly lastTries = new LastTries((world) => measureScripts(this.context, world));
   /** The first time at which the kernel should ask. */
   readonly first: Micros;
   private previous = { at: 0, events: 0 };
@@ -165,11 +165,9 @@ export class EndPlanner {
 
   private isAtLimit(world: World): boolean {
     const { events, bytes } = world;
-    return events >= LIMITS.events || bytes >= LIMITS.bytes || this.measureScripts(world) >= 1;
-  }
-
-  private measureScripts({ nodes }: World): number {
-    return Math.max(...nodes.map((node) => this.context.measureScripts(viewNode(node))));
+    return (
+      events >= LIMITS.events || bytes >= LIMITS.bytes || measureScripts(this.context, world) >= 1
+    );
   }
 
   /** Returns the next time at which to ask, if slow work is within reach at the present pace. */

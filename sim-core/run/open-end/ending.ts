@@ -1,6 +1,8 @@
 /** What the planner of a run's end (`end-planner.ts`) is given, and what it decides. */
 import type { Micros } from '../../base/time.ts';
 import type { Claim, Monitor } from '../../checkers/claim.ts';
+import { viewNode } from '../../kernel/view-world.ts';
+import type { World } from '../../kernel/world.ts';
 import type { GrowthWatcher, OpenEnd } from '../../lesson/scenario.ts';
 import type { Habits } from './aftermath.ts';
 import type { SlowWork } from './slow-work.ts';
@@ -72,4 +74,9 @@ export function doubt(ending: Ending, claims: readonly string[]): Ending {
   for (const name of claims)
     if (outlooks.get(name) === 'stays false') outlooks.set(name, 'undecided');
   return { ...ending, outlooks };
+}
+
+/** Returns the greatest load of any node's scripts. */
+export function measureScripts(openEnd: Pick<OpenEnd, 'measureScripts'>, { nodes }: World): number {
+  return Math.max(...nodes.map((node) => openEnd.measureScripts(viewNode(node))));
 }

@@ -183,6 +183,12 @@ it('follows several rounds of a rare timer within reach', () => {
   expect(judgeRounds(ROUNDS.timer(PHASES, 200_000))).toBe('violated');
 });
 
+it('ends the rounds before a script reaches its limit of waits', () => {
+  const body = `sim.role('loop').run((me) => { while (true) me.sleep(50); });
+    sim.role('sweeper').repeat((me) => me.sleep(3_600_000));`;
+  expect(getVerdict(loadBody(body).run(), 'no-errors').outcome).toBe('holds');
+});
+
 it('passes each slot of an hourly cycle', () => {
   const code =
     'me.state.strikes = (me.state.strikes + 1) % 24; me.state.isOn = me.state.strikes < 24;';

@@ -9,7 +9,7 @@ import { NOT_STUCK, type GrowthWatcher, type OpenEnd } from '../../lesson/scenar
 import { LateGrowth } from '../growth/late-growth.ts';
 import type { Deadlines } from './deadlines.ts';
 import { SETTLING } from './end-planner.ts';
-import type { EndClaim } from './ending.ts';
+import { measureScripts, type EndClaim } from './ending.ts';
 import { toFarLimits, type FarLimit } from './far-limits.ts';
 import { createEndClaims, feedClaims, type WorldFactory } from './look-ahead.ts';
 import { findFarLength, skipTime, SlowWork } from './slow-work.ts';
@@ -72,7 +72,7 @@ export function followFarWork(
       const next = deadlines?.plan(world, now, due?.at ?? Infinity) ?? null;
       if (next !== null) return next;
       const isCheap = rounds < ROUNDS.least || world.events - start.events < ROUNDS.events;
-      const hasRounds = isCheap && rounds++ < ROUNDS.most;
+      const hasRounds = isCheap && rounds++ < ROUNDS.most && measureScripts(openEnd, world) < 1;
       const round = hasRounds ? work.findLongTimer(world, now, start.farLength) : undefined;
       const until = due && skips++ < MAX_SKIPS ? due.at : round;
       if (until !== undefined) {
