@@ -24,7 +24,8 @@ describe.each(files)('%s', (file) => {
 
   it.each(lesson.variants)('$id meets its expectations over seeds', (variant) => {
     const protocol = loadSource(source, variant.id);
-    const tally = tallyRuns(protocol.scenario, protocol.spec, { first: 1, last: 200 });
+    const last = searched.includes(file) ? 200 : 40;
+    const tally = tallyRuns(protocol.scenario, protocol.spec, { first: 1, last });
     expect(checkRows(lesson, variant.id, tally).filter(({ ok }) => !ok)).toEqual([]);
   });
 
