@@ -159,7 +159,7 @@ const ROUNDS = {
 };
 
 const judgeRounds = (body) => {
-  const fields = `ticks: 0, strikes: 0, list: [], phase: 'a', ends: 3_600_000`;
+  const fields = `ticks: 0, misses: 0, list: [], phase: 'a', ends: 3_600_000`;
   return judge(`${body.replace('ticks: 0', fields)} sim.always('good', () => s.state.isOn);`);
 };
 
@@ -168,12 +168,12 @@ const PHASES = `me.state.phase = { a: 'b', b: 'c', c: 'd' }[me.state.phase] ?? '
 
 it.each(['deadline', 'timer'])('doubts a count of the rounds of an hourly %s', (kind) => {
   const counts = [
-    'me.state.isOn = ++me.state.strikes <= 2;',
-    'me.state.isOn = ++me.state.strikes < 500;',
+    'me.state.isOn = ++me.state.misses <= 2;',
+    'me.state.isOn = ++me.state.misses < 500;',
     `me.state.isOn = me.state.list.push('late') < 500;`,
-    'me.state.strikes = (me.state.strikes + 1) % 5; me.state.isOn = me.state.strikes > 0;',
+    'me.state.misses = (me.state.misses + 1) % 5; me.state.isOn = me.state.misses > 0;',
     PHASES,
-    `me.state.isOn = ++me.state.strikes > 0 && me.state.list.push('late') > 0;`,
+    `me.state.isOn = ++me.state.misses > 0 && me.state.list.push('late') > 0;`,
   ];
   const outcomes = counts.map((code) => judgeRounds(ROUNDS[kind](code)));
   expect(outcomes).toEqual([...Array(5).fill('unknown'), 'holds']);
@@ -191,7 +191,7 @@ it('ends the rounds before a script reaches its limit of waits', () => {
 
 it('passes each slot of an hourly cycle', () => {
   const code =
-    'me.state.strikes = (me.state.strikes + 1) % 24; me.state.isOn = me.state.strikes < 24;';
+    'me.state.misses = (me.state.misses + 1) % 24; me.state.isOn = me.state.misses < 24;';
   expect(judgeRounds(ROUNDS.timer(code))).toBe('holds');
 });
 
