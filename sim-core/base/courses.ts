@@ -65,8 +65,6 @@ export interface Crossing {
   readonly time: number;
   /** See `Course`. */
   readonly steps: number;
-  /** True for an initial value, such as `1e9` in a minimum, or the end of a word, as in `n | 0`. */
-  readonly isIncidental: boolean;
   /** False if both sides move, as two terms do. Their speeds may differ only by chance. */
   readonly isFixed: boolean;
   /** True if it is fixed, and the number approaches it at an even pace. A short run shows that. */

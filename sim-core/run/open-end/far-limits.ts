@@ -1,7 +1,7 @@
 /** Limits in the code that no copy of a run reaches, such as a count to a million. */
 import type { Crossing, LimitEffect, Trends } from '../../base/courses.ts';
 import { NO_ERRORS } from '../../base/no-errors.ts';
-import { DAY, MAX_RUN_TIME, type Micros } from '../../base/time.ts';
+import { MAX_RUN_TIME, type Micros } from '../../base/time.ts';
 
 export interface FarLimit extends LimitEffect {
   readonly site: object;
@@ -10,9 +10,6 @@ export interface FarLimit extends LimitEffect {
   /** True if a copy can skip to it (`deadlines.ts`). */
   readonly isClock: boolean;
 }
-
-/** An incidental limit counts only within this time, or `n | 0` would leave many claims unknown. */
-const HORIZON = 365 * DAY;
 
 /**
  * Returns the crossings that may affect a claim.
@@ -24,11 +21,10 @@ export function toFarLimits(
   lasts: Micros,
 ): FarLimit[] {
   return crossings.flatMap((crossing) => {
-    const { site, time, isFixed, isIncidental } = crossing;
+    const { site, time, isFixed } = crossing;
     const isClock = crossing.wait !== null;
     const wait = Math.ceil(isClock ? crossing.wait * 1000 : ((time - 1) / 2) * lasts);
-    const isInReach = wait <= (isIncidental ? HORIZON : MAX_RUN_TIME);
-    const effect = isFixed && isInReach ? trends.findEffect(crossing) : null;
+    const effect = isFixed && wait <= MAX_RUN_TIME ? trends.findEffect(crossing) : null;
     return effect?.isOpen || effect?.claims.length ? { ...effect, site, wait, isClock } : [];
   });
 }

@@ -74,7 +74,7 @@ export class Arithmetic {
     this.hasOpenTest ||= isBeyond(left, right) || isBeyond(right, left);
     const open = differences.filter((one) => !this.isSettled(one));
     this.hasOpenTest ||= open.length > 0;
-    this.addCrossings(open, left, right);
+    for (const one of open) this.addCrossing(one, [...left, ...right]);
     const times = differences.filter(({ grain }) => grain !== undefined);
     const constant = times.length > 0 ? findGreatest([...left, ...right]) : 0;
     for (const one of times) this.windows.addTest(one, constant, isEquality);
@@ -99,7 +99,7 @@ export class Arithmetic {
   /** Returns the smaller or the greater value. */
   select(left: Value, right: Value): Value {
     const open = listDifferences(left, right, false).filter((one) => !hasPassed(one));
-    this.addCrossings(open, left, right);
+    for (const one of open) this.addCrossing(one, [...left, ...right]);
     return [...left, ...right, ...(open.length > 0 ? [OPAQUE] : [])];
   }
 
@@ -121,13 +121,7 @@ export class Arithmetic {
     );
   }
 
-  private addCrossings(differences: readonly Amount[], left: Value, right: Value): void {
-    if (differences.length === 0) return;
-    const [operands, isIncidental] = [[...left, ...right], isIncidentalLimit(left, right)];
-    for (const one of differences) this.addCrossing(one, operands, isIncidental);
-  }
-
-  private addCrossing(difference: Amount, operands: Value, isIncidental: boolean): void {
+  private addCrossing(difference: Amount, operands: Value): void {
     const [time, { site }] = [findCrossing(difference), this];
     const speed = Math.abs(difference.change);
     const isFixed = listOwn(operands).some(({ change }) => Math.abs(change) === speed);
@@ -137,7 +131,7 @@ export class Arithmetic {
     const isSteady = isFixed && speed > STEADY * noise;
     const wait = clock === undefined ? null : (time - 1) * clock;
     if (site && Number.isFinite(time))
-      this.crossings.push({ site, time, steps, isFixed, isSteady, isIncidental, wait });
+      this.crossings.push({ site, time, steps, isFixed, isSteady, wait });
   }
 
   private isSettled(difference: Amount): boolean {
@@ -162,7 +156,9 @@ export class Arithmetic {
       return b.change === 0 ? scale(a, combine('/', createRange(1), b)) : OPAQUE;
     if (operator === '*') return scale(a, b);
     const [moving, other] = a.change === 0 ? [b, a] : [a, b];
-    const limit = other.change === 0 ? findBitLimit(operator, other.high) : NaN;
+    // In `1 << n`, the word's end is no limit for `n` itself.
+    const isShiftCount = operator === '<<' && moving === b;
+    const limit = other.change === 0 && !isShiftCount ? findBitLimit(operator, other.high) : NaN;
     if (limit > 0) this.addCycle(moving, limit);
     return OPAQUE;
   }
@@ -222,13 +218,6 @@ function isTextLimit(limit: Value, value: Value): boolean {
 function findGreatest(value: Value): number {
   const constants = listOwn(value).filter((one) => !isMoving(one) && one.grain === undefined);
   return Math.max(0, ...constants.map(getDistance));
-}
-
-/** True if the greatest constant is the end of a word, or an initial value as in a minimum. */
-function isIncidentalLimit(...sides: Value[]): boolean {
-  const greatest = findGreatest(sides.flat());
-  if ([INT32, 2 * INT32].some((end) => Math.abs(greatest - end) <= 1)) return true;
-  return sides.some((side) => moves(listOwn(side)) && findGreatest(side) === greatest);
 }
 
 /** True if a loose number is compared with a limit that it has not been seen to reach. */
