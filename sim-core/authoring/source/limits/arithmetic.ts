@@ -114,11 +114,7 @@ export class Arithmetic {
 
   /** Notes the first of many limits, which one jump of the clock does not pass. */
   private addCycle(amount: Amount, first: number): void {
-    this.addCrossing(
-      { ...add(amount, createRange(-first)), clock: undefined },
-      [amount],
-      first >= INT32,
-    );
+    this.addCrossing({ ...add(amount, createRange(-first)), clock: undefined }, [amount]);
   }
 
   private addCrossing(difference: Amount, operands: Value): void {
