@@ -16,11 +16,36 @@ export type StudentAnswer =
   | SketchAnswer
   | CustomAnswer;
 
+/**
+ * `shown`: the student's browser had shown the correct answer before. `repeated`: the student had
+ * deleted an earlier answer to the question.
+ */
+export const ANSWER_FLAGS = ['shown', 'repeated'] as const;
+export type AnswerFlag = (typeof ANSWER_FLAGS)[number];
+
+export interface Flagged {
+  readonly flag?: AnswerFlag;
+}
+
+/**
+ * Where a built-in lesson or challenge was answered. An answer from a release up to 0.4.0 has none
+ * of these fields, and counts in every course that asks its question.
+ */
+export interface AnswerOrigin {
+  /** The id of the pack. */
+  readonly course?: string;
+  /** The id of the step in that pack. */
+  readonly step?: string;
+  /** True for an answer that was given outside a course. It counts in none. */
+  readonly isPractice?: boolean;
+}
+
 /** An answer to a lesson's question. */
-export type LessonAnswer = RunAnswer & {
-  /** `store/put-versus-update` */
-  readonly lesson: string;
-};
+export type LessonAnswer = RunAnswer &
+  AnswerOrigin & {
+    /** `store/put-versus-update` */
+    readonly lesson: string;
+  };
 
 /** An answer to the question of a course's own lesson. */
 export type ProtocolAnswer = RunAnswer & {
@@ -46,7 +71,7 @@ export type LessonChoices =
   /** The outcomes that the student ticked as possible. */
   | { readonly possible: readonly number[] };
 
-interface AnsweredRun {
+interface AnsweredRun extends Flagged {
   readonly variant: string;
   readonly seed: number;
   readonly parameters: Settings;
@@ -94,27 +119,30 @@ export function getConfidence({ sure, isSureChosen }: ConfidenceFields): Confide
 }
 
 /** The attempt that solved a challenge, or else the latest attempt. */
-export type ChallengeAnswer = Attempt & {
-  readonly hints?: number;
-  /**
-   * Points awarded by the player's own page. Omitted if the attempt did not solve the challenge.
-   */
-  readonly points?: number;
-};
+export type ChallengeAnswer = Attempt &
+  AnswerOrigin &
+  Flagged & {
+    readonly hints?: number;
+    /**
+     * Points awarded by the player's own page. Omitted if the attempt did not solve the challenge.
+     */
+    readonly points?: number;
+  };
 
 /** The replies to one sketch of a course's step. */
-export type SketchAnswer = ReadingStamp & {
-  /** The step's full name: `databases/cuts`. */
-  readonly sketch: string;
-  /** The sketch's position in the step, from 1. */
-  readonly number: number;
-  /** The text that the student saw. The replies are marked against its key. */
-  readonly text: string;
-  readonly replies: Replies;
-};
+export type SketchAnswer = ReadingStamp &
+  Flagged & {
+    /** The step's full name: `databases/cuts`. */
+    readonly sketch: string;
+    /** The sketch's position in the step, from 1. */
+    readonly number: number;
+    /** The text that the student saw. The replies are marked against its key. */
+    readonly text: string;
+    readonly replies: Replies;
+  };
 
 /** An answer to a question that a teacher added to a course. */
-export interface CustomAnswer {
+export interface CustomAnswer extends Flagged {
   /** The question's name in its pack. */
   readonly question: string;
   readonly choice?: number;

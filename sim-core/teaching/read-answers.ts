@@ -13,6 +13,7 @@ import { listOf, oneOf, text, integer, word } from '../spec/field-schemas.ts';
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { parseSpec } from '../spec/schema.ts';
 import {
+  ANSWER_FLAGS,
   CONFIDENCE_LEVELS,
   type ChallengeAnswer,
   type StudentAnswer,
@@ -92,7 +93,16 @@ const HEADER = z.object({
 
 const NO_OUTCOMES = `The outcomes (“possible”) should be a list of 1 to ${MAX_CHOICES} choices.`;
 
+const FLAG = { flag: z.exactOptional(oneOf('The “flag”', ANSWER_FLAGS)) };
+
+const ORIGIN = {
+  course: z.exactOptional(word('The course')),
+  step: z.exactOptional(word('The step')),
+  isPractice: z.exactOptional(z.boolean('“isPractice” should be true or false.')),
+};
+
 const RUN = z.object({
+  ...FLAG,
   variant: word('The variant'),
   seed: integer('The seed', 0, MAX_SEED),
   choice: z.exactOptional(integer('The choice', 0, MAX_CHOICES - 1)),
@@ -109,7 +119,7 @@ const RUN = z.object({
   often: z.exactOptional(integer('The guessed rate (“often”)', 0, 100)),
 });
 
-const LESSON = z.extend(RUN, { lesson: z.string() });
+const LESSON = z.extend(RUN, { ...ORIGIN, lesson: z.string() });
 
 const FULL_NAME = /^[a-z0-9-]{1,64}\/[a-z0-9-]{1,64}$/;
 const NO_PROTOCOL = 'The protocol should be an id like my-pack/bank.';
@@ -132,6 +142,7 @@ const CODE = z.object({
 const NO_QUESTION = 'The question should be an id like my-pack/why-silent.';
 
 const CUSTOM = z.object({
+  ...FLAG,
   question: z.string().check(z.regex(FULL_NAME, { error: NO_QUESTION })),
   choice: z.exactOptional(integer('The choice', 0, MAX_CHOICES - 1)),
   text: z.exactOptional(freeText('An answer', MAX_ANSWER_LENGTH)),
@@ -145,6 +156,7 @@ const NO_REPLIES =
 const REPLY = z.string(NO_REPLIES).check(z.maxLength(MAX_REPLY_LENGTH, NO_REPLIES));
 
 const SKETCH = z.object({
+  ...FLAG,
   sketch: z.string(NO_SKETCH).check(z.regex(FULL_NAME, NO_SKETCH)),
   number: integer('The “number” of a sketch', 1, MAX_SET_SIZE),
   text: freeText('The “text” of a sketch', MAX_SKETCH_LENGTH),
@@ -188,15 +200,15 @@ function parseAttempt(fields: Fields, notices: Notices): Result<ChallengeAnswer>
     typeof fields['challenge'] === 'string' && ATTEMPT_KINDS.some((kind) => kind in fields);
   if (!isAttempt)
     return err(`the answer to the challenge ${quoteChallenge(fields)} contains no attempt.`);
-  const known = Object.entries(fields).filter(([name]) => {
-    const isKnown = ATTEMPT_FIELDS.includes(name);
-    // Some files contain points. Students cannot award points, so they are dropped silently.
-    if (!isKnown && name !== 'points') notices.ignore(name);
-    return isKnown;
-  });
+  // Some files contain points. Students cannot award points, so they are dropped silently.
+  const about = parseFields(ABOUT_ATTEMPT, fields, notices, [...ATTEMPT_FIELDS, 'points']);
+  if (!about.ok) return about;
+  const known = Object.entries(fields).filter(([name]) => ATTEMPT_FIELDS.includes(name));
   // The cast is safe because `gradeAttempt` treats the attempt as untrusted.
-  return ok(Object.fromEntries(known) as unknown as ChallengeAnswer);
+  return ok({ ...Object.fromEntries(known), ...about.value } as unknown as ChallengeAnswer);
 }
+
+const ABOUT_ATTEMPT = z.object({ ...FLAG, ...ORIGIN });
 
 const ATTEMPT_KINDS = ['link', 'switches', 'tiles', 'guesses'];
 const ATTEMPT_FIELDS = ['challenge', 'hints', ...ATTEMPT_KINDS];
