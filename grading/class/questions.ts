@@ -11,6 +11,7 @@ import type { ClassAssignment } from './assignments.ts';
 import type { GradedQuestion } from './graded-class.ts';
 import type { GradingLibrary } from './request.ts';
 import {
+  findChallengeAnswer,
   findProtocolAnswer,
   findStepAnswer,
   listSketchAnswers,
@@ -96,7 +97,9 @@ function toQuestion(
   if ('question' in step) return createQuestion(fullName(pack, step), step.ask);
   if ('challenge' in step) {
     const { challenge: id } = step;
-    return createQuestion(id, challenges.find((one) => one.id === id)?.title ?? id);
+    const title = challenges.find((one) => one.id === id)?.title ?? id;
+    const findAnswer: AnswerQuestion['findAnswer'] = (all) => findChallengeAnswer(pack, step, all);
+    return { id, variant: null, title, findAnswer };
   }
   if ('protocol' in step) {
     if (!asksQuestion(step)) return null;
@@ -121,7 +124,7 @@ function toQuestion(
     id: lesson.id,
     variant: step.variant ?? null,
     title: `${lesson.title}${seedSuffix}`,
-    findAnswer: (answers) => findStepAnswer(step, pack.steps, lesson, answers),
+    findAnswer: (answers) => findStepAnswer(pack, step, lesson, answers),
   };
 }
 

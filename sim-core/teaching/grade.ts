@@ -7,7 +7,7 @@ import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { MAX_LINK_LENGTH } from '../spec/link-fields.ts';
-import type { ChallengeAnswer } from './answer.ts';
+import { ANSWER_FLAGS, type ChallengeAnswer } from './answer.ts';
 import type {
   Attempt,
   Challenge,
@@ -100,7 +100,14 @@ const id = z.string().check(z.maxLength(MAX_ID_LENGTH));
 const ids = z.array(id).check(z.maxLength(MAX_ITEMS));
 const byId = <Value extends z.core.SomeType>(value: Value) => z.record(id, value);
 
-const about = { challenge: id, hints: z.exactOptional(z.int().check(z.minimum(0))) };
+const about = {
+  challenge: id,
+  hints: z.exactOptional(z.int().check(z.minimum(0))),
+  course: z.exactOptional(z.string()),
+  step: z.exactOptional(z.string()),
+  isPractice: z.exactOptional(z.boolean()),
+  flag: z.exactOptional(z.enum(ANSWER_FLAGS)),
+};
 
 const attempts = z.union([
   z.strictObject({ ...about, link: z.string().check(z.maxLength(2 * MAX_LINK_LENGTH)) }),

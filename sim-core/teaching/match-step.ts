@@ -49,6 +49,19 @@ export function resolveRun(
   };
 }
 
+/**
+ * Lists the ways in which a step can state a run. It may omit defaults, and the parameters that the
+ * question sets.
+ */
+export function listWrittenRuns(run: RunIdentity, lesson: LessonDefaults): readonly StepRun[] {
+  const { variant, seed, parameters } = run;
+  const usual = resolveRun({}, lesson);
+  const variants = variant === usual.variant ? [{ variant }, {}] : [{ variant }];
+  const seeds = seed === usual.seed ? [{ seed }, {}] : [{ seed }];
+  const runs = variants.flatMap((one) => seeds.map((other) => ({ ...one, ...other })));
+  return runs.flatMap((one) => [one, { ...one, parameters }]);
+}
+
 /** True if a run has every value that the step specifies. */
 export function matchesStep(run: RunIdentity, step: StepRun, lesson: LessonDefaults): boolean {
   const { variant = run.variant, seed = run.seed } = step;

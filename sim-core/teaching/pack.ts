@@ -62,6 +62,14 @@ interface StepBase {
   readonly minutes?: number;
 }
 
+/** Answers refer to a built-in lesson or challenge by the id of its step. */
+export type BuiltInStep = LessonStep | ChallengeStep;
+
+interface BuiltInStepBase extends StepBase {
+  /** Unique in the pack. Read it with `getStepId`, which derives a missing one. */
+  readonly id?: string;
+}
+
 interface Heading extends StepBase {
   readonly heading: string;
 }
@@ -77,7 +85,7 @@ export interface RunFields extends Partial<Omit<PartialSpec, 'scenario' | 'code'
   readonly engine?: number;
 }
 
-export interface LessonStep extends StepBase, RunFields {
+export interface LessonStep extends BuiltInStepBase, RunFields {
   /** A lesson, a model or a live cluster: `store/counter`, `models/paxos`, `live/raft`. */
   readonly lesson: string;
   readonly hide?: readonly HiddenSection[];
@@ -115,7 +123,7 @@ interface OwnAssignment extends OwnCode {
 export const HIDEABLE = ['text', 'verdicts'] as const;
 export type HiddenSection = (typeof HIDEABLE)[number];
 
-export interface ChallengeStep extends StepBase {
+export interface ChallengeStep extends BuiltInStepBase {
   /** `make/lost-booking` */
   readonly challenge: string;
 }

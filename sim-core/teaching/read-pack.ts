@@ -4,7 +4,7 @@ import { coerceInteger, isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
-import { listOf, parseWith, text, integer } from '../spec/field-schemas.ts';
+import { listOf, parseWith, text, integer, word } from '../spec/field-schemas.ts';
 import { EXPLORE_SECTIONS, isReserved } from '../spec/link-fields.ts';
 import { findPackingError } from '../spec/protocol-code.ts';
 import { CODE_VERSION, OLD_VERSIONS, PROTOCOL_ID } from '../spec/protocol-link.ts';
@@ -91,12 +91,15 @@ const COMMON_FIELDS = {
   minutes: z.exactOptional(integer('The “minutes”', 1, 10_000)),
 };
 
+const STEP_ID = z.exactOptional(word('The “id” of a step'));
+
 const HEADING = z.object({
   heading: freeText('A heading', MAX_LENGTHS.title, 1),
   ...COMMON_FIELDS,
 });
 const CHALLENGE = z.object({
   challenge: text('A challenge', ID, 'an id like make/lost-booking'),
+  id: STEP_ID,
   ...COMMON_FIELDS,
 });
 const RUN = {
@@ -124,6 +127,7 @@ const ASSIGNMENT = z.object({
 const OWN_ASSIGNMENT = z.extend(ASSIGNMENT, OWN_CODE);
 const LESSON = z.object({
   lesson: text('A lesson', ID, 'an id like store/counter'),
+  id: STEP_ID,
   hide: z.exactOptional(listOf('The “hide” of a step', z.string(), 20)),
   ...RUN,
   ...COMMON_FIELDS,
@@ -190,6 +194,10 @@ function parseSteps(
       return err(atItem('Step', index, `the name ${quoted(name)} is already used.`));
     }
     if (name !== '') names.add(name);
+    const id = 'id' in step.value ? step.value.id : undefined;
+    if (id !== undefined && steps.some((other) => 'id' in other && other.id === id)) {
+      return err(atItem('Step', index, `the id ${quoted(id)} is already used.`));
+    }
     if ('sketch' in step.value) {
       sketches += countSketches(step.value);
       const completed = sketches > MAX_SKETCHES ? err(TOO_MANY_SKETCHES) : complete(step.value);

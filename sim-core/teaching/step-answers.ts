@@ -1,9 +1,10 @@
 /** A student's answer to each step of a course. Steps with one lesson are answered separately. */
 import { canonical } from '../base/json.ts';
-import type { CodeAnswer, LessonAnswer, ProtocolAnswer, SketchAnswer } from './answer.ts';
-import type { StudentAnswer } from './answer.ts';
+import type { AnswerOrigin, ChallengeAnswer, CodeAnswer, LessonAnswer } from './answer.ts';
+import type { ProtocolAnswer, SketchAnswer, StudentAnswer } from './answer.ts';
 import {
   listNearestSteps,
+  listWrittenRuns,
   matchesProtocolStep,
   matchesStep,
   resolveRun,
@@ -14,35 +15,54 @@ import {
   fullName,
   isView,
   type AssignmentStep,
+  type ChallengeStep,
   type LessonStep,
   type Pack,
   type ProtocolStep,
   type SketchStep,
-  type Step,
 } from './pack.ts';
 import { countSketches } from './sketch-step.ts';
+import { getStepId } from './step-id.ts';
 
-/** Returns the answer to this step, ignoring answers to other steps with the same lesson. */
+type Course = Pick<Pack, 'id' | 'steps'>;
+
+/**
+ * Returns the answer to a built-in lesson's step. The answer that was given for the step counts,
+ * even if the step's run has been corrected since. Any other answer is matched by its run.
+ */
 export function findStepAnswer(
+  pack: Course,
   step: LessonStep,
-  steps: readonly Step[],
   lesson: LessonDefaults,
   answers: readonly StudentAnswer[],
 ): LessonAnswer | null {
-  const lessonSteps = steps.flatMap((one) =>
-    'lesson' in one && one.lesson === step.lesson && (one === step || !isView(one)) ? [one] : [],
-  );
+  const steps = pack.steps
+    .filter((one) => 'lesson' in one)
+    .filter((one) => one.lesson === step.lesson && (one === step || !isView(one)));
+  const counted = answers
+    .filter((one) => 'lesson' in one)
+    .filter((one) => one.lesson === step.lesson && countsIn(pack, one));
+  const own = counted.find((one) => one.step === getStepId(step));
+  if (own) return own;
   const stepRun = resolveRun(step, lesson);
-  const candidates = answers.flatMap((answer) => {
-    if (!('lesson' in answer) || answer.lesson !== step.lesson) return [];
-    const matchingSteps = lessonSteps.filter((one) => matchesStep(answer, one, lesson));
-    const [nearest] = listNearestSteps(matchingSteps, (one) => one, answer, lesson);
-    // If a course has the same step twice, one answer counts for both.
-    const isForThisStep = nearest && canonical(resolveRun(nearest, lesson)) === canonical(stepRun);
-    return isForThisStep ? [{ answer, fit: scoreMatch(stepRun, answer) }] : [];
-  });
-  const best = Math.max(...candidates.map(({ fit }) => fit));
-  return candidates.findLast(({ fit }) => fit === best)?.answer ?? null;
+  // If a course has the same step twice, one answer counts for both.
+  const isSame = (other: LessonStep) => canonical(resolveRun(other, lesson)) === canonical(stepRun);
+  const candidates = counted.filter((one) => listOwners(one, steps, lesson).some(isSame));
+  const preferred = preferCourse(candidates);
+  const best = Math.max(...preferred.map((one) => scoreMatch(stepRun, one)));
+  return preferred.findLast((one) => scoreMatch(stepRun, one) === best) ?? null;
+}
+
+/** A challenge has no settings, so all of its steps in a course share one answer. */
+export function findChallengeAnswer(
+  pack: Pick<Pack, 'id'>,
+  step: ChallengeStep,
+  answers: readonly StudentAnswer[],
+): ChallengeAnswer | null {
+  const counted = answers
+    .filter((one) => 'challenge' in one)
+    .filter((one) => one.challenge === step.challenge && countsIn(pack, one));
+  return counted.find((one) => one.step === getStepId(step)) ?? preferCourse(counted)[0] ?? null;
 }
 
 /** Returns the first answer about a run with the variant, seed and parameters of the step. */
@@ -77,4 +97,37 @@ export function findCodeAnswer(
   const name = fullName(pack, step);
   const code = answers.filter((one) => 'assignment' in one);
   return code.findLast((one) => one.assignment === name) ?? null;
+}
+
+function countsIn({ id }: Pick<Pack, 'id'>, { course = id, isPractice }: AnswerOrigin): boolean {
+  return course === id && isPractice !== true;
+}
+
+/** Drops the answers that name no course, if there are others. */
+function preferCourse<Answer extends AnswerOrigin>(answers: readonly Answer[]): readonly Answer[] {
+  const own = answers.filter(({ course }) => course !== undefined);
+  return own.length > 0 ? own : answers;
+}
+
+/** @param steps steps that all use the answer's lesson */
+function listOwners(
+  answer: LessonAnswer,
+  steps: readonly LessonStep[],
+  lesson: LessonDefaults,
+): readonly LessonStep[] {
+  const named = steps.find((one) => getStepId(one) === answer.step);
+  if (named) return [named];
+  const matching = steps.filter((one) => matchesStep(answer, one, lesson));
+  const nearest = listNearestSteps(matching, (one) => one, answer, lesson).slice(0, 1);
+  // An answer from before steps had ids still finds its corrected step, by the derived id.
+  const ids = listWrittenRuns(answer, lesson).map((run) => {
+    return getStepId({ lesson: answer.lesson, ...run });
+  });
+  const corrected = steps.filter((one) => ids.includes(one.id ?? '') && !matching.includes(one));
+  if (corrected.length === 0) return nearest;
+  const isExact = (one: LessonStep) => {
+    const { variant, seed } = resolveRun(one, lesson);
+    return variant === answer.variant && seed === answer.seed;
+  };
+  return [...corrected, ...nearest.filter(isExact)];
 }

@@ -6,6 +6,7 @@ import { listSketchLinks } from '../../../sim-core/teaching/sketch-step.ts';
 import { toViewKey } from '../../session/courses/opened-views.ts';
 import { getStepTarget } from '../../session/courses/targets.ts';
 import {
+  findChallengeAnswer,
   findCodeAnswer,
   findProtocolAnswer,
   findStepAnswer,
@@ -66,10 +67,10 @@ function findAnswer(
   if ('assignment' in step) return findCodeAnswer(pack, step, answers);
   if ('lesson' in step) {
     const card = CARDS.find(({ id }) => id === step.lesson);
-    return card ? findStepAnswer(step, pack.steps, card, answers) : null;
+    return card ? findStepAnswer(pack, step, card, answers) : null;
   }
+  if ('challenge' in step) return findChallengeAnswer(pack, step, answers);
   const found = answers.find((answer) => {
-    if ('challenge' in answer) return 'challenge' in step && answer.challenge === step.challenge;
     return 'question' in answer && 'question' in step && answer.question === fullName(pack, step);
   });
   return found ?? null;

@@ -1,6 +1,7 @@
 /** Course drafts. Every change can be undone, and the draft is stored for the next visit. */
 import { getStepName, isNamed } from '../../../../sim-core/teaching/pack.ts';
 import type { Pack, Solution, Step } from '../../../../sim-core/teaching/pack.ts';
+import { withStepIds } from '../../../../sim-core/teaching/step-id.ts';
 import { isSameData } from '../../../ui/page/merge.ts';
 import { StoredValue } from '../../../ui/page/storage.ts';
 import { hasSameContent, mergeDrafts, withDraft } from './merge-drafts.ts';
@@ -110,7 +111,7 @@ export function packToDraft(
   { title, text = '', steps, solutions = {} }: Pack,
   id = newId(),
 ): Draft {
-  const rows = steps.map((step, key) => {
+  const rows = withStepIds(steps).map((step, key) => {
     const name = isNamed(step) ? getStepName(step) : '';
     const solution = Object.hasOwn(solutions, name) ? solutions[name] : undefined;
     return { key, step, ...(solution ? { solution } : {}) };
