@@ -88,7 +88,9 @@ freshTest(
     expect(await readStorage(page)).toEqual(stored);
     expect(await download(page, 'Save the unreadable data')).toBe(stored['lightcone.answers']);
     await page.getByRole('button', { name: 'Leave the course' }).click();
-    await expect.poll(() => readStorage(page)).toEqual({ ...stored, 'lightcone.course': 'null' });
+    await expect
+      .poll(() => readStorage(page))
+      .toMatchObject({ ...stored, 'lightcone.course': 'null' });
   },
 );
 

@@ -3,15 +3,38 @@ import { vi } from 'vitest';
 
 export class FakeStorage {
   readonly items = new Map<string, string>();
-  isFull = false;
+  /** The number of characters that keys and texts may have. */
+  quota = Infinity;
+
+  get length(): number {
+    return this.items.size;
+  }
+
+  get size(): number {
+    return [...this.items].reduce((sum, [key, text]) => sum + key.length + text.length, 0);
+  }
+
+  /** Leaves no room, even for a text that replaces a longer one. */
+  set isFull(isFull: boolean) {
+    this.quota = isFull ? 0 : Infinity;
+  }
+
+  key(index: number): string | null {
+    return [...this.items.keys()][index] ?? null;
+  }
 
   getItem(key: string): string | null {
     return this.items.get(key) ?? null;
   }
 
   setItem(key: string, text: string): void {
-    if (this.isFull) throw new DOMException('No room.', 'QuotaExceededError');
+    const growth = text.length - (this.items.get(key)?.length ?? -key.length);
+    if (this.size + growth > this.quota) throw new DOMException('No room.', 'QuotaExceededError');
     this.items.set(key, text);
+  }
+
+  removeItem(key: string): void {
+    this.items.delete(key);
   }
 }
 

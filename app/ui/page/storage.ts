@@ -1,10 +1,19 @@
 /**
  * Values in `localStorage`, which all tabs of an origin share. Every update starts from a fresh
- * read, and every tab picks up the other tabs' writes. If storage is full or blocked, the value
+ * read, and every tab picks up the other tabs' writes. A write never overwrites another tab's
+ * (`version-keys.ts`): whoever reads both merges them. If storage is full or blocked, the value
  * stays in memory, and is merged with the stored value as soon as a write succeeds.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore, onReset } from './state.ts';
+import {
+  isSameKeys,
+  readKeys,
+  readVersions,
+  writeVersion,
+  type StoredKeys,
+} from './version-keys.ts';
+import { createVersion, mergeVersions, type Version } from './versions.ts';
 
 export interface StorageFormat<T> {
   readonly key: string;
@@ -15,7 +24,10 @@ export interface StorageFormat<T> {
   /** Throws or returns `undefined` if this version cannot read the text. */
   parse(text: string): T | undefined;
   serialise(value: T): string;
-  /** Combines two values that were both derived from `base`. By default `mine` wins. */
+  /**
+   * Combines two values that were both derived from `base`, which is `empty()` if it is not known.
+   * Anything that a user types needs this. Without it, the value is a setting: the last write wins.
+   */
   merge?(base: T, mine: T, theirs: T): T;
 }
 
@@ -36,19 +48,22 @@ export class StoredValue<T> {
   readonly subscribe: StoreApi<T>['subscribe'];
   private readonly format: StorageFormat<T>;
   private readonly store: StoreApi<T>;
-  /** The stored text as this tab last saw it, and its value. */
-  private text: string | null = null;
+  /** The storage as this tab last saw it, the merge of its versions, and that version's value. */
+  private keys = NO_KEYS;
+  private version: Version | null = null;
   private saved: T;
   /** The current value. It is not the same object as `saved` while there are unsaved changes. */
   private value: T;
-  /** The text and value that this tab's last write replaced. */
-  private replaced: { readonly text: string | null; readonly value: T } | null = null;
+  /** The stored texts that the next write must back up. */
+  private unreadable: readonly string[] = [];
 
   constructor(format: StorageFormat<T>) {
     this.format = format;
     this.value = this.saved = format.empty();
     onReset(() => {
-      this.text = this.replaced = null;
+      this.keys = NO_KEYS;
+      this.version = null;
+      this.unreadable = [];
       this.value = this.saved = format.empty();
     });
     this.store = createStore<T>(() => this.value);
@@ -80,32 +95,27 @@ export class StoredValue<T> {
     return this.saved;
   }
 
-  /**
-   * Handles another tab's write. Browsers do not lock storage, so two tabs can both start from the
-   * same text. The tab that wrote last then finds its own text still stored, and merges in the
-   * value that it overwrote.
-   */
-  follow({ oldValue, newValue }: Pick<StorageEvent, 'oldValue' | 'newValue'>): void {
-    const { replaced, text } = this;
-    this.replaced = null;
-    const theirs = newValue === null ? undefined : this.parse(newValue);
-    const hasCollided = replaced?.text === oldValue && readText(this.format.key) === text;
-    if (!replaced || !hasCollided || newValue === text || theirs === undefined) return this.sync();
-    this.update((mine) => this.merge(replaced.value, mine, theirs));
-  }
-
   /** Returns false if storage is blocked. */
   private read(): boolean {
-    const text = readText(this.format.key);
-    if (text === undefined) return false;
-    if (text === this.text) return true;
-    this.text = text;
-    this.replaced = null;
-    const theirs = text === null ? this.format.empty() : this.parse(text);
-    if (theirs === undefined) {
-      this.status.setState({ unreadable: text });
-      return true;
-    }
+    const found = this.findChanges();
+    if (found === 'blocked') return false;
+    if (found === 'none') return true;
+    const values = new Map(found.versions.map(({ text }) => [text, this.parse(text)]));
+    const readable = found.versions.filter(({ text }) => values.get(text) !== undefined);
+    this.keys = found.keys;
+    this.unreadable = [...values.keys()].filter((text) => values.get(text) === undefined);
+    const [unreadable] = this.unreadable;
+    if (unreadable !== undefined) this.status.setState({ unreadable });
+    if (unreadable !== undefined && readable.length === 0) return true;
+
+    const previous = this.version;
+    this.version = mergeVersions(readable, (base, later, earlier) => {
+      const merged = this.merge(this.toValue(base), this.toValue(later), this.toValue(earlier));
+      return this.format.serialise(merged);
+    });
+    const text = this.version?.text ?? null;
+    if (text === (previous?.text ?? null)) return true;
+    const theirs = (text !== null && values.get(text)) || this.toValue(text);
     if (this.value === this.saved) this.value = theirs;
     // If the user cleared the site's data to make room, skip the merge so that this tab loses
     // nothing.
@@ -114,28 +124,44 @@ export class StoredValue<T> {
     return true;
   }
 
+  private findChanges(): { keys: StoredKeys; versions: readonly Version[] } | 'none' | 'blocked' {
+    try {
+      const keys = readKeys(this.format.key);
+      return isSameKeys(keys, this.keys) ? 'none' : { keys, versions: readVersions(keys) };
+    } catch {
+      // The getter of `localStorage` may throw, or return null.
+      return 'blocked';
+    }
+  }
+
   private write(): StorageProblem | null {
     if (this.value === this.saved) return null;
-    const { key, serialise } = this.format;
+    const { key, serialise, merge } = this.format;
     const text = serialise(this.value);
     if (text === serialise(this.saved)) {
       this.value = this.saved;
       return null;
     }
+    const [salt = 0] = crypto.getRandomValues(new Uint32Array(1));
+    const version = createVersion(text, this.version, salt);
     try {
-      if (this.text !== null && this.text === this.status.getState().unreadable) {
-        backUp(key, this.text);
-      }
-      localStorage.setItem(key, text);
+      for (const unreadable of this.unreadable) backUp(key, unreadable);
+      const keys = merge ? writeVersion(key, version, this.keys) : writeSetting(key, text);
+      // Some privacy tools replace storage with a stub that discards writes.
+      if (localStorage.getItem(keys.versionKeys[0] ?? key) === null) return 'blocked';
+      this.keys = keys;
     } catch (error) {
       return error instanceof Error && /quota/i.test(error.name) ? 'full' : 'blocked';
     }
-    // Some privacy tools replace storage with a stub that discards writes.
-    if (readText(key) === null) return 'blocked';
-    this.replaced = { text: this.text, value: this.saved };
-    this.text = text;
+    this.version = version;
+    this.unreadable = [];
     this.saved = this.value;
     return null;
+  }
+
+  private toValue(text: string | null): T {
+    const value = text === null ? undefined : this.parse(text);
+    return value === undefined ? this.format.empty() : value;
   }
 
   private parse(text: string): T | undefined {
@@ -157,18 +183,14 @@ export class StoredValue<T> {
  */
 export function startStorage(): void {
   isStarted = true;
-  addEventListener('storage', (event) => {
-    instances.get(event.key ?? '')?.follow(event);
-    // The other tab may have freed space, so retry all unsaved values.
-    syncAll();
-  });
-  for (const type of ['pageshow', 'pagehide', 'focus']) addEventListener(type, syncAll);
+  for (const type of ['storage', 'pageshow', 'pagehide', 'focus']) addEventListener(type, syncAll);
   document.addEventListener('visibilitychange', syncAll);
 }
 
 const RETRY_MILLISECONDS = 2000;
+const NO_KEYS: StoredKeys = { plainText: null, versionKeys: [] };
 
-const instances = new Map<string, Pick<StoredValue<unknown>, 'follow' | 'sync'>>();
+const instances = new Map<string, Pick<StoredValue<unknown>, 'sync'>>();
 let isStarted = false;
 let retryTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -183,13 +205,9 @@ function scheduleRetry(): void {
   retryTimer = setTimeout(syncAll, RETRY_MILLISECONDS);
 }
 
-/** Returns `undefined` if storage is blocked: the getter may throw, or return null. */
-function readText(key: string): string | null | undefined {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return undefined;
-  }
+function writeSetting(key: string, text: string): StoredKeys {
+  localStorage.setItem(key, text);
+  return { plainText: text, versionKeys: [] };
 }
 
 /** Copies a text to the first free key of the form `lightcone.answers.unreadable.1`. */
