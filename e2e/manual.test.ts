@@ -7,6 +7,7 @@ import {
   open,
   verdict,
   waitForIdle,
+  expectFingerprint,
   expectOtherFingerprint,
 } from './page-actions.ts';
 
@@ -65,6 +66,16 @@ test('the tutorial loads each step beside the editor, and keeps an edit', async 
   await expect(tutorial.getByRole('heading', { name: /^6\./ })).toBeInViewport();
   await button(page, 'Close the tutorial').click();
   await expect(tutorial).toBeHidden();
+});
+
+test('a step of the tutorial has its own run, whatever was open before', async ({ page }) => {
+  await open(page, '#/playground?tutorial=4');
+  const fourth = await getFingerprint(page);
+  await button(page, 'Examples').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Redlock, restart' }).click();
+  await expectOtherFingerprint(page, fourth);
+  await button(page, 'Step 4').click();
+  await expectFingerprint(page, fourth);
 });
 
 test('Help and errors link to the manual, and a wrong page gets a suggestion', async ({ page }) => {

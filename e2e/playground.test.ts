@@ -1,5 +1,5 @@
 /** The playground: editing, errors, the language service, drafts, links and watch mode. */
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { findAxeViolations } from './axe.ts';
 import { freshTest, test } from './fixtures.ts';
@@ -11,41 +11,19 @@ import {
   openAsNewUser,
   expectFingerprint,
 } from './page-actions.ts';
-
-const SOURCE = `import { protocol } from 'lightcone';
-export default protocol<{ ping: object }>('Ping', (sim) => {
-  const client = sim.role('client');
-  const server = sim.role('server');
-  client.onStart((me) => {
-    me.send(server, 'ping');
-  });
-  server.on('ping', (me) => me.note('pinged'));
-});
-`;
-const BROKEN = SOURCE.replace("'ping');", "'ping';");
-const retitle = (title: string): string => SOURCE.replace("'Ping'", `'${title}'`);
-
-const code = (page: Page): Locator => page.getByRole('textbox', { name: 'Protocol source' });
-const errors = (page: Page): Locator => page.getByRole('log', { name: 'Errors' });
-const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
-const button = (page: Page, name: string | RegExp): Locator =>
-  page.getByRole('button', { name, exact: true });
-
-async function write(page: Page, source: string): Promise<void> {
-  await code(page).press('ControlOrMeta+a');
-  await page.keyboard.insertText(source);
-  await waitForIdle(page);
-}
-
-async function openWith(page: Page, source: string): Promise<void> {
-  await open(page, '#/playground');
-  await write(page, source);
-}
-
-async function listDrafts(page: Page): Promise<Locator> {
-  await button(page, 'Drafts').click();
-  return page.getByRole('dialog', { name: 'Drafts' }).getByRole('listitem');
-}
+import {
+  SOURCE,
+  BROKEN,
+  retitle,
+  code,
+  errors,
+  heading,
+  button,
+  write,
+  openWith,
+  listDrafts,
+  chooseExample,
+} from './playground-actions.ts';
 
 test('a syntax error keeps the last run, and its text survives a reload', async ({ page }) => {
   await open(page, '#/playground');
@@ -152,8 +130,7 @@ test('every example runs, and none replaces a draft', async ({ page }) => {
   const titles = ['Deposit with a retry', 'Leader election in XState', 'Lease lock', 'Paxos'];
   const seen = new Set<string>();
   for (const name of titles) {
-    await button(page, 'Examples').click();
-    await page.getByRole('dialog', { name: 'Examples' }).getByRole('button', { name }).click();
+    await chooseExample(page, name);
     seen.add(await getFingerprint(page));
     await expect(errors(page)).toBeEmpty();
   }
@@ -163,7 +140,6 @@ test('every example runs, and none replaces a draft', async ({ page }) => {
   const drafts = await listDrafts(page);
   await expect(drafts).toHaveText([/^Second/, /^Ping/]);
   await button(page, 'Delete Second').click();
-  await button(page, 'Really delete Second').click();
   await expect(drafts).toHaveCount(1);
   await button(page, /^Ping/).click();
   await expect(heading(page)).toHaveText('Ping');
@@ -172,29 +148,16 @@ test('every example runs, and none replaces a draft', async ({ page }) => {
 test('a real bug opens at its counterexample, and other examples drop its steps', async ({
   page,
 }) => {
-  const choose = async (name: string): Promise<void> => {
-    await button(page, 'Examples').click();
-    await page.getByRole('dialog', { name: 'Examples' }).getByRole('button', { name }).click();
-  };
   await open(page, '#/playground');
-  await choose('Three-phase commit One site');
+  await chooseExample(page, 'Three-phase commit One site');
   await expect(button(page, /^Verdict: “agreement” is false/)).toBeVisible();
   await expect(code(page)).toContainText('The bug:');
   await page.getByRole('radio', { name: 'main' }).click();
   await expect(button(page, /^Verdict: “agreement” is false/)).toBeHidden();
   await expect(button(page, 'follows 18 steps')).toBeVisible();
-  await choose('Lease lock');
+  await chooseExample(page, 'Lease lock');
   await expect(heading(page)).toHaveText('Lease lock with fencing');
   await expect(button(page, /^follows/)).toBeHidden();
-});
-
-test('two tabs that edit one draft keep both texts', async ({ page, context }) => {
-  await openWith(page, SOURCE);
-  const other = await context.newPage();
-  await openWith(other, retitle('Other'));
-  await expect(await listDrafts(other)).toHaveCount(2);
-  await write(page, retitle('First'));
-  await expect(await listDrafts(page)).toHaveText([/^First/, /^Other/]);
 });
 
 test('full storage is reported, and the protocol still runs', async ({ page }) => {

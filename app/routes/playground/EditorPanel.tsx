@@ -1,5 +1,5 @@
 /** The playground's editor, with its toolbar, its list of errors and its status line. */
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
@@ -14,7 +14,8 @@ import { protocolStore } from '../../session/protocol-store.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
-import { drafts } from './drafts.ts';
+import { keepEditorOpen } from '../lab/keys/panels.ts';
+import { drafts, isSaved } from './drafts.ts';
 import { editor } from './editor-instance.ts';
 import { EditorFrame } from './EditorFrame.tsx';
 import { downloadText } from './files.ts';
@@ -31,6 +32,7 @@ import layout from './tutorial.module.css';
 /** @param run the run on the screen, which may be of an earlier text */
 export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
   const hasTutorial = useStore(tutorial, ({ isOpen }) => isOpen && !IS_WATCHING);
+  useEffect(() => void (run && keepEditorOpen()), [run]);
   return (
     <div className={layout['workbench']} data-tutorial={hasTutorial || undefined}>
       <div>
@@ -50,8 +52,10 @@ export function EditorPanel({ run }: { readonly run: OpenRun | null }) {
 const Tutorial = lazyComponent(async () => (await import('./Tutorial.tsx')).Tutorial);
 
 function Editor({ run }: { readonly run: OpenRun | null }) {
-  const { text, draftId } = useStore(workspace);
-  const canSave = useStore(drafts.status, ({ problem }) => problem === null);
+  const { text } = useStore(workspace);
+  // A save that succeeds at a later attempt changes only the status.
+  useStore(drafts.status);
+  const isStored = useStore(drafts, () => isSaved(text));
   const { source, status, error } = useStore(protocolStore);
   const selected = useStore(player, (state) => state.selected);
   const code = run?.spec.code;
@@ -63,8 +67,7 @@ function Editor({ run }: { readonly run: OpenRun | null }) {
     return [...listRunErrors(run?.verdicts ?? []), ...listMarkerErrors(run)];
   }, [loadError, run]);
   const isAssignment = run?.lesson.assignment && status !== 'unconfirmed' && hasSolution(text);
-  const editable =
-    draftId !== null && canSave ? 'Saved in this browser.' : 'Edits run as you type.';
+  const editable = isStored ? 'Saved in this browser.' : 'Edits run as you type.';
   return (
     <EditorFrame
       editor={editor}

@@ -2,22 +2,20 @@
 import { useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../../scenarios/cards.ts';
-import { count } from '../../../sim-core/base/format.ts';
-import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
 import { PopupButton } from '../../ui/controls/OverlayButton.tsx';
 import { useReportError } from '../../ui/failures/Section.tsx';
 import { CLASSIC_IDS, loadClassicSource } from '../../panels/code/classic-source.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { RunStart } from '../../session/protocol/run-source.ts';
 import { keepEditorOpen } from '../lab/keys/panels.ts';
-import { drafts, type Draft } from './drafts.ts';
+import { DraftList } from './DraftList.tsx';
 import { EXAMPLES, STARTER } from './examples.ts';
 import { downloadText, openSourceFile } from './files.ts';
 import { GoLive } from './GoLive.tsx';
 import { loadBugSource, REAL_BUGS } from './real-bugs/real-bugs.ts';
-import { describeSavedAt, findTitle } from './source-text.ts';
+import { countLines, findTitle } from './source-text.ts';
 import { toggleTutorial, tutorial } from './tutorial-state.ts';
-import { discardDraft, openText, workspace } from './workspace.ts';
+import { visitText } from './workspace.ts';
 import styles from './playground.module.css';
 import controls from '../../ui/style/controls.module.css';
 
@@ -26,7 +24,7 @@ export function Toolbar() {
   const picker = useRef<HTMLInputElement>(null);
   return (
     <div className={styles['bar']} role="group" aria-label="Files">
-      <Button onClick={() => openText(STARTER, 'without steps')}>New</Button>
+      <Button onClick={() => visitText(STARTER)}>New</Button>
       <Menu name="Examples">
         {(choose) => (
           <>
@@ -99,9 +97,9 @@ function Menu({ name, children }: MenuProps) {
       aria-label={name}
       align="start"
     >
-      {children((source, start = 'without steps') => {
+      {children((source, start) => {
         setOpen(false);
-        openText(source, start);
+        visitText(source, start);
       })}
     </PopupButton>
   );
@@ -143,51 +141,4 @@ function ClassicItems({ onChoose }: { readonly onChoose: ChooseSource }) {
       </button>
     </li>
   ));
-}
-
-function DraftList({ onChoose }: { readonly onChoose: ChooseSource }) {
-  const all = useStore(drafts);
-  return (
-    <>
-      <ul>
-        {all.map((draft) => (
-          <DraftRow key={draft.id} draft={draft} onChoose={onChoose} />
-        ))}
-      </ul>
-      <p>
-        {all.length === 0 && 'You have no drafts yet. '}This browser saves each edit as you type.
-      </p>
-    </>
-  );
-}
-
-function DraftRow({ draft, onChoose }: { readonly draft: Draft; readonly onChoose: ChooseSource }) {
-  const { id, source, savedAt } = draft;
-  const isOpen = useStore(workspace, ({ draftId }) => draftId === id);
-  const [isConfirming, setConfirming] = useState(false);
-  const title = findTitle(source);
-  const action = isConfirming ? 'Really delete' : 'Delete';
-  return (
-    <li>
-      <button
-        type="button"
-        className={styles['choice']}
-        aria-current={isOpen}
-        onClick={() => onChoose(source)}
-      >
-        {title} <small>{`${countLines(source)}, ${describeSavedAt(savedAt)}`}</small>
-      </button>
-      <Button
-        aria-label={`${action} ${title}`}
-        onClick={() => (isConfirming ? discardDraft(id) : setConfirming(true))}
-        onBlur={() => setConfirming(false)}
-      >
-        {action}
-      </Button>
-    </li>
-  );
-}
-
-function countLines(source: string): string {
-  return count(splitSource(source).main.trimEnd().split('\n').length, 'line');
 }

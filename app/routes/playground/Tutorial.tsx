@@ -10,11 +10,13 @@ import type { ManualPage } from '../docs/manual.ts';
 import { Markdown, toElementId } from '../docs/Markdown.tsx';
 import { loadStep } from './manual-examples.ts';
 import { toggleTutorial, tutorial } from './tutorial-state.ts';
+import { workspace } from './workspace.ts';
 import styles from './tutorial.module.css';
 
 export function Tutorial() {
   const page = usePage(TUTORIAL);
-  const loaded = useStore(tutorial, ({ step }) => step);
+  const last = useStore(tutorial, ({ step }) => step);
+  const code = useStore(workspace, (state) => state.text);
   const text = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const { step } = tutorial.getState();
@@ -22,6 +24,9 @@ export function Tutorial() {
     if (page && step > 1) scrollToStep(text.current, page, step);
   }, [page]);
   if (!page) return <Fetching />;
+  // Back and Forward show a step without loading it.
+  const shown = page.steps.findIndex(({ source }) => source === code) + 1;
+  const loaded = shown === 0 || page.steps[last - 1]?.source === code ? last : shown;
   const renderStep = (step: number) => (
     <Button look="primary" onClick={() => loadStep(page.steps, step)}>
       {`Load step ${step}`}

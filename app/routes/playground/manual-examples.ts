@@ -6,15 +6,15 @@ import { loadPage } from '../docs/load-page.ts';
 import type { TutorialStep } from '../docs/manual.ts';
 import { editor } from './editor-instance.ts';
 import { changeTutorial } from './tutorial-state.ts';
-import { openLatest, openText } from './workspace.ts';
+import { openLatest, openText, visitText } from './workspace.ts';
 
-export function loadStep(steps: readonly TutorialStep[], step: number): void {
+/** Each step has its own run, whatever was open before. */
+export function loadStep(steps: readonly TutorialStep[], step: number, open = visitText): void {
   const found = steps[step - 1];
   if (!found) return;
   changeTutorial({ step });
   const { source, variant, line } = found;
-  const spec = variant && { variant, seed: 1, parameters: {}, interventions: [] };
-  openText(source, spec ? { spec } : 'without steps');
+  open(source, variant ? { spec: { variant } } : 'new run');
   if (line > 0) editor.revealLine(line);
 }
 
@@ -26,12 +26,12 @@ export async function openFromManual(fields: URLSearchParams, visit: AbortSignal
   if (isTutorial && page) {
     const step = Number(fields.get('tutorial'));
     changeTutorial({ isOpen: true });
-    return loadStep(page.steps, page.steps[step - 1] ? step : 1);
+    return loadStep(page.steps, page.steps[step - 1] ? step : 1, openText);
   }
   const found = Object.entries(page?.examples ?? {}).find(
     ([name]) => name === fields.get('example'),
   );
-  if (found) return openText(found[1], 'without steps');
+  if (found) return openText(found[1]);
   openLatest();
   // A new run replaces the notices, so this one waits for it.
   const stop = protocolStore.subscribe(({ status }) => {

@@ -3,35 +3,25 @@
  * An opened file is a draft too. An example or a link's code becomes one when the user edits it.
  */
 import { trackPending } from '../../ui/page/loads.ts';
+import { isUrlInSync } from '../../session/address.ts';
 import { takeDroppedSource } from '../../session/protocol/dropped-source.ts';
 import { runSource, type RunStart } from '../../session/protocol/run-source.ts';
 import { protocolStore } from '../../session/protocol-store.ts';
+import { follow } from '../../session/visit.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
-import { deleteDraft, drafts, saveDraft } from './drafts.ts';
+import { drafts, listKept, openDraft, saveDraft, saveEdit } from './drafts.ts';
+import { isEditorEntry, leaveEntry, readEntryText, storeEntryText } from './entry-draft.ts';
 import { STARTER } from './examples.ts';
-import { keepOverReload, readKeptText } from './reload.ts';
+import { TAB_ID } from './tab-id.ts';
 import { createStore, onReset } from '../../ui/page/state.ts';
 
-export interface Workspace {
-  readonly text: string;
-  /** The draft that the next edit replaces. */
-  readonly draftId: string | null;
-  /** False until the first edit of this text in this tab. */
-  readonly isEdited: boolean;
-}
-
-export const workspace = createStore<Workspace>(() => ({
-  text: '',
-  draftId: null,
-  isEdited: false,
-}));
+export const workspace = createStore<{ readonly text: string }>(() => ({ text: '' }));
 
 export function editText(text: string): void {
-  const { draftId } = workspace.getState();
-  // The storage listener must not take this tab's save for another tab's.
-  workspace.setState({ draftId: null });
-  workspace.setState({ text, draftId: saveDraft(text, draftId), isEdited: true });
-  keptText = null;
+  saveEdit(workspace.getState().text, text, TAB_ID);
+  storeEntryText(text);
+  workspace.setState({ text });
+  entryText = null;
   cancelRun();
   const timer = setTimeout(runText, TYPING_PAUSE);
   const release = trackPending();
@@ -46,29 +36,24 @@ export function runText(): void {
   submitText('same run');
 }
 
-export function openText(text: string, start: RunStart = 'same run'): void {
-  keptText = null;
+/** Opens another protocol in a new history entry, so that Back returns to the present one. */
+export function visitText(text: string, start: RunStart = 'new run'): void {
+  leaveEntry(workspace.getState().text);
+  openText(text, start);
+}
+
+/** Opens the protocol that the address asks for. */
+export function openText(text: string, start: RunStart = 'new run'): void {
   showText(text);
+  storeEntryText(text);
   submitText(start);
 }
 
-/** Opens a file's text as a draft, so that a course can use it. The other drafts stay. */
-export function openFileText(text: string): void {
-  if (!drafts.getState().some(({ source }) => source === text)) saveDraft(text, null);
-  openText(text, 'without steps');
-}
-
-/** Opens a dropped file, the text from before a reload, the latest draft or else the starter. */
+/** Opens a dropped file, the history entry's draft, the latest draft or else the starter. */
 export function openLatest(): void {
   const dropped = takeDroppedSource();
-  if (dropped !== null) return openFileText(dropped);
-  openText(keptText ?? drafts.getState()[0]?.source ?? STARTER);
-}
-
-/** The text of a deleted draft stays in the editor. */
-export function discardDraft(id: string): void {
-  if (workspace.getState().draftId === id) workspace.setState({ draftId: null });
-  deleteDraft(id);
+  if (dropped !== null) saveDraft(dropped);
+  openText(dropped ?? readEntryText() ?? listKept(drafts.getState())[0]?.source ?? STARTER);
 }
 
 /** In milliseconds. */
@@ -77,50 +62,44 @@ const TYPING_PAUSE = 300;
 let cancelRun: () => void = () => undefined;
 /** The last source that the editor and the session agreed on. */
 let submitted: string | null = null;
-let keptText = IS_WATCHING ? null : readKeptText();
-onReset(() => (keptText = null));
+/** The text of the history entry's draft, while the code in the entry's address loads. */
+let entryText = IS_WATCHING ? null : readEntryText();
+onReset(() => (entryText = null));
 
 function submitText(start: RunStart): void {
   cancelRun();
+  entryText = null;
   submitted = workspace.getState().text;
   void runSource(submitted, start);
 }
 
 function showText(text: string): void {
   cancelRun();
-  const draftId = drafts.getState().find(({ source }) => source === text)?.id ?? null;
-  workspace.setState({ text, draftId, isEdited: false });
+  openDraft(text, TAB_ID);
+  workspace.setState({ text });
 }
 
-/** Shows the code of a link, or of a save in a watched file. */
+/** Shows the code of a link, or of a save in a watched file. The entry's draft takes precedence. */
 function followSession(): void {
   const { source, status } = protocolStore.getState();
   if (source === null) cancelRun();
-  else if (source !== submitted || status === 'unconfirmed') showText(source);
-  // The kept text belongs to the first address only.
-  if (submitted !== null && source !== submitted) keptText = null;
+  else if (source !== submitted || status === 'unconfirmed') showText(entryText ?? source);
   submitted = source;
-  if (status !== 'running' || keptText === null) return;
-  const text = keptText;
-  keptText = null;
+  if (entryText === null || (status !== 'running' && status !== 'failed')) return;
   // The session is still reporting this status.
-  if (text !== source) queueMicrotask(() => openText(text));
+  if (entryText !== source) queueMicrotask(runText);
+  entryText = null;
+}
+
+/** Handles Back, Forward and links, before the session follows the new address. */
+function followEntry(): void {
+  cancelRun();
+  submitted = null;
+  entryText = readEntryText();
+  // Two entries can differ only in their drafts, and the browser then fires no `hashchange`.
+  if (isUrlInSync() && isEditorEntry()) void follow(location.hash);
 }
 
 followSession();
 protocolStore.subscribe(followSession);
-
-keepOverReload(() => {
-  const { status } = protocolStore.getState();
-  if (IS_WATCHING || status === 'none' || status === 'unconfirmed') return null;
-  return workspace.getState().text;
-});
-
-// If another tab replaces the draft that this tab wrote, this tab's text becomes a draft again. A
-// shorter list means that the user deleted the draft.
-drafts.subscribe((now, before) => {
-  const { text, draftId, isEdited } = workspace.getState();
-  if (!isEdited || draftId === null || now.some(({ id }) => id === draftId)) return;
-  workspace.setState({ draftId: null });
-  if (now.length >= before.length) workspace.setState({ draftId: saveDraft(text, null) });
-});
+if (!IS_WATCHING) addEventListener('popstate', followEntry);

@@ -13,7 +13,7 @@ import { live } from '../live/live.ts';
 import { pause, player } from '../player.ts';
 import { isPreviewOf } from './preview.ts';
 import { present } from '../presenting.ts';
-import { isConfirmed } from './consent.ts';
+import { isConfirmed, rememberCode } from './consent.ts';
 import { getProtocolRun, loadProtocol, markFailed, markRunning } from './load-protocol.ts';
 import {
   NO_PROTOCOL,
@@ -43,8 +43,12 @@ export async function followProtocol(link: ProtocolLink, visit: AbortSignal): Pr
   if (link.isEmbed) return openEmbed(link, code, source.value, visit);
   if (link.isLesson) return openLesson(link, code, visit);
   waiting = { link, hash: location.hash };
-  if (isConfirmed(code)) return openProtocolLink(link, code, source.value, visit);
-  showSource({ source: source.value, status: 'unconfirmed', error: null });
+  if (!isConfirmed(code)) {
+    return showSource({ source: source.value, status: 'unconfirmed', error: null });
+  }
+  await openProtocolLink(link, code, source.value, visit);
+  // Loading suspends the consent. A user who only passes through with Back has not withdrawn it.
+  if (visit.aborted && protocolStore.getState().status !== 'failed') rememberCode(code);
 }
 
 export async function openProtocolLink(

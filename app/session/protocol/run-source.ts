@@ -1,5 +1,5 @@
 /** Runs source that the user has typed, chosen or confirmed. */
-import { ok, type Problem, type Result } from '../../../sim-core/base/result.ts';
+import { err, ok, type Problem, type Result } from '../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { resolveSpec } from '../../../sim-core/lesson/resolve.ts';
 import type { RunPayload } from '../../../sim-core/run/display-run.ts';
@@ -22,13 +22,13 @@ import { markFailed, markRunning } from './load-protocol.ts';
 import { protocolStore, startVisit } from '../protocol-store.ts';
 
 /**
- * The run that a source starts with. An edit keeps the run on the screen. Another protocol keeps it
- * without its fixed steps, which would match nothing. An example may bring its own counterexample.
+ * The run that a source starts with. An edit keeps the run on the screen. Another protocol starts
+ * with its own variant and seed, and without edits. An example may bring its own counterexample.
  */
-export type RunStart = 'same run' | 'without steps' | Counterexample;
+export type RunStart = 'same run' | 'new run' | ChosenRun;
 
-interface Counterexample {
-  readonly spec: Pick<RunSpec, 'variant' | 'seed' | 'parameters' | 'interventions'>;
+interface ChosenRun {
+  readonly spec?: Partial<Pick<RunSpec, 'variant' | 'seed' | 'parameters' | 'interventions'>>;
   readonly claim?: string;
 }
 
@@ -46,9 +46,9 @@ export async function runSource(source: string, start: RunStart = 'same run'): P
   const isConfirmation = linked.ok && linked.value === source && !isFailed();
   protocolStore.setState({ source, status: 'loading', error: null });
   try {
-    if (typeof start === 'object') await runCounterexample(source, start, visit);
+    if (start !== 'same run') await runAfresh(source, start === 'new run' ? {} : start, visit);
     else if (link && isConfirmation) await openProtocolLink(link, linkedCode, source, visit);
-    else await runEdited(source, link?.spec, start === 'same run', visit);
+    else await runEdited(source, link?.spec, visit);
   } catch (error) {
     markFailed(`The protocol’s run could not be shown. ${String(error)}`);
   } finally {
@@ -81,26 +81,39 @@ function isFailed(): boolean {
   return protocolStore.getState().status === 'failed';
 }
 
-async function runCounterexample(
+/** Resolves to null if the source fails, or if the visit is abandoned. */
+async function loadSource(source: string, visit: AbortSignal): Promise<Lesson | null> {
+  const sizeError = findPackingError(source);
+  const lesson =
+    sizeError === null ? await loadProtocol(packCode(source), 'confirmed', visit) : err(sizeError);
+  if (lesson && !lesson.ok) markFailed(lesson);
+  return lesson?.ok ? lesson.value : null;
+}
+
+async function runAfresh(
   source: string,
-  { spec, claim }: Counterexample,
+  { spec, claim }: ChosenRun,
   visit: AbortSignal,
 ): Promise<void> {
-  const code = packCode(source);
-  const lesson = await loadProtocol(code, 'confirmed', visit);
+  const lesson = await loadSource(source, visit);
   if (!lesson) return;
-  if (!lesson.ok) return markFailed(lesson);
   const payload = await awaitAnswer(
-    requestRun({ ...spec, scenario: lesson.value.id, code }),
+    requestRun({ ...carryOver(undefined, lesson), ...spec }),
     visit,
   );
   if (!payload) return;
   if (!payload.ok) return markFailed(payload);
   const run = openRun(payload.value);
   cancelRequests();
-  current.setState({ comparedSpec: null, history: NO_HISTORY, outdated: null, forStudents: false });
-  showNewRun(run, arriveByLink(run, { ...(claim && { claim }), axis: 'story' }, true).player);
-  markRunning(code);
+  current.setState({
+    comparedSpec: null,
+    history: NO_HISTORY,
+    outdated: null,
+    forStudents: false,
+    ...(!getProtocolRun() && { linkView: {} }),
+  });
+  showNewRun(run, arriveByLink(run, claim ? { claim, axis: 'story' } : {}, true).player);
+  markRunning(packCode(source));
 }
 
 const EDITED_TODAY = 'The link was from an earlier release. The editor follows today’s rules.';
@@ -108,15 +121,10 @@ const EDITED_TODAY = 'The link was from an earlier release. The editor follows t
 async function runEdited(
   source: string,
   linked: PartialSpec | undefined,
-  keepsSteps: boolean,
   visit: AbortSignal,
 ): Promise<void> {
-  const sizeError = findPackingError(source);
-  if (sizeError !== null) return markFailed(sizeError);
-  const code = packCode(source);
-  const lesson = await loadProtocol(code, 'confirmed', visit);
+  const lesson = await loadSource(source, visit);
   if (!lesson) return;
-  if (!lesson.ok) return markFailed(lesson);
   const getWanted = (): PartialSpec | undefined =>
     current.getState().pending?.spec ?? getProtocolRun()?.spec ?? linked;
   let wanted: PartialSpec | undefined;
@@ -124,15 +132,13 @@ async function runEdited(
   // The user may choose another seed or make an edit meanwhile.
   do {
     wanted = getWanted();
-    const spec = carryOver(wanted, lesson.value);
-    const interventions = spec.interventions.filter((one) => keepsSteps || one.do !== 'steps');
-    run = await runWithValidEdits({ ...spec, interventions }, visit);
+    run = await runWithValidEdits(carryOver(wanted, lesson), visit);
   } while (run?.ok && wanted !== getWanted());
   if (!run) return;
   if (!run.ok) return markFailed(run);
   show(run.value, wanted?.interventions.length ?? 0);
   if (hasOldRules(wanted?.code)) current.setState(addNotices([EDITED_TODAY]));
-  markRunning(code);
+  markRunning(packCode(source));
 }
 
 /** Returns the spec with the variant and the parameters that the lesson still has. */

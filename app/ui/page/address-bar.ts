@@ -19,7 +19,7 @@ export function writeHash(mode: HistoryMode, hash: string): WriteOutcome {
   if (!canWrite(writeTimes, now)) return 'too soon';
   writeTimes.push(now);
   try {
-    if (mode === 'push') history.pushState(null, '', hash);
+    if (mode === 'push') history.pushState(getInheritedState(), '', hash);
     else history.replaceState(history.state, '', hash);
   } catch (thrown) {
     if (!(thrown instanceof DOMException)) throw thrown;
@@ -34,6 +34,12 @@ export function storeInEntry(state: object | null): void {
   } catch (thrown) {
     if (!(thrown instanceof DOMException)) throw thrown;
   }
+}
+
+/** A new entry has the same draft in the playground's editor, and none of the other data. */
+function getInheritedState(): object | null {
+  const draft: unknown = history.state?.draft;
+  return draft === undefined ? null : { draft };
 }
 
 /** Length of the rate-limit window, in milliseconds. */

@@ -3,8 +3,9 @@
  * editor is open, any panel that the link refers to, and the inspector for a recording that opens
  * at a failure. The user's changes are stored. The tables stay open only within one lesson.
  *
- * A comparison and a protocol's counterexample need the room, so they close some panels. A panel
- * that the user opens then stays open until the next link, and the stored choice is kept.
+ * A comparison needs the room, so it closes some panels. A panel that the user opens then stays
+ * open until the next link, and the stored choice is kept. A protocol's counterexample opens
+ * without the editor, unless the user has had the editor open in this tab.
  */
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
@@ -13,6 +14,7 @@ import type { LinkView } from '../../../../sim-core/spec/link.ts';
 import { mergeFields } from '../../../ui/page/merge.ts';
 import { StoredValue } from '../../../ui/page/storage.ts';
 import { createStore } from '../../../ui/page/state.ts';
+import { createTabFlag } from '../../../ui/page/tab-storage.ts';
 import { hasSpec, type OpenRecording } from '../../../model/run/open-run.ts';
 import { current, type SessionState } from '../../../session/current.ts';
 import { openTab, player, stopInspecting, type Tab } from '../../../session/player.ts';
@@ -62,6 +64,8 @@ interface PassingChoices {
 
 const passingChoices = createStore<PassingChoices>(() => ({ linkView: null, open: {} }));
 
+const usesEditor = createTabFlag('lightcone.uses-editor');
+
 export function useIsPanelOpen(name: PanelName): boolean {
   const stored = useStore(panels, (state) => state[name]);
   const passing = useStore(passingChoices);
@@ -76,6 +80,7 @@ export function isPanelOpen(
   passing = passingChoices.getState(),
 ): boolean {
   const { linkView, run } = session;
+  if (name === 'editor' && isCounterexample(run) && !usesEditor.isSet()) return false;
   if (isCrowdedOut(name, session)) {
     const chosen = passing.linkView === linkView ? passing.open[name] : undefined;
     const isLinked = name === 'tables' && linkView.against !== undefined;
@@ -85,9 +90,12 @@ export function isPanelOpen(
   return (applies ? stored.open : null) ?? isOpenByDefault(name, linkView, run);
 }
 
-function isCrowdedOut(name: PanelName, { comparedSpec, run }: SessionState): boolean {
-  if (name === 'story' || name === 'tables') return comparedSpec !== null;
-  if (name !== 'editor' || !run || !hasSpec(run)) return false;
+function isCrowdedOut(name: PanelName, { comparedSpec }: SessionState): boolean {
+  return (name === 'story' || name === 'tables') && comparedSpec !== null;
+}
+
+function isCounterexample(run: OpenRecording | null): boolean {
+  if (!run || !hasSpec(run)) return false;
   return run.spec.code !== undefined && findSteps(run.spec) !== null;
 }
 
@@ -121,9 +129,9 @@ export function openPanel(name: PanelName, open = true): void {
   flushSync(() => setOpen(name, open));
 }
 
-/** Keeps the editor beside a counterexample that the user has chosen in it, until the next link. */
+/** Keeps the editor beside this tab's counterexamples. */
 export function keepEditorOpen(): void {
-  passingChoices.setState({ linkView: current.getState().linkView, open: { editor: true } });
+  usesEditor.set(true);
 }
 
 export function showTable(tab: Tab): void {
@@ -165,6 +173,7 @@ function setOpen(name: PanelName, open: boolean): void {
 function change(name: PanelName, { open, ...size }: Partial<Panel> & { open: boolean }): void {
   const session = current.getState();
   const { linkView, run } = session;
+  if (name === 'editor' && open) keepEditorOpen();
   const isPassing = isCrowdedOut(name, session);
   if (isPassing) {
     passingChoices.setState((before) => {

@@ -16,7 +16,7 @@ export function CodeConflict({ answer }: { readonly answer: CodeAnswer }) {
     return isReplaced && <p className={styles['soft']}>{sentence}</p>;
   }
   const replace = (): void => {
-    saveDraft(stored, null);
+    saveDraft(stored);
     draft.update(() => answer.source);
     setReplaced(true);
   };

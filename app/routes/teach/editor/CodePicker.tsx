@@ -2,7 +2,7 @@
 import { useId, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { drafts } from '../../playground/drafts.ts';
+import { drafts, listKept } from '../../playground/drafts.ts';
 import { readSourceFile } from '../../../session/protocol/source-file.ts';
 import { describeSavedAt, findTitle } from '../../playground/source-text.ts';
 import { useOutcome, type CodeChange } from './use-outcome.tsx';
@@ -17,7 +17,7 @@ export interface CodePickerProps {
 }
 
 export function CodePicker({ verb, label, change }: CodePickerProps) {
-  const all = useStore(drafts);
+  const all = listKept(useStore(drafts));
   const [picked, pick] = useState('');
   const draft = all.find((one) => one.id === picked) ?? all[0];
   const { notice, isBusy, apply } = useOutcome();
