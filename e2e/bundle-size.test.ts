@@ -109,6 +109,20 @@ plainTest('no script has the solution of a built-in assignment, as text or as co
   expect(worker.filter((file) => /state\.promised\s*=/.test(read(`assets/${file}`)))).toEqual([]);
 });
 
+plainTest('no script has a model answer of the built-in course', () => {
+  const files = readdirSync('dist/assets').filter((file) => file.endsWith('.js'));
+  const built = files.map((file) => read(`assets/${file}`)).join('\n');
+  const [notice, ...weeks] = readFileSync('docs/guide/semester.md', 'utf8').split(/^## /m);
+  // The course itself has the tasks, which are in italics.
+  const findLongest = (text: string) => {
+    const phrases = text.replace(/^_.*/gm, '').match(/[\w ,]{30,}/g);
+    return phrases.toSorted((a, b) => b.length - a.length)[0];
+  };
+  expect(weeks).toHaveLength(14);
+  expect(weeks.map(findLongest).filter((phrase) => built.includes(phrase))).toEqual([]);
+  expect(built.includes(findLongest(notice.split('<!--')[0]))).toBe(true);
+});
+
 interface Chunk {
   readonly file: string;
   readonly name?: string;

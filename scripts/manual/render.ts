@@ -29,10 +29,13 @@ export interface RenderedPage {
   readonly files: readonly string[];
 }
 
+/** Students can read the page, so model answers come after this comment. */
+const END_OF_PAGE = /^<!-- The page omits the rest of this file\. -->/m;
+
 /** @param read returns the text of a file, by its path from the repository's root */
 export function renderPage(file: string, read: (file: string) => string): RenderedPage {
   const path = toPagePath(file);
-  const tree = parseMarkdown(read(file));
+  const tree = parseMarkdown(read(file).split(END_OF_PAGE)[0] ?? '');
   const heading = tree.children.shift();
   assert(heading?.type === 'element' && heading.tagName === 'h1', `${file} starts with a title`);
   const title = getText(heading);

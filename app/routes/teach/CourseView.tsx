@@ -1,7 +1,6 @@
 /** Course page. Lists the steps, marks the answered ones and links to the next. */
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import { SEMESTER } from '../../../scenarios/courses/semester.ts';
 import type { Reading } from '../../../sim-core/lesson/lesson.ts';
 import {
   isView,
@@ -246,11 +245,6 @@ function CourseActions({ pack }: { readonly pack: Pack }) {
       <a href={`#/teach?course=${pack.id}&grade`} className={controls['button']}>
         Grade a class
       </a>
-      {pack === SEMESTER && (
-        <a href="#/docs/guide/semester" className={controls['button']}>
-          For lecturers: model answers
-        </a>
-      )}
       {isOpen && (
         <Button
           onClick={() => {
