@@ -16,7 +16,7 @@ const call = (...args) =>
 test('grades a starter, a solution and a file that prints a result', async () => {
   const printer = edit(readStarter(ID), /\/\/ Your code.*/, 'console.log(\'{"failure": null}\');');
   const folder = write({ 'ada.ts': solve(ID), 'bob.ts': printer });
-  expect(init(['--assignment', ID, join(folder, 'cy.ts')]).exit).toBe(0);
+  expect((await init(['--assignment', ID, join(folder, 'cy.ts')])).exit).toBe(0);
   const { out, exit } = await call(folder, '--assignment', ID, '--seeds', '5', '--json');
   const failure = {
     claim: 'every-participant-finishes',
@@ -36,8 +36,10 @@ test('prints only the end of a long run, unless --steps is given', async () => {
 });
 
 test('lists the assignments, and refuses bad options', async () => {
-  expect(init(['--list']).out).toMatch(/paxos +The Paxos acceptor/);
-  expect(init(['--assignment', '../raft']).errors.join()).toMatch(/Unknown assignment.*paxos/);
+  expect((await init(['--list'])).out).toMatch(/paxos +The Paxos acceptor/);
+  expect((await init(['--assignment', '../raft'])).errors.join()).toMatch(
+    /Unknown assignment.*paxos/,
+  );
   const folder = write({ 'ada.ts': solve(ID) });
   expect((await call(folder, '--assignment', ID, '--pack', 'semester')).exit).toBe(2);
   expect((await call(folder, '--assignment', ID, '--role', 'database')).exit).toBe(2);

@@ -59,7 +59,7 @@ test.each([
   expect(parseSharding({ values })).toEqual({ ok: false, error });
   const results = [
     writeShard({ shard: PART, out: file }, WORK),
-    init([file]),
+    await init([file]),
     await testCommand(['-w', 'echo', '--bin', 'absent.mjs', '--out', file], {}, 1),
   ];
   for (const result of results) expect(result).toMatchObject({ exit: 2, errors: [error] });

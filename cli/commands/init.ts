@@ -1,9 +1,10 @@
 /** `lightcone init [file]`: writes a starter protocol, or the starter file of an assignment. */
 import { readFileSync } from 'node:fs';
+import { checkStarter } from '../../grading/check-starter.ts';
 import { ASSIGNMENTS } from '../../scenarios/assignments/all.ts';
 import { listRules } from '../../sim-core/base/assignment.ts';
 import { printable, quoted } from '../../sim-core/base/quoted.ts';
-import { errIn, ok, type Result } from '../../sim-core/base/result.ts';
+import { err, errIn, ok, type Result } from '../../sim-core/base/result.ts';
 import { toStarter } from '../../sim-core/teaching/students-copy.ts';
 import { readArguments } from '../arguments.ts';
 import { getOptions } from '../command-options.ts';
@@ -16,7 +17,7 @@ import { readSource } from '../protocol/read-source.ts';
 
 const STARTER = new URL('examples/starter.ts', PACKAGE_ROOT);
 
-export function init(args: readonly string[]): CommandResult {
+export async function init(args: readonly string[]): Promise<CommandResult> {
   const read = readArguments(args, getOptions('init'));
   if (!read.ok) return inputError(read);
   if (read.value.switches.has('list')) {
@@ -27,7 +28,7 @@ export function init(args: readonly string[]): CommandResult {
   const isOwn = id !== undefined && /\.m?[jt]s$/.test(id);
   const [file = `./${isOwn ? 'starter' : (id ?? 'mine')}.ts`, more] = read.value.names;
   const starter =
-    id === undefined ? ok(readExample(file)) : (isOwn ? readOwn : readAssignment)(id, file);
+    id === undefined ? ok(readExample(file)) : await (isOwn ? readOwn : readAssignment)(id, file);
   if (!starter.ok) return inputError(starter);
   if (more !== undefined) return inputError(`Unexpected argument ${quoted(more)}. Name one file.`);
   if (!/\.m?ts$/.test(file)) {
@@ -68,11 +69,14 @@ function readAssignment(id: string, file: string): Result<Starter> {
 }
 
 /** @param assignment a lecturer's file, with its solution */
-function readOwn(assignment: string, file: string): Result<Starter> {
+async function readOwn(assignment: string, file: string): Promise<Result<Starter>> {
   const read = readSource(assignment);
   if (!read.ok) return read;
   const source = toStarter(read.value);
   if (!source.ok) return errIn(printable(assignment), source);
+  const { gradeSource } = await import('../../grading/grade-source.ts');
+  const error = await checkStarter(source.value, gradeSource);
+  if (error !== null) return errIn(printable(assignment), err(error));
   const paragraphs = [
     `Wrote ${printable(file)}, the students’ copy of ${printable(assignment)}.`,
     `Grade it:\n  ${formatCommand('grade', file, '--protocol', assignment)}`,

@@ -4,8 +4,13 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync }
 import { renameSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { zipSync } from 'fflate';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WORKER_FILE } from '../../app/worker/offline/messages.ts';
+import { packCode } from '../../sim-core/spec/protocol-code.ts';
+import { toStarter } from '../../sim-core/teaching/students-copy.ts';
+import { init } from './init.ts';
 import { site } from './site.ts';
 
 vi.mock('node:fs', async (load) => {
@@ -25,6 +30,7 @@ const PACK = {
   ],
   solutions: { why: { text: 'A secret answer' } },
 };
+const SOLVED = JSON.stringify({ ...PACK, steps: PACK.steps.slice(0, 1) });
 
 let root: string;
 const at = (path: string): string => join(root, path);
@@ -32,7 +38,7 @@ const read = (path: string): string => readFileSync(at(path), 'utf8');
 const run = (...args: string[]) => site([at('site'), ...args], at('dist'));
 const readSeal = () => JSON.parse(/= (.*);/.exec(read(`site/${WORKER_FILE}`))[1]);
 
-function write(path: string, content = ''): string {
+function write(path: string, content: string | Uint8Array = ''): string {
   mkdirSync(dirname(at(path)), { recursive: true });
   writeFileSync(at(path), content);
   return at(path);
@@ -93,7 +99,7 @@ test('a site has only the build, and the students’ copy of its course', async 
 
 test('the worker lists each file’s hash, and a changed course is another build', async () => {
   const publish = async (text: string) => {
-    await run('--course', write('pack.json', JSON.stringify({ ...PACK, text })));
+    await run('--course', write('pack.json', JSON.stringify({ ...PACK, steps: [], text })));
     return readSeal();
   };
   const { id, files } = await publish('First');
@@ -112,7 +118,7 @@ test('the worker lists each file’s hash, and a changed course is another build
 
 test('a second run replaces its own files, and keeps the user’s', async () => {
   write('site/.git/HEAD');
-  await run('--course', write('pack.json', JSON.stringify(PACK)));
+  await run('--course', write('pack.json', SOLVED));
   const own = ['site/CNAME', 'site/courses/other.json', 'outside'].map((path) => write(path));
   write('site/.lightcone-site', `${read('site/.lightcone-site')}../outside\n`);
   rmSync(at('dist/assets/a.js'));
@@ -123,16 +129,66 @@ test('a second run replaces its own files, and keeps the user’s', async () => 
   expect([...own, at('site/.git/HEAD')].filter((path) => !existsSync(path))).toEqual([]);
 });
 
-test('it warns of an unknown step, and of solutions that the user has added', async () => {
+test('it warns of an unknown step', async () => {
   const steps = [PACK.steps[0], { lesson: 'live/raft' }, { lesson: 'raft/electoin' }];
   expect((await run('--course', 'syllabus')).errors).toEqual([]);
-  write('site/courses/more.json', JSON.stringify(PACK));
   expect(
     (await run('--course', write('pack.json', JSON.stringify({ ...PACK, steps })))).errors,
-  ).toEqual([
-    expect.stringMatching(/step “raft\/electoin”\. Did you mean raft\/election/),
-    expect.stringMatching(/more\.json has solutions/),
-  ]);
+  ).toEqual([expect.stringMatching(/step “raft\/electoin”\. Did you mean raft\/election/)]);
+});
+
+const STARTER = toStarter(LESSON).value;
+const UNMARKED = LESSON.replace(/BEGIN SOLUTION.*/, 'Your code').replace('// END SOLUTION', '');
+const withCode = (source: string) =>
+  JSON.stringify({ ...PACK, steps: [{ ...PACK.steps[1], source }], solutions: undefined });
+
+test.each([
+  ['courses/more.json', SOLVED, 'is a course with its solutions'],
+  ['a/.b/more.json.bak', SOLVED.slice(0, -3), 'is a course'],
+  ['wide.txt', Buffer.from(SOLVED, 'utf16le').swap16(), 'is a course'],
+  ['latin.json', Buffer.from(SOLVED.replace('Why', 'Où'), 'latin1'), 'is a course'],
+  ['all.zip', zipSync({ 'a.json': Buffer.from(SOLVED) }), 'contains a.json, which is a course'],
+  ['more.json.gz', gzipSync(SOLVED), 'contains a compressed file'],
+  ['lesson.ts', LESSON, 'has code with a marked solution'],
+  ['courses/step.json', withCode(LESSON), 'has code with a marked solution'],
+  ['week.html', `<a href="#/assignments?code=${packCode(LESSON)}">`, 'contains a link'],
+  ['unmarked.ts', UNMARKED, 'is an assignment whose code passes'],
+  ['notes.md', readFileSync('docs/guide/semester.md'), 'has the model answers'],
+])('it refuses a folder with the solution in %s', async (path, content, message) => {
+  await run();
+  write(`site/${path}`, content);
+  await expectRefusal(`${at(`site/${path}`)} ${message}`);
+});
+
+test('it refuses a solution behind a symbolic link, in the build, or in its course', async () => {
+  await run();
+  await expectRefusal('has the step “Once”', '--course', write('pack.json', withCode(UNMARKED)));
+  symlinkSync(write('outside.json', SOLVED), at('site/more.json'));
+  await expectRefusal('more.json is a course');
+  rmSync(at('site/more.json'));
+  write('dist/mine.json', SOLVED);
+  await expectRefusal('The site’s mine.json is a course');
+});
+
+test('it takes students’ copies, and removes the model answers of an earlier site', async () => {
+  await run();
+  const answers = readFileSync('docs/guide/semester.md');
+  const hash = createHash('sha256').update(answers).digest('base64');
+  write('site/assets/semester.js', answers);
+  write('site/.lightcone-site', `${read('site/.lightcone-site')}${hash} assets/semester.js\n`);
+  write('site/courses/more.json', withCode(STARTER));
+  write('site/starter.ts', STARTER);
+  expect(await run()).toMatchObject({ exit: 0, errors: [] });
+  expect(existsSync(at('site/assets/semester.js'))).toBe(false);
+});
+
+test.each([
+  [UNMARKED, 'The solution is not marked'],
+  [UNMARKED.replace('// Your code', '// BEGIN SOLUTION\n// END SOLUTION'), 'passes the grader'],
+])('init writes no students’ copy that has the solution (%#)', async (source, message) => {
+  const result = await init(['--assignment', write('mine.ts', source), at('starter.ts')]);
+  expect(result).toMatchObject({ exit: 2, errors: [expect.stringContaining(message)] });
+  expect(existsSync(at('starter.ts'))).toBe(false);
 });
 
 test('it overwrites nothing that it did not write', async () => {

@@ -10,7 +10,7 @@ import { readNamedPack, type NamedPack } from '../named-pack.ts';
 import { NOT_BUILT, PAGE } from '../page-server.ts';
 import { buildSite } from '../site/build-site.ts';
 import { readBuild, WORKER_FILE } from '../site/seal-build.ts';
-import { listPublishedSolutions, listUnknownSteps, listUnmarkedSteps } from '../site/warnings.ts';
+import { listUnknownSteps, listUnmarkedSteps } from '../site/warnings.ts';
 import { writeSite } from '../site/write-site.ts';
 
 /** @param page the folder of the page's build */
@@ -40,7 +40,6 @@ export async function site(args: readonly string[], page = PAGE): Promise<Comman
   const warnings = [
     ...(course.value ? [...course.value.notices, ...listUnknownSteps(course.value.pack)] : []),
     ...(course.value ? listUnmarkedSteps(course.value.pack) : []),
-    ...listPublishedSolutions(folder),
   ];
   return { ...commandResult(lines.join('\n')), errors: warnings.map(printable) };
 }

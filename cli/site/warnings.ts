@@ -1,5 +1,4 @@
 /** Mistakes in a site that its author would otherwise learn of from a student. */
-import { join } from 'node:path';
 import { ASSIGNMENTS } from '../../scenarios/assignments/all.ts';
 import { CARDS } from '../../scenarios/cards.ts';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
@@ -9,8 +8,6 @@ import { suggest } from '../../sim-core/base/nearest.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import { CODE_VERSION } from '../../sim-core/spec/protocol-link.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
-import { readNamedPack } from '../named-pack.ts';
-import { listFiles } from './seal-build.ts';
 
 /** These are only warnings, because the page may have been built with further families. */
 export function listUnknownSteps({ steps }: Pack): string[] {
@@ -27,15 +24,6 @@ export function listUnmarkedSteps({ steps }: Pack): string[] {
     if (!('protocol' in step) || (step.codeFormat ?? step.fingerprint) !== undefined) return [];
     const advice = `For today’s rules, add "codeFormat": ${CODE_VERSION} to it.`;
     return `The step ${quoted(step.protocol)} runs by the rules of an earlier release. ${advice}`;
-  });
-}
-
-/** Finds the courses with solutions among the files that the user has added to the folder. */
-export function listPublishedSolutions(folder: string): string[] {
-  return listFiles(folder).flatMap((path) => {
-    const read = path.endsWith('.json') ? readNamedPack(join(folder, path)) : null;
-    if (!read?.ok || !read.value.pack.solutions) return [];
-    return `${join(folder, path)} has solutions. Replace it with the students’ copy.`;
   });
 }
 

@@ -11,10 +11,13 @@ import { printable } from '../../sim-core/base/quoted.ts';
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { catchInterrupts } from '../interrupts.ts';
 import { findEarlierSite, formatList, LIST, UNFINISHED, type ListEntry } from './earlier-site.ts';
+import { listSolutions } from './find-solutions.ts';
 import { hashFile, type SiteFiles } from './seal-build.ts';
 
 /** The steps that take back what was done so far, the latest last. */
 type Undo = (() => void)[];
+
+const NO_SOLUTIONS = 'Students could read that. Remove the solution, or move the file away.';
 
 export async function writeSite(folder: string, files: SiteFiles): Promise<Result<null>> {
   const interrupts = catchInterrupts();
@@ -41,6 +44,8 @@ async function replaceSite(
   try {
     const before = findEarlierSite(folder, files);
     if (!before.ok) return before;
+    const solutions = await listSolutions(folder, files, before.value);
+    if (solutions.length > 0) return err(`${solutions.join(' ')} ${NO_SOLUTIONS} ${state}`);
     createFolder(folder, undo);
     removeUnfinished(folder);
     const staging = mkdtempSync(join(folder, UNFINISHED));

@@ -2,7 +2,7 @@
 import { err, ok, type Result } from '../../sim-core/base/result.ts';
 import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { fullName, type AssignmentStep, type Pack } from '../../sim-core/teaching/pack.ts';
-import { toStarter } from '../../sim-core/teaching/students-copy.ts';
+import { readStarter } from '../../sim-core/teaching/students-copy.ts';
 import type { WantedAssignment } from '../downloads/choose-code.ts';
 import type { Student } from '../downloads/list-students.ts';
 import type { AssignmentOrigin } from '../task.ts';
@@ -24,7 +24,7 @@ export async function listAssignments(
 ): Promise<readonly ClassAssignment[]> {
   if ('assignment' in subject) {
     const { assignment: origin } = subject;
-    const starter = 'id' in origin ? null : toStarter(origin.source);
+    const starter = 'id' in origin ? null : readStarter(origin.source);
     const opened = await ('id' in origin
       ? openBuiltIn(origin.id, frontEnd)
       : openSource(origin, { id: '', title: '', starter: starter?.ok ? starter.value : '' }));
@@ -47,11 +47,11 @@ export async function listAssignments(
   return [...opened.values()];
 }
 
-async function openBuiltIn(id: string, { readStarter }: FrontEnd): Promise<ClassAssignment> {
+async function openBuiltIn(id: string, frontEnd: FrontEnd): Promise<ClassAssignment> {
   const { ASSIGNMENTS } = await import('../../scenarios/assignments/all.ts');
   const card = ASSIGNMENTS.find((one) => one.id === id);
   const { title = id, roles = [] } = card ?? {};
-  const wanted = { id, title, roles, starter: card ? await readStarter(id) : '' };
+  const wanted = { id, title, roles, starter: card ? await frontEnd.readStarter(id) : '' };
   const error = 'The assignment does not exist in this version of Lightcone.';
   return { id, variant: null, title, origin: card ? ok({ id }) : err(error), wanted };
 }

@@ -107,6 +107,7 @@ export const PAGE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'app/worker/assignment-messages.ts',
     'app/worker/grade-in-workers.ts',
     'grading/task.ts',
+    'grading/check-starter.ts',
     'grading/class/graded-class.ts',
     'grading/class/gradebook.ts',
     'grading/class/request.ts',

@@ -10,7 +10,7 @@ import {
   type Pack,
   type ProtocolStep,
 } from './pack.ts';
-import { toStarter, toStudentsCopy } from './students-copy.ts';
+import { readStarter, toStudentsCopy } from './students-copy.ts';
 
 export function writeProtocolLink(step: ProtocolStep): string {
   return writeRunFields({ scenario: PROTOCOL_ID, code: packStepCode(step) }, step);
@@ -31,7 +31,7 @@ export function writeAssignmentLink(pack: Pick<Pack, 'id'>, step: AssignmentStep
  * students' copy runs differently.
  */
 export function withoutSolution(step: CodeStep): Result<CodeStep> {
-  const copy = 'assignment' in step ? toStarter(step.source) : toStudentsCopy(step.source);
+  const copy = 'assignment' in step ? readStarter(step.source) : toStudentsCopy(step.source);
   if (!copy.ok) return copy;
   if (copy.value === step.source) return ok(step);
   if ('assignment' in step) return ok({ ...step, source: copy.value });

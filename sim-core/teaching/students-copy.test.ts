@@ -1,14 +1,16 @@
 /** The students' copy of a source. */
 import { expect, test } from 'vitest';
 import { joinSource } from '../spec/protocol-source.ts';
-import { toStarter, toStudentsCopy } from './students-copy.ts';
+import { readStarter, toStarter, toStudentsCopy } from './students-copy.ts';
+
+const SOLVED = '// BEGIN SOLUTION\nsolve();\n// END SOLUTION';
 
 test('a solution becomes a gap, with its hint and its starter', () => {
   const source =
     'a\n  // BEGIN SOLUTION: Do it: now.\n  secret\n  // STARTER:   b\n  // END SOLUTION\nc';
   const copy = 'a\n  // Your code: Do it: now.\n    b\nc';
   expect(toStarter(source).value).toBe(copy);
-  expect(toStarter(copy).value).toBe(copy);
+  expect(readStarter(copy).value).toBe(copy);
 });
 
 test.each([
@@ -29,16 +31,22 @@ test.each([
   ['secret // BEGIN SOLUTION\n// END SOLUTION', /^Line 1.*line of their own/],
   ['// STARTER: a', /^Line 1: STARTER belongs/],
   ['secret', /not marked/],
+  ['// Your code goes here\nsecret', /not marked/],
+  ['/* BEGIN SOLUTION */ send({ a: secret });\n// END SOLUTION', /^Line 1.*line of their own/],
+  [`${SOLVED}\n// BEGIN MODEL SOLUTION\nsecret`, /^Line 4.*no marker/],
+  [`${SOLVED}\n//#region solution\nsecret`, /^Line 4.*no marker/],
+  [`${SOLVED}\n/*\n * BEGIN SOLUTION\n */`, /^Line 5.*no marker/],
+  [`// solve()\n${SOLVED}`, /^Line 1.*repeats the solution/],
+  [`${SOLVED}\n//# sourceMappingURL=data:application/json;base64,e30=`, /^Line 4.*source map/],
 ])('refuses %j', (source, error) => expect(toStarter(source).error).toMatch(error));
 
 test('prose about a solution is no marker', () => {
   const source =
     '// The solution starts with a lock.\n// STARTERS get a bonus.\n// Solution starts here';
   expect(toStudentsCopy(source.replace(/\n.*$/, '')).value).toBe(source.replace(/\n.*$/, ''));
+  expect(toStarter(source.replace(/.*$/, SOLVED)).ok).toBe(true);
   expect(toStudentsCopy(source).error).toMatch(/^Line 3/);
 });
-
-const SOLVED = '// BEGIN SOLUTION\nsolve();\n// END SOLUTION';
 
 function withFiles(main, texts) {
   const imports = Object.fromEntries(Object.keys(texts).map((name) => [`./${name}`, name]));

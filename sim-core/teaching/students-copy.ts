@@ -9,7 +9,7 @@
  *
  * A comment that only resembles a marker is an error, because the solution would be handed out.
  */
-import { err, ok, withLine, type Result } from '../base/result.ts';
+import { err, ok, withLine, type Problem, type Result } from '../base/result.ts';
 import { joinSource, splitSource } from '../spec/protocol-source.ts';
 import type { CarriedFile, Imports } from '../spec/protocol-source.ts';
 import { readCarried } from '../spec/read-carried.ts';
@@ -27,8 +27,24 @@ const WORDS = '(?:(begin|start|end)(?: of)?[ _-]*solution|solution[ _-]*(begin|s
 const MARKER = new RegExp(String.raw`${COMMENT}${WORDS}\b`, 'i');
 const STARTER = /^(\s*)\/\/+\s*STARTER\b:? ?/;
 
-/** Returns the students' copy of an assignment, which must leave something to the student. */
+const OWN_LINE = 'BEGIN SOLUTION and END SOLUTION each need a line of their own.';
+const NOT_MARKED =
+  'The solution is not marked, so the students would get it. Put it between the comments ' +
+  '// BEGIN SOLUTION and // END SOLUTION. If the file has none, put both where students write.';
+
+/** Returns the students' copy of an assignment that a teacher is about to hand out. */
 export function toStarter(source: string): Result<string> {
+  const starter = readStarter(source);
+  if (!starter.ok) return starter;
+  const { main } = splitSource(source);
+  const regions = listSolutionRegions(main);
+  if (!regions.ok || regions.value.length === 0) return err(NOT_MARKED);
+  const leak = findLeak(main, regions.value);
+  return leak ? err(leak) : starter;
+}
+
+/** Like `toStarter`, but also takes a source that is a students' copy already, as in a pack. */
+export function readStarter(source: string): Result<string> {
   const copy = toStudentsCopy(source);
   if (!copy.ok) return copy;
   const { main, rest } = splitSource(copy.value);
@@ -36,9 +52,7 @@ export function toStarter(source: string): Result<string> {
     return err(
       'An imported file has a solution, but students edit only the main file. Move it there.',
     );
-  if (main.includes(GAP_COMMENT)) return copy;
-  const advice = 'Put it between the comments // BEGIN SOLUTION and // END SOLUTION.';
-  return err(`The solution is not marked, so the students would get it. ${advice}`);
+  return main.includes(GAP_COMMENT) ? copy : err(NOT_MARKED);
 }
 
 /** An imported file that only the solution uses is part of the solution. */
@@ -109,7 +123,7 @@ export function listSolutionRegions(text: string): Result<SolutionRegion[]> {
     }
     if (!marker) continue;
     if (line.slice(0, marker.index).trim() !== '') {
-      return refuse(index, 'BEGIN SOLUTION and END SOLUTION each need a line of their own.');
+      return refuse(index, OWN_LINE);
     }
     const isEnd = (marker[1] ?? marker[2])?.toLowerCase() === 'end';
     if (isEnd && begin === null) return refuse(index, 'END SOLUTION has no BEGIN SOLUTION.');
@@ -118,6 +132,45 @@ export function listSolutionRegions(text: string): Result<SolutionRegion[]> {
     begin = isEnd ? null : index;
   }
   return begin === null ? ok(regions) : refuse(begin, 'BEGIN SOLUTION has no END SOLUTION.');
+}
+
+/** A comment that is no marker, but was probably meant as one. */
+const NEAR_MARKER = new RegExp(
+  String.raw`^\s*(?:\/\/|\/?\*)(?:\W*(?:#?(?:end)?region|todo)\b)?\W*` +
+    String.raw`(?:(?:begin|start|end|of|the|my|model|sample|reference)[\s_-]*)*` +
+    String.raw`(?:solution|soluton|soultion)s?(?:\W+(?:follows|below|above|here))?\W*$`,
+  'i',
+);
+
+/** Finds what would give the solution away, although its markers are in order. */
+function findLeak(text: string, regions: readonly SolutionRegion[]): Problem | null {
+  const lines = text.split('\n');
+  const refuse = (index: number, problem: string) => withLine(index + 1, problem, 'api-misuse');
+  const toCode = (line: string) => line.replace(/^\s*(?:\/\/+|\/?\*+)|\*\/\s*$|[\s;]/g, '');
+  const isComment = (line: string) => /^\s*(?:\/\/|\/?\*)/.test(line);
+  const isOutside = (at: number) => regions.every(({ begin, end }) => at < begin || at > end);
+  for (const [index, line] of lines.entries()) {
+    if (MARKER.test(line) && /^\s*\/\*.*\*\/\s*\S/.test(line)) return refuse(index, OWN_LINE);
+    if (!isOutside(index)) continue;
+    if (NEAR_MARKER.test(line)) {
+      return refuse(
+        index,
+        'This comment is no marker. Write // BEGIN SOLUTION or // END SOLUTION.',
+      );
+    }
+    if (/sourceMappingURL=data:/.test(line)) {
+      return refuse(index, 'This source map contains the solution. Delete the line.');
+    }
+  }
+  const comments = lines.map((line, at) => (isOutside(at) && isComment(line) ? toCode(line) : ''));
+  for (const { begin, end } of regions) {
+    const code = lines.slice(begin + 1, end).filter((line) => !isComment(line));
+    const solution = code.map(toCode).filter((line) => /\w.*[(=]/.test(line));
+    if (solution.length === 0 || !solution.every((line) => comments.includes(line))) continue;
+    const problem = 'This comment repeats the solution. Move it between the markers.';
+    return refuse(comments.indexOf(solution[0] ?? ''), problem);
+  }
+  return null;
 }
 
 function removeSolutions(text: string): Result<string> {
