@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { findAxeViolations } from './axe.ts';
 import { runCli } from './node.ts';
 import { freshTest, test } from './fixtures.ts';
-import { waitForIdle, open, verdict } from './page-actions.ts';
+import { LONG_WAIT, waitForIdle, open, verdict } from './page-actions.ts';
 import { caption, press } from './live-page.ts';
 
 test('a teacher creates a course, and a student answers and submits it', async ({ page }) => {
@@ -19,7 +19,10 @@ test('a teacher creates a course, and a student answers and submits it', async (
   await page.getByLabel('Question', { exact: true }).fill('Who knew?');
   await page.getByLabel('Choice 1', { exact: true }).fill('A');
   await page.getByLabel('Choice 2', { exact: true }).fill('neither');
+  const unsolved = page.getByText(/^No choice is marked as correct/);
+  await expect(unsolved).toBeVisible();
   await page.getByRole('radio', { name: 'Choice 2 is correct' }).check();
+  await expect(unsolved).toBeHidden();
   const teacherCopy = await saveFile(page, 'Save with solutions');
   const studentCopy = await saveFile(page, 'Save for students');
   expect(studentCopy.text).not.toContain('solutions');
@@ -40,6 +43,57 @@ test('a teacher creates a course, and a student answers and submits it', async (
   await expect(page.getByText('0 of 2 answered')).toBeVisible();
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByText('1 of 2 answered')).toBeVisible();
+});
+
+test('a corrected choice stays selected, and a removed one is named', async ({ page }) => {
+  const dropChoices = (...choices: string[]) => {
+    const steps = [{ question: 'who', ask: 'Who knew?', choices }];
+    const pack = { format: 'lightcone-pack', version: 1, id: 'mine', title: 'Mine', steps };
+    return drop(page, JSON.stringify(pack));
+  };
+  await open(page, '#/');
+  await dropChoices('Ada', 'neither');
+  await page.getByRole('radio', { name: 'neither' }).check();
+  await dropChoices('Ada', 'no one');
+  await expect(page.getByRole('radio', { name: 'no one' })).toBeChecked();
+  await dropChoices('Ben', 'Ada');
+  await expect(page.getByText('You chose “neither”, which is no longer a choice.')).toBeVisible();
+  await expect(page.getByRole('radio', { checked: true, name: /Ada|Ben/ })).toHaveCount(0);
+});
+
+test('a change under “See the sketch” reaches the step, and an old link does not', async ({
+  page,
+}) => {
+  await open(page, '#/teach?make');
+  await page.getByRole('button', { name: 'Add sketch' }).click();
+  const rows = page.getByLabel('Rows', { exact: true });
+  await rows.fill('P: a');
+  await page.getByRole('link', { name: 'See the sketch' }).click();
+  await expect(page.getByText(/^Changes here go into the step/)).toBeVisible();
+  const oldLink = new URL(page.url()).hash;
+  await page.getByLabel('Rows of the sketch').press('End');
+  await page.keyboard.type(' b');
+  await page.getByRole('link', { name: 'Back to the course editor' }).click();
+  await expect(rows).toHaveValue('P: a b');
+  await open(page, oldLink);
+  await expect(page.getByRole('button', { name: 'Use this text in the step' })).toBeVisible();
+  await open(page, '#/teach?make');
+  await expect(rows).toHaveValue('P: a b');
+});
+
+test('the editor refuses an assignment whose solution students would get', async ({ page }) => {
+  const solved = (await readFile('examples/lesson.ts', 'utf8')).replace('// END SOLUTION', '');
+  await open(page, '#/teach?make');
+  for (const [comment, error] of [
+    ['// Your code', 'The solution is not marked'],
+    ['// BEGIN SOLUTION\n// END SOLUTION', 'passes the grader as it is'],
+  ]) {
+    const buffer = Buffer.from(solved.replace(/\/\/ BEGIN SOLUTION.*/, comment));
+    const file = { name: 'bank.ts', mimeType: 'text/plain', buffer };
+    await page.getByLabel('Your code as a file').setInputFiles(file);
+    await expect(page.getByText(error)).toBeVisible(LONG_WAIT);
+  }
+  await expect(page.getByText('None yet.')).toBeVisible();
 });
 
 test('a solved challenge is submitted and graded', async ({ page }) => {
@@ -148,7 +202,9 @@ freshTest(
   },
 );
 
-test('the semester course has goals, readings, notes and model answers', async ({ page }) => {
+test('the semester course has goals, readings and notes, and no model answers', async ({
+  page,
+}) => {
   await open(page, '#/teach');
   await expect(page.getByRole('heading', { name: /^Distributed systems/ })).toHaveText([
     /syllabus/,
@@ -159,9 +215,7 @@ test('the semester course has goals, readings, notes and model answers', async (
   await week.getByText(/^Readings/).click();
   await expect(week.getByRole('link').first()).toHaveAttribute('href', /^https:/);
   await expect(page.getByText(/^Have the room list the orders/)).toBeVisible();
-  await page.getByRole('link', { name: 'For lecturers: model answers' }).click();
-  const manual = page.getByRole('article');
-  await expect(manual.getByRole('heading', { name: '14. Consensus in practice' })).toBeVisible();
+  await expect(page.getByRole('link', { name: /model answers/i })).toHaveCount(0);
 });
 
 test('the syllabus has readings for each week, and links to its assignments', async ({ page }) => {

@@ -106,7 +106,7 @@ async function openProtocolMarker(
   const markers = [...scenarios].map((scenario) => createLessonMarker().bind(null, scenario));
   return (given) => {
     const answer = { ...given, parameters: { ...step.parameters, ...given.parameters } };
-    const marks = markers.map((mark) => mark(answer));
+    const marks = markers.map((mark) => mark(answer, step.ids));
     const right = marks.find((one) => one.ok && one.value.mark === 'right');
     return right ?? marks.find((one) => one.ok) ?? getItem(marks, 0);
   };

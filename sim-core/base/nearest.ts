@@ -48,7 +48,7 @@ function compareName(text: string, name: string): { group: number; edits: number
 const dropPrefix = (name: string): string => name.slice(name.indexOf('/') + 1);
 
 /** Levenshtein distance, computed one table row at a time. */
-function distance(a: string, b: string): number {
+export function distance(a: string, b: string): number {
   let above = Array.from({ length: b.length + 1 }, (_, column) => column);
   for (let row = 1; row <= a.length; row++) {
     const line = [row];

@@ -30,6 +30,8 @@ export interface Lesson {
   readonly assignment?: Assignment;
   /** For a user's protocol that calls `sim.question`. Its first variant and its seed ask it. */
   readonly hasQuestion?: true;
+  /** The wordings of that question's choices, which the course editor compares. */
+  readonly choices?: readonly string[];
   /** For a user's lesson: the protocol's default variant, which an assignment is about. */
   readonly defaultVariant?: string;
   readonly title: string;

@@ -30,6 +30,8 @@ export interface SketchLink extends ReadingStamp {
   /** The full name of the course's step that sets this sketch, and its number there, from 1. */
   readonly step?: string | undefined;
   readonly number?: number | undefined;
+  /** The sketch of a course draft that takes the changes to the text. */
+  readonly draft?: string | undefined;
   /** True to hide the answers, and ask for them. */
   readonly ask?: boolean | undefined;
   readonly embed?: boolean | undefined;
@@ -45,6 +47,7 @@ const FIELDS = [
   'seed',
   'step',
   'number',
+  'draft',
   'ask',
   'embed',
   'theme',
@@ -84,6 +87,7 @@ export function readSketchLink(query: string): SketchLink {
     cell: fields.get('cell'),
     step: fields.get('step'),
     number: readInteger('number'),
+    draft: fields.get('draft'),
     ask: isSet('ask'),
     embed: isSet('embed'),
     theme: fields.get('theme'),

@@ -4,9 +4,9 @@
  */
 import type { ReadingStamp } from '../sketches/link.ts';
 import type { Replies } from '../sketches/mark.ts';
-import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import type { Settings } from '../spec/spec.ts';
 import type { Attempt } from './challenge.ts';
+import type { OfferedChoices } from './choices.ts';
 
 export type StudentAnswer =
   | LessonAnswer
@@ -53,6 +53,7 @@ export type ProtocolAnswer = RunAnswer & {
   readonly protocol: string;
   /** The texts of the picked choices, in the order of `listPicked`. */
   readonly texts?: readonly string[];
+  readonly offered?: OfferedChoices;
 };
 
 export type RunAnswer = AnsweredRun & LessonChoices;
@@ -85,22 +86,6 @@ interface AnsweredRun extends Flagged {
 
 export function listPicked(answer: LessonChoices): readonly number[] {
   return 'choice' in answer ? [answer.choice] : answer.possible;
-}
-
-/**
- * Converts an answer for the marker of lessons. The teacher may have reordered the choices since,
- * so a text takes precedence over its index, unless no choice has that text any more.
- * @param choices the texts of the question's choices
- */
-export function toLessonAnswer(answer: ProtocolAnswer, choices: readonly string[]): LessonAnswer {
-  const { protocol: _, texts = [], ...run } = answer;
-  const locate = (index: number, position: number): number => {
-    const text = texts[position];
-    return text !== undefined && choices.includes(text) ? choices.indexOf(text) : index;
-  };
-  const picked =
-    'choice' in run ? { choice: locate(run.choice, 0) } : { possible: run.possible.map(locate) };
-  return { ...run, ...picked, lesson: PROTOCOL_ID };
 }
 
 export const CONFIDENCE_LEVELS = ['guess', 'think so', 'sure'] as const;
@@ -147,4 +132,5 @@ export interface CustomAnswer extends Flagged {
   readonly question: string;
   readonly choice?: number;
   readonly text?: string;
+  readonly offered?: OfferedChoices;
 }

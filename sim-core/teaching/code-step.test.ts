@@ -4,7 +4,7 @@ import type { Result } from '../base/result.ts';
 import { packCode, unpackCode } from '../spec/protocol-code.ts';
 import { joinSource } from '../spec/protocol-source.ts';
 import { parseLink } from '../spec/schema.ts';
-import { toLessonAnswer, type ProtocolAnswer } from './answer.ts';
+import type { ProtocolAnswer } from './answer.ts';
 import { writeAssignmentLink, writeProtocolLink } from './code-step.ts';
 import { writePack, writePackForLink, writeStepLink, type Pack } from './pack.ts';
 import { readAnswers } from './read-answers.ts';
@@ -117,17 +117,14 @@ describe('answers with code', () => {
     });
   });
 
-  it('belong to their own step and run', () => {
+  it('belong to their own step, even if its run is corrected', () => {
     expect(findProtocolAnswer(PACK, LESSON, answers)).toBe(answer);
-    expect(findProtocolAnswer(PACK, { ...LESSON, seed: 4 }, answers)).toBeNull();
+    expect(findProtocolAnswer(PACK, { ...LESSON, seed: 4 }, answers)).toBe(answer);
+    const again = { ...answer, seed: 4 };
+    expect(findProtocolAnswer(PACK, { ...LESSON, seed: 4 }, [answer, again])).toBe(again);
     expect(findProtocolAnswer({ id: 'other' }, LESSON, answers)).toBeNull();
     expect(findCodeAnswer(PACK, ASSIGNMENT, answers)).toBe(code);
     expect(findCodeAnswer(PACK, { ...ASSIGNMENT, assignment: 'paxos' }, answers)).toBeNull();
-  });
-
-  it('follow their texts if the teacher reorders the choices', () => {
-    expect(toLessonAnswer(answer, ['0', '20', '10'])).toMatchObject({ possible: [2, 1] });
-    expect(toLessonAnswer(answer, ['ten', 'twenty'])).toMatchObject({ possible: [0, 1] });
   });
 });
 

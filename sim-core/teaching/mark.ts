@@ -3,6 +3,7 @@
  * be correct. A class answers questions about the same few runs, so the runs are cached.
  */
 import { canonical } from '../base/json.ts';
+import { quoted } from '../base/quoted.ts';
 import { ok, err, type Result } from '../base/result.ts';
 import { findQuestion } from '../explore/outcome-rates.ts';
 import { writeLink } from '../spec/link.ts';
@@ -13,13 +14,13 @@ import type { Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import {
   listPicked,
-  toLessonAnswer,
   type ChallengeAnswer,
   type LessonAnswer,
   type CustomAnswer,
   type ProtocolAnswer,
 } from './answer.ts';
 import type { ChallengeCard, AttemptResult } from './challenge.ts';
+import { findPickedChoice, toLessonAnswer } from './find-choice.ts';
 import { writeChallengeLink, type CustomQuestion, type Solution } from './pack.ts';
 
 export interface MarkedAnswer {
@@ -34,6 +35,8 @@ export interface MarkedAnswer {
   readonly key: string;
   /** URL fragment of a run that shows the answer. */
   readonly link: string | null;
+  /** Why a person has to mark an answer that is not free text. */
+  readonly reason?: string;
   /** Present for a tick-all question: the right choices left out, and the wrong ones ticked. */
   readonly slips?: { readonly missed: readonly string[]; readonly extra: readonly string[] };
 }
@@ -41,6 +44,7 @@ export interface MarkedAnswer {
 type LessonMarker = (
   scenario: Scenario,
   answer: LessonAnswer | ProtocolAnswer,
+  choiceIds?: readonly string[],
 ) => Result<MarkedAnswer>;
 
 export function createLessonMarker(): LessonMarker {
@@ -53,7 +57,7 @@ export function createLessonMarker(): LessonMarker {
     posed.set(key, question);
     return question;
   };
-  return (scenario, given) => {
+  return (scenario, given, ids) => {
     const { variant, seed, parameters } = given;
     const requested = {
       scenario: scenario.lesson.id,
@@ -65,13 +69,25 @@ export function createLessonMarker(): LessonMarker {
     const spec = resolveSpec(requested, scenario.lesson);
     if (!spec.ok) return spec;
     const question = getQuestion(scenario, spec.value);
-    const texts = question?.choices.map(({ text }) => text) ?? [];
-    const answer = 'lesson' in given ? given : toLessonAnswer(given, texts);
-    const marked = question && markChoices(question, answer);
-    if (!marked) return err('This answer matches no question in this version of Lightcone.');
+    if (!question) return err(NO_QUESTION);
+    const choices = question.choices.map(({ text }) => text);
+    const answer = 'lesson' in given ? given : toLessonAnswer(given, { choices, ids });
+    if (!answer) {
+      const said = 'texts' in given ? given.texts.join('; ') : '';
+      return ok({ ask: question.text, right: '', link: null, ...leaveToPerson(said) });
+    }
+    const marked = markChoices(question, answer);
+    if (!marked) return err(NO_QUESTION);
     const mark = wasCorrect(scenario, question, answer) ? 'right' : marked.mark;
     return ok({ ...marked, mark, link: writeLink({ spec: spec.value, view: {} }) });
   };
+}
+
+const NO_QUESTION = 'This answer matches no question in this version of Lightcone.';
+
+function leaveToPerson(said: string): Pick<MarkedAnswer, 'mark' | 'said' | 'key' | 'reason'> {
+  const reason = `The student chose ${quoted(said)}, and the choices have changed since.`;
+  return { mark: 'unread', said, key: said, reason };
 }
 
 /** True if a release marked the answer as right. An answer does not record its release. */
@@ -129,21 +145,20 @@ export function markAttempt(
   };
 }
 
-/**
- * Marks an answer to a teacher's custom question. The choice's text takes precedence over its
- * index, because the choices may have been reordered since.
- */
+/** Marks an answer to a teacher's own question, whose choices may have been corrected since. */
 export function markCustom(
-  { ask, choices }: CustomQuestion,
+  question: CustomQuestion,
   solution: Solution | undefined,
-  { choice = -1, text = '' }: CustomAnswer,
+  answer: CustomAnswer,
 ): MarkedAnswer {
+  const { ask, choices } = question;
+  const { text = '' } = answer;
   const right = choices?.[solution?.choice ?? -1] ?? solution?.text ?? '';
   const requested = { ask, right, link: null };
   if (!choices) return { ...requested, mark: 'unread', said: text, key: text };
-  const chosen = text === '' ? (choices[choice] ?? '') : text;
-  const index = choices.indexOf(chosen);
-  const isKnown = index >= 0 && solution?.choice !== undefined;
-  const mark = !isKnown ? 'unread' : index === solution.choice ? 'right' : 'wrong';
-  return { ...requested, mark, said: chosen, key: chosen };
+  const index = findPickedChoice(question, answer);
+  const said = choices[index ?? -1];
+  if (said === undefined) return { ...requested, ...leaveToPerson(text) };
+  if (solution?.choice === undefined) return { ...requested, mark: 'unread', said, key: said };
+  return { ...requested, mark: index === solution.choice ? 'right' : 'wrong', said, key: said };
 }

@@ -36,7 +36,7 @@ export interface Pack {
    */
   readonly text?: string;
   readonly steps: readonly Step[];
-  /** Solutions by step name. Omitted from the students' copy. */
+  /** Solutions by step name. Only the author's copy has the field, even if it is empty. */
   readonly solutions?: Solutions;
 }
 
@@ -103,6 +103,8 @@ export interface ProtocolStep extends OwnCode, RunFields {
   readonly protocol: string;
   /** The number before the dot in a link's `code`. Releases up to 0.4.0 wrote none. */
   readonly codeFormat?: number;
+  /** The id of each choice of the code's question, once the teacher has replaced the code. */
+  readonly ids?: readonly string[];
 }
 
 export type AssignmentStep = BuiltInAssignment | OwnAssignment;
@@ -159,6 +161,8 @@ export interface CustomQuestion extends StepBase {
   readonly ask: string;
   /** Omitted for a free-text question. */
   readonly choices?: readonly string[];
+  /** The id of each choice (`choices.ts`). Releases take `choiceIds` for a misspelling. */
+  readonly ids?: readonly string[];
 }
 
 export interface Solutions {

@@ -125,7 +125,12 @@ const FULL_NAME = /^[a-z0-9-]{1,64}\/[a-z0-9-]{1,64}$/;
 const NO_PROTOCOL = 'The protocol should be an id like my-pack/bank.';
 const NO_ASSIGNMENT = 'The assignment should be an id like paxos or my-pack/bank-code.';
 
+const OFFERED = z.exactOptional(
+  listOf('The “offered” choices', text('A choice', /^[^:]+:\w+$/, 'like id:hash'), MAX_CHOICES),
+);
+
 const PROTOCOL = z.extend(RUN, {
+  offered: OFFERED,
   protocol: z.string(NO_PROTOCOL).check(z.regex(FULL_NAME, NO_PROTOCOL)),
   texts: z.exactOptional(
     listOf('The “texts”', freeText('The text of a choice', MAX_LENGTHS.ask), MAX_CHOICES),
@@ -146,6 +151,7 @@ const CUSTOM = z.object({
   question: z.string().check(z.regex(FULL_NAME, { error: NO_QUESTION })),
   choice: z.exactOptional(integer('The choice', 0, MAX_CHOICES - 1)),
   text: z.exactOptional(freeText('An answer', MAX_ANSWER_LENGTH)),
+  offered: OFFERED,
 });
 
 const NO_SKETCH = 'The sketch should be an id like my-pack/cuts.';

@@ -61,8 +61,8 @@ export function readPack(written: string, complete: SketchCompleter = ok): Resul
   if (!steps.ok) return steps;
   const given = parseSolutions(fields['solutions'], steps.value.steps, notices);
   if (!given.ok) return given;
-  const solutions = { ...('solutions' in fields && steps.value.removed), ...given.value };
-  const solved = Object.keys(solutions).length > 0 ? { solutions } : {};
+  const solutions = { ...steps.value.removed, ...given.value };
+  const solved = 'solutions' in fields ? { solutions } : {};
   const pack: Pack = { ...header.value, steps: steps.value.steps, ...solved };
   return ok({ pack, notices: notices.sentences() });
 }
@@ -93,6 +93,8 @@ const COMMON_FIELDS = {
 
 const STEP_ID = z.exactOptional(word('The “id” of a step'));
 
+const CHOICE_IDS = z.exactOptional(listOf('The “ids”', word('The id of a choice'), MAX_CHOICES));
+
 const HEADING = z.object({
   heading: freeText('A heading', MAX_LENGTHS.title, 1),
   ...COMMON_FIELDS,
@@ -117,6 +119,7 @@ const PROTOCOL = z.object({
   protocol: text('The name of a protocol', NAME, NAME_HINT),
   ...OWN_CODE,
   codeFormat: z.exactOptional(z.literal([...OLD_VERSIONS, CODE_VERSION], { error: NO_FORMAT })),
+  ids: CHOICE_IDS,
   ...RUN,
   ...COMMON_FIELDS,
 });
@@ -147,6 +150,7 @@ const QUESTION = z.object({
       }),
     ),
   ),
+  ids: CHOICE_IDS,
   ...COMMON_FIELDS,
 });
 const SOLUTION = z.object({
@@ -313,8 +317,13 @@ function filterHideable(hide: readonly string[], notices: Notices): readonly Hid
 function parseQuestion(fields: Fields, notices: Notices): Result<CustomQuestion> {
   const read = parseFields(QUESTION, fields, notices);
   if (!read.ok) return read;
-  const { choices = [] } = read.value;
-  return new Set(choices).size === choices.length ? read : err('two of the choices are the same.');
+  const { ids, ...question } = read.value;
+  const { choices = [] } = question;
+  if (new Set(choices).size < choices.length) return err('two of the choices are the same.');
+  if (!ids || (ids.length === choices.length && new Set(ids).size === ids.length)) return read;
+  const name = quoted(question.question);
+  notices.add(`The “ids” of ${name} are ignored, because each choice needs an id of its own.`);
+  return ok(question);
 }
 
 function parseSolutions(

@@ -70,6 +70,11 @@ describe('an answer to a built-in lesson', () => {
     expect(match(steps, [answer(3, { course: 'week', step: 'gone' })])).toEqual([-1, 0]);
   });
 
+  it('does not move to a new step that asks about another run', () => {
+    const steps = [{ lesson, id: 'new' }];
+    expect(match(steps, [answer(3, { course: 'week', step: 'removed' })])).toEqual([-1]);
+  });
+
   it('counts for both of two identical steps', () => {
     const steps = ['a', 'b'].map((id) => ({ lesson, id }));
     expect(match(steps, [answer(1, { course: 'week', step: 'b' })])).toEqual([0, 0]);

@@ -65,15 +65,15 @@ export function findChallengeAnswer(
   return counted.find((one) => one.step === getStepId(step)) ?? preferCourse(counted)[0] ?? null;
 }
 
-/** Returns the first answer about a run with the variant, seed and parameters of the step. */
+/** Prefers an answer about the step's present run to one from before the run was corrected. */
 export function findProtocolAnswer(
   pack: Pick<Pack, 'id'>,
   step: ProtocolStep,
   answers: readonly StudentAnswer[],
 ): ProtocolAnswer | null {
   const name = fullName(pack, step);
-  const own = answers.filter((one) => 'protocol' in one);
-  return own.find((one) => one.protocol === name && matchesProtocolStep(one, step)) ?? null;
+  const own = answers.filter((one) => 'protocol' in one).filter((one) => one.protocol === name);
+  return own.find((one) => matchesProtocolStep(one, step)) ?? own[0] ?? null;
 }
 
 /** Returns an item for each sketch of the step, which is null if the sketch has no answer. */
@@ -117,17 +117,18 @@ function listOwners(
 ): readonly LessonStep[] {
   const named = steps.find((one) => getStepId(one) === answer.step);
   if (named) return [named];
+  const isExact = (one: LessonStep) => {
+    const { variant, seed } = resolveRun(one, lesson);
+    return variant === answer.variant && seed === answer.seed;
+  };
   const matching = steps.filter((one) => matchesStep(answer, one, lesson));
   const nearest = listNearestSteps(matching, (one) => one, answer, lesson).slice(0, 1);
+  // The step was removed, or edited by hand. Another run of its lesson does not inherit the answer.
+  if (answer.step !== undefined) return nearest.filter((one) => !one.id || isExact(one));
   // An answer from before steps had ids still finds its corrected step, by the derived id.
   const ids = listWrittenRuns(answer, lesson).map((run) => {
     return getStepId({ lesson: answer.lesson, ...run });
   });
   const corrected = steps.filter((one) => ids.includes(one.id ?? '') && !matching.includes(one));
-  if (corrected.length === 0) return nearest;
-  const isExact = (one: LessonStep) => {
-    const { variant, seed } = resolveRun(one, lesson);
-    return variant === answer.variant && seed === answer.seed;
-  };
-  return [...corrected, ...nearest.filter(isExact)];
+  return corrected.length === 0 ? nearest : [...corrected, ...nearest.filter(isExact)];
 }

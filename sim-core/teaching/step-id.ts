@@ -31,7 +31,7 @@ export function withStepIds(steps: readonly Step[]): readonly Step[] {
 }
 
 /** Stored answers contain these ids, so the function must never change. */
-function deriveId(content: LooseJson): string {
+export function deriveId(content: LooseJson): string {
   const hash = new Hash64();
   hash.text(canonical(content));
   return hash.digest().slice(0, 8);

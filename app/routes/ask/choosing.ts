@@ -5,6 +5,7 @@ import type {
   LessonAnswer,
   ProtocolAnswer,
 } from '../../../sim-core/teaching/answer.ts';
+import { listOffered } from '../../../sim-core/teaching/choices.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { GivenChoice, QuestionState } from '../../model/run/question-state.ts';
 import { current } from '../../session/current.ts';
@@ -80,7 +81,12 @@ function toLessonAnswer(
   const choices = question.possibilities ? { possible } : { choice: possible[0]! };
   const answer = { ...run, ...choices, ...toConfidenceFields(given.sure) };
   if ('lesson' in answer) return answer;
-  return { ...answer, texts: possible.map((index) => question.choices[index]?.text ?? '') };
+  const offered = listOffered({ choices: question.choices.map(({ text }) => text) });
+  return {
+    ...answer,
+    texts: possible.map((index) => question.choices[index]?.text ?? ''),
+    offered,
+  };
 }
 
 // Clear the selection when the question changes.

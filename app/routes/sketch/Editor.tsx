@@ -4,6 +4,7 @@ import { stampReading } from '../../../sim-core/sketches/link.ts';
 import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
 import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
 import { Button } from '../../ui/controls/Button.tsx';
+import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { ManualLink } from '../../ui/controls/ManualLink.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './editor.module.css';
@@ -16,9 +17,11 @@ export interface EditorProps {
   readonly problem: SketchProblem | null;
 }
 
+const DraftStep = lazyComponent(async () => (await import('./DraftStep.tsx')).DraftStep);
+
 const ROWS = { least: 4, most: 12 } as const;
 
-export function Editor({ link: { text, level, cell }, kind, problem }: EditorProps) {
+export function Editor({ link: { text, level, cell, draft }, kind, problem }: EditorProps) {
   const id = useId();
   const box = useRef<HTMLTextAreaElement>(null);
   const lines = text.split(/\r\n|[\r\n]/);
@@ -42,7 +45,7 @@ export function Editor({ link: { text, level, cell }, kind, problem }: EditorPro
         translate="no"
         value={text}
         onChange={({ target }) =>
-          changeLink({ level, cell, text: target.value, ...stampReading(target.value) })
+          changeLink({ level, cell, draft, text: target.value, ...stampReading(target.value) })
         }
       />
       <div id={id} role="status" className={styles['mistake']}>
@@ -56,6 +59,7 @@ export function Editor({ link: { text, level, cell }, kind, problem }: EditorPro
           </p>
         )}
       </div>
+      {draft !== undefined && <DraftStep address={draft} text={text} />}
       <details className={styles['notation']}>
         <summary>What you can type</summary>
         <dl>

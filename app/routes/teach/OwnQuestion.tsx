@@ -2,6 +2,8 @@
 import { useId, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import type { CustomAnswer } from '../../../sim-core/teaching/answer.ts';
+import { listOffered } from '../../../sim-core/teaching/choices.ts';
+import { findPickedChoice } from '../../../sim-core/teaching/find-choice.ts';
 import { MAX_ANSWER_LENGTH } from '../../../sim-core/teaching/submission.ts';
 import {
   fullName,
@@ -25,13 +27,14 @@ const lastAnswered = createStore<string>(() => '');
 export function OwnQuestion({ pack, question }: OwnQuestionProps) {
   const name = fullName(pack, question);
   const { answers } = useStore(notebook);
-  const given = findAnswer<CustomAnswer>(answers, { question: name })?.text;
+  const answer = findAnswer<CustomAnswer>(answers, { question: name });
+  const given = answer?.text;
   const isLast = useStore(lastAnswered) === name;
   const id = useId();
   return (
     <>
       {question.choices ? (
-        <Choices pack={pack} question={question} given={given} />
+        <Choices pack={pack} question={question} stored={answer} />
       ) : (
         <div className={styles['question']}>
           <label htmlFor={id}>{question.ask}</label>
@@ -54,23 +57,25 @@ export function OwnQuestion({ pack, question }: OwnQuestionProps) {
 }
 
 interface ChoicesProps extends OwnQuestionProps {
-  /** The text of the stored choice. */
-  readonly given: string | undefined;
+  readonly stored: CustomAnswer | null;
 }
 
 /**
  * Multiple-choice question. If the pack has the solution, the student's first choice counts and
  * reveals the solution. Otherwise the last choice counts.
  */
-function Choices({ pack, question, given }: ChoicesProps) {
-  const { ask, choices = [] } = question;
+function Choices({ pack, question, stored }: ChoicesProps) {
+  const { ask, choices = [], ids } = question;
+  const picked = stored && findPickedChoice(question, stored);
+  const given = choices[picked ?? -1] ?? stored?.text;
   const solution = pack.solutions?.[question.question];
   const correct = choices[solution?.choice ?? -1];
   const [retry, setRetry] = useState<string | null>(null);
   const shown = given !== undefined && correct !== undefined ? (retry ?? given) : given;
   const id = useId();
   const choose = (choice: number, text: string): void => {
-    const answer = { question: fullName(pack, question), choice, text };
+    const offered = listOffered({ choices, ids });
+    const answer = { question: fullName(pack, question), choice, text, offered };
     if (correct === undefined) note(answer);
     else setRetry(notePrediction(answer) ? text : null);
     lastAnswered.setState(answer.question);
@@ -91,7 +96,9 @@ function Choices({ pack, question, given }: ChoicesProps) {
         </label>
       ))}
       {shown === undefined || correct === undefined ? (
-        <p role="status" />
+        <p role="status">
+          {stored && picked === null && `You chose “${given}”, which is no longer a choice.`}
+        </p>
       ) : (
         <p role="status" className={styles['solved']}>
           {shown === correct ? 'Correct. ' : `The correct answer is: ${correct}. `}

@@ -2,12 +2,7 @@
 import { useMemo } from 'react';
 import type { Result } from '../../../sim-core/base/result.ts';
 import { MAX_PACKED_LENGTH, packText } from '../../../sim-core/teaching/packed-text.ts';
-import {
-  isNamed,
-  writePack,
-  writePackForLink,
-  type Pack,
-} from '../../../sim-core/teaching/pack.ts';
+import { writePack, writePackForLink, type Pack } from '../../../sim-core/teaching/pack.ts';
 import { readPack, type ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
 import { completeSketchStep } from '../../../sim-core/teaching/sketch-texts.ts';
 import { fileName, saveJson } from '../../ui/page/save.ts';
@@ -52,7 +47,6 @@ function Files({ pack }: { readonly pack: Pack }) {
   const path = `courses/${pack.id}.json`;
   const name = fileName([pack.title.toLowerCase()], 'json');
   const link = useMemo(() => `#/teach?packed=${packText(writePackForLink(pack))}`, [pack]);
-  const hasSolutions = pack.steps.some(isNamed);
   const show = () => {
     storePack(pack);
     goTo(`#/teach?course=${pack.id}`);
@@ -63,23 +57,19 @@ function Files({ pack }: { readonly pack: Pack }) {
         <Button look="primary" onClick={() => saveJson(name, writePack(pack, 'without'))}>
           Save for students
         </Button>
-        {hasSolutions && (
-          <Button
-            onClick={() => {
-              saveJson(name.replace('.json', '-solutions.json'), writePack(pack, 'with solutions'));
-            }}
-          >
-            Save with solutions
-          </Button>
-        )}
+        <Button
+          onClick={() => {
+            saveJson(name.replace('.json', '-solutions.json'), writePack(pack, 'with solutions'));
+          }}
+        >
+          Save with solutions
+        </Button>
         <Button onClick={show}>Preview the course</Button>
       </p>
-      {hasSolutions && (
-        <p className={styles['soft']}>
-          Only your file has the solutions. Keep it: you need it to edit the course later, and to
-          grade your own questions.
-        </p>
-      )}
+      <p className={styles['soft']}>
+        Only your file has the solutions. Keep it: you need it to edit the course later, and to
+        grade your own questions.
+      </p>
       {link.length <= MAX_PACKED_LENGTH ? (
         <>
           <CopyField

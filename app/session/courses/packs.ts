@@ -177,8 +177,8 @@ function withoutCopies(files: Files, pack: Pack): Files {
  * it has dropped do not count.
  */
 function hasMoreSolutions(other: Pack, { steps, solutions }: Pack): boolean {
+  if (!solutions) return other.solutions !== undefined;
   return Object.keys(other.solutions ?? {}).some((name) => {
-    if (!solutions) return true;
     const isAsked = steps.some((step) => isNamed(step) && getStepName(step) === name);
     return isAsked && !Object.hasOwn(solutions, name);
   });
@@ -201,5 +201,6 @@ function parseFile(file: unknown): Pack | null {
 function getMergeKey(file: unknown): string {
   const pack = parseFile(file);
   if (!pack) return `unreadable ${JSON.stringify(file)}`;
-  return [pack.id, ...Object.keys(pack.solutions ?? {}).toSorted()].join('/');
+  const names = pack.solutions ? ['', ...Object.keys(pack.solutions).toSorted()] : [];
+  return [pack.id, ...names].join('/');
 }

@@ -13,7 +13,7 @@ import { search } from '../../gallery/search.ts';
 import { groupByTheme } from '../../../session/themes.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { addRow, updateDraft, type Draft } from './draft.ts';
-import { newQuestion } from './merge-drafts.ts';
+import { createId, createStepName } from './new-id.ts';
 import { addCode } from './code-rows.ts';
 import { CodePicker } from './CodePicker.tsx';
 import { LinkForm } from './LinkForm.tsx';
@@ -57,10 +57,8 @@ export function AddStep() {
       <Picker name="Sketch" groups={SKETCHES} onAdd={addPickedSketch} />
       <p className={styles['ways']}>
         <Button onClick={() => add({ heading: '' })}>Add a heading</Button>
-        <Button onClick={() => addNew((question) => ({ question, ask: '', choices: ['', ''] }))}>
-          Add a multiple-choice question
-        </Button>
-        <Button onClick={() => addNew((question) => ({ question, ask: '' }))}>
+        <Button onClick={addMultipleChoice}>Add a multiple-choice question</Button>
+        <Button onClick={() => add({ question: createStepName(), ask: '' })}>
           Add a free-text question
         </Button>
       </p>
@@ -157,6 +155,7 @@ function addPickedSketch(picked: string): void {
   updateDraft((draft) => addSketch(draft, kind ? createSet({ kind }) : { rows: '' }));
 }
 
-function addNew(step: (question: string) => Step): void {
-  updateDraft((draft: Draft) => addRow(draft, step(newQuestion(draft))));
+function addMultipleChoice(): void {
+  const choices = ['', ''];
+  add({ question: createStepName(), ask: '', choices, ids: choices.map(createId) });
 }

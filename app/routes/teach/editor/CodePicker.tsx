@@ -14,9 +14,10 @@ export interface CodePickerProps {
   readonly verb: 'Add' | 'Use';
   readonly label: string;
   readonly change: CodeChange;
+  readonly replaces?: string;
 }
 
-export function CodePicker({ verb, label, change }: CodePickerProps) {
+export function CodePicker({ verb, label, change, replaces }: CodePickerProps) {
   const all = listKept(useStore(drafts));
   const [picked, pick] = useState('');
   const draft = all.find((one) => one.id === picked) ?? all[0];
@@ -25,7 +26,7 @@ export function CodePicker({ verb, label, change }: CodePickerProps) {
   const id = useId();
   const open = async (file: File): Promise<void> => {
     const source = await readSourceFile(file);
-    if (source !== null) await apply({ source }, change);
+    if (source !== null) await apply({ source, replaces }, change);
   };
   return (
     <div>
@@ -46,7 +47,7 @@ export function CodePicker({ verb, label, change }: CodePickerProps) {
         </select>
         <Button
           disabled={!draft || isBusy}
-          onClick={() => void apply({ source: draft?.source ?? '' }, change)}
+          onClick={() => void apply({ source: draft?.source ?? '', replaces }, change)}
         >
           {`${verb} draft`}
         </Button>

@@ -8,7 +8,6 @@ import {
   asksQuestion,
   HIDEABLE,
   MAX_LENGTHS,
-  writeStepLink,
   MAX_CHOICES,
   type HiddenSection,
   type LessonStep,
@@ -18,6 +17,8 @@ import {
 } from '../../../../sim-core/teaching/pack.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { getStepTarget, RUN_CARDS } from '../../../session/courses/targets.ts';
+import { linkToRun } from './answer-links.ts';
+import { addChoice, removeChoice, rewordChoice, type QuestionRow } from './choice-rows.ts';
 import { CodeFields } from './CodeFields.tsx';
 import { drafts, updateDraft, replaceRow, type Row } from './draft.ts';
 import { SketchFields } from './SketchFields.tsx';
@@ -129,7 +130,7 @@ function RunFields({ step, set }: StepFieldsProps<LessonStep>) {
           {HIDE_LABELS[section]}
         </label>
       ))}
-      <a href={writeStepLink(step)}>See the run</a>
+      <a href={linkToRun(step)}>See the run</a>
     </div>
   );
 }
@@ -174,7 +175,7 @@ function QuestionFields({ row, step, set }: QuestionFieldsProps) {
         value={step.ask}
         onChange={(ask) => set({ ...step, ask }, 'ask')}
       />
-      {choices && <ChoiceFields row={row} step={step} set={set} choices={choices} />}
+      {choices && <ChoiceFields row={row} step={step} choices={choices} />}
       <TextField
         name={choices ? 'Explanation' : 'Model answer'}
         maxLength={MAX_LENGTHS.text}
@@ -189,23 +190,18 @@ function QuestionFields({ row, step, set }: QuestionFieldsProps) {
   );
 }
 
-interface ChoiceFieldsProps extends QuestionFieldsProps {
+interface ChoiceFieldsProps extends Omit<QuestionFieldsProps, 'set'> {
   readonly choices: readonly string[];
 }
 
-function ChoiceFields({ row, step, set, choices }: ChoiceFieldsProps) {
+function ChoiceFields({ row, step, choices }: ChoiceFieldsProps) {
   const correct = row.solution?.choice;
   const choose = (choice: number) => {
     updateDraft((draft) => replaceRow(draft, { ...row, solution: { ...row.solution, choice } }));
   };
-  const remove = (index: number) => {
-    const { choice = -1, ...bare } = row.solution ?? {};
-    const remainingChoice =
-      choice < 0 || choice === index ? {} : { choice: choice - Number(choice > index) };
-    const next = { ...step, choices: choices.toSpliced(index, 1) };
-    updateDraft((draft) =>
-      replaceRow(draft, { ...row, step: next, solution: { ...bare, ...remainingChoice } }),
-    );
+  const change = (edit: (old: QuestionRow) => QuestionRow, field = '') => {
+    const next = edit({ ...row, step });
+    updateDraft((draft) => replaceRow(draft, next), field);
   };
   return (
     <fieldset className={styles['question']}>
@@ -225,23 +221,20 @@ function ChoiceFields({ row, step, set, choices }: ChoiceFieldsProps) {
             maxLength={MAX_LENGTHS.choice}
             value={text}
             onChange={({ target }) => {
-              set({ ...step, choices: choices.with(index, target.value) }, `choice ${index}`);
+              change((old) => rewordChoice(old, index, target.value), `${row.key} choice ${index}`);
             }}
           />
           <Button
             look="icon"
             aria-label={`Remove choice ${index + 1}`}
             disabled={choices.length <= 2}
-            onClick={() => remove(index)}
+            onClick={() => change((old) => removeChoice(old, index))}
           >
             ✕
           </Button>
         </div>
       ))}
-      <Button
-        disabled={choices.length >= MAX_CHOICES}
-        onClick={() => set({ ...step, choices: [...choices, ''] }, `more ${choices.length}`)}
-      >
+      <Button disabled={choices.length >= MAX_CHOICES} onClick={() => change(addChoice)}>
         Add a choice
       </Button>
     </fieldset>

@@ -4,6 +4,7 @@
  */
 import { useLayoutEffect, useRef, useState, type DragEvent, type KeyboardEvent } from 'react';
 import { Button } from '../../../ui/controls/Button.tsx';
+import { lacksCorrectChoice } from './choice-rows.ts';
 import { updateDraft, moveRow, removeRow, type Row } from './draft.ts';
 import { RowFields, getStepTitle } from './RowFields.tsx';
 import styles from './rows.module.css';
@@ -118,6 +119,11 @@ function StepRow({ row, index, isLast, drag, setDrag, drop, move }: StepRowProps
         <strong>{title}</strong>
         <RowButtons row={row} index={index} isLast={isLast} move={move} />
       </div>
+      {lacksCorrectChoice(row) && (
+        <p className={styles['mistake']}>
+          No choice is marked as correct, so this question cannot be graded.
+        </p>
+      )}
       <RowFields row={row} />
     </li>
   );

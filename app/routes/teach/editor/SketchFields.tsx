@@ -2,7 +2,7 @@
 import { useId, useMemo, useState } from 'react';
 import { MAX_SEED } from '../../../../sim-core/base/rng.ts';
 import { LEVEL_NAMES, LEVELS } from '../../../../sim-core/sketches/dice.ts';
-import { stampReading, writeSketchLink } from '../../../../sim-core/sketches/link.ts';
+import { stampReading } from '../../../../sim-core/sketches/link.ts';
 import { MAX_SKETCH_LENGTH } from '../../../../sim-core/sketches/rows.ts';
 import { SKETCH_KINDS } from '../../../../sim-core/sketches/sketch.ts';
 import { MAX_LENGTHS, MAX_SET_SIZE } from '../../../../sim-core/teaching/pack.ts';
@@ -13,6 +13,7 @@ import { generateSet, poseSketch } from '../../../../sim-core/teaching/sketch-te
 import { Button } from '../../../ui/controls/Button.tsx';
 import { SafeText } from '../../../ui/controls/SafeText.tsx';
 import { PrintButtons } from '../sketches/PrintButtons.tsx';
+import { linkToSketch } from './answer-links.ts';
 import { chooseSetSeed } from './sketch-rows.ts';
 import { TextField } from './TextField.tsx';
 import controls from '../../../ui/style/controls.module.css';
@@ -70,9 +71,7 @@ function TypedFields({ step, set }: FieldsProps<TypedSketchStep>) {
         </p>
       </div>
       <p className={styles['ways']}>
-        <a href={writeSketchLink({ text: rows || undefined, reading })}>
-          {rows === '' ? 'See examples' : 'See the sketch'}
-        </a>
+        <a href={linkToSketch(step, 0)}>{rows === '' ? 'See examples' : 'See the sketch'}</a>
         {posed.ok && <PrintButtons step={step} hasSolutions />}
       </p>
     </>
@@ -112,8 +111,8 @@ function SetFields({ step, set }: FieldsProps<SketchSetStep>) {
       </div>
       <p className={styles['ways']}>
         <Button onClick={() => change({ seed: chooseSetSeed() })}>Generate others</Button>
-        {listSketchTexts(step).map((text, index) => (
-          <a key={index} href={writeSketchLink({ text })}>{`Sketch ${index + 1}`}</a>
+        {listSketchTexts(step).map((_, index) => (
+          <a key={index} href={linkToSketch(step, index)}>{`Sketch ${index + 1}`}</a>
         ))}
         <PrintButtons step={step} hasSolutions />
       </p>

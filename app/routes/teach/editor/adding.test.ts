@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Result } from '../../../../sim-core/base/result.ts';
 import { packCode } from '../../../../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../../../../sim-core/spec/protocol-link.ts';
+import { getChoiceIds } from '../../../../sim-core/teaching/choices.ts';
 import { writePack, writeStepLink } from '../../../../sim-core/teaching/pack.ts';
 import { readPack } from '../../../../sim-core/teaching/read-pack.ts';
 import { draftToPack, emptyDraft, packToDraft, type Draft } from './draft.ts';
@@ -79,8 +80,13 @@ describe('a teacher’s file', () => {
     const fields = { title: 'Café bank', source: code.copy };
     const pack = draftToPack(added);
     expect(pack.steps).toEqual([
-      { protocol: 'cafe-bank', ...fields, codeFormat: 2, view: { ask: true } },
-      { assignment: 'cafe-bank-code', ...fields },
+      {
+        protocol: expect.stringMatching(/^cafe-bank-\w{8}$/),
+        ...fields,
+        codeFormat: 2,
+        view: { ask: true },
+      },
+      { assignment: expect.stringMatching(/^cafe-bank-code-\w{8}$/), ...fields },
     ]);
     const reopen = (solved: 'with solutions' | 'without') =>
       packToDraft(must(readPack(writePack(pack, solved))).pack).rows.map(getWholeSource);
@@ -91,8 +97,9 @@ describe('a teacher’s file', () => {
   it('adds a prepared run under another name, with a warning, and its assignment once', () => {
     const { draft, sentence } = must(addCode(added, code, { run: { view: { show: 'topology' } } }));
     expect(draft.rows.slice(2)).toMatchObject([
-      { step: { protocol: 'cafe-bank-2', view: { show: 'topology', ask: false } } },
+      { step: { view: { show: 'topology', ask: false } } },
     ]);
+    expect(draft.rows[2].step.protocol).not.toBe(draft.rows[0].step.protocol);
     expect(sentence).toMatch(/added as a run\. .*can differ/);
     expect(addCode(added, code, { isAssignmentOnly: true }).ok).toBe(false);
     expect(addCode(added, code, {}).ok).toBe(false);
@@ -109,12 +116,19 @@ describe('a teacher’s file', () => {
     expect([step.codeFormat, step.fingerprint]).toEqual([2, undefined]);
   });
 
+  it('keeps the ids of its choices when it is replaced', () => {
+    const formerChoices = ['0', '10', '20'];
+    const next = { ...code, formerChoices, lesson: { ...lesson, choices: ['0', 'ten', '20'] } };
+    const { step } = must(replaceCode(added, 0, next)).draft.rows[0];
+    expect(step.ids).toEqual(getChoiceIds({ choices: formerChoices }));
+  });
+
   it('is replaced in all its steps, which keep their names', () => {
     const next = { ...code, whole: `${whole}\n1`, copy: '// Your code\n1' };
     const renamed = { ...next, lesson: { ...lesson, title: 'Till' } };
     expect(must(replaceCode(added, 1, renamed)).draft.rows).toMatchObject([
-      { step: { protocol: 'cafe-bank', title: 'Till', source: next.copy } },
-      { step: { assignment: 'cafe-bank-code' }, solution: { source: next.whole } },
+      { step: { protocol: added.rows[0].step.protocol, title: 'Till', source: next.copy } },
+      { step: { assignment: added.rows[1].step.assignment }, solution: { source: next.whole } },
     ]);
     const plain = { ...next, lesson: { ...lesson, assignment: undefined } };
     expect(replaceCode(added, 0, plain)).toMatchObject({

@@ -3,19 +3,23 @@ import { formatList } from '../../../../sim-core/base/format.ts';
 import { err, ok, type Result } from '../../../../sim-core/base/result.ts';
 import type { Lesson } from '../../../../sim-core/lesson/lesson.ts';
 import { resolveSpec } from '../../../../sim-core/lesson/resolve.ts';
+import { carryIds } from '../../../../sim-core/teaching/find-choice.ts';
 import { asksQuestion, MAX_LENGTHS } from '../../../../sim-core/teaching/pack.ts';
 import type { CodeStep, ProtocolStep, RunFields } from '../../../../sim-core/teaching/pack.ts';
 import { LAB_STAGE } from '../../../model/run/stage.ts';
 import { declaresLesson } from '../../../model/run/students-links.ts';
 import { addRow, replaceRow, type Draft, type Row } from './draft.ts';
-import { findName } from './merge-drafts.ts';
+import { createId } from './new-id.ts';
 
 export interface OfferedCode {
   readonly source: string;
   /** Those of the link that had the code. */
   readonly codeFormat?: number;
   readonly run?: RunFields;
+  /** True for the link of an assignment, which has the students' copy. */
   readonly isAssignmentOnly?: true;
+  /** The students' copy that this code replaces. */
+  readonly replaces?: string | undefined;
 }
 
 export interface InspectedCode {
@@ -24,6 +28,8 @@ export interface InspectedCode {
   /** The students' copy, which gave `lesson`. */
   readonly copy: string;
   readonly lesson: Lesson;
+  /** The choices of the question in the code that this code replaces. */
+  readonly formerChoices?: readonly string[] | undefined;
 }
 
 export interface DraftChange {
@@ -50,7 +56,7 @@ export function addCode(
   const isPlain = !declaresLesson(lesson) && !lesson.assignment;
   const keepsRun = isPlain || (run !== undefined && (isKnown || isPreparedRun(run)));
   const fields = keepsRun ? (run ?? {}) : findLessonRun(draft, code);
-  const step = fields && !isAssignmentOnly ? toProtocolStep(draft, code, fields) : ok(null);
+  const step = fields && !isAssignmentOnly ? toProtocolStep(code, fields) : ok(null);
   if (!step.ok) return step;
   const withRun = step.value ? addCodeRow(draft, step.value, code) : draft;
   const next = withAssignment(withRun, code);
@@ -119,7 +125,12 @@ function replaceInRow({ key, step }: Row, code: InspectedCode): Result<Row> {
   const { codeFormat } = code;
   const isSame = step.source === code.copy && step.codeFormat === codeFormat;
   const run = isSame ? step : withoutFingerprint(step);
-  return ok({ key, step: { ...run, ...fields, codeFormat }, solution });
+  return ok({ key, step: { ...run, ...fields, codeFormat, ...toChoiceIds(step, code) }, solution });
+}
+
+function toChoiceIds({ ids }: ProtocolStep, { lesson, formerChoices }: InspectedCode) {
+  if (!formerChoices || !lesson.choices) return {};
+  return { ids: carryIds({ choices: formerChoices, ids }, lesson.choices) };
 }
 
 /** A link from the playground always has a moment. Anything more was set up on purpose. */
@@ -129,7 +140,7 @@ function isPreparedRun({ view = {}, explore, interventions, ends, open }: RunFie
   return hasView || [explore, interventions, ends, open].some((one) => one !== undefined);
 }
 
-function toProtocolStep(draft: Draft, code: InspectedCode, run: RunFields): Result<ProtocolStep> {
+function toProtocolStep(code: InspectedCode, run: RunFields): Result<ProtocolStep> {
   const spec = resolveRun(run, code.lesson);
   if (!spec.ok) return spec;
   const { ask = false, ...view } = run.view ?? {};
@@ -138,7 +149,7 @@ function toProtocolStep(draft: Draft, code: InspectedCode, run: RunFields): Resu
     ? view.stage === undefined && { ask }
     : ask && { stage: LAB_STAGE };
   return ok({
-    protocol: createName(draft, code.lesson.title, ''),
+    protocol: createName(code.lesson.title, ''),
     ...(code.copy === code.whole ? run : withoutFingerprint(run)),
     view: { ...view, ...question },
     ...toCodeFields(code),
@@ -151,7 +162,7 @@ function withAssignment(draft: Draft, code: InspectedCode): Draft {
     return 'assignment' in step && 'source' in step && step.source === code.copy;
   });
   if (!code.lesson.assignment || isThere) return draft;
-  const assignment = createName(draft, code.lesson.title, '-code');
+  const assignment = createName(code.lesson.title, '-code');
   return addCodeRow(draft, { assignment, ...toCodeFields(code) }, code);
 }
 
@@ -176,12 +187,8 @@ function toSolution({ whole, copy }: InspectedCode) {
   return whole === copy ? {} : { source: whole };
 }
 
-/** Derives a name from the title, so that a step that is removed and added again keeps it. */
-function createName({ rows }: Draft, title: string, suffix: string): string {
+/** The title makes the name readable. Two files can have one title, so it is not enough. */
+function createName(title: string, suffix: string): string {
   const words = title.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().slice(0, 40);
-  const base = `${words.match(/[a-z0-9]+/g)?.join('-') ?? 'protocol'}${suffix}`;
-  const taken = rows.map(findName);
-  let name = base;
-  for (let number = 2; taken.includes(name); number++) name = `${base}-${number}`;
-  return name;
+  return `${words.match(/[a-z0-9]+/g)?.join('-') ?? 'protocol'}${suffix}-${createId()}`;
 }

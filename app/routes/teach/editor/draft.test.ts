@@ -1,6 +1,8 @@
 /** Tests of editing, merging and undoing course drafts. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readPack } from '../../../../sim-core/teaching/read-pack.ts';
+import { markCustom } from '../../../../sim-core/teaching/mark.ts';
+import { getStepId } from '../../../../sim-core/teaching/step-id.ts';
 import { writePack, type Step } from '../../../../sim-core/teaching/pack.ts';
 import { installStorage, type FakeStorage } from '../../../testing/fake-storage.ts';
 import {
@@ -18,7 +20,8 @@ import {
   undoChange,
   type Draft,
 } from './draft.ts';
-import { newQuestion } from './merge-drafts.ts';
+import { addChoice, lacksCorrectChoice, removeChoice, rewordChoice } from './choice-rows.ts';
+import { addSketch } from './sketch-rows.ts';
 import { completeDraft } from './complete-draft.ts';
 
 const QUESTION: Step = { question: 'q1', ask: 'Who?', choices: ['A', 'B'] };
@@ -39,7 +42,7 @@ test('a step moves with its solution, and not beyond the ends', () => {
   const [row] = drafts.getState().draft.rows;
   updateDraft((draft) => replaceRow(draft, { ...row!, solution: { choice: 1 } }));
   updateDraft((draft) => moveRow(draft, row!.key, 1));
-  expect(steps()).toEqual([{ lesson: 'store/counter' }, QUESTION]);
+  expect(steps()).toMatchObject([{ lesson: 'store/counter' }, QUESTION]);
   expect(draftToPack(drafts.getState().draft).solutions).toEqual({ q1: { choice: 1 } });
   const before = drafts.getState();
   updateDraft((draft) => moveRow(draft, row!.key, 2));
@@ -58,9 +61,53 @@ test('undo restores a removed step and reverts typing in one field at once', () 
   expect(steps()).toEqual([QUESTION]);
 });
 
-test('a new question never has the name of another', () => {
-  const draft = packToDraft({ id: 'a', title: 'A', steps: [{ ...QUESTION, question: 'q2' }] });
-  expect(newQuestion(draft)).toBe('q3');
+function reopen(draft: Draft): Draft {
+  const { pack } = readPack(writePack(draftToPack(draft), 'with solutions')).value;
+  expect(pack.solutions).toBeDefined();
+  return packToDraft(pack, pack.id);
+}
+
+test('a new step never gets the name or id of a removed one', () => {
+  const start = addRow({ ...emptyDraft(), title: 'A' }, { heading: 'Week' });
+  const add = (draft: Draft) => addSketch(addRow(draft, { lesson: 'store/aba' }), { rows: 'P: a' });
+  const first = add(start);
+  const second = add(reopen(removeRow(removeRow(first, 1), 2)));
+  const names = [first, second].flatMap(({ rows }) => [
+    getStepId(rows[1].step),
+    rows[2].step.sketch,
+  ]);
+  expect(new Set(names).size).toBe(4);
+});
+
+test('a corrected lesson keeps its id, also in a draft from before steps had ids', () => {
+  const step = { lesson: 'store/counter', seed: 7 };
+  const old = { ...emptyDraft(), title: 'A', rows: [{ key: 0, step }], next: 1 };
+  const edited = reopen(replaceRow(old, { key: 0, step: { ...step, variant: 'other' } }));
+  expect(getStepId(edited.rows[0].step)).toBe(getStepId(step));
+  expect(reopen(old).rows[0].step.id).toBe(getStepId(step));
+});
+
+test('answers to a pack without ids keep their marks through edits of the choices', () => {
+  const step = { ...QUESTION, choices: ['A', 'B', 'C'] };
+  const removed = removeChoice({ key: 0, step, solution: { choice: 2 } }, 0);
+  const row = rewordChoice(addChoice(rewordChoice(removed, 1, 'The client')), 2, 'None');
+  const [edited] = reopen({ ...emptyDraft(), title: 'A', rows: [row] }).rows;
+  const marks = step.choices.map((text, choice) => {
+    return markCustom(edited.step, edited.solution, { question: 'a/q1', choice, text }).mark;
+  });
+  expect(marks).toEqual(['unread', 'wrong', 'right']);
+  expect([row, removeChoice(row, 1)].map(lacksCorrectChoice)).toEqual([false, true]);
+});
+
+test('two tabs that edit the choices keep each id with its choice', () => {
+  const row = { key: 0, step: { ...QUESTION, ids: ['a', 'b'] } };
+  const withChoice = (text: string) => rewordChoice(addChoice(row), 2, text);
+  const [mine, theirs] = ['C', 'D'].map(withChoice);
+  updateDraft((draft) => addRow(draft, row.step));
+  changeElsewhere(withStep(theirs.step));
+  updateDraft(withStep(mine.step));
+  const ids = [...theirs.step.ids, mine.step.ids[2]];
+  expect(steps()).toMatchObject([{ choices: ['A', 'B', 'D', 'C'], ids }]);
 });
 
 test('a course that is edited later keeps its id and its questions', () => {
@@ -83,7 +130,7 @@ function withStep(step: Step): (draft: Draft) => Draft {
 test('two tabs that start a draft keep both questions, under different names', () => {
   changeElsewhere((draft) => addRow({ ...draft, title: 'Locks' }, QUESTION));
   updateDraft((draft) => addRow(draft, { question: 'q1', ask: 'Why?' }));
-  expect(steps()).toEqual([QUESTION, { question: 'q2', ask: 'Why?' }]);
+  expect(steps()).toEqual([QUESTION, { question: expect.stringMatching(/^q-/), ask: 'Why?' }]);
   expect(drafts.getState().draft).toMatchObject({ title: 'Locks', rows: [{ key: 0 }, { key: 1 }] });
 });
 

@@ -1,10 +1,11 @@
 /** Course drafts. Every change can be undone, and the draft is stored for the next visit. */
 import { getStepName, isNamed } from '../../../../sim-core/teaching/pack.ts';
 import type { Pack, Solution, Step } from '../../../../sim-core/teaching/pack.ts';
-import { withStepIds } from '../../../../sim-core/teaching/step-id.ts';
+import { isBuiltInStep, withStepIds } from '../../../../sim-core/teaching/step-id.ts';
 import { isSameData } from '../../../ui/page/merge.ts';
 import { StoredValue } from '../../../ui/page/storage.ts';
 import { hasSameContent, mergeDrafts, withDraft } from './merge-drafts.ts';
+import { createId } from './new-id.ts';
 import { createStore } from '../../../ui/page/state.ts';
 
 export interface Row {
@@ -120,7 +121,7 @@ export function packToDraft(
 }
 
 export function draftToPack({ id, title, text, rows }: Draft): Pack {
-  // An entry for each step with code or sketches marks the author's copy, which keeps its id.
+  // Releases up to 0.4.0 know the author's copy by an entry, so code and sketches always get one.
   const isOwn = (step: Step) => 'source' in step || 'sketch' in step;
   const solved = rows.flatMap(({ step, solution = isOwn(step) ? {} : undefined }) =>
     isNamed(step) && solution ? [[getStepName(step), solution] as const] : [],
@@ -130,7 +131,7 @@ export function draftToPack({ id, title, text, rows }: Draft): Pack {
     title: title.trim(),
     ...(text.trim() === '' ? {} : { text }),
     steps: rows.map(({ step }) => step),
-    ...(solved.length > 0 ? { solutions: Object.fromEntries(solved) } : {}),
+    solutions: Object.fromEntries(solved),
   };
 }
 
@@ -138,7 +139,7 @@ export function addRow(draft: Draft, step: Step): Draft {
   const { rows, next } = draft;
   return {
     ...draft,
-    rows: [...rows, { key: next, step }],
+    rows: [...rows, { key: next, step: isBuiltInStep(step) ? { ...step, id: createId() } : step }],
     next: next + 1,
   };
 }
@@ -156,13 +157,17 @@ export function moveRow(draft: Draft, key: number, to: number): Draft {
 }
 
 export function replaceRow(draft: Draft, next: Row): Draft {
-  return { ...draft, rows: draft.rows.map((row) => (row.key === next.key ? next : row)) };
+  // A draft from an earlier release has no ids. The step keeps the one that it had before the edit.
+  const index = draft.rows.findIndex(({ key }) => key === next.key);
+  const old = withStepIds(draft.rows.map(({ step }) => step))[index];
+  if (!old) return draft;
+  const step = 'id' in old ? { ...next.step, id: old.id } : next.step;
+  return { ...draft, rows: draft.rows.with(index, { ...next, step }) };
 }
 
 /** Returns a random course id. Answers refer to the id, so the title can change. */
 function newId(): string {
-  const letters = Array.from({ length: 8 }, () => Math.floor(Math.random() * 36).toString(36));
-  return `course-${letters.join('')}`;
+  return `course-${createId()}`;
 }
 
 function edit(update: (stored: Drafts) => Drafts, field = ''): void {

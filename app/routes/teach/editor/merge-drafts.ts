@@ -2,6 +2,7 @@
 import { getStepName, isNamed, type Step } from '../../../../sim-core/teaching/pack.ts';
 import { isSameData, mergeFields } from '../../../ui/page/merge.ts';
 import type { Draft, Drafts, Row } from './draft.ts';
+import { createStepName } from './new-id.ts';
 import { mergeLists } from '../../../ui/page/merge-lists.ts';
 import { mergeText } from '../../../ui/page/merge-text.ts';
 
@@ -39,14 +40,6 @@ export function isBlank({ title, text, rows }: Draft): boolean {
   return title === '' && text === '' && rows.length === 0;
 }
 
-/** Returns a name for a question or a sketch that the draft does not use yet. */
-export function newQuestion({ rows, next }: Draft): string {
-  const taken = rows.map(findName);
-  let number = next + 1;
-  while (taken.includes(`q${number}`)) number++;
-  return `q${number}`;
-}
-
 function mergeDraft(base: Draft, mine: Draft, theirs: Draft): Draft {
   return {
     ...theirs,
@@ -77,13 +70,13 @@ function renumberRows(base: Draft, mine: Draft, theirs: Draft): Draft {
       rows.push(row);
       continue;
     }
-    const question = newQuestion({ ...mine, rows: [...mine.rows, ...theirs.rows, ...rows], next });
-    rows.push({ ...row, key: next++, step: rename(row.step, question) });
+    const step = findName(colliding) === name ? rename(row.step, createStepName()) : row.step;
+    rows.push({ ...row, key: next++, step });
   }
   return { ...mine, rows, next };
 }
 
-export function findName({ step }: Row): string | null {
+function findName({ step }: Row): string | null {
   return isNamed(step) ? getStepName(step) : null;
 }
 
@@ -103,6 +96,7 @@ function mergePart<Part extends object>(base: Partial<Part>, mine: Part, theirs:
     const [old, my, their] = values;
     if (name === 'step' || name === 'solution') return mergePart(old ?? {}, my ?? {}, their ?? {});
     if (name === 'choices') return mergeChoices(toTexts(old), toTexts(my), toTexts(their));
+    if (name === 'ids') return mergeIds(toTexts(old), toTexts(my), toTexts(their));
     if (!TEXT_FIELDS.includes(name)) return my;
     const [oldText = '', myText = '', theirText = ''] = toTexts(values);
     return mergeText(oldText, myText, theirText);
@@ -116,6 +110,12 @@ function mergeChoices(base: string[], mine: string[], theirs: string[]): readonl
   }
   const edited = base.map((text, index) => mergeText(text, mine[index] ?? '', theirs[index] ?? ''));
   return [...edited, ...theirs.slice(base.length), ...mine.slice(base.length)];
+}
+
+/** Merges the ids of a question's choices into the order of `mergeChoices`. */
+function mergeIds(base: string[], mine: string[], theirs: string[]): readonly string[] {
+  const isKept = (id: string) => !base.includes(id) || (mine.includes(id) && theirs.includes(id));
+  return [...new Set([...theirs, ...mine])].filter(isKept);
 }
 
 function toTexts(list: unknown): string[] {

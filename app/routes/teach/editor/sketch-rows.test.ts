@@ -10,7 +10,7 @@ import { completeDraft } from './complete-draft.ts';
 import { draftToPack, emptyDraft, packToDraft, replaceRow } from './draft.ts';
 import { mergeDrafts } from './merge-drafts.ts';
 import { readPastedLink } from './pasted-link.ts';
-import { addSketch } from './sketch-rows.ts';
+import { addSketch, replaceSketch, toSketchAddress } from './sketch-rows.ts';
 
 const SET = { kind: 'diagram', level: 1, count: 2, seed: 12 };
 const BLANK = { ...emptyDraft(), title: 'Mine' };
@@ -72,4 +72,13 @@ test('a set continues at its first gap, and its answers are handed in before it 
   expect(findStepLink(step, pack, answers)).toContain('number=2');
   expect(getCourseAnswers(pack, answers)).toEqual([answer(1)]);
   expect(isAnswered(step, pack, [...answers, answer(2)])).toBe(true);
+});
+
+test('a set takes a changed sketch only if it is valid, and only in its own draft', () => {
+  const { step } = WITH_SET.rows[0];
+  const address = toSketchAddress(WITH_SET, step, 1);
+  const { texts } = replaceSketch(WITH_SET, address, 'P: a b').rows[0].step.generate;
+  expect(texts).toEqual([step.generate.texts[0], 'P: a b']);
+  expect(replaceSketch(WITH_SET, address, 'P: a<m')).toBe(WITH_SET);
+  expect(replaceSketch({ ...WITH_SET, id: 'other' }, address, 'P: a b').rows).toBe(WITH_SET.rows);
 });

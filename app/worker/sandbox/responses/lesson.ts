@@ -120,6 +120,7 @@ type BareLesson = {
 type TeachingField =
   | 'assignment'
   | 'hasQuestion'
+  | 'choices'
   | 'defaultVariant'
   | 'setting'
   | 'concept'
@@ -130,6 +131,7 @@ export function createLessonSchema(code: string | undefined): z.ZodMiniType<Less
   return objectOf<BareLesson & Pick<Lesson, 'code' | 'picture' | TeachingField>>({
     assignment: z.exactOptional(assignment),
     hasQuestion: mark,
+    choices: z.exactOptional(listOf(prose, MAX_ITEMS)),
     defaultVariant: z.exactOptional(word),
     setting: someProse,
     concept: someProse,

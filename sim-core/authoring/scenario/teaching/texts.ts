@@ -53,10 +53,11 @@ export function addTexts(lesson: Lesson, built: readonly BuiltVariant[]): Lesson
     const text = described.find((one) => one.id === id);
     return { ...variant, ...(kind && { kind }), ...text, story: listBeats(own) };
   });
+  const question = built.find((one) => one.variant.id === asked[0])?.declaration.question;
   return {
     ...lesson,
     ...prose,
-    ...(asked.length > 0 && { hasQuestion: true }),
+    ...(question && { hasQuestion: true, choices: question.outcomes.map(({ text }) => text) }),
     ...(fix && { fix }),
     defaultVariant: getItem(built, 0).variant.id,
     variants,
