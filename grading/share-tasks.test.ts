@@ -41,8 +41,8 @@ test.each([1, 2, 9])('%i graders keep the order, and survive a crash', async (li
 test('progress counts the tasks, and has the text of a single task', async () => {
   const listProgress = async (...sources) => {
     const lines = [];
-    await shareTasks(1, createGraders().start)(toTasks(...sources), ({ isGraded, text }) => {
-      lines.push(isGraded.map(Number).join('') + text);
+    await shareTasks(1, createGraders().start)(toTasks(...sources), ({ grades, text }) => {
+      lines.push(grades.map(Boolean).map(Number).join('') + text);
     });
     return lines;
   };

@@ -2,6 +2,9 @@
 import { leaveUnmarked, type CodeGrade } from '../sim-core/teaching/code-grade.ts';
 import type { GradeAll, GradeTask } from './task.ts';
 
+/** By task, as JSON. */
+export type KnownGrades = Map<string, CodeGrade>;
+
 /** A thread or a web worker. It grades one task at a time. */
 export interface Grader {
   /** Rejects if the grader has crashed. */
@@ -15,20 +18,22 @@ export interface Grader {
  *
  * @param start is told whether there is only one task
  * @param signal closes the graders. The executor then rejects with the signal's reason.
+ * @param known the grades of earlier calls, which this executor uses and adds to
  */
 export function shareTasks(
   limit: number,
   start: (isOnlyTask: boolean) => Grader,
   signal?: AbortSignal,
+  known?: KnownGrades,
 ): GradeAll {
   return async (tasks, onProgress) => {
-    signal?.throwIfAborted();
     const keys = tasks.map((task) => JSON.stringify(task));
     const distinct = new Map(keys.map((key, index) => [key, tasks[index]!]));
+    const grades = new Map(known);
+    for (const key of grades.keys()) distinct.delete(key);
     const isOnlyTask = distinct.size === 1;
-    const grades = new Map<string, CodeGrade>();
     const report = (text: string): void =>
-      onProgress?.({ isGraded: keys.map((key) => grades.has(key)), text });
+      onProgress?.({ grades: keys.map((key) => grades.get(key)), text });
     const queue = distinct.entries();
     const work = async (): Promise<void> => {
       let grader: Grader | undefined;
@@ -37,7 +42,9 @@ export function shareTasks(
           try {
             grader ??= start(isOnlyTask);
             const graded = grader.grade(task, (text) => isOnlyTask && report(text));
-            grades.set(key, await untilAborted(graded, signal));
+            const grade = await untilAborted(graded, signal);
+            grades.set(key, grade);
+            known?.set(key, grade);
           } catch (error) {
             signal?.throwIfAborted();
             grades.set(key, leaveUnmarked(describeCrash(error)));
@@ -52,6 +59,7 @@ export function shareTasks(
       }
     };
     report('');
+    signal?.throwIfAborted();
     await Promise.all(Array.from({ length: Math.min(limit, distinct.size) }, work));
     return keys.map((key) => grades.get(key)!);
   };

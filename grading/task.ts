@@ -22,8 +22,8 @@ export interface GradeTask {
 }
 
 interface GradeProgress {
-  /** For each task, whether it has its grade. */
-  readonly isGraded: readonly boolean[];
+  /** For each task, its grade if it has one yet. */
+  readonly grades: readonly (CodeGrade | undefined)[];
   /** What the grader is doing, if there is only one task; otherwise ''. */
   readonly text: string;
 }

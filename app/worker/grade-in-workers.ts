@@ -1,5 +1,5 @@
 /** The page's executor for grading. The page and a worker can both use it. */
-import { shareTasks, type Grader } from '../../grading/share-tasks.ts';
+import { shareTasks, type Grader, type KnownGrades } from '../../grading/share-tasks.ts';
 import type { GradeAll } from '../../grading/task.ts';
 import type { Grading, GradingRequest } from './assignment-messages.ts';
 
@@ -7,8 +7,8 @@ import type { Grading, GradingRequest } from './assignment-messages.ts';
  * @param limit the most workers at a time; see `countWorkers`
  * @param signal ends the workers. The executor then rejects with the signal's reason.
  */
-export function gradeInWorkers(limit: number, signal?: AbortSignal): GradeAll {
-  return shareTasks(limit, startGrader, signal);
+export function gradeInWorkers(limit: number, signal?: AbortSignal, known?: KnownGrades): GradeAll {
+  return shareTasks(limit, startGrader, signal, known);
 }
 
 const NOT_LOADED = 'Check the connection, and try again.';

@@ -8,6 +8,9 @@ import { writeGradebook } from '../../grading/class/gradebook.ts';
 import type { GradedClass } from '../../grading/class/graded-class.ts';
 import { toJsonReport } from '../../grading/class/json-report.ts';
 import type { FrontEnd, GradingLibrary } from '../../grading/class/request.ts';
+import { describeLevel, describePartial } from '../../grading/class/summary.ts';
+import { classifyFile } from '../../grading/downloads/file-kinds.ts';
+import type { DownloadItem } from '../../grading/downloads/input.ts';
 import { describeUnreadable } from '../../grading/downloads/warnings.ts';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { getDetails } from '../../sim-core/base/result.ts';
@@ -16,6 +19,8 @@ import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { toStarter } from '../../sim-core/teaching/students-copy.ts';
 import type { Arguments } from '../arguments.ts';
 import { commandResult, toJson, inputError, type CommandResult } from '../command-result.ts';
+import { isFile } from '../input.ts';
+import { catchInterrupts } from '../interrupts.ts';
 import { formatCommand } from '../protocol/format-command.ts';
 import type { Terminal } from '../terminal.ts';
 import { gradeOnThreads } from '../threads/grade-on-threads.ts';
@@ -31,18 +36,23 @@ export async function grade(
 ): Promise<CommandResult> {
   const request = await readRequest(args, availableCores);
   if (!request.ok) return inputError(request);
-  const { read, subject, options, cores } = request.value;
-  const gradeAll = gradeOnThreads(cores);
+  const { read, subject, options, cores, level } = request.value;
   if (read.switches.has('mutants') && 'assignment' in subject) {
     const { reportMutants } = await import('./grade/mutants.ts');
+    const gradeAll = gradeOnThreads(cores);
     return reportMutants(subject.assignment, { gradeAll, options, read }, terminal);
   }
-  const { items, base, restorePath } = listDownload(read.names, [
-    read.values.get('protocol') ?? '',
-  ]);
+  const own = ['protocol', 'pack'].flatMap((name) => read.values.get(name) ?? []);
+  const { items, base, restorePath } = listDownload(read.names, own.filter(isFile));
+  const interrupts = isOnePiece(items) ? null : catchInterrupts();
+  const signal = interrupts?.signal;
+  // A second Ctrl+C ends the process at once.
+  signal?.addEventListener('abort', () => interrupts?.release());
   const graded = await gradeClass(items, subject, {
     library,
-    gradeAll,
+    gradeAll: gradeOnThreads(cores, signal),
+    level,
+    signal,
     options,
     isTrusted: read.switches.has('trust'),
     advice: ADVICE,
@@ -53,17 +63,33 @@ export async function grade(
       return formatCommand('grade', code, ...listRepeatedOptions(read), '--steps');
     },
     onProgress: ({ text }) => terminal.progress(text),
-  });
+  }).finally(() => interrupts?.release());
   terminal.progress('');
   // A program may open the paths in JSON. The table and the CSV are the same as the page's.
   const shown = read.switches.has('json') ? withPaths(graded, restorePath) : graded;
   const broken = graded.unreadable.map(describeUnreadable).map(printable);
-  if (graded.students.length === 0) {
+  if (hasNoResult(graded)) {
     const none = broken.length > 0 ? broken : [describeNoAnswers(read)];
     return { ...getDetails(graded.unreadable.at(-1)), out: '', errors: none, exit: 2 };
   }
-  const errors = [...broken, ...graded.warnings.map(printable)];
+  const doubts = [graded.warnings, askForLevel(graded), describePartial(graded) ?? []].flat();
+  const errors = [...broken, ...doubts.map(printable)];
   return { ...commandResult(format(shown, read, terminal)), errors, exit: chooseExit(graded) };
+}
+
+/** A link or a file of code is one student's, so an interruption has no finished row to keep. */
+function isOnePiece([first, ...others]: readonly DownloadItem[]): boolean {
+  return (
+    others.length === 0 && (!first || 'link' in first || classifyFile(first.path) === 'script')
+  );
+}
+
+function askForLevel({ levels }: GradedClass): readonly string[] {
+  if (levels.length === 0) return [];
+  return [
+    'The paths do not show who the students are. Grade again with the level that holds them:',
+    ...levels.map((one) => `  --level ${one.level}  ${describeLevel(one)}`),
+  ];
 }
 
 function withPaths(graded: GradedClass, convert: (from: string) => string): GradedClass {
@@ -78,13 +104,23 @@ function withPaths(graded: GradedClass, convert: (from: string) => string): Grad
   return { ...graded, students, unreadable };
 }
 
-/** A student has a row even if none of their files was readable. */
-function chooseExit({ students, unreadable }: GradedClass): 0 | 1 | 2 {
+/** A table would only repeat the error of one nameless file, or of code without an assignment. */
+function hasNoResult(graded: GradedClass): boolean {
+  const { students, needsAssignment } = graded;
+  const isOneFile = students.length === 1 && students[0]?.name === null;
+  return students.length === 0 || ((isOneFile || needsAssignment) && isNothingRead(graded));
+}
+
+function isNothingRead({ students, unreadable }: GradedClass): boolean {
   const broken = new Set(unreadable.map(({ from }) => from));
-  const isNothingRead = students.every(({ marks, files }) => {
+  return students.every(({ marks, files }) => {
     return marks.every((mark) => mark === null) && files.some((file) => broken.has(file));
   });
-  return isNothingRead ? 2 : broken.size > 0 ? 1 : 0;
+}
+
+function chooseExit(graded: GradedClass): 0 | 1 | 2 {
+  if (isNothingRead(graded) || describePartial(graded) !== null) return 2;
+  return graded.unreadable.length > 0 || graded.levels.length > 0 ? 1 : 0;
 }
 
 const ADVICE: FrontEnd['advice'] = {
@@ -103,7 +139,9 @@ async function readStarter(id: string): Promise<string> {
 /** Lists the options that give the same result again. */
 function listRepeatedOptions({ values, lists }: Arguments): readonly string[] {
   const given = [...values, ...(lists.get('role') ?? []).map((role) => ['role', role] as const)];
-  return given.flatMap(([name, value]) => (name === 'cores' ? [] : [`--${name}`, value]));
+  return given.flatMap(([name, value]) =>
+    name === 'cores' || name === 'level' ? [] : [`--${name}`, value],
+  );
 }
 
 function format(graded: GradedClass, { switches }: Arguments, terminal: Terminal): string {

@@ -49,6 +49,7 @@ export const GRADE = {
     list('role', 'r', 'A role under test', 'those without a script, or all'),
     value('seeds', 'n', 'Random runs per student', 'by budget'),
     value('states', 'n', 'Limits the model checker; 0 skips all searches', 'by budget'),
+    value('level', 'n', 'Makes a student of the nth name in each path', 'detected'),
     flag('steps', 'Prints the steps of failing runs'),
     flag('csv', 'Prints one row per student'),
     flag('mutants', 'Tests the grader instead, with the solution, its mutants and the starter'),
@@ -56,8 +57,8 @@ export const GRADE = {
     ...COMMON,
   ],
   exits: {
-    1: 'some submissions are unreadable, or `--mutants` finds a problem',
-    2: 'no submission is readable',
+    1: 'some input is unreadable, `--level` is needed, or `--mutants` finds a problem',
+    2: 'no submission is readable, or grading was interrupted',
   },
   guide: 'docs/guide/grading.md',
   notes: [

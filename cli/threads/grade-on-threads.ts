@@ -1,4 +1,4 @@
-/** The terminal's executor for grading. A single task runs inline, and several run on threads. */
+/** The terminal's executor for grading. */
 import { shareTasks, type Grader } from '../../grading/share-tasks.ts';
 import type { GradeAll } from '../../grading/task.ts';
 import type { CodeGrade } from '../../sim-core/teaching/code-grade.ts';
@@ -7,9 +7,16 @@ import { findWorker, startWorker } from './pool.ts';
 /** A thread that needs more ends by itself, before the system has to end the whole process. */
 const MAX_HEAP_MB = 1024;
 
-/** One core also gets a thread, so that a crash costs one answer on any machine. */
-export function gradeOnThreads(cores: number): GradeAll {
-  return shareTasks(cores, (isOnlyTask) => (isOnlyTask ? INLINE : startThread()));
+/**
+ * One core also gets a thread, so that a crash costs one answer on any machine. Without a signal, a
+ * single task runs inline, which starts sooner but cannot notice an interruption.
+ */
+export function gradeOnThreads(cores: number, signal?: AbortSignal): GradeAll {
+  return shareTasks(
+    cores,
+    (isOnlyTask) => (isOnlyTask && !signal ? INLINE : startThread()),
+    signal,
+  );
 }
 
 const INLINE: Grader = {

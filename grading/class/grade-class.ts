@@ -1,6 +1,5 @@
 /** The class job: reads a download and marks every answer. The terminal and the page run it. */
 import { COURSES } from '../../scenarios/courses/all.ts';
-import { count } from '../../sim-core/base/format.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import type { DownloadItem } from '../downloads/input.ts';
 import type { Student } from '../downloads/list-students.ts';
@@ -8,11 +7,13 @@ import { readDownload, type Download } from '../downloads/read-download.ts';
 import type { UnreadableEntry } from '../downloads/submissions.ts';
 import { listWarnings } from '../downloads/warnings.ts';
 import { listAssignments, type ClassAssignment } from './assignments.ts';
+import { flagChanges, flagHistories, flagLayout, flagNamesakes, flagOtherCourse } from './flags.ts';
 import type { GradedClass, GradedStudent, Mark } from './graded-class.ts';
 import { createMarker } from './mark-answers.ts';
 import { chooseAllCode, markCode } from './mark-code.ts';
 import { createColumnMarker, flagSketches } from './mark-sketches.ts';
 import { findMisconceptions } from './misconceptions.ts';
+import { createProgress } from './progress.ts';
 import { listQuestions, toGradedQuestion, type Question } from './questions.ts';
 import type { FrontEnd, Subject } from './request.ts';
 import { listUnsolved } from './summary.ts';
@@ -23,7 +24,11 @@ export async function gradeClass(
   frontEnd: FrontEnd,
 ): Promise<GradedClass> {
   frontEnd.onProgress({ text: 'Reading the files' });
-  const download = await readDownload(items);
+  const download = await readDownload(items, {
+    level: frontEnd.level,
+    hasCourse: (id) =>
+      !('known' in subject) || subject.known.some((one) => one.id === id && one.solutions),
+  });
   const isOneAssignment = 'assignment' in subject;
   const pack = choosePack(subject, download);
   const assignments = await listAssignments(subject, pack, download.students, frontEnd);
@@ -34,30 +39,39 @@ export async function gradeClass(
   const questions = isOneAssignment
     ? assignments
     : listQuestions(pack, students, frontEnd.library, { assignments, isHandedIn });
-  const { marks, problems } = await markAnswers(pack, students, questions, frontEnd);
+  const { marks, changes, problems } = await markAnswers(pack, students, questions, frontEnd);
   const codeMarks = await markCode(handIns, frontEnd);
-  const rows = students.map((student, row) => ({
-    ...student,
-    marks: questions.map((one, column) => {
-      return ('origin' in one ? codeMarks[row]?.get(one) : marks[row]?.[column]) ?? null;
-    }),
-    flags: [
-      ...(handIns[row]?.flags ?? []),
-      ...flagSketches(marks[row] ?? [], marks),
-      ...flagOtherCourse(student, pack),
-    ],
-  }));
+  const namesakes = flagNamesakes(students);
+  const rows = students.map((student, row) => {
+    const [answered, coded] = [marks[row], codeMarks[row]];
+    const isGraded = answered !== undefined && !!coded;
+    const all = questions.map((one, column) => {
+      return (isGraded && ('origin' in one ? coded.get(one) : answered[column])) || null;
+    });
+    const flags = [
+      isGraded ? [] : 'Not graded, because grading was interrupted.',
+      handIns[row]?.flags ?? [],
+      flagLayout(student, download.unclear),
+      namesakes.get(student) ?? [],
+      flagSketches(answered ?? [], marks),
+      flagOtherCourse(student, pack, questions),
+      flagHistories(student, questions),
+      changes[row] ?? [],
+    ];
+    return toGradedStudent({ ...student, isGraded, marks: all, flags: flags.flat() });
+  });
   const asked = questions.map(toGradedQuestion);
   return {
     title: (isOneAssignment ? assignments[0] : pack)?.title ?? null,
     isOneAssignment,
     asked,
-    students: rows.map(toGradedStudent),
+    students: rows,
     commonest: findMisconceptions(rows, asked),
     unsolved: pack ? listUnsolved(pack) : [],
     unreadable: [...download.unreadable, ...misfits],
     needsAssignment: !takes.code && misfits.length > 0,
-    warnings: [...listWarnings(rows), ...download.notices, ...problems],
+    levels: download.unclear?.levels ?? [],
+    warnings: [...listWarnings(students), ...download.notices, ...problems],
   };
 }
 
@@ -78,14 +92,6 @@ function choosePack(subject: Subject, { packs, students }: Download): Pack | nul
   return solved.find(({ solutions }) => solutions) ?? solved[0] ?? copies[0] ?? null;
 }
 
-/** A course's own questions have its id in their names, so another course's answers miss them. */
-function flagOtherCourse({ submissions }: Student, pack: Pack | null): readonly string[] {
-  const named = submissions.filter(({ answers }) => answers.length > 0).map((one) => one.pack);
-  const other = named.find((id) => id !== undefined);
-  if (!pack || other === undefined || named.includes(pack.id)) return [];
-  return [`The answers were handed in for the course “${other}”, and this course is “${pack.id}”.`];
-}
-
 function isCodeFile({ source }: Student['submissions'][number]): boolean {
   return source !== undefined;
 }
@@ -103,18 +109,29 @@ function selectStudents(
   const error = takes.code
     ? `These are answers, not code. ${advice.forAnswers}`
     : `This is a protocol’s code. ${advice.forCode}`;
-  const misfits = all.flatMap((student) => {
+  const listMisfits = (student: Student): readonly UnreadableEntry[] => {
     const { files, submissions, name } = student;
     const code = takes.code ? [] : submissions.filter(isCodeFile).map(({ from }) => from);
     return (fits(student) ? code : files).map((from) => ({ from, name, error }));
+  };
+  const students = all.map((student) => {
+    const files = listMisfits(student).map(({ from }) => from);
+    if (files.length === 0) return student;
+    const flag = `In ${files.join(' and ')}: ${error}`;
+    return { ...student, flag: student.flag === null ? flag : `${student.flag} ${flag}` };
   });
-  // A student whom a platform or a folder names keeps a row.
-  const students = all.flatMap((student) => {
-    if (fits(student)) return student;
-    return student.submissions.some(({ attempt }) => attempt) ? { ...student, flag: error } : [];
-  });
-  return { students, misfits };
+  return { students, misfits: all.flatMap(listMisfits) };
 }
+
+interface MarkedAnswers {
+  /** By student. After an interruption, the last students are missing. */
+  readonly marks: (readonly (Mark | null)[])[];
+  readonly changes: (readonly string[])[];
+  readonly problems: Set<string>;
+}
+
+/** Marking never waits, so it pauses this often, in milliseconds, to notice an interruption. */
+const PAUSE_INTERVAL = 100;
 
 /** The column of an assignment stays empty. */
 async function markAnswers(
@@ -122,27 +139,34 @@ async function markAnswers(
   students: readonly Student[],
   questions: readonly Question[],
   frontEnd: FrontEnd,
-): Promise<{ readonly marks: readonly (Mark | null)[][]; readonly problems: Set<string> }> {
+): Promise<MarkedAnswers> {
   const mark = createMarker(pack, frontEnd);
   const sketchMarkers = questions.map((one) => ('step' in one ? createColumnMarker(one) : null));
-  const marks: (Mark | null)[][] = [];
-  const problems = new Set<string>();
+  const all: MarkedAnswers = { marks: [], changes: [], problems: new Set() };
+  const describe = createProgress('Marking answers', students.length);
+  let pausedAt = performance.now();
   for (const student of students) {
-    const text = `Marking answers: ${marks.length} of ${count(students.length, 'student')}`;
-    frontEnd.onProgress({ text, fraction: marks.length / students.length });
+    frontEnd.onProgress(describe(all.marks.length));
+    if (performance.now() - pausedAt > PAUSE_INTERVAL) {
+      await new Promise((resolve) => setTimeout(resolve));
+      pausedAt = performance.now();
+    }
+    if (frontEnd.signal?.aborted) break;
     const row: (Mark | null)[] = [];
     for (const [column, question] of questions.entries()) {
       const answer = 'findAnswer' in question ? question.findAnswer(student.answers) : null;
       const marked = answer ? await mark(answer) : (sketchMarkers[column]?.(student) ?? null);
-      if (marked?.reason) problems.add(`${question.id} cannot be marked: ${marked.reason}`);
+      if (marked?.reason) all.problems.add(`${question.id} cannot be marked: ${marked.reason}`);
       row.push(marked);
     }
-    marks.push(row);
+    all.marks.push(row);
+    all.changes.push(await flagChanges(student, questions, mark));
   }
-  return { marks, problems };
+  return all;
 }
 
 function toGradedStudent(row: GradedStudent): GradedStudent {
-  const { name, called, typedName, id, email, files, otherEngines, marks, flags } = row;
-  return { name, called, typedName, id, email, files, otherEngines, marks, flags };
+  const { name, called, typedName, id, email, files, saved, otherEngines } = row;
+  const { isGraded, marks, flags } = row;
+  return { name, called, typedName, id, email, files, saved, otherEngines, isGraded, marks, flags };
 }

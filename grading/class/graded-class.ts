@@ -2,6 +2,7 @@
 import type { CodeGrade } from '../../sim-core/teaching/code-grade.ts';
 import type { MarkedAnswer } from '../../sim-core/teaching/mark.ts';
 import type { SketchMarks } from '../../sim-core/teaching/mark-sketches.ts';
+import type { Level } from '../downloads/levels.ts';
 import type { UnreadableEntry } from '../downloads/submissions.ts';
 
 export interface GradedClass {
@@ -9,7 +10,6 @@ export interface GradedClass {
   /** True if the class was graded against one assignment, without a course. */
   readonly isOneAssignment: boolean;
   readonly asked: readonly GradedQuestion[];
-  /** Empty if nothing was readable. */
   readonly students: readonly GradedStudent[];
   readonly commonest: readonly Misconception[];
   /** The text of each multiple-choice question whose solution the pack lacks. */
@@ -17,6 +17,8 @@ export interface GradedClass {
   readonly unreadable: readonly UnreadableEntry[];
   /** True if there is code, but no assignment to grade it against. */
   readonly needsAssignment: boolean;
+  /** If the paths do not show who the students are, the levels that may hold them. */
+  readonly levels: readonly Level[];
   readonly warnings: readonly string[];
 }
 
@@ -29,6 +31,8 @@ export interface GradedQuestion {
   readonly title: string;
   /** Present for a step with sketches: their number. */
   readonly sketches?: number;
+  /** Present for a question that only a person can mark. */
+  readonly isFreeText?: true;
 }
 
 /** `Student` explains the fields that identify a student. */
@@ -39,7 +43,10 @@ export interface GradedStudent {
   readonly id: string | null;
   readonly email: string | null;
   readonly files: readonly string[];
+  readonly saved: readonly (string | null)[];
   readonly otherEngines: readonly number[];
+  /** False if the job was interrupted first. The student then has no marks. */
+  readonly isGraded: boolean;
   /** One mark per question; null if the student did not answer. */
   readonly marks: readonly (Mark | null)[];
   /** What the lecturer should check, such as an unclear choice of file. */
@@ -55,8 +62,10 @@ export interface Mark extends MarkedAnswer {
   readonly code?: GradedCode;
   /** Present for a step with sketches. The mark is `right` only if every cell is. */
   readonly sketches?: SketchMarks;
-  /** Partial credit, from 0 to 1. Only a step with sketches has it. */
+  /** Partial credit, from 0 to 1. Only sketches and free text have it. */
   readonly credit?: number;
+  /** Present if the lecturer gave the mark. */
+  readonly isByHand?: true;
 }
 
 export interface GradedCode extends CodeGrade {

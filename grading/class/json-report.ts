@@ -9,6 +9,7 @@ export function toJsonReport(graded: GradedClass): object {
   return {
     title,
     engine: ENGINE_FORMAT,
+    isPartial: students.some(({ isGraded }) => !isGraded),
     questions: asked,
     students: students.map((student) => ({
       ...toJsonStudent(student, isOneAssignment),
@@ -20,11 +21,12 @@ export function toJsonReport(graded: GradedClass): object {
     }),
     ...(hasSketches(graded) && { missed: listMissedCells(graded) }),
     unreadable,
+    levels: graded.levels,
   };
 }
 
 function toJsonStudent(student: GradedStudent, isOneAssignment: boolean): object {
-  const { name, called, id, email, files, otherEngines, marks, flags } = student;
+  const { name, called, id, email, files, saved, otherEngines, isGraded, marks, flags } = student;
   const code = marks.map((marked) => (marked?.code ? toJsonCode(marked.code) : null));
   return {
     name,
@@ -32,8 +34,11 @@ function toJsonStudent(student: GradedStudent, isOneAssignment: boolean): object
     id,
     email,
     files,
+    saved,
     otherEngines,
+    isGraded,
     ...computeScore(student),
+    ...(!isGraded && { right: null }),
     marks: marks.map((marked) => marked?.mark ?? null),
     said: marks.map((marked) => marked?.said ?? null),
     ...(isOneAssignment && { failure: code[0]?.failure ?? null }),
@@ -46,7 +51,7 @@ function toJsonStudent(student: GradedStudent, isOneAssignment: boolean): object
 function toJsonCredit(student: GradedStudent): object {
   const { marks } = student;
   return {
-    points: computePoints(student),
+    points: student.isGraded ? computePoints(student) : null,
     credits: marks.map((marked) => (marked && marked.mark !== 'unread' ? getCredit(marked) : null)),
     sketches: marks.map((marked) => marked?.sketches ?? null),
   };

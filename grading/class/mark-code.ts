@@ -1,10 +1,10 @@
 /** Marking of a class's code: the choice of each student's source, and the grader's tasks. */
-import { count } from '../../sim-core/base/format.ts';
 import { leaveUnmarked, type CodeGrade } from '../../sim-core/teaching/code-grade.ts';
 import { chooseCode, type ChosenCode } from '../downloads/choose-code.ts';
 import type { Student } from '../downloads/list-students.ts';
 import type { ClassAssignment } from './assignments.ts';
 import type { Mark } from './graded-class.ts';
+import { createProgress } from './progress.ts';
 import type { FrontEnd } from './request.ts';
 
 export interface HandIn {
@@ -20,7 +20,7 @@ export function chooseAllCode(student: Student, assignments: readonly ClassAssig
     const others = assignments.filter((one) => one !== assignment).map(({ wanted }) => wanted);
     const { chosen, flag } = chooseCode(student, assignment.wanted, others);
     if (chosen || flag !== null) choices.set(assignment, chosen);
-    if (flag === null || flag === student.flag) continue;
+    if (flag === null || student.flag?.includes(flag)) continue;
     flags.add(others.length === 0 ? flag : `${assignment.title}: ${flag}`);
   }
   if (student.hasCode && assignments.length > 0 && choices.size === 0) {
@@ -29,11 +29,11 @@ export function chooseAllCode(student: Student, assignments: readonly ClassAssig
   return { choices, flags: [...flags] };
 }
 
-/** Returns each student's marks by assignment. */
+/** Returns each student's marks by assignment, or null if an interruption left any out. */
 export async function markCode(
   handIns: readonly HandIn[],
-  { gradeAll, options, isTrusted, reproduce, onProgress }: FrontEnd,
-): Promise<readonly ReadonlyMap<ClassAssignment, Mark>[]> {
+  { gradeAll, options, isTrusted, reproduce, onProgress, signal }: FrontEnd,
+): Promise<readonly (ReadonlyMap<ClassAssignment, Mark> | null)[]> {
   const marks = handIns.map(() => new Map<ClassAssignment, Mark>());
   const record = (row: number, assignment: ClassAssignment, code: ChosenCode, grade: CodeGrade) =>
     marks[row]?.set(assignment, toMark(assignment, code, grade, grade.failure && reproduce(code)));
@@ -48,23 +48,27 @@ export async function markCode(
   if (work.length === 0) return marks;
   const rows = work.map(({ row }) => row);
   const total = new Set(rows).size;
-  const grades = await gradeAll(
-    work.map(({ origin, code }) => ({
-      assignment: origin,
-      source: code.source,
-      isTrusted,
-      options,
-    })),
-    ({ isGraded, text }) => {
-      const done = total - new Set(rows.filter((_, index) => !isGraded[index])).size;
-      const students = `Grading code: ${done} of ${count(total, 'student')}`;
-      onProgress({ text: text === '' ? students : `${students}. ${text}`, fraction: done / total });
-    },
-  );
-  for (const [index, { row, assignment, code }] of work.entries()) {
-    record(row, assignment, code, grades[index]!);
+  const describe = createProgress('Grading code', total);
+  const tasks = work.map(({ origin, code: { source } }) => {
+    return { assignment: origin, source, isTrusted, options };
+  });
+  let finished: readonly (CodeGrade | undefined)[] = [];
+  const listWaiting = () => new Set(rows.filter((_, index) => !finished[index]));
+  try {
+    finished = await gradeAll(tasks, ({ grades, text }) => {
+      finished = grades;
+      const progress = describe(total - listWaiting().size);
+      onProgress(text === '' ? progress : { ...progress, text: `${progress.text}. ${text}` });
+    });
+  } catch (error) {
+    if (!signal?.aborted) throw error;
   }
-  return marks;
+  for (const [index, { row, assignment, code }] of work.entries()) {
+    const grade = finished[index];
+    if (grade) record(row, assignment, code, grade);
+  }
+  const waiting = listWaiting();
+  return marks.map((own, row) => (waiting.has(row) ? null : own));
 }
 
 function toMark(

@@ -6,7 +6,8 @@ import type { SketchAnswer, StudentAnswer } from '../../sim-core/teaching/answer
 import { asksQuestion, fullName } from '../../sim-core/teaching/pack.ts';
 import type { Pack, SketchStep, Step } from '../../sim-core/teaching/pack.ts';
 import { countSketches, getSketchTitle } from '../../sim-core/teaching/sketch-step.ts';
-import { getQuestionId, type Student } from '../downloads/list-students.ts';
+import { getQuestionId } from '../downloads/answer-keys.ts';
+import type { Student } from '../downloads/list-students.ts';
 import type { ClassAssignment } from './assignments.ts';
 import type { GradedQuestion } from './graded-class.ts';
 import type { GradingLibrary } from './request.ts';
@@ -50,8 +51,15 @@ export function listQuestions(
   return [...answered.filter((one) => !isCode(one)), ...code.assignments];
 }
 
-export function toGradedQuestion({ id, variant, title, sketches }: Question): GradedQuestion {
-  return { id, variant, title, ...(sketches !== undefined && { sketches }) };
+export function toGradedQuestion(question: Question): GradedQuestion {
+  const { id, variant, title, sketches, isFreeText } = question;
+  return {
+    id,
+    variant,
+    title,
+    ...(sketches !== undefined && { sketches }),
+    ...(isFreeText && { isFreeText }),
+  };
 }
 
 /**
@@ -94,7 +102,10 @@ function toQuestion(
   { lessons, challenges }: GradingLibrary,
 ): AnswerQuestion | SketchQuestion | null {
   if ('sketch' in step) return toSketchQuestion(pack, step);
-  if ('question' in step) return createQuestion(fullName(pack, step), step.ask);
+  if ('question' in step) {
+    const question = createQuestion(fullName(pack, step), step.ask);
+    return step.choices ? question : { ...question, isFreeText: true };
+  }
   if ('challenge' in step) {
     const { challenge: id } = step;
     const title = challenges.find((one) => one.id === id)?.title ?? id;

@@ -31,6 +31,10 @@ export interface FrontEnd {
   /** True runs the students' code outside the sandbox. */
   readonly isTrusted: boolean;
   readonly advice: Advice;
+  /** The position in a path of the name that stands for a student, from 1. */
+  readonly level?: number | undefined;
+  /** Ends the job early, with the rows that are finished. `gradeAll` must obey it too. */
+  readonly signal?: AbortSignal | undefined;
   /** Returns the students' copy of a built-in assignment. */
   readStarter(id: string): Promise<string>;
   /** Returns a command that grades this code again, or null. */

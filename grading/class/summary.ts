@@ -3,6 +3,7 @@ import { count, formatList } from '../../sim-core/base/format.ts';
 import { describeChecked, type Failure } from '../../sim-core/teaching/code-grade.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { formatCredit } from '../../sim-core/teaching/sketch-step.ts';
+import type { Level } from '../downloads/levels.ts';
 import { isSimilarName } from '../downloads/owner.ts';
 import type { GradedClass, GradedQuestion, GradedStudent } from './graded-class.ts';
 import type { Mark, Misconception } from './graded-class.ts';
@@ -21,7 +22,12 @@ export type MarkLabel = keyof typeof SYMBOLS;
 /** Lists the labels that the class's table can have. */
 export function listLabels(graded: GradedClass): readonly MarkLabel[] {
   const labels = Object.keys(SYMBOLS) as MarkLabel[]; // These are the keys of a constant.
-  return labels.filter((label) => label !== 'partly right' || hasSketches(graded));
+  return labels.filter((label) => label !== 'partly right' || hasPartialCredit(graded));
+}
+
+export function hasPartialCredit(graded: GradedClass): boolean {
+  const hasFraction = ({ marks }: GradedStudent) => marks.some((one) => getCredit(one) % 1 > 0);
+  return hasSketches(graded) || graded.students.some(hasFraction);
 }
 
 export function labelMark(marked: Mark | null): MarkLabel {
@@ -30,10 +36,14 @@ export function labelMark(marked: Mark | null): MarkLabel {
   return marked.mark === 'unread' ? 'not marked' : marked.mark;
 }
 
-/** Counts right answers and possible points, excluding answers that a person has to mark. */
+/** Every question counts for every student, so the whole class has one total. */
 export function computeScore({ marks }: GradedStudent): { right: number; of: number } {
   const right = marks.filter((marked) => marked?.mark === 'right').length;
-  return { right, of: marks.filter((marked) => marked?.mark !== 'unread').length };
+  return { right, of: marks.length };
+}
+
+export function countUnmarked({ marks }: GradedStudent): number {
+  return marks.filter((marked) => marked?.mark === 'unread').length;
 }
 
 export function getCredit(marked: Mark | null): number {
@@ -46,11 +56,29 @@ export function computePoints({ marks }: GradedStudent): number {
 }
 
 export function describeScore(student: GradedStudent): string {
+  if (!student.isGraded) return 'not graded';
   return `${computePoints(student)} of ${computeScore(student).of}`;
 }
 
 export function describeSize({ students, asked }: GradedClass): string {
   return `${count(students.length, 'student')}, ${count(asked.length, 'question')}`;
+}
+
+/** Returns null if every student is graded. */
+export function describePartial({ students }: GradedClass): string | null {
+  const left = students.filter(({ isGraded }) => !isGraded).length;
+  if (left === 0) return null;
+  const who = `${left} of ${count(students.length, 'student')} ${left === 1 ? 'is' : 'are'}`;
+  return `Grading was interrupted, so these results are partial: ${who} not graded.`;
+}
+
+/** The time is in UTC, so that the page and the terminal agree anywhere. */
+export function formatSaved(saved: string): string {
+  return `${saved.slice(0, 10)} ${saved.slice(11, 16)} UTC`;
+}
+
+export function describeLevel({ examples }: Level): string {
+  return `${examples.join(', ')} …`;
 }
 
 /** Returns the name that the student typed, if it has nothing in common with the listed name. */
@@ -132,29 +160,6 @@ function describeMistake({ question, column, marked }: Misconception): string {
 /** Removes the markup for identifiers and values. */
 export function stripMarkup(text: string): string {
   return text.replaceAll(/[`*]/g, '');
-}
-
-interface FreeText {
-  readonly heading: string;
-  /** '' if the pack has none. */
-  readonly model: string;
-  /** `row` is the index of the student. */
-  readonly texts: readonly { readonly row: number; readonly text: string }[];
-}
-
-/** Lists the answers that a person has to mark, by question. */
-export function listFreeText({ asked, students }: GradedClass): readonly FreeText[] {
-  return asked.flatMap((_, column) => {
-    const found = students.flatMap(({ marks }, row) => {
-      const marked = marks[column];
-      return marked?.mark === 'unread' && marked.said !== '' && !marked.code ? { row, marked } : [];
-    });
-    const first = found[0]?.marked;
-    if (!first) return [];
-    const heading = `Free-text answers to question ${column + 1}: ${first.ask}`;
-    const texts = found.map(({ row, marked }) => ({ row, text: marked.said }));
-    return { heading, model: first.right, texts };
-  });
 }
 
 /** Lists the multiple-choice questions that this copy of a pack cannot mark. */

@@ -59,7 +59,7 @@ describe('an archive', () => {
   ])('with field %d set to %d loses only that file', async (field, value, error) => {
     const archive = patch(zip({ 'a.json': ADA, 'x.json': BOB }), field, value);
     expect(await read({ 'a.zip': archive })).toEqual({
-      called: ['Ada'],
+      called: ['Ada', '(x)'],
       errors: [expect.stringMatching(new RegExp(`^In a.zip/x.json: .*${error.source}`))],
     });
   });
@@ -85,7 +85,7 @@ describe('an archive', () => {
     const noise = Uint8Array.from({ length: 1100 }, (_, at) => (at * at * at) % 1021);
     const content = Buffer.concat([noise, new Uint8Array(5000)]);
     expect(await read({ 'a.zip': patch(zip(repeat(300, 'x', content)), SIZE, 2000) })).toEqual({
-      called: [],
+      called: ['(a.zip)'],
       errors: [expect.stringMatching(/unpacks to more than 200 MB/)],
     });
   });

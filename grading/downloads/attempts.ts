@@ -1,4 +1,5 @@
 /** The order of one student's submissions, and the doubts that the student's row shows. */
+import { count } from '../../sim-core/base/format.ts';
 import type { Submission } from './submissions.ts';
 
 /**
@@ -22,10 +23,21 @@ export function sortByTime(group: readonly Submission[]): readonly Submission[] 
 /** Says that a student has nothing to grade, and names what could not be read. */
 export function describeNothing(problems: readonly Submission[]): string {
   if (problems.every(({ problem }) => problem?.isBlank)) return 'Nothing was handed in.';
-  const worst = problems.find(({ problem }) => problem?.weight === 'serious');
-  const shown = worst ?? problems.findLast(({ problem }) => problem?.weight === 'minor');
-  const cause = shown ? ` In ${shown.from}: ${shown.problem?.error}` : '';
-  return `Nothing that was handed in can be graded.${cause}`;
+  return ['Nothing that was handed in can be graded.', ...describeProblems(problems)].join(' ');
+}
+
+const MAX_SHOWN_PROBLEMS = 3;
+
+/** Says why each input is unreadable, starting with those that may hide work. */
+export function describeProblems(problems: readonly Submission[]): readonly string[] {
+  const sentences = ['serious', 'minor'].flatMap((weight) =>
+    problems
+      .filter(({ problem }) => problem?.weight === weight)
+      .map(({ from, problem }) => `In ${from}: ${problem?.error}`),
+  );
+  const shown = sentences.slice(0, MAX_SHOWN_PROBLEMS);
+  const omitted = sentences.length - shown.length;
+  return omitted === 0 ? shown : [...shown, `${count(omitted, 'more input')} cannot be read.`];
 }
 
 /** Names the unreadable input that may hold newer work than the graded submission. */

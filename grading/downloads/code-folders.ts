@@ -1,7 +1,7 @@
 /** Students' folders and repositories among files of code that no platform has named. */
 import { readTitle } from './code.ts';
 import { isProjectFolder } from './file-kinds.ts';
-import { MAX_COPIES, nameFolder, toSeries } from './folders.ts';
+import { MAX_COPIES, nameFolder, toOwner, toSeries } from './folders.ts';
 import { isFullName, isGenericLabel, isStudentNumber, splitWords, tidyName } from './owner.ts';
 import type { Owner } from './owner.ts';
 import { countShared, getFolder, getName, getStem, listAncestors, listFolders } from './paths.ts';
@@ -44,7 +44,9 @@ export function findCodeFolders(
   const context = { protocols, isPersonal, given: findGiven(protocols) };
   const name = nameFolder(root.path);
   const isNamed = isPersonal(name) && (shared.length > 1 || isFullName(name));
-  const isSole = root.path !== '' && (isNamed || isRepository(root)) && !isBatch(root, context);
+  const isShared =
+    isBatch(root, context) || (!isRepository(root) && hasPersonalCopies(root, context));
+  const isSole = root.path !== '' && (isNamed || isRepository(root)) && !isShared;
   const students = isSole ? [root] : listStudentFolders(root, context);
   const owners = nameStudents(students, roster);
   return new Map(
@@ -128,6 +130,26 @@ function isBatch(folder: Folder, context: Context): boolean {
   return new Set(names).size > 1 || titles.length - new Set(titles).size > MAX_COPIES;
 }
 
+/** True if protocols of one title are in folders or files that may have students' names. */
+function hasPersonalCopies({ folders, files }: Folder, context: Context): boolean {
+  const { protocols, isPersonal, given } = context;
+  const getTitle = (file: string) => readTitle(protocols.get(file) ?? '');
+  const titles = folders
+    .filter(({ path }) => isPersonal(nameFolder(path)))
+    .flatMap((one) => [...new Set(one.protocols.map(getTitle))]);
+  const named = files.filter((file) => protocols.has(file) && !given.has(file));
+  const rivals = Map.groupBy(
+    named.filter((file) => isPersonal(getStem(file)) || /\d{5}/.test(getStem(file))),
+    getTitle,
+  );
+  // One of a student's two files may be the starter.
+  const countPeople = (all: readonly string[]) =>
+    all.length - Number(all.some((file) => protocols.get(file)?.includes('// Your code')));
+  return (
+    new Set(titles).size < titles.length || [...rivals.values()].some((all) => countPeople(all) > 1)
+  );
+}
+
 function listStudentFolders(parent: Folder, context: Context): readonly Folder[] {
   const isPersonal = ({ path }: Folder) => context.isPersonal(nameFolder(path));
   const candidates = parent.folders.filter((folder) => {
@@ -143,6 +165,7 @@ function listStudentFolders(parent: Folder, context: Context): readonly Folder[]
   const singles = candidates.filter((one) => !batches.includes(one) && isFlat(one));
   const students = candidates.filter((folder) => {
     const name = nameFolder(folder.path);
+    if (!isRepository(folder) && hasPersonalCopies(folder, context)) return false;
     if (batches.length <= singles.length || singles.includes(folder)) return true;
     return (
       isStudentNumber(name) || (isFullName(name) && batches.length < 2 && candidates.length > 1)
@@ -167,8 +190,7 @@ function nameStudents(students: readonly Folder[], roster: string): ReadonlyMap<
       const known = [...listed.keys()].filter((one) => name.toLowerCase().endsWith(`-${one}`));
       const login =
         findLogin(folder, students) ?? (known.length === 1 ? name.slice(-known[0]!.length) : null);
-      if (login === null)
-        return [folder.path, { alias: name, ...(isStudentNumber(name) && { id: name }) }];
+      if (login === null) return [folder.path, toOwner(name)];
       const identifier = tidyName(listed.get(login.toLowerCase())?.replaceAll('"', '') ?? '');
       const field = identifier.includes('@') ? 'email' : 'name';
       return [folder.path, { alias: login, id: login, ...(identifier && { [field]: identifier }) }];

@@ -16,6 +16,8 @@ export interface Entry {
   /** The row's time of submission. */
   readonly time?: number | undefined;
   readonly notice?: string;
+  /** The typed name in an answers file that cannot be read as a whole. */
+  readonly typedName?: string | undefined;
 }
 
 export const NO_LINK: SubmissionResult = err('There is no submission link.');

@@ -8,7 +8,7 @@ export interface PathOwner {
   readonly folder: string;
 }
 
-/** More copies of `answers.json` than this in one folder are probably from several students. */
+/** More copies of one file than this in a folder are probably from several students. */
 export const MAX_COPIES = 3;
 
 /** Returns a function that finds the owner of any of these files. */
@@ -31,9 +31,8 @@ export function indexPaths(files: readonly string[]): (file: string) => PathOwne
         (a, b) => uses.get(names[a]!)! - uses.get(names[b]!)! || isZip(a) - isZip(b) || b - a,
       );
     if (depth === undefined) return { owner: sole, folder: '' };
-    const alias = nameFolder(names[depth]!);
-    const owner = isStudentNumber(alias) ? { alias, id: alias } : { alias };
-    return { owner, folder: names.slice(0, depth + 1).join('/') };
+    const folder = names.slice(0, depth + 1).join('/');
+    return { owner: toOwner(nameFolder(folder)), folder };
   };
 }
 
@@ -49,14 +48,20 @@ function findSoleOwner(files: readonly string[], folder: string): Owner {
   return isFew && isStudent && !isGenericLabel(alias) ? { alias } : {};
 }
 
+export function toOwner(alias: string): Owner {
+  return isStudentNumber(alias) ? { alias, id: alias } : { alias };
+}
+
 export function nameFolder(path: string): string {
   return tidyName(getName(path).replace(/\.zip$/i, ''));
 }
 
+/** A number in brackets tells two downloads of one name apart. */
+const CLASS = /class|group|section|course|tutorial|seminar|morning|noon|evening|[a-z]day|\(\d+\)/i;
+
 /** Class A and class B may each have a folder “Alex”. Week 1 and week 2 have the same Alex. */
 export function toSeries(folder: string, { alias }: Owner): string {
-  const isWeek = (name: string) =>
-    isGenericLabel(name) && !/class|group|section|course/i.test(name);
+  const isWeek = (name: string) => isGenericLabel(name) && !CLASS.test(name);
   const parents = getFolder(folder).split('/').map(nameFolder);
   return [...parents.filter((name) => !isWeek(name)), alias].join('/');
 }

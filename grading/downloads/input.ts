@@ -18,7 +18,7 @@ export interface DownloadFile {
 /** Such as a missing file or an empty folder. */
 interface UnreadablePath extends Problem {
   readonly path: string;
-  readonly isMinor?: boolean;
+  readonly isEmptyFolder?: boolean;
 }
 
 export function readRange(
@@ -29,7 +29,10 @@ export function readRange(
   return file.read(start, end).then(ok, (error: Error) => err(error.message));
 }
 
-export const EMPTY_FOLDER = { error: 'This folder is empty or cannot be read.', isMinor: true };
+export const EMPTY_FOLDER = {
+  error: 'This folder is empty or cannot be read.',
+  isEmptyFolder: true,
+};
 
 /**
  * True for the name of a hidden file, a system file or a folder of dependencies. A front end need

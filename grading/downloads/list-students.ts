@@ -1,9 +1,9 @@
 /** The class list: each student's name, answers and submissions. */
-import { canonical } from '../../sim-core/base/json.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import { ENGINE_FORMAT } from '../../sim-core/base/engine-format.ts';
-import { compareTimes, describeNothing, describeUnread, findLater } from './attempts.ts';
-import { joinFlags, sortByTime } from './attempts.ts';
+import { isSameAnswer, toAnswerKey } from './answer-keys.ts';
+import { compareTimes, describeNothing, describeProblems, describeUnread } from './attempts.ts';
+import { findLater, joinFlags, sortByTime } from './attempts.ts';
 import { describeOwner, nameKey } from './owner.ts';
 import { groupByStudent, type SubmissionGroup } from './students.ts';
 import type { Submission } from './submissions.ts';
@@ -20,6 +20,8 @@ export interface Student {
   readonly id: string | null;
   readonly email: string | null;
   readonly files: readonly string[];
+  /** For each of `files`, the time at which the student saved it; null if it has none. */
+  readonly saved: readonly (string | null)[];
   /** Engine versions, other than the current one, that produced any of the counted answers. */
   readonly otherEngines: readonly number[];
   /** From the oldest. Empty if nothing was readable. */
@@ -80,10 +82,10 @@ function mergeSubmissions(group: SubmissionGroup): Student {
   const doubts = new Map<string, string>();
   for (const of of submissions) {
     for (const answer of of.answers) {
-      const key = toRunKey(answer);
+      const key = toAnswerKey(answer);
       const older = newest.get(key);
       if (older && compareTimes(older.of, of) < 0) doubts.delete(key);
-      else if (older && older.of !== of && differ(older.answer, answer)) {
+      else if (older && older.of !== of && !isSameAnswer(older.answer, answer)) {
         const both = `${older.of.from} and ${of.from} have different answers`;
         doubts.set(key, `${both}, and neither is known to be newer. The second is graded.`);
       }
@@ -100,13 +102,15 @@ function mergeSubmissions(group: SubmissionGroup): Student {
   const name = typedName ?? listedName ?? first(({ owner }) => describeOwner(owner));
   const engines = new Set([...newest.values()].map(({ of }) => of.engine ?? ENGINE_FORMAT));
   const shown = submissions.length > 0 ? submissions : problems;
+  const savedByFile = new Map(shown.map(({ from, saved }) => [from, saved ?? null]));
   return {
     name,
     called: listedName ?? name ?? `(${shown[0]!.label})`,
     typedName,
     id: first(({ owner }) => owner.id) ?? first(({ owner }) => owner.localId),
     email: first(({ owner }) => owner.email),
-    files: [...new Set(shown.map(({ from }) => from))],
+    files: [...savedByFile.keys()],
+    saved: [...savedByFile.values()],
     otherEngines: [...engines].filter((engine) => engine !== ENGINE_FORMAT),
     submissions,
     problems,
@@ -118,38 +122,21 @@ function mergeSubmissions(group: SubmissionGroup): Student {
   };
 }
 
-/** `chooseCode` compares code. */
-function differ(a: StudentAnswer, b: StudentAnswer): boolean {
-  return !('assignment' in a) && JSON.stringify(a) !== JSON.stringify(b);
-}
-
 function flagProblems(submissions: SubmissionGroup, problems: SubmissionGroup): readonly string[] {
   if (submissions.length === 0) return [describeNothing(problems)];
+  const empty = submissions
+    .filter(({ answers, source }) => answers.length === 0 && source === undefined)
+    .map(({ from }) => `${from} has no answers.`);
   const graded = submissions.findLast(({ answers }) => answers.length > 0);
-  if (!graded) return [];
-  const later = findLater(graded, problems);
-  if (!later) return describeUnread(graded, problems);
-  return [`The latest attempt (${later.from}) has no answers. An earlier one is graded.`];
+  const later = graded && findLater(graded, problems);
+  const doubts = later
+    ? [`The latest attempt (${later.from}) has no answers. An earlier one is graded.`]
+    : graded && describeUnread(graded, problems);
+  return [...empty, ...(doubts ?? []), ...describeProblems(problems)];
 }
 
 /** Sorts like a class list: 9 before 10, and students without a name last. */
 function compareStudents(a: Student, b: Student): number {
   if (a.name === null || b.name === null) return Number(a.name === null) - Number(b.name === null);
   return a.called.localeCompare(b.called, 'en', { numeric: true, sensitivity: 'base' });
-}
-
-export function getQuestionId(answer: StudentAnswer): string {
-  if ('lesson' in answer) return answer.lesson;
-  if ('protocol' in answer) return answer.protocol;
-  if ('assignment' in answer) return answer.assignment;
-  if ('sketch' in answer) return answer.sketch;
-  return 'challenge' in answer ? answer.challenge : answer.question;
-}
-
-/** Identifies a lesson's run or a set's sketch, because a course may ask about several. */
-function toRunKey(answer: StudentAnswer): string {
-  if ('sketch' in answer) return `${answer.sketch} ${answer.number}`;
-  if (!('seed' in answer)) return getQuestionId(answer);
-  const { variant, seed, parameters } = answer;
-  return canonical({ id: getQuestionId(answer), variant, seed, parameters });
 }

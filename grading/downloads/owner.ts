@@ -23,11 +23,13 @@ export function describeOwner(owner: Owner): string | undefined {
   return owner.name ?? owner.speaker ?? owner.email ?? owner.alias ?? owner.id ?? owner.localId;
 }
 
+/** Also undoes a spreadsheet's change of the student number `1001` into `1001.0`. */
 export function tidyName(name: string): string {
   const visible = name
     .normalize('NFC')
     .replaceAll(/[\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, '');
-  return printable(visible.replaceAll(/\s+/g, ' ').trim());
+  const text = visible.replaceAll(/\s+/g, ' ').trim();
+  return printable(text.replace(/^(\d+)[.,]00?$|^(\d{4,})[.,]0+$/, '$1$2'));
 }
 
 /** Ignores case and spacing, and treats “Lovelace, Ada” as “Ada Lovelace”. */
@@ -36,13 +38,28 @@ export function isSameName(a: string | undefined, b: string | undefined): boolea
 }
 
 export function nameKey(name: string): string {
-  return name.toLowerCase().split(', ').toReversed().join(' ');
+  return toGivenNameFirst(name).toLowerCase();
+}
+
+/** Stricter than `isSameName`, for typed names: “Wei Li” and “wei li” may be two students. */
+export function isSameSpelling(a: string | undefined, b: string | undefined): boolean {
+  return a !== undefined && b !== undefined && toGivenNameFirst(a) === toGivenNameFirst(b);
+}
+
+function toGivenNameFirst(name: string): string {
+  return name.split(', ').toReversed().join(' ');
 }
 
 /** True if two names have a word in common, as “Ada” and “Ada Lovelace” do. */
 export function isSimilarName(a: string, b: string): boolean {
   const words = new Set(splitWords(a));
   return isSameName(a, b) || splitWords(b).some((word) => words.has(word));
+}
+
+/** True if a folder's name, such as “Ada” or `aroe`, has a word of the name “Ada Roe”. */
+export function isNamedAfter(alias: string, name: string): boolean {
+  const isPart = (word: string) => word.length > 2 && splitWords(alias).join('').includes(word);
+  return isSimilarName(alias, name) || splitWords(name).some(isPart);
 }
 
 /**

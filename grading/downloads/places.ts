@@ -1,10 +1,14 @@
 /** Whose work a file is, as far as its path and the platform's lists tell. */
 import { findCodeFolders } from './code-folders.ts';
-import { isProtocol } from './code.ts';
-import { indexPaths, MAX_COPIES, toSeries, type PathOwner } from './folders.ts';
+import { isProtocol, readTitle } from './code.ts';
+import { isAside, isCompiled } from './file-kinds.ts';
+import { indexPaths, toSeries, type PathOwner } from './folders.ts';
+import { findStatedAttempts } from './levels.ts';
 import type { SubmissionResult } from './links.ts';
-import { isGenericLabel, isOnePerson, splitWords, tidyName, type Owner } from './owner.ts';
-import { getFolder, getName, getStem } from './paths.ts';
+import { ANSWERS, type Work } from './lookalikes.ts';
+import { describeOwner, isGenericLabel, isNamedAfter, isOnePerson } from './owner.ts';
+import { splitWords, tidyName, type Owner } from './owner.ts';
+import { getFolder, getName, getStem, listAncestors } from './paths.ts';
 import { findAttempts, type Attempt } from './platforms.ts';
 import type { Source } from './sources.ts';
 
@@ -15,8 +19,10 @@ export interface Place {
   readonly attempt?: Attempt;
   /** Equal for `week1.json` and `week2.json` in one student's folder. */
   readonly series?: string | undefined;
-  /** True if the owner gets a row even if nothing is readable. */
-  readonly hasRow?: boolean;
+  /** Without an attempt: the folder that seems to be one student's. */
+  readonly folder?: string;
+  /** True in an attempt, and in a folder that stands beside a student's. */
+  readonly isStudents?: boolean;
   /** True for a platform's own page or table beside the students' folders. */
   readonly isIndex?: boolean;
 }
@@ -24,34 +30,78 @@ export interface Place {
 const UNOWNED: Place = { owners: [{}] };
 
 /** A path identifies a student only if the file or folder holds no work of other students. */
-export function findPlaces(sources: readonly Source[]): (source: Source) => Place {
+export function findPlaces(
+  sources: readonly Source[],
+  level: number | undefined,
+): (source: Source) => Place {
   const files = sources.filter(({ file, entries }) => {
     const read = entries[0]?.handIns[0];
     return file !== '' && !(read?.ok === false && read.code === 'missing-file');
   });
-  const named = findAttempts(new Map(files.map(({ file, text }) => [file, text])));
+  const works = new Map(files.flatMap(describeWork));
+  const named = findAttempts(new Map(files.map(({ file, text }) => [file, text])), works);
   const scopes = new Set([...named.values()].map(({ scope }) => scope));
-  const work = files.filter(({ entries }) => entries.length > 0);
-  const others = work.filter(({ file }) => !named.has(file));
+  const handed = omitEnclosingPacks(files.filter(({ entries }) => entries.length > 0));
+  const others = handed.filter(({ file }) => !named.has(file));
   const protocols = others.flatMap((source) => {
     const code = getCode(source);
     return code !== null && isProtocol(code) ? [[source.file, code] as const] : [];
   });
   const roster = files.find(({ file }) => getName(file) === 'classroom_roster.csv')?.text ?? '';
   const paths = others.map(({ file }) => file);
-  const attempts = new Map([...named, ...findCodeFolders(paths, new Map(protocols), roster)]);
-  const guessed = guessPlaces(work);
+  const attempts = new Map([
+    ...named,
+    ...findCodeFolders(paths, new Map(protocols), roster),
+    ...findStatedAttempts(paths, level),
+  ]);
+  const answered = files.filter(({ file }) => works.get(file)?.kind === ANSWERS);
+  const answersByAttempt = Map.groupBy(answered, ({ file }) => attempts.get(file)?.key);
+  const guessed = guessPlaces(handed);
   return (source) => {
     const attempt = attempts.get(source.file);
-    if (attempt) {
-      const { owners, series } = attempt;
-      const isShared = hasWork(source) && (isList(source) || !isOnePerson(listNamesIn(source)));
-      return isShared ? UNOWNED : { owners, attempt, series, hasRow: true };
-    }
+    if (attempt) return placeInAttempt(source, attempt, answersByAttempt.get(attempt.key) ?? []);
     const isIndex = /^(?:index\.html?|grades\.\w+)$/i.test(getName(source.file));
     if (isIndex && scopes.has(getFolder(source.file))) return { ...UNOWNED, isIndex };
     return guessed.get(source.file) ?? UNOWNED;
   };
+}
+
+function describeWork(source: Source): readonly (readonly [string, Work])[] {
+  if (!hasWork(source) || isList(source)) return [];
+  const code = getCode(source);
+  if (code === null) return [[source.file, { kind: ANSWERS, typedNames: listNamesIn(source) }]];
+  const isIncidental = source.file.split('/').some((name) => isAside(name) || isCompiled(name));
+  if (isIncidental || !isProtocol(code)) return [];
+  return [[source.file, { kind: readTitle(code), typedNames: [] }]];
+}
+
+/** A course's file beside or above all other files says nothing about the layout. */
+function omitEnclosingPacks(sources: readonly Source[]): readonly Source[] {
+  const rest = sources.filter(({ isPack }) => !isPack);
+  return sources.filter(({ file, isPack }) => {
+    const folder = getFolder(file);
+    const isAround = () =>
+      rest.length > 0 && rest.every((one) => one.file.startsWith(`${folder}/`));
+    return !isPack || !(folder === '' || isAround());
+  });
+}
+
+/** @param answered the attempt's files of answers */
+function placeInAttempt(source: Source, attempt: Attempt, answered: readonly Source[]): Place {
+  const { owners, key } = attempt;
+  const typed = listNamesIn(source);
+  if (hasWork(source) && (isList(source) || !isOnePerson(typed))) return UNOWNED;
+  // The members of a team may each have saved their own answers.
+  const [name] = typed;
+  if (name !== undefined && !isOnePerson(answered.flatMap(listNamesIn))) {
+    const isOwners = (one: Source) =>
+      owners.some((owner) => isOnePerson([describeOwner(owner) ?? '', ...listNamesIn(one)]));
+    const fitting = answered.filter(isOwners).flatMap(listNamesIn);
+    if (!fitting.includes(name) || !isOnePerson(fitting)) return UNOWNED;
+  }
+  const isInDoubt = !attempt.isStated && answered.length > 1 && answered.includes(source);
+  const isApart = isInDoubt && !isInSeries(source, { owner: owners[0] ?? {}, folder: key });
+  return { owners, attempt, series: isApart ? undefined : attempt.series, isStudents: true };
 }
 
 /** Returns the source if the whole file is code. */
@@ -70,46 +120,70 @@ function isList({ entries }: Source): boolean {
 
 function guessPlaces(sources: readonly Source[]): ReadonlyMap<string, Place> {
   const findOwner = indexPaths(sources.map(({ file }) => file));
-  const owners = new Map(sources.map((source) => [source, findOwner(source.file)]));
-  const typedByFolder = new Map<string, Set<string>>();
-  const copiesByFolder = new Map<string, number>();
-  const classFolders = new Set<string>();
-  for (const [source, { folder }] of owners) {
-    copiesByFolder.set(folder, (copiesByFolder.get(folder) ?? 0) + Number(isCopy(source)));
-    const typed = typedByFolder.get(folder) ?? new Set<string>();
-    for (const name of listNamesIn(source)) typed.add(name);
-    typedByFolder.set(folder, typed);
-    if (folder !== '' && hasWork(source)) classFolders.add(getFolder(folder));
-  }
-  const guess = (source: Source, path: PathOwner): Place => {
+  const worksByFolder = Map.groupBy(sources.filter(hasWork), ({ file }) => findOwner(file).folder);
+  worksByFolder.delete('');
+  const homes = findHomes(worksByFolder, findOwner);
+  const classFolders = new Set([...homes.keys()].map(getFolder));
+  const guess = (source: Source): Place => {
+    // A picture in a subfolder belongs to the student whose folder is around it.
+    const around = hasWork(source)
+      ? undefined
+      : listAncestors(source.file).findLast((one) => homes.has(one));
+    const path = homes.get(around ?? '') ?? findOwner(source.file);
     const { owner, folder } = path;
-    const typed = folder === '' ? listNamesIn(source) : [...typedByFolder.get(folder)!];
-    const hasSeveralLinks = source.entries.filter(({ handIns }) => handIns[0]?.ok).length > 1;
-    if (isList(source) || !isOnePerson(typed) || (folder !== '' && hasSeveralLinks)) return UNOWNED;
-    const isCrowded = isCopy(source) && copiesByFolder.get(folder)! >= MAX_COPIES;
-    const hasRow = folder !== '' && classFolders.has(getFolder(folder));
-    return { owners: [owner], series: isCrowded ? undefined : findSeries(source, path), hasRow };
+    const works = worksByFolder.get(folder) ?? [source];
+    if ((hasWork(source) && isList(source)) || !isOnePerson(works.flatMap(listNamesIn)))
+      return UNOWNED;
+    if (folder === '') return { owners: [owner] };
+    if (countLinks(source) > 1) return UNOWNED;
+    const series = isInSeries(source, path) ? toSeries(folder, owner) : undefined;
+    if (worksByFolder.has(folder) && !homes.has(folder)) {
+      return hasWork(source) ? { owners: [owner], series } : UNOWNED;
+    }
+    return { owners: [owner], series, folder, isStudents: classFolders.has(getFolder(folder)) };
   };
-  return new Map([...owners].map(([source, path]) => [source.file, guess(source, path)]));
+  return new Map(sources.map((source) => [source.file, guess(source)]));
 }
 
 /**
- * True for a numbered download such as `answers (1).json`. Such files may be from one student or
- * from many.
+ * Returns the folders that are each one student's. `kim/ada.json` does not show that, unless the
+ * folders beside `kim` also have the work of one student each.
  */
-function isCopy({ file }: Source): boolean {
-  return /\(\d+\)$|^(?:answers?)?[ _-]?\d+$/i.test(getStem(file));
+function findHomes(
+  worksByFolder: ReadonlyMap<string, readonly Source[]>,
+  findOwner: (file: string) => PathOwner,
+): ReadonlyMap<string, PathOwner> {
+  const folders = [...worksByFolder.values()].map((works) => {
+    const path = findOwner(works[0]!.file);
+    const typed = works.flatMap(listNamesIn);
+    const isOne = isOnePerson(typed) && !works.some((one) => isList(one) || countLinks(one) > 1);
+    const isNamed = typed.some((name) => isNamedAfter(path.owner.alias ?? '', name));
+    return { path, isOne, isClear: isNamed || works.every((one) => isInSeries(one, path)) };
+  });
+  const homes = [...Map.groupBy(folders, ({ path }) => getFolder(path.folder)).values()].flatMap(
+    (peers) => {
+      const isClass = peers.length > 1 && peers.every(({ isOne }) => isOne);
+      return peers.filter(({ isOne, isClear }) => isOne && (isClear || isClass));
+    },
+  );
+  return new Map(homes.map(({ path }) => [path.folder, path]));
+}
+
+function countLinks({ entries }: Source): number {
+  return entries.filter(({ handIns }) => handIns[0]?.ok).length;
 }
 
 /**
- * Returns a key shared by the weekly files, attempts and copies in one student's folder. A file
- * with any other name gets none, because it may be another student's.
+ * True for the weekly files and the attempts in one student's folder. A file or a subfolder with
+ * any other name may be another student's, and so may a numbered one such as `answers (1).json`.
  */
-function findSeries({ file }: Source, { owner, folder }: PathOwner): string | undefined {
-  const aliasWords = splitWords(owner.alias ?? '');
-  const isOwn = (word: string) => isGenericLabel(word) || aliasWords.includes(word);
-  if (folder === '' || !splitWords(getStem(file)).every(isOwn)) return undefined;
-  return toSeries(folder, owner);
+function isInSeries(source: Source, { owner: { alias = '' }, folder }: PathOwner): boolean {
+  if (listNamesIn(source).some((name) => isNamedAfter(alias, name))) return true;
+  const inner = source.file.slice(folder.length + 1);
+  const names = [...getFolder(inner).split('/'), getStem(inner)];
+  const isOwn = (word: string) => isGenericLabel(word) || splitWords(alias).includes(word);
+  const isNumbered = (name: string) => /\(\d+\)$|^(?:answers?|submission)?[ _-]?\d+$/i.test(name);
+  return names.every((name) => !isNumbered(name) && splitWords(name).every(isOwn));
 }
 
 function listNamesIn({ entries }: Source): readonly string[] {

@@ -4,6 +4,7 @@
  * Blackboard, Brightspace and Gradescope.
  */
 import { GRADESCOPE_LIST, readGradescope } from './gradescope.ts';
+import { findLookalikes, type NamedFile, type Work } from './lookalikes.ts';
 import { isGenericLabel, tidyName, type Owner } from './owner.ts';
 import { countShared, getFolder, getName, resolvePath } from './paths.ts';
 import { readTime } from './times.ts';
@@ -23,6 +24,8 @@ export interface Attempt {
   readonly upload?: number | undefined;
   /** Equal for all attempts of a student who is known only by a folder. */
   readonly series?: string;
+  /** True if the lecturer has said that this level of the paths holds the students. */
+  readonly isStated?: boolean;
 }
 
 type Groups = Readonly<Record<string, string | undefined>>;
@@ -51,18 +54,16 @@ const PLATFORMS = {
     'iu',
   ),
   // Lovelace, Ada(alovelace)/
-  sakai: /^(?<name>[^,()]+, [^()]+?) ?\((?!20\d\d\))(?<id>[^()]+)\)$/,
+  sakai: /^(?<name>[^,()\d]+, [^()\d]+?) ?\((?!20\d\d\))(?<id>[^()\s]+)\)$/,
 };
 
-interface Match {
-  readonly platform: string;
+interface Match extends Omit<NamedFile, 'work'> {
+  readonly path: string;
   readonly groups: Groups;
-  readonly scope: string;
-  readonly inner: string;
 }
 
 export function isPlatformName(name: string): boolean {
-  return matchPath(name, () => false) !== null;
+  return matchPath(name, () => false, new Set()) !== null;
 }
 
 /** True for the text file that Blackboard adds to every attempt. */
@@ -74,12 +75,13 @@ export function isReceipt(path: string): boolean {
  * Returns the attempt of each file that a platform has named.
  *
  * @param files every path, with the text of a list or a receipt
+ * @param works the files that are answers or protocols
  */
-export function findAttempts(files: ReadonlyMap<string, string | undefined>): Map<string, Attempt> {
-  const matches = [...files.keys()].flatMap((path) => {
-    const match = matchPath(path, (folder) => files.has(resolvePath(folder, GRADESCOPE_LIST)));
-    return match ? [{ ...match, path }] : [];
-  });
+export function findAttempts(
+  files: ReadonlyMap<string, string | undefined>,
+  works: ReadonlyMap<string, Work>,
+): Map<string, Attempt> {
+  const matches = matchPaths(files, works, new Set());
   const logins = findLogins(matches, files);
   const lists = new Map(
     [...files]
@@ -87,9 +89,8 @@ export function findAttempts(files: ReadonlyMap<string, string | undefined>): Ma
       .map(([path, text]) => [getFolder(path), readGradescope(text ?? '')]),
   );
   const attempts = new Map<string, Attempt>();
-  for (const { path, platform, groups, scope, inner } of matches) {
+  for (const { path, platform, groups, scope, inner, who } of matches) {
     const { head, date = '', number, upload, ...named } = groups;
-    const who = head ?? number ?? named['localId'] ?? named['id'] ?? named['name'];
     const key = `${scope}/${who} ${date}`;
     const attempt = {
       scope,
@@ -111,8 +112,25 @@ export function findAttempts(files: ReadonlyMap<string, string | undefined>): Ma
   return attempts;
 }
 
+/** A name that is rejected may have true names of a platform below it. */
+function matchPaths(
+  files: ReadonlyMap<string, string | undefined>,
+  works: ReadonlyMap<string, Work>,
+  rejected: ReadonlySet<string>,
+): readonly Match[] {
+  const hasList = (folder: string) => files.has(resolvePath(folder, GRADESCOPE_LIST));
+  const matches = [...files.keys()].flatMap((path) => matchPath(path, hasList, rejected) ?? []);
+  const lookalikes = findLookalikes(matches.map((one) => ({ ...one, work: works.get(one.path) })));
+  if (lookalikes.length === 0) return matches;
+  return matchPaths(files, works, new Set([...rejected, ...lookalikes]));
+}
+
 /** The patterns are tried from the most distinctive, and the folders from the outermost. */
-function matchPath(path: string, hasList: (folder: string) => boolean): Match | null {
+function matchPath(
+  path: string,
+  hasList: (folder: string) => boolean,
+  rejected: ReadonlySet<string>,
+): Match | null {
   const parts = path.split('/');
   const names = parts.map(tidyName);
   for (const [platform, pattern] of Object.entries(PLATFORMS)) {
@@ -120,11 +138,27 @@ function matchPath(path: string, hasList: (folder: string) => boolean): Match | 
     for (const depth of depths) {
       const { 0: prefix = '', groups } = pattern.exec(names[depth]!) ?? {};
       if (!groups || (platform === 'canvas' && !isCanvas(groups))) continue;
-      const inner = [names[depth]!.slice(prefix.length), ...parts.slice(depth + 1)];
       const scope = parts.slice(0, depth).join('/');
+      const place = `${platform} ${scope}/${parts[depth]}`;
+      if (rejected.has(place)) continue;
+      const isUnlisted = platform === 'gradescope' && !hasList(scope);
+      const { head, number = '', localId, id, name, alias } = groups;
       // Without Gradescope's list, `submission_2` may be a student's second attempt.
-      if (/^\d{1,3}$/.test(groups['number'] ?? '') && !hasList(scope)) continue;
-      return { platform, groups, scope, inner: inner.filter(Boolean).join('/') };
+      if (isUnlisted && number.length <= 3) continue;
+      const rest = [names[depth]!.slice(prefix.length), ...parts.slice(depth + 1)];
+      const who = head ?? localId ?? id ?? name ?? number;
+      return {
+        path,
+        place,
+        platform,
+        groups,
+        who: localId === undefined ? who : `${who} ${name}`,
+        label: name ?? alias ?? who,
+        scope,
+        inner: rest.filter(Boolean).join('/'),
+        isFolder: depth < parts.length - 1,
+        isVague: isUnlisted || platform === 'canvas' || platform === 'sakai',
+      };
     }
   }
   return null;
@@ -144,7 +178,7 @@ function isCanvas({ alias, id = '', upload = '' }: Groups): boolean {
  * receipt has the login and the full name. Otherwise the assignment's name is what files share.
  */
 function findLogins(
-  matches: readonly (Match & { readonly path: string })[],
+  matches: readonly Match[],
   files: ReadonlyMap<string, string | undefined>,
 ): ReadonlyMap<string, Owner> {
   const owners = new Map<string, Owner>();

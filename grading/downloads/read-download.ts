@@ -1,8 +1,10 @@
 /** The entry point: reads what students handed in, and groups it by student. */
+import type { FoundPack } from './course-files.ts';
 import type { DownloadItem } from './input.ts';
+import { findUnclearLayout, type UnclearLayout } from './levels.ts';
 import { listStudents, type Student } from './list-students.ts';
 import { readSources } from './sources.ts';
-import { collectSubmissions, type FoundPack, type UnreadableEntry } from './submissions.ts';
+import { collectSubmissions, type ReadOptions, type UnreadableEntry } from './submissions.ts';
 
 export interface Download {
   readonly students: readonly Student[];
@@ -10,10 +12,20 @@ export interface Download {
   readonly packs: readonly FoundPack[];
   readonly unreadable: readonly UnreadableEntry[];
   readonly notices: readonly string[];
+  /** Null if the paths leave no doubt about who the students are. */
+  readonly unclear: UnclearLayout | null;
 }
 
 /** The chosen files and folders keep their order. The order within a folder does not matter. */
-export async function readDownload(items: readonly DownloadItem[]): Promise<Download> {
-  const { handed, ...rest } = collectSubmissions(await readSources(items));
-  return { students: listStudents(handed), ...rest };
+export async function readDownload(
+  items: readonly DownloadItem[],
+  options: ReadOptions = {},
+): Promise<Download> {
+  const { handed, notices, ...rest } = collectSubmissions(await readSources(items), options);
+  const students = listStudents(handed);
+  const { level } = options;
+  if (level !== undefined && !handed.some(({ attempt }) => attempt?.isStated)) {
+    notices.push(`Level ${level} was not used. The paths are shorter, or a platform named them.`);
+  }
+  return { students, notices, ...rest, unclear: findUnclearLayout(students) };
 }

@@ -62,13 +62,18 @@ export function readEntries(text: string, file: string): readonly Entry[] {
   });
   if (text.trim() === '') return [whole(err('This file is empty.'))];
   if (classifyFile(file) === 'script') return [whole(readCode(text))];
-  if (isOwnFormat(text)) return [whole(readAnswers(text))];
+  if (isOwnFormat(text)) return [{ ...whole(readAnswers(text)), typedName: findName(text) }];
   const pasted = findPastedCode(text, file);
   if (pasted !== null) return [whole(readCode(pasted)), ...findOverlooked(text, [])];
   const structured = readStructure(text, file);
   const entries = [...structured, ...findOverlooked(text, structured)];
   if (entries.some(({ handIns }) => handIns.length > 0)) return entries;
   return [whole(/^\s*\{/.test(text) || /\.json$/i.test(file) ? readAnswers(text) : NO_LINK)];
+}
+
+/** The name is near the start, so a file that was cut off still says whose it is. */
+function findName(text: string): string | undefined {
+  return /"version":\s*\d+,\s*"name":\s*"([^"\\]{1,100})"/.exec(text.slice(0, 500))?.[1];
 }
 
 /** Finds code in a text file or a page. In a table, it belongs to a row instead. */

@@ -23,7 +23,7 @@ import { isZip, listZip, unzipEntry, type Budget, type ZipEntry } from './zip.ts
 export interface Source {
   readonly from: string;
   readonly label: string;
-  /** The path; '' for a link. */
+  /** The path; '' for a link. An empty folder's path ends with `/`. */
   readonly file: string;
   /** True if no supplied file has exactly this content, as for a file in an archive. */
   readonly isDerived?: boolean;
@@ -54,7 +54,7 @@ export async function readSources(items: readonly DownloadItem[]): Promise<reado
   for (const item of sortItems(items)) {
     if ('link' in item) sources.push([readLink(item.link, items.indexOf(item) + 1)]);
     else if ('read' in item) sources.push(await readFile(item, 0, { ...LIMITS }));
-    else sources.push([fail(item.path, item, item.isMinor ? 'minor' : 'serious')]);
+    else sources.push([item.isEmptyFolder ? failEmptyFolder(item.path) : fail(item.path, item)]);
   }
   const all = sources.flat();
   return [...all, ...listMissing(all)];
@@ -132,11 +132,13 @@ async function readFile(file: DownloadFile, depth: number, budget: Budget): Prom
 const LONG_TEXT = 100_000;
 const MAY_HAVE_WORK = /answers|code(?:[=%&\\]|-3D)|1\.[\w-]{40}|\.role\(/;
 
+const COURSE_FILE = 'This is a course’s file, not answers. Ask for the file from “Hand in”.';
+
 function readTextFile(path: string, text: string): Source {
   const kind = classifyFile(path);
   if (kind === 'list') return { ...toSource(path, [], 'none'), text };
   if (kind === 'text' && detectFormat(text) === PACK_FORMAT && isOwnFormat(text)) {
-    return { ...toSource(path, [], 'serious'), text, isPack: true };
+    return { ...fail(path, COURSE_FILE, 'minor'), text, isPack: true };
   }
   if (kind === 'text' && text.length > LONG_TEXT && !MAY_HAVE_WORK.test(text)) {
     return toSource(path, [{ where: '', owner: {}, handIns: [NO_LINK] }], 'minor');
@@ -208,7 +210,7 @@ async function readMembers(
     const name = entry.name.replace(/\/$/, '');
     const path = `${archive.path}/${name}`;
     if (name !== entry.name) {
-      if (!filled.has(name)) sources.push([fail(path, EMPTY_FOLDER.error, 'minor')]);
+      if (!filled.has(name)) sources.push([failEmptyFolder(path)]);
       continue;
     }
     const skipped = skipFile(path, entry.size, depth);
@@ -244,6 +246,10 @@ function formatSize(bytes: number): string {
 
 function refuse(path: string, reason: string): Source {
   return fail(path, `This archive ${reason}, which is the limit. None of it is read.`);
+}
+
+function failEmptyFolder(path: string): Source {
+  return { ...fail(path, EMPTY_FOLDER.error, 'minor'), file: `${path}/` };
 }
 
 function fail(file: string, error: string | Problem, weight: Source['weight'] = 'serious'): Source {

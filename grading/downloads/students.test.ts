@@ -1,18 +1,6 @@
 /** Grouping of submissions by student. */
 import { describe, expect, test } from 'vitest';
-import { readDownload } from './read-download.ts';
-import {
-  ADA,
-  BOB,
-  file,
-  link,
-  PAGE,
-  NAMELESS,
-  read,
-  toItems,
-  type Files,
-} from './testing/submissions.ts';
-import { listWarnings } from './warnings.ts';
+import { ADA, BOB, file, link, PAGE, NAMELESS, read, type Files } from './testing/submissions.ts';
 
 describe('students', () => {
   const moodle = (name: string, id: number) => `${name}_${id}_assignsubmission_file_/answers.json`;
@@ -26,7 +14,7 @@ describe('students', () => {
     ],
     ['a file and its link', { 'a.json': file(), 'b.txt': NAMELESS }, ['(a)']],
     ['a reposted link', { 'a.txt': `[10:15] Ada: ${ADA}\n[10:16] Bob: ${ADA}` }, ['Ada']],
-    ['weekly files', { 'a/x.json': file('Ada'), 'b/x.json': file('ada', '2') }, ['Ada']],
+    ['weekly files', { 'a/x.json': file('Ada'), 'b/x.json': file('Ada ', '2') }, ['Ada']],
     ['weekly folders', { 'week1/x.json': file('Ada'), 'ps2/x.json': file('Ada', '2') }, ['Ada']],
     [
       'weekly folders with a login',
@@ -42,7 +30,7 @@ describe('students', () => {
       'several nameless submissions in a folder',
       {
         'Ada/answers.json': file(),
-        'Ada/answers (1).json': file('', '2'),
+        'Ada/answers final.json': file('', '2'),
         'Ada/link.txt': link('', '3'),
         'Bob/answers.json': file(),
       },
@@ -62,6 +50,11 @@ describe('students', () => {
     [
       'a student number in weekly tables',
       { 'a.csv': `ID,Link\n1001,${NAMELESS}`, 'b.csv': `Student,Link\n1001,${link('', '2')}` },
+      ['1001'],
+    ],
+    [
+      'a student number that a spreadsheet has made a decimal',
+      { 'a.csv': `ID,Link\n1001.0,${NAMELESS}`, 'b.csv': `Student ID;Link\n1001;${link('', '2')}` },
       ['1001'],
     ],
     [
@@ -158,6 +151,35 @@ describe('students', () => {
       },
       ['Kim (answers (1))', 'Kim (answers (2))', 'Kim (answers (3))', 'Roe'],
     ],
+    [
+      'who typed similar names',
+      { 'a.json': file('Wei Li'), 'b.json': file('wei li'), 'c.json': file('Wei') },
+      ['Wei', 'Wei Li (a)', 'wei li (b)'],
+    ],
+    [
+      'who typed the same name, in similar folders',
+      { 'Wei Li/a.json': file('Wei Li'), 'Wei Li 2/a.json': file('Wei Li') },
+      ['Wei Li', 'Wei Li (Wei Li 2)'],
+    ],
+    [
+      'who have one name in two classes',
+      { 'group 1/al/a.json': file('Al'), 'group 2/al/a.json': file('Al', '2') },
+      ['Al (handed-in/group 1/al/a.json)', 'Al (handed-in/group 2/al/a.json)'],
+    ],
+    [
+      'if a late file fits two of them',
+      { 'a.json': file('Al', '3'), 'akim/a.json': file('Al'), 'aroe/a.json': file('Al', '2') },
+      ['Al', 'Al (akim)', 'Al (aroe)'],
+    ],
+    [
+      'in a team’s folder of Moodle',
+      {
+        [moodle('Team 1', 1)]: file('Ada'),
+        'Team 1_1_assignsubmission_file_/b.json': file('Bob'),
+        [moodle('Cy Lee', 2)]: file(),
+      },
+      ['Ada', 'Bob', 'Cy Lee'],
+    ],
     ['who share an ID', { 'a.csv': `ID,Link\n4711,${ADA}\n4711,${BOB}` }, ['Ada', 'Bob']],
     ['in one row', { 'a.csv': `ID,Name,Link\n1,Ada,${ADA} ${BOB}` }, ['Ada', 'Bob']],
     [
@@ -168,14 +190,6 @@ describe('students', () => {
   ])('stay separate %s', async (_, files, called) => {
     expect(await read(files)).toEqual({ called, errors: [] });
   });
-});
-
-test('two rows with one name get a warning', async () => {
-  const files = { 'akim/a.json': file('Al'), 'aroe/a.json': file('Al', '2') };
-  const { students } = await readDownload(toItems(files));
-  expect(listWarnings(students.map((one) => ({ ...one, marks: [] })))).toContain(
-    'Al (akim) and Al (aroe) have the same name but may be different students. Each is graded.',
-  );
 });
 
 test.each([
@@ -189,7 +203,8 @@ test.each([
   ['no second row for two cells', `Time,Link,Link\n10:15,${ADA},${PAGE}`, ['Ada']],
   ['a namesake', `Name,ID,Link\nAda,1001,${ADA}\nAda,1002,`, ['Ada (1001)', 'Ada (1002)']],
   ['no second row for a student with a link', `Name,Link\nAda,\nAda,${ADA}`, ['Ada']],
-  ['nobody if the table has no submission', 'Name,Count\nBob,1\nCleo,2', []],
+  ['one row for a table without any link', 'Name,Count\nBob,1\nCleo,2', ['(a.csv)']],
+  ['each student if no link is readable', `Name,Link\nAda,${PAGE}\nBob,`, ['Ada', 'Bob']],
 ])('rows without a link add %s', async (_name, table, called) => {
   expect((await read({ 'a.csv': table })).called).toEqual(called);
 });

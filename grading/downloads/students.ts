@@ -2,9 +2,11 @@
  * Grouping of submissions by student. If the evidence conflicts, submissions stay separate, because
  * a teacher will notice a duplicate row but not a missing one.
  */
+import { haveCommonQuestion, haveDifferentAnswers } from './answer-keys.ts';
 import { getFolder, getStem } from './paths.ts';
 import type { Submission } from './submissions.ts';
-import { describeOwner, isOnePerson, isSameName, nameKey, stripGenericWords } from './owner.ts';
+import { describeOwner, isGenericLabel, isOnePerson, isSameName } from './owner.ts';
+import { isNamedAfter, isSameSpelling, nameKey, stripGenericWords } from './owner.ts';
 
 /** The submissions of one student. */
 export type SubmissionGroup = readonly Submission[];
@@ -15,13 +17,13 @@ export function groupByStudent(submissions: readonly Submission[]): readonly Sub
   const groupsByKey = new Map<string, Set<Submission[]>>();
   // Well-identified submissions go first, so that a vague one cannot merge two students.
   // Unreadable input goes last, so that it changes no other group.
-  const toRank = (one: Submission) => rank(one) + (one.problem ? 10 : 0);
+  const toRank = (one: Submission) => rank(one) + (one.problem ? 100 : 0);
   for (const one of submissions.toSorted((a, b) => toRank(a) - toRank(b))) {
     // The unreadable files in a folder join its student, whatever their names.
-    const folderKey = `${one.attempt?.key ?? getFolder(one.file)}\0${describeOwner(one.owner)}`;
-    const home =
-      one.problem?.hasRow || one.attempt?.series ? groupsByFolder.get(folderKey) : undefined;
-    if (home && (one.problem || one.source !== undefined)) {
+    const folderKey = `${one.home}\0${describeOwner(one.owner)}`;
+    const isAttached = one.problem ?? (one.attempt?.series && one.source !== undefined);
+    const home = isAttached && one.home !== undefined && groupsByFolder.get(folderKey);
+    if (home) {
       home.push(one);
       continue;
     }
@@ -32,7 +34,7 @@ export function groupByStudent(submissions: readonly Submission[]): readonly Sub
       .filter((group) => group.some((other) => isLinked(one, other)))
       .filter((group) => !group.some((other) => conflicts(one, other)));
     const group = certain ?? chooseGroup(one, likely) ?? findSameRow(one, groups) ?? [];
-    if (group.length === 0 && one.problem?.hasRow === false && !one.problem.isListed) continue;
+    if (group.length === 0 && one.problem?.hasRow === false) continue;
     if (group.length === 0) groups.push(group);
     group.push(one);
     groupsByFolder.set(folderKey, group);
@@ -46,26 +48,31 @@ export function groupByStudent(submissions: readonly Submission[]): readonly Sub
  * student may have a link in another cell, or may have tried again.
  */
 function findSameRow(one: Submission, groups: readonly Submission[][]): Submission[] | undefined {
-  if (!one.problem?.isListed) return undefined;
+  if (!one.problem) return undefined;
+  const isSameRow = ({ from }: Submission) => from === one.from;
+  if (!one.problem.isListed) {
+    const isOwn = (other: Submission) => describeOwner(other.owner) === describeOwner(one.owner);
+    return groups.find((group) => group.some((other) => isSameRow(other) && isOwn(other)));
+  }
   const { alias, name, email, id } = one.owner;
   const isNamesake = ({ owner, typedName }: Submission) =>
     [owner.alias, owner.name, typedName].some((other) => isSameName(alias, other));
-  const isSameRow = ({ from, row }: Submission) => row !== undefined && from === one.from;
   if ((name ?? email ?? id) !== undefined) return undefined;
   return groups.find((group) => group.some((other) => isSameRow(other) || isNamesake(other)));
 }
 
 /** Two submissions can belong to one student only if they share one of these keys. */
-function listKeys({ owner, typedName, series, content }: Submission): readonly string[] {
+function listKeys({ owner, typedName, series, content, attempt }: Submission): readonly string[] {
   const { email, id, localId, name, speaker } = owner;
-  const names = [email, id, localId, name, speaker, typedName, series];
+  const stated = attempt?.isStated ? owner.alias : undefined;
+  const names = [email, id, localId, name, speaker, typedName, series, stated];
   return [...names.flatMap((one) => (one === undefined ? [] : nameKey(one))), content];
 }
 
 function rank({ owner, typedName }: Submission): number {
   const evidence = [owner.email ?? owner.id, owner.name ?? owner.localId, typedName, owner.alias];
   const index = evidence.findIndex((one) => one !== undefined);
-  return index < 0 ? evidence.length : index;
+  return 2 * (index < 0 ? evidence.length : index) + Number(owner.alias === undefined);
 }
 
 /**
@@ -78,7 +85,8 @@ function chooseGroup(one: Submission, groups: readonly Submission[][]): Submissi
   const pool = copies.length > 0 ? copies : groups;
   const named = pool.filter((group) => group.some((other) => hasMatchingName(one, other)));
   if (named.length === 1) return named[0];
-  return copies[0] ?? groups.find((group) => group.every((other) => rank(other) === rank(one)));
+  const isUnowned = ({ owner }: Submission) => describeOwner(owner) === undefined;
+  return copies[0] ?? groups.find((group) => [one, ...group].every(isUnowned));
 }
 
 function hasSameId(a: Submission, b: Submission): boolean {
@@ -100,10 +108,30 @@ function conflicts(a: Submission, b: Submission): boolean {
   const isRepost = a.content === b.content && a.typedName !== undefined;
   if (differ(x.speaker, y.speaker) ? !isRepost : differ(x.account, y.account)) return true;
   if (!hasMatchingName(a, b) && !isOnePerson([findLabel(a), findLabel(b)])) return true;
+  if (areInOtherFolders(a, b) || hasOtherSignature(a, b)) return true;
   if (isAnonymous(a) && isAnonymous(b) && a.content === b.content) return !isLinked(a, b);
   const typed = [a.typedName ?? '', b.typedName ?? ''];
   if (a.scope === b.scope) return differ(x.localId, y.localId) || !isOnePerson(typed);
   return !isOnePerson(typed) && !hasMatchingName(a, b);
+}
+
+/** True for the folders “Wei Li” and “Wei Li 2”, and for the folders “Alex” of two classes. */
+function areInOtherFolders(a: Submission, b: Submission): boolean {
+  const [x, y] = [a.attempt?.series ?? a.series, b.attempt?.series ?? b.series];
+  if (x === undefined || y === undefined || x === y) return false;
+  const toLabel = ({ owner: { alias = '' } }: Submission) =>
+    stripGenericWords(alias).replaceAll(/^[\s_-]+|[\s_-]+$/g, '');
+  if (toLabel(a) !== toLabel(b)) return true;
+  if (a.owner.alias !== b.owner.alias) return a.attempt?.isStated === true;
+  return haveDifferentAnswers(a, b) || (a.attempt?.isStated === true && haveCommonQuestion(a, b));
+}
+
+/** Two spellings are one student's only if a platform, a row or a folder's name says so. */
+function hasOtherSignature(a: Submission, b: Submission): boolean {
+  const [x, y] = [a.typedName, b.typedName];
+  if (x === undefined || y === undefined || isSameSpelling(x, y)) return false;
+  if (hasMatchingName(a, b) || isSameName(a.owner.speaker, b.owner.speaker)) return false;
+  return !(isNamedAfter(a.owner.alias ?? '', x) || a.attempt?.isStated);
 }
 
 /** The part of a listed name, folder or login that may identify a student; '' if none. */
@@ -118,9 +146,12 @@ function isAnonymous({ typedName, owner }: Submission): boolean {
 }
 
 function isLinked(a: Submission, b: Submission): boolean {
-  if (hasMatchingName(a, b) || isSameName(a.typedName, b.typedName)) return true;
+  if (hasMatchingName(a, b) || isSameSpelling(a.typedName, b.typedName)) return true;
   if (isSameName(a.owner.speaker, b.owner.speaker)) return true;
   if (a.series !== undefined && a.series === b.series) return true;
+  const { alias = '' } = a.owner;
+  const isStated = a.attempt?.isStated && b.attempt?.isStated;
+  if (isStated && alias === b.owner.alias && !isGenericLabel(alias)) return true;
   return a.content === b.content && isCopy(a, b);
 }
 
@@ -129,7 +160,7 @@ function isLinked(a: Submission, b: Submission): boolean {
  */
 function hasMatchingName(a: Submission, b: Submission): boolean {
   const [x, y] = [a.owner.name, b.owner.name];
-  return isSameName(x, y) || isSameName(x, b.typedName) || isSameName(a.typedName, y);
+  return isSameName(x, y) || isSameSpelling(x, b.typedName) || isSameSpelling(a.typedName, y);
 }
 
 /**

@@ -219,9 +219,9 @@ describe('an export', () => {
     ['a.json', toJson(records.map(({ name, link: text }) => ({ user: name, date: '1', text })))],
     ['a.html', `<ul>${records.map((one) => `<li>${one.name}: ${one.link}</li>`).join('')}</ul>`],
     ['a.txt', records.map((one) => `${one.name}: ${one.link}`).join('\n')],
-  ])('%# (%s) may be a chat, so a line without a link is only reported', async (name, content) => {
+  ])('%# (%s) may be a chat, and lists a line without a link', async (name, content) => {
     expect(await read({ [name]: content })).toEqual({
-      called: ['Ada', 'Zoë'],
+      called: ['Ada', 'Bob', 'Zoë'],
       errors: [expect.stringContaining(`(Bob): ${NO_LINK}`)],
     });
   });
@@ -249,7 +249,7 @@ describe('an export', () => {
       say('Cleo', COURSE),
     ];
     expect(await read({ 'chat.log': log.join('\n') })).toEqual({
-      called: ['Ada', 'Bob'],
+      called: ['Ada', 'Bob', 'Cleo'],
       errors: [expect.stringMatching(/\(Cleo\): .* is not a submission/)],
     });
   });
@@ -280,7 +280,7 @@ describe('an export', () => {
 test('answers in a part of an e-mail that cannot be read are reported', async () => {
   const mail = [ADA, 'Content-Transfer-Encoding: base64', file('Bob')].join('\n');
   expect(await read({ 'a.eml': mail })).toEqual({
-    called: ['Ada'],
+    called: ['Ada', '(a.eml, line 2)', '(a.eml, line 4)'],
     errors: [expect.stringMatching(/line 2: .*encoded/), expect.stringMatching(/line 4: .*pasted/)],
   });
 });

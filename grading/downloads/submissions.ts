@@ -3,10 +3,9 @@
  * submission or an unreadable entry. An unreadable entry does not stop the others.
  */
 import { err, ok, toProblem, type Problem } from '../../sim-core/base/result.ts';
-import type { Pack } from '../../sim-core/teaching/pack.ts';
-import { readPack } from '../../sim-core/teaching/read-pack.ts';
 import type { StudentAnswers } from '../../sim-core/teaching/submission.ts';
 import { isProtocol } from './code.ts';
+import { readCourseFiles, type FoundPack } from './course-files.ts';
 import { NO_LINK, type Entry } from './entry.ts';
 import { isAside } from './file-kinds.ts';
 import { carryImports } from './imports.ts';
@@ -26,9 +25,11 @@ interface CollectedSubmissions {
   readonly notices: string[];
 }
 
-export interface FoundPack {
-  readonly pack: Pack;
-  readonly isStudents: boolean;
+export interface ReadOptions {
+  /** The position in a path of the name that stands for a student, from 1. */
+  readonly level?: number | undefined;
+  /** True if the lecturer has supplied the course with this id in another way. */
+  hasCourse?(id: string): boolean;
 }
 
 export interface Submission extends StudentAnswers {
@@ -50,7 +51,7 @@ export interface Submission extends StudentAnswers {
   readonly problem?: {
     readonly error: string;
     readonly weight: Source['weight'];
-    /** True if the input stands for a student, who is listed even without a submission. */
+    /** True if its owner gets a row even without a submission. */
     readonly hasRow: boolean;
     /** True for a row of a table. Its student is listed too. */
     readonly isListed: boolean;
@@ -64,6 +65,8 @@ export interface Submission extends StudentAnswers {
   /** The table or download in which `owner.localId` is valid. */
   readonly scope: string;
   readonly row: string | undefined;
+  /** The attempt, folder or file whose student gets this, if it is unreadable or is code. */
+  readonly home: string | undefined;
   /** Equal for `week1.json` and `week2.json` in one student's folder. */
   readonly series: string | undefined;
   /** Equal for copies of one submission. */
@@ -76,44 +79,33 @@ export interface UnreadableEntry extends Problem {
 }
 
 interface FilePlace extends Place {
-  /** A table without any submission may be about something else, so it adds no students. */
-  readonly hasSubmission: boolean;
+  /** A table without any link may be about something else, so it gets one row as a whole. */
+  readonly hasLinks: boolean;
 }
 
-export function collectSubmissions(sources: readonly Source[]): CollectedSubmissions {
-  const all: CollectedSubmissions = { handed: [], packs: [], unreadable: [], notices: [] };
-  const findPlace = findPlaces(sources);
-  const relevant = joinScripts(sources, findPlace);
+export function collectSubmissions(
+  sources: readonly Source[],
+  { level, hasCourse = () => false }: ReadOptions,
+): CollectedSubmissions {
+  const findPlace = findPlaces(sources, level);
+  const { rest, ...courses } = readCourseFiles(sources, findPlace, hasCourse);
+  const all: CollectedSubmissions = { handed: [], unreadable: [], ...courses };
+  const relevant = joinScripts(rest, findPlace);
   const filled = new Set(relevant.filter(hasWork).map((one) => findPlace(one).attempt?.key));
   for (const source of relevant) {
-    const hasSubmission = source.entries.some(({ handIns }) => handIns.some((read) => read.ok));
-    const place = { ...findPlace(source), hasSubmission };
+    const found = findPlace(source);
+    const reads = source.entries.flatMap(({ handIns }) => handIns);
+    const isOwned = (found.attempt ?? found.folder) !== undefined;
+    const hasLinks = reads.some((read) => read.ok || (!isOwned && read !== NO_LINK));
+    const place = { ...found, hasLinks };
     const isAccompanied = place.attempt !== undefined && filled.has(place.attempt.key);
     const isQuiet = place.isIndex === true || (isAccompanied && source.weight !== 'serious');
-    for (const entry of source.isPack ? takePack(source, place, all) : source.entries) {
+    for (const entry of source.entries) {
       const handIns = entry.handIns.filter((read) => read.ok || !isQuiet);
       addEntry({ ...entry, handIns }, source, place, all);
     }
   }
   return all;
-}
-
-/** A pack is not a source of answers. Returns an entry only if it is unreadable. */
-function takePack(
-  { from, text = '' }: Source,
-  place: Place,
-  all: CollectedSubmissions,
-): readonly Entry[] {
-  const read = readPack(text);
-  if (!read.ok) return [{ where: '', owner: {}, handIns: [err(read.error)] }];
-  const { solutions: _, ...questions } = read.value.pack;
-  // A student's copy of a pack supplies no solutions.
-  all.packs.push({
-    pack: place.attempt ? questions : read.value.pack,
-    isStudents: !!place.attempt,
-  });
-  all.notices.push(...read.value.notices.map((notice) => `In ${from}: ${notice}`));
-  return [];
 }
 
 /**
@@ -185,7 +177,7 @@ function addEntry(entry: Entry, source: Source, place: FilePlace, all: Collected
     );
     if (read.ok) all.notices.push(...read.value.notices.map((one) => `In ${from}: ${one}`));
     else if (source.weight !== 'none') {
-      const name = describeOwner(found[0]!.owner) ?? null;
+      const name = describeOwner(found[0]!.owner) ?? describeOwner(entry.owner) ?? null;
       all.unreadable.push({ from, name, ...toProblem(read) });
     } else if (!place.attempt) all.notices.push(`In ${from}: ${read.error} It is not graded.`);
     for (const one of found) all.handed.push({ ...one, from, order: all.handed.length });
@@ -198,29 +190,32 @@ function toSubmission(
   source: Source,
   place: FilePlace & { readonly owner: Owner },
 ): Omit<Submission, 'from' | 'order'> {
-  const { attempt, series, hasRow = false, hasSubmission, owner: pathOwner } = place;
+  const { attempt, series, folder, hasLinks, owner: pathOwner } = place;
   const handed: StudentAnswers = read.ok ? read.value.handed : { answers: [] };
   const code = read.ok ? read.value.source : undefined;
-  const typedName = tidyName(handed.name ?? '') || undefined;
+  const typedName = tidyName((read.ok ? handed.name : entry.typedName) ?? '') || undefined;
   const listed = entry.owner.name ?? '';
   // If a row has the links of several students, its owner applies only to the student that the row
   // names.
   const isOtherStudent =
     !isOnePerson(listTypedNames(entry.handIns)) && !isSimilarName(listed, typedName ?? listed);
   // A heading or a label in a student's own file does not rename the student.
-  const owner = attempt ? pathOwner : isOtherStudent ? {} : { ...pathOwner, ...entry.owner };
+  const isWhole = attempt !== undefined || !hasLinks;
+  const owner = isWhole ? pathOwner : isOtherStudent ? {} : { ...pathOwner, ...entry.owner };
   const { name = '', saved, pack, engine, answers } = handed;
   const isLink = source.file === '' || entry.where !== '';
   // Whoever writes in a chat need not be a student.
   const isRow = entry.row !== undefined && entry.owner.speaker === undefined;
-  const isListed = isRow && hasSubmission && !attempt;
+  const isListed = isRow && !isWhole;
   const isBlank = isListed && read === NO_LINK;
+  const isMissing = !read.ok && read.code === 'missing-file';
+  const hasRow = !isMissing && (source.weight !== 'none' || place.isStudents === true);
   return {
     ...handed,
     ...(!read.ok && {
       problem: { error: read.error, weight: source.weight, hasRow, isListed, isBlank },
     }),
-    label: entry.where === '' ? source.label : `${source.label}, ${entry.where}`,
+    label: entry.where === '' || !hasLinks ? source.label : `${source.label}, ${entry.where}`,
     file: source.file,
     isLink,
     source: code,
@@ -231,6 +226,7 @@ function toSubmission(
     typedName,
     scope: attempt?.scope ?? source.file,
     row: entry.row,
+    home: attempt?.key ?? folder ?? (hasLinks ? undefined : source.from),
     series,
     content: JSON.stringify(read.ok ? [name, saved, pack, engine, answers, code] : source.from),
   };

@@ -2,21 +2,17 @@
 import { ENGINE_FORMAT } from '../../sim-core/base/engine-format.ts';
 import type { Student } from './list-students.ts';
 import type { UnreadableEntry } from './submissions.ts';
-import { isSameName, nameKey } from './owner.ts';
-
-type GradedStudent = Student & { readonly marks: readonly unknown[] };
+import { isSameName } from './owner.ts';
 
 export function describeUnreadable({ from, name, error, code }: UnreadableEntry): string {
   if (code === 'missing-file') return error;
   return `In ${from}${name === null ? '' : ` (${name})`}: ${error}`;
 }
 
-export function listWarnings(students: readonly GradedStudent[]): readonly string[] {
+export function listWarnings(students: readonly Student[]): readonly string[] {
   return [
     ...students.flatMap(warnOfMerge),
-    ...warnOfNamesakes(students),
     ...students.flatMap(warnOfEngine),
-    ...students.flatMap(warnOfOtherCourse),
     ...warnOfCopies(students),
   ];
 }
@@ -24,7 +20,7 @@ export function listWarnings(students: readonly GradedStudent[]): readonly strin
 /**
  * Warns that several submissions count as one student, because they may come from two namesakes.
  */
-function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): readonly string[] {
+function warnOfMerge({ called, typedName, files, submissions }: Student): readonly string[] {
   // The files of one attempt need no warning, and `chooseCode` flags an unclear choice among them.
   const answerFiles = submissions.filter(({ source }) => source === undefined);
   const isCertain = answerFiles.length <= 1 && submissions.every(({ attempt }) => attempt);
@@ -38,26 +34,7 @@ function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): 
   return [`${reason} ${sources}. They count as one student, and the newer answers are used.`];
 }
 
-/**
- * Warns that two rows with the same name may be one student. No warning is needed if the platform
- * lists different names for them.
- */
-function warnOfNamesakes(students: readonly GradedStudent[]): readonly string[] {
-  const byName = new Map<string, readonly string[]>();
-  for (const { called, name, submissions } of students) {
-    const listed = submissions.find(({ owner }) => owner.name !== undefined)?.owner.name;
-    const key = nameKey(listed ?? name ?? called);
-    byName.set(key, [...(byName.get(key) ?? []), called]);
-  }
-  return [...byName.values()]
-    .filter(({ length }) => length > 1)
-    .map(
-      (names) =>
-        `${names.join(' and ')} have the same name but may be different students. Each is graded.`,
-    );
-}
-
-function warnOfEngine({ called, otherEngines, files }: GradedStudent): readonly string[] {
+function warnOfEngine({ called, otherEngines, files }: Student): readonly string[] {
   if (otherEngines.length === 0) return [];
   return [
     `${called} answered with engine ${otherEngines.join(' and ')} (${files.join(' and ')}), and ` +
@@ -65,16 +42,11 @@ function warnOfEngine({ called, otherEngines, files }: GradedStudent): readonly 
   ];
 }
 
-function warnOfOtherCourse({ called, answers, marks }: GradedStudent): readonly string[] {
-  if (answers.length === 0 || marks.some((marked) => marked !== null)) return [];
-  return [`${called} answered only questions that are not in this course.`];
-}
-
 /**
  * Warns of identical submissions. Honest students may agree on every answer, but not also on the
  * name or the time of saving.
  */
-function warnOfCopies(students: readonly GradedStudent[]): readonly string[] {
+function warnOfCopies(students: readonly Student[]): readonly string[] {
   const holders = new Map<string, Set<string>>();
   for (const { called, submissions } of students) {
     for (const { content, saved, typedName } of submissions) {

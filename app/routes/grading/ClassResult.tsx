@@ -1,15 +1,17 @@
 /** A graded class: the table, what needs a person's attention, and the answers worth discussing. */
-import type { ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { applyTextCredits, listFreeText } from '../../../grading/class/free-text.ts';
 import { writeGradebook } from '../../../grading/class/gradebook.ts';
 import type { GradedClass } from '../../../grading/class/graded-class.ts';
 import { describeMissedCells } from '../../../grading/class/sketch-summary.ts';
 import {
   describeColumn,
   describeMisconception,
+  describePartial,
   describePasses,
   describeQuestion,
   describeSize,
-  listFreeText,
 } from '../../../grading/class/summary.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ManualLink } from '../../ui/controls/ManualLink.tsx';
@@ -18,29 +20,37 @@ import { fileName, save } from '../../ui/page/save.ts';
 import { ClassTable } from './ClassTable.tsx';
 import styles from './grading.module.css';
 import { NewTabLink } from './StudentDetails.tsx';
+import { textCredits } from './text-credits.ts';
+import { TextMarks } from './TextMarks.tsx';
 
 interface ResultProps {
   readonly graded: GradedClass;
 }
 
 export function ClassResult({
-  graded,
+  graded: computed,
   unreadable,
 }: ResultProps & { readonly unreadable: readonly string[] }) {
+  const credits = useStore(textCredits);
+  const graded = useMemo(() => applyTextCredits(computed, credits), [computed, credits]);
   const { title, students, asked, warnings } = graded;
   const saveCsv = (): void => {
     const csv = new Blob([writeGradebook(graded)], { type: 'text/csv' });
-    save(fileName([title ?? 'class', 'marks'], 'csv'), csv);
+    const kind = describePartial(graded) === null ? 'marks' : 'partial marks';
+    save(fileName([title ?? 'class', kind], 'csv'), csv);
   };
-  if (students.length === 0 || (asked.length === 0 && unreadable.length > 0)) {
+  const nothing = (
+    <p role="alert">
+      {graded.needsAssignment
+        ? 'To grade code, first choose its assignment under “Grade against”.'
+        : 'There is nothing to grade in these files.'}{' '}
+      <ManualLink to="guide/grading" />
+    </p>
+  );
+  if (students.length === 0 || (asked.length === 0 && graded.needsAssignment)) {
     return (
       <>
-        <p role="alert">
-          {graded.needsAssignment
-            ? 'To grade code, first choose its assignment under “Grade against”.'
-            : 'There is nothing to grade in these files.'}{' '}
-          <ManualLink to="guide/grading" />
-        </p>
+        {nothing}
         <Sentences heading="Unreadable input" sentences={unreadable} />
         <Sentences heading="Warnings" sentences={warnings} />
       </>
@@ -48,6 +58,7 @@ export function ClassResult({
   }
   return (
     <>
+      {asked.length === 0 && nothing}
       <div className={styles['head']}>
         <h2>
           <SafeText text={title ? `${title}: ${describeSize(graded)}` : describeSize(graded)} />
@@ -57,7 +68,7 @@ export function ClassResult({
         </Button>
       </div>
       {unreadable.length > 0 && (
-        <p className={styles['notice']}>Some input was unreadable. It is listed below the table.</p>
+        <p className={styles['notice']}>Some input was unreadable. Its rows are flagged.</p>
       )}
       <ClassTable graded={graded} />
       <Sentences heading="Unreadable input" sentences={unreadable} />
@@ -153,19 +164,9 @@ function MissedCells({ graded }: ResultProps) {
 }
 
 function FreeText({ graded }: ResultProps) {
-  return listFreeText(graded).map(({ heading, model, texts }) => (
-    <Part key={heading} heading={heading}>
-      {model !== '' && <p className={styles['soft']}>{`Model answer: ${model}`}</p>}
-      <dl>
-        {texts.map(({ row, text }) => (
-          <div key={row}>
-            <dt>
-              <bdi>{graded.students[row]?.called}</bdi>
-            </dt>
-            <dd dir="auto">{text}</dd>
-          </div>
-        ))}
-      </dl>
+  return listFreeText(graded).map((question) => (
+    <Part key={question.heading} heading={question.heading}>
+      <TextMarks question={question} students={graded.students} />
     </Part>
   ));
 }

@@ -1,11 +1,12 @@
 /** The class table. A student's name opens that student's details below the row. */
 import { useState } from 'react';
 import type { GradedClass, GradedStudent } from '../../../grading/class/graded-class.ts';
-import { hasSketches } from '../../../grading/class/sketch-summary.ts';
 import {
   describeQuestion,
   describeScore,
   findOtherName,
+  formatSaved,
+  hasPartialCredit,
   labelMark,
   listLabels,
   listReasons,
@@ -25,13 +26,15 @@ export function ClassTable({ graded }: { readonly graded: GradedClass }) {
           <thead>
             <tr>
               <th scope="col">Student</th>
-              <th scope="col">{hasSketches(graded) ? 'Points' : 'Right'}</th>
+              <th scope="col">{hasPartialCredit(graded) ? 'Points' : 'Right'}</th>
               {asked.map((question, column) => (
                 <th key={column} scope="col" title={describeQuestion(question)} data-mark="">
                   {column + 1}
                 </th>
               ))}
-              <td className={styles['rest']} />
+              <th scope="col" className={styles['rest']}>
+                Saved
+              </th>
             </tr>
           </thead>
           {students.map((student, row) => (
@@ -58,7 +61,7 @@ interface RowProps {
 /** The remarks have a line of their own, which stays in view while a wide table scrolls. */
 function Row({ student, graded }: RowProps) {
   const [isOpen, setOpen] = useState(false);
-  const { called, marks, flags } = student;
+  const { called, marks, flags, saved, isGraded } = student;
   const remarks = [...flags.map((flag) => `! ${flag}`), ...listReasons(student)];
   const typed = findOtherName(student);
   return (
@@ -82,12 +85,16 @@ function Row({ student, graded }: RowProps) {
         <td className={styles['score']}>{describeScore(student)}</td>
         {marks.map(labelMark).map((label, column) => (
           <td key={column} data-mark={label}>
-            <span role="img" aria-label={label}>
-              {SYMBOLS[label]}
-            </span>
+            {isGraded && (
+              <span role="img" aria-label={label}>
+                {SYMBOLS[label]}
+              </span>
+            )}
           </td>
         ))}
-        <td />
+        <td className={styles['saved']}>
+          {saved.map((time, index) => time && <div key={index}>{formatSaved(time)}</div>)}
+        </td>
       </tr>
       {remarks.length > 0 && (
         <tr>

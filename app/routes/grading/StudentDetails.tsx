@@ -2,7 +2,12 @@
 import type { GradedCode, GradedQuestion } from '../../../grading/class/graded-class.ts';
 import type { GradedStudent, Mark } from '../../../grading/class/graded-class.ts';
 import { describeCells, describeWrongCell } from '../../../grading/class/sketch-summary.ts';
-import { describeQuestion, labelMark, stripMarkup } from '../../../grading/class/summary.ts';
+import {
+  describeQuestion,
+  formatSaved,
+  labelMark,
+  stripMarkup,
+} from '../../../grading/class/summary.ts';
 import { writeSketchLink } from '../../../sim-core/sketches/link.ts';
 import { packCode } from '../../../sim-core/spec/protocol-code.ts';
 import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
@@ -16,12 +21,17 @@ interface DetailsProps {
   readonly asked: readonly GradedQuestion[];
 }
 
-export function StudentDetails({ student: { id, email, files, marks }, asked }: DetailsProps) {
+export function StudentDetails({ student, asked }: DetailsProps) {
+  const { id, email, files, saved, marks } = student;
+  const dated = files.map((file, index) => {
+    const time = saved[index];
+    return time ? `${file}, saved ${formatSaved(time)}` : file;
+  });
   return (
     <div className={styles['details']}>
       <p className={styles['soft']}>
         <SafeText
-          text={[id && `ID ${id}`, email, ...files].filter((one) => one !== null).join(' · ')}
+          text={[id && `ID ${id}`, email, ...dated].filter((one) => one !== null).join(' · ')}
         />
       </p>
       {asked.map((question, column) => {
@@ -45,14 +55,14 @@ export function StudentDetails({ student: { id, email, files, marks }, asked }: 
 }
 
 function Answer({ marked }: { readonly marked: Mark }) {
-  const { mark, said, right, reason, link, code, sketches } = marked;
+  const { mark, said, right, reason, link, code, sketches, isByHand } = marked;
   if (code) return <Code code={code} />;
   if (sketches) return <Sketches sketches={sketches} />;
-  const instead = mark === 'wrong' && right !== '' ? `, instead of “${right}”` : '';
+  const instead = mark === 'wrong' && !isByHand && right !== '' ? `, instead of “${right}”` : '';
   const words = `“${said.replaceAll(/\s+/g, ' ')}”${instead}`;
   return (
     <p>
-      <SafeText text={reason ?? (mark === 'unread' ? words : stripMarkup(words))} />{' '}
+      <SafeText text={reason ?? (mark === 'unread' || isByHand ? words : stripMarkup(words))} />{' '}
       {link !== null && <NewTabLink link={link}>See the run</NewTabLink>}
     </p>
   );

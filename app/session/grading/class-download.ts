@@ -1,22 +1,25 @@
 /** The download that a lecturer has chosen to grade, and the page's end of its worker. */
-import { trackPending } from '../../ui/page/loads.ts';
+import { trackPending, trackWork } from '../../ui/page/loads.ts';
 import { createSpareWorker } from '../../ui/page/spare-worker.ts';
 import { createStore } from '../../ui/page/state.ts';
-import type { ClassRequest, ClassResponse } from '../../worker/class/messages.ts';
+import type { ClassRequest, ClassResponse, StopRequest } from '../../worker/class/messages.ts';
+import { joinFiles } from './join-files.ts';
 
-interface ClassDownload {
+export interface ClassDownload {
+  /** The files of all drops so far. */
   readonly files: readonly File[];
-  /** The link of the screen that grades them. */
-  readonly link: string;
+  /** The level of the paths that holds the students, if the lecturer has chosen one. */
+  readonly level?: number | undefined;
 }
 
 interface DownloadState {
-  readonly chosen: ClassDownload | null;
+  /** By the link of the screen that grades them. */
+  readonly chosen: Readonly<Record<string, ClassDownload | undefined>>;
   /** The latest file that became a link. Its name may be all that identifies its student. */
   readonly dropped: { readonly link: string; readonly name: string } | null;
 }
 
-export const classDownload = createStore<DownloadState>(() => ({ chosen: null, dropped: null }));
+export const classDownload = createStore<DownloadState>(() => ({ chosen: {}, dropped: null }));
 
 /** Returns the link of the grading screen, for the course or assignment that a query names. */
 export function toGradingLink(query: string): string {
@@ -26,11 +29,28 @@ export function toGradingLink(query: string): string {
   return course === null ? '#/teach?grade' : `#/teach?course=${encodeURIComponent(course)}&grade`;
 }
 
-/** Opens the grading screen with these files, for the course or assignment that a query names. */
+/** Adds these files to the grading screen and opens it, for the course or assignment that a query names. */
 export function showGrading(files: readonly File[], query: string): void {
   const link = toGradingLink(query);
-  classDownload.setState({ chosen: { files, link } });
+  addFiles(files, link);
   location.hash = link;
+}
+
+/** @param download undefined empties the screen */
+export function setDownload(link: string, download: ClassDownload | undefined): void {
+  classDownload.setState(({ chosen }) => ({ chosen: { ...chosen, [link]: download } }));
+}
+
+/** Reading a drop takes time, and the next drop must build on its result. */
+let lastDrop = Promise.resolve();
+
+export function addFiles(added: readonly File[], link: string): void {
+  const getDownload = () => classDownload.getState().chosen[link];
+  lastDrop = lastDrop.then(async () => {
+    const files = await joinFiles(getDownload()?.files ?? [], added);
+    setDownload(link, { ...getDownload(), files });
+  });
+  void trackWork(lastDrop);
 }
 
 const NOT_LOADED = 'Check the connection, and try again.';
@@ -39,11 +59,17 @@ const spare = createSpareWorker(startWorker);
 
 export const prepareClassWorker = spare.prepare;
 
-/** Returns a function that stops the worker, and with it the workers that grade code. */
+export interface ClassWorker {
+  /** Asks for the rows that are finished. */
+  interrupt(): void;
+  /** Ends the worker at once, and with it the workers that grade code. */
+  stop(): void;
+}
+
 export function askClassWorker(
   request: ClassRequest,
   onResponse: (response: ClassResponse) => void,
-): () => void {
+): ClassWorker {
   const worker = spare.take();
   const release = trackPending();
   const stop = (): void => {
@@ -58,7 +84,7 @@ export function askClassWorker(
   worker.onmessage = ({ data }: MessageEvent<ClassResponse>) => receive(data);
   worker.onerror = ({ message }) => receive({ type: 'error', error: message || NOT_LOADED });
   worker.postMessage(request);
-  return stop;
+  return { interrupt: () => worker.postMessage({ type: 'stop' } satisfies StopRequest), stop };
 }
 
 function startWorker(): Worker {

@@ -1,12 +1,15 @@
 /** The worker that reads and grades a class's download. Untrusted code runs only in QuickJS. */
-import type { ClassRequest, ClassResponse } from './messages.ts';
+import type { ClassRequest, ClassResponse, StopRequest } from './messages.ts';
 
 // The page may start this worker before it has the files. Grading needs most of this code too.
 const recogniser = import('./recognise.ts');
 recogniser.catch(respondWithError);
 
-addEventListener('message', ({ data }: MessageEvent<ClassRequest>) => {
-  serve(data).then(respond, respondWithError);
+const stopper = new AbortController();
+
+addEventListener('message', ({ data }: MessageEvent<ClassRequest | StopRequest>) => {
+  if (data.type === 'stop') stopper.abort();
+  else serve(data).then(respond, respondWithError);
 });
 
 function respond(response: ClassResponse): void {
@@ -18,7 +21,8 @@ function respondWithError(error: unknown): void {
 }
 
 async function serve(request: ClassRequest): Promise<ClassResponse> {
-  if (request.type === 'grade') return (await import('./grade.ts')).grade(request, respond);
+  if (request.type === 'grade')
+    return (await import('./grade.ts')).grade(request, respond, stopper.signal);
   const { isDownload } = await recogniser;
   return { type: 'recognised', isDownload: await isDownload(request) };
 }

@@ -27,12 +27,15 @@ const ADVICE: FrontEnd['advice'] = {
 };
 
 export async function grade(
-  { files, subject, starters, workers }: GradeRequest,
+  { files, subject, starters, workers, level, known }: GradeRequest,
   respond: (response: ClassResponse) => void,
+  signal: AbortSignal,
 ): Promise<ClassResponse> {
   const graded = await gradeClass(listItems(files), subject, {
     library: LIBRARY,
-    gradeAll: gradeInWorkers(workers),
+    gradeAll: gradeInWorkers(workers, signal, known),
+    level,
+    signal,
     options: { showsSteps: true },
     isTrusted: false,
     advice: ADVICE,
@@ -44,5 +47,5 @@ export async function grade(
     },
     onProgress: (progress) => respond({ type: 'progress', ...progress }),
   });
-  return { type: 'graded', graded, unreadable: graded.unreadable.map(describeUnreadable) };
+  return { type: 'graded', graded, unreadable: graded.unreadable.map(describeUnreadable), known };
 }

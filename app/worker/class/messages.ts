@@ -1,6 +1,12 @@
 /** Messages to and from the worker that grades a class. A worker serves one request. */
 import type { GradedClass } from '../../../grading/class/graded-class.ts';
 import type { ClassProgress, Subject } from '../../../grading/class/request.ts';
+import type { KnownGrades } from '../../../grading/share-tasks.ts';
+
+/** Interrupts the request to grade, which then answers with the finished rows. */
+export interface StopRequest {
+  readonly type: 'stop';
+}
 
 /** A file's name may be a path. A name that ends in `/` stands for an empty folder. */
 export type ClassRequest = RecogniseRequest | GradeRequest;
@@ -21,6 +27,9 @@ export interface GradeRequest {
   readonly starters: Readonly<Record<string, string>>;
   /** The most workers that may grade code at a time. */
   readonly workers: number;
+  readonly level: number | undefined;
+  /** Code that an earlier request has graded. */
+  readonly known: KnownGrades;
 }
 
 export type ClassResponse =
@@ -31,5 +40,6 @@ export type ClassResponse =
       readonly graded: GradedClass;
       /** A sentence for each entry of `graded.unreadable`. */
       readonly unreadable: readonly string[];
+      readonly known: KnownGrades;
     }
   | { readonly type: 'error'; readonly error: string };

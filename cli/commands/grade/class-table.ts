@@ -1,4 +1,5 @@
 /** The class table: a symbol for each answer, followed by the answers worth discussing. */
+import { listFreeText } from '../../../grading/class/free-text.ts';
 import type { GradedClass, GradedCode } from '../../../grading/class/graded-class.ts';
 import type { GradedStudent } from '../../../grading/class/graded-class.ts';
 import { describeMissedCells, hasSketches } from '../../../grading/class/sketch-summary.ts';
@@ -6,14 +7,15 @@ import {
   describeColumn,
   describeFailure,
   describeMisconception,
+  describePartial,
   describePasses,
   describeQuestion,
   describeScore,
   describeSize,
   describeUnsolved,
   findOtherName,
+  formatSaved,
   labelMark,
-  listFreeText,
   listLabels,
   listReasons,
   SYMBOLS,
@@ -35,10 +37,13 @@ export function formatClassTable(
   const { ink, width } = terminal;
   const legend = listLabels(graded).map((label) => `${ink[INKS[label]](SYMBOLS[label])} ${label}`);
   const isFlagged = students.some(({ flags }) => flags.length > 0);
+  const partial = describePartial(graded);
   return [
     title === null ? describeSize(graded) : `${printable(title)}: ${describeSize(graded)}`,
+    ...(partial === null ? [] : [formatTable([[partial]], width)]),
     ...formatMarks(graded, terminal),
     [...legend, ...(isFlagged ? ['! check this row'] : [])].join('   '),
+    ...formatFiles(graded, terminal),
     ...listOtherEngines(graded, terminal),
     formatQuestions(graded, terminal),
     ...(unsolved.length > 0 ? [formatTable([[printable(describeUnsolved(unsolved))]], width)] : []),
@@ -59,23 +64,30 @@ const INKS: Readonly<Record<MarkLabel, keyof Ink>> = {
 
 const MAX_NAME_LENGTH = 28;
 const MIN_REMARKS_WIDTH = 32;
+const TIME_WIDTH = 22;
 
 /**
  * Formats the marks in blocks of as many columns as fit. Each block repeats the names, and the last
- * one has the flags and the reasons.
+ * one has the latest time of saving, the flags and the reasons.
  */
 function formatMarks(graded: GradedClass, { ink, width }: Terminal): readonly string[] {
   const { asked, students } = graded;
   const heading = hasSketches(graded) ? 'points' : 'right';
   const names = labelStudents(students);
   const scores = students.map(describeScore);
+  const times = students.map(({ saved }) => saved.findLast((time) => time !== null));
+  const hasTimes = times.some(Boolean);
   const remarks = students.map((student) =>
     printable([...student.flags.map((flag) => `! ${flag}`), ...listReasons(student)].join(' ')),
   );
   const cell = String(asked.length).length + 1;
   const labelWidth =
     Math.max(...names.map(countCharacters)) + Math.max(...scores.map(countCharacters)) + 6;
-  const room = width - labelWidth - (remarks.some(Boolean) ? MIN_REMARKS_WIDTH : 0);
+  const room =
+    width -
+    labelWidth -
+    (hasTimes ? TIME_WIDTH : 0) -
+    (remarks.some(Boolean) ? MIN_REMARKS_WIDTH : 0);
   const columnsPerBlock = Math.max(5, Math.floor(room / cell));
   const starts = Array.from(
     { length: Math.ceil(asked.length / columnsPerBlock) || Number(remarks.some(Boolean)) },
@@ -84,14 +96,35 @@ function formatMarks(graded: GradedClass, { ink, width }: Terminal): readonly st
   return starts.map((start) => {
     const shown = asked.slice(start, start + columnsPerBlock);
     const numbers = shown.map((_, index) => String(start + index + 1).padStart(cell));
-    const rows = students.map(({ marks }, index) => {
-      const labels = marks.slice(start, start + columnsPerBlock).map(labelMark);
+    const isLast = start === starts.at(-1);
+    const rows = students.map(({ marks, isGraded }, index) => {
+      const labels = isGraded ? marks.slice(start, start + columnsPerBlock).map(labelMark) : [];
       const symbols = labels.map((label) => ink[INKS[label]](SYMBOLS[label].padStart(cell)));
-      const remark = start === starts.at(-1) ? remarks[index] : '';
-      return [names[index] ?? '', scores[index] ?? '', symbols.join(''), remark ?? ''];
+      const time = times[index];
+      const saved = isLast && hasTimes ? [time ? ink.soft(formatSaved(time)) : ''] : [];
+      const remark = isLast ? (remarks[index] ?? '') : '';
+      return [names[index] ?? '', scores[index] ?? '', symbols.join(''), ...saved, remark];
     });
-    return formatTable([['', heading, ink.soft(numbers.join('')), ''], ...rows], width);
+    const headings = [
+      '',
+      heading,
+      ink.soft(numbers.join('')),
+      ...(isLast && hasTimes ? ['saved'] : []),
+    ];
+    return formatTable([[...headings, ''], ...rows], width);
   });
+}
+
+function formatFiles({ students }: GradedClass, { width }: Terminal): readonly string[] {
+  const names = labelStudents(students);
+  const rows = students.flatMap(({ files, saved }, row) => {
+    if (files.length === 1 || !saved.some(Boolean)) return [];
+    return files.map((file, index) => {
+      const time = saved[index];
+      return [index === 0 ? (names[row] ?? '') : '', time ? formatSaved(time) : '', file];
+    });
+  });
+  return rows.length === 0 ? [] : [`Students with several files:\n${formatBlock(rows, width)}`];
 }
 
 function formatQuestions(graded: GradedClass, { ink, width }: Terminal): string {

@@ -26,8 +26,8 @@ export async function reportMutants(
   const source = 'id' in assignment ? readBuiltIn(assignment.id) : assignment.source;
   const report = await testGrader(assignment, source, (tasks) => {
     const limited = tasks.map((task) => ({ ...task, options: { ...options, ...task.options } }));
-    return gradeAll(limited, ({ isGraded }) => {
-      const done = isGraded.filter(Boolean).length;
+    return gradeAll(limited, ({ grades }) => {
+      const done = grades.filter(Boolean).length;
       terminal.progress(`Testing the grader: ${done} of ${tasks.length} programs`);
     });
   });

@@ -13,9 +13,11 @@ interface GradeRequest {
   readonly subject: Subject;
   readonly options: GradeOptions;
   readonly cores: number;
+  readonly level: number | undefined;
 }
 
 const MAX_SEEDS = 100_000;
+const MAX_LEVEL = 100;
 
 export async function readRequest(
   args: readonly string[],
@@ -32,6 +34,8 @@ export async function readRequest(
   if (!states.ok) return states;
   const cores = readCount(read, 'cores', MAX_CORES, Math.min(availableCores, MAX_CORES));
   if (!cores.ok) return cores;
+  const level = readCount(read, 'level', MAX_LEVEL, 1);
+  if (!level.ok) return level;
   const subject = await readSubject(read);
   if (!subject.ok) return subject;
   const options = {
@@ -39,7 +43,13 @@ export async function readRequest(
     ...(read.values.has('states') && { states: states.value }),
     showsSteps: read.switches.has('steps'),
   };
-  return ok({ read, subject: subject.value, options, cores: cores.value });
+  return ok({
+    read,
+    subject: subject.value,
+    options,
+    cores: cores.value,
+    level: read.values.has('level') ? level.value : undefined,
+  });
 }
 
 function findConflict({ names, switches, values, lists }: Arguments): string | null {
@@ -58,7 +68,7 @@ function findConflict({ names, switches, values, lists }: Arguments): string | n
   }
   if (first === 'assignment' && lists.has('role')) return '--role needs --protocol.';
   if (isTest && names.length > 0) return '--mutants tests the grader, and takes no submissions.';
-  const stray = isTest && findGiven('csv', 'trust', 'steps');
+  const stray = isTest && findGiven('csv', 'trust', 'steps', 'level');
   return stray ? `Choose either --mutants or --${stray}.` : null;
 }
 

@@ -28,9 +28,9 @@ export async function startGraderTest(source: string): Promise<void> {
   };
   const inWorkers = gradeInWorkers(countWorkers(), signal);
   const gradeAll: GradeAll = (tasks) =>
-    inWorkers(tasks, ({ isGraded }) => {
+    inWorkers(tasks, ({ grades }) => {
       const isFirst = tasks[0]?.source === source;
-      const done = isGraded.filter(Boolean).length;
+      const done = grades.filter(Boolean).length;
       show(isFirst ? FIRST_STAGE : `Grading the mutants: ${done} of ${tasks.length}`);
     });
   show(FIRST_STAGE);
