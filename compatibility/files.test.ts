@@ -61,7 +61,7 @@ test('the answers open and get the same marks', () => {
       { id: 'databases/who-knew' },
       { id: 'databases/why' },
     ],
-    students: [{ name: 'Ada', right: 2, of: 2, marks: ['right', 'right', 'unread'] }],
+    students: [{ name: 'Ada', right: 2, of: 3, marks: ['right', 'right', 'unread'] }],
   });
 });
 

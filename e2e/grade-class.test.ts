@@ -35,7 +35,8 @@ function handIn(name: string, possible: readonly number[]): string {
     { question: 'bank/who', choice: 0, text: 'The client' },
     { question: 'bank/why', text: `${name} blames a slow reply.` },
   ];
-  return JSON.stringify({ format: 'lightcone-answers', version: 1, name, pack: 'bank', answers });
+  const about = { name, pack: 'bank', saved: '2027-03-01T10:15:00Z' };
+  return JSON.stringify({ format: 'lightcone-answers', version: 1, ...about, answers });
 }
 
 const DOWNLOAD = zipSync({
@@ -65,8 +66,8 @@ freshTest(
     const downloaded = page.waitForEvent('download', LONG_WAIT);
     await page.getByRole('button', { name: 'Save CSV' }).click(LONG_WAIT);
     const csv = readFileSync(await (await downloaded).path(), 'utf8');
-    await expect(page.getByRole('row', { name: /^Ada Lovelace/ })).toContainText('2 of 3✓·✓?');
-    await expect(page.getByRole('rowgroup').last()).toContainText(/1 of 3✕✕✓\?.*a\.ts/);
+    await expect(page.getByRole('row', { name: /^Ada Lovelace/ })).toContainText('2 of 4✓·✓?');
+    await expect(page.getByRole('rowgroup').last()).toContainText(/1 of 4✕✕✓\?.*a\.ts/);
     await expect(page.getByText('Zoë blames a slow reply.')).toBeVisible();
     await page.getByRole('button', { name: 'Zoë Roe' }).click();
     await expect(page.getByRole('table').getByRole('listitem').first()).toContainText('deposit');
@@ -101,9 +102,72 @@ freshTest(
     await page.unroute('**/class-worker-*');
     await page.getByRole('button', { name: 'Grade again' }).click();
     await waitForIdle(page);
-    await expect(page.getByRole('row', { name: /^Ada/ })).toContainText('0 of 0??');
+    await expect(page.getByRole('row', { name: /^Ada/ })).toContainText('0 of 2??');
   },
 );
+
+freshTest('drops add up, and points for free text outlast the tab', async ({ page, context }) => {
+  const solved = { ...PACK, steps: PACK.steps.slice(2), solutions: { who: { choice: 0 } } };
+  await open(page, '#/teach');
+  await choose(page, 'Run file', JSON.stringify(solved));
+  await expect(page.getByRole('heading', { name: 'Banking', level: 1 })).toBeVisible();
+  await page.getByRole('link', { name: 'Grade a class' }).click();
+  await choose(page, 'Class files', handIn('Ada', [0]), 'answers.json');
+  await mark(page, 'Ada', '0.5');
+  // A drop anywhere on the page takes this route.
+  await choose(page, 'Run file', handIn('Ben', [0]), 'answers.json');
+  await expect(page.getByRole('row', { name: /^Ben/ })).toContainText('2027-03-01 10:15 UTC');
+  await choose(page, 'Class files', handIn('Ben', [0]), 'answers.json');
+  await waitForIdle(page);
+  await expect(page.getByRole('rowheader')).toHaveText(['Ada', 'Ben']);
+
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await choose(other, 'Class files', handIn('Ben', [0]));
+  await mark(other, 'Ben', '1');
+  await expect(page.getByRole('row', { name: /^Ben/ })).toContainText('2 of 2');
+  await other.close();
+
+  await page.reload();
+  await choose(page, 'Class files', handIn('Ada', [0]));
+  const downloaded = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save CSV' }).click();
+  const csv = readFileSync(await (await downloaded).path(), 'utf8');
+  expect(csv).toMatch(/^Ada,,,1,2,1\.5,1,0\.5,.*,Ada blames a slow reply\./m);
+  await page.getByRole('button', { name: 'Start again' }).click();
+  await expect(page.getByRole('table')).toBeHidden();
+});
+
+test('an unclear layout asks for the level of the students', async ({ page }) => {
+  const paths = ['kim/ada/answers.json', 'kim/bob/answers.json', 'lee/cy/answers.json'];
+  const text = writeAnswers({ answers: [{ question: 'bank/why', text: 'So.' }] });
+  const archive = zipSync(Object.fromEntries(paths.map((path) => [path, strToU8(text)])));
+  await open(page, '#/teach?grade');
+  await choose(page, 'Class files', archive, 'class.zip');
+  await expect(page.getByRole('rowheader')).toHaveText(['ada!', 'bob!', 'cy']);
+  await page.getByRole('button', { name: 'kim, lee' }).click();
+  await expect(page.getByRole('rowheader')).toHaveText(['kim', 'lee']);
+});
+
+freshTest('a stop keeps the finished rows, and the rest can follow', async ({ page }) => {
+  const steps = PACK.steps.slice(1, 3);
+  const solutions = { once: { source: SOLUTION }, who: { choice: 0 } };
+  await open(page, '#/teach');
+  await choose(page, 'Run file', JSON.stringify({ ...PACK, steps, solutions }));
+  await expect(page.getByRole('heading', { name: 'Banking', level: 1 })).toBeVisible();
+  await page.getByRole('link', { name: 'Grade a class' }).click();
+  // The grader of code never loads, so only the student without code is finished.
+  await page.route('**/assignment-worker-*', () => undefined);
+  await choose(page, 'Class files', DOWNLOAD, 'class.zip');
+  await expect(page.getByText('Grading code: 0 of 1 student')).toBeVisible();
+  await page.getByRole('button', { name: 'Stop' }).click();
+  await expect(page.getByText('partial: 1 of 2 students is not graded')).toBeVisible();
+  await expect(page.getByRole('row', { name: /^Ada/ })).toContainText('1 of 2');
+  await expect(page.getByRole('row', { name: /^Zoë/ })).toContainText('not graded');
+  await page.unroute('**/assignment-worker-*');
+  await page.getByRole('button', { name: 'Grade the rest' }).click();
+  await expect(page.getByRole('row', { name: /^Zoë/ })).toContainText('1 of 2', LONG_WAIT);
+});
 
 test('on a course, one file of answers can be graded, and a history opens', async ({ page }) => {
   await open(page, '#/teach?course=syllabus');
@@ -155,7 +219,17 @@ freshTest(
   },
 );
 
-async function choose(page: Page, input: string, text: string, name = 'a.json'): Promise<void> {
+async function mark(page: Page, student: string, points: string): Promise<void> {
+  const group = page.getByRole('radiogroup', { name: `Points for ${student}` });
+  await group.getByRole('radio', { name: points, exact: true }).click();
+}
+
+async function choose(
+  page: Page,
+  input: string,
+  text: string | Uint8Array,
+  name = 'a.json',
+): Promise<void> {
   const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
   await page.getByLabel(input).setInputFiles(file);
 }

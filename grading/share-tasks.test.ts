@@ -50,6 +50,15 @@ test('progress counts the tasks, and has the text of a single task', async () =>
   expect(await listProgress('a')).toEqual(['0', '0Checking a', '1']);
 });
 
+test('a later job reuses the known grades, but not a crash', async () => {
+  const { seen, start } = createGraders();
+  const known = new Map();
+  await shareTasks(1, start, undefined, known)(toTasks('a', 'crash'));
+  const grades = await shareTasks(1, start, undefined, known)(toTasks('b', 'a', 'crash'));
+  expect(grades.slice(0, 2).map(({ sentence }) => sentence)).toEqual(['b', 'a']);
+  expect(seen.sources).toEqual(['a', 'crash', 'b', 'crash']);
+});
+
 test('a stop closes the graders, and starts no further task', async () => {
   const { seen, start } = createGraders();
   const stopper = new AbortController();

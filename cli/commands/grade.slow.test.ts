@@ -16,6 +16,7 @@ import {
 } from '../../sim-core/teaching/submission.ts';
 import { writePack, type Pack } from '../../sim-core/teaching/pack.ts';
 import { grade } from './grade.ts';
+import { write } from './grade/testing/folder.ts';
 
 const LESSON = 'store/put-versus-update';
 /** B writes before A reads, so A's value is overwritten. */
@@ -83,7 +84,7 @@ describe('a class', () => {
     const { out, exit } = await runGrade('--pack', pack, join(folder, '*.json'));
     expect(exit).toBe(0);
     expect(out).toMatch(/^Databases: 2 students, 3 questions\n/);
-    expect(out).toMatch(/^Ada {2}1 of 2 {3}· ✓ \?$/m);
+    expect(out).toMatch(/^Ada {2}1 of 3 {3}· ✓ \?$/m);
     expect(out).toMatch(/^Bob {2}0 of 3 {3}· ✕ ·$/m);
     expect(out).toMatch(/Model answer: The answer was lost\.\n.*Ada {2}It was lost\./);
     writeFileSync(join(folder, 'pack.json'), writePack(PACK, 'with solutions'));
@@ -157,7 +158,7 @@ describe('a submission', () => {
     const folder = writeClass({ ada: { name: 'Ada', answers: [answerWith(1)] } });
     writeFileSync(join(folder, 'bob.json'), '{"format": "lightcone-answers", "version": 7}');
     const { out, errors, exit } = await runGrade(join(folder, '*.json'));
-    expect(out).toContain('1 student,');
+    expect(out).toMatch(/^\(bob\) +0 of 1 +· +! Nothing that was handed in can be graded/m);
     expect(errors).toEqual([
       expect.stringMatching(/bob\.json: .* created by a newer version of Lightcone/),
     ]);
@@ -177,11 +178,14 @@ describe('a submission', () => {
   test('repeated by one student counts once, with the newer answer', async () => {
     const folder = writeClass({
       a: { name: 'Ada ', saved: '2027-03-02T10:00:00Z', answers: [answerWith(1)] },
-      b: { name: 'ada', saved: '2027-03-01T10:00:00Z', answers: [answerWith(0)] },
+      b: { name: 'Ada', saved: '2027-03-01T10:00:00Z', answers: [answerWith(0)] },
     });
     const { out, errors } = await runGrade('--json', join(folder, '*.json'));
     expect(JSON.parse(out).students).toMatchObject([{ marks: ['right'], right: 1 }]);
     expect(errors).toEqual([expect.stringMatching(/is the name in .*b\.json and .*a\.json/)]);
+    const table = (await runGrade(folder)).out;
+    expect(table).toMatch(/^Ada +1 of 1 +✓ +2027-03-02 10:00 UTC +! /m);
+    expect(table).toMatch(/Ada +2027-03-01 10:00 UTC +\S+b\.json\n +2027-03-02 10:00 UTC/);
   });
 
   test("may be a link, alone or in a course platform's table", async () => {
@@ -213,6 +217,33 @@ describe('a submission', () => {
     expect(exit).toBe(2);
   });
 
+  test('in an unclear layout asks for --level, and fails until it is given', async () => {
+    const handed = writeAnswers({ answers: [answerWith(1)] });
+    const paths = ['kim/ada/answers.json', 'kim/bob/answers.json', 'lee/cy/answers.json'];
+    const folder = write(Object.fromEntries(paths.map((path) => [path, handed])));
+    const { out, errors, exit } = await runGrade('--csv', folder);
+    expect(out).toMatch(/^ada,.*kim may be the work of one student or of several/m);
+    expect(errors.slice(1)).toEqual(['  --level 2  kim, lee …', '  --level 3  ada, bob, cy …']);
+    expect(exit).toBe(1);
+    const stated = await runGrade('--csv', folder, '--level', '3');
+    expect(stated).toMatchObject({ errors: [], exit: 0 });
+    expect(stated.out).not.toContain('Flags');
+  });
+
+  test('that is the course’s file fails the command, unless --pack names it', async () => {
+    const folder = write({
+      'mine.txt': writePack(PACK, 'with solutions'),
+      'ada/answers.json': writeAnswers({ answers: [answerWith(1)] }),
+      'bob/databases.json': writePack(PACK, 'without'),
+    });
+    const { out, exit } = await runGrade('--json', '--pack', join(folder, 'mine.txt'), folder);
+    expect(JSON.parse(out).students).toMatchObject([
+      { called: 'ada', flags: [] },
+      { called: 'bob', flags: [expect.stringContaining('This is a course’s file')] },
+    ]);
+    expect(exit).toBe(1);
+  });
+
   test('cannot move the terminal’s cursor', async () => {
     const folder = writeClass({ a: { name: '\u001b[2J\nA', answers: [answerWith(1)] } });
     expect((await runGrade(join(folder, 'a.json'))).out).not.toContain('\u001b');
@@ -230,10 +261,12 @@ describe('the report', () => {
     const { out, errors, exit } = await runGrade('--csv', folder);
     expect(`${out}\n`.replaceAll(`${basename(folder)}/`, '').split('\r\n')).toEqual([
       '\ufeffName,ID,Email,Right,Out of,1. Put versus update (both-update),' +
-        'Typed name,Other engine,Source',
-      "'-5,,,0,1,,'-5,,c.json",
-      "'=1+1,,,1,1,1,'=1+1,,a.json",
-      '"Roe, ""Zoë""",,,0,1,0,"Roe, ""Zoë""",,b.json',
+        'Typed name,Other engine,Source,Saved,Flags,Notes',
+      "'-5,,,0,1,,'-5,,c.json,,c.json has no answers.,",
+      "'=1+1,,,1,1,1,'=1+1,,a.json,,,",
+      '"Roe, ""Zoë""",,,0,1,0,"Roe, ""Zoë""",,b.json,,,',
+      '(d),,,0,1,,,,d.json,,Nothing that was handed in can be graded. ' +
+        'In d.json: This file is empty.,',
       '',
     ]);
     expect(errors).toEqual([expect.stringMatching(/d\.json: This file is empty/)]);

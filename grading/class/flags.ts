@@ -48,6 +48,16 @@ export function flagNamesakes(students: readonly Student[]): ReadonlyMap<Student
   return flags;
 }
 
+/** Files that share only a typed name are usually one student's, but may be two namesakes'. */
+export function flagJoined({ submissions, files }: Student): readonly string[] {
+  const isKnown = submissions.every(({ attempt, home, owner }) => {
+    return (attempt ?? home ?? owner.id ?? owner.email ?? owner.speaker) !== undefined;
+  });
+  if (isKnown || new Set(submissions.map(({ content }) => content)).size < 2) return [];
+  const advice = 'For namesakes, put each file into a folder named after its student.';
+  return [`${formatList(files)} have the same name, and count as one student. ${advice}`];
+}
+
 export function flagLayout(student: Student, unclear: UnclearLayout | null): readonly string[] {
   const folder = unclear?.folders.get(student);
   if (folder === undefined) return [];

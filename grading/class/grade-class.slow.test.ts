@@ -84,14 +84,14 @@ test('marks a pack’s lesson and assignment, with code in or beside the answers
   ]);
   const assignment = { source: SOLUTION, isTrusted: false };
   expect(tasks).toMatchObject([SOLUTION, FORGETFUL].map((source) => ({ assignment, source })));
-  expect(progress).toContain('Grading code: 2 of 3 students');
+  expect(progress).toContainEqual(expect.stringMatching(/^Grading code: 2 of 3 students/));
   expect(graded.commonest).toMatchObject([{ marked: { said: '10', right: '10; 20' }, sure: 1 }]);
   expect(describePasses(graded, 1)).toMatch(/“applied at most once”.* in 20 random runs\.$/i);
   const [header, , , cy, di] = writeGradebook(graded).split('\r\n');
-  expect(header).toMatch(/,Source,Flags,Notes$/);
+  expect(header).toMatch(/,Source,Saved,Not marked,Flags,Notes$/);
   expect(cy).toContain('Question 2 fails applied-at-most-once');
   expect(di).toMatch(
-    /^Di,,,0,1,not marked,,.*Question 1 is not marked: The lesson has no variant “gone”/,
+    /^Di,,,0,2,not marked,,.*Question 1 is not marked: The lesson has no variant “gone”/,
   );
 });
 
@@ -111,14 +111,14 @@ test('only code without an assignment needs one', async () => {
   expect(await needs({ 'ada.json': '{' })).toBe(false);
 });
 
-test('code that gets no mark has the reason in its row, and does not count as 0', async () => {
+test('code that gets no mark has the reason in its row', async () => {
   const subject = { assignment: { source: SOLUTION, isTrusted: true } };
   const { graded } = await run({ 'ada.ts': FORGETFUL }, subject, async () =>
     leaveUnmarked('Slow.'),
   );
-  expect(writeGradebook(graded)).toMatch(/Reproduce,Flags,Notes\r\n.*,0,0,not marked,.*: Slow\./);
+  expect(writeGradebook(graded)).toMatch(/Not marked,Flags,Notes\r\n.*,0,1,not marked,.*: Slow\./);
   expect(toJsonReport(graded).students).toMatchObject([
-    { of: 0, marks: ['unread'], failure: null, reasons: ['Slow.'] },
+    { of: 1, marks: ['unread'], failure: null, reasons: ['Slow.'] },
   ]);
 });
 

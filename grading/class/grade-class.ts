@@ -7,7 +7,8 @@ import { readDownload, type Download } from '../downloads/read-download.ts';
 import type { UnreadableEntry } from '../downloads/submissions.ts';
 import { listWarnings } from '../downloads/warnings.ts';
 import { listAssignments, type ClassAssignment } from './assignments.ts';
-import { flagChanges, flagHistories, flagLayout, flagNamesakes, flagOtherCourse } from './flags.ts';
+import { flagChanges, flagHistories, flagJoined, flagLayout } from './flags.ts';
+import { flagNamesakes, flagOtherCourse } from './flags.ts';
 import type { GradedClass, GradedStudent, Mark } from './graded-class.ts';
 import { createMarker } from './mark-answers.ts';
 import { chooseAllCode, markCode } from './mark-code.ts';
@@ -53,6 +54,7 @@ export async function gradeClass(
       handIns[row]?.flags ?? [],
       flagLayout(student, download.unclear),
       namesakes.get(student) ?? [],
+      flagJoined(student),
       flagSketches(answered ?? [], marks),
       flagOtherCourse(student, pack, questions),
       flagHistories(student, questions),

@@ -103,6 +103,10 @@ function SubjectChoice({ link, opened, download }: SubjectChoiceProps) {
   );
 }
 
+const FIRST_DROP =
+  'Drop the download from your course platform here: a ZIP, a spreadsheet, a folder or several ' +
+  'files.';
+
 /** The whole page takes a drop, so this only looks like the target. */
 function DownloadChoice({ link, hasFiles }: { readonly link: string; readonly hasFiles: boolean }) {
   const [isFolderChosen, setFolderChosen] = useState(false);
@@ -121,10 +125,8 @@ function DownloadChoice({ link, hasFiles }: { readonly link: string; readonly ha
   return (
     <div className={styles['target']}>
       <p>
-        {hasFiles
-          ? 'Drop more files here to add them to the table.'
-          : 'Drop the download from your course platform here: a ZIP, a spreadsheet, a folder or several files.'}{' '}
-        Nothing leaves your browser.
+        {hasFiles ? 'Drop more files here to add them to the table.' : FIRST_DROP} Nothing leaves
+        your browser.
       </p>
       <div className={styles['row']}>
         <Button onClick={() => files.current?.click()}>Choose files</Button>

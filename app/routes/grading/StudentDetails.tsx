@@ -59,10 +59,11 @@ function Answer({ marked }: { readonly marked: Mark }) {
   if (code) return <Code code={code} />;
   if (sketches) return <Sketches sketches={sketches} />;
   const instead = mark === 'wrong' && !isByHand && right !== '' ? `, instead of “${right}”` : '';
+  const isTyped = mark === 'unread' || isByHand;
   const words = `“${said.replaceAll(/\s+/g, ' ')}”${instead}`;
   return (
     <p>
-      <SafeText text={reason ?? (mark === 'unread' || isByHand ? words : stripMarkup(words))} />{' '}
+      <SafeText text={reason ?? (isTyped ? words : stripMarkup(words))} />{' '}
       {link !== null && <NewTabLink link={link}>See the run</NewTabLink>}
     </p>
   );

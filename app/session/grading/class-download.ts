@@ -1,7 +1,7 @@
 /** The download that a lecturer has chosen to grade, and the page's end of its worker. */
 import { trackPending, trackWork } from '../../ui/page/loads.ts';
 import { createSpareWorker } from '../../ui/page/spare-worker.ts';
-import { createStore } from '../../ui/page/state.ts';
+import { createStore, onReset } from '../../ui/page/state.ts';
 import type { ClassRequest, ClassResponse, StopRequest } from '../../worker/class/messages.ts';
 import { joinFiles } from './join-files.ts';
 
@@ -29,7 +29,7 @@ export function toGradingLink(query: string): string {
   return course === null ? '#/teach?grade' : `#/teach?course=${encodeURIComponent(course)}&grade`;
 }
 
-/** Adds these files to the grading screen and opens it, for the course or assignment that a query names. */
+/** Opens the grading screen of the course or assignment that a query names, and adds the files. */
 export function showGrading(files: readonly File[], query: string): void {
   const link = toGradingLink(query);
   addFiles(files, link);
@@ -43,6 +43,7 @@ export function setDownload(link: string, download: ClassDownload | undefined): 
 
 /** Reading a drop takes time, and the next drop must build on its result. */
 let lastDrop = Promise.resolve();
+onReset(() => (lastDrop = Promise.resolve()));
 
 export function addFiles(added: readonly File[], link: string): void {
   const getDownload = () => classDownload.getState().chosen[link];

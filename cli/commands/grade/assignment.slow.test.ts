@@ -114,7 +114,7 @@ test('a bomb does not affect the next student', async () => {
   const table = `Name,Link\nAda,${toLink(bomb)}\nBob,${toLink(SOLUTION)}\n`;
   const { out, exit } = await gradeClass({ 'class.csv': table }, '--csv');
   const [header, ada, bob] = out.split('\r\n');
-  expect(header).toMatch(/Failed claim,Why,Reproduce$/);
+  expect(header).toMatch(/Failed claim,Why,Reproduce,Saved$/);
   expect(ada).toMatch(/^Ada,,,0,1,0,.*no-errors,.*out of memory.*--steps/);
   expect(bob).toMatch(/^Bob,,,1,1,1,/);
   expect(exit).toBe(0);

@@ -1,4 +1,4 @@
-/** `grade` on threads: a crash, the number of cores, and the test of a grader. */
+/** `grade` on threads: a crash, an interruption, the number of cores, and the test of a grader. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { grade } from '../grade.ts';
@@ -34,11 +34,33 @@ test('a thread that ends leaves one answer unmarked, on any number of cores', as
     'Cy/a.ts': SOLUTION.replace('++', '--'),
   });
   const one = await call(folder, folder, '--trust', '--cores', '1');
-  expect(one.out).toMatch(/^Ada +0 of 0 +\? +Not marked: The grader stopped\..* code 3\.$/m);
+  expect(one.out).toMatch(/^Ada +0 of 1 +\? +Not marked: The grader stopped\..* code 3\.$/m);
   expect(one.out).toMatch(/^Bob +1 of 1 +✓\nCy +0 of 1 +✕$/m);
   expect(one.out).toContain('A pass checks');
   expect(one.out).not.toContain('playground/protocol');
   expect(await call(folder, folder, '--trust', '--cores', '2')).toEqual(one);
+});
+
+test.each([
+  ['SIGINT', '--csv', /^Ada,,,1,1,1,.*\r\nBob,,,not graded,1,not graded,.*interrupted/m],
+  ['SIGTERM', '--json', /"isPartial": true[^]*"right": 1,[^]*"isGraded": false,\s+"right": null/],
+  ['SIGINT', '--steps', /results are partial[^]*^Ada +1 of 1 +✓\nBob +not graded +! Not graded/m],
+])('%s keeps the finished rows with %s', async (signal, format, rows) => {
+  const folder = write({
+    'mine.ts': SOLUTION,
+    'Ada/a.ts': SOLUTION,
+    'Bob/a.ts': SOLUTION.replace('++', '--'),
+  });
+  const others = process.listeners(signal);
+  const interrupt = () => process.listeners(signal).find((one) => !others.includes(one))();
+  const progress = (line) => line.startsWith('Grading code: 1 of 2') && interrupt();
+  const args = [folder, format, '--protocol', join(folder, 'mine.ts'), '--seeds', '3', '--trust'];
+  const terminal = { ...openTerminal(SILENT, SILENT, {}), progress };
+  const { out, errors, exit } = await grade([...args, '--states', '0'], { lessons: [] }, terminal);
+  expect(out).toMatch(rows);
+  expect(errors).toEqual([expect.stringMatching(/partial: 1 of 2 students is not graded/)]);
+  expect(exit).toBe(2);
+  expect(process.listeners(signal)).toEqual(others);
 });
 
 test('--mutants fails a grader that lets a mutant pass without a reason', async () => {
