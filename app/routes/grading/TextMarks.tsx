@@ -2,6 +2,7 @@
 import { useStore } from 'zustand';
 import type { FreeText } from '../../../grading/class/free-text.ts';
 import type { GradedStudent } from '../../../grading/class/graded-class.ts';
+import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { RadioButtons } from '../../ui/controls/RadioButtons.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './grading.module.css';
@@ -19,15 +20,10 @@ const OPTIONS = [NOT_MARKED, '0', '0.25', '0.5', '0.75', '1'].map((id) => {
 
 export function TextMarks({ question: { model, texts }, students }: TextMarksProps) {
   const credits = useStore(textCredits);
-  const isUnsaved = useStore(textCredits.status, ({ problem }) => problem !== null);
   return (
     <>
       {model !== '' && <p className={styles['soft']}>{`Model answer: ${model}`}</p>}
-      {isUnsaved && (
-        <p role="alert" className={styles['notice']}>
-          This browser cannot store your points. Save the CSV before you close the page.
-        </p>
-      )}
+      <StorageNotice stored={textCredits} subject="Your points" />
       <dl>
         {texts.map(({ row, text, key }) => (
           <div key={row}>
