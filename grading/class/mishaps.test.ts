@@ -2,6 +2,7 @@
 import { parse } from 'csv-parse/sync';
 import { expect, test } from 'vitest';
 import { writePack } from '../../sim-core/teaching/pack.ts';
+import { deriveId } from '../../sim-core/teaching/step-id.ts';
 import { EMPTY_FOLDER } from '../downloads/input.ts';
 import { toItems } from '../downloads/testing/submissions.ts';
 import { applyTextCredits, listFreeText } from './free-text.ts';
@@ -38,7 +39,9 @@ test('a class of twelve with every mishap gets twelve right rows', async () => {
     text,
   ]);
   const empty = { path: 'handed-in/Races, week 3 (late)/ivy', ...EMPTY_FOLDER };
-  const rows = toRows(await gradeAnswers([...toItems(Object.fromEntries(inClass)), empty]));
+  const [which, ...others] = RACES.steps;
+  const pack = { ...RACES, steps: [{ ...which, ids: ['ptu', 'update'].map(deriveId) }, ...others] };
+  const rows = toRows(await gradeAnswers([...toItems(Object.fromEntries(inClass)), empty], pack));
   expect(rows.map(({ Name, Right, Flags }) => [Name, Right, Flags])).toEqual([
     ['Ada', '1', ''],
     ['ben', '0', like(/races.json: This is a course’s file/)],
