@@ -5,7 +5,7 @@
 import { err } from '../../sim-core/base/result.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { readPack } from '../../sim-core/teaching/read-pack.ts';
-import { splitWords } from './owner.ts';
+import { isGenericLabel, splitWords } from './owner.ts';
 import { getStem } from './paths.ts';
 import type { Place } from './places.ts';
 import type { Source } from './sources.ts';
@@ -62,5 +62,6 @@ export function readCourseFiles(
 /** True for `races-solutions.json`, and false for `Dan.json`. */
 function isNamedAfterCourse({ file }: Source, { id, title }: Pack): boolean {
   const words = splitWords(`${id} ${title} pack course with without solution solutions`);
-  return splitWords(getStem(file)).every((word) => words.includes(word));
+  const others = splitWords(getStem(file)).filter((word) => !words.includes(word));
+  return others.length < splitWords(getStem(file)).length && others.every(isGenericLabel);
 }
