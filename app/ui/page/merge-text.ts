@@ -2,8 +2,8 @@
 import { mergeValues } from './merge.ts';
 
 /**
- * Applies both sides' edits. Where the edits overlap, the result has the version from `theirs`,
- * then the one from `mine`.
+ * Applies both sides' edits. Where the edits overlap, the result has the words of `theirs`, then
+ * those of `mine`. Words with which both start or end appear once.
  */
 export function mergeText(base: string, mine: string, theirs: string): string {
   return mergeValues(base, mine, theirs, () => {
@@ -13,10 +13,9 @@ export function mergeText(base: string, mine: string, theirs: string): string {
       const between = base.slice(first.to, second.from);
       return base.slice(0, first.from) + first.text + between + second.text + base.slice(second.to);
     }
-    const after = base.length - Math.max(my.to, their.to);
-    const versions = [theirs, mine].map((text) => text.slice(first.from, text.length - after));
-    const middle = versions.filter((text) => text !== '').join(' ');
-    return base.slice(0, first.from) + middle + base.slice(base.length - after);
+    const { from, to, text } = findEdit(theirs, mine);
+    const middle = [theirs.slice(from, to), text].filter((words) => words !== '').join(' ');
+    return theirs.slice(0, from) + middle + theirs.slice(to);
   });
 }
 

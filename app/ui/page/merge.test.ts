@@ -27,6 +27,8 @@ test.each([
   ['a b c', 'a x c', 'a y c', 'a y x c'],
   ['typed', '', 'typed more', ' more'],
   ['a', 'b', 'b', 'b'],
+  ['', 'Ada Lovelace', 'Ada', 'Ada Lovelace'],
+  ['', 'a long x text', 'a long y text', 'a long y x text'],
 ])('the text "%s", changed to "%s" and to "%s", merges to "%s"', (base, mine, theirs, merged) => {
   expect(mergeText(base, mine, theirs)).toBe(merged);
 });

@@ -7,6 +7,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore, onReset } from './state.ts';
 import {
+  isBeingReplaced,
   isSameKeys,
   readKeys,
   readVersions,
@@ -127,7 +128,8 @@ export class StoredValue<T> {
   private findChanges(): { keys: StoredKeys; versions: readonly Version[] } | 'none' | 'blocked' {
     try {
       const keys = readKeys(this.format.key);
-      return isSameKeys(keys, this.keys) ? 'none' : { keys, versions: readVersions(keys) };
+      if (isSameKeys(keys, this.keys) || isBeingReplaced(keys)) return 'none';
+      return { keys, versions: readVersions(keys) };
     } catch {
       // The getter of `localStorage` may throw, or return null.
       return 'blocked';
@@ -185,12 +187,21 @@ export function startStorage(): void {
   isStarted = true;
   for (const type of ['storage', 'pageshow', 'pagehide', 'focus']) addEventListener(type, syncAll);
   document.addEventListener('visibilitychange', syncAll);
+  const leave = (): void => leaveCallbacks.forEach((callback) => callback());
+  addEventListener('pagehide', leave);
+  document.addEventListener('visibilitychange', () => document.hidden && leave());
+}
+
+/** Calls back whenever the page may be about to unload. For data too large to store at each key. */
+export function onLeave(callback: () => void): void {
+  leaveCallbacks.push(callback);
 }
 
 const RETRY_MILLISECONDS = 2000;
 const NO_KEYS: StoredKeys = { plainText: null, versionKeys: [] };
 
 const instances = new Map<string, Pick<StoredValue<unknown>, 'sync'>>();
+const leaveCallbacks: (() => void)[] = [];
 let isStarted = false;
 let retryTimer: ReturnType<typeof setTimeout> | undefined;
 

@@ -48,6 +48,11 @@ export function isSameKeys(a: StoredKeys, b: StoredKeys): boolean {
   return a.plainText === b.plainText && a.versionKeys.join() === b.versionKeys.join();
 }
 
+/** True if the value may be missing because another tab is halfway through `writeInPlaceOf`. */
+export function isBeingReplaced({ plainText, versionKeys }: StoredKeys): boolean {
+  return plainText === null && versionKeys.length === 0 && localStorage.getItem(PROBE_KEY) !== null;
+}
+
 /** Returns the versions, oldest first. */
 export function readVersions({ plainText, versionKeys }: StoredKeys): readonly Version[] {
   const versions = versionKeys.flatMap(readVersion).toSorted((a, b) => a.savedAt - b.savedAt);
@@ -87,9 +92,11 @@ function writeInPlaceOf(key: string, record: string, oldKeys: readonly string[])
   });
   const freed = old.reduce((sum, { oldKey, text }) => sum + oldKey.length + text.length, 0);
   const growth = key.length + record.length - freed;
+  // Another tab's filler would pass the test.
+  localStorage.removeItem(PROBE_KEY);
   // Even a shorter text needs this test: storage may be over its quota, or refuse every write.
   localStorage.setItem(PROBE_KEY, ' '.repeat(growth > 0 ? growth + SPARE_LENGTH : 0));
-  localStorage.removeItem(PROBE_KEY);
+  localStorage.setItem(PROBE_KEY, '');
   for (const { oldKey } of old) localStorage.removeItem(oldKey);
   try {
     localStorage.setItem(key, record);
@@ -97,6 +104,8 @@ function writeInPlaceOf(key: string, record: string, oldKeys: readonly string[])
     // Firefox counts bytes, so the test can be wrong.
     for (const { oldKey, text } of old.toReversed()) localStorage.setItem(oldKey, text);
     throw error;
+  } finally {
+    localStorage.removeItem(PROBE_KEY);
   }
 }
 

@@ -3,6 +3,7 @@
  * ancestors, so that any tab can merge two versions after their authors have closed.
  */
 import { hashText, hex } from '../../../sim-core/base/hash.ts';
+import { applyPatch, findPatch, type Patch } from './text-patch.ts';
 
 export interface Version {
   /** The hash of the text, followed by eight more hexadecimal digits. */
@@ -14,9 +15,6 @@ export interface Version {
 
 /** The patch turns the previous text of the list into this one. The list ends without patches. */
 export type Ancestor = readonly [id: string, patch?: Patch];
-
-/** Keeps this many characters at the start and at the end, and replaces the rest. */
-type Patch = readonly [start: number, end: number, middle: string];
 
 /** `base` is null if the two texts have no known ancestor in common. */
 export type MergeTexts = (base: string | null, later: string, earlier: string) => string;
@@ -91,17 +89,4 @@ function limitAncestors(ancestors: readonly Ancestor[]): readonly Ancestor[] {
     length += patch?.[2].length ?? Infinity;
     return patch && length <= MAX_PATCHES_LENGTH ? [id, patch] : [id];
   });
-}
-
-function findPatch(from: string, to: string): Patch {
-  const shorter = Math.min(from.length, to.length);
-  let start = 0;
-  while (start < shorter && from[start] === to[start]) start++;
-  let end = 0;
-  while (start + end < shorter && from[from.length - 1 - end] === to[to.length - 1 - end]) end++;
-  return [start, end, to.slice(start, to.length - end)];
-}
-
-function applyPatch(text: string, [start, end, middle]: Patch): string {
-  return text.slice(0, start) + middle + text.slice(text.length - end);
 }
