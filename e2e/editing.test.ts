@@ -75,6 +75,8 @@ test('by mouse: crash a node, partition the network, and undo both', async ({ pa
   await edits(page).getByRole('button', { name: 'Undo' }).click();
   await expect(edits(page)).not.toContainText('A partition between A and {server, B} at 5 ms');
   await expect(previousRunNote(page)).toBeHidden();
+  await expect(page).toHaveURL(new RegExp(`fp=${await getFingerprint(page)}`));
+  await page.reload();
   await edits(page).getByRole('button', { name: 'Undo' }).click();
   await expectFingerprint(page, crashed);
   await expect(previousRunNote(page)).toBeHidden();

@@ -74,7 +74,7 @@ test('PageDown goes to the next caption, and the history rewinds', async ({ page
   await expect(caption(page)).toContainText('term 2');
 });
 
-test('a system’s tab keeps its run and its Undo', async ({ page }) => {
+test('a system’s tab keeps its run, and a reload keeps its Undo', async ({ page }) => {
   await open(page, '#/live/rpc');
   const start = await getFingerprint(page);
   await enter(page, 'A deposit 1; crash S');
@@ -82,6 +82,7 @@ test('a system’s tab keeps its run and its Undo', async ({ page }) => {
   await page.getByRole('link', { name: 'Store' }).click();
   await page.getByRole('link', { name: 'RPC' }).click();
   await expectFingerprint(page, left);
+  await page.reload();
   await press(page, 'Undo');
   await expectFingerprint(page, start);
 });

@@ -17,12 +17,14 @@ import {
   pushEdit,
   redoEdit,
   undoEdit,
+  type EditHistory,
   type HistoryStep,
   type Interventions,
   type RunEdits,
 } from './undo/history.ts';
 import { player } from './player.ts';
 import { presenting, presentView } from './presenting.ts';
+import { storeHistory } from './undo/stored-history.ts';
 import { showNewRun } from './show-run.ts';
 import { notifyNavigated, request } from './visit.ts';
 
@@ -53,7 +55,7 @@ export async function vary(
     const place = current.getState().place === 'explore' ? 'explore' : 'lab';
     showNewRun(run, arrive(run, player.getState(), left), place);
     // The edits carry over to the new run, so their history does too.
-    current.setState({ history });
+    keepHistory(run.spec, history, mayGoOn);
     notifyNavigated();
   });
 }
@@ -144,6 +146,11 @@ function getEdits({ spec, mayGoOn = false }: RunRequest): RunEdits {
   };
 }
 
+function keepHistory(spec: RunSpec, history: EditHistory, mayGoOn: boolean): void {
+  current.setState({ history });
+  storeHistory(spec, history, getEdits({ spec, history, mayGoOn }));
+}
+
 /** @param isBack true if the edit restores an earlier run, which needs no overlay */
 async function rerun(
   latest: LatestRequest,
@@ -158,7 +165,8 @@ async function rerun(
     const arrived = arriveAfterIntervention(run, before, left);
     const sequel = isBack ? null : showSequel(run, before, left, prefersReducedMotion());
     showNewRun(run, { ...arrived, ...sequel });
-    current.setState({ history, previousRun: isBack ? null : left, before: left });
+    keepHistory(run.spec, history, mayGoOn);
+    current.setState({ previousRun: isBack ? null : left, before: left });
     // The edited run has a new story.
     if (presenting.getState().on) presentView();
     notifyNavigated();

@@ -11,6 +11,7 @@ import { toComparedSpec } from './compared-spec.ts';
 import { updateComparison } from './pair-view.ts';
 import { collectNotices, current } from './current.ts';
 import { NO_HISTORY } from './undo/history.ts';
+import { recallHistory } from './undo/stored-history.ts';
 import type { OpenRun } from '../model/run/open-run.ts';
 import type { QuestionState } from '../model/run/question-state.ts';
 import { isStudentsLink } from '../model/run/stage.ts';
@@ -52,7 +53,7 @@ export function showLinkedRun(
   current.setState({
     replay: replay.same === null ? null : replay,
     notices: [...(notice ? [notice] : []), ...notices, ...collectNotices(run)],
-    history: NO_HISTORY,
+    history: asking ? NO_HISTORY : recallHistory(run.spec),
     linkView: view,
     exploreFields: link.explore ?? {},
     embed: link.view.embed === true,

@@ -7,6 +7,7 @@ import type { LiveRequest } from '../../../sim-core/run/live/view.ts';
 import { MAX_INTERVENTIONS } from '../../../sim-core/spec/pack-interventions.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { getTraceIndex } from '../../model/trace-index/trace-index.ts';
+import { FakeStorage } from '../../testing/fake-storage.ts';
 import type { Advance } from '../../ui/page/frames.ts';
 import { resetState } from '../../ui/page/state.ts';
 import { current } from '../current.ts';
@@ -211,6 +212,26 @@ it('keeps Undo for the run that was left, and for no other', async () => {
   expect(recallRun(spec).undo).toHaveLength(1);
   for (const other of [NEW_RUN, { ...spec, seed: 2 }, { ...spec, interventions: [] }])
     expect(recallRun(other).undo).toEqual([]);
+});
+
+it('undoes and redoes a whole line after a reload', async () => {
+  vi.stubGlobal('sessionStorage', new FakeStorage());
+  const reload = async (): Promise<void> => {
+    const spec = getLiveSnapshot()?.spec ?? NEW_RUN;
+    resetState();
+    await replaceRun({ spec });
+    live.setState(recallRun(spec));
+  };
+  await perform('crash S1');
+  await perform('crash S2', 'crash S3');
+  await stepLive();
+  await reload();
+  await undoLive();
+  expect(listActions()).toHaveLength(1);
+  await reload();
+  await redoLive();
+  expect(listActions()).toHaveLength(3);
+  vi.unstubAllGlobals();
 });
 
 it('goes from caption to caption, forwards and backwards', async () => {

@@ -15,7 +15,7 @@ import { toFullUrl } from '../build-link.ts';
 import { addNotices, current } from '../current.ts';
 import { player } from '../player.ts';
 import { notifyNavigated } from '../visit.ts';
-import type { UndoHistory } from './left-runs.ts';
+import { storeUndoHistory, type UndoHistory } from './left-runs.ts';
 import { buildLiveHash, getLiveSnapshot, live, type LiveSnapshot } from './live.ts';
 import { CLOSED, enqueue, fetchView, moveTo, replaceRun, showView, toRequest } from './requests.ts';
 import { isLiveId } from '../../../sim-core/lesson/live.ts';
@@ -271,6 +271,7 @@ function record(before: LiveSnapshot): void {
 /** The notices were about the run before the change, and a problem would freeze the URL. */
 function setHistory(history: UndoHistory): void {
   live.setState({ ...history, refusal: null });
+  storeUndoHistory(history);
   const { notices, replay, problem } = current.getState();
   if (notices.length > 0 || replay || problem)
     current.setState({ notices: [], replay: null, problem: null });

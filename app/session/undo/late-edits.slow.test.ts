@@ -4,6 +4,7 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Intervention, RunSpec } from '../../../sim-core/spec/spec.ts';
 import { hasSpec, type OpenRun } from '../../model/run/open-run.ts';
+import { FakeStorage } from '../../testing/fake-storage.ts';
 import { dropAt, sampleEditedRun, sampleRun } from '../../testing/sample-run.ts';
 import { buildRunPayload } from '../../worker/run-payload.ts';
 import { showSequel } from '../arrive.ts';
@@ -12,6 +13,7 @@ import { compareWith, stopComparing } from '../compare/comparison.ts';
 import { current } from '../current.ts';
 import { player, START } from '../player.ts';
 import { NO_HISTORY } from './history.ts';
+import { recallHistory } from './stored-history.ts';
 
 vi.mock('../client.ts', () => ({
   requestRun: (spec: RunSpec, asks?: boolean, mayGoOn?: boolean) => ({
@@ -104,4 +106,26 @@ it('jumps to the result under reduced motion', () => {
   const shown = showSequel(sampleEditedRun(raft, [late]), { ...START, at: ends }, raft, true);
   expect(shown?.at).toBeGreaterThan(ends);
   expect(shown?.playing).toBeUndefined();
+});
+
+it('undoes and redoes step by step after a reload', async () => {
+  vi.stubGlobal('sessionStorage', new FakeStorage());
+  const reload = () => current.setState({ history: recallHistory(getShown().spec) });
+  const early = crash('S2', ms(10));
+  open(raft);
+  await intervene(() => [early]);
+  await intervene(() => [early, late]);
+  const edited = getShown().spec;
+  expect(recallHistory(raft.spec)).toEqual(NO_HISTORY);
+  expect(recallHistory({ ...edited, interventions: [late] })).toEqual(NO_HISTORY);
+  for (const interventions of [[early], []]) {
+    reload();
+    await undo();
+    expect(getShown().spec.interventions).toEqual(interventions);
+  }
+  reload();
+  await redoLast();
+  await redoLast();
+  expect(getShown().spec).toEqual(edited);
+  vi.unstubAllGlobals();
 });
