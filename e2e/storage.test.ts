@@ -55,6 +55,55 @@ test('two tabs edit one draft, and each undoes only its own edits', async ({
   expect(await findAxeViolations(second)).toEqual([]);
 });
 
+test('a removed step, a draft and a removed course come back after a reload', async ({ page }) => {
+  await open(page, '#/teach?make');
+  await page.getByLabel('Title').fill('Locks');
+  await page.getByRole('button', { name: 'Add a heading' }).click();
+  await page.getByRole('button', { name: 'Remove A heading' }).click();
+  await page.reload();
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(page.getByRole('button', { name: 'Remove A heading' })).toBeVisible();
+  await page.getByRole('button', { name: 'Start over' }).click();
+  await expect(page.getByText('Earlier draft: “Locks”, 1 step')).toBeVisible();
+
+  await openFile(page, PACK);
+  await expect(page.getByLabel('Why?')).toBeVisible();
+  await open(page, '#/teach');
+  await page.getByRole('button', { name: 'Remove Mine' }).click();
+  await page.reload();
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(page.getByRole('button', { name: 'Remove Mine' })).toBeVisible();
+});
+
+freshTest('two tabs that write code at once lose none', async ({ page: first, context }) => {
+  const link = '#/assignments?open=two-phase-commit';
+  // These tabs miss each other's events, as frozen tabs do.
+  await context.addInitScript(() => {
+    for (const type of ['storage', 'focus', 'visibilitychange']) {
+      addEventListener(type, (event) => event.stopImmediatePropagation(), true);
+    }
+  });
+  await open(first, link);
+  const second = await openTab(context, link);
+  const code = (page: Page) => page.locator('.cm-content');
+  for (const page of [first, second]) await expect(code(page)).toBeFocused();
+  await Promise.all(
+    [first, second].map((page, tab) => page.keyboard.insertText(`/* Tab ${tab} */`)),
+  );
+  await second.close();
+  await first.reload();
+  await expect(first.getByText('Two tabs changed this code at the same time.')).toBeVisible();
+  await expect(code(first)).toContainText('/* Tab');
+  const shown = (await code(first).innerText()).includes('Tab 0') ? 0 : 1;
+  await first.getByText('Earlier versions (1)').click();
+  expect(await findAxeViolations(first)).toEqual([]);
+  await first.getByRole('button', { name: 'Open version 1' }).click();
+  await expect(code(first)).toContainText(`Tab ${1 - shown}`);
+  await first.reload();
+  await first.getByRole('button', { name: 'Undo' }).click();
+  await expect(code(first)).toContainText(`Tab ${shown}`);
+});
+
 test('tabs share the theme, the name and the packs, but not their course', async ({
   page: first,
   context,

@@ -41,7 +41,13 @@ export const studentName = new StoredValue<string>({
   empty: () => '',
   parse: (text) => text,
   serialise: (name) => name,
+  merge: mergeText,
 });
+
+/** Stores the edit of the name from `before` to `after`. */
+export function noteName(before: string, after: string): void {
+  studentName.update((stored) => mergeText(before, after, stored));
+}
 
 /** Replaces the answer to the same question. For answers that may be revised. */
 export function note(answer: StudentAnswer): void {

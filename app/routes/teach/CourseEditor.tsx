@@ -10,13 +10,13 @@ import {
   canUndo,
   updateDraft,
   deleteEarlierDraft,
-  draftEdits,
   drafts,
   emptyDraft,
   switchDraft,
   undoChange,
   type Draft,
 } from './editor/draft.ts';
+import { draftEdits } from './editor/draft-edits.ts';
 import { ShareCourse } from './ShareCourse.tsx';
 import { isBlank } from './editor/merge-drafts.ts';
 import { Rows } from './editor/Rows.tsx';
@@ -38,7 +38,7 @@ export function CourseEditor() {
         <Button disabled={!canUndo(edits, draft)} onClick={undoChange}>
           Undo
         </Button>
-        <Button disabled={isEmpty} onClick={() => updateDraft(emptyDraft)}>
+        <Button disabled={isEmpty} onClick={() => switchDraft(emptyDraft())}>
           Start over
         </Button>
         {!isEmpty && problem === null && (

@@ -15,10 +15,16 @@ import { MAX_PACKED_LENGTH } from '../../../sim-core/teaching/packed-text.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { currentTime, saveAnswers, createSubmission } from '../../panels/notices/save-answers.ts';
 import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
-import { mergeAnswers, notebook, studentName, updateAnswers } from '../../session/notebook.ts';
+import {
+  mergeAnswers,
+  notebook,
+  noteName,
+  studentName,
+  updateAnswers,
+} from '../../session/notebook.ts';
 import { CopyField } from '../../panels/share/CopyField.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
-import { useWork } from './code/work.ts';
+import { findUnsavedCode, useWork } from './code/work.ts';
 import { listPacks, packs } from '../../session/courses/packs.ts';
 import { getCourseAnswers } from './progress.ts';
 import controls from '../../ui/style/controls.module.css';
@@ -38,12 +44,14 @@ export function SubmitAnswers({ pack }: SubmitAnswersProps) {
   const { opened } = useStore(packs);
   const work = useWork(pack ? [pack] : listPacks(opened));
   const mine = pack ? getCourseAnswers(pack, work) : work;
-  const where = isSaved && isNameSaved ? ', stored only on this device' : '';
+  const unsavedCode = findUnsavedCode(mine);
+  const where = isSaved && isNameSaved && !unsavedCode ? ', stored only on this device' : '';
   return (
     <section aria-labelledby={`${id}-title`} className={styles['hand-in']}>
       <h2 id={`${id}-title`}>Hand in</h2>
       <StorageNotice stored={notebook} subject="Your answers" />
       {isSaved && <StorageNotice stored={studentName} subject="Your name" />}
+      {isSaved && unsavedCode && <StorageNotice stored={unsavedCode} subject="Your code" />}
       {unreadable.length > 0 && (
         <p className={styles['notice']}>
           {'This version of Lightcone cannot read ' +
@@ -70,7 +78,7 @@ export function SubmitAnswers({ pack }: SubmitAnswersProps) {
             maxLength={MAX_NAME_LENGTH}
             autoComplete="off"
             value={name}
-            onChange={({ target }) => studentName.update(() => target.value)}
+            onChange={({ target }) => noteName(name, target.value)}
           />
           <SubmitOptions handed={createSubmission(name, mine, pack?.id)} />
         </>

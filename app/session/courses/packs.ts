@@ -13,6 +13,7 @@ import {
 import { readPack, type ParsedPack } from '../../../sim-core/teaching/read-pack.ts';
 import { FETCH_ERROR_HINT, FetchError, load } from '../../ui/page/loads.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
+import { readTabHistory, writeTabHistory } from '../../ui/page/tab-history.ts';
 import { leaveCourse } from '../course.ts';
 import { resolveSameOrigin } from './same-origin.ts';
 import { createStore } from '../../ui/page/state.ts';
@@ -21,7 +22,7 @@ import { mergeLists } from '../../ui/page/merge-lists.ts';
 export interface Packs {
   /** Newest first, with only the newest copy of each course. */
   readonly opened: readonly Pack[];
-  /** The last removal, while it can be undone. */
+  /** This tab's last removal, while it can be undone. It survives a reload. */
   readonly removal: Removal | null;
   /** The id of the pack that was opened last, and messages about its ignored fields. */
   readonly ignored: { readonly id: string; readonly notices: readonly string[] } | null;
@@ -40,6 +41,8 @@ type Files = readonly unknown[];
 /** Parsing is cached, so a pack stays the same object until its text changes. */
 const parsed = new Map<string, Pack | null>();
 
+const REMOVAL_KEY = 'lightcone.packs-undo';
+
 export const packFiles = new StoredValue<Files>({
   key: 'lightcone.packs',
   empty: () => [],
@@ -54,7 +57,7 @@ export const packFiles = new StoredValue<Files>({
 
 export const packs = createStore<Packs>(() => ({
   opened: newestCopies(packFiles.getState()),
-  removal: null,
+  removal: readRemoval(),
   ignored: null,
 }));
 
@@ -82,7 +85,8 @@ export function storePack(pack: Pack, notices: readonly string[] = []): void {
   // Indentation can push the text over the size limit for reading.
   const readable = parseFile(file) ? file : JSON.stringify(JSON.parse(file));
   packFiles.update((files) => [readable, ...withoutCopies(files, pack)]);
-  packs.setState({ removal: null, ignored: { id: pack.id, notices } });
+  setRemoval(null);
+  packs.setState({ ignored: { id: pack.id, notices } });
 }
 
 /** Removes a pack and leaves its course, so that the lessons stop hiding text and verdicts. */
@@ -91,7 +95,8 @@ export function removePack(pack: Pack): void {
   packFiles.update((before) => {
     const after = withoutCopies(before, pack);
     const hasSolvedCopy = findSolvedCopy(pack, after) !== null;
-    packs.setState({ removal: { before, after, hasSolvedCopy }, ignored: null });
+    setRemoval({ before, after, hasSolvedCopy });
+    packs.setState({ ignored: null });
     return after;
   });
 }
@@ -105,7 +110,21 @@ export function undoRemoval(): void {
       resolve: (_, __, its) => its,
     });
   });
-  packs.setState({ removal: null });
+  setRemoval(null);
+}
+
+function setRemoval(removal: Removal | null): void {
+  packs.setState({ removal });
+  const states = removal ? [removal.before, removal.after] : [];
+  writeTabHistory(REMOVAL_KEY, { states, position: 1 });
+}
+
+function readRemoval(): Removal | null {
+  const [before, after] = readTabHistory<Files>(REMOVAL_KEY).states;
+  if (!before || !after) return null;
+  const [removed] = parseFiles(before.filter((file) => !after.includes(file)));
+  const hasSolvedCopy = removed !== undefined && findSolvedCopy(removed, after) !== null;
+  return { before, after, hasSolvedCopy };
 }
 
 /** Returns the packs that exist only in this tab, because storage is full or blocked. */

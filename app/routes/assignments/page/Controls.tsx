@@ -9,6 +9,7 @@ import { copyText } from '../../../ui/page/clipboard.ts';
 import { fileName, save } from '../../../ui/page/save.ts';
 import { StorageNotice } from '../../../panels/notices/StorageNotice.tsx';
 import playground from '../../playground/playground.module.css';
+import { EarlierVersions } from './EarlierVersions.tsx';
 import type { LinkedAssignment } from './find-assignment.ts';
 import type { StudentFile } from './student-file.ts';
 import styles from './workbench.module.css';
@@ -24,7 +25,7 @@ export interface ControlsProps {
 
 export function Controls({ file, linked, title, source, isWorking, onGrade }: ControlsProps) {
   const [copy, setCopy] = useState<{ source: string; sentence: string } | null>(null);
-  const replacement = useStore(file.replacement);
+  const { replacement } = useStore(file.draft.stored);
   const saveAs = linked.code === null ? linked.name : title.toLowerCase();
   const undo = (): void => {
     file.undoReplacement();
@@ -58,6 +59,7 @@ export function Controls({ file, linked, title, source, isWorking, onGrade }: Co
         )}
       </div>
       <VersionNotices file={file} linked={linked} />
+      <EarlierVersions file={file} />
     </>
   );
 }

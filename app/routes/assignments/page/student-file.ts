@@ -1,30 +1,22 @@
 /** The student's file in its editor. Each edit is saved as the assignment's draft at once. */
 import { splitSource } from '../../../../sim-core/spec/protocol-source.ts';
 import { isPreviewOf } from '../../../session/protocol/preview.ts';
-import { createStore } from '../../../ui/page/state.ts';
 import { CheckedEditor } from '../../playground/editor/checked-editor.ts';
 import { showGaps } from '../../playground/editor/gaps.ts';
 import { readSourceFile } from '../../../session/protocol/source-file.ts';
-import { createPreviewText, getDraft, getDraftBase } from '../drafts.ts';
+import { CodeDraft, createBase, getDraft, getDraftBase } from '../drafts.ts';
 import type { LinkedAssignment } from './find-assignment.ts';
 import { findGap, findGraderPart } from './find-gap.ts';
 
-interface Replacement {
-  /** Says what has replaced the code. */
-  readonly sentence: string;
-  readonly before: string | null;
-  readonly baseBefore: string | null;
-}
-
 export class StudentFile {
   readonly editor: CheckedEditor;
-  readonly draft: ReturnType<typeof getDraft>;
+  readonly draft: CodeDraft;
   readonly base: ReturnType<typeof getDraftBase>;
-  /** The last replacement of the whole file, until the next edit. */
-  readonly replacement = createStore<Replacement | null>(() => null);
   readonly isPreview: boolean;
   readonly grade: () => void;
   private readonly starter: string;
+  /** True while the editor reports a replacement of the whole file as an edit. */
+  private isReplacing = false;
 
   constructor(
     { name, starter, code }: LinkedAssignment,
@@ -33,8 +25,8 @@ export class StudentFile {
   ) {
     this.starter = starter;
     this.isPreview = code !== null && isPreviewOf(code);
-    this.draft = this.isPreview ? createPreviewText() : getDraft(name);
-    this.base = this.isPreview ? createPreviewText() : getDraftBase(name);
+    this.draft = this.isPreview ? new CodeDraft(null) : getDraft(name);
+    this.base = this.isPreview ? createBase(null) : getDraftBase(name);
     this.grade = () => onGrade(this.getSource());
     this.editor = new CheckedEditor({
       onEdit: (typed) => this.save(this.addImports(typed)),
@@ -54,7 +46,6 @@ export class StudentFile {
     const getMain = (): string => splitSource(this.getSource()).main;
     const show = (): void => {
       this.editor.open(getMain());
-      this.replacement.setState(null, true);
       this.showGap();
     };
     show();
@@ -83,32 +74,42 @@ export class StudentFile {
       this.replace(this.addImports(text), `“${file.name}” has replaced your code.`);
   }
 
+  openEarlier(source: string): void {
+    this.replace(source, 'An earlier version has replaced your code.');
+  }
+
   undoReplacement(): void {
-    const last = this.replacement.getState();
-    if (!last) return;
-    this.setSource(last.before ?? this.starter);
-    this.base.update((base) => last.baseBefore ?? base);
+    const { replacement } = this.draft.stored.getState();
+    if (!replacement) return;
+    this.replace(this.draft.findReplaced() ?? this.starter, '');
+    this.draft.dismissReplacement();
+    this.base.update((base) => replacement.base ?? base);
   }
 
   private replace(source: string, sentence: string): void {
     // A second click on “Start again” must not lose what the first has replaced.
     if (toEditorText(source) === toEditorText(this.getSource())) return this.showGap();
-    const [before, baseBefore] = [this.draft.getState(), this.base.getState()];
-    this.setSource(source);
-    this.replacement.setState({ sentence, before, baseBefore }, true);
-  }
-
-  private setSource(source: string): void {
+    const base = this.base.getState();
+    this.isReplacing = true;
     this.editor.replaceText(splitSource(source).main);
-    this.save(source);
+    this.isReplacing = false;
+    this.draft.replace(source, this.starter, {
+      sentence,
+      base: base === this.starter ? null : base,
+    });
+    this.noteChange();
     this.showGap();
   }
 
   private save(source: string): void {
-    this.draft.update(() => source);
-    // The draft comes first, in case storage is nearly full.
+    if (this.isReplacing) return;
+    this.draft.edit(source);
+    this.noteChange();
+  }
+
+  /** The base is stored after the draft, in case storage is nearly full. */
+  private noteChange(): void {
     if (this.base.getState() === null) this.acceptStarter();
-    this.replacement.setState(null, true);
     this.editor.startTypeChecks();
   }
 

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { CodeAnswer, StudentAnswer } from '../../../../sim-core/teaching/answer.ts';
 import { fullName, type Pack } from '../../../../sim-core/teaching/pack.ts';
 import { notebook } from '../../../session/notebook.ts';
-import { getDraft } from '../../assignments/drafts.ts';
+import { getDraft, type CodeDraft } from '../../assignments/drafts.ts';
 import { getStarter } from '../../assignments/starters.ts';
 
 /** The starter of each assignment, by the name of its draft. */
@@ -35,6 +35,12 @@ export function listCodeAnswers(starters: Starters): CodeAnswer[] {
   });
 }
 
+/** Returns the draft of some code among these answers that is only in this tab, if there is any. */
+export function findUnsavedCode(work: readonly StudentAnswer[]): CodeDraft | undefined {
+  const drafts = work.flatMap((one) => ('assignment' in one ? [getDraft(one.assignment)] : []));
+  return drafts.find(({ status }) => status.getState().problem !== null);
+}
+
 /** Returns all stored answers, followed by the code for these courses. */
 export function useWork(packs: readonly Pack[]): readonly StudentAnswer[] {
   const { answers } = useStore(notebook);
@@ -42,7 +48,8 @@ export function useWork(packs: readonly Pack[]): readonly StudentAnswer[] {
   const names = [...starters.keys()].join(' ');
   const [, refresh] = useReducer((times: number) => times + 1, 0);
   useEffect(() => {
-    const stops = names.match(/\S+/g)?.map((name) => getDraft(name).subscribe(refresh));
+    const drafts = names.match(/\S+/g)?.map(getDraft);
+    const stops = drafts?.flatMap((one) => [one.subscribe(refresh), one.status.subscribe(refresh)]);
     return () => stops?.forEach((stop) => stop());
   }, [names]);
   return [...answers, ...listCodeAnswers(starters)];

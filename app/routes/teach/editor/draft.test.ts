@@ -10,7 +10,6 @@ import {
   updateDraft,
   packToDraft,
   emptyDraft,
-  draftEdits,
   drafts,
   moveRow,
   draftToPack,
@@ -22,6 +21,7 @@ import {
 } from './draft.ts';
 import { addChoice, lacksCorrectChoice, removeChoice, rewordChoice } from './choice-rows.ts';
 import { addSketch } from './sketch-rows.ts';
+import { draftEdits } from './draft-edits.ts';
 import { completeDraft } from './complete-draft.ts';
 
 const QUESTION: Step = { question: 'q1', ask: 'Who?', choices: ['A', 'B'] };
@@ -140,6 +140,16 @@ test('two tabs that edit one step keep both edits', () => {
   updateDraft(withStep({ ...QUESTION, ask: 'Who knew?', choices: ['A', 'Bob'], text: 'Vote.' }));
   const merged = { ask: 'Who knew? Be brief.', choices: ['Ada', 'Bob', 'C'], text: 'Vote.' };
   expect(steps()).toEqual([{ ...QUESTION, ...merged }]);
+});
+
+test('if two tabs change one sketch, the other tab’s draft becomes an earlier one', () => {
+  updateDraft((draft) => addRow(draft, { sketch: 's', rows: 'A: x' } as Step));
+  changeElsewhere(withStep({ sketch: 's', rows: 'A: theirs' } as Step));
+  updateDraft(withStep({ sketch: 's', rows: 'A: mine' } as Step));
+  expect(drafts.getState()).toMatchObject({
+    draft: { rows: [{ step: { rows: 'A: mine' } }] },
+    earlier: [{ rows: [{ step: { rows: 'A: theirs' } }] }],
+  });
 });
 
 test('undo reverts only this tab’s edit', () => {

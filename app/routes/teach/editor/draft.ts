@@ -6,7 +6,7 @@ import { isSameData } from '../../../ui/page/merge.ts';
 import { StoredValue } from '../../../ui/page/storage.ts';
 import { hasSameContent, mergeDrafts, withDraft } from './merge-drafts.ts';
 import { createId } from './new-id.ts';
-import { createStore } from '../../../ui/page/state.ts';
+import { draftEdits, type Edit } from './draft-edits.ts';
 
 export interface Row {
   /** Stable for the life of the draft, even if the row moves. */
@@ -31,13 +31,6 @@ export interface Drafts {
   readonly earlier: readonly Draft[];
 }
 
-interface Edit {
-  readonly before: Drafts;
-  readonly after: Drafts;
-  /** The field that was typed into, or ''. Consecutive edits of one field are undone together. */
-  readonly field: string;
-}
-
 const MAX_UNDO_STEPS = 100;
 
 export const drafts = new StoredValue<Drafts>({
@@ -49,9 +42,6 @@ export const drafts = new StoredValue<Drafts>({
   },
   merge: mergeDrafts,
 });
-
-/** This tab's edits, newest last. Undo never reverts another tab's edit. */
-export const draftEdits = createStore<readonly Edit[]>(() => []);
 
 /** @param field the field being typed into. If omitted, the change is its own undo step. */
 export function updateDraft(update: (draft: Draft) => Draft, field = ''): void {

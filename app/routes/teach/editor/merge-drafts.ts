@@ -13,14 +13,16 @@ export function mergeDrafts(base: Drafts, mine: Drafts, theirs: Drafts): Drafts 
   });
   const [old, my, their] = [base.draft, mine.draft, theirs.draft];
   if (isSameData(their, old)) return { draft: my, earlier };
-  if (isSameData(my, old)) return { draft: their, earlier };
+  if (isSameData(my, old) || hasSameContent(my, their)) return { draft: their, earlier };
   // Drafts of different courses cannot be merged. The draft that a tab switched to becomes current,
   // and the other joins the earlier drafts.
   if (my.id !== old.id) return { draft: my, earlier: withDraft(earlier, their) };
   if (their.id !== old.id && !isBlank(old)) {
     return { draft: their, earlier: withDraft(earlier, my) };
   }
-  return { draft: mergeDraft(old, renumberRows(old, my, their), their), earlier };
+  const draft = mergeDraft(old, renumberRows(old, my, their), their);
+  const isWhole = their.rows.every((row) => hasChanges(draft, row, old));
+  return { draft, earlier: isWhole ? earlier : withDraft(earlier, their) };
 }
 
 /** Adds a draft to the earlier ones, unless it is blank or its content is there already. */
@@ -89,7 +91,21 @@ function rename(step: Step, name: string): Step {
 
 const TEXT_FIELDS: readonly unknown[] = ['heading', 'ask', 'text'];
 
-/** Merges a row, its step or its solution. If two settings conflict, `mine` wins. */
+/** False if `mine` has won a field of the row that cannot be combined, such as code or a sketch. */
+function hasChanges(merged: Draft, row: Row, base: Draft): boolean {
+  const [now, old] = [merged, base].map(({ rows }) => rows.find(({ key }) => key === row.key));
+  return (['step', 'solution'] as const).every((part) => {
+    const [nowFields, oldFields] = [now, old].map(
+      (one) => new Map(Object.entries(one?.[part] ?? {})),
+    );
+    return Object.entries(row[part] ?? {}).every(([name, value]) => {
+      const isCombined = [...TEXT_FIELDS, 'choices', 'ids'].includes(name);
+      return isCombined || [nowFields, oldFields].some((one) => isSameData(one?.get(name), value));
+    });
+  });
+}
+
+/** Merges a row, its step or its solution. If two other fields conflict, `mine` wins. */
 function mergePart<Part extends object>(base: Partial<Part>, mine: Part, theirs: Part): Part {
   return mergeFields(base, mine, theirs, (name) => {
     const values = [base[name], mine[name], theirs[name]];
