@@ -93,6 +93,14 @@ describe('the level of the students', () => {
     expect(await list(TUTORS, { level })).toMatchObject({ rows, unclear: null, notices: [] });
   });
 
+  test('has both choices if only one folder is nameless', async () => {
+    const { unclear } = await list({ ...TUTORS, 'lee/cy/answers.json': file('Cy') });
+    expect(unclear.levels.map(({ examples }) => examples.join())).toEqual([
+      'kim,lee',
+      'ada,bob,cy',
+    ]);
+  });
+
   test('that no path has is reported', async () => {
     expect((await list(TUTORS, { level: 9 })).notices.join()).toMatch(/^Level 9 was not used/);
   });

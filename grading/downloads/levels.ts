@@ -63,7 +63,15 @@ export function findUnclearLayout(students: readonly Student[]): UnclearLayout |
     }),
   );
   if (folders.size === 0) return null;
-  return { folders, levels: listLevels(unnamed.flatMap(listFiles)) };
+  const highest = Math.min(...[...folders.values()].map((folder) => folder.split('/').length));
+  const doubtful = [...folders.keys()].flatMap(listFiles);
+  // The names in doubt come first among the examples.
+  const files = [...doubtful, ...students.flatMap(listFiles)];
+  const levels = [highest, ...listBranchings(doubtful).filter((level) => level > highest)];
+  return {
+    folders,
+    levels: levels.map((level) => ({ level, examples: listExamples(files, level) })),
+  };
 }
 
 function isUnnamed({ submissions, typedName, id, email }: Student): boolean {
@@ -75,15 +83,16 @@ function isUnnamed({ submissions, typedName, id, email }: Student): boolean {
 }
 
 /** Lists the levels at which the paths branch. */
-function listLevels(files: readonly string[]): readonly Level[] {
+function listBranchings(files: readonly string[]): readonly number[] {
   const paths = files.map((file) => file.split('/'));
   const deepest = Math.max(...paths.map(({ length }) => length));
   const countBranches = (level: number) =>
     new Set(paths.map((names) => names.slice(0, level).join('/'))).size;
-  return Array.from({ length: deepest }, (_, index) => index + 1)
-    .filter((level) => countBranches(level) > countBranches(level - 1))
-    .map((level) => {
-      const names = new Set(paths.flatMap((path) => path[level - 1] ?? []).map(nameFolder));
-      return { level, examples: [...names].slice(0, MAX_EXAMPLES) };
-    });
+  const levels = Array.from({ length: deepest }, (_, index) => index + 1);
+  return levels.filter((level) => countBranches(level) > countBranches(level - 1));
+}
+
+function listExamples(files: readonly string[], level: number): readonly string[] {
+  const names = files.flatMap((file) => file.split('/')[level - 1] ?? []).map(nameFolder);
+  return [...new Set(names)].slice(0, MAX_EXAMPLES);
 }
