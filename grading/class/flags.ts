@@ -4,7 +4,7 @@ import { canonical } from '../../sim-core/base/json.ts';
 import { ANSWER_FLAGS, type AnswerFlag } from '../../sim-core/teaching/answer.ts';
 import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
-import { isSameAnswer } from '../downloads/answer-keys.ts';
+import { haveCommonQuestion, isSameAnswer } from '../downloads/answer-keys.ts';
 import type { UnclearLayout } from '../downloads/levels.ts';
 import type { Student } from '../downloads/list-students.ts';
 import { nameKey, splitWords } from '../downloads/owner.ts';
@@ -53,7 +53,10 @@ export function flagJoined({ submissions, files }: Student): readonly string[] {
   const isKnown = submissions.every(({ attempt, home, owner }) => {
     return (attempt ?? home ?? owner.id ?? owner.email ?? owner.speaker) !== undefined;
   });
-  if (isKnown || new Set(submissions.map(({ content }) => content)).size < 2) return [];
+  const hasRivals = submissions.some((a) =>
+    submissions.some((b) => a.content !== b.content && haveCommonQuestion(a, b)),
+  );
+  if (isKnown || !hasRivals) return [];
   const advice = 'For namesakes, put each file into a folder named after its student.';
   return [`${formatList(files)} have the same name, and count as one student. ${advice}`];
 }
