@@ -13,6 +13,7 @@ import { startStorage } from './ui/page/storage.ts';
 import { startPlayback } from './routes/lab/playback.ts';
 import { startAddress } from './session/address.ts';
 import { onLiveLink, onProtocolLink } from './session/visit.ts';
+import { watchShownRuns } from './session/courses/watch-runs.ts';
 import { startTitle } from './session/title.ts';
 import { IS_WATCHING } from './session/watching.ts';
 import { startTheme } from './ui/controls/theme.ts';
@@ -34,6 +35,7 @@ onLiveLink(async (link, visit) => {
   const { followLive } = await load(() => import('./session/live/follow-live.ts'))();
   if (!visit.aborted) await followLive(link, visit);
 });
+watchShownRuns();
 startAddress();
 if (IS_WATCHING) void import('./routes/playground/watch.ts').then(({ watchSaves }) => watchSaves());
 // `lightcone open` serves files at this address. A link to a run takes precedence.

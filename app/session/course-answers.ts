@@ -3,15 +3,61 @@ import { CARDS } from '../../scenarios/cards.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
 import { startsWithQuestion } from '../../sim-core/spec/link-fields.ts';
 import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
-import { matchesProtocolStep, matchesStep } from '../../sim-core/teaching/match-step.ts';
-import { course, listCodeStops, parseStopRun, pickFollowed } from './course.ts';
+import type { AnswerOrigin, StudentAnswer } from '../../sim-core/teaching/answer.ts';
+import { listNearestSteps, matchesProtocolStep } from '../../sim-core/teaching/match-step.ts';
+import { matchesStep } from '../../sim-core/teaching/match-step.ts';
+import { writeChallengeLink, type LessonStep } from '../../sim-core/teaching/pack.ts';
+import { findStepAnswer } from '../../sim-core/teaching/step-answers.ts';
+import { course, listRunStops, parseStopRun, pickFollowed, type CourseStop } from './course.ts';
 
-/** Returns the name of the open course's own lesson that asks about this run, or null. */
-export function findAnswerName(spec: RunSpec): string | null {
-  const stops = spec.code === undefined ? [] : listCodeStops(spec.code);
-  const asking = stops.filter((one) => !one.kind && matchesProtocolStep(spec, parseStopRun(one)));
-  return pickFollowed(asking)?.name ?? null;
+/** Finds the open course's step that asks about this very run. */
+export function findAskingStop(spec: RunSpec): CourseStop | undefined {
+  const stops = listRunStops(spec).filter(({ kind }) => !kind);
+  if (spec.code !== undefined)
+    return pickFollowed(stops.filter((stop) => matchesProtocolStep(spec, parseStopRun(stop))));
+  const card = CARDS.find(({ id }) => id === spec.scenario);
+  if (!card) return undefined;
+  const matching = stops.filter((stop) => matchesStep(spec, parseStopRun(stop), card));
+  return pickFollowed(listNearestSteps(matching, parseStopRun, spec, card));
+}
+
+export function findChallengeStop(challenge: string): CourseStop | undefined {
+  const link = writeChallengeLink({ challenge });
+  return course.getState().open?.stops.find(({ href }) => href === link);
+}
+
+/** @param stop the open course's step, or undefined for an answer outside the course */
+export function getOrigin(stop: CourseStop | undefined): AnswerOrigin {
+  const { open } = course.getState();
+  if (!open || !stop) return { isPractice: true };
+  return { course: open.id, ...(stop.id !== undefined && { step: stop.id }) };
+}
+
+/** True for a run that opens at its question. */
+export function asksFirst({ kind, lesson, href }: CourseStop): boolean {
+  const link = !kind && lesson !== null && decodeLink(href);
+  return link && link.ok && startsWithQuestion(link.value);
+}
+
+/** True if a run of the open course opens at its question, and has no answer yet. */
+export function isUnanswered(stop: CourseStop, answers: readonly StudentAnswer[]): boolean {
+  return asksFirst(stop) && findStopAnswer(stop, answers) === null;
+}
+
+/** Finds the answer that counts for a run of the open course. */
+export function findStopAnswer(stop: CourseStop, answers: readonly StudentAnswer[]) {
+  const { open } = course.getState();
+  if (stop.name !== undefined) {
+    const run = parseStopRun(stop);
+    const own = answers.filter((one) => 'protocol' in one);
+    return own.find((one) => one.protocol === stop.name && matchesProtocolStep(one, run)) ?? null;
+  }
+  const card = CARDS.find(({ id }) => id === stop.lesson);
+  if (!open || !card) return null;
+  const stops = open.stops.filter(({ lesson, kind }) => lesson === card.id && !kind);
+  const steps = stops.map((one) => toStep(one, card.id));
+  const step = steps[stops.indexOf(stop)];
+  return step ? findStepAnswer({ id: open.id, steps }, step, card, answers) : null;
 }
 
 /**
@@ -19,28 +65,17 @@ export function findAnswerName(spec: RunSpec): string | null {
  * such a step that is still unanswered, or null.
  */
 export function findMissedStep(spec: RunSpec, answers: readonly StudentAnswer[]): string | null {
-  if (spec.code !== undefined) return findMissedOwnLesson(spec, spec.code, answers);
-  const card = CARDS.find(({ id }) => id === spec.scenario);
-  const stops = course.getState().open?.stops.filter(({ lesson }) => lesson === card?.id) ?? [];
-  if (!card || stops.some((stop) => matchesStep(spec, parseStopRun(stop), card))) return null;
-  const lessonAnswers = answers.flatMap((one) =>
-    'lesson' in one && one.lesson === card.id ? [one] : [],
-  );
-  const missed = stops.find((stop) => {
-    const link = decodeLink(stop.href);
-    if (stop.kind || !link.ok || !startsWithQuestion(link.value)) return false;
-    return !lessonAnswers.some((answer) => matchesStep(answer, link.value.spec, card));
-  });
-  return missed?.href ?? null;
+  if (findAskingStop(spec)) return null;
+  return listRunStops(spec).find((stop) => isUnanswered(stop, answers))?.href ?? null;
 }
 
-function findMissedOwnLesson(
-  spec: RunSpec,
-  code: string,
-  answers: readonly StudentAnswer[],
-): string | null {
-  if (findAnswerName(spec) !== null) return null;
-  const names = answers.flatMap((one) => ('protocol' in one ? [one.protocol] : []));
-  const missed = listCodeStops(code).find(({ kind, name = '' }) => !kind && !names.includes(name));
-  return missed?.href ?? null;
+function toStep(stop: CourseStop, lesson: string): LessonStep {
+  const { variant, seed, parameters = {} } = parseStopRun(stop);
+  return {
+    lesson,
+    parameters,
+    ...(variant !== undefined && { variant }),
+    ...(seed !== undefined && { seed }),
+    ...(stop.id !== undefined && { id: stop.id }),
+  };
 }

@@ -9,6 +9,7 @@ import type { PartialSpec, RunSpec } from '../../sim-core/spec/spec.ts';
 import type { HiddenSection } from '../../sim-core/teaching/pack.ts';
 import { listNearestSteps, type StepRun } from '../../sim-core/teaching/match-step.ts';
 import { StoredValue } from '../ui/page/storage.ts';
+import { createTabValue } from '../ui/page/tab-storage.ts';
 import { hasSpec } from '../model/run/open-run.ts';
 import { current } from './current.ts';
 import { createStore, onReset } from '../ui/page/state.ts';
@@ -26,6 +27,8 @@ export interface CourseStop {
   readonly kind?: 'view' | 'assignment' | 'sketch';
   /** The name by which answers refer to an assignment, a sketch or the course's own lesson. */
   readonly name?: string;
+  /** The id by which answers refer to a built-in lesson or a challenge. */
+  readonly id?: string;
   /** The link of each sketch of the step. */
   readonly sketches?: readonly string[];
 }
@@ -34,6 +37,8 @@ export interface Course {
   readonly id: string;
   readonly title: string;
   readonly stops: readonly CourseStop[];
+  /** True for the lecturer's own copy, which withholds no answer. */
+  readonly isLecturers?: boolean;
 }
 
 /** The course that was entered last, in any tab. A new tab starts in it. */
@@ -45,34 +50,32 @@ const lastCourse = new StoredValue<Course | null>({
   merge: (base, mine, theirs) => mine ?? (theirs?.id === base?.id ? null : theirs),
 });
 
+/** Two tabs can be in different courses, and each stays in its own across a reload. */
+const tabCourse = createTabValue('lightcone.tab-course');
+
 /** This tab's course, or null if the user is not in one. */
 export const course = createStore<{ readonly open: Course | null }>(() => ({
-  open: lastCourse.getState(),
+  open: readTabCourse(),
 }));
 
-/** The id of the course that the user entered in this tab. Two tabs can be in different courses. */
-let enteredId: string | null = null;
 /** The link that was followed last. It tells apart steps that show the same run. */
 let followed = '';
-onReset(() => {
-  enteredId = null;
-  followed = '';
-});
+onReset(() => (followed = ''));
 
 export function noteFollowedLink(hash: string): void {
   followed = hash;
 }
 
+// A tab follows the changes to its own course. Without a course, it joins the one that is entered.
 lastCourse.subscribe((last, before) => {
-  if ((last ?? before)?.id === enteredId) enteredId = last?.id ?? null;
-  else if (enteredId !== null) return;
-  course.setState({ open: last });
+  const { open } = course.getState();
+  if (!open || (last ?? before)?.id === open.id) showCourse(last);
+  else showCourse(open);
 });
 
 export function setOpenCourse(open: Course): void {
   lastCourse.update(() => open);
-  enteredId = open.id;
-  course.setState({ open });
+  showCourse(open);
 }
 
 /**
@@ -81,9 +84,22 @@ export function setOpenCourse(open: Course): void {
  */
 export function leaveCourse(id = course.getState().open?.id): void {
   lastCourse.update((last) => (last?.id === id ? null : last));
-  if (course.getState().open?.id !== id) return;
-  enteredId = null;
-  course.setState({ open: null });
+  if (course.getState().open?.id === id) showCourse(null);
+}
+
+function showCourse(open: Course | null): void {
+  tabCourse.set(open && JSON.stringify(open));
+  if (open !== course.getState().open) course.setState({ open });
+}
+
+/** The shared copy of the same course may be newer. */
+function readTabCourse(): Course | null {
+  const [own, last] = [parseCourse(tabCourse.get() ?? 'null'), lastCourse.getState()];
+  return own && own.id !== last?.id ? own : last;
+}
+
+interface NextStop extends Pick<CourseStop, 'title' | 'href'> {
+  readonly kind?: NonNullable<CourseStop['kind']> | 'end';
 }
 
 export interface CoursePosition {
@@ -91,7 +107,7 @@ export interface CoursePosition {
   readonly number: number;
   readonly of: number;
   /** Null at the end. */
-  readonly next: Pick<CourseStop, 'title' | 'href' | 'kind'> | null;
+  readonly next: NextStop | null;
   /** The teacher's note on the lesson, or ''. */
   readonly text: string;
 }
@@ -126,9 +142,10 @@ export function findRunStop(spec: PartialSpec): CourseStop | undefined {
   return findStop(spec.scenario, course.getState().open?.stops ?? [], spec);
 }
 
-/** Lists the open course's steps that have this packed code. */
-export function listCodeStops(code: string): readonly CourseStop[] {
-  return course.getState().open?.stops.filter((stop) => hasCode(stop, code)) ?? [];
+/** Lists the open course's steps that have a run's lesson or its code. */
+export function listRunStops({ scenario, code }: PartialSpec): readonly CourseStop[] {
+  const stops = course.getState().open?.stops ?? [];
+  return stops.filter((stop) => isAbout(stop, scenario, code));
 }
 
 /**
@@ -183,10 +200,7 @@ function findStop(
   stops: readonly CourseStop[],
   run: PartialSpec | null,
 ): CourseStop | undefined {
-  const code = run?.code;
-  const candidates = stops.filter((stop) => {
-    return stop.lesson === lesson && (code === undefined || hasCode(stop, code));
-  });
+  const candidates = stops.filter((stop) => isAbout(stop, lesson, run?.code));
   const card = CARDS.find(({ id }) => id === lesson);
   if (candidates.length < 2 || !run || !card) return pickFollowed(candidates);
   const identity = { variant: '', seed: card.seed, ...run };
@@ -203,6 +217,10 @@ export function pickFollowed(stops: readonly CourseStop[]): CourseStop | undefin
   return stops[scores.indexOf(Math.max(...scores))];
 }
 
+function isAbout(stop: CourseStop, lesson: string, code: string | undefined): boolean {
+  return stop.lesson === lesson && (code === undefined || hasCode(stop, code));
+}
+
 /** A run belongs to its step under the old rules and under today's. */
 function hasCode({ href }: CourseStop, code: string): boolean {
   return href.replace(/\bcode=\d+/, 'code=').includes(code.replace(/^\d*/, 'code='));
@@ -217,9 +235,10 @@ export function parseStopRun({ href }: CourseStop): StepRun {
 function parseCourse(text: string): Course | null | undefined {
   const parsed = JSON.parse(text) as Partial<Course> | null;
   if (parsed === null) return null;
-  const { id, title, stops } = parsed;
+  const { id, title, stops, isLecturers } = parsed;
   if (typeof id !== 'string' || typeof title !== 'string') return undefined;
-  return Array.isArray(stops) && stops.every(isStop) ? { id, title, stops } : undefined;
+  if (!Array.isArray(stops) || !stops.every(isStop)) return undefined;
+  return { id, title, stops, ...(isLecturers === true && { isLecturers }) };
 }
 
 function isStop(one: unknown): one is CourseStop {

@@ -14,7 +14,7 @@ import { PROTOCOL_ID } from '../../sim-core/spec/protocol-link.ts';
 import { createTabFlag } from '../ui/page/tab-storage.ts';
 import { hasSpec } from '../model/run/open-run.ts';
 import { skipsQuestions } from './asking.ts';
-import { course, findCoursePosition, type CoursePosition } from './course.ts';
+import { course, findCoursePosition, type Course, type CoursePosition } from './course.ts';
 import { current, type SessionState } from './current.ts';
 import { NO_FILTER, writeGallery } from './gallery-filter.ts';
 import { groupByTheme } from './themes.ts';
@@ -46,6 +46,11 @@ export function linkToCourseStep(href: string, list = listQuestionLinks()): stri
   return isFirstOfSystem(href, list, getLesson) ? withIntroduction(href) : href;
 }
 
+/** The stop that follows a course's last step. */
+export function linkToHandIn({ id }: Course): NonNullable<CoursePosition['next']> {
+  return { title: 'Hand in', href: `#/teach?course=${id}&hand-in`, kind: 'end' };
+}
+
 function listQuestionLinks(): readonly string[] {
   return course.getState().open?.stops.flatMap(({ kind, href }) => (kind ? [] : [href])) ?? [];
 }
@@ -63,10 +68,9 @@ function findStepPosition(lesson: string): LessonPosition | null {
   const position = findCoursePosition(lesson);
   if (!open || !position) return null;
   const list = { title: open.title, href: `#/teach?course=${open.id}` };
-  const next = position.next && {
-    ...position.next,
-    href: linkToCourseStep(position.next.href),
-  };
+  const next = position.next
+    ? { ...position.next, href: linkToCourseStep(position.next.href) }
+    : linkToHandIn(open);
   return { ...position, next, list, label: `Step ${position.number} of ${position.of}` };
 }
 

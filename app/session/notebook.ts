@@ -2,6 +2,7 @@
 import { getFields, isObject, type Fields } from '../../sim-core/base/fields.ts';
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import type {
+  AnswerOrigin,
   ChallengeAnswer,
   StudentAnswer,
   LessonAnswer,
@@ -14,26 +15,46 @@ import { mergeText } from '../ui/page/merge-text.ts';
 export interface Notebook {
   /** One answer per question, newest last. */
   readonly answers: readonly StudentAnswer[];
+  /** Oldest first. */
+  readonly deletions: readonly Deletion[];
   /** Stored answers that this version cannot read. They are written back unchanged. */
   readonly unreadable: readonly unknown[];
   /** The stored object's other fields, which a newer version may have added. */
   readonly otherFields: Fields;
 }
 
+/** Answers that the user has deleted. They stay for Undo, and to flag a repeated answer. */
+export interface Deletion {
+  readonly id: string;
+  /** Null for answers that were given outside any course. */
+  readonly course: string | null;
+  readonly answers: readonly StudentAnswer[];
+  /** An answer of a release up to 0.4.0 counts in several courses. The others got these copies. */
+  readonly copies: readonly StudentAnswer[];
+  /** The user's name, if it was deleted too. */
+  readonly name: string;
+}
+
 /** The fields that identify the run behind a lesson's question. */
 export type LessonRun = Pick<LessonAnswer, 'variant' | 'seed' | 'parameters'> &
-  (Pick<LessonAnswer, 'lesson'> | Pick<ProtocolAnswer, 'protocol'>);
+  ((Pick<LessonAnswer, 'lesson'> & AnswerOrigin) | Pick<ProtocolAnswer, 'protocol'>);
 
 export const notebook = new StoredValue<Notebook>({
   key: 'lightcone.answers',
-  empty: () => ({ answers: [], unreadable: [], otherFields: {} }),
+  empty: () => ({ answers: [], deletions: [], unreadable: [], otherFields: {} }),
   parse: parseNotebook,
-  serialise: ({ answers, unreadable, otherFields }) => {
-    return JSON.stringify({ ...otherFields, answers: [...unreadable, ...answers] });
+  serialise: ({ answers, deletions, unreadable, otherFields }) => {
+    const deleted = deletions.length > 0 && { deletions };
+    return JSON.stringify({ ...otherFields, answers: [...unreadable, ...answers], ...deleted });
   },
-  merge: (base, mine, theirs) => {
-    return { ...theirs, answers: mergeAnswers(base.answers, mine.answers, theirs.answers) };
-  },
+  merge: (base, mine, theirs) => ({
+    ...theirs,
+    answers: mergeAnswers(base.answers, mine.answers, theirs.answers),
+    deletions: mergeLists(base.deletions, mine.deletions, theirs.deletions, {
+      keyOf: ({ id }) => id,
+      resolve: (_, my) => my,
+    }),
+  }),
 });
 
 export const studentName = new StoredValue<string>({
@@ -51,23 +72,23 @@ export function noteName(before: string, after: string): void {
 
 /** Replaces the answer to the same question. For answers that may be revised. */
 export function note(answer: StudentAnswer): void {
-  updateAnswers((answers) => withAnswer(answers, answer));
+  giveAnswers((answers) => withAnswer(answers, answer));
 }
 
 /** Stores an answer only if its question has none. Returns the earlier answer, or null. */
 export function notePrediction<Answer extends StudentAnswer>(answer: Answer): Answer | null {
   let earlier: Answer | null = null;
-  updateAnswers((answers) => {
-    earlier = findAnswer(answers, answer);
-    return earlier ? answers : [...answers, answer];
+  giveAnswers((answers) => {
+    earlier = findEarlier(answers, answer);
+    return earlier ? answers : withAnswer(answers, answer);
   });
   return earlier;
 }
 
 /** Adds the guessed rate to a lesson's prediction, unless it already has one. */
 export function noteRateGuess(answer: LessonAnswer | ProtocolAnswer, often: number): void {
-  updateAnswers((answers) => {
-    const first = findAnswer(answers, answer) ?? answer;
+  giveAnswers((answers) => {
+    const first = findEarlier(answers, answer) ?? answer;
     return first.often === undefined ? withAnswer(answers, { ...first, often }) : answers;
   });
 }
@@ -78,8 +99,8 @@ export function noteRateGuess(answer: LessonAnswer | ProtocolAnswer, often: numb
  */
 export function noteAttempt(attempt: ChallengeAnswer): boolean {
   if (isPrediction(attempt)) return notePrediction(attempt) === null;
-  updateAnswers((answers) => {
-    const earlier = findAnswer(answers, attempt);
+  giveAnswers((answers) => {
+    const earlier = findEarlier(answers, attempt);
     const isBetter = earlier?.points === undefined || (attempt.points ?? 0) > earlier.points;
     return isBetter ? withAnswer(answers, attempt) : answers;
   });
@@ -90,11 +111,29 @@ export function noteAttempt(attempt: ChallengeAnswer): boolean {
  * Stores the edit of a free-text answer from `before` to `after`. A blank text deletes the answer.
  */
 export function noteText(question: string, before: string, after: string): void {
-  updateAnswers((answers) => {
+  giveAnswers((answers) => {
     const stored = findAnswer(answers, { question, text: before });
     const text = stored ? mergeText(before, after, stored.text) : after;
     if (text.trim() === '') return answers.filter((answer) => answer !== stored);
     return withAnswer(answers, { question, text });
+  });
+}
+
+/** Stores what the user has just answered. An answer that follows a deleted one gets a flag. */
+export function giveAnswers(
+  change: (answers: readonly StudentAnswer[]) => readonly StudentAnswer[],
+): void {
+  notebook.update((stored) => {
+    const answers = change(stored.answers);
+    if (answers === stored.answers) return stored;
+    const withFlag = (answer: StudentAnswer): StudentAnswer => {
+      if (stored.answers.includes(answer)) return answer;
+      const earlier = findAnswer(stored.answers, answer);
+      const kept = earlier && 'flag' in earlier ? earlier.flag : undefined;
+      const flag = !earlier && findDeleted(stored.deletions, answer) ? 'repeated' : kept;
+      return flag ? { ...answer, flag } : answer;
+    };
+    return { ...stored, answers: answers.map(withFlag) };
   });
 }
 
@@ -117,9 +156,24 @@ export function findAnswer<Answer extends StudentAnswer>(
   return (answers.find((answer) => questionKey(answer) === key) as Answer | undefined) ?? null;
 }
 
-export function hasPredicted({ answers }: Notebook, run: LessonRun): boolean {
-  const key = questionKey(run);
-  return answers.some((answer) => questionKey(answer) === key);
+/** Finds the prediction that counts for a run. */
+export function findPrediction(
+  answers: readonly StudentAnswer[],
+  run: LessonRun,
+): LessonAnswer | ProtocolAnswer | null {
+  return findEarlier(answers, { ...run, choice: 0, sure: 'guess' });
+}
+
+/** Finds the answer to the same question that the user has deleted from the same course. */
+export function findDeleted(
+  deletions: readonly Deletion[],
+  answer: StudentAnswer,
+): StudentAnswer | null {
+  if ('isPractice' in answer) return null;
+  const course = 'course' in answer ? answer.course : undefined;
+  const own = deletions.filter((one) => (course ?? one.course) === one.course);
+  const deleted = own.flatMap(({ answers }) => answers);
+  return findEarlier(deleted, answer);
 }
 
 /** True if the user has answered a lesson's question, so that its outcome may be shown. */
@@ -167,8 +221,24 @@ function withAnswer(
   return [...answers.filter((other) => questionKey(other) !== key), answer];
 }
 
+/** An answer of a release up to 0.4.0 names no course, and counts everywhere. */
+function findEarlier<Answer extends StudentAnswer>(
+  answers: readonly StudentAnswer[],
+  like: Answer,
+): Answer | null {
+  const nowhere = { ...like, course: undefined, isPractice: undefined };
+  return findAnswer(answers, like) ?? findAnswer(answers, nowhere);
+}
+
+/** A built-in lesson or challenge has one answer in each course, and one for practice. */
+function questionKey(answer: StudentAnswer): string {
+  const { course, isPractice }: AnswerOrigin =
+    'lesson' in answer || 'challenge' in answer ? answer : {};
+  return `${isPractice ? '-' : (course ?? '')} ${subjectKey(answer)}`;
+}
+
 /** Identifies the run, challenge or question that was answered. */
-function questionKey(answer: StudentAnswer | LessonRun): string {
+function subjectKey(answer: StudentAnswer): string {
   if ('lesson' in answer) {
     const { lesson, variant, seed, parameters } = answer;
     return canonical({ lesson, variant, seed, parameters });
@@ -183,11 +253,20 @@ function questionKey(answer: StudentAnswer | LessonRun): string {
 }
 
 function parseNotebook(text: string): Notebook | undefined {
-  const { answers, ...otherFields } = getFields(JSON.parse(text) as Json);
-  if (!Array.isArray(answers)) return undefined;
+  const { answers, deletions = [], ...otherFields } = getFields(JSON.parse(text) as Json);
+  if (!Array.isArray(answers) || !areDeletions(deletions)) return undefined;
   const items: readonly unknown[] = answers;
   const unreadable = items.filter((item) => !isAnswer(item));
-  return { answers: items.filter(isAnswer), unreadable, otherFields };
+  return { answers: items.filter(isAnswer), deletions, unreadable, otherFields };
+}
+
+function areDeletions(value: unknown): value is readonly Deletion[] {
+  const isList = (list: unknown) => Array.isArray(list) && list.every(isAnswer);
+  const isDeletion = (one: Json) => {
+    const { answers, copies, name } = getFields(one);
+    return isList(answers) && isList(copies) && typeof name === 'string';
+  };
+  return Array.isArray(value) && value.every(isDeletion);
 }
 
 function isAnswer(item: unknown): item is StudentAnswer {

@@ -33,6 +33,7 @@ import {
   type PendingRequest,
 } from './client.ts';
 import { applyCourseHiding, noteFollowedLink } from './course.ts';
+import { findLinkRefusal, findRefusal, withholdsAnswer } from './courses/withholding.ts';
 import {
   addNotices,
   beginRun,
@@ -88,6 +89,8 @@ export async function follow(hash: string): Promise<void> {
     explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
   const given = tryParseLink(link) ?? (await parseAfterLoading(link, visit));
   if (!given) return;
+  const refusal = given.ok && findLinkRefusal(hash, given.value);
+  if (refusal) return current.setState(showProblem(refusal));
   const parsed = place === 'explore' ? upgradeLink(given) : given;
   if (parsed !== given) awaited = { hash: link, notices: [SEARCHED_TODAY] };
   const open = (lessons: readonly LessonCard[], signal = visit) =>
@@ -200,7 +203,8 @@ async function followLink(
   const latest = { spec: link.spec, history: NO_HISTORY };
   if (link.view.ask) skipsQuestions.set(false);
   const hasQuestion = place === 'lab' && parsed.ok && needsQuestion(parsed.value);
-  const asks = hasQuestion && (link.view.stage !== undefined || !skipsQuestions.isSet());
+  const skips = skipsQuestions.isSet() && !withholdsAnswer(link.spec);
+  const asks = hasQuestion && (link.view.stage !== undefined || !skips);
   // Only a link that names its seed or its fingerprint can be from an earlier release.
   const namesRun =
     parsed.ok &&
@@ -343,8 +347,11 @@ export async function request(
 ): Promise<void> {
   cancelRequests();
   dismissPageError();
-  current.setState(beginRun(latest));
   const { spec } = latest;
+  // A link from elsewhere opens its run, and a later answer then gets a flag.
+  const refusal = context.hash === '' && !context.isIntroduction && findRefusal(spec);
+  if (refusal) return current.setState(showProblem(refusal));
+  current.setState(beginRun(latest));
   const pending = context.isIntroduction
     ? requestIntroduction(spec.scenario)
     : requestRun(spec, context.asks, latest.mayGoOn);

@@ -4,10 +4,10 @@
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { writeLink, type LinkView } from '../../../sim-core/spec/link.ts';
+import { withoutEdits } from '../../../sim-core/spec/spec.ts';
 import { player } from '../../session/player.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../model/run/open-run.ts';
-import { hasStory } from '../../model/run/race.ts';
 import { getStudentsLinks, linkToCode } from '../../model/run/students-links.ts';
 import { useSize } from '../../ui/page/use-size.ts';
 import { Choice } from './Choice.tsx';
@@ -17,6 +17,7 @@ import { toFullUrl, buildLink } from '../../session/build-link.ts';
 import { getInset } from '../../timeline/insets/inset.ts';
 import styles from './share.module.css';
 import { LocalAddress } from './LocalAddress.tsx';
+import { useQuestionSpec } from './use-question-spec.ts';
 
 /**
  * Frame sizes in CSS pixels. `both` is the height for two compared runs, which are stacked.
@@ -52,7 +53,7 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
   const labels = { ...START_LABELS, here: step === null ? START_LABELS.here : `At step ${step}` };
   const { asking: _, ...plainStarts } = labels;
   const starts =
-    hasStory(run.lesson) || run.lesson.hasQuestion ? labels : (plainStarts as typeof labels);
+    useQuestionSpec(run) || run.lesson.hasQuestion ? labels : (plainStarts as typeof labels);
   const title = `Lightcone: ${run.title}`;
   return (
     <>
@@ -64,7 +65,11 @@ export function EmbedTab({ run }: { readonly run: OpenRun }) {
       <CopyField
         name="Embed"
         text={buildSnippet(src, title, size === 'fill' ? null : dimensions)}
-        hint="For slides, web pages and courses."
+        hint={
+          start === 'asking' && run.spec.interventions.length > 0
+            ? 'The question is about the run without your edits.'
+            : 'For slides, web pages and courses.'
+        }
         rows={4}
       />
       <LocalAddress />
@@ -103,13 +108,12 @@ function buildEmbedHash(
   const themed = theme === 'auto' ? unfixed : { ...from, theme };
   const students = start === 'asking' && run.lesson.hasQuestion && getStudentsLinks(run.lesson);
   if (students && students.ok) return linkToCode(students.value.code, themed);
+  // An edited run has no question.
+  if (start === 'asking') return writeLink({ spec: withoutEdits(link.spec), view: themed });
   return writeLink({ ...link, view: themed });
 }
 
-/**
- * View fields that start an embed with its question. An edited run has no question, so it is shown
- * directly.
- */
+/** View fields that start an embed with its question. */
 const ASKING: LinkView = { embed: true, ask: true };
 
 interface Dimensions {

@@ -6,7 +6,6 @@ import { getMaxLinkLength } from '../../../sim-core/spec/link-fields.ts';
 import { current } from '../../session/current.ts';
 import { player } from '../../session/player.ts';
 import { hasSpec, type OpenRun, type OpenRecording } from '../../model/run/open-run.ts';
-import { hasStory } from '../../model/run/race.ts';
 import { CopyField } from './CopyField.tsx';
 import { EmbedTab } from './EmbedTab.tsx';
 import { toFullUrl, buildHash } from '../../session/build-link.ts';
@@ -16,6 +15,7 @@ import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { load } from '../../ui/page/loads.ts';
 import styles from './share.module.css';
 import { LocalRunAddress } from './LocalAddress.tsx';
+import { useQuestionSpec } from './use-question-spec.ts';
 
 const ExportTab = lazy(load(() => import('./ExportTab.tsx')));
 
@@ -78,6 +78,7 @@ function LinkTab({ run }: RunTabProps) {
   const link = toFullUrl(buildHash(run, player.getState()));
   // The link to a lesson's stage names the question's run, and another run may be on the screen.
   const replayed = current.getState().asking ? toFullUrl(writeRunLink(run)) : link;
+  const asked = useQuestionSpec(run);
   return (
     <>
       <CopyField
@@ -91,10 +92,10 @@ function LinkTab({ run }: RunTabProps) {
           This link is too long to open. Remove some edits.
         </p>
       )}
-      {run.spec.interventions.length === 0 && hasStory(run.lesson) && (
+      {run.spec.interventions.length === 0 && asked && (
         <CopyField
           name="Question"
-          text={toFullUrl(writeLink({ spec: run.spec, view: { ask: true } }))}
+          text={toFullUrl(writeLink({ spec: asked, view: { ask: true } }))}
           hint="The same run, but the reader first predicts its outcome."
         />
       )}

@@ -9,6 +9,8 @@ import { describeNextStop } from '../story/next-stop.ts';
 import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { findFix } from '../../model/run/race.ts';
+import { getVariantSpec } from '../../model/run/stage.ts';
+import { findRefusal } from '../../session/courses/withholding.ts';
 import { getViewEnd } from '../../model/axis/view.ts';
 import { stopComparing } from '../../session/compare/comparison.ts';
 import { canPresent, listStopsAfter } from '../../session/courses/presented-stops.ts';
@@ -120,7 +122,7 @@ function findClosingSlide(run: OpenRun, state: SlideState, by: -1 | 1): string |
 
 /** A run that is shown as the fix leads to no further fix, whichever variant it has. */
 function findUnseenFix(run: OpenRun, { fixes }: SlideState): ReturnType<typeof findFix> {
-  return fixes ? null : findFix(run);
+  return fixes || findRefusal(getVariantSpec(run)) ? null : findFix(run);
 }
 
 function listTextSlides(run: OpenRun, state: SlideState): readonly TextSlide[] {

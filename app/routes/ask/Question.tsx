@@ -8,7 +8,9 @@ import { CONFIDENCE_LEVELS } from '../../../sim-core/teaching/answer.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
-import { hasPredicted, notebook } from '../../session/notebook.ts';
+import { course } from '../../session/course.ts';
+import { withholdsAnswer } from '../../session/courses/withholding.ts';
+import { notebook } from '../../session/notebook.ts';
 import { buildIntroductionHash } from '../../session/build-link.ts';
 import { step } from '../../session/navigate.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -16,9 +18,9 @@ import styles from './question.module.css';
 import { EndPresenting } from './EndPresenting.tsx';
 import { ADVANCE_KEYS, useStageKeys } from './keys.ts';
 import { playOrReplay } from './Replay.tsx';
-import { showAnswer } from './stages.ts';
 import type { StageProps } from './PredictionView.tsx';
-import { chooseAt, chosen, submitAnswer, toggleConfidence, toLessonRun } from './choosing.ts';
+import { chooseAt, chosen, findFirstChoice, skipQuestion } from './choosing.ts';
+import { submitAnswer, toggleConfidence } from './choosing.ts';
 
 export function Question({ asking, mode }: Omit<StageProps, 'run'>) {
   const { question, whole } = asking;
@@ -114,8 +116,8 @@ function Choices({ asking, labelledBy }: ChoicesProps) {
 
 function Submission({ asking }: { readonly asking: QuestionState }) {
   const { picked, sure } = useStore(chosen);
-  const run = toLessonRun(asking.whole.spec);
-  const isRepeat = useStore(notebook, (notes) => run !== null && hasPredicted(notes, run));
+  const isWithheld = useWithheld(asking);
+  const isRepeat = useStore(notebook, () => findFirstChoice(asking) !== null);
   return (
     <>
       <Button look="primary" disabled={picked.length === 0} onClick={() => submitAnswer(asking)}>
@@ -135,24 +137,39 @@ function Submission({ asking }: { readonly asking: QuestionState }) {
         ))}
       </div>
       {isRepeat && <small>You have already answered. Your first answer counts.</small>}
-      <Button look="link" onClick={() => showAnswer(asking)}>
-        Show me
-      </Button>
+      {isWithheld ? (
+        <small>Check records your answer. Only the first Check counts.</small>
+      ) : (
+        <Button look="link" onClick={() => skipQuestion(asking)}>
+          Show me
+        </Button>
+      )}
     </>
   );
 }
 
 /** Presenter controls for an audience that votes by a show of hands. */
 function ShowOfHands({ asking }: { readonly asking: QuestionState }) {
+  const isWithheld = useWithheld(asking);
+  const isBlank = useStore(chosen, ({ picked }) => picked.length === 0);
   return (
     <>
       <p>
-        <strong>Show of hands.</strong>
+        {isWithheld ? (
+          'This is the students’ copy of the course, so it records an answer first.'
+        ) : (
+          <strong>Show of hands.</strong>
+        )}
       </p>
-      <Button look="primary" onClick={() => submitAnswer(asking)}>
+      <Button look="primary" disabled={isWithheld && isBlank} onClick={() => submitAnswer(asking)}>
         Continue
       </Button>
       <EndPresenting />
     </>
   );
+}
+
+function useWithheld({ whole }: QuestionState): boolean {
+  useStore(course);
+  return useStore(notebook, () => withholdsAnswer(whole.spec));
 }

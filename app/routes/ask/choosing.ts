@@ -1,7 +1,13 @@
 /** Selected choices, and their submission as the user's answer. */
-import { listPicked, toConfidenceFields } from '../../../sim-core/teaching/answer.ts';
+import {
+  getConfidence,
+  listPicked,
+  toConfidenceFields,
+  toLessonAnswer,
+} from '../../../sim-core/teaching/answer.ts';
 import type {
   Confidence,
+  Flagged,
   LessonAnswer,
   ProtocolAnswer,
 } from '../../../sim-core/teaching/answer.ts';
@@ -9,11 +15,16 @@ import { listOffered } from '../../../sim-core/teaching/choices.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { GivenChoice, QuestionState } from '../../model/run/question-state.ts';
 import { current } from '../../session/current.ts';
-import { notePrediction, noteRateGuess, type LessonRun } from '../../session/notebook.ts';
+import { findPrediction, notebook, notePrediction } from '../../session/notebook.ts';
+import { noteRateGuess, type LessonRun } from '../../session/notebook.ts';
+import { presenting } from '../../session/presenting.ts';
 import { isPreviewOf } from '../../session/protocol/preview.ts';
 import { createStore } from '../../ui/page/state.ts';
 import { showAnswer } from './stages.ts';
-import { findAnswerName } from '../../session/course-answers.ts';
+import { course } from '../../session/course.ts';
+import { findAskingStop, findStopAnswer, getOrigin } from '../../session/course-answers.ts';
+import { flagIfShown, getRunTopic } from '../../session/courses/shown-answers.ts';
+import { withholdsAnswer } from '../../session/courses/withholding.ts';
 
 export interface ChoiceState {
   /** Indices of the selected choices. A prediction has at most one. */
@@ -43,20 +54,35 @@ export function toggleConfidence(level: Confidence): void {
 /** Records the selected choices and shows the answer. A show of hands selects and records none. */
 export function submitAnswer(asking: QuestionState): void {
   const { picked, sure } = chosen.getState();
-  if (picked.length === 0) return showAnswer(asking);
+  if (picked.length === 0) return skipQuestion(asking);
   const given = { picked, sure };
-  const answer = toLessonAnswer(asking, given);
-  const earlier = answer && notePrediction(answer);
-  showAnswer({
-    ...asking,
-    given: earlier ? { ...given, firstPicked: listPicked(earlier) } : given,
-  });
+  const answer = toAnswer(asking, given);
+  notebook.sync();
+  const first = findFirstChoice(asking);
+  if (answer && !first) notePrediction({ ...answer, ...findFlag(asking.whole.spec) });
+  showAnswer({ ...asking, given: first ? { ...given, firstPicked: first.picked } : given });
+}
+
+/** Shows the answer without a prediction, unless a course withholds it. */
+export function skipQuestion(asking: QuestionState): void {
+  if (!withholdsAnswer(asking.whole.spec)) showAnswer(asking);
+}
+
+/** Returns the stored answer that counts for the question, or null. */
+export function findFirstChoice({ whole, question }: QuestionState): ChoiceState | null {
+  const { answers } = notebook.getState();
+  const [run, stop] = [toLessonRun(whole.spec), findAskingStop(whole.spec)];
+  const stored = run && (stop ? findStopAnswer(stop, answers) : findPrediction(answers, run));
+  if (!stored) return null;
+  const texts = question.choices.map(({ text }) => text);
+  const picked = listPicked('lesson' in stored ? stored : toLessonAnswer(stored, texts));
+  return { picked, sure: getConfidence(stored) };
 }
 
 /** Records the user's guess of how many of 100 runs have this outcome. */
 export function guessRate(often: number): void {
   const { asking } = current.getState();
-  const answer = asking?.given && toLessonAnswer(asking, asking.given);
+  const answer = asking?.given && toAnswer(asking, asking.given);
   if (answer) noteRateGuess(answer, often);
 }
 
@@ -64,14 +90,20 @@ export function guessRate(often: number): void {
  * An answer to a lesson with code is stored under the name of its course's step. Returns null if
  * there is no such step, or in a preview.
  */
-export function toLessonRun(spec: RunSpec): LessonRun | null {
+function toLessonRun(spec: RunSpec): LessonRun | null {
   const { scenario: lesson, code, variant, seed, parameters } = spec;
-  if (code === undefined) return { lesson, variant, seed, parameters };
-  const protocol = isPreviewOf(code) ? null : findAnswerName(spec);
-  return protocol === null ? null : { protocol, variant, seed, parameters };
+  const stop = findAskingStop(spec);
+  if (code === undefined) return { lesson, variant, seed, parameters, ...getOrigin(stop) };
+  const protocol = isPreviewOf(code) ? undefined : stop?.name;
+  return protocol === undefined ? null : { protocol, variant, seed, parameters };
 }
 
-function toLessonAnswer(
+function findFlag(spec: RunSpec): Flagged {
+  const [{ open }, stop] = [course.getState(), findAskingStop(spec)];
+  return open && stop ? flagIfShown(getRunTopic(spec), { course: open.id, stop: stop.href }) : {};
+}
+
+function toAnswer(
   { whole, question }: QuestionState,
   given: GivenChoice,
 ): LessonAnswer | ProtocolAnswer | null {
@@ -89,7 +121,19 @@ function toLessonAnswer(
   };
 }
 
-// Clear the selection when the question changes.
+/** A question opens with the user's own answer, except in front of an audience. */
+function resetChoice(): void {
+  const { asking, embed } = current.getState();
+  const isProjected = presenting.getState().on && !embed;
+  chosen.setState((asking && !isProjected && findFirstChoice(asking)) || NOTHING_CHOSEN);
+}
+
 current.subscribe((now, before) => {
-  if (now.asking?.question !== before.asking?.question) chosen.setState(NOTHING_CHOSEN);
+  if (now.asking?.question !== before.asking?.question) resetChoice();
 });
+presenting.subscribe((now, before) => {
+  const { asking } = current.getState();
+  if (now.on !== before.on && asking && findFirstChoice(asking)) resetChoice();
+});
+// This module may load after the first question.
+resetChoice();

@@ -1,10 +1,11 @@
 /** The ways out of a stage: on from its overview, and back from its first step. */
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { findFix } from '../../model/run/race.ts';
-import { getStage } from '../../model/run/stage.ts';
+import { getStage, getVariantSpec } from '../../model/run/stage.ts';
 import type { StepperMove } from '../../panels/stepper/StepperBar.tsx';
 import { describeNextStop } from '../../panels/story/next-stop.ts';
 import { findAssignmentLink } from '../../session/protocol/assignment-link.ts';
+import { findRefusal } from '../../session/courses/withholding.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
 import { findNextMove } from '../../panels/stepper/slides.ts';
 import { presenting } from '../../session/presenting.ts';
@@ -21,7 +22,7 @@ export function findOnwardMove(asking: QuestionState, mode: DisplayMode): Onward
   const stage = getStage(asking);
   if (stage === 'intro') return { label: 'Go to the question', go: () => showQuestion(asking) };
   const fix = stage === 'answer' ? findFix(asking.whole) : null;
-  if (fix) {
+  if (fix && !findRefusal(getVariantSpec(asking.whole))) {
     return {
       label: fix.variant || asking.whole.lesson.assignment ? 'See the fix' : 'Is there a fix?',
       go: () => showVariant(asking),

@@ -2,11 +2,30 @@
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import type { ChallengeAnswer } from '../../../sim-core/teaching/answer.ts';
 import type { ChallengeCard } from '../../../sim-core/teaching/challenge.ts';
-import type { Notebook } from '../../session/notebook.ts';
+import { findChallengeStop, getOrigin } from '../../session/course-answers.ts';
+import { flagIfShown, noteShown } from '../../session/courses/shown-answers.ts';
+import { isPrediction, noteAttempt, type Notebook } from '../../session/notebook.ts';
 
+/** Finds the best attempt, in any course or in practice. Of predictions, the first counts. */
 export function findAnswer({ answers }: Notebook, challenge: string): ChallengeAnswer | null {
-  const found = answers.find((answer) => 'challenge' in answer && answer.challenge === challenge);
-  return found && 'challenge' in found ? found : null;
+  const own = answers
+    .filter((one) => 'challenge' in one)
+    .filter((one) => one.challenge === challenge);
+  const [first = null] = own;
+  if (!first || isPrediction(first)) return first;
+  return own.reduce((best, one) => ((one.points ?? 0) > (best.points ?? 0) ? one : best));
+}
+
+/**
+ * Stores a graded attempt for the open course, or as practice. Grading shows a prediction's answer.
+ * @returns whether the attempt counts
+ */
+export function recordAttempt(attempt: ChallengeAnswer): boolean {
+  const stop = findChallengeStop(attempt.challenge);
+  const flag = stop && flagIfShown(attempt.challenge);
+  const counts = noteAttempt({ ...attempt, ...getOrigin(stop), ...flag });
+  if (isPrediction(attempt)) noteShown(attempt.challenge);
+  return counts;
 }
 
 /** Returns the points earned, or null if the challenge is not solved yet. */

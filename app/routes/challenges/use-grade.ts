@@ -3,9 +3,9 @@ import { useRef, useState } from 'react';
 import type { Attempt, ChallengeCard } from '../../../sim-core/teaching/challenge.ts';
 import { requestGrade, type PendingRequest } from '../../session/client.ts';
 import { reportRunFailure } from '../../session/current.ts';
-import { noteAttempt, notebook } from '../../session/notebook.ts';
+import { notebook } from '../../session/notebook.ts';
 import type { Grade } from '../../worker/messages.ts';
-import { findAnswer } from './progress.ts';
+import { findAnswer, recordAttempt } from './progress.ts';
 
 export interface Grading {
   /** Null before the first attempt and while an attempt is running. */
@@ -43,7 +43,7 @@ export function useGrade({ id }: Pick<ChallengeCard, 'id'>): Grading {
         if (!answer.ok) return setState({ ...IDLE, error: answer.error });
         setState({ ...IDLE, grade: answer.value });
         const { solved, points } = answer.value;
-        setIsFirst(noteAttempt(solved ? { ...attemptWithHints, points } : attemptWithHints));
+        setIsFirst(recordAttempt(solved ? { ...attemptWithHints, points } : attemptWithHints));
       })
       .catch(reportRunFailure);
   };

@@ -1,11 +1,13 @@
 /** Gallery card for one lesson, with a live thumbnail of its default run. */
-import { useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { STARTERS } from '../../../scenarios/cards.ts';
 import type { LessonCard, Level } from '../../../sim-core/lesson/lesson.ts';
 import { HoldsIcon } from '../../ui/controls/icons.tsx';
 import { FetchError, FETCH_ERROR_HINT } from '../../ui/page/loads.ts';
 import { skipsQuestions } from '../../session/asking.ts';
+import { noteShownRun } from '../../session/courses/watch-runs.ts';
+import { withholdsRun } from '../../session/courses/withholding.ts';
 import { hasPlayed, notebook } from '../../session/notebook.ts';
 import { formatClaimId } from '../../model/text/claim-text.ts';
 import { Miniature } from '../../timeline/thumbnail/Miniature.tsx';
@@ -66,13 +68,19 @@ export function StarterCard({ lesson }: { readonly lesson: LessonCard }) {
 }
 
 function useShowsOutcome({ id }: LessonCard): boolean {
-  return useStore(notebook, (notes) => skipsQuestions.isSet() || hasPlayed(notes, id));
+  return useStore(notebook, (notes) => {
+    const isKnown = skipsQuestions.isSet() || hasPlayed(notes, id);
+    return isKnown && !withholdsRun({ scenario: id, parameters: {}, interventions: [] });
+  });
 }
 
 export function Thumbnail({ lesson }: { readonly lesson: LessonCard }) {
   const box = useRef<HTMLDivElement>(null);
   const showsOutcome = useShowsOutcome(lesson);
   const { run, failure } = useFirstRun(lesson, box);
+  useEffect(() => {
+    if (run && showsOutcome) noteShownRun(run.spec);
+  }, [run, showsOutcome]);
   if (failure) return <p className={styles['failed']}>{describeFailure(failure)}</p>;
   return (
     <div className={styles['picture']} ref={box} aria-hidden="true">

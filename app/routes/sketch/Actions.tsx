@@ -1,10 +1,12 @@
 /** The buttons below a sketch's questions: Check, Another one and Go live. */
 import { LEVEL_NAMES, LEVELS, type Level } from '../../../sim-core/sketches/dice.ts';
+import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Segments } from '../../ui/controls/Segments.tsx';
 import { takeFocus } from '../../ui/page/take-focus.ts';
 import controls from '../../ui/style/controls.module.css';
 import type { CourseSketch } from './course/use-course-sketch.ts';
+import { sketchDrafts } from './drafts.ts';
 import { GoLive } from './GoLive.tsx';
 import { linkToAnother, openLink } from './navigation.ts';
 import styles from './questions.module.css';
@@ -16,7 +18,7 @@ export interface ActionsProps {
 }
 
 export function Actions({ exercise, course }: ActionsProps) {
-  const { link, sketch, isAsking, replies, marks, check } = exercise;
+  const { link, sketch, isAsking, replies, marks, check, restart } = exercise;
   const level = link.level ?? 1;
   const draw = (next: Level): void => openLink(linkToAnother(link, sketch.kind, next));
   return (
@@ -38,6 +40,7 @@ export function Actions({ exercise, course }: ActionsProps) {
         >{`${marks.right} of ${marks.cells.length} right`}</strong>
       )}
       <GoLive exercise={exercise} />
+      {marks && !course && <Button onClick={restart}>Try again</Button>}
       {course?.next && (
         <a className={controls[marks ? 'primary' : 'button']} href={course.next.href}>
           {isAsking ? 'Skip' : course.next.label}
@@ -63,6 +66,7 @@ export function Actions({ exercise, course }: ActionsProps) {
           />
         </>
       )}
+      {isAsking && <StorageNotice stored={sketchDrafts} subject="Your replies" />}
     </div>
   );
 }

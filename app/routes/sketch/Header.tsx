@@ -30,6 +30,10 @@ export function Header({ link, exercise, course }: HeaderProps) {
   const isValid = exercise?.sketch.text === link.text;
   const openKind = (kind: SketchKind): void =>
     openLink(link.ask ? linkToAnother(link, kind, link.level ?? 1) : { text: EXAMPLES[kind] });
+  const openMode = (mode: keyof typeof MODES): void => {
+    if (mode === 'practise') exercise?.restart();
+    changeLink({ ...link, ask: mode === 'practise', cell: undefined });
+  };
   return (
     <div>
       <header className={styles['header']}>
@@ -47,18 +51,20 @@ export function Header({ link, exercise, course }: HeaderProps) {
               name="Mode"
               words={MODES}
               value={link.ask ? 'practise' : 'edit'}
-              onChange={(mode) =>
-                changeLink({ ...link, ask: mode === 'practise', cell: undefined })
-              }
+              onChange={openMode}
             />
           </div>
         )}
         <div className={styles['tools']}>
           <ThemeSwitch />
-          <Button disabled={!isValid} onClick={() => setPresenting(link, true)}>
-            Present
-          </Button>
-          <ShareButton exercise={exercise} disabled={!isValid} />
+          {!course?.isWithheld && (
+            <>
+              <Button disabled={!isValid} onClick={() => setPresenting(link, true)}>
+                Present
+              </Button>
+              <ShareButton exercise={exercise} disabled={!isValid} />
+            </>
+          )}
         </div>
       </header>
       <Banners />

@@ -16,10 +16,12 @@ import { LocalAddress } from '../../panels/share/LocalAddress.tsx';
 import styles from '../../panels/share/share.module.css';
 import { ShareMethods } from '../../panels/share/ShareTabs.tsx';
 import { toFullUrl } from '../../session/build-link.ts';
+import { noteShown } from '../../session/courses/shown-answers.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useTheme } from '../../ui/controls/theme.ts';
 import { layOutSketch } from './figure/lay-out.ts';
 import { KIND_NAMES } from './kinds.ts';
+import { getSketchTopic } from './topic.ts';
 import type { Exercise } from './use-exercise.ts';
 import { printWorksheet } from './worksheet/print-worksheet.ts';
 
@@ -69,9 +71,14 @@ function LinkTab({ exercise }: TabProps) {
 const CONTENTS = { question: 'The question', answers: 'The answers' } as const;
 const THEMES = { light: 'Light', dark: 'Dark', paper: 'Paper' } as const;
 
-function useContent({ isAsking }: Exercise) {
+function useContent(exercise: Exercise) {
+  const { isAsking } = exercise;
   const [content, setContent] = useState<keyof typeof CONTENTS>(isAsking ? 'question' : 'answers');
-  const choice = <Choice name="Shows" words={CONTENTS} value={content} onChange={setContent} />;
+  const choose = (chosen: keyof typeof CONTENTS): void => {
+    if (chosen === 'answers') noteShown(getSketchTopic(exercise));
+    setContent(chosen);
+  };
+  const choice = <Choice name="Shows" words={CONTENTS} value={content} onChange={choose} />;
   return { showsAnswers: content === 'answers', choice };
 }
 

@@ -3,12 +3,12 @@ import { useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { readSketchLink, writeSketchLink } from '../../../sim-core/sketches/link.ts';
 import { toFullUrl } from '../../session/build-link.ts';
-import { presenting } from '../../session/presenting.ts';
+import { present, presenting } from '../../session/presenting.ts';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { Section } from '../../ui/failures/Section.tsx';
 import { Magnified } from '../lab/Magnified.tsx';
 import { Actions } from './Actions.tsx';
-import { useCourseSketch } from './course/use-course-sketch.ts';
+import { useCourseSketch, useOwnCourse } from './course/use-course-sketch.ts';
 import { Editor } from './Editor.tsx';
 import { Figure } from './Figure.tsx';
 import { Header } from './Header.tsx';
@@ -20,10 +20,18 @@ import { useExercise, useSolved } from './use-exercise.ts';
 
 export function Sketch({ query }: { readonly query: string }) {
   const given = useMemo(() => readSketchLink(query), [query]);
-  const link = useMemo(() => completeLink(given), [given]);
-  const course = useCourseSketch(link);
+  const named = useMemo(() => completeLink(given), [given]);
+  const course = useCourseSketch(named);
+  const isWithheld = course?.isWithheld === true;
+  const link = useMemo(() => (isWithheld ? { ...named, ask: true } : named), [named, isWithheld]);
+  useOwnCourse(link);
   const { solved, problem } = useSolved(link);
-  const isPresented = useStore(presenting, ({ on }) => on) && problem === null && !link.embed;
+  const canPresent = problem === null && !link.embed && !isWithheld;
+  const isPresented = useStore(presenting, ({ on }) => on) && canPresent;
+  useLayoutEffect(() => {
+    // The presentation would otherwise replace the marks after Check.
+    if (isWithheld) present(false);
+  }, [isWithheld, query]);
   const exercise = useExercise(link, solved, course, isPresented);
   const question = link.ask ? link.text : null;
   useLayoutEffect(() => void scrollTo(0, 0), [question]);

@@ -1,5 +1,6 @@
 /** The state of the screen: the sketch, its key, and the student's replies. */
 import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { listCells } from '../../../sim-core/sketches/answer-key.ts';
 import type { Cell } from '../../../sim-core/sketches/answer-key.ts';
 import { solveConcurrent } from '../../../sim-core/sketches/diagram/solve.ts';
@@ -7,9 +8,13 @@ import { markByEither, markReplies } from '../../../sim-core/sketches/mark.ts';
 import type { MarkedSketch, Replies, Reply } from '../../../sim-core/sketches/mark.ts';
 import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
 import { solveText, type SolvedSketch } from '../../../sim-core/sketches/solve-text.ts';
+import { flagIfShown, noteShown } from '../../session/courses/shown-answers.ts';
+import { notebook } from '../../session/notebook.ts';
 import type { CourseSketch } from './course/use-course-sketch.ts';
-import { readDraft, writeDraft } from './drafts.ts';
+import { checkDraft, deleteDraft, editReply, findDraft } from './drafts.ts';
+import { getTextSubject, sketchDrafts } from './drafts.ts';
 import { changeLink, type FullLink } from './navigation.ts';
+import { getSketchTopic } from './topic.ts';
 
 export interface Exercise extends SolvedSketch {
   readonly link: FullLink;
@@ -25,6 +30,8 @@ export interface Exercise extends SolvedSketch {
   choose(cell: string | undefined): void;
   reply(cell: string, reply: Reply | undefined): void;
   check(): void;
+  /** Clears the checked replies of a practice sketch. */
+  restart(): void;
 }
 
 /** While the text has a mistake, `solved` is the last text without one. */
@@ -45,33 +52,23 @@ export function useSolved({ text, reading }: FullLink): {
   return { solved: latest ?? kept, problem: read.ok ? null : read };
 }
 
-interface Attempt {
-  /** Identifies the exercise that the replies belong to. */
-  readonly subject: string;
-  readonly replies: Replies;
-  readonly isChecked: boolean;
-}
-
 export function useExercise(
   link: FullLink,
   solved: SolvedSketch | null,
   course: CourseSketch | null,
   isPresented: boolean,
 ): Exercise | null {
-  const subject = JSON.stringify([link.step, link.number, link.text]);
-  const [stored, store] = useState<Attempt | null>(null);
-  // Practise asks afresh after Edit.
-  if (stored && !link.ask) store(null);
-  const attempt =
-    stored?.subject === subject
-      ? stored
-      : { subject, replies: readDraft(subject), isChecked: false };
+  const subject = course?.subject ?? getTextSubject(link.text);
+  const draft = findDraft(useStore(sketchDrafts), subject);
   const chosen = useMemo(() => solved && findCell(solved, link.cell), [solved, link.cell]);
-  if (!solved) return null;
-  const replies = course?.replies ?? attempt.replies;
   const isPractised = link.ask === true && !isPresented;
-  const isChecked = isPractised && (attempt.isChecked || Boolean(course?.replies));
+  const isChecked = isPractised && (course ? course.replies !== null : draft.isChecked);
   const isAsking = isPresented ? chosen === null : isPractised && !isChecked;
+  useEffect(() => {
+    if (solved && !isAsking) noteShown(getSketchTopic(solved));
+  }, [solved, isAsking]);
+  if (!solved) return null;
+  const replies = course?.replies ?? pickAsked(draft.replies, solved);
   const formerKey = course?.isFormerAnswer ? solved.formerKey : null;
   const choose = (cell: string | undefined): void => changeLink({ ...link, cell });
   return {
@@ -83,19 +80,21 @@ export function useExercise(
     marks: isChecked ? markByEither(solved.key, formerKey, replies) : null,
     chosen: isAsking ? null : chosen,
     choose,
-    reply(cell, reply) {
-      const { [cell]: _, ...others } = replies;
-      const changed = reply === undefined ? others : { ...others, [cell]: reply };
-      store({ ...attempt, replies: changed });
-      writeDraft(subject, changed);
-    },
+    reply: (cell, reply) => editReply(subject, cell, replies[cell], reply),
     check() {
-      store({ ...attempt, isChecked: true });
-      course?.save(replies);
-      writeDraft(subject, null);
+      course?.save(replies, flagIfShown(getSketchTopic(solved)));
+      if (!course) checkDraft(subject);
+      else if (notebook.status.getState().problem === null) deleteDraft(subject);
       choose(markReplies(solved.key, replies).cells.find(({ isRight }) => !isRight)?.cell.id);
     },
+    restart: () => draft.isChecked && deleteDraft(subject),
   };
+}
+
+/** The lecturer may have changed a step's questions since the replies were typed. */
+function pickAsked(replies: Replies, { key }: SolvedSketch): Replies {
+  const asked = new Set(listCells(key).map(({ id }) => id));
+  return Object.fromEntries(Object.entries(replies).filter(([cell]) => asked.has(cell)));
 }
 
 /** A click on a diagram may choose an event that no question is about. */

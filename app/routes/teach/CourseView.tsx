@@ -1,6 +1,7 @@
 /** Course page. Lists the steps, marks the answered ones and links to the next. */
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { COURSES } from '../../../scenarios/courses/all.ts';
 import type { Reading } from '../../../sim-core/lesson/lesson.ts';
 import {
   isView,
@@ -12,6 +13,8 @@ import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { enterCourse } from '../../session/courses/enter-course.ts';
 import { openedViews } from '../../session/courses/opened-views.ts';
 import { getStepTarget } from '../../session/courses/targets.ts';
+import { isLecturersCopy, withholdsCopy } from '../../session/courses/withholding.ts';
+import { notebook } from '../../session/notebook.ts';
 import { course, leaveCourse } from '../../session/course.ts';
 import { linkToCourseStep } from '../../session/next-lesson.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -34,13 +37,18 @@ export interface CourseViewProps {
   readonly pack: Pack;
   /** Index among the numbered steps of the one that the URL names. May not match any step. */
   readonly step: number;
+  /** True if the URL names the section “Hand in”. */
+  readonly showsHandIn: boolean;
 }
 
-export function CourseView({ pack, step }: CourseViewProps) {
+export function CourseView({ pack, step, showsHandIn }: CourseViewProps) {
   const answers = useWork([pack]);
   const opened = useStore(openedViews);
   // Viewing a course enters it, so that its lessons link to the next step.
   useEffect(() => enterCourse(pack), [pack]);
+  useEffect(() => {
+    if (showsHandIn) document.getElementById('hand-in')?.scrollIntoView({ block: 'center' });
+  }, [showsHandIn]);
   const available = getAvailableSteps(pack);
   const isDone = (one: Step) => isAnswered(one, pack, answers) || isOpened(one, pack, opened);
   const done = available.filter(isDone).length;
@@ -232,8 +240,9 @@ function StatusMark({ step, isDone, isNext }: Pick<StepProps, 'step' | 'isDone' 
 
 function CourseActions({ pack }: { readonly pack: Pack }) {
   const isOpen = useStore(course, ({ open }) => open?.id === pack.id);
-  // Only the author's copy of a course has the solutions.
-  const isMine = pack.solutions !== undefined;
+  const isMine = isLecturersCopy(pack);
+  const { answers } = useStore(notebook);
+  const isWithheld = withholdsCopy(pack, answers, COURSES.includes(pack));
   const copy = () => {
     const title = `${pack.title} (copy)`;
     switchDraft(isMine ? packToDraft(pack, pack.id) : packToDraft({ ...pack, title }));
@@ -241,7 +250,9 @@ function CourseActions({ pack }: { readonly pack: Pack }) {
   };
   return (
     <p className={styles['ways']}>
-      <Button onClick={copy}>{isMine ? 'Edit this course' : 'Copy and edit'}</Button>
+      {!isWithheld && (
+        <Button onClick={copy}>{isMine ? 'Edit this course' : 'Copy and edit'}</Button>
+      )}
       <a href={`#/teach?course=${pack.id}&grade`} className={controls['button']}>
         Grade a class
       </a>

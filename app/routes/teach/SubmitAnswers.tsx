@@ -15,17 +15,13 @@ import { MAX_PACKED_LENGTH } from '../../../sim-core/teaching/packed-text.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { currentTime, saveAnswers, createSubmission } from '../../panels/notices/save-answers.ts';
 import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
-import {
-  mergeAnswers,
-  notebook,
-  noteName,
-  studentName,
-  updateAnswers,
-} from '../../session/notebook.ts';
+import { notebook, noteName, studentName } from '../../session/notebook.ts';
 import { CopyField } from '../../panels/share/CopyField.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import { findUnsavedCode, useWork } from './code/work.ts';
 import { listPacks, packs } from '../../session/courses/packs.ts';
+import { DeleteAnswers } from './DeleteAnswers.tsx';
+import { UncheckedSketches } from './sketches/UncheckedSketches.tsx';
 import { getCourseAnswers } from './progress.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './parts/teach.module.css';
@@ -47,7 +43,7 @@ export function SubmitAnswers({ pack }: SubmitAnswersProps) {
   const unsavedCode = findUnsavedCode(mine);
   const where = isSaved && isNameSaved && !unsavedCode ? ', stored only on this device' : '';
   return (
-    <section aria-labelledby={`${id}-title`} className={styles['hand-in']}>
+    <section id="hand-in" aria-labelledby={`${id}-title`} className={styles['hand-in']}>
       <h2 id={`${id}-title`}>Hand in</h2>
       <StorageNotice stored={notebook} subject="Your answers" />
       {isSaved && <StorageNotice stored={studentName} subject="Your name" />}
@@ -59,6 +55,7 @@ export function SubmitAnswers({ pack }: SubmitAnswersProps) {
             'it will not be submitted.'}
         </p>
       )}
+      {pack && <UncheckedSketches pack={pack} />}
       {mine.length === 0 ? (
         <p className={styles['soft']}>
           You have no answers here yet. To continue from a file that you saved, drop it onto this
@@ -83,7 +80,7 @@ export function SubmitAnswers({ pack }: SubmitAnswersProps) {
           <SubmitOptions handed={createSubmission(name, mine, pack?.id)} />
         </>
       )}
-      <DeleteAnswers answers={answers} hasCode={work.length > answers.length} />
+      <DeleteAnswers pack={pack} hasCode={work.length > answers.length} />
     </section>
   );
 }
@@ -117,48 +114,5 @@ function SubmitOptions({ handed }: { readonly handed: StudentAnswers }) {
         <p className={styles['soft']}>These answers are too large for a link. Submit the file.</p>
       )}
     </>
-  );
-}
-
-const NO_BACKUP = { answers: [] as readonly StudentAnswer[], name: '' };
-
-interface DeleteAnswersProps {
-  readonly answers: readonly StudentAnswer[];
-  readonly hasCode: boolean;
-}
-
-/** Deletes all answers, for use on a shared device. Code stays, because it takes long to write. */
-function DeleteAnswers({ answers, hasCode }: DeleteAnswersProps) {
-  const [deleted, setDeleted] = useState(NO_BACKUP);
-  const deleteAll = () => {
-    notebook.sync();
-    studentName.sync();
-    setDeleted({ answers: notebook.getState().answers, name: studentName.getState() });
-    updateAnswers(() => []);
-    studentName.update(() => '');
-  };
-  const undo = () => {
-    updateAnswers((stored) => mergeAnswers([], stored, deleted.answers));
-    studentName.update((stored) => stored || deleted.name);
-    setDeleted(NO_BACKUP);
-  };
-  return (
-    <p role="status" className={styles['undo']}>
-      {answers.length > 0 && (
-        <Button look="link" onClick={deleteAll}>
-          Delete all my answers
-        </Button>
-      )}
-      {answers.length === 0 && deleted.answers.length > 0 && (
-        <>
-          {count(deleted.answers.length, 'answer')} deleted. <Button onClick={undo}>Undo</Button>
-        </>
-      )}
-      {hasCode && answers.length + deleted.answers.length > 0 && (
-        <span className={styles['soft']}>
-          {' Your code is not deleted. “Start again” resets it on an assignment’s page.'}
-        </span>
-      )}
-    </p>
   );
 }

@@ -78,7 +78,10 @@ function TeachRoute({ query }: TeachProps) {
       </>
     );
   }
-  if (pack) return <CourseView key={pack.id} pack={pack} step={Number(fields.get('step')) - 1} />;
+  if (pack) {
+    const step = Number(fields.get('step')) - 1;
+    return <CourseView key={pack.id} pack={pack} step={step} showsHandIn={fields.has('hand-in')} />;
+  }
   return (
     <Courses
       error={id === null ? null : 'That course is not on this device. Open its file or link again.'}

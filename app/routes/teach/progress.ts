@@ -4,6 +4,7 @@ import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import { fullName, isView, type Pack, type Step } from '../../../sim-core/teaching/pack.ts';
 import { listSketchLinks } from '../../../sim-core/teaching/sketch-step.ts';
 import { toViewKey } from '../../session/courses/opened-views.ts';
+import type { Deletion } from '../../session/notebook.ts';
 import { getStepTarget } from '../../session/courses/targets.ts';
 import {
   findChallengeAnswer,
@@ -45,6 +46,36 @@ export function getCourseAnswers(
 ): readonly StudentAnswer[] {
   const courseAnswers = new Set(pack.steps.flatMap((step) => listAnswers(step, pack, answers)));
   return answers.filter((answer) => courseAnswers.has(answer));
+}
+
+/**
+ * Chooses the answers that leave a course, or with null the practice answers. An answer of a
+ * release up to 0.4.0 names no course, so each other course in which it counts keeps a copy.
+ */
+export function chooseDeleted(
+  pack: Pack | null,
+  known: readonly Pack[],
+  stored: readonly StudentAnswer[],
+): Pick<Deletion, 'answers' | 'copies'> {
+  const counted = pack ? getCourseAnswers(pack, stored) : [];
+  const answers = stored.filter((answer) => {
+    const course = getCourseId(answer);
+    return course === (pack?.id ?? null) || (course === null && counted.includes(answer));
+  });
+  const copies = known.flatMap((other) => {
+    if (other.id === pack?.id) return [];
+    const shared = getCourseAnswers(other, stored).filter((one) => answers.includes(one));
+    return shared.map((answer) => ({ ...answer, course: other.id }));
+  });
+  return { answers, copies };
+}
+
+function getCourseId(answer: StudentAnswer): string | null {
+  if ('lesson' in answer || 'challenge' in answer) return answer.course ?? null;
+  if ('assignment' in answer) return null;
+  const name =
+    'sketch' in answer ? answer.sketch : 'protocol' in answer ? answer.protocol : answer.question;
+  return name.slice(0, name.indexOf('/'));
 }
 
 /** Returns an item for each answer that the step needs, which is null if that answer is missing. */

@@ -8,8 +8,10 @@ import type { StudentAnswers } from '../../../sim-core/teaching/submission.ts';
 import { canonical } from '../../../sim-core/base/json.ts';
 import {
   findAnswer,
+  findDeleted,
   isPrediction,
   mergeAnswers,
+  notebook,
   studentName,
   updateAnswers,
 } from '../../session/notebook.ts';
@@ -49,7 +51,8 @@ export function restoreAnswers(
   };
   let added = 0;
   edit((stored) => {
-    const merged = answers.filter((one) => !('assignment' in one)).reduce(addAnswer, stored);
+    const given = answers.filter((one) => !('assignment' in one));
+    const merged = given.map(flagIfChanged).reduce(addAnswer, stored);
     added = merged.length - stored.length;
     return merged;
   });
@@ -90,7 +93,7 @@ function restoreCode({ assignment, source }: CodeAnswer, starters: Starters): ((
 }
 
 /**
- * True if the question has a different stored answer, ignoring points, the guessed rate (`often`)
+ * True if the question has a different stored answer, ignoring points, a flag, the guessed rate (`often`)
  * and `isSureChosen`, which earlier releases drop.
  */
 export function hasConflict(stored: Answers, answer: StudentAnswer): boolean {
@@ -105,8 +108,16 @@ export function hasConflict(stored: Answers, answer: StudentAnswer): boolean {
       often: undefined,
       texts: undefined,
       isSureChosen: undefined,
+      flag: undefined,
     });
   return other !== null && content(other) !== content(answer);
+}
+
+/** A file may bring back what was deleted. Another answer in its place is a repeated one. */
+function flagIfChanged(answer: StudentAnswer): StudentAnswer {
+  const deleted = findDeleted(notebook.getState().deletions, answer);
+  const isChanged = deleted && hasConflict([deleted], answer);
+  return isChanged ? { ...answer, flag: 'repeated' } : answer;
 }
 
 function addAnswer(stored: Answers, answer: StudentAnswer): Answers {

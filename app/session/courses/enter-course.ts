@@ -3,17 +3,26 @@ import { PROTOCOL_ID } from '../../../sim-core/spec/protocol-link.ts';
 import { fullName, isView, listNumberedSteps } from '../../../sim-core/teaching/pack.ts';
 import type { Pack, Step } from '../../../sim-core/teaching/pack.ts';
 import { listSketchLinks } from '../../../sim-core/teaching/sketch-step.ts';
+import { getStepId, isBuiltInStep } from '../../../sim-core/teaching/step-id.ts';
 import { setOpenCourse, type CourseStop } from '../course.ts';
+import { findPack, packs } from './packs.ts';
 import { getStepTarget } from './targets.ts';
+import { isLecturersCopy } from './withholding.ts';
 
 export function enterCourse(pack: Pack): void {
   const stops = pack.steps.flatMap((step) => toStop(pack, step) ?? []);
-  setOpenCourse({ id: pack.id, title: pack.title, stops });
+  const { id, title } = pack;
+  setOpenCourse({ id, title, stops, ...(isLecturersCopy(pack) && { isLecturers: true }) });
+}
+
+export function enterStoredCourse(id: string): void {
+  const pack = findPack(id, packs.getState().opened);
+  if (pack) enterCourse(pack);
 }
 
 /** Returns null for a heading, and for a step that this version cannot open. */
 function toStop(pack: Pack, step: Step): CourseStop | null {
-  const plain = { lesson: null, hide: [] };
+  const plain = { lesson: null, hide: [], ...(isBuiltInStep(step) && { id: getStepId(step) }) };
   if ('question' in step) {
     const number = listNumberedSteps(pack).indexOf(step) + 1;
     return { ...plain, title: step.ask, href: `#/teach?course=${pack.id}&step=${number}` };

@@ -1,12 +1,14 @@
 /** A sketch as a step of the open course: its position, its neighbours and its stored answer. */
 import { stampReading, type SketchLink } from '../../../../sim-core/sketches/link.ts';
 import type { Replies } from '../../../../sim-core/sketches/mark.ts';
-import type { SketchAnswer, StudentAnswer } from '../../../../sim-core/teaching/answer.ts';
+import type { Flagged, SketchAnswer, StudentAnswer } from '../../../../sim-core/teaching/answer.ts';
 import { writeSketchStepLink } from '../../../../sim-core/teaching/sketch-step.ts';
 import { MAX_REPLY_LENGTH } from '../../../../sim-core/teaching/submission.ts';
 import { findNextLink, type NextLink } from '../../../panels/story/next-stop.ts';
 import type { Course, CourseStop } from '../../../session/course.ts';
-import { findAnswer, updateAnswers } from '../../../session/notebook.ts';
+import { withholdsSketch } from '../../../session/courses/withholding.ts';
+import { findAnswer, giveAnswers } from '../../../session/notebook.ts';
+import { getStepSubject } from '../drafts.ts';
 
 export interface CourseSketch {
   readonly title: string;
@@ -14,7 +16,11 @@ export interface CourseSketch {
   readonly replies: Replies | null;
   /** True if that answer may come from 0.4.0. */
   readonly isFormerAnswer: boolean;
-  save(replies: Replies): void;
+  /** True while the course keeps the sketch's answers from the student. */
+  readonly isWithheld: boolean;
+  /** The subject of the replies that are not checked yet. */
+  readonly subject: string;
+  save(replies: Replies, flag: Flagged): void;
   readonly next: NextLink | null;
   readonly previous: string | null;
 }
@@ -42,7 +48,9 @@ export function findCourseSketch(
     title: sketches.length > 1 ? `${stop.title}: ${number} of ${sketches.length}` : stop.title,
     replies: stored?.text === text ? stored.replies : null,
     isFormerAnswer: stored?.text === text && !stored.reading,
-    save: (replies) => noteSketch({ ...blank, replies: clipReplies(replies) }),
+    isWithheld: withholdsSketch(open, stored?.text === text),
+    subject: getStepSubject(step, number),
+    save: (replies, flag) => noteSketch({ ...blank, replies: clipReplies(replies), ...flag }),
     next: following ? { href: following, label: 'Next sketch' } : findNextLink(open, stop),
     previous: sketches[number - 2] ?? before?.sketches?.at(-1) ?? before?.href ?? null,
   };
@@ -50,7 +58,7 @@ export function findCourseSketch(
 
 /** The first answer to a text counts. If the teacher has changed the text, it is a new question. */
 function noteSketch(answer: SketchAnswer): void {
-  updateAnswers((answers) => {
+  giveAnswers((answers) => {
     const earlier = findAnswer(answers, answer);
     if (earlier?.text === answer.text) return answers;
     return [...answers.filter((other) => other !== earlier), answer];

@@ -2,14 +2,23 @@
 import { createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { solveText } from '../../../../sim-core/sketches/solve-text.ts';
 import { readPaperPalette } from '../../../panels/share/image/colors.ts';
 import { printPages } from '../../../panels/share/image/print.ts';
+import { noteShown } from '../../../session/courses/shown-answers.ts';
+import { getSketchTopic } from '../topic.ts';
 import { Worksheet, type WorksheetContent } from './Worksheet.tsx';
 
 export function printWorksheet(content: WorksheetContent): void {
+  if (content.part === 'solutions') content.texts.forEach(noteSolutions);
   const colors = { ...readPaperPalette(), ink: '#000000' };
   const sheet = document.createElement('div');
   // The sheet subscribes to nothing, so it needs no unmounting.
   flushSync(() => createRoot(sheet).render(createElement(Worksheet, { ...content, colors })));
   printPages([sheet], 'pages');
+}
+
+function noteSolutions(text: string): void {
+  const solved = solveText(text, {});
+  if (solved.ok) noteShown(getSketchTopic(solved.value));
 }

@@ -1,8 +1,8 @@
 /** A step's sketches on the course's page: the progress, the score and the worksheet. */
 import { useStore } from 'zustand';
-import { COURSES } from '../../../../scenarios/courses/all.ts';
 import type { Pack, SketchStep } from '../../../../sim-core/teaching/pack.ts';
 import { listSketchAnswers } from '../../../../sim-core/teaching/step-answers.ts';
+import { withholdsSketches } from '../../../session/courses/withholding.ts';
 import { notebook } from '../../../session/notebook.ts';
 import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
 import { PrintButtons } from './PrintButtons.tsx';
@@ -14,10 +14,9 @@ const SketchScore = lazyComponent(
 );
 
 export function SketchProgress({ pack, step }: { readonly pack: Pack; readonly step: SketchStep }) {
-  const answers = listSketchAnswers(pack, step, useStore(notebook).answers);
+  const stored = useStore(notebook).answers;
+  const answers = listSketchAnswers(pack, step, stored);
   const done = answers.filter((answer) => answer !== null).length;
-  // A built-in course has no separate copy for its lecturer.
-  const isTeachers = pack.solutions !== undefined || COURSES.includes(pack);
   return (
     <>
       {(answers.length > 1 || done > 0) && (
@@ -27,7 +26,7 @@ export function SketchProgress({ pack, step }: { readonly pack: Pack; readonly s
         </p>
       )}
       <p className={styles['ways']}>
-        <PrintButtons step={step} hasSolutions={isTeachers || done === answers.length} />
+        <PrintButtons step={step} hasSolutions={!withholdsSketches(pack, step, stored)} />
       </p>
     </>
   );
