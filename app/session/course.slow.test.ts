@@ -5,7 +5,8 @@ import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { SAMPLE, sampleRun, shownSample } from '../testing/sample-run.ts';
 import { current } from './current.ts';
-import { applyCourseHiding, leaveCourse, findCoursePosition } from './course.ts';
+import { applyCourseHiding } from './courses/hiding.ts';
+import { leaveCourse, findCoursePosition } from './course.ts';
 import { enterCourse } from './courses/enter-course.ts';
 
 const PACK: Pack = {

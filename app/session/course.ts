@@ -3,7 +3,6 @@
  * stored on this device for the next visit.
  */
 import { CARDS } from '../../scenarios/cards.ts';
-import type { LocatedBeat, RunPayload } from '../../sim-core/run/display-run.ts';
 import { decodeLink } from '../../sim-core/spec/decode-link.ts';
 import type { PartialSpec, RunSpec } from '../../sim-core/spec/spec.ts';
 import type { HiddenSection } from '../../sim-core/teaching/pack.ts';
@@ -147,49 +146,6 @@ export function listRunStops({ scenario, code }: PartialSpec): readonly CourseSt
   const stops = course.getState().open?.stops ?? [];
   return stops.filter((stop) => isAbout(stop, scenario, code));
 }
-
-/**
- * Removes the parts of a run that the open course hides. Removing the claims also hides the
- * verdicts and safe variants everywhere on the page.
- */
-export function applyCourseHiding(shown: RunPayload): RunPayload {
-  const { lesson, spec } = shown;
-  const stops = course.getState().open?.stops ?? [];
-  const hide = findStop(lesson.id, stops, spec)?.hide ?? [];
-  if (hide.length === 0) return shown;
-  // The challenge, follow-up question, outcome table and fix would reveal outcomes and claims.
-  const question = shown.question && { ...shown.question, next: null };
-  const { outcomes: _table, fix: _fix, ...plain } = lesson;
-  const base = { ...shown, question, lesson: { ...plain, challenge: '' } };
-  const { footnote: _, explanation: _explanation, ...words } = base.lesson;
-  const variants = lesson.variants.map(({ otherwise: __, ...variant }) => variant);
-  const withTextHidden = hide.includes('text')
-    ? { ...base, beats: HIDDEN_TEXT.beats, lesson: { ...words, ...HIDDEN_TEXT.lesson, variants } }
-    : base;
-  if (!hide.includes('verdicts')) return withTextHidden;
-  const unclaimed = variants.map(({ kind: _kind, ...variant }) => ({ ...variant, expect: {} }));
-  return {
-    ...withTextHidden,
-    beats: withTextHidden.beats.filter((beat: LocatedBeat) => {
-      return !beat.isAboutClaim || beat.authored !== undefined;
-    }),
-    verdicts: [],
-    solved: false,
-    lesson: { ...withTextHidden.lesson, claims: [], variants: unclaimed },
-  };
-}
-
-/** Placeholders for a lesson's hidden explanations. */
-const HIDDEN_TEXT = {
-  beats: [
-    { text: 'This course hides the story. Work it out yourself.', event: 0, showsRace: true },
-  ],
-  lesson: {
-    text: ['This course leaves the explanation to you and your teacher.'],
-    advice: 'Write down your own advice first.',
-    isOurAdvice: true,
-  },
-} as const;
 
 /**
  * Finds the step for a run. A course may repeat a lesson with another variant, seed, parameters or

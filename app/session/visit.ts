@@ -32,7 +32,8 @@ import {
   requestRun,
   type PendingRequest,
 } from './client.ts';
-import { applyCourseHiding, noteFollowedLink } from './course.ts';
+import { noteFollowedLink } from './course.ts';
+import { applyCourseHiding } from './courses/hiding.ts';
 import { findLinkRefusal, findRefusal, withholdsAnswer } from './courses/withholding.ts';
 import {
   addNotices,

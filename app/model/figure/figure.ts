@@ -23,6 +23,7 @@ export interface FigureSource {
   /** Most severe first. */
   readonly verdicts: readonly DisplayVerdict[];
   readonly isLive?: boolean;
+  readonly hiddenEvents?: readonly number[];
 }
 
 const figures = new WeakMap<Trace, () => Figure | null>();
@@ -36,7 +37,8 @@ export function getFigure(trace: Trace): Figure | null {
 export function attachFigure(run: FigureSource, options: DiagramOptions | null): void {
   const { trace, spans } = run;
   setFigure(trace, () => {
-    const [steps, events] = [listSteps(run), listEvidence(run)];
+    const steps = listSteps(run);
+    const events = [...listEvidence(run), ...(run.hiddenEvents ?? [])];
     const reading = findReading(trace, run.verdicts);
     const race = findRaceMargin(run);
     const traceIndex = getTraceIndex(trace, spans);

@@ -101,7 +101,8 @@ export function openRun(payload: RunPayload): OpenRun {
   const verdicts = annotateVerdicts(payload.verdicts, lesson, variant, payload.trace.guide);
   const conflict = classifyConflict(lesson.claims, payload.verdicts);
   const isLive = isLiveSpec(spec);
-  attachFigure({ trace, spans, beats, verdicts, isLive }, lesson.picture ?? null);
+  const { hiddenEvents = [] } = payload;
+  attachFigure({ trace, spans, beats, verdicts, isLive, hiddenEvents }, lesson.picture ?? null);
   return {
     title: `${lesson.title}: ${variant.title}`,
     claims: lesson.claims,

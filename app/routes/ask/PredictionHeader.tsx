@@ -9,17 +9,20 @@ import styles from './ask.module.css';
 import { findLessonPosition } from '../../session/next-lesson.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { StageProps } from './PredictionView.tsx';
+import { useWithheld } from './use-withheld.ts';
 
 export function PredictionHeader({ run, asking }: Omit<StageProps, 'mode'>) {
   const { lesson } = asking.whole;
   const { list, label } = findLessonPosition(lesson.id);
+  const isWithheld = useWithheld(asking);
   return (
     <header className={styles['head']}>
       <Breadcrumb>
         <a href={list.href}>{list.title}</a>
       </Breadcrumb>
       <h1>{lesson.title}</h1>
-      {lesson.concept && <p className={styles['concept']}>{lesson.concept}</p>}
+      {/* The concept often names the outcome. */}
+      {lesson.concept && !isWithheld && <p className={styles['concept']}>{lesson.concept}</p>}
       <span className={styles['space']} />
       {label !== '' && <p className={styles['step']}>{label}</p>}
       <Button

@@ -8,8 +8,6 @@ import { CONFIDENCE_LEVELS } from '../../../sim-core/teaching/answer.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
-import { course } from '../../session/course.ts';
-import { withholdsAnswer } from '../../session/courses/withholding.ts';
 import { notebook } from '../../session/notebook.ts';
 import { buildIntroductionHash } from '../../session/build-link.ts';
 import { step } from '../../session/navigate.ts';
@@ -21,6 +19,7 @@ import { playOrReplay } from './Replay.tsx';
 import type { StageProps } from './PredictionView.tsx';
 import { chooseAt, chosen, findFirstChoice, skipQuestion } from './choosing.ts';
 import { submitAnswer, toggleConfidence } from './choosing.ts';
+import { useWithheld } from './use-withheld.ts';
 
 export function Question({ asking, mode }: Omit<StageProps, 'run'>) {
   const { question, whole } = asking;
@@ -167,9 +166,4 @@ function ShowOfHands({ asking }: { readonly asking: QuestionState }) {
       <EndPresenting />
     </>
   );
-}
-
-function useWithheld({ whole }: QuestionState): boolean {
-  useStore(course);
-  return useStore(notebook, () => withholdsAnswer(whole.spec));
 }
