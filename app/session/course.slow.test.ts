@@ -5,6 +5,8 @@ import type { RunSpec } from '../../sim-core/spec/spec.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { SAMPLE, sampleRun, shownSample } from '../testing/sample-run.ts';
 import { current } from './current.ts';
+import { getFigure } from '../model/figure/figure.ts';
+import { openRun } from '../model/run/open-run.ts';
 import { applyCourseHiding } from './courses/hiding.ts';
 import { leaveCourse, findCoursePosition } from './course.ts';
 import { enterCourse } from './courses/enter-course.ts';
@@ -58,6 +60,19 @@ test('a lesson has no position outside the course, or after leaving it', () => {
   expect(findCoursePosition('store/aba')).toBeNull();
   leaveCourse();
   expect(findCoursePosition('store/counter')).toBeNull();
+});
+
+test('a run with a hidden story has no steps or reasons, and keeps its figure', () => {
+  const shown = shownSample(SAMPLE, true);
+  enterCourse({ ...PACK, steps: [{ lesson: SAMPLE.scenario, hide: ['text', 'verdicts'] }] });
+  const hidden = applyCourseHiding(shown);
+  expect(JSON.stringify(hidden.question)).not.toContain(shown.question.answer.because);
+  const figure = getFigure(openRun(hidden).trace);
+  expect(figure).toMatchObject({ steps: [], unused: [] });
+  const { trace, beats } = openRun(shown);
+  const times = beats.filter(({ event }) => event >= 0).map(({ event }) => trace.at(event));
+  expect(figure.window.from).toBeLessThanOrEqual(Math.min(...times));
+  expect(figure.window.until).toBeGreaterThanOrEqual(Math.max(...times));
 });
 
 test('a course hides parts of a run, and leaving the course restores them', () => {

@@ -67,8 +67,8 @@ function Files({ pack }: { readonly pack: Pack }) {
         <Button onClick={show}>Preview the course</Button>
       </p>
       <p className={styles['soft']}>
-        Only your file has the solutions. Keep it: you need it to edit the course later, and to
-        grade your own questions.
+        Only your file has the solutions. Keep it: you need it to present the course, to edit it
+        later, and to grade your own questions.
       </p>
       {link.length <= MAX_PACKED_LENGTH ? (
         <>

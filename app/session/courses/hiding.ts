@@ -39,9 +39,8 @@ function hideText(shown: RunPayload): RunPayload {
 }
 
 function hideReasons(question: PosedQuestion): PosedQuestion {
-  const { label: _label, ...answer } = question.answer;
   const choices = question.choices.map(({ whyNot: _whyNot, ...choice }) => choice);
-  return { ...question, choices, answer: { ...answer, because: '' } };
+  return { ...question, choices, answer: { ...question.answer, because: '' } };
 }
 
 /** Removing the claims also hides the verdicts and safe variants everywhere on the page. */

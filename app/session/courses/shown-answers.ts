@@ -13,8 +13,11 @@ export interface CoursePlace {
   readonly stop: string;
 }
 
-/** Each entry is a topic, followed by the course and the step that showed it, if any. */
-const shown = new StoredValue<readonly string[]>({
+/**
+ * Each entry is a topic, followed by the course and the step that showed it, if any.
+ * @internal
+ */
+export const shownTopics = new StoredValue<readonly string[]>({
   key: 'lightcone.seen',
   empty: () => [],
   parse: (text) => text.split('\n'),
@@ -39,7 +42,7 @@ export function getTextTopic(text: string): string {
 /** @param place the step that was entitled to show the answer */
 export function noteShown(topic: string, place: CoursePlace | null = null): void {
   const entry = place ? `${topic} ${writePlace(place)}` : topic;
-  shown.update((entries) => {
+  shownTopics.update((entries) => {
     if (entries.includes(entry)) return entries;
     const texts = entries.filter((one) => one.startsWith(TEXT_MARK));
     const dropped = texts.length < MAX_TEXT_TOPICS ? undefined : texts[0];
@@ -49,8 +52,8 @@ export function noteShown(topic: string, place: CoursePlace | null = null): void
 
 /** True if the answer was shown outside the course, or by this very step. */
 export function wasShown(topic: string, place: CoursePlace | null = null): boolean {
-  shown.sync();
-  return shown.getState().some((entry) => {
+  shownTopics.sync();
+  return shownTopics.getState().some((entry) => {
     const [shownTopic, course] = entry.split(' ');
     if (shownTopic !== topic) return false;
     return !place || course !== place.course || entry === `${topic} ${writePlace(place)}`;

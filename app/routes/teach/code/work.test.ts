@@ -11,7 +11,7 @@ import { installStorage } from '../../../testing/fake-storage.ts';
 import { getDraft } from '../../assignments/drafts.ts';
 import { hasConflict, restoreAnswers } from '../restore-answers.ts';
 import { listCodeAnswers, listStarters } from './work.ts';
-import { findAnswerName, findMissedStep } from '../../../session/course-answers.ts';
+import { findAskingStop, findMissedStep } from '../../../session/course-answers.ts';
 
 const CODE = { title: 'Bank', source: '// Your code' };
 const PACK: Pack = {
@@ -42,9 +42,9 @@ afterEach(() => {
 
 test('an answer belongs to a step only if the code and the run are the step’s', () => {
   const spec = { ...RUN, scenario: PROTOCOL_ID, code: packCode(CODE.source), seed: 3 };
-  expect(findAnswerName(spec)).toBe('mine/bank');
-  expect(findAnswerName({ ...spec, code: packCode('other') })).toBeNull();
-  expect(findAnswerName({ ...spec, seed: 4 })).toBeNull();
+  expect(findAskingStop(spec)?.name).toBe('mine/bank');
+  expect(findAskingStop({ ...spec, code: packCode('other') })).toBeUndefined();
+  expect(findAskingStop({ ...spec, seed: 4 })).toBeUndefined();
   expect(findMissedStep({ ...spec, seed: 4 }, [])).toBe(course.getState().open?.stops[0]?.href);
 });
 
