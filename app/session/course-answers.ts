@@ -8,6 +8,7 @@ import { listNearestSteps, matchesProtocolStep } from '../../sim-core/teaching/m
 import { matchesStep } from '../../sim-core/teaching/match-step.ts';
 import { writeChallengeLink, type LessonStep } from '../../sim-core/teaching/pack.ts';
 import { findStepAnswer } from '../../sim-core/teaching/step-answers.ts';
+import { getStepId } from '../../sim-core/teaching/step-id.ts';
 import { course, listRunStops, parseStopRun, pickFollowed, type CourseStop } from './course.ts';
 
 /** Finds the open course's step that asks about this very run. */
@@ -48,9 +49,8 @@ export function isUnanswered(stop: CourseStop, answers: readonly StudentAnswer[]
 export function findStopAnswer(stop: CourseStop, answers: readonly StudentAnswer[]) {
   const { open } = course.getState();
   if (stop.name !== undefined) {
-    const run = parseStopRun(stop);
     const own = answers.filter((one) => 'protocol' in one);
-    return own.find((one) => one.protocol === stop.name && matchesProtocolStep(one, run)) ?? null;
+    return own.find((one) => one.protocol === stop.name) ?? null;
   }
   const card = CARDS.find(({ id }) => id === stop.lesson);
   if (!open || !card) return null;
@@ -71,11 +71,11 @@ export function findMissedStep(spec: RunSpec, answers: readonly StudentAnswer[])
 
 function toStep(stop: CourseStop, lesson: string): LessonStep {
   const { variant, seed, parameters = {} } = parseStopRun(stop);
-  return {
+  const step = {
     lesson,
     parameters,
     ...(variant !== undefined && { variant }),
     ...(seed !== undefined && { seed }),
-    ...(stop.id !== undefined && { id: stop.id }),
   };
+  return stop.id === undefined || stop.id === getStepId(step) ? step : { ...step, id: stop.id };
 }

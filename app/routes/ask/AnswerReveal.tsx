@@ -51,7 +51,8 @@ export function AnswerReveal({ run, asking, mode }: StageProps) {
         {isOpen && <MarkedQuestion asking={asking} mode={mode} />}
         {firstAnswer && (
           <p>
-            <strong>Your first answer counts:</strong> <Prose text={firstAnswer.join('; ')} />
+            <strong>Your first answer counts:</strong>{' '}
+            <Prose text={firstAnswer.join('; ') || 'a choice that has changed since'} />
           </p>
         )}
         {given && <AnswersNotice />}

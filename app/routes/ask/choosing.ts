@@ -3,7 +3,6 @@ import {
   getConfidence,
   listPicked,
   toConfidenceFields,
-  toLessonAnswer,
 } from '../../../sim-core/teaching/answer.ts';
 import type {
   Confidence,
@@ -11,6 +10,7 @@ import type {
   LessonAnswer,
   ProtocolAnswer,
 } from '../../../sim-core/teaching/answer.ts';
+import { toLessonAnswer } from '../../../sim-core/teaching/find-choice.ts';
 import { listOffered } from '../../../sim-core/teaching/choices.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { GivenChoice, QuestionState } from '../../model/run/question-state.ts';
@@ -74,9 +74,9 @@ export function findFirstChoice({ whole, question }: QuestionState): ChoiceState
   const [run, stop] = [toLessonRun(whole.spec), findAskingStop(whole.spec)];
   const stored = run && (stop ? findStopAnswer(stop, answers) : findPrediction(answers, run));
   if (!stored) return null;
-  const texts = question.choices.map(({ text }) => text);
-  const picked = listPicked('lesson' in stored ? stored : toLessonAnswer(stored, texts));
-  return { picked, sure: getConfidence(stored) };
+  const choices = question.choices.map(({ text }) => text);
+  const found = 'lesson' in stored ? stored : toLessonAnswer(stored, { choices });
+  return { picked: found ? listPicked(found) : [], sure: getConfidence(stored) };
 }
 
 /** Records the user's guess of how many of 100 runs have this outcome. */
