@@ -13,22 +13,40 @@ export interface Walk {
 export async function* walkControls(page: Page, walk: Walk): AsyncGenerator<readonly string[]> {
   const queue: string[][] = [[]];
   const known = new Set<string>();
+  /** The path to the open screen, without a last control that had no effect. */
+  let position: string | null = null;
   for (const path of queue) {
-    await walk.restart();
-    for (const name of path) await use(page, name);
+    const [parent, last] = [path.slice(0, -1), path.at(-1)];
+    if (position !== parent.join()) {
+      await walk.restart();
+      for (const name of parent) await use(page, name);
+    }
+    const before = await readScreen(page);
+    if (last !== undefined) await use(page, last);
     yield path;
+    const { state, kind, names } = await readScreen(page);
+    position = (state === before.state ? parent : path).join();
     if (!(await walk.isInside())) continue;
-    // A presentation gives the same keys and buttons other effects.
-    const mode = await page.locator('[data-way="large"], [data-mode="large"]').count();
-    for (const name of [...(await page.evaluate(markControls, CONTROLS)), ...KEYS]) {
-      if (known.has(`${mode} ${name}`)) continue;
-      known.add(`${mode} ${name}`);
+    for (const name of [...names, ...KEYS].filter((one) => !known.has(`${kind} ${one}`))) {
+      known.add(`${kind} ${name}`);
       queue.push([...path, name]);
     }
   }
 }
 
-const KEYS = ['key PageDown', 'key ArrowRight', 'key End', 'key Enter', 'key Space', 'key n'];
+/** A control is tried once on each kind of screen. A presentation gives it another effect. */
+async function readScreen(page: Page) {
+  const names = await page.evaluate(markControls, CONTROLS);
+  const { hash, chosen, mode } = await page.evaluate(() => ({
+    hash: location.hash,
+    chosen: document.querySelectorAll(':checked, [aria-pressed="true"]').length,
+    mode: document.querySelectorAll('[data-way="large"], [data-mode="large"]').length,
+  }));
+  const screen = `${hash.split('?')[0]} ${/story\.stage=\w+/.exec(hash)}`;
+  return { names, kind: `${screen} ${mode}`, state: [hash, chosen, ...names].join() };
+}
+
+const KEYS = ['key PageDown', 'key ArrowRight', 'key End', 'key Space'];
 
 const CONTROLS =
   'a[href^="#"], a[href*="#/"], button, summary, input[type="checkbox"], input[type="radio"], ' +

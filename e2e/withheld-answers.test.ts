@@ -1,5 +1,6 @@
 /** A course keeps its answers from a student, and records how each one was given. */
 import { expect, type Page } from '@playwright/test';
+import { writeLink } from '../sim-core/spec/link.ts';
 import { readAnswersInLink } from '../sim-core/teaching/read-answers.ts';
 import { packText } from '../sim-core/teaching/packed-text.ts';
 import { walkControls } from './control-walk.ts';
@@ -10,7 +11,7 @@ const ROWS = 'P: a>m\nQ: b<m\nask: lamport';
 const STEPS = {
   lesson: { lesson: 'store/counter' },
   sketch: { sketch: 'stamps', title: 'Stamps', rows: ROWS },
-  logs: { sketch: 'logs', title: 'Logs', rows: 'S1: 1 1\nS2: 1\nS3: 1' },
+  logs: { sketch: 'logs', title: 'Logs', rows: 'S1: 1 1\nS2: 1\nS3: 1\nask: elect' },
 };
 
 function linkToPack(steps, fields = {}) {
@@ -39,36 +40,141 @@ function showsKey(): boolean {
   return isTold || isLinked || isOnScreen !== null || /#\/live|\?make/.test(location.hash);
 }
 
-/** Returns the first path that shows the key while nothing is answered, and counts the paths. */
+/** Returns the paths that were walked, up to the first that shows a key without an answer. */
 async function findLeak(page: Page, course: string) {
   await page.addInitScript(() => {
     window.print = () => void Reflect.set(window, 'printed', document.body.textContent);
   });
   await open(page, course);
+  const isAnswered = () => page.evaluate(() => /"answers":\[\{/.test(Object.values(localStorage).join()));
   const walk = walkControls(page, {
     async restart() {
       await page.evaluate(() => Reflect.deleteProperty(window, 'printed'));
       await openAsNewUser(page, `./${course}`);
     },
-    isInside: () =>
-      page.evaluate(() => /course=mine(?!&grade)|counter|step=mine/.test(location.hash)),
+    isInside: async () => /course=mine(?!&grade)|counter|step=mine/.test(page.url()) && !(await isAnswered()),
   });
   const paths = [];
   for await (const path of walk) {
-    const isAnswered = await page.evaluate(() => 'lightcone.answers' in localStorage);
     paths.push(path.join(' > '));
-    if (!isAnswered && (await page.evaluate(showsKey))) return { leak: paths.at(-1), paths };
+    console.log(Date.now() % 1000000, paths.at(-1));
+    if (!(await isAnswered()) && (await page.evaluate(showsKey))) return { leak: paths.at(-1), paths };
   }
   return { leak: null, paths };
 }
 
-for (const [name, step] of Object.entries(STEPS)) {
-  freshTest(`no control of an unanswered step shows its key: ${name}`, async ({ page }) => {
-    // The editor shows no answer of a lesson, so only a course with a sketch stays out of it.
-    const steps = name === 'lesson' ? [step, { ...STEPS.sketch }] : [step];
-    const { leak, paths } = await findLeak(page, linkToPack(steps));
-    console.log(paths.join('\n'));
-    expect(leak).toBeNull();
-    expect(paths.some((path) => /Start > .*key PageDown/.test(path))).toBe(true);
-  });
+freshTest('no control of a student’s unanswered steps shows a key', async ({ page }) => {
+  const { leak, paths } = await findLeak(page, linkToPack(Object.values(STEPS)));
+  expect(leak).toBeNull();
+  for (const reached of [/Present > button Continue|Present > key PageDown/, /Logs > /, /Print the worksheet/])
+    expect(paths).toContainEqual(expect.stringMatching(reached));
+});
+
+freshTest('the same walk finds a key in the lecturer’s copy', async ({ page }) => {
+  const { leak } = await findLeak(page, linkToPack([STEPS.sketch], { solutions: {} }));
+  expect(leak).toContain('Print the solutions');
+});
+
+async function listFlags(page: Page) {
+  await open(page, '#/teach?course=mine');
+  const handed = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+  const read = readAnswersInLink(handed.replace(/.*answers=/, ''));
+  return read.value.handed.answers.map(({ flag }) => flag ?? 'none');
 }
+
+async function answerSketch(page: Page) {
+  await link(page, 'Stamps').first().click();
+  await stamp(page, 'a').fill('1');
+  await button(page, 'Check').click();
+  await expect(page.getByText('1 of 2 right')).toBeVisible();
+}
+
+test('the lecturer’s copy presents a lesson and a sketch without an answer', async ({ page }) => {
+  await open(page, linkToPack([STEPS.lesson, STEPS.sketch], { solutions: {} }));
+  await open(page, '#/store/counter');
+  await button(page, 'Present').click();
+  await button(page, 'Continue').click();
+  await expect(page.getByRole('heading', { name: /one increment was lost/ })).toBeVisible();
+  await open(page, '#/teach?course=mine');
+  await link(page, 'Stamps').click();
+  await button(page, 'Present').click();
+  await button(page, 'First answer').click();
+  await expect(page.getByRole('region', { name: 'Answers' })).toBeVisible();
+});
+
+test('answers that were shown first, or deleted, are handed in with a flag', async ({ page }) => {
+  await open(page, '#/store/counter');
+  await answerQuestion(page, 'The counter ends at 10');
+  await open(page, `#/sketch?text=${encodeURIComponent(`# Mine\n${ROWS}`)}`);
+  await open(page, linkToPack([STEPS.sketch, STEPS.lesson]));
+  await expect(page.getByText('0 of 2 answered')).toBeVisible();
+  await answerSketch(page);
+  await open(page, '#/store/counter');
+  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(0);
+  await answerQuestion(page, 'The counter ends at 11');
+  expect(await listFlags(page)).toEqual(['shown', 'shown']);
+
+  await button(page, 'Delete my answers to this course').click();
+  await answerSketch(page);
+  expect(await listFlags(page)).toEqual(['repeated']);
+  await button(page, 'Undo').click();
+  expect(await listFlags(page)).toEqual(['shown', 'shown']);
+});
+
+test('an honest student gets no flag, sees their answer again, and reaches Hand in', async ({ page }) => {
+  await open(page, '#/store/aba');
+  await button(page, 'Show me').click();
+  await button(page, 'Choices').click();
+  await page.getByLabel('Skip all questions in this tab').check();
+  await open(page, linkToPack([STEPS.sketch, STEPS.lesson]));
+  await answerSketch(page);
+  await open(page, '#/store/counter');
+  await answerQuestion(page, 'The counter ends at 11');
+  await button(page, 'See the fix').click();
+  await link(page, 'Hand in').click();
+  await expect(page.getByRole('heading', { name: 'Hand in' })).toBeInViewport();
+  expect(await listFlags(page)).toEqual(['none', 'none']);
+  await open(page, '#/store/counter?ask');
+  await expect(page.getByRole('checkbox', { name: 'The counter ends at 11' })).toBeChecked();
+});
+
+freshTest('a sketch keeps its replies and its course over tabs and reloads', async ({ page }) => {
+  await open(page, linkToPack([STEPS.sketch, STEPS.lesson]));
+  await link(page, 'Start').click();
+  await stamp(page, 'a').fill('1');
+  const other = await page.context().newPage();
+  await open(other, '#/teach?course=mine');
+  await expect(other.getByText(/Your replies to Stamps are left out/)).toBeVisible();
+  await open(other, '#/teach?course=ninety-minutes');
+  await page.reload();
+  await expect(page.getByRole('navigation', { name: 'Course' })).toContainText('Mine');
+  await other.goto(page.url());
+  await expect(other.getByRole('navigation', { name: 'Course' })).toContainText('Mine');
+  await expect(stamp(other, 'a')).toHaveValue('1');
+
+  await open(page, `#/sketch?ask=1&text=${encodeURIComponent(ROWS)}`);
+  await stamp(page, 'b').fill('2');
+  await button(page, 'Check').click();
+  await waitForIdle(page);
+  await page.reload();
+  await expect(page.getByText('1 of 2 right')).toBeVisible();
+  await button(page, 'Try again').click();
+  await expect(stamp(page, 'b')).toHaveValue('');
+});
+
+test('an embed starts with a question only if it has one', async ({ page }) => {
+  const openEmbedTab = async (hash: string) => {
+    await open(page, hash);
+    await button(page, 'Share').click();
+    await page.getByRole('tab', { name: 'Embed' }).click();
+    await waitForIdle(page);
+  };
+  const drop = { do: 'drop', from: 'B', to: 'server', type: 'get', n: 0, copy: 0 };
+  const spec = { scenario: 'store/counter', seed: 7, parameters: {}, interventions: [drop] };
+  await openEmbedTab(writeLink({ spec, view: {} }));
+  await page.getByText('With its question').click();
+  await expect(page.frameLocator('iframe').getByRole('button', { name: 'Check' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await openEmbedTab('#/rpc/call-cycle?variant=NOQ');
+  await expect(page.getByText('With its question')).toBeHidden();
+});
