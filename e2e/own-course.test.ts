@@ -140,7 +140,7 @@ async function takeCourse(
   await expect(editor(page)).toBeFocused();
   expectNoSolution(unpack(page.url()));
   await page.keyboard.insertText(code);
-  await link(page, 'Back to the course').click();
+  await link(page, 'Hand in').click();
   await expect(page.getByText('2 of 2 answered')).toBeVisible();
   const submission = await saveFile(page, 'Save as a file');
   expectNoSolution(submission);

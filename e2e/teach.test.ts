@@ -39,7 +39,7 @@ test('a teacher creates a course, and a student answers and submits it', async (
   const { students } = await runCli<{ students: unknown }>(...args);
   expect(students).toMatchObject([{ name: 'Ada', marks: [null, 'right'] }]);
 
-  await page.getByRole('button', { name: 'Delete all my answers' }).click();
+  await page.getByRole('button', { name: 'Delete my answers to this course' }).click();
   await expect(page.getByText('0 of 2 answered')).toBeVisible();
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByText('1 of 2 answered')).toBeVisible();
@@ -155,7 +155,7 @@ test('a course presents a view of a run and a live cluster in turn', async ({ pa
   await expect(page).toHaveURL(/store\/counter.*time=9000.*show=topology.*present/);
   await waitForIdle(page);
   await page.keyboard.press('Escape');
-  await strip.getByRole('link', { name: 'Back to the course' }).click();
+  await strip.getByRole('link', { name: 'Hand in' }).click();
   await expect(page.getByText('2 of 2 done')).toBeVisible();
 });
 

@@ -11,7 +11,7 @@ const ROWS = 'P: a>m\nQ: b<m\nask: lamport';
 const STEPS = {
   lesson: { lesson: 'store/counter' },
   sketch: { sketch: 'stamps', title: 'Stamps', rows: ROWS },
-  logs: { sketch: 'logs', title: 'Logs', rows: 'S1: 1 1\nS2: 1\nS3: 1\nask: elect' },
+  logs: { sketch: 'logs', title: 'Logs', rows: 'S1: 1 1\nS2: 1\nS3: 1\nask: leader' },
 };
 
 function linkToPack(steps, fields = {}) {
@@ -46,19 +46,22 @@ async function findLeak(page: Page, course: string) {
     window.print = () => void Reflect.set(window, 'printed', document.body.textContent);
   });
   await open(page, course);
-  const isAnswered = () => page.evaluate(() => /"answers":\[\{/.test(Object.values(localStorage).join()));
+  const isAnswered = () =>
+    page.evaluate(() => /"answers":\[\{/.test(Object.values(localStorage).join()));
   const walk = walkControls(page, {
     async restart() {
       await page.evaluate(() => Reflect.deleteProperty(window, 'printed'));
       await openAsNewUser(page, `./${course}`);
     },
-    isInside: async () => /course=mine(?!&grade)|counter|step=mine/.test(page.url()) && !(await isAnswered()),
+    isInside: async () =>
+      /course=mine(?!&grade)|counter|step=mine/.test(page.url()) && !(await isAnswered()),
   });
   const paths = [];
   for await (const path of walk) {
     paths.push(path.join(' > '));
     console.log(Date.now() % 1000000, paths.at(-1));
-    if (!(await isAnswered()) && (await page.evaluate(showsKey))) return { leak: paths.at(-1), paths };
+    if (!(await isAnswered()) && (await page.evaluate(showsKey)))
+      return { leak: paths.at(-1), paths };
   }
   return { leak: null, paths };
 }
@@ -66,7 +69,11 @@ async function findLeak(page: Page, course: string) {
 freshTest('no control of a student’s unanswered steps shows a key', async ({ page }) => {
   const { leak, paths } = await findLeak(page, linkToPack(Object.values(STEPS)));
   expect(leak).toBeNull();
-  for (const reached of [/Present > button Continue|Present > key PageDown/, /Logs > /, /Print the worksheet/])
+  for (const reached of [
+    /Present > button Continue|Present > key PageDown/,
+    /Logs > /,
+    /Print the worksheet/,
+  ])
     expect(paths).toContainEqual(expect.stringMatching(reached));
 });
 
@@ -121,7 +128,9 @@ test('answers that were shown first, or deleted, are handed in with a flag', asy
   expect(await listFlags(page)).toEqual(['shown', 'shown']);
 });
 
-test('an honest student gets no flag, sees their answer again, and reaches Hand in', async ({ page }) => {
+test('an honest student gets no flag, sees their answer again, and reaches Hand in', async ({
+  page,
+}) => {
   await open(page, '#/store/aba');
   await button(page, 'Show me').click();
   await button(page, 'Choices').click();
@@ -175,6 +184,6 @@ test('an embed starts with a question only if it has one', async ({ page }) => {
   await page.getByText('With its question').click();
   await expect(page.frameLocator('iframe').getByRole('button', { name: 'Check' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await openEmbedTab('#/rpc/call-cycle?variant=NOQ');
+  await openEmbedTab('#/rpc/call-cycle?variant=time-outs');
   await expect(page.getByText('With its question')).toBeHidden();
 });
