@@ -19,10 +19,10 @@ export async function* walkControls(page: Page, walk: Walk): AsyncGenerator<read
     const [parent, last] = [path.slice(0, -1), path.at(-1)];
     if (position !== parent.join()) {
       await walk.restart();
-      for (const name of parent) await use(page, name);
+      for (const name of parent) await activate(page, name);
     }
     const before = await readScreen(page);
-    if (last !== undefined) await use(page, last);
+    if (last !== undefined) await activate(page, last);
     yield path;
     const { state, kind, names } = await readScreen(page);
     position = (state === before.state ? parent : path).join();
@@ -52,7 +52,7 @@ const CONTROLS =
   'a[href^="#"], a[href*="#/"], button, summary, input[type="checkbox"], input[type="radio"], ' +
   '[role="tab"], [role="menuitem"], [role="radio"], canvas';
 
-async function use(page: Page, name: string): Promise<void> {
+async function activate(page: Page, name: string): Promise<void> {
   if (name.startsWith('key ')) await page.keyboard.press(name.slice('key '.length));
   else {
     await page.evaluate(markControls, CONTROLS);

@@ -11,7 +11,7 @@ const ROWS = 'P: a>m\nQ: b<m\nask: lamport';
 const STEPS = {
   lesson: { lesson: 'store/counter' },
   sketch: { sketch: 'stamps', title: 'Stamps', rows: ROWS },
-  logs: { sketch: 'logs', title: 'Logs', rows: 'S1: 1 1\nS2: 1\nS3: 1\nask: leader' },
+  logs: { sketch: 'logs', title: 'Logs', rows: 'S1: 1 1\nS2: 1\nS3: 1\nask: safe' },
 };
 
 function linkToPack(steps, fields = {}) {

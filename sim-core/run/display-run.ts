@@ -55,8 +55,6 @@ export interface RunPayload {
   readonly links: LinkKind;
   /** The story of this run, in the order of its events. */
   readonly beats: readonly LocatedBeat[];
-  /** The events of the beats, if a course hides any. The figure still shows these events. */
-  readonly hiddenEvents?: readonly number[];
   /** True if the run solves the lesson's challenge. */
   readonly solved: boolean;
   readonly notApplied: readonly NotApplied[];

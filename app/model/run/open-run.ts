@@ -91,7 +91,12 @@ export function getFileNameParts(recording: OpenRecording): readonly (string | n
   return [scenario, variant, seed];
 }
 
-export function openRun(payload: RunPayload): OpenRun {
+export interface ShownPayload extends RunPayload {
+  /** The events of the beats, if a course hides any. The figure still shows these events. */
+  readonly hiddenEvents?: readonly number[];
+}
+
+export function openRun(payload: ShownPayload): OpenRun {
   const { lesson, spec, fingerprint, links, measured, beats, notApplied } = payload;
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
   assert(variant !== undefined, "the run's variant must exist in its lesson");

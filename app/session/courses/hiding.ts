@@ -1,10 +1,10 @@
 /** The sections of a lesson that a course hides, for its students to find out. */
 import type { PosedQuestion } from '../../../sim-core/lesson/question.ts';
-import type { RunPayload } from '../../../sim-core/run/display-run.ts';
+import type { ShownPayload } from '../../model/run/open-run.ts';
 import { findRunStop } from '../course.ts';
 
 /** Removes the parts of a run that the open course hides. */
-export function applyCourseHiding(shown: RunPayload): RunPayload {
+export function applyCourseHiding(shown: ShownPayload): ShownPayload {
   const hide = findRunStop(shown.spec)?.hide ?? [];
   if (hide.length === 0) return shown;
   // The challenge, follow-up question, outcome table and fix would reveal outcomes and claims.
@@ -19,7 +19,7 @@ export function applyCourseHiding(shown: RunPayload): RunPayload {
   return hide.includes('verdicts') ? hideVerdicts(told) : told;
 }
 
-function hideText(shown: RunPayload): RunPayload {
+function hideText(shown: ShownPayload): ShownPayload {
   const { footnote: _footnote, explanation: _explanation, ...lesson } = shown.lesson;
   return {
     ...shown,
@@ -44,7 +44,7 @@ function hideReasons(question: PosedQuestion): PosedQuestion {
 }
 
 /** Removing the claims also hides the verdicts and safe variants everywhere on the page. */
-function hideVerdicts(shown: RunPayload): RunPayload {
+function hideVerdicts(shown: ShownPayload): ShownPayload {
   const variants = shown.lesson.variants.map(({ kind: _, ...one }) => ({ ...one, expect: {} }));
   return {
     ...shown,
