@@ -89,9 +89,7 @@ freshTest(
     // The list of courses has a link of the same name.
     await expect(page.getByRole('heading', { name: 'Banking', level: 1 })).toBeVisible();
     await page.getByRole('link', { name: 'Grade a class' }).click();
-    await expect(
-      page.getByText(/lacks solutions, so it cannot mark “Who retries\?”/),
-    ).toBeVisible();
+    await expect(page.getByText(/has no correct choice for “Who retries\?”/)).toBeVisible();
     // The worker never loads, so the job is still going on.
     await page.route('**/class-worker-*', () => undefined);
     await choose(page, 'Class files', handIn('Ada', [0]));

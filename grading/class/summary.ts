@@ -172,6 +172,6 @@ export function listUnsolved({ steps, solutions }: Pack): readonly string[] {
 
 export function describeUnsolved(unsolved: readonly string[]): string {
   const questions = formatList(unsolved.map((ask) => `“${ask}”`));
-  const advice = 'Use the copy that you saved with solutions.';
-  return `This copy of the course lacks solutions, so it cannot mark ${questions}. ${advice}`;
+  const advice = 'Use the copy that you saved with solutions, or mark one in the editor.';
+  return `This copy of the course has no correct choice for ${questions}. ${advice}`;
 }
