@@ -144,19 +144,36 @@ export interface Goal {
   readonly variant: string;
   /**
    * The required method: find a seed, edit a run that does not already meet the goal, type a text,
-   * or set each listed parameter within its inclusive range.
+   * or set each listed parameter within its inclusive range. Only `hand` allows edits, and the
+   * other methods also allow no change to any other parameter.
    */
   readonly by:
     | 'seed'
     | 'hand'
     | 'text'
     | { readonly [parameter: string]: readonly [number, number] };
+  /** The edits that the task allows. By default it allows any. */
+  readonly edits?: GoalEdits;
   /** Events that must all occur in the run. */
   readonly shows?: readonly Beat['when'][];
   /** Claims that must hold. */
   readonly keeps?: readonly string[];
   /** Explanation of what the solution demonstrates. */
   readonly why: string;
+}
+
+export type EditKind = 'drop' | 'reset' | 'delay' | 'deliver' | 'timer' | 'crash' | 'partition';
+
+export interface GoalEdits {
+  readonly kinds?: readonly EditKind[];
+  /** The largest number of edits. A fault and its repair count as one. */
+  readonly most?: number;
+  /** Each edit must be at one of these nodes, or of a message that one of them sends. */
+  readonly at?: readonly string[];
+  /** No edit may be at these nodes. */
+  readonly spares?: readonly string[];
+  /** The partitions must separate each of these nodes from all the others. */
+  readonly separates?: readonly string[];
 }
 
 /**

@@ -95,7 +95,7 @@ export function runForDisplay(
   const spec = mayGoOn ? extendRun(cluster, prepared.value.spec) : prepared.value.spec;
   const shown = { ...prepared.value, spec };
   const watch = watchStory(getStory(scenario, spec.variant));
-  const goal = findSteps(spec) ? null : watchGoal(scenario.lesson, spec);
+  const goal = findSteps(spec) ? null : watchGoal(scenario, spec);
   const reader = question && recordRunHistory();
   const watcher: Recorder = {
     event(event, entered) {

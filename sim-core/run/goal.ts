@@ -5,9 +5,10 @@
 import type { Verdict } from '../checkers/claim.ts';
 import type { Goal, Lesson } from '../lesson/lesson.ts';
 import { withoutExtension } from '../lesson/edited-end.ts';
+import { areEditsAllowed } from './goal-edits.ts';
 import type { PreparedRun } from './prepare.ts';
 import { runCluster } from './run.ts';
-import type { Cluster } from '../lesson/scenario.ts';
+import type { Cluster, Scenario } from '../lesson/scenario.ts';
 import type { RunSpec } from '../spec/spec.ts';
 import { watchStory, type StoryWatcher } from '../lesson/story.ts';
 
@@ -17,10 +18,12 @@ export interface GoalWatcher {
   isReached(verdicts: readonly Verdict[]): boolean;
 }
 
-/** Returns null if the user has not attempted the challenge. */
-export function watchGoal(lesson: Lesson, spec: RunSpec): GoalWatcher | null {
-  const { goal } = lesson;
-  return goal && isAttempted(goal, lesson, spec) ? createGoalWatcher(goal) : null;
+type GoalScenario = Pick<Scenario, 'lesson' | 'question'>;
+
+/** Returns null unless the user has attempted the challenge in the way that it states. */
+export function watchGoal(scenario: GoalScenario, spec: RunSpec): GoalWatcher | null {
+  const { goal } = scenario.lesson;
+  return goal && isAttempted(goal, scenario, spec) ? createGoalWatcher(goal) : null;
 }
 
 /**
@@ -50,14 +53,19 @@ function reaches(goal: Goal, cluster: Cluster, spec: RunSpec): boolean {
   return isReached(runCluster(cluster, spec, { recorder: { event: see } }).verdicts);
 }
 
-function isAttempted({ by, variant }: Goal, { parameters }: Lesson, spec: RunSpec): boolean {
+function isAttempted({ by, variant, edits = {} }: Goal, scenario: GoalScenario, spec: RunSpec) {
+  const { interventions } = spec;
   if (spec.variant !== variant) return false;
-  if (by === 'hand') return spec.interventions.length > 0;
-  if (by === 'seed') return spec.interventions.length === 0;
-  if (by === 'text') return Object.values(spec.parameters).some((set) => typeof set === 'string');
-  return Object.entries(by).every(([name, [least, most]]) => {
-    const value = spec.parameters[name] ?? parameters.find((one) => one.name === name)?.usual;
-    return typeof value === 'number' && value >= least && value <= most;
+  if (by === 'hand') return interventions.length > 0 && areEditsAllowed(edits, interventions);
+  if (interventions.length > 0) return false;
+  const isTyped = Object.values(spec.parameters).some((set) => typeof set === 'string');
+  if (by === 'text' && !isTyped) return false;
+  return scenario.lesson.parameters.every(({ name, usual }) => {
+    const value = spec.parameters[name] ?? usual;
+    const range = typeof by === 'object' ? by[name] : undefined;
+    if (range) return typeof value === 'number' && value >= range[0] && value <= range[1];
+    const isUnchanged = value === usual || value === scenario.question?.parameters?.[name];
+    return isUnchanged || (by === 'text' && typeof value === 'string');
   });
 }
 

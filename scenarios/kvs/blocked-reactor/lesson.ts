@@ -54,6 +54,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'blocking',
     by: 'hand',
+    edits: { kinds: ['delay'], most: 1 },
     shows: [{ violated: 'deadlock' }],
     why: prose`Now each service waits for the other. No delay can cause a deadlock in the variant
       *asynchronous RPC*, where a waiting service still handles requests.`,

@@ -92,6 +92,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'leaf',
     by: 'hand',
+    edits: { kinds: ['drop', 'reset', 'partition'], most: 1 },
     shows: [{ kind: 'end', node: 'A', why: 'fail' }],
     why: prose`A gets an error because its own connection broke. A break between two brokers would
       restart the lower one and its whole subtree.`,

@@ -78,6 +78,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'waitcreate',
     by: 'hand',
+    edits: { spares: ['A', 'B'] },
     shows: [{ violated: 'everybody-knows' }],
     keeps: ['it-is-announced'],
     why: prose`A worker never finds out, because its broker is down permanently. If only a

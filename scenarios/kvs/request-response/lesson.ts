@@ -102,6 +102,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'touch-point',
     by: 'hand',
+    edits: { kinds: ['crash'], at: ['clerk'] },
     shows: [{ kind: 'crash', node: 'clerk', nth: 2 }, { violated: 'request-forgotten' }],
     why: prose`The clerk is down, and A and B wait. Their requests are not lost. They stay in the
       store until a clerk restarts and reads them.`,

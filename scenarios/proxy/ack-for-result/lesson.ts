@@ -65,6 +65,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'by-stage',
     by: 'hand',
+    edits: { kinds: ['crash'], at: ['worker_1'] },
     shows: [{ kind: 'deliver', node: 'master', type: 'task' }, { violated: 'work-is-done' }],
     why: prose`The master has the acknowledgement and waits forever for the result. An
       acknowledgement only shows that the worker intended to do the task.`,

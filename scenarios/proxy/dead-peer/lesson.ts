@@ -83,6 +83,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'expiring',
     by: 'hand',
+    edits: { kinds: ['crash'], spares: ['master'] },
     shows: [{ violated: 'waits-for-the-dead' }],
     why: prose`The worker crashed after the master had read the list. With expiring entries the list
       is stale only briefly, but it can still be stale.`,

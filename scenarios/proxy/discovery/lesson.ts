@@ -77,6 +77,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'one-too-many',
     by: 'hand',
+    edits: { most: 1, spares: ['master'] },
     keeps: ['master-exits', 'all-are-registered'],
     why: prose`The master survives as long as the third worker sends nothing. So any process that
       can read Redis can kill the master with one message.`,

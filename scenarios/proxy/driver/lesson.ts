@@ -60,6 +60,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'zeromq',
     by: 'hand',
+    edits: { most: 1 },
     shows: [{ violated: 'task-lost' }],
     keeps: ['worker-is-online'],
     why: prose`A message that has left the queue but not yet arrived is not stored anywhere. A queue

@@ -83,7 +83,8 @@ export const lesson: Lesson = {
   goal: {
     variant: 'scatter',
     by: 'hand',
-    shows: [{ violated: 'waits-for-the-dead' }],
+    edits: { most: 1, spares: ['master'] },
+    shows: [{ kind: 'begin', type: 'work', nth: 3 }, { violated: 'waits-for-the-dead' }],
     why: prose`Two results have arrived, but the call does not return them. It waits for all three,
       and has no timeout unless you set one.`,
   },

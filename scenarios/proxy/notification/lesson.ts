@@ -56,6 +56,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'isend',
     by: 'hand',
+    edits: { spares: ['master'] },
     shows: [{ violated: 'work-is-done' }],
     keeps: ['goes-on-at-once'],
     why: prose`The call returned before the message arrived. You can either continue immediately or

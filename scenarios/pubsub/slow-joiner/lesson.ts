@@ -88,6 +88,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'subscriptions',
     by: 'hand',
+    edits: { most: 1, spares: ['P'] },
     shows: [{ violated: 'publishing-begins' }],
     why: prose`P waits for a subscriber that will never come. Both fixes have this cost: waiting for
       all subscribers means waiting for the slowest, even one that has crashed.`,

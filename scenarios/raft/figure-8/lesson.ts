@@ -54,6 +54,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'counts-old-terms',
     by: 'hand',
+    edits: { kinds: ['drop'], most: 1 },
     keeps: ['committed-entry-overwritten'],
     why: prose`Without that message no committed entry is overwritten. The rule is still wrong.`,
   },

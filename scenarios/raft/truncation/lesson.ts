@@ -107,6 +107,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'always',
     by: 'hand',
+    edits: { kinds: ['drop'], most: 1, at: ['S1'] },
     keeps: ['committed-entry-lost'],
     why: prose`A message that never arrives does no harm here, because its entries come with the
       next one. The harm comes from a message that arrives late.`,

@@ -83,6 +83,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'repeated',
     by: 'hand',
+    edits: { kinds: ['drop', 'reset'] },
     shows: [{ ...loss, nth: 2 }],
     keeps: ['the-ring-resumes'],
     why: prose`Any number of times: the Master resends *resume* until A replies. If A is silent for

@@ -97,6 +97,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'on-raft',
     by: 'hand',
+    edits: { kinds: ['crash'], at: ['R1', 'R2', 'R3'] },
     shows: [{ kind: 'crash', node: 'R1' }],
     keeps: ['the-ring-resumes'],
     why: 'Two of three servers are a majority. A single server could not know what was decided.',

@@ -109,6 +109,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'repaired',
     by: 'hand',
+    edits: { kinds: ['crash'], at: ['B'] },
     shows: [{ kind: 'crash', node: 'B' }],
     keeps: ['the-ring-resumes'],
     why: prose`C and D ran all remaining jobs. If a round is interrupted, the Master starts another

@@ -115,6 +115,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'first-only',
     by: 'hand',
+    edits: { kinds: ['drop'], most: 1 },
     shows: [{ violated: 'executed-twice' }],
     why: prose`A missed the new list but was told to resume. It continued with jobs that by then
       belonged to D.`,

@@ -81,6 +81,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'sleep',
     by: 'hand',
+    edits: { kinds: ['timer', 'deliver', 'delay'] },
     keeps: ['the-ring-resumes'],
     why: prose`D had subscribed by the time the first SYNC was published. Any later would have been
       too late.`,

@@ -111,6 +111,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'try-again',
     by: 'hand',
+    edits: { kinds: ['crash'], at: ['N1'] },
     shows: [
       { kind: 'crash', node: 'N1', after: { kind: 'send', node: 'N1', type: 'migrant' } },
       {

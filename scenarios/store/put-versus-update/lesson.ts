@@ -168,6 +168,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'both-put',
     by: 'hand',
+    edits: { kinds: ['drop'], most: 1 },
     shows: [{ kind: 'end', type: 'put', why: 'info' }],
     why: prose`A client never got a reply. Its \`put\` may or may not have been first, so the client
       cannot know whether it owns the car.`,

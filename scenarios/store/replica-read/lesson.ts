@@ -95,6 +95,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'balanced',
     by: 'hand',
+    edits: { kinds: ['deliver'], most: 1 },
     keeps: ['reads-the-newest', 'found'],
     why: prose`With one message delivered at a different time, B’s reads no longer go backwards. But
       no rule guarantees that timing.`,

@@ -81,6 +81,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'sync',
     by: 'hand',
+    edits: { kinds: ['crash'], at: ['server'] },
     shows: [
       {
         kind: 'end',

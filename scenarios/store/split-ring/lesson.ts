@@ -111,6 +111,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'quorum',
     by: 'hand',
+    edits: { kinds: ['partition'], separates: ['N1', 'N2', 'N3'] },
     shows: [
       { kind: 'partition', nth: 2 },
       { kind: 'end', type: 'put', why: 'ok', after: { kind: 'heal' } },

@@ -65,6 +65,7 @@ export const lesson: Lesson = {
   goal: {
     variant: 'get-and-remove-if',
     by: 'hand',
+    edits: { kinds: ['delay', 'drop'] },
     shows: [
       {
         kind: 'end',

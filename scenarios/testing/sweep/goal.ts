@@ -25,6 +25,10 @@ export function checkGoal(scenario: Scenario): void {
     }
   });
 
+  it('goal: says which edits it allows, if it asks for edits', () => {
+    expect(goal.edits !== undefined).toBe(by === 'hand');
+  });
+
   it('goal: is not solved by the default run', () => {
     for (const first of variants)
       expect(isSolved(scenario, { variant: first.id, seed })).toBe(false);
@@ -49,7 +53,7 @@ export function isSolved(scenario: Scenario, change: Partial<RunSpec>): boolean 
   const { id } = scenario.lesson;
   const none = { scenario: id, variant: '', parameters: {}, seed: 1, interventions: [] };
   const spec: RunSpec = { ...none, ...change };
-  const watch = watchGoal(scenario.lesson, spec);
+  const watch = watchGoal(scenario, spec);
   if (!watch) return false;
   const cluster = buildCluster(scenario, spec);
   const { verdicts } = runCluster(cluster, spec, { recorder: { event: watch.see } });
