@@ -29,7 +29,7 @@ export function LiveShare() {
       content: (
         <SaveLiveTest
           spec={spec}
-          verdicts={view.verdicts}
+          verdicts={run.verdicts}
           fingerprint={view.fingerprint}
           notApplied={view.notApplied}
         />

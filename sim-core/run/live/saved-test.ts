@@ -7,6 +7,7 @@ import { formatTime, type Micros } from '../../base/time.ts';
 import { fieldsToSource, toSource, toTemplate } from '../../base/to-source.ts';
 import { isExercised, type Verdict } from '../../checkers/claim.ts';
 import { isLiveId } from '../../lesson/live.ts';
+import type { Tone } from '../../lesson/verdict-tone.ts';
 import { isNotApplied, type NotApplied } from '../../spec/intervention-key.ts';
 import { writeRunLink } from '../../spec/link.ts';
 import { hasOldRules, unpackCode } from '../../spec/protocol-code.ts';
@@ -16,9 +17,15 @@ import type { LiveAction } from './actions.ts';
 import { chooseMatcher, isDecided } from './decided.ts';
 import { splitActions } from './split-actions.ts';
 
+interface SavedVerdict extends Verdict {
+  readonly isObservation?: boolean;
+  /** The page gives the tone, and sorts the verdicts by it. */
+  readonly tone?: Tone;
+}
+
 export interface SavedRun {
   readonly spec: RunSpec;
-  readonly verdicts: readonly (Verdict & { readonly isObservation?: boolean })[];
+  readonly verdicts: readonly SavedVerdict[];
   readonly fingerprint: string;
   readonly notApplied?: readonly NotApplied[] | undefined;
 }
@@ -35,14 +42,7 @@ const FAILS_LATER = '// This check would fail if the run went on.';
  */
 export function writeSavedTest(run: SavedRun, accidents: Accidents = NO_ACCIDENTS): string {
   const { spec, verdicts, fingerprint } = run;
-  const violated = verdicts.find(
-    (one) => one.outcome === 'violated' && !one.isObservation && isDecided(one, verdicts),
-  );
   const subject = spec.code === undefined ? spec.scenario : 'my protocol';
-  const verb = violated?.kind === 'never' ? 'shows' : 'violates';
-  // A course may have hidden the verdicts.
-  const fine = verdicts.length > 0 ? 'violates no claim' : 'repeats its run';
-  const result = violated ? `${verb} ${violated.claim}` : fine;
   const body = [
     ...writeCalls(run),
     '',
@@ -54,11 +54,23 @@ export function writeSavedTest(run: SavedRun, accidents: Accidents = NO_ACCIDENT
     `import { expect, test } from 'lightcone/playwright';`,
     '',
     ...writeSource(spec),
-    `test(${toSource(`${subject} ${result}`)}, async ({ scenario }) => {`,
+    `test(${toSource(`${subject} ${describeResult(run)}`)}, async ({ scenario }) => {`,
     ...body.map((line) => line && `  ${line}`),
     '});',
     '',
   ].join('\n');
+}
+
+/** Names the verdict that the page shows first. */
+function describeResult({ verdicts }: SavedRun): string {
+  // A course may have hidden the verdicts.
+  if (verdicts.length === 0) return 'repeats its run';
+  const claims = verdicts.filter(({ isObservation, lasso }) => lasso || !isObservation);
+  const violated = claims.find(({ outcome, tone = outcome }) => tone === 'violated');
+  if (violated?.code === 'claim-error') return `has an error in ${violated.claim}`;
+  if (violated) return `${violated.kind === 'never' ? 'shows' : 'violates'} ${violated.claim}`;
+  const open = claims.find(({ outcome, code }) => outcome === 'unknown' && code !== 'pending');
+  return open ? `leaves ${open.claim} undecided` : 'violates no claim';
 }
 
 function writeSource({ scenario, code }: RunSpec): string[] {
