@@ -1,8 +1,11 @@
 /** Tabs of the Share dialog: link, image, embed and export. */
 import { Tabs } from 'radix-ui';
 import { lazy, Suspense, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { writeLink, writeRunLink } from '../../../sim-core/spec/link.ts';
 import { getMaxLinkLength } from '../../../sim-core/spec/link-fields.ts';
+import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
+import { protocolStore } from '../../session/protocol-store.ts';
 import { current } from '../../session/current.ts';
 import { player } from '../../session/player.ts';
 import { hasSpec, type OpenRun, type OpenRecording } from '../../model/run/open-run.ts';
@@ -10,6 +13,7 @@ import { CopyField } from './CopyField.tsx';
 import { EmbedTab } from './EmbedTab.tsx';
 import { toFullUrl, buildHash } from '../../session/build-link.ts';
 import { ImageTab, type ImageTabProps } from './ImageTab.tsx';
+import { ShareCode } from './ShareCode.tsx';
 import { StudentsLinks } from './StudentsLinks.tsx';
 import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { load } from '../../ui/page/loads.ts';
@@ -42,6 +46,10 @@ function listShareMethods(run: OpenRecording): readonly ShareMethod[] {
 }
 
 export default function ShareTabs({ run, question }: ImageTabProps) {
+  const source = useStore(protocolStore, (state) => state.source);
+  if (source !== null && hasSpec(run) && !isRunOf(run, source)) {
+    return <ShareCode source={source} spec={run.spec} />;
+  }
   // A link, an embed and a file would name the variant, or hold the whole run.
   if (question) {
     const content = <ImageTab run={run} question={question} />;
@@ -53,6 +61,12 @@ export default function ShareTabs({ run, question }: ImageTabProps) {
       <ShareMethods methods={listShareMethods(run)} />
     </>
   );
+}
+
+/** False if the run is of an earlier text than the one in the playground's editor. */
+function isRunOf({ spec }: OpenRun, source: string): boolean {
+  const ran = spec.code === undefined ? null : unpackCode(spec.code);
+  return !ran?.ok || ran.value === source;
 }
 
 export function ShareMethods({ methods }: { readonly methods: readonly ShareMethod[] }) {
