@@ -7,11 +7,13 @@
 import { err, type Result } from '../../sim-core/base/result.ts';
 import { isExtended, withoutExtension } from '../../sim-core/lesson/edited-end.ts';
 import { resolveSpec } from '../../sim-core/lesson/resolve.ts';
+import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import { withoutEdits, type RunSpec } from '../../sim-core/spec/spec.ts';
 import { prefersReducedMotion } from '../ui/page/motion.ts';
 import { hasSpec, openRun, type OpenRun } from '../model/run/open-run.ts';
 import { arriveAfterChange, arriveAfterIntervention, showSequel, startOver } from './arrive.ts';
 import { nextComparedSpec } from './compared-spec.ts';
+import { findContinuation, stopAfterSteps } from './counterexample-steps.ts';
 import { current, type RunRequest } from './current.ts';
 import {
   pushEdit,
@@ -47,7 +49,7 @@ export async function vary(
   const spec = { ...(changed.interventions ? withoutEdits(latest.spec) : latest.spec), ...changed };
   // A released link's late edits stay as they are, until the user makes an edit.
   const mayGoOn = isExtended(spec) || (history.before.length > 0 && spec.ends === undefined);
-  await request({ spec: withoutExtension(spec), history, mayGoOn }, (shown) => {
+  await requestToEnd({ spec: withoutExtension(spec), history, mayGoOn }, (shown) => {
     const run = openRun(shown);
     current.setState(({ comparedSpec }) => ({
       comparedSpec: comparedSpec && nextComparedSpec(run.spec, comparedSpec, left.spec),
@@ -114,6 +116,17 @@ export async function redoLast(): Promise<void> {
   const latest = getLatestRequest();
   const step = latest && redoEdit(latest.history, getEdits(latest));
   if (step) await rerun(latest, step, false);
+}
+
+/** Lets a counterexample's run go on, if its steps no longer show a violation. */
+async function requestToEnd(latest: RunRequest, arrive: (shown: RunPayload) => void) {
+  let second: Promise<void> | undefined;
+  await request({ ...latest, spec: stopAfterSteps(latest.spec) }, (shown) => {
+    const longer = findContinuation(shown);
+    if (longer) second = request({ ...latest, spec: longer }, arrive);
+    else arrive(shown);
+  });
+  await second;
 }
 
 interface LatestRequest extends RunRequest {

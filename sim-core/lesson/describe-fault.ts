@@ -138,7 +138,7 @@ export function describeNotApplied(one: Intervention): string {
   const [first, ...more] = one.do === 'steps' ? one.steps : [];
   if (first) {
     const others = more.length > 0 ? ` and ${more.length} more` : '';
-    return `The step “${describeStep(first)}”${others} matched nothing in this run.`;
+    return `The step “${explainStep(first)}”${others} matched nothing in this run.`;
   }
   return `The intervention “${describeIntervention(one)}” matched nothing in this run.`;
 }
@@ -147,6 +147,21 @@ export function describeNotApplied(one: Intervention): string {
 export function describeStep(step: Step): string {
   if ('fault' in step) return describeFault(step.fault);
   return step.fate ? `${step.fate} ${step.take}` : step.take;
+}
+
+/** "deliver put 1 from A to server", "A’s timer fires". It quotes no name of the event queue. */
+function explainStep(step: Step): string {
+  if ('fault' in step) return describeFault(step.fault);
+  const { take, fate = 'deliver' } = step;
+  const [, from, to = '', type = '', n, copy] = /^(.+?)>(.+?):(.+)#(\d+)~(\d+)$/.exec(take) ?? [];
+  if (from)
+    return `${fate} ${describeMessage({ from, to, type, n: Number(n), copy: Number(copy) })}`;
+  const [, action, node = ''] =
+    /^(?:(served|synced|call|start|connect) )?([^/ ]*)/.exec(take) ?? [];
+  if (action === 'connect') return `${node.replace('<>', ' and ')} connect`;
+  if (action === 'synced') return `${node}’s disk syncs`;
+  if (action === 'start') return `${node} starts`;
+  return action === undefined && take.includes('@') ? `${node}’s timer fires` : `${node} goes on`;
 }
 
 function describeStepList({ steps, smallest, goesOn }: Steps): string {

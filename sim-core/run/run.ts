@@ -275,7 +275,7 @@ function simulate(cluster: Cluster, spec: RunSpec, options: RunOptions): RunResu
   const initial = spec.open ? markPending(judged, cluster.claims) : judged;
   const confirmed =
     ended === 'steps' && !options.skipFingerprint
-      ? confirmViolations(initial, cluster, spec, outcome)
+      ? confirmViolations(doubtIfDiverged(initial, outcome, options), cluster, spec, outcome)
       : initial;
   const verdicts = options.skipFingerprint
     ? confirmed
@@ -337,6 +337,17 @@ function getEndReason({ ended, followed }: RunOutcome, cluster: Cluster | Minima
   const isDisabled = matchNames(cluster.disabled);
   return followed.pending.every((name) => isDisabled({ name })) ? 'quiet' : ended;
 }
+
+/** A run that has missed a step and then stopped has tested neither its steps nor the protocol. */
+function doubtIfDiverged(verdicts: Verdict[], { followed }: RunOutcome, options: RunOptions) {
+  if (options.fuzzySteps || !followed?.taken.includes(null)) return verdicts;
+  return verdicts.map((verdict): Verdict => {
+    const { claim, kind, outcome } = verdict;
+    return outcome === 'holds' ? { claim, kind, ...unknown(DIVERGED) } : verdict;
+  });
+}
+
+const DIVERGED = 'The run no longer matches its steps, and stopped too early to decide.';
 
 /** Number of events by which a stopped run is continued to confirm its violations. */
 const LOOKAHEAD_EVENTS = 5000;

@@ -153,13 +153,15 @@ describe('the verdicts of a step-by-step run', () => {
     expect(livenessOutcomes(paused)).toContain('violated');
   });
 
-  it('report unmatched steps; fuzzy matching takes a step of the same kind', () => {
+  it('are unknown after unmatched steps; fuzzy matching takes a step of the same kind', () => {
     const steps = earliestFirst({});
     const shifted = steps.map((step) => {
       return 'take' in step ? { take: step.take.replace('#0~', '#5~') } : step;
     });
     const [words] = run(scenario, withSteps(spec, shifted)).notApplied.map(describeNotApplied);
-    expect(words).toMatch(/^The step “[AB]>server:update#5~0” and \d+ more matched nothing/);
+    expect(words).toMatch(/^The step “deliver update 6 from [AB] to server” and \d+ more matched/);
+    const outcomes = run(scenario, withSteps(spec, shifted)).verdicts.map((one) => one.outcome);
+    expect(new Set(outcomes)).toEqual(new Set(['unknown']));
     const loose = run(scenario, withSteps(spec, shifted), { fuzzySteps: true });
     expect(loose.followed?.taken.map((one) => one?.step)).toEqual(steps);
   });

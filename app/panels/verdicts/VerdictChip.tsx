@@ -52,11 +52,12 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
 export function getChipText(run: OpenRecording): string {
   const summary = summariseVerdicts(run);
   const isLucky = hasSpec(run) && isBugHidden(run.lesson, run.variant, run.verdicts);
-  return isLucky && run.verdicts[0]?.tone === 'holds' ? `${summary} in this run` : summary;
+  const isSampled = isLucky && !run.trace.data.isStepwise;
+  return isSampled && run.verdicts[0]?.tone === 'holds' ? `${summary} in this run` : summary;
 }
 
 /** "An update was lost", "every claim holds" or "every exercised claim holds". */
-function summariseVerdicts({ verdicts, conflict }: OpenRecording): string {
+function summariseVerdicts({ verdicts, conflict, trace }: OpenRecording): string {
   const worst = verdicts[0];
   if (worst?.title) return worst.title;
   if (worst?.code === 'pending') {
@@ -66,6 +67,8 @@ function summariseVerdicts({ verdicts, conflict }: OpenRecording): string {
   if (worst?.tone === 'absent') return 'nothing went wrong';
   if (worst?.tone === 'untested') return 'no claim was exercised';
   if (!worst || worst.tone === 'holds') {
+    // Chosen steps may end just before a violation, or avoid it.
+    if (trace.data.isStepwise) return 'no violation in these steps';
     const claims = verdicts.filter(({ isObservation }) => !isObservation);
     const tested = claims.filter(({ tone }) => tone !== 'untested');
     const held = tested.filter(({ tone }) => tone === 'holds').length;

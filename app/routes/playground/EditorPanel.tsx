@@ -1,6 +1,7 @@
 /** The playground's editor, with its toolbar, its list of errors and its status line. */
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { findSteps } from '../../../sim-core/run/steps.ts';
 import { unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import { splitSource } from '../../../sim-core/spec/protocol-source.ts';
 import { listSolutionRegions } from '../../../sim-core/teaching/students-copy.ts';
@@ -78,7 +79,16 @@ function Editor({ run }: { readonly run: OpenRun | null }) {
       selected={selected}
       line={(selected !== null && freshRun?.lines?.[selected]) || 0}
       status={status === 'unconfirmed' || IS_WATCHING ? 'Read-only.' : editable}
-      below={isAssignment && <GraderTest source={text} onLine={(line) => editor.focusLine(line)} />}
+      below={
+        <>
+          {freshRun && needsSearch(freshRun) && (
+            <Section name="The search">
+              <CodeSearch run={freshRun} />
+            </Section>
+          )}
+          {isAssignment && <GraderTest source={text} onLine={(line) => editor.focusLine(line)} />}
+        </>
+      }
       action={
         status === 'loading' && (
           <Button look="link" onClick={stop}>
@@ -95,6 +105,17 @@ function Editor({ run }: { readonly run: OpenRun | null }) {
     </EditorFrame>
   );
 }
+
+/** True if the run follows a counterexample's steps, and they no longer fit or no longer fail. */
+function needsSearch({ spec, notApplied, verdicts }: OpenRun): boolean {
+  const isShown = verdicts.some(({ tone, lasso }) => lasso || tone === 'violated');
+  return findSteps(spec) !== null && (notApplied.length > 0 || !isShown);
+}
+
+const CodeSearch = lazyComponent(
+  async () => (await import('./search/CodeSearch.tsx')).CodeSearch,
+  null,
+);
 
 /** A faulty marker counts too, so that the test can report it. */
 function hasSolution(source: string): boolean {

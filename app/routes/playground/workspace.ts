@@ -33,7 +33,7 @@ export function editText(text: string): void {
 
 /** Runs the editor's text. Only the button that confirms a link may call this for a link's code. */
 export function runText(): void {
-  submitText('same run');
+  submitText(isAnotherProtocol ? 'new run' : 'same run');
 }
 
 /** Opens another protocol in a new history entry, so that Back returns to the present one. */
@@ -46,6 +46,7 @@ export function visitText(text: string, start: RunStart = 'new run'): void {
 export function openText(text: string, start: RunStart = 'new run'): void {
   showText(text);
   storeEntryText(text);
+  isAnotherProtocol = true;
   submitText(start);
 }
 
@@ -64,7 +65,12 @@ let cancelRun: () => void = () => undefined;
 let submitted: string | null = null;
 /** The text of the history entry's draft, while the code in the entry's address loads. */
 let entryText = IS_WATCHING ? null : readEntryText();
-onReset(() => (entryText = null));
+/** True until an opened protocol has run. An edit before then must not take over the old run. */
+let isAnotherProtocol = false;
+onReset(() => {
+  entryText = null;
+  isAnotherProtocol = false;
+});
 
 function submitText(start: RunStart): void {
   cancelRun();
@@ -85,6 +91,7 @@ function followSession(): void {
   if (source === null) cancelRun();
   else if (source !== submitted || status === 'unconfirmed') showText(entryText ?? source);
   submitted = source;
+  if (status === 'running') isAnotherProtocol = false;
   if (entryText === null || (status !== 'running' && status !== 'failed')) return;
   // The session is still reporting this status.
   if (entryText !== source) queueMicrotask(runText);
@@ -95,6 +102,7 @@ function followSession(): void {
 function followEntry(): void {
   cancelRun();
   submitted = null;
+  isAnotherProtocol = false;
   entryText = readEntryText();
   // Two entries can differ only in their drafts, and the browser then fires no `hashchange`.
   if (isUrlInSync() && isEditorEntry()) void follow(location.hash);

@@ -3,6 +3,7 @@ import { err, ok, type Problem, type Result } from '../../../sim-core/base/resul
 import type { Lesson } from '../../../sim-core/lesson/lesson.ts';
 import { resolveSpec } from '../../../sim-core/lesson/resolve.ts';
 import type { RunPayload } from '../../../sim-core/run/display-run.ts';
+import { findSteps } from '../../../sim-core/run/steps.ts';
 import { findPackingError, packCode, unpackCode } from '../../../sim-core/spec/protocol-code.ts';
 import { hasOldRules } from '../../../sim-core/spec/protocol-link.ts';
 import type { PartialSpec } from '../../../sim-core/spec/schema.ts';
@@ -11,6 +12,7 @@ import { trackPending } from '../../ui/page/loads.ts';
 import { openRun } from '../../model/run/open-run.ts';
 import { arriveAfterChange, arriveByLink } from '../arrive.ts';
 import { requestRun } from '../client.ts';
+import { findContinuation, stopAfterSteps } from '../counterexample-steps.ts';
 import { addNotices, current } from '../current.ts';
 import { NO_HISTORY } from '../undo/history.ts';
 import { player } from '../player.ts';
@@ -132,7 +134,9 @@ async function runEdited(
   // The user may choose another seed or make an edit meanwhile.
   do {
     wanted = getWanted();
-    run = await runWithValidEdits(carryOver(wanted, lesson), visit);
+    run = await runWithValidEdits(stopAfterSteps(carryOver(wanted, lesson)), visit);
+    const longer = run?.ok ? findContinuation(run.value) : null;
+    if (longer) run = await awaitAnswer(requestRun(longer), visit);
   } while (run?.ok && wanted !== getWanted());
   if (!run) return;
   if (!run.ok) return markFailed(run);
@@ -198,8 +202,10 @@ function show(payload: RunPayload, editsBefore: number): void {
     forStudents: false,
     ...(!previous && { linkView: {} }),
   });
+  // A run that goes on after its steps is shown up to its end.
+  const end = findSteps(run.spec)?.goesOn && previous && { at: previous.trace.ends };
   const arrived = previous
-    ? arriveAfterChange(run, player.getState(), previous)
+    ? arriveAfterChange(run, { ...player.getState(), ...end }, previous)
     : arriveByLink(run, {}, true).player;
   showNewRun(run, arrived, place === 'explore' ? place : 'lab');
   if (!keepsEdits) current.setState(addNotices(['Edits that no longer apply have been removed.']));
