@@ -10,7 +10,11 @@ it.each(REAL_BUGS)('$title', async (bug) => {
   const buggy = run(scenario, { ...spec, ...bug.run, variant: bug.variant });
   expect(buggy.notApplied).toEqual([]);
   expect(getVerdict(buggy, bug.claim).outcome).toBe('violated');
-  const fixed = run(scenario, { ...spec, ...bug.run });
+  // In the page, a counterexample's run goes on once its steps show no violation.
+  const interventions = bug.run.interventions.map((one) => {
+    return one.do === 'steps' ? { ...one, goesOn: true as const } : one;
+  });
+  const fixed = run(scenario, { ...spec, ...bug.run, interventions });
   expect(fixed.verdicts.filter(({ outcome }) => outcome === 'violated')).toEqual([]);
 });
 
