@@ -3,6 +3,8 @@ import type { Page } from '@playwright/test';
 import { waitForIdle } from './page-actions.ts';
 
 export interface Walk {
+  /** The number of controls in the longest path. */
+  readonly maxLength: number;
   /** Returns to the first screen, with fresh storage. */
   restart(): Promise<void>;
   /** True if the walk goes on from this screen. */
@@ -26,7 +28,7 @@ export async function* walkControls(page: Page, walk: Walk): AsyncGenerator<read
     yield path;
     const { state, kind, names } = await readScreen(page);
     position = (state === before.state ? parent : path).join();
-    if (!(await walk.isInside())) continue;
+    if (path.length >= walk.maxLength || !(await walk.isInside())) continue;
     for (const name of [...names, ...KEYS].filter((one) => !known.has(`${kind} ${one}`))) {
       known.add(`${kind} ${name}`);
       queue.push([...path, name]);

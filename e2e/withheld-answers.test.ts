@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { writeLink } from '../sim-core/spec/link.ts';
 import { readAnswersInLink } from '../sim-core/teaching/read-answers.ts';
 import { packText } from '../sim-core/teaching/packed-text.ts';
+import { byDepth } from '../sim-core/testing/depth.ts';
 import { walkControls } from './control-walk.ts';
 import { freshTest, test } from './fixtures.ts';
 import { answerQuestion, open, openAsNewUser, waitForIdle } from './page-actions.ts';
@@ -49,6 +50,7 @@ async function findLeak(page: Page, course: string) {
   const isAnswered = () =>
     page.evaluate(() => /"answers":\[\{/.test(Object.values(localStorage).join()));
   const walk = walkControls(page, {
+    maxLength: byDepth(3, Infinity),
     async restart() {
       await page.evaluate(() => Reflect.deleteProperty(window, 'printed'));
       await openAsNewUser(page, `./${course}`);
@@ -59,23 +61,28 @@ async function findLeak(page: Page, course: string) {
   const paths = [];
   for await (const path of walk) {
     paths.push(path.join(' > '));
-    console.log(Date.now() % 1000000, paths.at(-1));
     if (!(await isAnswered()) && (await page.evaluate(showsKey)))
       return { leak: paths.at(-1), paths };
   }
   return { leak: null, paths };
 }
 
-freshTest('no control of a student’s unanswered steps shows a key', async ({ page }) => {
-  const { leak, paths } = await findLeak(page, linkToPack(Object.values(STEPS)));
-  expect(leak).toBeNull();
-  for (const reached of [
-    /Present > button Continue|Present > key PageDown/,
-    /Logs > /,
-    /Print the worksheet/,
-  ])
-    expect(paths).toContainEqual(expect.stringMatching(reached));
-});
+freshTest(
+  'no control of a student’s unanswered steps shows a key',
+  { tag: '@deep' },
+  async ({ page }) => {
+    // After another lesson of its system, the counter opens at its question.
+    const steps = [{ lesson: 'store/aba' }, ...Object.values(STEPS)];
+    const { leak, paths } = await findLeak(page, linkToPack(steps));
+    expect(leak).toBeNull();
+    for (const reached of [
+      /Present > button Continue|Present > key PageDown/,
+      /Logs > /,
+      /Print the worksheet/,
+    ])
+      expect(paths).toContainEqual(expect.stringMatching(reached));
+  },
+);
 
 freshTest('the same walk finds a key in the lecturer’s copy', async ({ page }) => {
   const { leak } = await findLeak(page, linkToPack([STEPS.sketch], { solutions: {} }));

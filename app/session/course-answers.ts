@@ -31,7 +31,7 @@ export function findChallengeStop(challenge: string): CourseStop | undefined {
 export function getOrigin(stop: CourseStop | undefined): AnswerOrigin {
   const { open } = course.getState();
   if (!open || !stop) return { isPractice: true };
-  return { course: open.id, ...(stop.id !== undefined && { step: stop.id }) };
+  return { course: open.id, ...(stop.id !== undefined && { stepId: stop.id }) };
 }
 
 /** True for a run that opens at its question. */

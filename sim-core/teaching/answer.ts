@@ -35,7 +35,7 @@ export interface AnswerOrigin {
   /** The id of the pack. */
   readonly course?: string;
   /** The id of the step in that pack. */
-  readonly step?: string;
+  readonly stepId?: string;
   /** True for an answer that was given outside a course. It counts in none. */
   readonly isPractice?: boolean;
 }

@@ -104,7 +104,7 @@ const about = {
   challenge: id,
   hints: z.exactOptional(z.int().check(z.minimum(0))),
   course: z.exactOptional(z.string()),
-  step: z.exactOptional(z.string()),
+  stepId: z.exactOptional(z.string()),
   isPractice: z.exactOptional(z.boolean()),
   flag: z.exactOptional(z.enum(ANSWER_FLAGS)),
 };

@@ -97,7 +97,7 @@ const FLAG = { flag: z.exactOptional(oneOf('The “flag”', ANSWER_FLAGS)) };
 
 const ORIGIN = {
   course: z.exactOptional(word('The course')),
-  step: z.exactOptional(word('The step')),
+  stepId: z.exactOptional(word('The “stepId”')),
   isPractice: z.exactOptional(z.boolean('“isPractice” should be true or false.')),
 };
 

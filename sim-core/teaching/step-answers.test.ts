@@ -62,26 +62,26 @@ describe('an answer to a built-in lesson', () => {
       { lesson, id: 'a', seed: 3, variant: 'fixed' },
       { lesson, id: 'b', seed: 2 },
     ];
-    expect(match(steps, [answer(2, { course: 'week', step: 'a' })])).toEqual([0, -1]);
+    expect(match(steps, [answer(2, { course: 'week', stepId: 'a' })])).toEqual([0, -1]);
   });
 
   it('is matched by its run if no step has its id', () => {
     const steps = [2, 3].map((seed) => ({ lesson, seed }));
-    expect(match(steps, [answer(3, { course: 'week', step: 'gone' })])).toEqual([-1, 0]);
+    expect(match(steps, [answer(3, { course: 'week', stepId: 'gone' })])).toEqual([-1, 0]);
   });
 
   it('does not move to a new step that asks about another run', () => {
     const steps = [{ lesson, id: 'new' }];
-    expect(match(steps, [answer(3, { course: 'week', step: 'removed' })])).toEqual([-1]);
+    expect(match(steps, [answer(3, { course: 'week', stepId: 'removed' })])).toEqual([-1]);
   });
 
   it('counts for both of two identical steps', () => {
     const steps = ['a', 'b'].map((id) => ({ lesson, id }));
-    expect(match(steps, [answer(1, { course: 'week', step: 'b' })])).toEqual([0, 0]);
+    expect(match(steps, [answer(1, { course: 'week', stepId: 'b' })])).toEqual([0, 0]);
   });
 
   it('counts without an origin, unless the course has its own', () => {
-    const own = answer(5, { course: 'week', step: 'gone' });
+    const own = answer(5, { course: 'week', stepId: 'gone' });
     expect(match([{ lesson }], [answer(1)])).toEqual([0]);
     expect(match([{ lesson }], [own, answer(1)])).toEqual([0]);
   });
@@ -100,5 +100,5 @@ it('applies the same rules to a challenge', () => {
   };
   expect(find({ isPractice: true }, { course: 'other' })).toBeNull();
   expect(find({})).toEqual(attempt({}));
-  expect(find({}, { course: 'week', step: 'gone' })).toMatchObject({ course: 'week' });
+  expect(find({}, { course: 'week', stepId: 'gone' })).toMatchObject({ course: 'week' });
 });

@@ -42,7 +42,7 @@ export function findStepAnswer(
   const counted = answers
     .filter((one) => 'lesson' in one)
     .filter((one) => one.lesson === step.lesson && countsIn(pack, one));
-  const own = counted.find((one) => one.step === getStepId(step));
+  const own = counted.find((one) => one.stepId === getStepId(step));
   if (own) return own;
   const stepRun = resolveRun(step, lesson);
   // If a course has the same step twice, one answer counts for both.
@@ -62,7 +62,7 @@ export function findChallengeAnswer(
   const counted = answers
     .filter((one) => 'challenge' in one)
     .filter((one) => one.challenge === step.challenge && countsIn(pack, one));
-  return counted.find((one) => one.step === getStepId(step)) ?? preferCourse(counted)[0] ?? null;
+  return counted.find((one) => one.stepId === getStepId(step)) ?? preferCourse(counted)[0] ?? null;
 }
 
 /** Prefers an answer about the step's present run to one from before the run was corrected. */
@@ -115,7 +115,7 @@ function listOwners(
   steps: readonly LessonStep[],
   lesson: LessonDefaults,
 ): readonly LessonStep[] {
-  const named = steps.find((one) => getStepId(one) === answer.step);
+  const named = steps.find((one) => getStepId(one) === answer.stepId);
   if (named) return [named];
   const isExact = (one: LessonStep) => {
     const { variant, seed } = resolveRun(one, lesson);
@@ -124,7 +124,7 @@ function listOwners(
   const matching = steps.filter((one) => matchesStep(answer, one, lesson));
   const nearest = listNearestSteps(matching, (one) => one, answer, lesson).slice(0, 1);
   // The step was removed, or edited by hand. Another run of its lesson does not inherit the answer.
-  if (answer.step !== undefined) return nearest.filter((one) => !one.id || isExact(one));
+  if (answer.stepId !== undefined) return nearest.filter((one) => !one.id || isExact(one));
   // An answer from before steps had ids still finds its corrected step, by the derived id.
   const ids = listWrittenRuns(answer, lesson).map((run) => {
     return getStepId({ lesson: answer.lesson, ...run });
