@@ -150,7 +150,8 @@ const CUSTOM = z.object({
   ...FLAG,
   question: z.string().check(z.regex(FULL_NAME, { error: NO_QUESTION })),
   choice: z.exactOptional(integer('The choice', 0, MAX_CHOICES - 1)),
-  text: z.exactOptional(freeText('An answer', MAX_ANSWER_LENGTH)),
+  // A field has the words of several tabs if they wrote at once, so it can exceed its own limit.
+  text: z.exactOptional(freeText('An answer', 4 * MAX_ANSWER_LENGTH)),
   offered: OFFERED,
 });
 

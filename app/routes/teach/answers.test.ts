@@ -1,6 +1,8 @@
 /** Tests of which stored answer counts, across tabs and when a saved file is restored. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LessonAnswer } from '../../../sim-core/teaching/answer.ts';
+import { readAnswers } from '../../../sim-core/teaching/read-answers.ts';
+import { MAX_ANSWER_LENGTH, writeAnswers } from '../../../sim-core/teaching/submission.ts';
 import {
   note,
   noteAttempt,
@@ -132,4 +134,12 @@ test('restoring adds the other sketches of a set, and keeps the first answer to 
   expect(hasConflict([first], again)).toBe(true);
   undo();
   expect(notebook.getState().answers).toEqual([first]);
+});
+
+test('two tabs’ longest texts in one field can be handed in', () => {
+  for (const letter of 'ab') noteText('pack/why', '', letter.repeat(MAX_ANSWER_LENGTH));
+  const { answers } = notebook.getState();
+  expect(JSON.stringify(answers)).toContain('aa bb');
+  const read = readAnswers(writeAnswers({ answers }));
+  expect(JSON.stringify(read)).toContain('aa bb');
 });
