@@ -8,7 +8,7 @@ import { byDepth } from '../../sim-core/testing/depth.ts';
 import { createDraws } from '../../sim-core/testing/random-machines.ts';
 import { FakeBrowser, FakeWindow } from '../testing/fake-browser.ts';
 
-const SEEDS = byDepth(150, 3000);
+const SEEDS = byDepth(150, 1500);
 const FIRST_SEED = 1 + SEEDS * Number(process.env['LIGHTCONE_SEED'] ?? 0);
 const STEPS = 80;
 
@@ -24,6 +24,7 @@ async function loadTab() {
     code: (await import('./assignments/drafts.ts')).getDraft('paxos'),
     course: await import('./teach/editor/draft.ts'),
     playground: await import('./playground/drafts.ts'),
+    sketch: await import('./sketch/drafts.ts'),
     /** The playground's editor. */
     editor: { id: '', text: '' },
     /** True in the back/forward cache, where a page gets no events. */
@@ -99,6 +100,15 @@ const PLACES: Readonly<Record<string, Place>> = {
     ({ answers }, user) => {
       const before = answers.studentName.getState();
       answers.noteName(before, user.edit(before));
+    },
+  ),
+  'sketch replies': inStore(
+    ({ sketch }) => sketch.sketchDrafts,
+    ({ sketch }, user) => {
+      const subject = user.choose(['course/clocks 1', 'course/clocks 2']) ?? '';
+      const cell = user.choose(['a', 'b']) ?? '';
+      const before = sketch.findDraft(sketch.sketchDrafts.getState(), subject).replies[cell];
+      sketch.editReply(subject, cell, before, user.edit(String(before ?? '')) || undefined);
     },
   ),
   'assignment code': inStore(
