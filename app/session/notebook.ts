@@ -284,12 +284,13 @@ function isAnswer(item: unknown): item is StudentAnswer {
   }
   if ('challenge' in fields) return has('challenge', 'string');
   if ('sketch' in fields) {
-    const { replies } = fields;
-    const isReply = (reply: unknown) => [reply].flat().every((one) => typeof one === 'string');
-    const hasReplies = isObject(replies) && Object.values(replies).every(isReply);
-    return (
-      has('sketch', 'string') && has('number', 'number') && has('text', 'string') && hasReplies
-    );
+    const isNamed = has('sketch', 'string') && has('number', 'number');
+    return isNamed && has('text', 'string') && areReplies(fields['replies']);
   }
   return has('question', 'string') && (has('text', 'string') || has('text', 'undefined'));
+}
+
+export function areReplies(replies: Json | undefined): boolean {
+  const isReply = (reply: unknown) => [reply].flat().every((one) => typeof one === 'string');
+  return isObject(replies) && Object.values(replies).every(isReply);
 }

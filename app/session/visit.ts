@@ -33,8 +33,8 @@ import {
   type PendingRequest,
 } from './client.ts';
 import { noteFollowedLink } from './course.ts';
-import { applyCourseHiding } from './courses/hiding.ts';
-import { findLinkRefusal, findRefusal, withholdsAnswer } from './courses/withholding.ts';
+import { applyCourseHiding } from './course-hiding.ts';
+import { findLinkRefusal, findRefusal, withholdsAnswer } from './withholding.ts';
 import {
   addNotices,
   beginRun,

@@ -15,9 +15,9 @@ export function getQuestionId(answer: StudentAnswer): string {
 export function toAnswerKey(answer: StudentAnswer): string {
   if ('sketch' in answer) return `${answer.sketch} ${answer.number}`;
   const origin: AnswerOrigin = 'lesson' in answer || 'challenge' in answer ? answer : {};
-  const { course = null, step = null, isPractice = false } = origin;
-  const question = { id: getQuestionId(answer), course, step, isPractice };
-  if (!('seed' in answer) || step !== null) return canonical(question);
+  const { course = null, stepId = null, isPractice = false } = origin;
+  const question = { id: getQuestionId(answer), course, stepId, isPractice };
+  if (!('seed' in answer) || stepId !== null) return canonical(question);
   const { variant, seed, parameters } = answer;
   return canonical({ ...question, variant, seed, parameters });
 }

@@ -10,7 +10,7 @@ import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { findFix } from '../../model/run/race.ts';
 import { getVariantSpec } from '../../model/run/stage.ts';
-import { findRefusal } from '../../session/courses/withholding.ts';
+import { findRefusal } from '../../session/withholding.ts';
 import { getViewEnd } from '../../model/axis/view.ts';
 import { stopComparing } from '../../session/compare/comparison.ts';
 import { canPresent, listStopsAfter } from '../../session/courses/presented-stops.ts';

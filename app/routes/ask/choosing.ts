@@ -23,8 +23,8 @@ import { createStore } from '../../ui/page/state.ts';
 import { showAnswer } from './stages.ts';
 import { course } from '../../session/course.ts';
 import { findAskingStop, findStopAnswer, getOrigin } from '../../session/course-answers.ts';
-import { flagIfShown, getRunTopic } from '../../session/courses/shown-answers.ts';
-import { withholdsAnswer } from '../../session/courses/withholding.ts';
+import { flagIfShown, getRunTopic } from '../../session/shown-answers.ts';
+import { withholdsAnswer } from '../../session/withholding.ts';
 
 export interface ChoiceState {
   /** Indices of the selected choices. A prediction has at most one. */

@@ -16,7 +16,7 @@ import { LocalAddress } from '../../panels/share/LocalAddress.tsx';
 import styles from '../../panels/share/share.module.css';
 import { ShareMethods } from '../../panels/share/ShareTabs.tsx';
 import { toFullUrl } from '../../session/build-link.ts';
-import { noteShown } from '../../session/courses/shown-answers.ts';
+import { noteShown } from '../../session/shown-answers.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useTheme } from '../../ui/controls/theme.ts';
 import { layOutSketch } from './figure/lay-out.ts';

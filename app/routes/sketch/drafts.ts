@@ -1,7 +1,9 @@
 /** Replies to sketches, stored as they are typed. A course keeps checked ones as its answers. */
-import * as z from 'zod/mini';
+import { getFields } from '../../../sim-core/base/fields.ts';
 import { hashText, hex } from '../../../sim-core/base/hash.ts';
+import type { Json } from '../../../sim-core/base/json.ts';
 import type { Replies, Reply } from '../../../sim-core/sketches/mark.ts';
+import { areReplies } from '../../session/notebook.ts';
 import { mergeLists } from '../../ui/page/merge-lists.ts';
 import { mergeText } from '../../ui/page/merge-text.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
@@ -14,13 +16,13 @@ export interface SketchDraft {
   readonly isChecked: boolean;
 }
 
-const REPLIES = z.record(z.string(), z.union([z.string(), z.array(z.string())]));
-const DRAFTS = z.array(z.object({ subject: z.string(), replies: REPLIES, isChecked: z.boolean() }));
-
 export const sketchDrafts = new StoredValue<readonly SketchDraft[]>({
   key: 'lightcone.replies',
   empty: () => [],
-  parse: (text) => DRAFTS.parse(JSON.parse(text)),
+  parse(text) {
+    const read: unknown = JSON.parse(text);
+    return Array.isArray(read) && read.every(isDraft) ? read : undefined;
+  },
   serialise: (drafts) => JSON.stringify(drafts),
   merge: (base, mine, theirs) =>
     mergeLists(base, mine, theirs, { keyOf: ({ subject }) => subject, resolve: mergeDraft }),
@@ -95,6 +97,11 @@ function mergeReplies(base: Replies, mine: Replies, theirs: Replies): Replies {
     },
   });
   return Object.fromEntries(cells);
+}
+
+function isDraft(value: Json): value is Json & SketchDraft {
+  const { subject, replies, isChecked } = getFields(value);
+  return typeof subject === 'string' && typeof isChecked === 'boolean' && areReplies(replies);
 }
 
 /** Migrates the replies that 0.4.0 kept for the tab, each under its step, number and text. */

@@ -8,11 +8,11 @@ import { markByEither, markReplies } from '../../../sim-core/sketches/mark.ts';
 import type { MarkedSketch, Replies, Reply } from '../../../sim-core/sketches/mark.ts';
 import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
 import { solveText, type SolvedSketch } from '../../../sim-core/sketches/solve-text.ts';
-import { flagIfShown, noteShown } from '../../session/courses/shown-answers.ts';
+import { flagIfShown, noteShown } from '../../session/shown-answers.ts';
 import { notebook } from '../../session/notebook.ts';
 import type { CourseSketch } from './course/use-course-sketch.ts';
 import { checkDraft, deleteDraft, editReply, findDraft } from './drafts.ts';
-import { getTextSubject, sketchDrafts } from './drafts.ts';
+import { getStepSubject, getTextSubject, sketchDrafts } from './drafts.ts';
 import { changeLink, type FullLink } from './navigation.ts';
 import { getSketchTopic } from './topic.ts';
 
@@ -58,7 +58,8 @@ export function useExercise(
   course: CourseSketch | null,
   isPresented: boolean,
 ): Exercise | null {
-  const subject = course?.subject ?? getTextSubject(link.text);
+  const { step = '', number = 1, text } = link;
+  const subject = course ? getStepSubject(step, number) : getTextSubject(text);
   const draft = findDraft(useStore(sketchDrafts), subject);
   const chosen = useMemo(() => solved && findCell(solved, link.cell), [solved, link.cell]);
   const isPractised = link.ask === true && !isPresented;

@@ -93,8 +93,8 @@ function restoreCode({ assignment, source }: CodeAnswer, starters: Starters): ((
 }
 
 /**
- * True if the question has a different stored answer, ignoring points, a flag, the guessed rate (`often`)
- * and `isSureChosen`, which earlier releases drop.
+ * True if the question has a different stored answer, ignoring points, a flag, the guessed rate
+ * (`often`) and `isSureChosen`, which earlier releases drop.
  */
 export function hasConflict(stored: Answers, answer: StudentAnswer): boolean {
   if ('assignment' in answer) {

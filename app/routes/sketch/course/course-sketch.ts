@@ -6,9 +6,8 @@ import { writeSketchStepLink } from '../../../../sim-core/teaching/sketch-step.t
 import { MAX_REPLY_LENGTH } from '../../../../sim-core/teaching/submission.ts';
 import { findNextLink, type NextLink } from '../../../panels/story/next-stop.ts';
 import type { Course, CourseStop } from '../../../session/course.ts';
-import { withholdsSketch } from '../../../session/courses/withholding.ts';
+import { withholdsSketch } from '../../../session/withholding.ts';
 import { findAnswer, giveAnswers } from '../../../session/notebook.ts';
-import { getStepSubject } from '../drafts.ts';
 
 export interface CourseSketch {
   readonly title: string;
@@ -18,8 +17,6 @@ export interface CourseSketch {
   readonly isFormerAnswer: boolean;
   /** True while the course keeps the sketch's answers from the student. */
   readonly isWithheld: boolean;
-  /** The subject of the replies that are not checked yet. */
-  readonly subject: string;
   save(replies: Replies, flag: Flagged): void;
   readonly next: NextLink | null;
   readonly previous: string | null;
@@ -49,7 +46,6 @@ export function findCourseSketch(
     replies: stored?.text === text ? stored.replies : null,
     isFormerAnswer: stored?.text === text && !stored.reading,
     isWithheld: withholdsSketch(open, stored?.text === text),
-    subject: getStepSubject(step, number),
     save: (replies, flag) => noteSketch({ ...blank, replies: clipReplies(replies), ...flag }),
     next: following ? { href: following, label: 'Next sketch' } : findNextLink(open, stop),
     previous: sketches[number - 2] ?? before?.sketches?.at(-1) ?? before?.href ?? null,

@@ -5,7 +5,7 @@ import { createRoot } from 'react-dom/client';
 import { solveText } from '../../../../sim-core/sketches/solve-text.ts';
 import { readPaperPalette } from '../../../panels/share/image/colors.ts';
 import { printPages } from '../../../panels/share/image/print.ts';
-import { noteShown } from '../../../session/courses/shown-answers.ts';
+import { noteShown } from '../../../session/shown-answers.ts';
 import { getSketchTopic } from '../topic.ts';
 import { Worksheet, type WorksheetContent } from './Worksheet.tsx';
 

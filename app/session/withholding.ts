@@ -2,22 +2,21 @@
  * Withholding of answers. In the students' copy of a course, a step keeps its answer until the
  * student has answered. Every control that could show an answer asks this module.
  */
-import { CARDS } from '../../../scenarios/cards.ts';
-import type { ParsedLink } from '../../../sim-core/spec/link.ts';
-import type { PartialSpec, RunSpec } from '../../../sim-core/spec/spec.ts';
-import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
-import { resolveRun } from '../../../sim-core/teaching/match-step.ts';
-import type { Pack, SketchStep } from '../../../sim-core/teaching/pack.ts';
-import { listSketchTexts } from '../../../sim-core/teaching/sketch-step.ts';
-import { listSketchAnswers } from '../../../sim-core/teaching/step-answers.ts';
-import { readSiteCourse } from '../../ui/page/site.ts';
-import { asksFirst, findAskingStop, findChallengeStop } from '../course-answers.ts';
-import { findStopAnswer, isUnanswered } from '../course-answers.ts';
-import { course, findRunStop, listRunStops, parseStopRun } from '../course.ts';
-import type { Course, CourseStop } from '../course.ts';
-import { current, type PageProblem } from '../current.ts';
-import { notebook } from '../notebook.ts';
-import { isPreviewOf } from '../protocol/preview.ts';
+import { CARDS } from '../../scenarios/cards.ts';
+import type { ParsedLink } from '../../sim-core/spec/link.ts';
+import type { PartialSpec, RunSpec } from '../../sim-core/spec/spec.ts';
+import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
+import { resolveRun } from '../../sim-core/teaching/match-step.ts';
+import type { Pack, SketchStep } from '../../sim-core/teaching/pack.ts';
+import { listSketchTexts } from '../../sim-core/teaching/sketch-step.ts';
+import { listSketchAnswers } from '../../sim-core/teaching/step-answers.ts';
+import { readSiteCourse } from '../ui/page/site.ts';
+import { asksFirst, findAskingStop, findChallengeStop } from './course-answers.ts';
+import { findStopAnswer, isUnanswered } from './course-answers.ts';
+import { course, findRunStop, listRunStops, parseStopRun } from './course.ts';
+import type { Course, CourseStop } from './course.ts';
+import { current, type PageProblem } from './current.ts';
+import { notebook } from './notebook.ts';
 import { getRunTopic, wasShown } from './shown-answers.ts';
 
 /** Only the lecturer's copy of a pack has the field `solutions`. */
@@ -57,7 +56,7 @@ export function withholdsCopy(
 /** True if the open course keeps the answer to the question about this very run. */
 export function withholdsAnswer(spec: RunSpec): boolean {
   const stop = findAskingStop(spec);
-  if (!stop || course.getState().open?.isLecturers || isPreviewOf(spec.code)) return false;
+  if (!stop || course.getState().open?.isLecturers) return false;
   return findStopAnswer(stop, notebook.getState().answers) === null;
 }
 
