@@ -20,7 +20,7 @@ async function loadTab() {
   return {
     window,
     reset: (await import('../ui/page/state.ts')).resetState,
-    answers: await import('../session/notebook.ts'),
+    answers: await import('../session/answers/notebook.ts'),
     code: (await import('./assignments/drafts.ts')).getDraft('paxos'),
     course: await import('./teach/editor/draft.ts'),
     playground: await import('./playground/drafts.ts'),

@@ -16,8 +16,8 @@ import { findStopAnswer, isUnanswered } from './course-answers.ts';
 import { course, findRunStop, listRunStops, parseStopRun } from './course.ts';
 import type { Course, CourseStop } from './course.ts';
 import { current, type PageProblem } from './current.ts';
-import { notebook } from './notebook.ts';
-import { getRunTopic, wasShown } from './shown-answers.ts';
+import { notebook } from './answers/notebook.ts';
+import { getRunTopic, wasShown } from './answers/shown-answers.ts';
 
 /** Only the lecturer's copy of a pack has the field `solutions`. */
 export function isLecturersCopy(pack: Pack): boolean {

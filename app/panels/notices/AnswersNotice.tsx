@@ -1,6 +1,6 @@
 /** Storage warning for the user's answers, shown wherever the user can answer a question. */
 import { useStore } from 'zustand';
-import { notebook, studentName } from '../../session/notebook.ts';
+import { notebook, studentName } from '../../session/answers/notebook.ts';
 import { saveAnswers, createSubmission } from './save-answers.ts';
 import { SaveButton, StorageNotice } from './StorageNotice.tsx';
 

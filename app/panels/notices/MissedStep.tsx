@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { course } from '../../session/course.ts';
 import { current } from '../../session/current.ts';
-import { notebook } from '../../session/notebook.ts';
+import { notebook } from '../../session/answers/notebook.ts';
 import styles from './banners.module.css';
 import controls from '../../ui/style/controls.module.css';
 import { findMissedStep } from '../../session/course-answers.ts';

@@ -8,7 +8,7 @@ import { CONFIDENCE_LEVELS } from '../../../sim-core/teaching/answer.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
-import { notebook } from '../../session/notebook.ts';
+import { notebook } from '../../session/answers/notebook.ts';
 import { buildIntroductionHash } from '../../session/build-link.ts';
 import { step } from '../../session/navigate.ts';
 import { Button } from '../../ui/controls/Button.tsx';

@@ -15,15 +15,15 @@ import { listOffered } from '../../../sim-core/teaching/choices.ts';
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import type { GivenChoice, QuestionState } from '../../model/run/question-state.ts';
 import { current } from '../../session/current.ts';
-import { findPrediction, notebook, notePrediction } from '../../session/notebook.ts';
-import { noteRateGuess, type LessonRun } from '../../session/notebook.ts';
+import { findPrediction, notebook, notePrediction } from '../../session/answers/notebook.ts';
+import { noteRateGuess, type LessonRun } from '../../session/answers/notebook.ts';
 import { presenting } from '../../session/presenting.ts';
 import { isPreviewOf } from '../../session/protocol/preview.ts';
 import { createStore } from '../../ui/page/state.ts';
 import { showAnswer } from './stages.ts';
 import { course } from '../../session/course.ts';
 import { findAskingStop, findStopAnswer, getOrigin } from '../../session/course-answers.ts';
-import { flagIfShown, getRunTopic } from '../../session/shown-answers.ts';
+import { flagIfShown, getRunTopic } from '../../session/answers/shown-answers.ts';
 import { withholdsAnswer } from '../../session/withholding.ts';
 
 export interface ChoiceState {

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
 import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import { Banners } from '../../panels/notices/Banners.tsx';
-import { notebook } from '../../session/notebook.ts';
+import { notebook } from '../../session/answers/notebook.ts';
 import { Brand } from '../../ui/controls/Brand.tsx';
 import styles from './challenges.module.css';
 import { List } from './List.tsx';

@@ -6,7 +6,7 @@ import type { ChallengeCard } from '../../../sim-core/teaching/challenge.ts';
 import { writeChallengeLink } from '../../../sim-core/teaching/pack.ts';
 import { HoldsIcon } from '../../ui/controls/icons.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
-import { notebook } from '../../session/notebook.ts';
+import { notebook } from '../../session/answers/notebook.ts';
 import styles from './challenges.module.css';
 import { KIND_LABELS, LEVEL_LABELS } from './kinds.ts';
 import { getPoints } from './progress.ts';

@@ -9,7 +9,7 @@ import { writeChallengeLink } from '../../../sim-core/teaching/pack.ts';
 import { HoldsIcon, ViolatedIcon } from '../../ui/controls/icons.tsx';
 import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';
 import { Prose } from '../../panels/story/Prose.tsx';
-import { notebook } from '../../session/notebook.ts';
+import { notebook } from '../../session/answers/notebook.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import controls from '../../ui/style/controls.module.css';
 import styles from './challenges.module.css';

@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import type { Attempt, ChallengeCard } from '../../../sim-core/teaching/challenge.ts';
 import { requestGrade, type PendingRequest } from '../../session/client.ts';
 import { reportRunFailure } from '../../session/current.ts';
-import { notebook } from '../../session/notebook.ts';
+import { notebook } from '../../session/answers/notebook.ts';
 import type { Grade } from '../../worker/messages.ts';
 import { findAnswer, recordAttempt } from './progress.ts';
 

@@ -8,7 +8,7 @@ import { FetchError, FETCH_ERROR_HINT } from '../../ui/page/loads.ts';
 import { skipsQuestions } from '../../session/asking.ts';
 import { noteShownRun } from '../../session/courses/watch-runs.ts';
 import { withholdsRun } from '../../session/withholding.ts';
-import { hasPlayed, notebook } from '../../session/notebook.ts';
+import { hasPlayed, notebook } from '../../session/answers/notebook.ts';
 import { formatClaimId } from '../../model/text/claim-text.ts';
 import { Miniature } from '../../timeline/thumbnail/Miniature.tsx';
 import { describeRaceRate } from '../../model/run/race-rates.ts';

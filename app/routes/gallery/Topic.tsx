@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import { count } from '../../../sim-core/base/format.ts';
 import type { LessonCard } from '../../../sim-core/lesson/lesson.ts';
-import { hasPlayed, notebook } from '../../session/notebook.ts';
+import { hasPlayed, notebook } from '../../session/answers/notebook.ts';
 import type { ThemeGroup } from '../../session/themes.ts';
 import { Card } from './Card.tsx';
 import { TopicHeading, useIsTopicOpen } from './TopicHeading.tsx';

@@ -16,12 +16,12 @@ import { LocalAddress } from '../../panels/share/LocalAddress.tsx';
 import styles from '../../panels/share/share.module.css';
 import { ShareMethods } from '../../panels/share/ShareTabs.tsx';
 import { toFullUrl } from '../../session/build-link.ts';
-import { noteShown } from '../../session/shown-answers.ts';
+import { noteShown } from '../../session/answers/shown-answers.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useTheme } from '../../ui/controls/theme.ts';
 import { layOutSketch } from './figure/lay-out.ts';
 import { KIND_NAMES } from './kinds.ts';
-import { getSketchTopic } from './topic.ts';
+import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
 import type { Exercise } from './use-exercise.ts';
 import { printWorksheet } from './worksheet/print-worksheet.ts';
 

@@ -5,7 +5,7 @@ import { installStorage } from '../../testing/fake-storage.ts';
 import { resetState } from '../../ui/page/state.ts';
 import { listUncheckedSketches } from '../teach/sketches/unchecked.ts';
 import { checkDraft, editReply, findDraft, getStepSubject, sketchDrafts } from './drafts.ts';
-import { getSketchTopic } from './topic.ts';
+import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
 
 beforeEach(() => void installStorage(sketchDrafts));
 

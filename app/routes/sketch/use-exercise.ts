@@ -8,13 +8,13 @@ import { markByEither, markReplies } from '../../../sim-core/sketches/mark.ts';
 import type { MarkedSketch, Replies, Reply } from '../../../sim-core/sketches/mark.ts';
 import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
 import { solveText, type SolvedSketch } from '../../../sim-core/sketches/solve-text.ts';
-import { flagIfShown, noteShown } from '../../session/shown-answers.ts';
-import { notebook } from '../../session/notebook.ts';
+import { flagIfShown, noteShown } from '../../session/answers/shown-answers.ts';
+import { notebook } from '../../session/answers/notebook.ts';
 import type { CourseSketch } from './course/use-course-sketch.ts';
 import { checkDraft, deleteDraft, editReply, findDraft } from './drafts.ts';
 import { getStepSubject, getTextSubject, sketchDrafts } from './drafts.ts';
 import { changeLink, type FullLink } from './navigation.ts';
-import { getSketchTopic } from './topic.ts';
+import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
 
 export interface Exercise extends SolvedSketch {
   readonly link: FullLink;

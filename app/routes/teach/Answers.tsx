@@ -21,7 +21,7 @@ import { SafeText as Quoting } from '../../ui/controls/SafeText.tsx';
 import { course } from '../../session/course.ts';
 import { classDownload, showGrading } from '../../session/grading/class-download.ts';
 import { getStepTarget } from '../../session/courses/targets.ts';
-import { findAnswer, note, notebook } from '../../session/notebook.ts';
+import { findAnswer, note, notebook } from '../../session/answers/notebook.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Courses } from './Courses.tsx';
 import { CodeConflict } from './code/CodeConflict.tsx';

@@ -10,7 +10,7 @@ import type { StudentAnswers } from '../../../sim-core/teaching/submission.ts';
 import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';
 import { requestGrade } from '../../session/client.ts';
 import { reportRunFailure } from '../../session/current.ts';
-import { notebook, studentName } from '../../session/notebook.ts';
+import { notebook, studentName } from '../../session/answers/notebook.ts';
 import { listStarters } from './code/work.ts';
 import { findPack, listPacks, packs } from '../../session/courses/packs.ts';
 import { hasConflict, restoreAnswers, type Restoration } from './restore-answers.ts';

@@ -15,7 +15,7 @@ import { MAX_PACKED_LENGTH } from '../../../sim-core/teaching/packed-text.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
 import { currentTime, saveAnswers, createSubmission } from '../../panels/notices/save-answers.ts';
 import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
-import { notebook, noteName, studentName } from '../../session/notebook.ts';
+import { notebook, noteName, studentName } from '../../session/answers/notebook.ts';
 import { CopyField } from '../../panels/share/CopyField.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import { findUnsavedCode, useWork } from './code/work.ts';

@@ -11,7 +11,7 @@ import {
   notePrediction,
   noteText,
   studentName,
-} from '../../session/notebook.ts';
+} from '../../session/answers/notebook.ts';
 import { installStorage, type FakeStorage } from '../../testing/fake-storage.ts';
 import { hasConflict, restoreAnswers } from './restore-answers.ts';
 

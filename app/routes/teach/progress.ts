@@ -4,7 +4,7 @@ import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import { fullName, isView, type Pack, type Step } from '../../../sim-core/teaching/pack.ts';
 import { listSketchLinks } from '../../../sim-core/teaching/sketch-step.ts';
 import { toViewKey } from '../../session/courses/opened-views.ts';
-import type { Deletion } from '../../session/notebook.ts';
+import type { Deletion } from '../../session/answers/notebook.ts';
 import { getStepTarget } from '../../session/courses/targets.ts';
 import {
   findChallengeAnswer,

@@ -14,7 +14,7 @@ import {
   notebook,
   studentName,
   updateAnswers,
-} from '../../session/notebook.ts';
+} from '../../session/answers/notebook.ts';
 import { getDraft } from '../assignments/drafts.ts';
 import { readOwnCode, type Starters } from './code/work.ts';
 

@@ -6,7 +6,7 @@ import { asksFirst } from '../course-answers.ts';
 import { course } from '../course.ts';
 import { current } from '../current.ts';
 import { live } from '../live/live.ts';
-import { getRunTopic, noteShown } from '../shown-answers.ts';
+import { getRunTopic, noteShown } from '../answers/shown-answers.ts';
 import { findLeadingStop, findSpoiledStop } from '../withholding.ts';
 
 export function watchShownRuns(): void {

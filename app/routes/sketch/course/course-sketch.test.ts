@@ -6,7 +6,7 @@ import { writeAnswers } from '../../../../sim-core/teaching/submission.ts';
 import { course, leaveCourse } from '../../../session/course.ts';
 import { enterCourse } from '../../../session/courses/enter-course.ts';
 import { listStopsAfter } from '../../../session/courses/presented-stops.ts';
-import { notebook } from '../../../session/notebook.ts';
+import { notebook } from '../../../session/answers/notebook.ts';
 import { installStorage, type FakeStorage } from '../../../testing/fake-storage.ts';
 import { findCourseSketch } from './course-sketch.ts';
 

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { SketchLink } from '../../../../sim-core/sketches/link.ts';
 import { course } from '../../../session/course.ts';
-import { notebook } from '../../../session/notebook.ts';
+import { notebook } from '../../../session/answers/notebook.ts';
 import { reportPageError } from '../../../ui/failures/page-error.ts';
 import { load, trackWork } from '../../../ui/page/loads.ts';
 import { findCourseSketch, type CourseSketch } from './course-sketch.ts';

@@ -5,8 +5,8 @@ import { createRoot } from 'react-dom/client';
 import { solveText } from '../../../../sim-core/sketches/solve-text.ts';
 import { readPaperPalette } from '../../../panels/share/image/colors.ts';
 import { printPages } from '../../../panels/share/image/print.ts';
-import { noteShown } from '../../../session/shown-answers.ts';
-import { getSketchTopic } from '../topic.ts';
+import { noteShown } from '../../../session/answers/shown-answers.ts';
+import { getSketchTopic } from '../../../session/answers/sketch-topic.ts';
 import { Worksheet, type WorksheetContent } from './Worksheet.tsx';
 
 export function printWorksheet(content: WorksheetContent): void {

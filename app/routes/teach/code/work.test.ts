@@ -6,7 +6,7 @@ import type { Pack } from '../../../../sim-core/teaching/pack.ts';
 import { enterCourse } from '../../../session/courses/enter-course.ts';
 import { course, findRunStop } from '../../../session/course.ts';
 import { leaveCourse, noteFollowedLink } from '../../../session/course.ts';
-import { notebook } from '../../../session/notebook.ts';
+import { notebook } from '../../../session/answers/notebook.ts';
 import { installStorage } from '../../../testing/fake-storage.ts';
 import { getDraft } from '../../assignments/drafts.ts';
 import { hasConflict, restoreAnswers } from '../restore-answers.ts';

@@ -3,7 +3,7 @@ import { useEffect, useReducer } from 'react';
 import { useStore } from 'zustand';
 import type { CodeAnswer, StudentAnswer } from '../../../../sim-core/teaching/answer.ts';
 import { fullName, type Pack } from '../../../../sim-core/teaching/pack.ts';
-import { notebook } from '../../../session/notebook.ts';
+import { notebook } from '../../../session/answers/notebook.ts';
 import { getDraft, type CodeDraft } from '../../assignments/drafts.ts';
 import { getStarter } from '../../assignments/starters.ts';
 

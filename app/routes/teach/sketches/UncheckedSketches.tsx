@@ -1,7 +1,7 @@
 /** Warning that a course's sketches with unchecked replies are not part of the submission. */
 import { useStore } from 'zustand';
 import type { Pack } from '../../../../sim-core/teaching/pack.ts';
-import { notebook } from '../../../session/notebook.ts';
+import { notebook } from '../../../session/answers/notebook.ts';
 import { sketchDrafts } from '../../sketch/drafts.ts';
 import { listUncheckedSketches } from './unchecked.ts';
 import styles from '../parts/teach.module.css';

@@ -2,7 +2,7 @@
 import { listCells, stateAnswer } from '../../../sim-core/sketches/answer-key.ts';
 import { splitRows } from '../../../sim-core/sketches/rows.ts';
 import type { SolvedSketch } from '../../../sim-core/sketches/solve-text.ts';
-import { getTextTopic } from '../../session/shown-answers.ts';
+import { getTextTopic } from './shown-answers.ts';
 
 /** Another caption, or other spacing with the same answers, is the same question. */
 export function getSketchTopic({ sketch, key }: Pick<SolvedSketch, 'sketch' | 'key'>): string {

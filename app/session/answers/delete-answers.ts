@@ -1,7 +1,7 @@
 /** Deletion of one course's answers. They are set aside, so that it can be undone at any time. */
 import { isSameData } from '../../ui/page/merge.ts';
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
-import { mergeAnswers, notebook, studentName, type Deletion } from '../notebook.ts';
+import { mergeAnswers, notebook, studentName, type Deletion } from './notebook.ts';
 
 type Answers = readonly StudentAnswer[];
 

@@ -1,21 +1,21 @@
 /** Tests of which answers a course withholds, and of the flag on an answer that was shown first. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { CARDS } from '../../scenarios/cards.ts';
-import { SYLLABUS } from '../../scenarios/courses/syllabus.ts';
-import { writePack } from '../../sim-core/teaching/pack.ts';
-import { readPack } from '../../sim-core/teaching/read-pack.ts';
-import { recordAttempt } from '../routes/challenges/progress.ts';
-import { draftToPack, packToDraft } from '../routes/teach/editor/draft.ts';
-import { installStorage } from '../testing/fake-storage.ts';
-import { resetState } from '../ui/page/state.ts';
-import { findAskingStop, getOrigin } from './course-answers.ts';
-import { course, leaveCourse, noteFollowedLink } from './course.ts';
-import { current } from './current.ts';
-import { notebook, notePrediction, updateAnswers } from './notebook.ts';
-import { enterCourse } from './courses/enter-course.ts';
-import { flagIfShown, shownTopics } from './shown-answers.ts';
-import { noteShownRun } from './courses/watch-runs.ts';
-import { findLinkRefusal, findRefusal, withholdsAnswer, withholdsCopy } from './withholding.ts';
+import { CARDS } from '../../../scenarios/cards.ts';
+import { SYLLABUS } from '../../../scenarios/courses/syllabus.ts';
+import { writePack } from '../../../sim-core/teaching/pack.ts';
+import { readPack } from '../../../sim-core/teaching/read-pack.ts';
+import { recordAttempt } from '../../routes/challenges/progress.ts';
+import { draftToPack, packToDraft } from '../../routes/teach/editor/draft.ts';
+import { installStorage } from '../../testing/fake-storage.ts';
+import { resetState } from '../../ui/page/state.ts';
+import { findAskingStop, getOrigin } from '../course-answers.ts';
+import { course, leaveCourse, noteFollowedLink } from '../course.ts';
+import { current } from '../current.ts';
+import { notebook, notePrediction, updateAnswers } from '../answers/notebook.ts';
+import { enterCourse } from './enter-course.ts';
+import { flagIfShown, shownTopics } from '../answers/shown-answers.ts';
+import { noteShownRun } from './watch-runs.ts';
+import { findLinkRefusal, findRefusal, withholdsAnswer, withholdsCopy } from '../withholding.ts';
 
 const lesson = 'store/counter';
 const { seed, variants } = CARDS.find(({ id }) => id === lesson);

@@ -1,15 +1,15 @@
 /** A lesson's position in the open course, and the step after it. */
 import { beforeEach, expect, test } from 'vitest';
-import { CARDS } from '../../scenarios/cards.ts';
-import type { RunSpec } from '../../sim-core/spec/spec.ts';
-import type { Pack } from '../../sim-core/teaching/pack.ts';
-import { SAMPLE, sampleRun, shownSample } from '../testing/sample-run.ts';
-import { current } from './current.ts';
-import { getFigure } from '../model/figure/figure.ts';
-import { openRun } from '../model/run/open-run.ts';
-import { applyCourseHiding } from './course-hiding.ts';
-import { leaveCourse, findCoursePosition } from './course.ts';
-import { enterCourse } from './courses/enter-course.ts';
+import { CARDS } from '../../../scenarios/cards.ts';
+import type { RunSpec } from '../../../sim-core/spec/spec.ts';
+import type { Pack } from '../../../sim-core/teaching/pack.ts';
+import { SAMPLE, sampleRun, shownSample } from '../../testing/sample-run.ts';
+import { current } from '../current.ts';
+import { getFigure } from '../../model/figure/figure.ts';
+import { openRun } from '../../model/run/open-run.ts';
+import { applyCourseHiding } from '../course-hiding.ts';
+import { leaveCourse, findCoursePosition } from '../course.ts';
+import { enterCourse } from './enter-course.ts';
 
 const PACK: Pack = {
   id: 'mine',

@@ -2,10 +2,10 @@
  * The questions whose answers this browser has shown. A later answer to one of them gets a flag,
  * unless the same course showed the answer as part of another step.
  */
-import { hashText, hex } from '../../sim-core/base/hash.ts';
-import type { Flagged } from '../../sim-core/teaching/answer.ts';
-import type { PartialSpec } from '../../sim-core/spec/spec.ts';
-import { StoredValue } from '../ui/page/storage.ts';
+import { hashText, hex } from '../../../sim-core/base/hash.ts';
+import type { Flagged } from '../../../sim-core/teaching/answer.ts';
+import type { PartialSpec } from '../../../sim-core/spec/spec.ts';
+import { StoredValue } from '../../ui/page/storage.ts';
 
 /** A step of a course. `stop` is its link, or '' for a step that only shows a run. */
 export interface CoursePlace {

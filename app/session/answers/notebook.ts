@@ -1,16 +1,16 @@
 /** The user's answers and name, in browser storage. The first prediction of a question counts. */
-import { getFields, isObject, type Fields } from '../../sim-core/base/fields.ts';
-import { canonical, type Json } from '../../sim-core/base/json.ts';
+import { getFields, isObject, type Fields } from '../../../sim-core/base/fields.ts';
+import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type {
   AnswerOrigin,
   ChallengeAnswer,
   StudentAnswer,
   LessonAnswer,
   ProtocolAnswer,
-} from '../../sim-core/teaching/answer.ts';
-import { StoredValue } from '../ui/page/storage.ts';
-import { mergeLists } from '../ui/page/merge-lists.ts';
-import { mergeText } from '../ui/page/merge-text.ts';
+} from '../../../sim-core/teaching/answer.ts';
+import { StoredValue } from '../../ui/page/storage.ts';
+import { mergeLists } from '../../ui/page/merge-lists.ts';
+import { mergeText } from '../../ui/page/merge-text.ts';
 
 export interface Notebook {
   /** One answer per question, newest last. */
