@@ -24,7 +24,7 @@ async function loadTab() {
     code: (await import('./assignments/drafts.ts')).getDraft('paxos'),
     course: await import('./teach/editor/draft.ts'),
     playground: await import('./playground/drafts.ts'),
-    sketch: await import('./sketch/drafts.ts'),
+    sketch: await import('../session/answers/sketch-drafts.ts'),
     /** The playground's editor. */
     editor: { id: '', text: '' },
     /** True in the back/forward cache, where a page gets no events. */

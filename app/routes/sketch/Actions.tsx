@@ -6,7 +6,7 @@ import { Segments } from '../../ui/controls/Segments.tsx';
 import { takeFocus } from '../../ui/page/take-focus.ts';
 import controls from '../../ui/style/controls.module.css';
 import type { CourseSketch } from './course/use-course-sketch.ts';
-import { sketchDrafts } from './drafts.ts';
+import { sketchDrafts } from '../../session/answers/sketch-drafts.ts';
 import { GoLive } from './GoLive.tsx';
 import { linkToAnother, openLink } from './navigation.ts';
 import styles from './questions.module.css';

@@ -11,8 +11,17 @@ import { solveText, type SolvedSketch } from '../../../sim-core/sketches/solve-t
 import { flagIfShown, noteShown } from '../../session/answers/shown-answers.ts';
 import { notebook } from '../../session/answers/notebook.ts';
 import type { CourseSketch } from './course/use-course-sketch.ts';
-import { checkDraft, deleteDraft, editReply, findDraft } from './drafts.ts';
-import { getStepSubject, getTextSubject, sketchDrafts } from './drafts.ts';
+import {
+  checkDraft,
+  deleteDraft,
+  editReply,
+  findDraft,
+} from '../../session/answers/sketch-drafts.ts';
+import {
+  getStepSubject,
+  getTextSubject,
+  sketchDrafts,
+} from '../../session/answers/sketch-drafts.ts';
 import { changeLink, type FullLink } from './navigation.ts';
 import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
 

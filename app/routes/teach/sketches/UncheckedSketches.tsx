@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import type { Pack } from '../../../../sim-core/teaching/pack.ts';
 import { notebook } from '../../../session/answers/notebook.ts';
-import { sketchDrafts } from '../../sketch/drafts.ts';
+import { sketchDrafts } from '../../../session/answers/sketch-drafts.ts';
 import { listUncheckedSketches } from './unchecked.ts';
 import styles from '../parts/teach.module.css';
 

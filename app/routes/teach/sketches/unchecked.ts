@@ -4,7 +4,7 @@ import { fullName, type Pack } from '../../../../sim-core/teaching/pack.ts';
 import { getSketchTitle, listSketchLinks } from '../../../../sim-core/teaching/sketch-step.ts';
 import { listSketchTexts } from '../../../../sim-core/teaching/sketch-step.ts';
 import { listSketchAnswers } from '../../../../sim-core/teaching/step-answers.ts';
-import { getStepSubject, type SketchDraft } from '../../sketch/drafts.ts';
+import { getStepSubject, type SketchDraft } from '../../../session/answers/sketch-drafts.ts';
 
 export function listUncheckedSketches(
   pack: Pack,

@@ -3,9 +3,9 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { solveText } from '../../../sim-core/sketches/solve-text.ts';
 import { installStorage } from '../../testing/fake-storage.ts';
 import { resetState } from '../../ui/page/state.ts';
-import { listUncheckedSketches } from '../teach/sketches/unchecked.ts';
-import { checkDraft, editReply, findDraft, getStepSubject, sketchDrafts } from './drafts.ts';
-import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
+import { listUncheckedSketches } from '../../routes/teach/sketches/unchecked.ts';
+import { checkDraft, editReply, findDraft, getStepSubject, sketchDrafts } from './sketch-drafts.ts';
+import { getSketchTopic } from './sketch-topic.ts';
 
 beforeEach(() => void installStorage(sketchDrafts));
 

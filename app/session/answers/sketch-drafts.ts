@@ -3,7 +3,7 @@ import { getFields } from '../../../sim-core/base/fields.ts';
 import { hashText, hex } from '../../../sim-core/base/hash.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { Replies, Reply } from '../../../sim-core/sketches/mark.ts';
-import { areReplies } from '../../session/answers/notebook.ts';
+import { areReplies } from './notebook.ts';
 import { mergeLists } from '../../ui/page/merge-lists.ts';
 import { mergeText } from '../../ui/page/merge-text.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
