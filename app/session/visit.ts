@@ -33,8 +33,7 @@ import {
   type PendingRequest,
 } from './client.ts';
 import { noteFollowedLink } from './course.ts';
-import { applyCourseHiding } from './course-hiding.ts';
-import { findLinkRefusal, findRefusal, withholdsAnswer } from './withholding.ts';
+import { courseRules, lacksCourseRules, loadCourseRules } from './course-rules.ts';
 import {
   addNotices,
   beginRun,
@@ -88,9 +87,10 @@ export async function follow(hash: string): Promise<void> {
   const explored = parseExploreHash(repaired);
   const [link, place] =
     explored === null ? ([hash, 'lab'] as const) : ([explored, 'explore'] as const);
-  const given = tryParseLink(link) ?? (await parseAfterLoading(link, visit));
+  const given =
+    (!lacksCourseRules() && tryParseLink(link)) || (await parseAfterLoading(link, visit));
   if (!given) return;
-  const refusal = given.ok && findLinkRefusal(hash, given.value);
+  const refusal = given.ok && courseRules.getState()?.findLinkRefusal(hash, given.value);
   if (refusal) return current.setState(showProblem(refusal));
   const parsed = place === 'explore' ? upgradeLink(given) : given;
   if (parsed !== given) awaited = { hash: link, notices: [SEARCHED_TODAY] };
@@ -122,7 +122,10 @@ function opensLiveScreen(link: ParsedLink): boolean {
   return opensLive(link) && (isLiveId(link.spec.scenario) || !needsQuestion(link));
 }
 
-/** Returns null if the parser cannot be loaded, or the user has navigated elsewhere meanwhile. */
+/**
+ * Loads the parser and the open course's rules. Returns null if that fails, or if the user has
+ * navigated elsewhere meanwhile.
+ */
 async function parseAfterLoading(
   link: string,
   visit: AbortSignal,
@@ -131,7 +134,7 @@ async function parseAfterLoading(
   const spec = { scenario: '', variant: '', seed: 0, parameters: {}, interventions: [] };
   current.setState(beginRun({ spec, history: NO_HISTORY }));
   try {
-    const parseLink = await loadLinkParser();
+    const [parseLink] = await Promise.all([loadLinkParser(), loadCourseRules()]);
     return visit.aborted ? null : parseLink(link);
   } catch (error) {
     if (!visit.aborted) reportRunFailure(error);
@@ -204,7 +207,7 @@ async function followLink(
   const latest = { spec: link.spec, history: NO_HISTORY };
   if (link.view.ask) skipsQuestions.set(false);
   const hasQuestion = place === 'lab' && parsed.ok && needsQuestion(parsed.value);
-  const skips = skipsQuestions.isSet() && !withholdsAnswer(link.spec);
+  const skips = skipsQuestions.isSet() && !courseRules.getState()?.withholdsAnswer(link.spec);
   const asks = hasQuestion && (link.view.stage !== undefined || !skips);
   // Only a link that names its seed or its fingerprint can be from an earlier release.
   const namesRun =
@@ -350,7 +353,8 @@ export async function request(
   dismissPageError();
   const { spec } = latest;
   // A link from elsewhere opens its run, and a later answer then gets a flag.
-  const refusal = context.hash === '' && !context.isIntroduction && findRefusal(spec);
+  const isOwnMove = context.hash === '' && !context.isIntroduction;
+  const refusal = isOwnMove && courseRules.getState()?.findRefusal(spec);
   if (refusal) return current.setState(showProblem(refusal));
   current.setState(beginRun(latest));
   const pending = context.isIntroduction
@@ -375,7 +379,8 @@ function receive(
     current.setState(showProblem({ ...toPageProblem(error, hash), line, file }));
     return;
   }
-  arrive(isIntroduction ? response.value : applyCourseHiding(response.value));
+  const rules = isIntroduction ? null : courseRules.getState();
+  arrive(rules ? rules.applyCourseHiding(response.value) : response.value);
   current.setState(addNotices(response.value.skipped));
 }
 

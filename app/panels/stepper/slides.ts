@@ -10,7 +10,7 @@ import type { OpenRecording, OpenRun } from '../../model/run/open-run.ts';
 import { getStorySteps } from '../../model/figure/steps.ts';
 import { findFix } from '../../model/run/race.ts';
 import { getVariantSpec } from '../../model/run/stage.ts';
-import { findRefusal } from '../../session/withholding.ts';
+import { courseRules } from '../../session/course-rules.ts';
 import { getViewEnd } from '../../model/axis/view.ts';
 import { stopComparing } from '../../session/compare/comparison.ts';
 import { canPresent, listStopsAfter } from '../../session/courses/presented-stops.ts';
@@ -122,7 +122,8 @@ function findClosingSlide(run: OpenRun, state: SlideState, by: -1 | 1): string |
 
 /** A run that is shown as the fix leads to no further fix, whichever variant it has. */
 function findUnseenFix(run: OpenRun, { fixes }: SlideState): ReturnType<typeof findFix> {
-  return fixes || findRefusal(getVariantSpec(run)) ? null : findFix(run);
+  const isRefused = courseRules.getState()?.findRefusal(getVariantSpec(run));
+  return fixes || isRefused ? null : findFix(run);
 }
 
 function listTextSlides(run: OpenRun, state: SlideState): readonly TextSlide[] {

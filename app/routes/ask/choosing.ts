@@ -24,7 +24,7 @@ import { showAnswer } from './stages.ts';
 import { course } from '../../session/course.ts';
 import { findAskingStop, findStopAnswer, getOrigin } from '../../session/course-answers.ts';
 import { flagIfShown, getRunTopic } from '../../session/answers/shown-answers.ts';
-import { withholdsAnswer } from '../../session/withholding.ts';
+import { withholdsAnswer } from '../../session/courses/withholding.ts';
 
 export interface ChoiceState {
   /** Indices of the selected choices. A prediction has at most one. */

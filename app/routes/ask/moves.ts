@@ -5,7 +5,7 @@ import { getStage, getVariantSpec } from '../../model/run/stage.ts';
 import type { StepperMove } from '../../panels/stepper/StepperBar.tsx';
 import { describeNextStop } from '../../panels/story/next-stop.ts';
 import { findAssignmentLink } from '../../session/protocol/assignment-link.ts';
-import { findRefusal } from '../../session/withholding.ts';
+import { findRefusal } from '../../session/courses/withholding.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
 import { findNextMove } from '../../panels/stepper/slides.ts';
 import { presenting } from '../../session/presenting.ts';

@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { course } from '../../session/course.ts';
-import { withholdsAnswer } from '../../session/withholding.ts';
+import { withholdsAnswer } from '../../session/courses/withholding.ts';
 import { notebook } from '../../session/answers/notebook.ts';
 
 export function useWithheld({ whole }: QuestionState): boolean {

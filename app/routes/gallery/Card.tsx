@@ -7,7 +7,7 @@ import { HoldsIcon } from '../../ui/controls/icons.tsx';
 import { FetchError, FETCH_ERROR_HINT } from '../../ui/page/loads.ts';
 import { skipsQuestions } from '../../session/asking.ts';
 import { noteShownRun } from '../../session/courses/watch-runs.ts';
-import { withholdsRun } from '../../session/withholding.ts';
+import { courseRules, lacksCourseRules } from '../../session/course-rules.ts';
 import { hasPlayed, notebook } from '../../session/answers/notebook.ts';
 import { formatClaimId } from '../../model/text/claim-text.ts';
 import { Miniature } from '../../timeline/thumbnail/Miniature.tsx';
@@ -68,9 +68,11 @@ export function StarterCard({ lesson }: { readonly lesson: LessonCard }) {
 }
 
 function useShowsOutcome({ id }: LessonCard): boolean {
+  const rules = useStore(courseRules);
   return useStore(notebook, (notes) => {
     const isKnown = skipsQuestions.isSet() || hasPlayed(notes, id);
-    return isKnown && !withholdsRun({ scenario: id, parameters: {}, interventions: [] });
+    const spec = { scenario: id, parameters: {}, interventions: [] };
+    return isKnown && !lacksCourseRules() && !rules?.withholdsRun(spec);
   });
 }
 

@@ -13,7 +13,7 @@ import { SafeText } from '../../ui/controls/SafeText.tsx';
 import { enterCourse } from '../../session/courses/enter-course.ts';
 import { openedViews } from '../../session/courses/opened-views.ts';
 import { getStepTarget } from '../../session/courses/targets.ts';
-import { isLecturersCopy, withholdsCopy } from '../../session/withholding.ts';
+import { isLecturersCopy, withholdsCopy } from '../../session/courses/withholding.ts';
 import { notebook } from '../../session/answers/notebook.ts';
 import { course, leaveCourse } from '../../session/course.ts';
 import { linkToCourseStep } from '../../session/next-lesson.ts';

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LessonAnswer } from '../../../sim-core/teaching/answer.ts';
 import { writePack, type Pack } from '../../../sim-core/teaching/pack.ts';
-import { applyCourseHiding } from '../../session/course-hiding.ts';
+import { applyCourseHiding } from '../../session/courses/hiding.ts';
 import { course, leaveCourse } from '../../session/course.ts';
 import { enterCourse } from '../../session/courses/enter-course.ts';
 import { installStorage, type FakeStorage } from '../../testing/fake-storage.ts';

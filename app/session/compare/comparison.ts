@@ -8,7 +8,7 @@ import { getViewEnd, type TimeView } from '../../model/axis/view.ts';
 import type { Direction } from '../../model/axis/steps.ts';
 import { goTo, player, START, type Player, type PlayerChange } from '../player.ts';
 import { requestRun, type PendingRequest } from '../client.ts';
-import { applyCourseHiding } from '../course-hiding.ts';
+import { applyCourseHiding } from '../courses/hiding.ts';
 import { addNotices, reportRunFailure, current, showProblem } from '../current.ts';
 import { NO_HISTORY, type EditHistory } from '../undo/history.ts';
 import { findStoryView, isStoryView } from '../../model/run/story-view.ts';

@@ -7,7 +7,7 @@ import { SAMPLE, sampleRun, shownSample } from '../../testing/sample-run.ts';
 import { current } from '../current.ts';
 import { getFigure } from '../../model/figure/figure.ts';
 import { openRun } from '../../model/run/open-run.ts';
-import { applyCourseHiding } from '../course-hiding.ts';
+import { applyCourseHiding } from './hiding.ts';
 import { leaveCourse, findCoursePosition } from '../course.ts';
 import { enterCourse } from './enter-course.ts';
 

@@ -7,7 +7,7 @@ import { getStepId, isBuiltInStep } from '../../../sim-core/teaching/step-id.ts'
 import { setOpenCourse, type CourseStop } from '../course.ts';
 import { findPack, packs } from './packs.ts';
 import { getStepTarget } from './targets.ts';
-import { isLecturersCopy } from '../withholding.ts';
+import { isLecturersCopy } from './withholding.ts';
 
 export function enterCourse(pack: Pack): void {
   const stops = pack.steps.flatMap((step) => toStop(pack, step) ?? []);

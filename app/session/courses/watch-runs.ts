@@ -2,12 +2,10 @@
 import type { RunSpec } from '../../../sim-core/spec/spec.ts';
 import { hasSpec } from '../../model/run/open-run.ts';
 import { isOutcomeSecret } from '../../model/run/stage.ts';
-import { asksFirst } from '../course-answers.ts';
-import { course } from '../course.ts';
+import { courseRules } from '../course-rules.ts';
 import { current } from '../current.ts';
 import { live } from '../live/live.ts';
 import { getRunTopic, noteShown } from '../answers/shown-answers.ts';
-import { findLeadingStop, findSpoiledStop } from '../withholding.ts';
 
 export function watchShownRuns(): void {
   current.subscribe((now, before) => {
@@ -23,11 +21,7 @@ export function watchShownRuns(): void {
 }
 
 export function noteShownRun(spec: RunSpec): void {
-  const { open } = course.getState();
-  const via = findLeadingStop(spec);
-  const topic = getRunTopic(spec);
-  if (!open || !via || findSpoiledStop(spec, via)) noteShown(topic);
-  else noteShown(topic, { course: open.id, stop: asksFirst(via) ? via.href : '' });
+  noteShown(getRunTopic(spec), courseRules.getState()?.findEntitledPlace(spec));
 }
 
 function noteScreen(): void {

@@ -10,12 +10,14 @@ import { installStorage } from '../../testing/fake-storage.ts';
 import { resetState } from '../../ui/page/state.ts';
 import { findAskingStop, getOrigin } from '../course-answers.ts';
 import { course, leaveCourse, noteFollowedLink } from '../course.ts';
+import { courseRules } from '../course-rules.ts';
+import { COURSE_RULES } from './rules.ts';
 import { current } from '../current.ts';
 import { notebook, notePrediction, updateAnswers } from '../answers/notebook.ts';
 import { enterCourse } from './enter-course.ts';
 import { flagIfShown, shownTopics } from '../answers/shown-answers.ts';
 import { noteShownRun } from './watch-runs.ts';
-import { findLinkRefusal, findRefusal, withholdsAnswer, withholdsCopy } from '../withholding.ts';
+import { findLinkRefusal, findRefusal, withholdsAnswer, withholdsCopy } from './withholding.ts';
 
 const lesson = 'store/counter';
 const { seed, variants } = CARDS.find(({ id }) => id === lesson);
@@ -24,6 +26,8 @@ const [BUGGY, FIXED, THIRD] = variants.map(({ id }) => {
 });
 const VIEW = { lesson, seed: 7, view: { show: 'topology' } };
 const SKETCH = { sketch: 'stamps', rows: 'P: a' };
+
+courseRules.setState(COURSE_RULES, true);
 
 beforeEach(() => {
   installStorage(notebook, shownTopics);

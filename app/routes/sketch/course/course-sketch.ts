@@ -6,7 +6,7 @@ import { writeSketchStepLink } from '../../../../sim-core/teaching/sketch-step.t
 import { MAX_REPLY_LENGTH } from '../../../../sim-core/teaching/submission.ts';
 import { findNextLink, type NextLink } from '../../../panels/story/next-stop.ts';
 import type { Course, CourseStop } from '../../../session/course.ts';
-import { withholdsSketch } from '../../../session/withholding.ts';
+import { withholdsSketch } from '../../../session/courses/withholding.ts';
 import { findAnswer, giveAnswers } from '../../../session/answers/notebook.ts';
 
 export interface CourseSketch {

@@ -2,7 +2,7 @@
 import { useStore } from 'zustand';
 import type { Pack, SketchStep } from '../../../../sim-core/teaching/pack.ts';
 import { listSketchAnswers } from '../../../../sim-core/teaching/step-answers.ts';
-import { withholdsSketches } from '../../../session/withholding.ts';
+import { withholdsSketches } from '../../../session/courses/withholding.ts';
 import { notebook } from '../../../session/answers/notebook.ts';
 import { lazyComponent } from '../../../ui/controls/lazy-component.tsx';
 import { PrintButtons } from './PrintButtons.tsx';

@@ -1,7 +1,7 @@
 /** The sections of a lesson that a course hides, for its students to find out. */
-import type { PosedQuestion } from '../../sim-core/lesson/question.ts';
-import type { ShownPayload } from '../model/run/open-run.ts';
-import { findRunStop } from './course.ts';
+import type { PosedQuestion } from '../../../sim-core/lesson/question.ts';
+import type { ShownPayload } from '../../model/run/open-run.ts';
+import { findRunStop } from '../course.ts';
 
 /** Removes the parts of a run that the open course hides. */
 export function applyCourseHiding(shown: ShownPayload): ShownPayload {

@@ -2,22 +2,22 @@
  * Withholding of answers. In the students' copy of a course, a step keeps its answer until the
  * student has answered. Every control that could show an answer asks this module.
  */
-import { CARDS } from '../../scenarios/cards.ts';
-import type { ParsedLink } from '../../sim-core/spec/link.ts';
-import type { PartialSpec, RunSpec } from '../../sim-core/spec/spec.ts';
-import type { StudentAnswer } from '../../sim-core/teaching/answer.ts';
-import { resolveRun } from '../../sim-core/teaching/match-step.ts';
-import type { Pack, SketchStep } from '../../sim-core/teaching/pack.ts';
-import { listSketchTexts } from '../../sim-core/teaching/sketch-step.ts';
-import { listSketchAnswers } from '../../sim-core/teaching/step-answers.ts';
-import { readSiteCourse } from '../ui/page/site.ts';
-import { asksFirst, findAskingStop, findChallengeStop } from './course-answers.ts';
-import { findStopAnswer, isUnanswered } from './course-answers.ts';
-import { course, findRunStop, listRunStops, parseStopRun } from './course.ts';
-import type { Course, CourseStop } from './course.ts';
-import { current, type PageProblem } from './current.ts';
-import { notebook } from './answers/notebook.ts';
-import { getRunTopic, wasShown } from './answers/shown-answers.ts';
+import { CARDS } from '../../../scenarios/cards.ts';
+import type { ParsedLink } from '../../../sim-core/spec/link.ts';
+import type { PartialSpec, RunSpec } from '../../../sim-core/spec/spec.ts';
+import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import { resolveRun } from '../../../sim-core/teaching/match-step.ts';
+import type { Pack, SketchStep } from '../../../sim-core/teaching/pack.ts';
+import { listSketchTexts } from '../../../sim-core/teaching/sketch-step.ts';
+import { listSketchAnswers } from '../../../sim-core/teaching/step-answers.ts';
+import { readSiteCourse } from '../../ui/page/site.ts';
+import { asksFirst, findAskingStop, findChallengeStop } from '../course-answers.ts';
+import { findStopAnswer, isUnanswered } from '../course-answers.ts';
+import { course, findRunStop, listRunStops, parseStopRun } from '../course.ts';
+import type { Course, CourseStop } from '../course.ts';
+import { current, type PageProblem } from '../current.ts';
+import { notebook } from '../answers/notebook.ts';
+import { getRunTopic, wasShown, type CoursePlace } from '../answers/shown-answers.ts';
 
 /** Only the lecturer's copy of a pack has the field `solutions`. */
 export function isLecturersCopy(pack: Pack): boolean {
@@ -90,8 +90,15 @@ export function findLinkRefusal(hash: string, { spec, view }: ParsedLink): PageP
   return via ? findRefusal(spec, via) : null;
 }
 
+/** Returns the step of the open course that may show a run, or null if there is none. */
+export function findEntitledPlace(spec: RunSpec): CoursePlace | null {
+  const [{ open }, via] = [course.getState(), findLeadingStop(spec)];
+  if (!open || !via || findSpoiledStop(spec, via)) return null;
+  return { course: open.id, stop: asksFirst(via) ? via.href : '' };
+}
+
 /** Finds the step that leads to a run: the open challenge, or else the step most like the run. */
-export function findLeadingStop(spec: PartialSpec): CourseStop | undefined {
+function findLeadingStop(spec: PartialSpec): CourseStop | undefined {
   const { challenge } = current.getState();
   return (challenge === null ? undefined : findChallengeStop(challenge)) ?? findRunStop(spec);
 }
@@ -100,7 +107,7 @@ export function findLeadingStop(spec: PartialSpec): CourseStop | undefined {
  * Finds the unanswered step of the open course whose answer a run would show. A lecturer who puts a
  * run before the question about it wants it to be seen.
  */
-export function findSpoiledStop(spec: PartialSpec, via = findLeadingStop(spec)): CourseStop | null {
+function findSpoiledStop(spec: PartialSpec, via = findLeadingStop(spec)): CourseStop | null {
   const stops = course.getState().open?.stops ?? [];
   const { answers } = notebook.getState();
   const own = listRunStops(spec);
