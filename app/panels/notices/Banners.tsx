@@ -1,6 +1,5 @@
 /** Banners for failures, invalid links and edits that had no effect. */
 import { useStore } from 'zustand';
-import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
 import { hasOldRules } from '../../../sim-core/spec/protocol-link.ts';
 import { FetchError, FETCH_ERROR_HINT } from '../../ui/page/loads.ts';
 import {
@@ -13,13 +12,11 @@ import { course, hidesVerdicts } from '../../session/course.ts';
 import { live } from '../../session/live/live.ts';
 import { offline } from '../../session/offline/offline-state.ts';
 import { showsPreview } from '../../session/protocol/preview.ts';
-import { CloseIcon } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/controls/lazy-component.tsx';
 import { ManualLink } from '../../ui/controls/ManualLink.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
-import { MayDiffer } from './MayDiffer.tsx';
+import { Dismiss, FEW, renderText } from './banner-parts.tsx';
 import styles from './banners.module.css';
-import controls from '../../ui/style/controls.module.css';
 import {
   pageError,
   dismissPageError,
@@ -38,6 +35,7 @@ const CourseStrip = lazyComponent(
   async () => (await import('./CourseStrip.tsx')).CourseStrip,
   null,
 );
+const ChangedRun = lazyComponent(async () => (await import('./ChangedRun.tsx')).ChangedRun, null);
 const MissedStep = lazyComponent(async () => (await import('./MissedStep.tsx')).MissedStep, null);
 const UpdateNotice = lazyComponent(
   async () => (await import('./UpdateNotice.tsx')).UpdateNotice,
@@ -55,6 +53,9 @@ export function Banners() {
   const embed = useStore(current, (state) => state.embed);
   const hasRun = useStore(current, (state) => state.run !== null && state.place === 'lab');
   const isPreviewing = useStore(current, showsPreview);
+  const hasReplay = useStore(current, ({ replay }) => {
+    return replay?.same === false || replay?.correction !== undefined;
+  });
   const hasUpdate = useStore(offline, (state) => state.hasUpdate);
   return (
     <div className={styles['banners']}>
@@ -71,7 +72,7 @@ export function Banners() {
           <Dismiss onClick={() => current.setState(dismissProblem)} />
         </div>
       )}
-      <ChangedRun />
+      {hasReplay && <ChangedRun />}
       <OldRun />
       {open && <MissedStep />}
       {notices.length > 0 && (
@@ -80,43 +81,6 @@ export function Banners() {
           <Dismiss onClick={() => current.setState(dismissNotices)} />
         </div>
       )}
-    </div>
-  );
-}
-
-/**
- * Warns that a link now produces a different run, gives the reason and offers a run with the bug.
- */
-function ChangedRun() {
-  const replay = useStore(current, (state) => state.replay);
-  const showsRun = useStore(current, ({ place }) => ['lab', 'explore', 'live'].includes(place));
-  // Hide the causes, the advice and the offered run while the outcome is hidden, because each of
-  // them reveals it.
-  const isSecret = useStore(current, ({ asking, run, outdated }) => {
-    const spec = run !== null && hasSpec(run) ? run.spec : outdated?.spec;
-    return isOutcomeSecret(asking) || (spec !== undefined && hidesVerdicts(spec));
-  });
-  if (!showsRun || !replay) return null;
-  const { sentence, correction } = replay;
-  if (replay.same !== false)
-    return correction && !isSecret && <MayDiffer correction={correction} />;
-  return (
-    <div role="alert" className={styles['notice']}>
-      {correction && !isSecret ? (
-        <Corrected correction={correction} />
-      ) : (
-        <p>
-          {renderText([
-            correction ? 'This lesson was corrected after the link was made.' : sentence,
-          ])}
-        </p>
-      )}
-      {correction?.offer && !isSecret && (
-        <a className={controls['primary']} href={correction.offer.link}>
-          {`Open seed ${correction.offer.seed}`}
-        </a>
-      )}
-      <Dismiss onClick={() => current.setState({ replay: null })} />
     </div>
   );
 }
@@ -130,34 +94,6 @@ function OldRun() {
   });
   if (liveCode && hasOldRules(liveCode)) return <OldLiveRules key={liveCode} />;
   return spec && hasOldRules(spec.code) && <OldRules spec={spec} />;
-}
-
-/** Collapses a long list of causes, so that it does not push the diagram off a small screen. */
-function Corrected({
-  correction: { sentence, causes, advice },
-}: {
-  readonly correction: CorrectionReport;
-}) {
-  const lead = 'The run differs from the one in the link.';
-  const bold = <strong>{renderText([advice])}</strong>;
-  if (causes.length <= FEW)
-    return (
-      <p>
-        {renderText([lead, sentence])} {bold}
-      </p>
-    );
-  return (
-    <details>
-      <summary>
-        {renderText([lead, `This lesson was corrected in ${causes.length} ways.`])} {bold}
-      </summary>
-      <ul>
-        {causes.map((cause) => (
-          <li key={cause}>{renderText([cause])}</li>
-        ))}
-      </ul>
-    </details>
-  );
 }
 
 /** Shows failures that no section of the page could show. */
@@ -219,19 +155,5 @@ function Notices({ notices }: { readonly notices: readonly string[] }) {
         ))}
       </ul>
     </details>
-  );
-}
-
-const FEW = 2;
-
-function renderText(sentences: readonly string[]) {
-  return <SafeText text={sentences.join(' ')} />;
-}
-
-function Dismiss({ onClick }: { readonly onClick: () => void }) {
-  return (
-    <Button look="icon" aria-label="Dismiss" onClick={onClick}>
-      <CloseIcon />
-    </Button>
   );
 }

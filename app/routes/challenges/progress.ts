@@ -4,7 +4,8 @@ import type { ChallengeAnswer } from '../../../sim-core/teaching/answer.ts';
 import type { ChallengeCard } from '../../../sim-core/teaching/challenge.ts';
 import { findChallengeStop, getOrigin } from '../../session/course-answers.ts';
 import { flagIfShown, noteShown } from '../../session/answers/shown-answers.ts';
-import { isPrediction, noteAttempt, type Notebook } from '../../session/answers/notebook.ts';
+import { noteAttempt } from '../../session/answers/give-answers.ts';
+import { isPrediction, type Notebook } from '../../session/answers/notebook.ts';
 
 /** Finds the best attempt, in any course or in practice. Of predictions, the first counts. */
 export function findAnswer({ answers }: Notebook, challenge: string): ChallengeAnswer | null {

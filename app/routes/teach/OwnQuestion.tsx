@@ -11,13 +11,8 @@ import {
   type Pack,
 } from '../../../sim-core/teaching/pack.ts';
 import { AnswersNotice } from '../../panels/notices/AnswersNotice.tsx';
-import {
-  findAnswer,
-  note,
-  notebook,
-  notePrediction,
-  noteText,
-} from '../../session/answers/notebook.ts';
+import { findAnswer, note, notePrediction, noteText } from '../../session/answers/give-answers.ts';
+import { notebook } from '../../session/answers/notebook.ts';
 import controls from '../../ui/style/controls.module.css';
 import styles from './parts/teach.module.css';
 import { createStore } from '../../ui/page/state.ts';

@@ -6,12 +6,11 @@ import { MAX_ANSWER_LENGTH, writeAnswers } from '../../../sim-core/teaching/subm
 import {
   note,
   noteAttempt,
-  notebook,
   noteRateGuess,
   notePrediction,
   noteText,
-  studentName,
-} from '../../session/answers/notebook.ts';
+} from '../../session/answers/give-answers.ts';
+import { notebook, studentName } from '../../session/answers/notebook.ts';
 import { installStorage, type FakeStorage } from '../../testing/fake-storage.ts';
 import { hasConflict, restoreAnswers } from './restore-answers.ts';
 

@@ -6,9 +6,8 @@ import type {
 } from '../../../sim-core/teaching/answer.ts';
 import type { StudentAnswers } from '../../../sim-core/teaching/submission.ts';
 import { canonical } from '../../../sim-core/base/json.ts';
+import { findAnswer, findDeleted } from '../../session/answers/give-answers.ts';
 import {
-  findAnswer,
-  findDeleted,
   isPrediction,
   mergeAnswers,
   notebook,

@@ -7,7 +7,8 @@ import { chooseDeleted, getCourseAnswers } from '../../routes/teach/progress.ts'
 import { restoreAnswers } from '../../routes/teach/restore-answers.ts';
 import { installStorage } from '../../testing/fake-storage.ts';
 import { resetState } from '../../ui/page/state.ts';
-import { notebook, notePrediction, noteText, studentName, updateAnswers } from './notebook.ts';
+import { notePrediction, noteText } from './give-answers.ts';
+import { notebook, studentName, updateAnswers } from './notebook.ts';
 import { deleteAnswers, undoDeletion } from './delete-answers.ts';
 
 const lesson = 'store/counter';

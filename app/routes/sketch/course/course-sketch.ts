@@ -7,7 +7,7 @@ import { MAX_REPLY_LENGTH } from '../../../../sim-core/teaching/submission.ts';
 import { findNextLink, type NextLink } from '../../../panels/story/next-stop.ts';
 import type { Course, CourseStop } from '../../../session/course.ts';
 import { withholdsSketch } from '../../../session/courses/withholding.ts';
-import { findAnswer, giveAnswers } from '../../../session/answers/notebook.ts';
+import { findAnswer, giveAnswers } from '../../../session/answers/give-answers.ts';
 
 export interface CourseSketch {
   readonly title: string;
