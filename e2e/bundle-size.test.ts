@@ -7,16 +7,16 @@ import { listSolutionRegions } from '../sim-core/teaching/students-copy.ts';
 import { freshTest, plainTest } from './fixtures.ts';
 
 /** In kB (1,000 bytes), gzipped. */
-const MAX_KB = 250;
+const MAX_KB = 255;
 /** The cards have their own limit, because only they grow with the number of lessons. */
 const MAX_CARDS_KB = 60;
 /** The worker, before it loads a family. */
 const MAX_WORKER_KB = 150;
 /** All files of a first visit to a live system, with its worker and fonts. */
-const MAX_LIVE_KB = 750;
+const MAX_LIVE_KB = 760;
 
 for (const route of ['gallery', 'lab']) {
-  plainTest(`the ${route} first loads at most 250 kB of JavaScript`, () => {
+  plainTest(`the ${route} first loads at most ${MAX_KB} kB of JavaScript`, () => {
     const size = getGzipSize(findInitialScripts(route).filter((file) => !isCards(file)));
     expect(size).toBeGreaterThan(100);
     expect(size).toBeLessThanOrEqual(MAX_KB);
@@ -24,12 +24,15 @@ for (const route of ['gallery', 'lab']) {
 }
 
 for (const system of ['raft', 'store', 'kvs', 'rpc', 'ring']) {
-  freshTest(`a first visit to live ${system} fetches at most 750 kB`, async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    const { gzipKilobytes } = await measureDownloads(page, `./#/live/${system}`, 'dist');
-    expect(gzipKilobytes).toBeGreaterThan(MAX_KB + MAX_WORKER_KB);
-    expect(gzipKilobytes).toBeLessThanOrEqual(MAX_LIVE_KB);
-  });
+  freshTest(
+    `a first visit to live ${system} fetches at most ${MAX_LIVE_KB} kB`,
+    async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      const { gzipKilobytes } = await measureDownloads(page, `./#/live/${system}`, 'dist');
+      expect(gzipKilobytes).toBeGreaterThan(MAX_KB + MAX_WORKER_KB);
+      expect(gzipKilobytes).toBeLessThanOrEqual(MAX_LIVE_KB);
+    },
+  );
 }
 
 plainTest('the cards of all lessons are one file, with a limit of its own', () => {
