@@ -2,11 +2,11 @@
  * The rules by which the open course hides and withholds parts of a run. Most visits have no
  * course, so their code (`courses/rules.ts`) loads only when one is open.
  */
-import { createStore } from 'zustand/vanilla';
 import type { RunPayload } from '../../sim-core/run/display-run.ts';
 import type { ParsedLink } from '../../sim-core/spec/link.ts';
 import type { PartialSpec, RunSpec } from '../../sim-core/spec/spec.ts';
 import { reportPageError } from '../ui/failures/page-error.ts';
+import { createStore } from '../ui/page/state.ts';
 import type { CoursePlace } from './answers/shown-answers.ts';
 import { course } from './course.ts';
 import type { PageProblem } from './current.ts';
@@ -20,7 +20,7 @@ export interface CourseRules {
   findEntitledPlace(spec: RunSpec): CoursePlace | null;
 }
 
-/** Null until a course has been open. Loaded code stays, so a reset leaves this store alone. */
+/** Null until a course has been open. */
 export const courseRules = createStore<CourseRules | null>(() => null);
 
 let importRules: (() => Promise<CourseRules>) | null = null;

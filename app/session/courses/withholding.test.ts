@@ -28,9 +28,8 @@ const [BUGGY, FIXED, THIRD] = variants.map(({ id }) => {
 const VIEW = { lesson, seed: 7, view: { show: 'topology' } };
 const SKETCH = { sketch: 'stamps', rows: 'P: a' };
 
-courseRules.setState(COURSE_RULES, true);
-
 beforeEach(() => {
+  courseRules.setState(COURSE_RULES, true);
   installStorage(notebook, shownTopics);
   vi.stubGlobal('document', { querySelector: () => null });
 });

@@ -43,15 +43,13 @@ it('does not carry open tables into another lesson', () => {
   expect(isOpen('tables')).toBe(true);
 });
 
-it('opens each link to a protocol’s counterexample with the editor closed', () => {
+it('opens a protocol’s counterexample without the editor, until the user has opened that', () => {
   const spec = { ...run.spec, code: 'x', interventions: [{ do: 'steps', steps: [] }] } as const;
   current.setState({ run: { ...run, spec } as typeof run });
   expect(isOpen('editor')).toBe(false);
   openPanel('editor');
   expect(isOpen('editor')).toBe(true);
   current.setState({ linkView: {} });
-  expect(isOpen('editor')).toBe(false);
-  current.setState({ run: { ...run, spec: { ...spec, interventions: [] } } as typeof run });
   expect(isOpen('editor')).toBe(true);
 });
 
