@@ -30,6 +30,7 @@ const EXEMPT = [
   'app/routes/gallery/use-search.ts',
   'app/routes/lab/Drawable.tsx',
   'app/routes/playground/language/service.ts',
+  'app/session/course-rules.ts',
   'app/session/courses/packs.ts',
   'app/session/pair-view.ts',
   // Listeners, and work in progress, which has ended once the page is unmounted and idle.

@@ -10,7 +10,10 @@ it.each([
   const protocol = loadBody(`
     const a = sim.role('a', { state: { n: 0 } });
     a.onStart((me) => { me.state.n += ${added}; me.setTimer('tick', 10); });
-    a.onTimer('tick', (me) => { me.state.n *= 2; me.setTimer('tick', 10); });
+    a.onTimer('tick', (me) => {
+      me.state.n = Math.min(8, 2 * me.state.n);
+      me.setTimer('tick', 10);
+    });
     ${clocks};
     sim.always('small', () => a.state.n < 8);`);
   expect(protocol.runJob('guided', { effort: 0.002 }).report.violations).toHaveLength(violations);
