@@ -3,10 +3,11 @@ import { expect, type Page } from '@playwright/test';
 import { writeLink } from '../sim-core/spec/link.ts';
 import { readAnswersInLink } from '../sim-core/teaching/read-answers.ts';
 import { packText } from '../sim-core/teaching/packed-text.ts';
+import { writeAnswersLink } from '../sim-core/teaching/submission.ts';
 import { byDepth } from '../sim-core/testing/depth.ts';
 import { walkControls } from './control-walk.ts';
 import { freshTest, test } from './fixtures.ts';
-import { answerQuestion, open, openAsNewUser, waitForIdle } from './page-actions.ts';
+import { answerQuestion, LONG_WAIT, open, openAsNewUser, waitForIdle } from './page-actions.ts';
 
 const ROWS = 'P: a>m\nQ: b<m\nask: lamport';
 const STEPS = {
@@ -132,6 +133,23 @@ test('answers that were shown first, or deleted, are handed in with a flag', asy
   await answerSketch(page);
   expect(await listFlags(page)).toEqual(['repeated']);
   await button(page, 'Undo').click();
+  expect(await listFlags(page)).toEqual(['shown', 'shown']);
+});
+
+test('grading someone else’s answers shows the keys, and gives a flag', async ({ page }) => {
+  const run = { variant: 'get-and-update', seed: 1, parameters: {}, possible: [0], sure: 'sure' };
+  const answers = [
+    { lesson: 'store/counter', ...run },
+    { sketch: 'mine/stamps', number: 1, text: ROWS, replies: {} },
+  ];
+  await open(page, linkToPack([STEPS.sketch, STEPS.lesson]));
+  await open(page, writeAnswersLink({ name: 'Ben', pack: 'mine', answers }));
+  await button(page, 'Grade these answers').click();
+  await expect(page.getByRole('row', { name: /^Ben/ })).toBeVisible(LONG_WAIT);
+  await open(page, '#/teach?course=mine');
+  await answerSketch(page);
+  await open(page, '#/store/counter');
+  await answerQuestion(page, 'The counter ends at 11');
   expect(await listFlags(page)).toEqual(['shown', 'shown']);
 });
 

@@ -21,6 +21,7 @@ import controls from '../../ui/style/controls.module.css';
 import { ClassResult } from './ClassResult.tsx';
 import styles from './grading.module.css';
 import { classJob, clearJob, isJobFor, startJob, stopJob, type Job } from './job.ts';
+import { noteShownKeys } from './note-keys.ts';
 
 export interface GradeClassProps {
   readonly query: string;
@@ -46,6 +47,9 @@ export function GradeClass({ query, pack, opened }: GradeClassProps) {
   }, [download, subject, job]);
   const isMissing = 'known' in subject && link !== toGradingLink('');
   const graded = job?.latest.type === 'graded' ? job.latest.graded : null;
+  useEffect(() => {
+    if (graded) noteShownKeys(graded, opened);
+  }, [graded, opened]);
   const unsolved = 'pack' in subject ? listUnsolved(subject.pack) : (graded?.unsolved ?? []);
   return (
     <div className={styles['screen']}>

@@ -11,6 +11,7 @@ import styles from './playground.module.css';
 export function DraftList({ onChoose }: { readonly onChoose: (source: string) => void }) {
   const all = useStore(drafts);
   const text = useStore(workspace, (state) => state.text);
+  const { problem } = useStore(drafts.status);
   const menu = useRef<HTMLDivElement>(null);
   const kept = listKept(all);
   const deleted = all.filter(({ isDeleted }) => isDeleted);
@@ -36,7 +37,12 @@ export function DraftList({ onChoose }: { readonly onChoose: (source: string) =>
           </li>
         ))}
       </ul>
-      <p>{kept.length === 0 && 'You have no drafts. '}This browser saves each edit as you type.</p>
+      <p>
+        {kept.length === 0 && 'You have no drafts. '}
+        {problem
+          ? `Edits are not saved: browser storage is ${problem}.`
+          : 'This browser saves each edit as you type.'}
+      </p>
       {deleted.length > 0 && <h2>Deleted</h2>}
       <ul aria-label="Deleted drafts">
         {deleted.map((draft) => (
