@@ -13,6 +13,7 @@ import { startStorage } from './ui/page/storage.ts';
 import { startPlayback } from './routes/lab/playback.ts';
 import { startAddress } from './session/address.ts';
 import { onLiveLink, onProtocolLink } from './session/visit.ts';
+import { shareCourse } from './session/course.ts';
 import { onCourseRules } from './session/course-rules.ts';
 import { watchShownRuns } from './session/courses/watch-runs.ts';
 import { startTitle } from './session/title.ts';
@@ -37,6 +38,7 @@ onLiveLink(async (link, visit) => {
   if (!visit.aborted) await followLive(link, visit);
 });
 onCourseRules(load(async () => (await import('./session/courses/rules.ts')).COURSE_RULES));
+for (const type of ['pointerdown', 'keydown']) addEventListener(type, shareCourse, true);
 watchShownRuns();
 startAddress();
 if (IS_WATCHING) void import('./routes/playground/watch.ts').then(({ watchSaves }) => watchSaves());

@@ -108,7 +108,7 @@ test('a clicker follows a course that also has the fix as a step', async ({ page
     { lesson: 'locks/lease' },
   ];
   const pack = { format: 'lightcone-pack', version: 1, id: 'fix-first', title: 'Fix first', steps };
-  const packed = deflateRawSync(JSON.stringify(pack)).toString('base64url');
+  const packed = deflateRawSync(JSON.stringify({ ...pack, solutions: {} })).toString('base64url');
   await open(page, `#/teach?packed=1.${packed}`);
   await page.locator('a[href^="#/store/counter"]').last().click();
   await page.getByRole('button', { name: 'Present' }).click();
@@ -176,6 +176,8 @@ test('a reload keeps the slide, and the slides before and after it', async ({ pa
 
 test('a clicker shows a course’s own question, and ends the course', async ({ page }) => {
   await open(page, '#/teach?course=ninety-minutes');
+  await page.getByRole('button', { name: 'Copy and edit' }).click();
+  await page.getByRole('button', { name: 'Preview the course' }).click();
   await page.locator('a[href^="#/raft/leader-in-the-minority"]').first().click();
   await page.getByRole('button', { name: 'Go to the question' }).click();
   await page.getByRole('button', { name: 'Present' }).click();

@@ -66,7 +66,10 @@ async function describeRoutes(page: Page): Promise<readonly object[]> {
       ...(await page.evaluate(() => ({
         size: [innerWidth, innerHeight, scrollY],
         theme: document.documentElement.dataset['theme'],
-        stored: { ...localStorage, ...sessionStorage },
+        // A version's key and time differ in each run. Its text is also under the plain key.
+        stored: Object.entries({ ...localStorage, ...sessionStorage })
+          .filter(([key]) => !key.includes('#'))
+          .sort(),
         entries: history.length,
         focused: document.querySelector(':focus')?.textContent,
         hovered: document.querySelectorAll('button:hover').length,

@@ -197,6 +197,7 @@ for (const failure of ['throws', 'is null']) {
 }
 
 test('a saved file restores answers, points and name, but only on request', async ({ page }) => {
+  await open(page, COURSE);
   await open(page, LESSON);
   await answerLesson(page);
   await answerChallenge(page);

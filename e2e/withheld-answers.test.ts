@@ -126,6 +126,7 @@ test('answers that were shown first, or deleted, are handed in with a flag', asy
   await answerSketch(page);
   await open(page, '#/store/counter');
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(0);
+  await expect(page.getByText('This browser has shown the answer before')).toBeVisible();
   await answerQuestion(page, 'The counter ends at 11');
   expect(await listFlags(page)).toEqual(['shown', 'shown']);
 
@@ -151,6 +152,18 @@ test('grading someone else’s answers shows the keys, and gives a flag', async 
   await open(page, '#/store/counter');
   await answerQuestion(page, 'The counter ends at 11');
   expect(await listFlags(page)).toEqual(['shown', 'shown']);
+});
+
+test('the tour gives its lesson a flag, and leads back to the course', async ({ page }) => {
+  await open(page, linkToPack([{ lesson: 'store/last-seat' }]));
+  await open(page, '#/tour');
+  while (await button(page, 'Next').isVisible()) {
+    await button(page, 'Next').click();
+    await waitForIdle(page);
+  }
+  await expect(link(page, 'Back to the course')).toHaveAttribute('href', '#/teach?course=mine');
+  await open(page, '#/store/last-seat');
+  await expect(page.getByText('This browser has shown the answer before')).toBeVisible();
 });
 
 test('an honest student gets no flag, sees their answer again, and reaches Hand in', async ({
@@ -182,6 +195,12 @@ freshTest('a sketch keeps its replies and its course over tabs and reloads', asy
   await open(other, '#/teach?course=ninety-minutes');
   await page.reload();
   await expect(page.getByRole('navigation', { name: 'Course' })).toContainText('Mine');
+  // A tab that this one opens starts in its course.
+  await page.keyboard.press('Shift');
+  const third = await page.context().newPage();
+  await open(third, '#/store/counter');
+  await expect(third.getByText('Step 2 of 2')).toBeVisible();
+  await open(other, '#/teach?course=syllabus');
   await other.goto(page.url());
   await expect(other.getByRole('navigation', { name: 'Course' })).toContainText('Mine');
   await expect(stamp(other, 'a')).toHaveValue('1');

@@ -40,7 +40,7 @@ export interface Course {
   readonly isLecturers?: boolean;
 }
 
-/** The course that was entered last, in any tab. A new tab starts in it. */
+/** The course that was used last, in any tab. A new tab starts in it. */
 const lastCourse = new StoredValue<Course | null>({
   key: 'lightcone.course',
   empty: () => null,
@@ -75,6 +75,12 @@ lastCourse.subscribe((last, before) => {
 export function setOpenCourse(open: Course): void {
   lastCourse.update(() => open);
   showCourse(open);
+}
+
+/** Makes this tab's course the one in which a new tab starts, because a step's link names none. */
+export function shareCourse(): void {
+  const { open } = course.getState();
+  if (open && lastCourse.getState()?.id !== open.id) lastCourse.update(() => open);
 }
 
 /**

@@ -1,5 +1,5 @@
 /** A lesson's setting and question, with the controls that submit an answer. */
-import { useId } from 'react';
+import { useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { INTRODUCTIONS } from '../../../scenarios/cards.ts';
 import { findIntroduction } from '../../../sim-core/lesson/introduction.ts';
@@ -8,6 +8,7 @@ import { CONFIDENCE_LEVELS } from '../../../sim-core/teaching/answer.ts';
 import { Prose } from '../../panels/story/Prose.tsx';
 import type { QuestionState } from '../../model/run/question-state.ts';
 import { findLessonPosition } from '../../session/next-lesson.ts';
+import { SHOWN_BEFORE } from '../../session/answers/shown-answers.ts';
 import { notebook } from '../../session/answers/notebook.ts';
 import { buildIntroductionHash } from '../../session/build-link.ts';
 import { step } from '../../session/navigate.ts';
@@ -17,7 +18,7 @@ import { EndPresenting } from './EndPresenting.tsx';
 import { ADVANCE_KEYS, useStageKeys } from './keys.ts';
 import { playOrReplay } from './Replay.tsx';
 import type { StageProps } from './PredictionView.tsx';
-import { chooseAt, chosen, findFirstChoice, skipQuestion } from './choosing.ts';
+import { chooseAt, chosen, findFirstChoice, findFlag, skipQuestion } from './choosing.ts';
 import { submitAnswer, toggleConfidence } from './choosing.ts';
 import { useWithheld } from './use-withheld.ts';
 
@@ -116,6 +117,7 @@ function Choices({ asking, labelledBy }: ChoicesProps) {
 function Submission({ asking }: { readonly asking: QuestionState }) {
   const { picked, sure } = useStore(chosen);
   const isWithheld = useWithheld(asking);
+  const [isShown] = useState(() => findFlag(asking.whole.spec).flag !== undefined);
   const isRepeat = useStore(notebook, () => findFirstChoice(asking) !== null);
   return (
     <>
@@ -137,7 +139,10 @@ function Submission({ asking }: { readonly asking: QuestionState }) {
       </div>
       {isRepeat && <small>You have already answered. Your first answer counts.</small>}
       {isWithheld ? (
-        <small>Check records your answer. Only the first Check counts.</small>
+        <small>
+          Check records your answer. Only the first Check counts.
+          {isShown && ` ${SHOWN_BEFORE}`}
+        </small>
       ) : (
         <Button look="link" onClick={() => skipQuestion(asking)}>
           Show me

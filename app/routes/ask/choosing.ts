@@ -99,7 +99,7 @@ function toLessonRun(spec: RunSpec): LessonRun | null {
   return protocol === undefined ? null : { protocol, variant, seed, parameters };
 }
 
-function findFlag(spec: RunSpec): Flagged {
+export function findFlag(spec: RunSpec): Flagged {
   const [{ open }, stop] = [course.getState(), findAskingStop(spec)];
   return open && stop ? flagIfShown(getRunTopic(spec), { course: open.id, stop: stop.href }) : {};
 }

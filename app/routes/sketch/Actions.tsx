@@ -1,6 +1,9 @@
 /** The buttons below a sketch's questions: Check, Another one and Go live. */
+import { useMemo } from 'react';
 import { LEVEL_NAMES, LEVELS, type Level } from '../../../sim-core/sketches/dice.ts';
 import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
+import { SHOWN_BEFORE, wasShown } from '../../session/answers/shown-answers.ts';
+import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Segments } from '../../ui/controls/Segments.tsx';
 import { takeFocus } from '../../ui/page/take-focus.ts';
@@ -19,6 +22,8 @@ export interface ActionsProps {
 
 export function Actions({ exercise, course }: ActionsProps) {
   const { link, sketch, isAsking, replies, marks, check, restart } = exercise;
+  const { key } = exercise;
+  const isShown = useMemo(() => wasShown(getSketchTopic({ sketch, key })), [sketch, key]);
   const level = link.level ?? 1;
   const draw = (next: Level): void => openLink(linkToAnother(link, sketch.kind, next));
   return (
@@ -47,7 +52,10 @@ export function Actions({ exercise, course }: ActionsProps) {
         </a>
       )}
       {course && isAsking && (
-        <small>Check records your answers. Only the first Check counts.</small>
+        <small>
+          Check records your answers. Only the first Check counts.
+          {isShown && ` ${SHOWN_BEFORE}`}
+        </small>
       )}
       {link.ask && !course && (
         <>

@@ -3,10 +3,12 @@
  * and the browser's Back button work. Nothing is stored.
  */
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import type { MessageName } from '../../../sim-core/spec/spec.ts';
 import { Section } from '../../ui/failures/Section.tsx';
 import { takeFocus } from '../../ui/page/take-focus.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
+import { course } from '../../session/course.ts';
 import { followStarters } from '../../session/next-lesson.ts';
 import { Brand } from '../../ui/controls/Brand.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -83,16 +85,24 @@ function StepButtons({ index }: { readonly index: number }) {
           Next
         </Button>
       ) : (
-        <a
-          ref={takeFocus}
-          className={controls['primary']}
-          href="#/store/counter"
-          onClick={followStarters}
-        >
-          Next: the first lesson
-        </a>
+        <WayOn />
       )}
     </nav>
+  );
+}
+
+/** A course may have sent its student here. */
+function WayOn() {
+  const { open } = useStore(course);
+  return (
+    <a
+      ref={takeFocus}
+      className={controls['primary']}
+      href={open ? `#/teach?course=${open.id}` : '#/store/counter'}
+      onClick={open ? undefined : followStarters}
+    >
+      {open ? 'Back to the course' : 'Next: the first lesson'}
+    </a>
   );
 }
 

@@ -1,11 +1,12 @@
 /**
  * The tour's run, in which two clients book the last seat. The tour computes its own copy, so it
- * leaves the open run, the course and the stored answers alone.
+ * leaves the open run, the course and the stored answers alone. It does show its lesson's outcome.
  */
 import { useEffect, useState } from 'react';
 import type { MessageName, RunSpec } from '../../../sim-core/spec/spec.ts';
 import { openRun, type OpenRun } from '../../model/run/open-run.ts';
 import { requestRun } from '../../session/client.ts';
+import { noteShownRun } from '../../session/courses/watch-runs.ts';
 import { current, reportRunFailure, showProblem } from '../../session/current.ts';
 
 export const SERVER = 'server';
@@ -37,7 +38,9 @@ export interface TourRun {
 export function useTourRun(dropped: MessageName | null): TourRun | null {
   const [computed, setComputed] = useState<TourRun | null>(null);
   useEffect(() => {
-    const request = requestRun(buildTourSpec(dropped));
+    const spec = buildTourSpec(dropped);
+    noteShownRun(spec);
+    const request = requestRun(spec);
     request.answer
       .then((answer) => {
         if (answer.ok) setComputed({ run: openRun(answer.value), dropped });

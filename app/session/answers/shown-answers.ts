@@ -60,6 +60,8 @@ export function wasShown(topic: string, place: CoursePlace | null = null): boole
   });
 }
 
+export const SHOWN_BEFORE = 'This browser has shown the answer before, and your teacher sees that.';
+
 export function flagIfShown(topic: string, place: CoursePlace | null = null): Flagged {
   return wasShown(topic, place) ? { flag: 'shown' } : {};
 }

@@ -4,6 +4,7 @@ import { hasSpec } from '../../model/run/open-run.ts';
 import { isOutcomeSecret } from '../../model/run/stage.ts';
 import { courseRules } from '../course-rules.ts';
 import { current } from '../current.ts';
+import { isPreviewOf } from '../protocol/preview.ts';
 import { live } from '../live/live.ts';
 import { getRunTopic, noteShown } from '../answers/shown-answers.ts';
 
@@ -21,6 +22,7 @@ export function watchShownRuns(): void {
 }
 
 export function noteShownRun(spec: RunSpec): void {
+  if (isPreviewOf(spec.code)) return;
   noteShown(getRunTopic(spec), courseRules.getState()?.findEntitledPlace(spec));
 }
 
