@@ -160,7 +160,7 @@ function ShowOfHands({ asking }: { readonly asking: QuestionState }) {
     <>
       <p>
         {isWithheld ? (
-          'This is the students’ copy of the course, so it records an answer first.'
+          'The students’ copy needs an answer first. The lecturer’s own copy does not.'
         ) : (
           <strong>Show of hands.</strong>
         )}
