@@ -1,14 +1,18 @@
 /** Tests of which answers a course withholds, and of the flag on an answer that was shown first. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { CARDS } from '../../../scenarios/cards.ts';
+import { CHALLENGES } from '../../../scenarios/challenges/all.ts';
+import { COURSES } from '../../../scenarios/courses/all.ts';
 import { SYLLABUS } from '../../../scenarios/courses/syllabus.ts';
+import { decodeLink } from '../../../sim-core/spec/decode-link.ts';
+import { resolveRun } from '../../../sim-core/teaching/match-step.ts';
 import { writePack } from '../../../sim-core/teaching/pack.ts';
 import { readPack } from '../../../sim-core/teaching/read-pack.ts';
 import { recordAttempt } from '../../routes/challenges/progress.ts';
 import { draftToPack, packToDraft } from '../../routes/teach/editor/draft.ts';
 import { installStorage } from '../../testing/fake-storage.ts';
 import { resetState } from '../../ui/page/state.ts';
-import { findAskingStop, getOrigin } from '../course-answers.ts';
+import { asksFirst, findAskingStop, getOrigin } from '../course-answers.ts';
 import { course, leaveCourse, noteFollowedLink } from '../course.ts';
 import { courseRules } from '../course-rules.ts';
 import { COURSE_RULES } from './rules.ts';
@@ -45,7 +49,8 @@ function enter(steps, fields = {}) {
 }
 
 function answer(spec) {
-  const run = { lesson, variant: spec.variant, seed, parameters: {} };
+  const { scenario, variant, parameters } = spec;
+  const run = { lesson: scenario, variant, seed: spec.seed, parameters };
   notePrediction({ ...run, ...getOrigin(findAskingStop(spec)), possible: [0], sure: 'sure' });
 }
 
@@ -130,6 +135,29 @@ test.each([
   prepare();
   noteShownRun(BUGGY);
   expect(getFlag(stop)).toBe('shown');
+});
+
+test.each(COURSES)('a student who follows $id in order gets no refusal and no flag', (pack) => {
+  let questions = 0;
+  for (const stop of enter(pack.steps)) {
+    const { play } = CHALLENGES.find(({ id }) => stop.href.endsWith(`play=${id}`)) ?? {};
+    const href = play?.start ? `${play.start}&challenge=${stop.href.split('=')[1]}` : stop.href;
+    const link = decodeLink(href).value;
+    const card = CARDS.find(({ id }) => id === link?.spec.scenario);
+    if (!card) continue;
+    const spec = { ...link.spec, ...resolveRun(link.spec, card) };
+    noteFollowedLink(href);
+    current.setState({ challenge: link.view.challenge ?? null });
+    expect(findLinkRefusal(href, link), href).toBeNull();
+    if (asksFirst(stop)) {
+      questions++;
+      expect(flagIfShown(card.id, { course: 'mine', stop: href }), href).toEqual({});
+      answer(spec);
+    }
+    const others = card.variants.map(({ id }) => ({ ...spec, variant: id }));
+    for (const run of [spec, ...others.filter((one) => !findRefusal(one))]) noteShownRun(run);
+  }
+  expect(questions).toBeGreaterThan(10);
 });
 
 test('a practised prediction flags the course’s, and a practised puzzle does not', () => {
