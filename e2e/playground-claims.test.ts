@@ -1,7 +1,7 @@
 /** The playground claims only what happened: after an edit of a counterexample, and in Share. */
 import { expect } from '@playwright/test';
 import { test } from './fixtures.ts';
-import { BRIEF, getShareLink, open, openAsNewUser, verdict } from './page-actions.ts';
+import { BRIEF, getShareLink, open, openAsNewUser, verdict, waitForIdle } from './page-actions.ts';
 import { BROKEN, button, code, errors, openWith, SOURCE, write } from './playground-actions.ts';
 
 /** The claim fails if the second message overtakes the first. */
@@ -43,6 +43,37 @@ test('after an edit, a counterexample goes on, and the new code is searched', as
   await button(page, 'New').click();
   await write(page, SOURCE);
   await expect(button(page, /^follows/)).toBeHidden();
+});
+
+/** The claim fails only if `puts` is at least 3. */
+const PUTS = `import { protocol } from 'lightcone';
+export default protocol<{ put: object }>('Puts', (sim) => {
+  const puts = sim.parameter('puts', 1, { min: 1, max: 5 });
+  const client = sim.role('client');
+  const server = sim.role('server', { state: { count: 0 } });
+  client.run((me) => {
+    for (let i = 0; i < puts; i++) me.send(server, 'put');
+  });
+  server.on('put', (me) => void (me.state.count += 1));
+  sim.always('small', () => server.state.count < 3);
+});
+`;
+
+test('the new code is searched with the parameters of the run', async ({ page }) => {
+  await openWith(page, PUTS);
+  await button(page, /^Settings/).click();
+  await page.getByRole('slider', { name: /puts/ }).press('End');
+  await page.keyboard.press('Escape');
+  await expect(verdict(page, /“small” is false/)).toBeVisible();
+  await waitForIdle(page);
+  await open(page, `#/explore/${page.url().split('#/')[1]}&${BRIEF}`);
+  await page.getByRole('link', { name: 'Open as a run' }).first().click();
+  await waitForIdle(page);
+  await write(page, PUTS.replaceAll(/\bput\b/g, 'add'));
+  const search = page.getByRole('region', { name: 'Search of this code' });
+  await search.getByRole('link', { name: 'Open this counterexample' }).click();
+  await expect(search).toBeHidden();
+  await expect(verdict(page, /“small” is false/)).toBeVisible();
 });
 
 test('Share gives the text in the editor, even if it has a syntax error', async ({ page }) => {

@@ -8,11 +8,11 @@ import { describeSearch } from './describe-search.ts';
 import styles from '../grader-test/grader-test.module.css';
 
 export function CodeSearch({ run }: { readonly run: OpenRun }) {
-  const { scenario, code = '', variant } = run.spec;
+  const { scenario, code = '', variant, parameters } = run.spec;
   const request = useMemo(() => {
-    const spec = { scenario, code, variant, seed: 1, parameters: {}, interventions: [] };
-    return { job: 'check', spec } as const;
-  }, [scenario, code, variant]);
+    const spec = { scenario, code, variant, seed: 1, parameters, interventions: [] };
+    return { job: 'check', spec, fixesParameters: true } as const;
+  }, [scenario, code, variant, parameters]);
   const { found, is, trouble, stop } = useSearch<'check'>(request);
   const result = is === 'over' && found.rows ? describeSearch(found.rows) : null;
   const progress = is === 'running' ? 'Searching this code…' : 'The search did not finish.';
