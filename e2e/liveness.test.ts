@@ -55,7 +55,8 @@ test('a lasso of a user’s protocol passes through the sandbox', async ({ page 
   await open(page, `#/playground/protocol?code=2.${code}`);
   await page.getByRole('button', { name: 'Run this code' }).click();
   await waitForIdle(page);
-  await page.getByRole('button', { name: 'Explore', exact: true }).click();
+  // Each run of this protocol goes on to its limit, so the usual 1,000 seeds take long.
+  await open(page, `#/explore/playground/protocol?code=2.${code}&${BRIEF}`);
   await search(page);
   await livelocks(page).getByRole('link', { name: 'Open the lasso as a run' }).click();
   await expect(verdict(page, 'Livelock')).toBeVisible();
