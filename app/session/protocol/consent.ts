@@ -24,6 +24,9 @@ const busyFlag = createTabFlag('lightcone.sandbox-busy');
 let hasCrashed = busyFlag.isSet();
 onReset(() => (hasCrashed = false));
 let busySandboxes = 0;
+/** Confirmed code that is loading, and has not failed. */
+let suspended: string | null = null;
+onReset(() => (suspended = null));
 
 addEventListener('pagehide', () => busyFlag.set(hasCrashed));
 
@@ -31,8 +34,27 @@ export function isConfirmed(code: string): boolean {
   return !hasCrashed && confirmed.getState().some((one) => isSameSource(one, code));
 }
 
+/** True until code has run again. */
+export function hasTabCrashed(): boolean {
+  return hasCrashed;
+}
+
+/** Withdraws the consent while the code loads. A user who only moves on gets it back at once. */
+export function suspendCode(code: string, visit: AbortSignal): void {
+  const wasConfirmed = isConfirmed(code);
+  forgetCode(code);
+  suspended = wasConfirmed ? code : null;
+  visit.addEventListener('abort', () => suspended === code && rememberCode(code));
+}
+
+/** Keeps the consent withdrawn, because the load has failed or was stopped. */
+export function forgetSuspendedCode(): void {
+  suspended = null;
+}
+
 export function rememberCode(code: string): void {
   hasCrashed = false;
+  if (suspended === code) suspended = null;
   confirmed.update((codes) => {
     let length = 0;
     return [...new Set([code, ...codes])].filter((one) => {
@@ -43,6 +65,7 @@ export function rememberCode(code: string): void {
 }
 
 export function forgetCode(code: string): void {
+  if (suspended === code) suspended = null;
   confirmed.update((codes) => codes.filter((one) => !isSameSource(one, code)));
 }
 

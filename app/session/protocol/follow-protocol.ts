@@ -13,7 +13,7 @@ import { live } from '../live/live.ts';
 import { pause, player } from '../player.ts';
 import { isPreviewOf } from './preview.ts';
 import { present } from '../presenting.ts';
-import { isConfirmed, rememberCode } from './consent.ts';
+import { isConfirmed } from './consent.ts';
 import { getProtocolRun, loadProtocol, markFailed, markRunning } from './load-protocol.ts';
 import {
   NO_PROTOCOL,
@@ -47,8 +47,6 @@ export async function followProtocol(link: ProtocolLink, visit: AbortSignal): Pr
     return showSource({ source: source.value, status: 'unconfirmed', error: null });
   }
   await openProtocolLink(link, code, source.value, visit);
-  // Loading suspends the consent. A user who only passes through with Back has not withdrawn it.
-  if (visit.aborted && protocolStore.getState().status !== 'failed') rememberCode(code);
 }
 
 export async function openProtocolLink(

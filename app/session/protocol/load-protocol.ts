@@ -9,7 +9,8 @@ import { registerSandbox } from '../../worker/start-worker.ts';
 import { closeIdleSandboxes, requestLesson, type PendingRequest } from '../client.ts';
 import { current, type SessionState } from '../current.ts';
 import { live } from '../live/live.ts';
-import { forgetCode, rememberCode, trackBusySandbox } from './consent.ts';
+import { forgetCode, forgetSuspendedCode, rememberCode } from './consent.ts';
+import { suspendCode, trackBusySandbox } from './consent.ts';
 import { NO_PROTOCOL, protocolStore } from '../protocol-store.ts';
 import { onReset } from '../../ui/page/state.ts';
 
@@ -62,7 +63,7 @@ export async function loadProtocol(
 ): Promise<Result<Lesson> | null> {
   await loadEngine();
   if (visit.aborted) return null;
-  if (engine === 'confirmed') forgetCode(code);
+  if (engine === 'confirmed') suspendCode(code, visit);
   // A sandbox keeps the engine that it started with.
   if ((engines.get(upgradeCode(code)) ?? engine) !== engine) closeIdleSandboxes();
   engines.set(upgradeCode(code), engine);
@@ -92,6 +93,7 @@ export function markRunning(code: string): void {
 }
 
 export function markFailed(error: string | Problem): void {
+  forgetSuspendedCode();
   protocolStore.setState({ status: 'failed', error: toProblem(error) });
   closeIdleSandboxes(getProtocolRun()?.spec.code);
   prepareSpareFrame();

@@ -18,6 +18,7 @@ import { NO_HISTORY } from '../undo/history.ts';
 import { player } from '../player.ts';
 import { showNewRun } from '../show-run.ts';
 import { cancelRequests } from '../visit.ts';
+import { forgetSuspendedCode } from './consent.ts';
 import { getWaitingLink, openProtocolLink } from './follow-protocol.ts';
 import { awaitAnswer, getProtocolRun, loadProtocol } from './load-protocol.ts';
 import { markFailed, markRunning } from './load-protocol.ts';
@@ -61,6 +62,7 @@ export async function runSource(source: string, start: RunStart = 'same run'): P
 /** Stops a protocol that is still loading. The last run stays on the screen. */
 export function stop(): void {
   if (protocolStore.getState().status !== 'loading') return;
+  forgetSuspendedCode();
   startVisit();
   abandonRun();
   markFailed('The protocol was stopped.');
