@@ -2,15 +2,18 @@
  * The text in the editor. An edit is saved as a draft at once, and runs after a pause in typing.
  * An opened file is a draft too. An example or a link's code becomes one when the user edits it.
  */
+import { toProblem } from '../../../sim-core/base/result.ts';
 import { trackPending } from '../../ui/page/loads.ts';
 import { isUrlInSync } from '../../session/address.ts';
+import { hasTabCrashed } from '../../session/protocol/consent.ts';
 import { takeDroppedSource } from '../../session/protocol/dropped-source.ts';
-import { runSource, type RunStart } from '../../session/protocol/run-source.ts';
+import { runSource, showFailure, type RunStart } from '../../session/protocol/run-source.ts';
 import { protocolStore } from '../../session/protocol-store.ts';
 import { follow } from '../../session/visit.ts';
 import { IS_WATCHING } from '../../session/watching.ts';
 import { drafts, listKept, openDraft, saveDraft, saveEdit } from './drafts.ts';
 import { isEditorEntry, leaveEntry, readEntryText, storeEntryText } from './entry-draft.ts';
+import { adoptReleasedEntry } from './released-entry.ts';
 import { STARTER } from './examples.ts';
 import { TAB_ID } from './tab-id.ts';
 import { createStore, onReset } from '../../ui/page/state.ts';
@@ -60,6 +63,11 @@ export function openLatest(): void {
 /** In milliseconds. */
 const TYPING_PAUSE = 300;
 
+const CRASHED =
+  'The tab crashed while a protocol was running. Edit the code, or press Ctrl+Enter to run it.';
+
+if (!IS_WATCHING) adoptReleasedEntry();
+
 let cancelRun: () => void = () => undefined;
 /** The last source that the editor and the session agreed on. */
 let submitted: string | null = null;
@@ -91,11 +99,23 @@ function followSession(): void {
   if (source === null) cancelRun();
   else if (source !== submitted || status === 'unconfirmed') showText(entryText ?? source);
   submitted = source;
+  if (status === 'unconfirmed') queueMicrotask(resumeDraft);
   if (status === 'running') isAnotherProtocol = false;
   if (entryText === null || (status !== 'running' && status !== 'failed')) return;
   // The session is still reporting this status.
   if (entryText !== source) queueMicrotask(runText);
   entryText = null;
+}
+
+/** A draft needs no consent, even if the code in the address has none. Only the draft runs. */
+function resumeDraft(): void {
+  const { text } = workspace.getState();
+  const isDraft = drafts.getState().some(({ source }) => source === text);
+  if (IS_WATCHING || !isDraft || protocolStore.getState().status !== 'unconfirmed') return;
+  if (!hasTabCrashed()) return runText();
+  entryText = null;
+  submitted = text;
+  showFailure(text, toProblem(CRASHED));
 }
 
 /** Handles Back, Forward and links, before the session follows the new address. */
