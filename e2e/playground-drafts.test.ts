@@ -1,6 +1,6 @@
 /** The playground's drafts, over reloads, Back, Forward and a second tab. */
 import { expect } from '@playwright/test';
-import { test } from './fixtures.ts';
+import { freshTest, test } from './fixtures.ts';
 import { open, waitForIdle } from './page-actions.ts';
 import {
   SOURCE,
@@ -81,4 +81,49 @@ test('a deleted draft is not called saved, and can be restored after a reload', 
   await button(page, 'Restore Ping').click();
   await expect(drafts).toHaveText([/^Ping/]);
   await expect(page.getByText('Saved in this browser.')).toBeVisible();
+});
+
+for (const [place, link] of [
+  ['the playground', '#/playground'],
+  ['an assignment', '#/assignments?open=two-phase-commit'],
+]) {
+  freshTest(`Undo and Redo in ${place} survive a reload`, async ({ page }) => {
+    await open(page, link);
+    await write(page, `${SOURCE}// only copy`);
+    await page.keyboard.press('Shift+Home');
+    await page.keyboard.press('Delete');
+    await expect(code(page)).not.toContainText('only copy');
+    await page.reload();
+    await waitForIdle(page);
+    await code(page).press('ControlOrMeta+z');
+    await expect(code(page)).toContainText('only copy');
+    await page.reload();
+    await waitForIdle(page);
+    await code(page).press('ControlOrMeta+Shift+Z');
+    await expect(code(page)).not.toContainText('only copy');
+  });
+}
+
+freshTest('a draft needs no consent, and waits for a key after a crash', async ({ page }) => {
+  // A tab that closes while it loads the same code leaves that code unconfirmed.
+  await page.addInitScript(() => {
+    if (window === top) localStorage.removeItem('lightcone.confirmed-code');
+  });
+  await openWith(page, SOURCE);
+  await page.reload();
+  await expect(heading(page)).toHaveText('Ping');
+  await code(page).press('ControlOrMeta+End');
+  await page.keyboard.insertText('const unfinished =');
+  await page.reload();
+  await expect(errors(page)).toContainText('Syntax error');
+  await expect(code(page)).toContainText('const unfinished =');
+  await write(page, retitle('Mine'));
+
+  await page.addInitScript(() => {
+    if (window === top) sessionStorage.setItem('lightcone.sandbox-busy', '1');
+  });
+  await page.reload();
+  await expect(errors(page)).toContainText('The tab crashed');
+  await code(page).press('ControlOrMeta+Enter');
+  await expect(heading(page)).toHaveText('Mine');
 });

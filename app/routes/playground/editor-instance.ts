@@ -13,6 +13,7 @@ export const editor = new CheckedEditor({
   onRun: () => void (isReadOnly() || runText()),
   onDropFile: (file) => void (IS_WATCHING || openSourceFile(file)),
   hasImports: () => getCarried() !== '',
+  historyName: IS_WATCHING ? null : 'playground',
 });
 
 function getCarried(): string {

@@ -34,6 +34,7 @@ export class StudentFile {
       onDropFile: (file) => void this.openFile(file),
       hasImports: () => splitSource(this.getSource()).rest !== '',
       extension: showGaps(task),
+      historyName: this.isPreview ? null : `assignment ${name}`,
     });
   }
 

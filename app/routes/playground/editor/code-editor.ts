@@ -13,6 +13,7 @@ import { EditorView, highlightActiveLineGutter, keymap, lineNumbers } from '@cod
 import type { TypeProblem } from '../language/service.ts';
 import { assistance } from './assistance.ts';
 import { decorations, setLineMarks } from './decorations.ts';
+import { createKeptState } from './kept-histories.ts';
 import { theme } from './theme.ts';
 
 export interface EditorHandlers {
@@ -21,6 +22,8 @@ export interface EditorHandlers {
   readonly onFocus: () => void;
   readonly onDropFile: (file: File) => void;
   readonly extension?: Extension;
+  /** The name under which the undo history survives a reload. Null stores nothing. */
+  readonly historyName: string | null;
 }
 
 export interface LineError {
@@ -64,11 +67,16 @@ export class CodeEditor {
     this.restore = null;
   }
 
-  /** Shows another file, with a new undo history. */
+  /** Shows another file, with the undo history that this text last had. */
   open(text: string): void {
     const readOnly = this.readOnly.of(EditorState.readOnly.of(this.isReadOnly));
     const extensions = [createExtensions(this.handlers), readOnly];
-    this.view.setState(EditorState.create({ doc: text, extensions }));
+    const { historyName } = this.handlers;
+    this.view.setState(
+      historyName === null
+        ? EditorState.create({ doc: text, extensions })
+        : createKeptState(historyName, text, extensions),
+    );
   }
 
   /** Replaces the whole text by an edit, which the user can undo. */
