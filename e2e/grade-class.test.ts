@@ -231,3 +231,22 @@ async function choose(
   const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
   await page.getByLabel(input).setInputFiles(file);
 }
+
+test('a late course file and a cut-off file are added to the table', async ({ page }) => {
+  const course = { ...PACK, steps: PACK.steps.slice(2) };
+  const drop = async (name: string, text: string) => {
+    const files = [{ name, mimeType: 'application/json', buffer: Buffer.from(text) }];
+    await page.getByLabel('Run file').setInputFiles(files);
+    await waitForIdle(page);
+  };
+  await open(page, '#/teach');
+  await drop('mine.json', JSON.stringify({ ...course, solutions: { who: { choice: 0 } } }));
+  await page.getByRole('link', { name: 'Grade a class' }).click();
+  await drop('Ada.json', handIn('Ada', [0]));
+  await expect(page.getByRole('row', { name: /^Ada/ })).toContainText('1 of 2', LONG_WAIT);
+  await drop('Cy.json', JSON.stringify(course));
+  await drop('Dee.json', handIn('Dee', [0]).slice(0, 200));
+  for (const name of [/^\(?Cy/, /^\(?Dee/])
+    await expect(page.getByRole('row', { name })).toBeVisible();
+  await expect(page.getByRole('row', { name: /^Ada/ })).toContainText('1 of 2');
+});

@@ -28,6 +28,9 @@ import { formatClassTable } from './grade/class-table.ts';
 import { listDownload } from './grade/list-download.ts';
 import { readRequest } from './grade/request.ts';
 
+/** npm forwards a signal that the whole process group has got, so it arrives twice. */
+const DUPLICATE_SIGNAL_MS = 1000;
+
 export async function grade(
   args: readonly string[],
   library: GradingLibrary,
@@ -46,8 +49,10 @@ export async function grade(
   const { items, base, restorePath } = listDownload(read.names, own.filter(isFile));
   const interrupts = isOnePiece(items) ? null : catchInterrupts();
   const signal = interrupts?.signal;
-  // A second Ctrl+C ends the process at once.
-  signal?.addEventListener('abort', () => interrupts?.release());
+  // A later Ctrl+C ends the process at once.
+  signal?.addEventListener('abort', () => {
+    setTimeout(() => interrupts?.release(), DUPLICATE_SIGNAL_MS).unref();
+  });
   const graded = await gradeClass(items, subject, {
     library,
     gradeAll: gradeOnThreads(cores, signal),
@@ -63,7 +68,7 @@ export async function grade(
       return formatCommand('grade', code, ...listRepeatedOptions(read), '--steps');
     },
     onProgress: ({ text }) => terminal.progress(text),
-  }).finally(() => interrupts?.release());
+  }).finally(() => signal?.aborted || interrupts?.release());
   terminal.progress('');
   // A program may open the paths in JSON. The table and the CSV are the same as the page's.
   const shown = read.switches.has('json') ? withPaths(graded, restorePath) : graded;

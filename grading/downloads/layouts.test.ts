@@ -184,3 +184,32 @@ describe('input that cannot be read has a flagged row', () => {
     expect((await list({ ...ADA, 'Bob.json': SOLVED }, { hasCourse })).rows).toHaveLength(2);
   });
 });
+
+test.each(['Races, resit (late)', 'ds_425_101_submissions'])(
+  '“%s” hides no student who handed in nothing readable',
+  async (folder) => {
+    const files = { 'Ada/answers.json': file('Ada', '1'), 'Cy/a.pdf': '%PDF', 'Dee/a.json': '' };
+    const inside = Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text]);
+    expect((await list(Object.fromEntries(inside))).rows).toEqual(['Ada', 'Cy !', 'Dee !']);
+  },
+);
+
+test('a surname that is also an ordinary word keeps two students apart', async () => {
+  const files = { 'Alex Day/a.json': file('Alex', '1'), 'Alex Friday/a.json': file('Alex', '2') };
+  expect((await list(files)).students).toHaveLength(2);
+});
+
+test('an unreadable file with another name in a group’s folder gets a row', async () => {
+  const { rows } = await list({
+    'kim/Ada.json': file('Ada', '1'),
+    'kim/Cy.pdf': '%PDF',
+    'lee/Ben.json': file('Ben', '2'),
+  });
+  expect(rows).toEqual(['Ada', 'Ben', '(Cy.pdf) !']);
+});
+
+test('an empty second upload gives a flag', async () => {
+  const folder = 'Gil Roe_17_assignsubmission_file';
+  const files = { [`${folder}/Gil.json`]: file('Gil', '1'), [`${folder}/Gil (1).json`]: '' };
+  expect((await list(files)).rows).toEqual(['Gil Roe !']);
+});

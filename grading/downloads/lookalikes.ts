@@ -5,7 +5,7 @@
  */
 import { isProjectFolder } from './file-kinds.ts';
 import { nameFolder } from './folders.ts';
-import { isGenericLabel, isOnePerson } from './owner.ts';
+import { isGenericLabel, isNamedAfter, isOnePerson } from './owner.ts';
 import { getStem, listFolders } from './paths.ts';
 
 /** A file of answers, or a protocol. */
@@ -48,7 +48,9 @@ export function findLookalikes(files: readonly NamedFile[]): readonly string[] {
     const isAlone = !own.some((one) => mixed.has(toScope(one)));
     const works = own.filter(({ work }) => work);
     const kinds = [...Map.groupBy(works, ({ work }) => work?.kind).values()];
-    const isFalse = kinds.some((rivals) => mayBeSeveralStudents(rivals, isAlone));
+    const isFalse =
+      kinds.some((rivals) => mayBeSeveralStudents(rivals, isAlone)) ||
+      mayHideStudents(own, isAlone);
     return isFalse ? own.map(({ place }) => place) : [];
   });
 }
@@ -73,6 +75,18 @@ function mayBeSeveralStudents(rivals: readonly NamedFile[], isAlone: boolean): b
   const toUpload = ({ scope, inner, isFolder }: NamedFile) =>
     `${scope}/${isFolder ? inner : inner.replace(/-\d+(?=\.\w+$)/, '')}`;
   return isAlone && count(toUpload) > 1;
+}
+
+/** True if other students may have handed in only files that cannot be read. */
+function mayHideStudents(own: readonly NamedFile[], isAlone: boolean): boolean {
+  const hasCode = own.some(({ work }) => work && work.kind !== ANSWERS);
+  if (hasCode || !own.some(({ isVague }) => isVague)) return false;
+  const count = (read: (one: NamedFile) => string) => new Set(own.map(read).filter(Boolean)).size;
+  const isStranger = own.some(({ label, work }) => {
+    return work?.typedNames.some((name) => !isNamedAfter(label, name));
+  });
+  if (count(findPersonalFolder) > 1) return isAlone || isStranger;
+  return isAlone && isStranger && count(findPersonalStem) > 1;
 }
 
 function findPersonalFolder({ inner }: NamedFile): string {

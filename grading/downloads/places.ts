@@ -135,7 +135,7 @@ function guessPlaces(sources: readonly Source[]): ReadonlyMap<string, Place> {
     if ((hasWork(source) && isList(source)) || !isOnePerson(works.flatMap(listNamesIn)))
       return UNOWNED;
     if (folder === '') return { owners: [owner] };
-    if (countLinks(source) > 1) return UNOWNED;
+    if (countLinks(source) > 1 || isOtherStudentsFile(source, path, works)) return UNOWNED;
     const series = isInSeries(source, path) ? toSeries(folder, owner) : undefined;
     if (worksByFolder.has(folder) && !homes.has(folder)) {
       return hasWork(source) ? { owners: [owner], series } : UNOWNED;
@@ -167,6 +167,21 @@ function findHomes(
     },
   );
   return new Map(homes.map(({ path }) => [path.folder, path]));
+}
+
+/** True for `Group A/Cy.pdf` beside `Group A/Ada.json`: the files name the students here. */
+function isOtherStudentsFile(source: Source, path: PathOwner, works: readonly Source[]): boolean {
+  const { alias = '', id } = path.owner;
+  const stem = getStem(source.file);
+  const isName = /^\p{Lu}\p{Ll}/u.test(stem) && !isGenericLabel(stem);
+  if (hasWork(source) || !isName || id !== undefined) return false;
+  return works.some((work) => {
+    const isBeside = getFolder(work.file) === getFolder(source.file);
+    return listNamesIn(work).some((name) => {
+      const isOwn = isNamedAfter(alias, name) || isNamedAfter(stem, name);
+      return isBeside && !isOwn && isNamedAfter(getStem(work.file), name);
+    });
+  });
 }
 
 function countLinks({ entries }: Source): number {

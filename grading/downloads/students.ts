@@ -122,7 +122,12 @@ function areInOtherFolders(a: Submission, b: Submission): boolean {
   const toLabel = ({ owner: { alias = '' } }: Submission) =>
     stripGenericWords(alias).replaceAll(/^[\s_-]+|[\s_-]+$/g, '');
   if (toLabel(a) !== toLabel(b)) return true;
-  if (a.owner.alias !== b.owner.alias) return a.attempt?.isStated === true;
+  if (a.owner.alias !== b.owner.alias) {
+    // A word such as “Day” may be a surname. “Ada week 1” and “Ada week 2” have the same words.
+    const toWords = ({ owner: { alias = '' } }: Submission) => alias.replaceAll(/\d+/g, '');
+    const mayBeOther = toWords(a) !== toWords(b) && haveDifferentAnswers(a, b);
+    return mayBeOther || a.attempt?.isStated === true;
+  }
   return haveDifferentAnswers(a, b) || (a.attempt?.isStated === true && haveCommonQuestion(a, b));
 }
 
@@ -160,7 +165,9 @@ function isLinked(a: Submission, b: Submission): boolean {
  */
 function hasMatchingName(a: Submission, b: Submission): boolean {
   const [x, y] = [a.owner.name, b.owner.name];
-  return isSameName(x, y) || isSameSpelling(x, b.typedName) || isSameSpelling(a.typedName, y);
+  // Students may have typed the names in a table themselves.
+  const isSame = a.attempt || b.attempt ? isSameName(x, y) : isSameSpelling(x, y);
+  return isSame || isSameSpelling(x, b.typedName) || isSameSpelling(a.typedName, y);
 }
 
 /**

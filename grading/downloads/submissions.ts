@@ -99,7 +99,10 @@ export function collectSubmissions(
     const hasLinks = reads.some((read) => read.ok || (!isOwned && read !== NO_LINK));
     const place = { ...found, hasLinks };
     const isAccompanied = place.attempt !== undefined && filled.has(place.attempt.key);
-    const isQuiet = place.isIndex === true || (isAccompanied && source.weight !== 'serious');
+    // An empty or cut-off file of answers may be a later upload.
+    const isJson = source.weight === 'minor' && /\.json$/i.test(source.file);
+    const isQuiet =
+      place.isIndex === true || (isAccompanied && source.weight !== 'serious' && !isJson);
     for (const entry of source.entries) {
       const handIns = entry.handIns.filter((read) => read.ok || !isQuiet);
       addEntry({ ...entry, handIns }, source, place, all);

@@ -1,6 +1,8 @@
 /** Leads to grading if the opened files are a class's download, and the user may mean to grade. */
 import {
   askClassWorker,
+  classDownload,
+  toGradingLink,
   prepareClassWorker,
   showGrading,
 } from '../../session/grading/class-download.ts';
@@ -28,7 +30,8 @@ export async function openDownload(files: readonly File[], isOwnFormat: boolean)
   const takesAnyFile = isTeaching && (fields.has('grade') || !(isOwnFormat || fields.has('make')));
   if (!takesAnyFile && !(isBundle && (isTeaching || open))) return false;
   const isExpected = isTeaching && (isBundle || fields.has('grade'));
-  const needsSubmission = isOwnFormat || !isExpected;
+  const isStudents = fields.has('grade') && (await isStudentsWork(files, query));
+  const needsSubmission = (isOwnFormat && !isStudents) || !isExpected;
   const isDownload = await new Promise<boolean>((resolve) => {
     askClassWorker({ type: 'recognise', files, needsSubmission }, (response) => {
       resolve(response.type === 'recognised' ? response.isDownload : !needsSubmission);
@@ -36,6 +39,13 @@ export async function openDownload(files: readonly File[], isOwnFormat: boolean)
   });
   if (isDownload) showGrading(files, query);
   return isDownload;
+}
+
+/** A folder, or an addition to a table, is a student's work unless it has solutions. */
+async function isStudentsWork([file]: readonly File[], query: string): Promise<boolean> {
+  if (!file || file.name.includes('/')) return true;
+  const hasTable = classDownload.getState().chosen[toGradingLink(query)] !== undefined;
+  return hasTable && !(await file.text()).includes('"solutions"');
 }
 
 /** True on the grading screen, and on a course if the code answers one of its assignments. */
