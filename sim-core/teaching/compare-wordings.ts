@@ -6,11 +6,43 @@ import { distance } from '../base/nearest.ts';
 
 /** True if two texts differ only in spelling, capitals, spaces or punctuation. */
 export function isRespelt(before: string, after: string): boolean {
+  if (hasSameWords(before, after)) return true;
   const old = listTokens(before);
   const next = listTokens(after);
   if (old.length === 0) return false;
-  if (joinWords(old) === joinWords(next)) return true;
   return old.length === next.length && old.every((one, at) => isSameWord(one, next[at] ?? ''));
+}
+
+/** True if two texts differ only in capitals, spaces or punctuation. */
+export function hasSameWords(before: string, after: string): boolean {
+  const words = joinWords(listTokens(before));
+  return words !== '' && words === joinWords(listTokens(after));
+}
+
+/** True if `rival` has more of `text` than `other` has, or as much and a better claim to it. */
+export function isNearer(text: string, rival: string, other: string): boolean {
+  const [words, rivals, others] = [listWords(text), listWords(rival), listWords(other)];
+  const shared = measureOverlap(words, rivals);
+  const lead = shared - measureOverlap(words, others);
+  if (shared === 0 || lead !== 0) return lead > 0;
+  // “It is safe” is nearer to “safe” than “It is not safe” is.
+  const isPart = rivals.length < others.length && rivals.every((word) => others.includes(word));
+  return isPart || words.some((word) => rivals.includes(word) && !others.includes(word));
+}
+
+/** Lists the wordings that a text may have grown from: its runs of words, in their usual forms. */
+export function listPhrases(text: string): string[] {
+  const words = text.split(/[\s()]+/).filter((word) => word !== '');
+  return words
+    .map((_, start) => words.slice(start, start + MAX_PHRASE_WORDS))
+    .flatMap((longest) => longest.map((_, last) => longest.slice(0, last + 1)))
+    .map((run) => run.join(' ').replace(/[.,;:]$/, ''))
+    .flatMap((phrase) => [phrase, `the ${phrase}`])
+    .flatMap((phrase) => {
+      const [first, rest] = [phrase.charAt(0), phrase.slice(1)];
+      return [first.toLowerCase() + rest, first.toUpperCase() + rest];
+    })
+    .flatMap((phrase) => [phrase, `${phrase}.`]);
 }
 
 export function countSharedTokens(a: string, b: string): number {
@@ -18,6 +50,7 @@ export function countSharedTokens(a: string, b: string): number {
   return new Set(listTokens(a).filter((token) => others.includes(token))).size;
 }
 
+const MAX_PHRASE_WORDS = 8;
 const PUNCTUATION = /[.!?,;:]+(?=\s|$)|["'‘’“”]|(?<=\p{L}{2})-(?=\p{L}{2})/gu;
 /** A capital starts a token, so `nodeA` and `ABC` have names of one letter. */
 const TOKEN = /\p{Lu}?\p{Ll}+|\d+|\S/gu;
@@ -25,6 +58,30 @@ const TOKEN = /\p{Lu}?\p{Ll}+|\d+|\S/gu;
 function listTokens(text: string): string[] {
   const tokens = text.normalize('NFC').replace(PUNCTUATION, ' ').match(TOKEN) ?? [];
   return tokens.map((token) => token.toLowerCase());
+}
+
+function listWords(text: string): string[] {
+  return listTokens(text).filter((token) => !/^(?:the|an|[()])$/.test(token));
+}
+
+/** The weight of the longest common subsequence. An equal word weighs 2, and a similar one 1. */
+function measureOverlap(a: readonly string[], b: readonly string[]): number {
+  let above: number[] = [];
+  for (const word of a) {
+    const line = [0];
+    for (const [at, other] of b.entries()) {
+      const weight =
+        word === other ? 2 : Number(isSameWord(word, other) || hasSameStem(word, other));
+      line.push(Math.max(line[at] ?? 0, above[at + 1] ?? 0, (above[at] ?? 0) + weight));
+    }
+    above = line;
+  }
+  return above.at(-1) ?? 0;
+}
+
+function hasSameStem(a: string, b: string): boolean {
+  const length = Math.min(a.length, b.length, 4);
+  return length >= 3 && !/\d/.test(a) && a.slice(0, length) === b.slice(0, length);
 }
 
 function joinWords(tokens: readonly string[]): string {
@@ -37,7 +94,8 @@ function isSameWord(a: string, b: string): boolean {
   if (length < 3 || !/^\p{Ll}+$/u.test(a + b)) return false;
   const edits = distance(a, b);
   if (edits === 2 && [...a].sort().join() === [...b].sort().join()) return true;
-  // Another start can negate a word (“sync”, “async”), and so can one letter of three.
-  if (a[0] !== b[0] || (length === 3 && a.length === b.length)) return false;
+  // Another start can negate a word (“sync”, “async”). A replaced letter often makes another
+  // short word (“lost”, “last”).
+  if (a[0] !== b[0] || (length < 8 && a.length === b.length)) return false;
   return edits <= (length < 8 ? 1 : 2);
 }

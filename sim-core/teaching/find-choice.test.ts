@@ -14,14 +14,18 @@ const split = (choices: string): Choices => ({ choices: choices.split('|') });
 /** Returns the wording that each choice of `before` has in `after`, or ? if that is unknown. */
 function follow(before: Choices, after: Choices, answers: 'old' | 'new'): string {
   const offered = answers === 'new' ? listOffered(before) : undefined;
-  const found = before.choices.map((text) => findChoice(after, text, offered));
+  const found = before.choices.map((text, index) => findChoice(after, text, offered ?? index));
   return found.map((index) => after.choices[index ?? -1] ?? '?').join('|');
 }
 
 describe('a pack without ids that is corrected by hand', () => {
   it.each([
     ['put|updat|neither', 'put|update|neither', 'put|update|neither'],
-    ['teh server|a clinet', 'None|A client.|The server', 'The server|A client.'],
+    ['server|client', 'None|Client.|Server', 'Server|Client.'],
+    ['lost|last|first', 'last|first', '?|last|first'],
+    ['first|lost|last', 'last|first', 'first|?|last'],
+    ['write|read|writer', 'read|writer', '?|read|writer'],
+    ['the putt|no|the update', 'update (old)|no|put (new)', '?|no|?'],
     ['time out|linearisible', 'timeout|linearizable', 'timeout|linearizable'],
     ['A|B|C', 'C|D|A', 'A|?|C'],
     ['x = 1|x = 2|x = 3', 'x = 2|x = 3', '?|x = 2|x = 3'],
@@ -35,6 +39,7 @@ describe('a pack without ids that is corrected by hand', () => {
 
   it.each([
     ['A|B|neither', 'A|B|no one', 'A|B|no one', 'A|B|?'],
+    ['teh server|a clinet', 'None|A client.|The server', 'The server|A client.', '?|A client.'],
     ['10|20', '10 euros|20 euros', '10 euros|20 euros', '?|?'],
     ['10|20', '20 euros|10 euros', '?|?', '?|?'],
     ['A|B|C', 'A|X|Y|C', 'A|?|C', 'A|?|C'],
@@ -44,7 +49,7 @@ describe('a pack without ids that is corrected by hand', () => {
   });
 
   it('does not take a similar choice that the student saw for a correction', () => {
-    expect(follow(split('lost|last|first'), split('last|first'), 'new')).toBe('?|last|first');
+    expect(follow(split('write|writer|no'), split('writer|no'), 'new')).toBe('?|writer|no');
   });
 });
 
@@ -69,12 +74,32 @@ describe.each(['old', 'new'] as const)('a pack with ids, and %s answers', (answe
   });
 });
 
+describe.each(['old', 'new'] as const)('choices that are retyped, and %s answers', (answers) => {
+  const retype = (before: string, after: string) =>
+    follow(split(before), { ...split(after), ids: getChoiceIds(split(before)) }, answers);
+
+  it.each([
+    ['the putt|the update', 'put (creates)|update (overwrites)'],
+    ['the putt|the update', 'the put|the update (overwrites)'],
+    ['teh server|a clinet', 'The server|A client.'],
+    ['A before B|B before A', 'A happens before B|B happens before A'],
+    ['safe|not safe', 'It is safe|It is not safe'],
+    ['1|10', '1 euro|10 euros'],
+    ['it retries|it blocks', 'retrying|blocking'],
+    ['the put|the update', 'the put, which creates|a change of the value'],
+  ])('%s keep their answers as %s, and flag them in the other order', (before, after) => {
+    expect(retype(before, after)).toBe(after);
+    expect(retype(before, after.split('|').toReversed().join('|'))).toBe('?|?');
+  });
+});
+
 it('marks a corrected choice, and leaves an unknown one to a person', () => {
   const question = { question: 'q', ask: 'Which?', choices: ['neither', 'update'] };
-  const mark = (text: string) =>
-    markCustom(question, { choice: 1 }, { question: 'a/q', choice: 1, text });
+  const mark = (text: string, choice = 1) =>
+    markCustom(question, { choice: 1 }, { question: 'a/q', choice, text });
   expect(mark('updaet')).toMatchObject({ mark: 'right', said: 'update' });
-  expect(mark('niether')).toMatchObject({ mark: 'wrong', said: 'neither' });
+  expect(mark('niether', 0)).toMatchObject({ mark: 'wrong', said: 'neither' });
+  expect(mark('niether')).toMatchObject({ mark: 'unread' });
   expect(mark('put')).toMatchObject({ mark: 'unread', reason: expect.stringContaining('“put”') });
 });
 

@@ -1,11 +1,13 @@
 /**
  * The choice that an answer means, after corrections of its course. An answer finds its choice by
  * the wording, then by the id, and then as a corrected typing error. Its index alone is a guess.
+ * Where the evidence disagrees, the choice is unknown, and a person decides.
  */
 import { PROTOCOL_ID } from '../spec/protocol-link.ts';
 import { listPicked, type CustomAnswer, type LessonAnswer, type ProtocolAnswer } from './answer.ts';
 import { getChoiceIds, listOffered, type Choices, type OfferedChoices } from './choices.ts';
-import { countSharedTokens, isRespelt } from './compare-wordings.ts';
+import { countSharedTokens, hasSameWords, isNearer } from './compare-wordings.ts';
+import { isRespelt, listPhrases } from './compare-wordings.ts';
 import { deriveId } from './step-id.ts';
 
 /**
@@ -18,7 +20,7 @@ export function toLessonAnswer(answer: ProtocolAnswer, question: Choices): Lesso
   const asked = offered ? { choices: question.choices } : question;
   const found = listPicked(run).map((index, position) => {
     const text = texts[position];
-    return text === undefined ? index : findChoice(asked, text, offered);
+    return text === undefined ? index : findChoice(asked, text, offered ?? index);
   });
   const possible = [...new Set(found)].filter((index) => index !== null);
   const [choice] = possible;
@@ -31,20 +33,22 @@ export function findPickedChoice(
   { choices = [], ids }: Partial<Choices>,
   { choice, text = '', offered }: CustomAnswer,
 ): number | null {
-  return text === '' ? (choice ?? null) : findChoice({ choices, ids }, text, offered);
+  return text === '' ? (choice ?? null) : findChoice({ choices, ids }, text, offered ?? choice);
 }
 
 /**
  * Returns the present index of the choice that a student picked, or null if that is unknown.
  * @param text the wording that the student saw
+ * @param context the choices that the student saw, or only the picked index, as in 0.4.0
  * @internal
  */
 export function findChoice(
   { choices, ids }: Choices,
   text: string,
-  offered: OfferedChoices | undefined,
+  context: OfferedChoices | number | undefined,
 ): number | null {
   if (choices.includes(text)) return choices.indexOf(text);
+  const offered = typeof context === 'object' ? context : undefined;
   const seen = offered?.map(parseOffered) ?? (ids ?? []).map((id) => ({ id, hash: id }));
   const findPlace = (wording: string) => seen.findIndex(({ hash }) => hash === deriveId(wording));
   const places = choices.map(findPlace);
@@ -54,11 +58,20 @@ export function findChoice(
   const place = findPlace(text);
   // The ids say nothing if someone has moved the wordings without them.
   const isAligned = places.every((one, index) => one === -1 || seen[one]?.id === ids?.[index]);
+  const id = ids && isAligned ? seen[place]?.id : undefined;
   const named = ids
-    ? ids.indexOf((isAligned && seen[place]?.id) || '')
+    ? ids.indexOf(id ?? '')
     : findSuccessor({ text, place, of: seen.length }, choices, places);
-  if ((respelt.length > 0 ? respelt : candidates).includes(named)) return named;
-  return respelt.length === 1 ? (respelt[0] ?? null) : null;
+  const isNamed = (respelt.length > 0 ? respelt : candidates).includes(named);
+  const found = isNamed ? named : id === undefined && respelt.length === 1 ? respelt[0] : undefined;
+  const wording = choices[found ?? -1];
+  if (found === undefined || wording === undefined) return null;
+  // Without the other choices, a similar wording in another place may have been there all along.
+  if (!isNamed && !offered && found !== context && !hasSameWords(text, wording)) return null;
+  const rivals = candidates.filter((index) => index !== found).map((index) => choices[index] ?? '');
+  if (rivals.some((rival) => isNearer(text, rival, wording))) return null;
+  const gone = seen.filter((_, at) => at !== place && !places.includes(at)).map(({ hash }) => hash);
+  return hasOtherOrigin(wording, text, gone) ? null : found;
 }
 
 /** Returns the ids for another version of a question, in which each choice keeps its id. */
@@ -67,6 +80,17 @@ export function carryIds(before: Choices, choices: readonly string[]): readonly 
   const offered = listOffered(before);
   const found = before.choices.map((text) => findChoice({ choices }, text, offered));
   return choices.map((text, index) => ids[found.indexOf(index)] ?? deriveId(text));
+}
+
+/**
+ * True if a new wording is nearer to another old one than to `text`. An answer has only the hashes
+ * of the other wordings, so this finds only one that the new wording contains.
+ */
+function hasOtherOrigin(wording: string, text: string, hashes: readonly string[]): boolean {
+  if (hashes.length === 0 || isRespelt(text, wording)) return false;
+  return listPhrases(wording).some((phrase) => {
+    return hashes.includes(deriveId(phrase)) && isNearer(wording, phrase, text);
+  });
 }
 
 /**
