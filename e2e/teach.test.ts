@@ -22,6 +22,11 @@ test('a teacher creates a course, and a student answers and submits it', async (
   const unsolved = page.getByText(/^No choice is marked as correct/);
   await expect(unsolved).toBeVisible();
   await page.getByRole('radio', { name: 'Choice 2 is correct' }).check();
+  await page.getByRole('button', { name: 'Move choice 2 up' }).click();
+  await expect(page.getByRole('radio', { name: 'Choice 1 is correct' })).toBeChecked();
+  // The focus has followed the choice, so this moves it back.
+  await page.keyboard.press('Enter');
+  await expect(page.getByLabel('Choice 2', { exact: true })).toHaveValue('neither');
   await expect(unsolved).toBeHidden();
   const teacherCopy = await saveFile(page, 'Save with solutions');
   const studentCopy = await saveFile(page, 'Save for students');

@@ -8,17 +8,15 @@ import {
   asksQuestion,
   HIDEABLE,
   MAX_LENGTHS,
-  MAX_CHOICES,
   type HiddenSection,
   type LessonStep,
   type ProtocolStep,
   type CustomQuestion,
   type Step,
 } from '../../../../sim-core/teaching/pack.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
 import { getStepTarget, RUN_CARDS } from '../../../session/courses/targets.ts';
 import { linkToRun } from './answer-links.ts';
-import { addChoice, removeChoice, rewordChoice, type QuestionRow } from './choice-rows.ts';
+import { ChoiceFields } from './ChoiceFields.tsx';
 import { CodeFields } from './CodeFields.tsx';
 import { drafts, updateDraft, replaceRow, type Row } from './draft.ts';
 import { SketchFields } from './SketchFields.tsx';
@@ -175,7 +173,7 @@ function QuestionFields({ row, step, set }: QuestionFieldsProps) {
         value={step.ask}
         onChange={(ask) => set({ ...step, ask }, 'ask')}
       />
-      {choices && <ChoiceFields row={row} step={step} choices={choices} />}
+      {choices && <ChoiceFields row={{ ...row, step }} />}
       <TextField
         name={choices ? 'Explanation' : 'Model answer'}
         maxLength={MAX_LENGTHS.text}
@@ -187,56 +185,5 @@ function QuestionFields({ row, step, set }: QuestionFieldsProps) {
         }}
       />
     </>
-  );
-}
-
-interface ChoiceFieldsProps extends Omit<QuestionFieldsProps, 'set'> {
-  readonly choices: readonly string[];
-}
-
-function ChoiceFields({ row, step, choices }: ChoiceFieldsProps) {
-  const correct = row.solution?.choice;
-  const choose = (choice: number) => {
-    updateDraft((draft) => replaceRow(draft, { ...row, solution: { ...row.solution, choice } }));
-  };
-  const change = (edit: (old: QuestionRow) => QuestionRow, field = '') => {
-    const next = edit({ ...row, step });
-    updateDraft((draft) => replaceRow(draft, next), field);
-  };
-  return (
-    <fieldset className={styles['question']}>
-      <legend>Choices (mark the correct one)</legend>
-      {choices.map((text, index) => (
-        <div key={index} className={styles['choice']}>
-          <input
-            type="radio"
-            name={`right ${row.key}`}
-            aria-label={`Choice ${index + 1} is correct`}
-            checked={correct === index}
-            onChange={() => choose(index)}
-          />
-          <input
-            className={controls['field']}
-            aria-label={`Choice ${index + 1}`}
-            maxLength={MAX_LENGTHS.choice}
-            value={text}
-            onChange={({ target }) => {
-              change((old) => rewordChoice(old, index, target.value), `${row.key} choice ${index}`);
-            }}
-          />
-          <Button
-            look="icon"
-            aria-label={`Remove choice ${index + 1}`}
-            disabled={choices.length <= 2}
-            onClick={() => change((old) => removeChoice(old, index))}
-          >
-            ✕
-          </Button>
-        </div>
-      ))}
-      <Button disabled={choices.length >= MAX_CHOICES} onClick={() => change(addChoice)}>
-        Add a choice
-      </Button>
-    </fieldset>
   );
 }

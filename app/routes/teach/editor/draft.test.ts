@@ -19,7 +19,8 @@ import {
   undoChange,
   type Draft,
 } from './draft.ts';
-import { addChoice, lacksCorrectChoice, removeChoice, rewordChoice } from './choice-rows.ts';
+import { addChoice, lacksCorrectChoice, moveChoice } from './choice-rows.ts';
+import { removeChoice, rewordChoice } from './choice-rows.ts';
 import { addSketch } from './sketch-rows.ts';
 import { draftEdits } from './draft-edits.ts';
 import { completeDraft } from './complete-draft.ts';
@@ -110,6 +111,23 @@ test('two tabs that edit the choices keep each id with its choice', () => {
   expect(steps()).toMatchObject([{ choices: ['A', 'B', 'D', 'C'], ids }]);
 });
 
+test('a moved choice keeps its id and its mark, also beside another tab’s edits', () => {
+  const step = { ...QUESTION, choices: ['A', 'B', 'C'], ids: ['a', 'b', 'c'] };
+  const row = { key: 0, step, solution: { choice: 0 } };
+  const moved = moveChoice(row, 0, 1);
+  expect(moved).toMatchObject({
+    step: { choices: ['B', 'A', 'C'], ids: ['b', 'a', 'c'] },
+    solution: { choice: 1 },
+  });
+  updateDraft((draft) => replaceRow(addRow(draft, step), row));
+  const theirs = { ...rewordChoice(row, 1, 'B wins'), solution: { choice: 1 } };
+  changeElsewhere((draft) => replaceRow(draft, theirs));
+  updateDraft((draft) => replaceRow(draft, moved));
+  expect(drafts.getState().draft.rows).toMatchObject([
+    { step: { choices: ['B wins', 'A', 'C'], ids: ['b', 'a', 'c'] }, solution: { choice: 0 } },
+  ]);
+});
+
 test('a course that is edited later keeps its id and its questions', () => {
   const pack = { id: 'mine', title: 'Mine', steps: [QUESTION], solutions: { q1: { choice: 0 } } };
   expect(draftToPack(packToDraft(pack, 'mine'))).toEqual(pack);
@@ -135,10 +153,30 @@ test('two tabs that start a draft keep both questions, under different names', (
 });
 
 test('two tabs that edit one step keep both edits', () => {
-  updateDraft((draft) => addRow(draft, QUESTION));
-  changeElsewhere(withStep({ ...QUESTION, ask: 'Who? Be brief.', choices: ['Ada', 'B', 'C'] }));
-  updateDraft(withStep({ ...QUESTION, ask: 'Who knew?', choices: ['A', 'Bob'], text: 'Vote.' }));
-  const merged = { ask: 'Who knew? Be brief.', choices: ['Ada', 'Bob', 'C'], text: 'Vote.' };
+  updateDraft((draft) => addRow(draft, { ...QUESTION, ids: ['a', 'b'] }));
+  changeElsewhere(
+    withStep({
+      ...QUESTION,
+      ask: 'Who? Be brief.',
+      choices: ['Ada', 'B', 'C'],
+      ids: ['a', 'b', 'c'],
+    }),
+  );
+  updateDraft(
+    withStep({
+      ...QUESTION,
+      ask: 'Who knew?',
+      choices: ['A', 'Bob'],
+      ids: ['a', 'b'],
+      text: 'Vote.',
+    }),
+  );
+  const merged = {
+    ask: 'Who knew? Be brief.',
+    choices: ['Ada', 'Bob', 'C'],
+    ids: ['a', 'b', 'c'],
+    text: 'Vote.',
+  };
   expect(steps()).toEqual([{ ...QUESTION, ...merged }]);
 });
 

@@ -1,6 +1,7 @@
 /** The three-way merge of course drafts, for edits from several tabs and for undo. */
 import { getStepName, isNamed, type Step } from '../../../../sim-core/teaching/pack.ts';
 import { isSameData, mergeFields } from '../../../ui/page/merge.ts';
+import { mergeChoices } from './choice-rows.ts';
 import type { Draft, Drafts, Row } from './draft.ts';
 import { createStepName } from './new-id.ts';
 import { mergeLists } from '../../../ui/page/merge-lists.ts';
@@ -49,7 +50,7 @@ function mergeDraft(base: Draft, mine: Draft, theirs: Draft): Draft {
     text: mergeText(base.text, mine.text, theirs.text),
     rows: mergeLists(base.rows, mine.rows, theirs.rows, {
       keyOf: ({ key }) => key,
-      resolve: (old, my, their) => mergePart(old ?? {}, my, their),
+      resolve: (old, my, their) => mergeChoices(mergePart(old ?? {}, my, their), old, my, their),
     }),
     next: Math.max(mine.next, theirs.next),
   };
@@ -111,27 +112,10 @@ function mergePart<Part extends object>(base: Partial<Part>, mine: Part, theirs:
     const values = [base[name], mine[name], theirs[name]];
     const [old, my, their] = values;
     if (name === 'step' || name === 'solution') return mergePart(old ?? {}, my ?? {}, their ?? {});
-    if (name === 'choices') return mergeChoices(toTexts(old), toTexts(my), toTexts(their));
-    if (name === 'ids') return mergeIds(toTexts(old), toTexts(my), toTexts(their));
     if (!TEXT_FIELDS.includes(name)) return my;
     const [oldText = '', myText = '', theirText = ''] = toTexts(values);
     return mergeText(oldText, myText, theirText);
   });
-}
-
-/** Merges a question's choices by position, or by text if either side removed a choice. */
-function mergeChoices(base: string[], mine: string[], theirs: string[]): readonly string[] {
-  if (Math.min(mine.length, theirs.length) < base.length) {
-    return mergeLists(base, mine, theirs, { keyOf: (text) => text, resolve: (_, text) => text });
-  }
-  const edited = base.map((text, index) => mergeText(text, mine[index] ?? '', theirs[index] ?? ''));
-  return [...edited, ...theirs.slice(base.length), ...mine.slice(base.length)];
-}
-
-/** Merges the ids of a question's choices into the order of `mergeChoices`. */
-function mergeIds(base: string[], mine: string[], theirs: string[]): readonly string[] {
-  const isKept = (id: string) => !base.includes(id) || (mine.includes(id) && theirs.includes(id));
-  return [...new Set([...theirs, ...mine])].filter(isKept);
 }
 
 function toTexts(list: unknown): string[] {
