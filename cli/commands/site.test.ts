@@ -10,6 +10,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WORKER_FILE } from '../../app/worker/offline/messages.ts';
 import { packCode } from '../../sim-core/spec/protocol-code.ts';
 import { toStarter } from '../../sim-core/teaching/students-copy.ts';
+import { writeAnswers } from '../../sim-core/teaching/submission.ts';
+import { grade } from './grade.ts';
 import { init } from './init.ts';
 import { site } from './site.ts';
 
@@ -158,6 +160,37 @@ test.each([
   await run();
   write(`site/${path}`, content);
   await expectRefusal(`${at(`site/${path}`)} ${message}`);
+});
+
+test('it refuses any week’s model answers, but not the tasks', async () => {
+  await run();
+  const [notice, ...weeks] = readFileSync('docs/guide/semester.md', 'utf8').split(/^## /m);
+  for (const [index, week] of weeks.entries()) {
+    const half = week.slice(0, week.length * 0.7);
+    const html = half.replaceAll(/`(.*?)`/g, '<code>$1</code>').replaceAll(' the ', '\r\nthe ');
+    write(`site/week-${index + 1}.html`, html);
+  }
+  const { errors } = await run();
+  expect(errors.join().match(/has the model answers/g)).toHaveLength(14);
+  for (const [index, week] of weeks.entries()) {
+    write(`site/week-${index + 1}.html`, notice.split('<!--')[0] + week.split('\n', 3).join('\n'));
+  }
+  expect(await run()).toMatchObject({ exit: 0, errors: [] });
+});
+
+test('it refuses each form of a report of grade', async () => {
+  await run();
+  const answers = [{ question: 'bank/why', text: 'Because' }];
+  const handed = write('Ada.json', writeAnswers({ name: 'Ada', pack: 'bank', answers }));
+  const library = { lessons: [], challenges: [], load: async () => [], grade: vi.fn() };
+  const ink = { good: String, bad: String, unsure: String, soft: String };
+  const terminal = { ink, width: 100, progress: vi.fn() };
+  const args = [handed, '--pack', write('pack.json', SOLVED)];
+  for (const form of [[], ['--csv'], ['--json']]) {
+    const report = await grade([...args, ...form], library, terminal);
+    write('site/marks', report.out);
+    await expectRefusal('marks is a report of “grade”');
+  }
 });
 
 test('it refuses a solution behind a symbolic link, in the build, or in its course', async () => {

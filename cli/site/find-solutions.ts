@@ -15,6 +15,7 @@ import { unpackText } from '../../sim-core/teaching/packed-text.ts';
 import { readPack } from '../../sim-core/teaching/read-pack.ts';
 import { listSolutionMarkers } from '../../sim-core/teaching/students-copy.ts';
 import { UNFINISHED, type ListEntry } from './earlier-site.ts';
+import { hasModelAnswer } from './model-answers.ts';
 import type { SiteFiles } from './seal-build.ts';
 
 /** A larger file, such as a video, is not read. */
@@ -59,17 +60,33 @@ function listPublished(folder: string, path: string, visited: Set<string>): stri
 }
 
 /** The last sentence of `docs/guide/semester.md`, which the page had up to 0.4.0. */
-const MODEL_ANSWER = 'Give credit for guarantees that a run could refute';
+const RELEASED_ANSWER = 'Give credit for guarantees that a run could refute';
 /** The page's own scripts have the manual, whose examples show how to mark a solution. */
 const PAGE_SCRIPT = /(?:^|\/)assets\/[^/]+-[\w-]{8}\.js$/;
+/**
+ * The reports of `grade`: the sections of the text that have answers, the CSV's headings, also as a
+ * spreadsheet saves them, and the JSON's fields. A student's answer beside its mark is a solution.
+ */
+const REPORTS = [
+  /Most common wrong answers:|Most missed cells, and their answers:/,
+  /Free-text answers to question \d+:/,
+  /Email\W{1,3}Right\W{1,3}Out of\W/,
+  /"commonest"\s*:\s*\[|"marks"\s*:\s*\[[^[\]]*\],\s*"said"\s*:/,
+];
 
 /** Returns the rest of a sentence about the file, or null. */
 async function searchFile(path: string, bytes: Buffer, depth: number): Promise<string | null> {
   if (depth > MAX_DEPTH) return null;
   // Without its zero bytes, ASCII text is the same in every common encoding.
   const ascii = bytes.toString('latin1').replaceAll('\0', '');
-  if (ascii.includes(MODEL_ANSWER)) return 'has the model answers of the course “semester”';
-  if (PAGE_SCRIPT.test(path)) return null;
+  const isPage = PAGE_SCRIPT.test(path);
+  if (ascii.includes(RELEASED_ANSWER) || (!isPage && hasModelAnswer(ascii))) {
+    return 'has the model answers of the course “semester”';
+  }
+  if (isPage) return null;
+  if (REPORTS.some((report) => report.test(ascii))) {
+    return 'is a report of “grade”, which gives answers away';
+  }
   if (ascii.includes(PACK_FORMAT) && /["']solutions["']\s*:/.test(ascii)) {
     return 'is a course with its solutions';
   }
