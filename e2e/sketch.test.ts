@@ -38,6 +38,28 @@ test('the figure follows the text, and survives a mistake and a reload', async (
   await expect(drawing(page)).toHaveCount(0);
 });
 
+test('a typed sketch outlasts the kind switch, the example and a link', async ({ page }) => {
+  await open(page, '#/sketch');
+  const box = page.getByRole('textbox', { name: 'Rows of the sketch' });
+  const example = await box.inputValue();
+  await box.fill(DIAGRAM);
+  await page.getByRole('radio', { name: 'History' }).click();
+  await expect(box).toHaveValue(/W\(x\)/);
+  await page.getByRole('radio', { name: 'Diagram' }).click();
+  await expect(box).toHaveValue(DIAGRAM);
+  await page.getByText('Your sketches').click();
+  await button(page, 'Delete').click();
+  await button(page, 'Undo').click();
+  expect(await findAxeViolations(page)).toEqual([]);
+  await page.getByRole('link', { name: 'Open the example' }).click();
+  await expect(box).toHaveValue(example);
+  await page.reload();
+  await page.goto(`./${link('P: linked')}`);
+  await expect(box).toHaveValue('P: linked');
+  await page.goto('./#/sketch');
+  await expect(box).toHaveValue(DIAGRAM);
+});
+
 test('a link from 0.4.0 says that its answer has changed, until it is edited', async ({ page }) => {
   await open(page, link('A:  |-W(x)1-|\n读者甲:       |-R(x)0-|'));
   const notice = page.getByRole('note').filter({ hasText: 'Lightcone 0.4.0 misread' });

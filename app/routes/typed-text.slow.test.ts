@@ -25,7 +25,8 @@ async function loadTab() {
     course: await import('./teach/editor/draft.ts'),
     playground: await import('./playground/drafts.ts'),
     sketch: await import('../session/answers/sketch-drafts.ts'),
-    /** The playground's editor. */
+    typed: await import('./sketch/typed-sketches.ts'),
+    /** The editor of the playground or of a sketch. */
     editor: { id: '', text: '' },
     /** True in the back/forward cache, where a page gets no events. */
     isAway: false,
@@ -85,6 +86,11 @@ function typeProtocol({ playground, editor }: Tab, text: string): void {
   editor.text = text;
 }
 
+function typeSketch({ typed, editor }: Tab, text: string): void {
+  typed.saveTyping(editor.text, text, 'diagram');
+  editor.text = text;
+}
+
 const PLACES: Readonly<Record<string, Place>> = {
   'free text': inStore(
     ({ answers }) => answers.notebook,
@@ -109,6 +115,14 @@ const PLACES: Readonly<Record<string, Place>> = {
       const cell = user.choose(['a', 'b']) ?? '';
       const before = sketch.findDraft(sketch.sketchDrafts.getState(), subject).replies[cell];
       sketch.editReply(subject, cell, before, user.edit(String(before ?? '')) || undefined);
+    },
+  ),
+  sketches: inStore(
+    ({ typed }) => typed.typedSketches,
+    (tab, user) => typeSketch(tab, user.edit(tab.editor.text)),
+    (tab, user) => typeSketch(tab, user.edit(tab.editor.text)),
+    (tab, user) => {
+      tab.editor.text = user.choose(tab.typed.typedSketches.getState())?.text ?? '';
     },
   ),
   'assignment code': inStore(

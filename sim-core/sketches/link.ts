@@ -20,7 +20,7 @@ export function stampReading(text: string): ReadingStamp {
 }
 
 export interface SketchLink extends ReadingStamp {
-  /** Without a text, the page generates a sketch of `kind`, or else shows an example. */
+  /** Without a text, the page generates a sketch of `kind`, or shows a stored one or an example. */
   readonly text?: string | undefined;
   readonly kind?: SketchKind | undefined;
   readonly level?: Level | undefined;

@@ -1,6 +1,5 @@
 /** The text box of a sketch, with its first mistake and a summary of the notation. */
 import { Fragment, useId, useRef } from 'react';
-import { stampReading } from '../../../sim-core/sketches/link.ts';
 import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
 import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -9,7 +8,9 @@ import { ManualLink } from '../../ui/controls/ManualLink.tsx';
 import { SafeText } from '../../ui/controls/SafeText.tsx';
 import styles from './editor.module.css';
 import { NOTATION } from './kinds.ts';
-import { changeLink, type FullLink } from './navigation.ts';
+import { changeLink, linkToText, type FullLink } from './navigation.ts';
+import { findTypedKind, saveTyping } from './typed-sketches.ts';
+import { TypedSketches } from './TypedSketches.tsx';
 
 export interface EditorProps {
   readonly link: FullLink;
@@ -30,6 +31,11 @@ export function Editor({ link: { text, level, cell, draft }, kind, problem }: Ed
     box.current?.focus();
     box.current?.setSelectionRange(start, start + 1);
   };
+  const shownKind = kind ?? findTypedKind(text);
+  const type = (typed: string): void => {
+    saveTyping(text, typed, shownKind);
+    changeLink({ level, cell, draft, ...linkToText(typed) });
+  };
   return (
     <section className={styles['editor']} aria-label="Text">
       <textarea
@@ -44,9 +50,7 @@ export function Editor({ link: { text, level, cell, draft }, kind, problem }: Ed
         autoCorrect="off"
         translate="no"
         value={text}
-        onChange={({ target }) =>
-          changeLink({ level, cell, draft, text: target.value, ...stampReading(target.value) })
-        }
+        onChange={({ target }) => type(target.value)}
       />
       <div id={id} role="status" className={styles['mistake']}>
         {problem && (
@@ -63,7 +67,7 @@ export function Editor({ link: { text, level, cell, draft }, kind, problem }: Ed
       <details className={styles['notation']}>
         <summary>What you can type</summary>
         <dl>
-          {NOTATION[kind ?? 'diagram'].map(([typed, meaning]) => (
+          {NOTATION[shownKind].map(([typed, meaning]) => (
             <Fragment key={typed}>
               <dt translate="no">{typed}</dt>
               <dd>{meaning}</dd>
@@ -72,6 +76,7 @@ export function Editor({ link: { text, level, cell, draft }, kind, problem }: Ed
         </dl>
         <ManualLink to="reference/sketch-notation">All notation and limits</ManualLink>
       </details>
+      <TypedSketches kind={shownKind} />
     </section>
   );
 }

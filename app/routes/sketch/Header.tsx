@@ -11,9 +11,11 @@ import { ThemeSwitch } from '../../ui/controls/ThemeSwitch.tsx';
 import controls from '../../ui/style/controls.module.css';
 import { CourseBar } from './course/CourseBar.tsx';
 import type { CourseSketch } from './course/use-course-sketch.ts';
-import { EXAMPLES, KIND_NAMES } from './kinds.ts';
-import { changeLink, linkToAnother, openLink, setPresenting, type FullLink } from './navigation.ts';
+import { KIND_NAMES } from './kinds.ts';
+import { changeLink, completeLink, linkToAnother, openLink } from './navigation.ts';
+import { setPresenting, type FullLink } from './navigation.ts';
 import styles from './sketch.module.css';
+import { findTypedKind } from './typed-sketches.ts';
 import type { Exercise } from './use-exercise.ts';
 
 const ShareSketch = lazyComponent(async () => (await import('./ShareSketch.tsx')).ShareSketch);
@@ -29,7 +31,7 @@ export interface HeaderProps {
 export function Header({ link, exercise, course }: HeaderProps) {
   const isValid = exercise?.sketch.text === link.text;
   const openKind = (kind: SketchKind): void =>
-    openLink(link.ask ? linkToAnother(link, kind, link.level ?? 1) : { text: EXAMPLES[kind] });
+    openLink(link.ask ? linkToAnother(link, kind, link.level ?? 1) : completeLink({ kind }));
   const openMode = (mode: keyof typeof MODES): void => {
     if (mode === 'practise') exercise?.restart();
     changeLink({ ...link, ask: mode === 'practise', cell: undefined });
@@ -44,7 +46,7 @@ export function Header({ link, exercise, course }: HeaderProps) {
             <Segments
               name="Kind of sketch"
               words={KIND_NAMES}
-              value={exercise?.sketch.kind ?? 'diagram'}
+              value={exercise?.sketch.kind ?? findTypedKind(link.text)}
               onChange={openKind}
             />
             <Segments

@@ -36,8 +36,8 @@ export function Sketch({ query }: { readonly query: string }) {
   const question = link.ask ? link.text : null;
   useLayoutEffect(() => void scrollTo(0, 0), [question]);
   useLayoutEffect(() => {
-    // A reload must not draw another sketch.
-    if (given.text === undefined && link.seed !== undefined) changeLink(link);
+    // A reload or Back must not draw another sketch, or show one that was typed since.
+    if (given.text === undefined) changeLink(link);
   }, [given, link]);
   const isEditing = !isPresented && !link.embed && (problem !== null || !(link.ask || course));
   const page = (

@@ -2,11 +2,12 @@
 import { MAX_SEED } from '../../../sim-core/base/rng.ts';
 import type { Level } from '../../../sim-core/sketches/dice.ts';
 import { generateSketch, ROUND } from '../../../sim-core/sketches/generate.ts';
-import { writeSketchLink, type SketchLink } from '../../../sim-core/sketches/link.ts';
+import { stampReading, writeSketchLink, type SketchLink } from '../../../sim-core/sketches/link.ts';
 import type { SketchKind } from '../../../sim-core/sketches/sketch.ts';
 import { current } from '../../session/current.ts';
 import { present } from '../../session/presenting.ts';
 import { EXAMPLES } from './kinds.ts';
+import { findLastTyped } from './typed-sketches.ts';
 
 export interface FullLink extends SketchLink {
   readonly text: string;
@@ -27,13 +28,18 @@ export function setPresenting(link: SketchLink, on: boolean): void {
   changeLink({ ...link, present: on, cell: undefined });
 }
 
-/** Gives a link without a text a generated sketch or an example. */
+export function linkToText(typed: string): FullLink {
+  return { text: typed, ...stampReading(typed) };
+}
+
+/** Gives a link without a text a generated sketch, the user's last typed one, or an example. */
 export function completeLink(link: SketchLink): FullLink {
   const { text, kind = 'diagram', level, seed, ask } = link;
   if (text !== undefined) return { ...link, text };
   const isGenerated = ask === true || (level ?? seed) !== undefined;
-  if (!isGenerated) return { ...link, kind: undefined, text: EXAMPLES[kind] };
-  return { ...link, ...drawSketch(kind, level ?? 1, seed) };
+  if (isGenerated) return { ...link, ...drawSketch(kind, level ?? 1, seed) };
+  const typed = link.embed ? undefined : findLastTyped(link.kind);
+  return { ...link, kind: undefined, ...linkToText(typed?.text ?? EXAMPLES[kind]) };
 }
 
 /** The link to the next sketch of an endless series. */
