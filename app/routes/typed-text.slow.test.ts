@@ -21,6 +21,7 @@ async function loadTab() {
     window,
     reset: (await import('../ui/page/state.ts')).resetState,
     answers: await import('../session/answers/notebook.ts'),
+    giving: await import('../session/answers/give-answers.ts'),
     code: (await import('./assignments/drafts.ts')).getDraft('paxos'),
     course: await import('./teach/editor/draft.ts'),
     playground: await import('./playground/drafts.ts'),
@@ -94,11 +95,11 @@ function typeSketch({ typed, editor }: Tab, text: string): void {
 const PLACES: Readonly<Record<string, Place>> = {
   'free text': inStore(
     ({ answers }) => answers.notebook,
-    ({ answers }, user) => {
+    ({ answers, giving }, user) => {
       const question = user.choose(['course/why', 'course/how']) ?? '';
       const stored = answers.notebook.getState().answers;
-      const before = answers.findAnswer(stored, { question, text: '' })?.text ?? '';
-      answers.noteText(question, before, user.edit(before));
+      const before = giving.findAnswer(stored, { question, text: '' })?.text ?? '';
+      giving.noteText(question, before, user.edit(before));
     },
   ),
   name: inStore(

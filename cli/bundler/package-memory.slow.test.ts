@@ -6,6 +6,7 @@ import { loadProtocolSource } from '../../quickjs/load-source.ts';
 import { runJob } from '../../sim-core/jobs/execute.ts';
 import { toSeedSpec } from '../../sim-core/run/example.ts';
 import { run } from '../../sim-core/run/run.ts';
+import { chooseShare } from '../../sim-core/testing/depth.ts';
 import { readSource } from '../protocol/read-source.ts';
 import { createProject } from './testing/project.ts';
 
@@ -94,7 +95,7 @@ function createCrowded(code, others) {
 
 const bundle = (...parts) => readSource(create(...parts)).value;
 
-describe.each([true, false])('with trust: %s', (isTrusted) => {
+describe.each(chooseShare('trust', [true, false]))('with trust: %s', (isTrusted) => {
   const load = async (source) => (await loadProtocolSource(source, undefined, isTrusted)).value;
 
   test.each([

@@ -5,7 +5,7 @@ import { SCENARIOS } from '../../scenarios/all.ts';
 import { SCENARIOS as LIVE } from '../../scenarios/live/scenarios.ts';
 import { extendRun } from '../../sim-core/run/extend-run.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { chooseLessons } from '../../sim-core/testing/depth.ts';
+import { chooseLessons, chooseShare } from '../../sim-core/testing/depth.ts';
 import { unwrap } from '../input-error.ts';
 import { replay, save } from './testing/saved.ts';
 import { openStrict, toProtocol } from './testing/strict.ts';
@@ -41,12 +41,12 @@ const listIds = (scenarios) => scenarios.map(({ lesson }) => lesson.id);
 
 test.each(listIds(chooseLessons(SCENARIOS, ({ lesson }) => lesson.id)))('the lesson %s', checkRuns);
 
-test.each(listIds(LIVE))('the system %s', checkRuns);
+test.each(chooseShare('systems', listIds(LIVE)))('the system %s', checkRuns);
 
 const EXAMPLES = new URL('../../examples/', import.meta.url);
 const examples = readdirSync(EXAMPLES).filter((name) => /^[\w-]+\.ts$/.test(name));
 
-test.each(examples)('the protocol %s', (name) =>
+test.each(chooseShare('examples', examples))('the protocol %s', (name) =>
   checkRuns({ source: readFileSync(new URL(name, EXAMPLES), 'utf8') }),
 );
 

@@ -127,24 +127,26 @@ const AFTER_CROSSING = (body) =>
   toReplica(repeat(`if (me.state.log.length > 0) { ${body} }`)).replace(PLAIN_SET, NOTING_SET);
 
 describe('a recovery is no violation', () => {
-  it.each([
-    ['at the next round', toReplica(repeat('me.state.value = 2'))],
-    ['after a rare choice', toReplica(repeat('if (me.chance(0.00001)) me.state.value = 2'))],
-    ['long after the planned end', AFTER_CROSSING(countTo(700))],
-    [
-      'by a timer of an hour',
-      toReplica(
-        repeat(''),
-        `replica.onStart((me) => me.setTimer('sync', 3_000_000));
+  it.each(
+    chooseShare('recoveries', [
+      ['at the next round', toReplica(repeat('me.state.value = 2'))],
+      ['after a rare choice', toReplica(repeat('if (me.chance(0.00001)) me.state.value = 2'))],
+      ['long after the planned end', AFTER_CROSSING(countTo(700))],
+      [
+        'by a timer of an hour',
+        toReplica(
+          repeat(''),
+          `replica.onStart((me) => me.setTimer('sync', 3_000_000));
         replica.onTimer('sync', (me) => { me.state.value = 2; me.setTimer('sync', 3_000_000); });
         sim.explore({ maxTimeouts: 1, longTimers: ['sync'] })`,
-      ),
-    ],
-    [
-      'beyond a constraint',
-      `${AFTER_CROSSING(countTo(9))} sim.constraint('few', () => replica.state.ticks < 3);`,
-    ],
-  ])('%s, and a complete search says that every state can recover', (_, body) => {
+        ),
+      ],
+      [
+        'beyond a constraint',
+        `${AFTER_CROSSING(countTo(9))} sim.constraint('few', () => replica.state.ticks < 3);`,
+      ],
+    ]),
+  )('%s, and a complete search says that every state can recover', (_, body) => {
     const { ok, unchecked, search } = check(body);
     expect({ ok, unchecked }).toEqual({ ok: true, unchecked: undefined });
     expect(search).toMatchObject({ outcome: 'holds', isComplete: true, canRecover: true });

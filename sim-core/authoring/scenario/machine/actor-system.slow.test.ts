@@ -2,7 +2,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import * as xstate from 'xstate';
 import { standardStepper } from '../../../kernel/stepper.ts';
-import { chooseShare } from '../../../testing/depth.ts';
+import { byDepth, chooseShare } from '../../../testing/depth.ts';
 import {
   createDraws,
   createRandomMachine,
@@ -170,7 +170,13 @@ beforeEach(() => {
 
 const BATCHES = Array.from({ length: 100 }, (_, batch) => batch);
 
-test.each(chooseShare('machines', BATCHES))('batch %i has XState’s snapshots', async (batch) => {
+/** CI runs four batches, which the commit chooses. */
+const CHOSEN = byDepth(
+  chooseShare('machines', BATCHES).filter((_, index) => index % 4 === 0),
+  BATCHES,
+);
+
+test.each(CHOSEN)('batch %i has XState’s snapshots', async (batch) => {
   let snapshots = 0;
   for (let seed = 10 * batch; seed < 10 * (batch + 1); seed++) {
     const one = createCase(seed);
