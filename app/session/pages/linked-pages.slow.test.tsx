@@ -9,6 +9,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { SCENARIOS as MODELS } from '../../../scenarios/models/scenarios.ts';
 import { Banners } from '../../panels/notices/Banners.tsx';
+import { ChangedRun } from '../../panels/notices/ChangedRun.tsx';
 
 import { MarkedChoices } from '../../routes/ask/MarkedChoices.tsx';
 import { PredictionView } from '../../routes/ask/PredictionView.tsx';
@@ -102,7 +103,12 @@ describe('the banners', () => {
   it.each(BAD)('report %s, and keep the open run', async (_, hash, message) => {
     const run = await open(RACE);
     expect(await open(hash)).toBe(run);
-    const text = readText(<Banners />);
+    const text = readText(
+      <>
+        <Banners />
+        <ChangedRun />
+      </>,
+    );
     expect(text).toMatch(message);
     expect(text).toMatch(/The previous run is still shown.*See all lessons/);
   });
@@ -122,7 +128,14 @@ describe('the banners', () => {
     ['the link is from a newer Lightcone', `${RACE}&fp=0123456789abcdef&v=999002`],
   ])('say “%s” above the run', async (notice, hash) => {
     expect(await open(hash)).not.toBeNull();
-    expect(readText(<Banners />)).toContain(notice);
+    expect(
+      readText(
+        <>
+          <Banners />
+          <ChangedRun />
+        </>,
+      ),
+    ).toContain(notice);
     expect(player.getState().step).toBeNull();
   });
 });

@@ -60,7 +60,9 @@ test.each([
   expect(out).toMatch(rows);
   expect(errors).toEqual([expect.stringMatching(/partial: 1 of 2 students is not graded/)]);
   expect(exit).toBe(2);
-  expect(process.listeners(signal)).toEqual(others);
+  // A duplicate of the signal is still caught, but only for a moment.
+  expect(process.listeners(signal)).toHaveLength(others.length + 1);
+  await expect.poll(() => process.listeners(signal), { timeout: 30_000 }).toEqual(others);
 });
 
 test('--mutants fails a grader that lets a mutant pass without a reason', async () => {
