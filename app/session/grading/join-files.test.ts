@@ -1,5 +1,6 @@
 /** Several drops as one download. */
 import { expect, test } from 'vitest';
+import { read, file as write } from '../../../grading/downloads/testing/submissions.ts';
 import { joinFiles } from './join-files.ts';
 
 async function drop(...drops) {
@@ -42,6 +43,25 @@ test('other code in a known folder moves aside with its imports', async () => {
     'repo (1)/src/a.ts': 'B',
     'repo (1)/src/lib.ts': 'L',
   });
+});
+
+test.each([
+  ['Wei Li/answers.json', 2],
+  ['submissions/Wei Li/answers.json', 2],
+  ['Wei Li_11_assignsubmission_file/answers.json', 1],
+  ['moodle/Wei Li_11_assignsubmission_file/answers.json', 1],
+])('different answers in two drops of %s give %i rows', async (path, rows) => {
+  const [first, second] = ['A', 'B'].map((text) => ({ [path]: write('Wei Li', text) }));
+  const files = await drop(first, second, second, first);
+  expect(Object.keys(files)).toHaveLength(2);
+  expect((await read(files)).called).toHaveLength(rows);
+});
+
+test('answers to other questions in a folder of the same name join their student', async () => {
+  const first = write('Wei Li');
+  const texts = [first, first.replace('mine/why', 'mine/how')];
+  const files = await drop(...texts.map((text) => ({ 'Wei Li/answers.json': text })));
+  expect((await read(files)).called).toEqual(['Wei Li']);
 });
 
 test('a file stays readable after it has changed on disk', async () => {

@@ -19,11 +19,12 @@ export async function joinFiles(
   for (const file of await copyFiles(dropped)) {
     twins.set(file, await findTwin(file, candidates.get(file.size) ?? []));
   }
-  const clashing = [...twins].filter(
-    ([{ name }, twin]) => !twin && isCode(name) && files.has(name),
-  );
+  const clashing = [...twins].flatMap(([{ name }, twin]) => (!twin && files.has(name) ? name : []));
   const folders = new Map(
-    clashing.map(([{ name }]) => [getBranch(name), moveAside(name, earlier)]),
+    clashing.filter(isCode).map((name) => [getBranch(name), moveAside(name, earlier)]),
+  );
+  const namesakes = new Map(
+    clashing.filter(mayBeNamesakes).map((name) => [name, moveNamesake(name, earlier)]),
   );
   for (const [file, twin] of twins) {
     const top = folders.get(getBranch(file.name));
@@ -31,7 +32,7 @@ export async function joinFiles(
       if (stripNumbers(twin.name).length >= stripNumbers(file.name).length) continue;
       files.delete(twin.name);
     }
-    const path = top === undefined ? file.name : top + file.name.slice(file.name.indexOf('/'));
+    const path = top ? replaceTop(file.name, top) : (namesakes.get(file.name) ?? file.name);
     let name = path;
     for (let number = 1; files.has(name); number++) name = addNumber(path, number);
     files.set(name, name === file.name ? file : new File([file], name));
@@ -42,6 +43,26 @@ export async function joinFiles(
 /** Code has no typed name and imports its neighbours, so its folder gets the number instead. */
 function isCode(path: string): boolean {
   return /\/.*\.[cm]?[jt]s$/i.test(path);
+}
+
+/** True if only a name, and no platform's identifier, says whose folder the file is in. */
+function mayBeNamesakes(path: string): boolean {
+  const folders = path.split('/').slice(0, -1);
+  const inner = folders.length > 1 ? folders.slice(1) : folders;
+  return inner.length > 0 && !inner.some((name) => /[\d(@]/.test(name));
+}
+
+/**
+ * Two files in one student's folder count as one student. In two folders of that name they do so
+ * only if no answer differs, so the student's folder keeps its name and gets another parent.
+ */
+function moveNamesake(path: string, earlier: readonly File[]): string {
+  const nested = path.split('/').length > 2 ? path : `upload/${path}`;
+  return replaceTop(nested, moveAside(nested, earlier));
+}
+
+function replaceTop(path: string, top: string): string {
+  return top + path.slice(path.indexOf('/'));
 }
 
 /** The folder or file directly inside the dropped folder. */
