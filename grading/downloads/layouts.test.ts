@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { writePack } from '../../sim-core/teaching/pack.ts';
 import { EMPTY_FOLDER } from './input.ts';
 import { readDownload } from './read-download.ts';
-import { file, toItems, zip } from './testing/submissions.ts';
+import { file, link, toItems, zip } from './testing/submissions.ts';
 
 const NAMES = ['Ada Roe', 'Bob Kim', 'Cy Lee'];
 const LOGINS = ['ada', 'bob', 'cy'];
@@ -212,4 +212,18 @@ test('an empty second upload gives a flag', async () => {
   const folder = 'Gil Roe_17_assignsubmission_file';
   const files = { [`${folder}/Gil.json`]: file('Gil', '1'), [`${folder}/Gil (1).json`]: '' };
   expect((await list(files)).rows).toEqual(['Gil Roe !']);
+});
+
+test.each(['cy', 'CY', '李伟'])('%s.pdf in a group’s folder gets a row', async (name) => {
+  const { rows } = await list({
+    'kim/ada.json': file('Ada', '1'),
+    [`kim/${name}.pdf`]: '%PDF',
+    'lee/ben.json': file('Ben', '2'),
+  });
+  expect(rows).toEqual(['Ada', 'Ben', `(${name}.pdf) !`]);
+});
+
+test('names in a table that differ only in case are two students', async () => {
+  const table = `Name,Link\nWei Li,${link('', '1')}\nwei li,${link('', '2')}\n`;
+  expect((await list({ 'form.csv': table })).students).toHaveLength(2);
 });

@@ -173,9 +173,11 @@ function findHomes(
 function isOtherStudentsFile(source: Source, path: PathOwner, works: readonly Source[]): boolean {
   const { alias = '', id } = path.owner;
   const stem = getStem(source.file);
-  const isName = /^\p{Lu}\p{Ll}/u.test(stem) && !isGenericLabel(stem);
-  if (hasWork(source) || !isName || id !== undefined) return false;
+  if (hasWork(source) || isGenericLabel(stem) || id !== undefined) return false;
+  const isCapitalised = (name: string) => /^\p{Lu}\p{Ll}/u.test(name);
   return works.some((work) => {
+    // Beside `Ada.json`, `notes.pdf` is no name. Beside `ada.json`, it may be one.
+    if (isCapitalised(getStem(work.file)) && !isCapitalised(stem)) return false;
     const isBeside = getFolder(work.file) === getFolder(source.file);
     return listNamesIn(work).some((name) => {
       const isOwn = isNamedAfter(alias, name) || isNamedAfter(stem, name);
