@@ -7,13 +7,13 @@ import { listSolutionRegions } from '../sim-core/teaching/students-copy.ts';
 import { freshTest, plainTest } from './fixtures.ts';
 
 /** In kB (1,000 bytes), gzipped. */
-const MAX_KB = 255;
+const MAX_KB = 252;
 /** The cards have their own limit, because only they grow with the number of lessons. */
 const MAX_CARDS_KB = 60;
 /** The worker, before it loads a family. */
 const MAX_WORKER_KB = 150;
 /** All files of a first visit to a live system, with its worker and fonts. */
-const MAX_LIVE_KB = 760;
+const MAX_LIVE_KB = 755;
 
 for (const route of ['gallery', 'lab']) {
   plainTest(`the ${route} first loads at most ${MAX_KB} kB of JavaScript`, () => {
