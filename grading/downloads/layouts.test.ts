@@ -227,3 +227,9 @@ test('names in a table that differ only in case are two students', async () => {
   const table = `Name,Link\nWei Li,${link('', '1')}\nwei li,${link('', '2')}\n`;
   expect((await list({ 'form.csv': table })).students).toHaveLength(2);
 });
+
+test('a name without a capital gets a row beside one that has a capital', async () => {
+  const files = { 'kim/Ada.json': file('Ada', '1'), 'lee/Ben.json': file('Ben', '2') };
+  const { rows } = await list({ ...files, 'kim/cy.pdf': '%PDF' });
+  expect(rows).toEqual(['Ada', 'Ben', '(cy.pdf) !']);
+});

@@ -169,15 +169,15 @@ function findHomes(
   return new Map(homes.map(({ path }) => [path.folder, path]));
 }
 
-/** True for `Group A/Cy.pdf` beside `Group A/Ada.json`: the files name the students here. */
+/**
+ * True for `Group A/cy.pdf` beside `Group A/Ada.json`: the files name the students here. A stray
+ * `notes.pdf` then gets a row too, which a lecturer notices more easily than a missing one.
+ */
 function isOtherStudentsFile(source: Source, path: PathOwner, works: readonly Source[]): boolean {
   const { alias = '', id } = path.owner;
   const stem = getStem(source.file);
   if (hasWork(source) || isGenericLabel(stem) || id !== undefined) return false;
-  const isCapitalised = (name: string) => /^\p{Lu}\p{Ll}/u.test(name);
   return works.some((work) => {
-    // Beside `Ada.json`, `notes.pdf` is no name. Beside `ada.json`, it may be one.
-    if (isCapitalised(getStem(work.file)) && !isCapitalised(stem)) return false;
     const isBeside = getFolder(work.file) === getFolder(source.file);
     return listNamesIn(work).some((name) => {
       const isOwn = isNamedAfter(alias, name) || isNamedAfter(stem, name);
