@@ -4,6 +4,7 @@
  * tab can therefore remove a text that another tab has shown as saved.
  */
 import { StoredValue } from '../../ui/page/storage.ts';
+import { createId, toListFormat } from '../../ui/page/stored-list.ts';
 import { mergeLists } from '../../ui/page/merge-lists.ts';
 
 export interface Draft {
@@ -22,12 +23,7 @@ export interface Draft {
 /** The latest draft comes first. */
 export const drafts = new StoredValue<readonly Draft[]>({
   key: 'lightcone.protocols',
-  empty: () => [],
-  parse(text) {
-    const read: unknown = JSON.parse(text);
-    return Array.isArray(read) && read.every(isDraft) ? read : undefined;
-  },
-  serialise: (value) => JSON.stringify(value),
+  ...toListFormat<Draft>(isDraft),
   merge: (base, mine, theirs) =>
     mergeLists(base, mine, theirs, {
       keyOf: ({ id }) => id,
@@ -78,10 +74,6 @@ export function setDeleted(id: string, isDeleted: boolean): void {
 /** Removes a deleted draft for good. */
 export function eraseDraft(id: string): void {
   drafts.update((all) => all.filter((one) => one.id !== id || !one.isDeleted));
-}
-
-export function createId(): string {
-  return crypto.getRandomValues(new Uint32Array(2)).join('-');
 }
 
 function createDraft(source: string): Draft {

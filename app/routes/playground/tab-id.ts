@@ -3,7 +3,7 @@
  * inherits `sessionStorage`: only a page that began to load before the last one left takes the id.
  */
 import { createTabValue } from '../../ui/page/tab-storage.ts';
-import { createId } from './drafts.ts';
+import { createId } from '../../ui/page/stored-list.ts';
 
 /** In milliseconds. Browsers round their clocks. */
 const CLOCK_ERROR = 500;

@@ -10,6 +10,7 @@ import { SKETCH_KINDS, type SketchKind } from '../../../sim-core/sketches/sketch
 import { mergeLists } from '../../ui/page/merge-lists.ts';
 import { onReset } from '../../ui/page/state.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
+import { createId, toListFormat } from '../../ui/page/stored-list.ts';
 
 export interface TypedSketch {
   readonly id: string;
@@ -23,12 +24,7 @@ export interface TypedSketch {
 /** The latest sketch comes first. */
 export const typedSketches = new StoredValue<readonly TypedSketch[]>({
   key: 'lightcone.sketches',
-  empty: () => [],
-  parse(text) {
-    const read: unknown = JSON.parse(text);
-    return Array.isArray(read) && read.every(isTypedSketch) ? read : undefined;
-  },
-  serialise: (sketches) => JSON.stringify(sketches),
+  ...toListFormat<TypedSketch>(isTypedSketch),
   merge: (base, mine, theirs) =>
     mergeLists(base, mine, theirs, { keyOf: ({ id }) => id, resolve: (_, my) => my }).toSorted(
       (a, b) => b.savedAt - a.savedAt,
@@ -93,10 +89,6 @@ function countRemoved(before: string, after: string): number {
 
 function createEntry(text: string, kind: SketchKind): TypedSketch {
   return { id: createId(), text, kind, savedAt: Date.now() };
-}
-
-function createId(): string {
-  return crypto.getRandomValues(new Uint32Array(2)).join('-');
 }
 
 function isTypedSketch(value: Json): value is Json & TypedSketch {

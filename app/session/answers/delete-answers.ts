@@ -1,5 +1,6 @@
 /** Deletion of one course's answers. They are set aside, so that it can be undone at any time. */
 import { isSameData } from '../../ui/page/merge.ts';
+import { createId } from '../../ui/page/stored-list.ts';
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import { mergeAnswers, notebook, studentName, type Deletion } from './notebook.ts';
 
@@ -22,7 +23,7 @@ export function deleteAnswers(
     // The next person at a shared device must not hand in under this name.
     clearsName = kept.every((one) => copies.includes(one));
     const name = clearsName ? studentName.getState() : '';
-    const deletion = { id: crypto.getRandomValues(new Uint32Array(2)).join('-'), course, name };
+    const deletion = { id: createId(), course, name };
     const deletions = [...stored.deletions, { ...deletion, answers, copies }];
     return { ...stored, answers: kept, deletions };
   });

@@ -7,6 +7,7 @@ import { areReplies } from './notebook.ts';
 import { mergeLists } from '../../ui/page/merge-lists.ts';
 import { mergeText } from '../../ui/page/merge-text.ts';
 import { StoredValue } from '../../ui/page/storage.ts';
+import { toListFormat } from '../../ui/page/stored-list.ts';
 import { createTabValue } from '../../ui/page/tab-storage.ts';
 
 export interface SketchDraft {
@@ -18,12 +19,7 @@ export interface SketchDraft {
 
 export const sketchDrafts = new StoredValue<readonly SketchDraft[]>({
   key: 'lightcone.replies',
-  empty: () => [],
-  parse(text) {
-    const read: unknown = JSON.parse(text);
-    return Array.isArray(read) && read.every(isDraft) ? read : undefined;
-  },
-  serialise: (drafts) => JSON.stringify(drafts),
+  ...toListFormat<SketchDraft>(isDraft),
   merge: (base, mine, theirs) =>
     mergeLists(base, mine, theirs, { keyOf: ({ subject }) => subject, resolve: mergeDraft }),
 });
