@@ -120,7 +120,9 @@ test('tabs share the theme, the name and the packs, but not their course', async
   await expect(first.getByLabel(/^Your name/)).toHaveValue('Ada');
   await first.getByRole('button', { name: 'Remove Mine' }).click();
   await expect(second.getByRole('alert')).toContainText('That course is not on this device.');
-  await expect.poll(() => readStorage(second)).toMatchObject({ 'lightcone.course': 'null' });
+  // The second tab leaves the removed course, and a new tab starts in the first tab's.
+  await expect(second.getByText('You are in the course “Mine”')).toBeHidden();
+  expect((await readStorage(second))['lightcone.course']).toMatch(/^\{"id":"ninety-minutes"/);
 });
 
 freshTest(

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LessonAnswer } from '../../../sim-core/teaching/answer.ts';
 import { writePack, type Pack } from '../../../sim-core/teaching/pack.ts';
-import { applyCourseHiding } from '../../session/courses/hiding.ts';
+import { COURSE_RULES } from '../../session/courses/rules.ts';
 import { course, leaveCourse } from '../../session/course.ts';
 import { enterCourse } from '../../session/courses/enter-course.ts';
 import { installStorage, type FakeStorage } from '../../testing/fake-storage.ts';
@@ -17,6 +17,7 @@ import {
 } from '../../session/courses/packs.ts';
 import { getCourseAnswers, isAnswered } from './progress.ts';
 
+const { applyCourseHiding } = COURSE_RULES;
 const { scenario: lesson, variant } = SAMPLE;
 const PACK: Pack = { id: 'mine', title: 'Mine', steps: [{ lesson, hide: ['text', 'verdicts'] }] };
 
@@ -98,6 +99,22 @@ test('removing a course unhides its lessons and leaves another course open', () 
   expect(course.getState().open?.id).toBe('mine');
   removePack(PACK);
   expect(applyCourseHiding(shown)).toBe(shown);
+});
+
+test('a tab leaves its course when another tab removes that course, and only then', () => {
+  const removeElsewhere = (id: string) => {
+    const kept = storedFiles().filter((file) => JSON.parse(file as string).id !== id);
+    storage.setItem('lightcone.packs', JSON.stringify(kept));
+    packFiles.sync();
+  };
+  storePack({ ...PACK, id: 'other' });
+  storePack(PACK);
+  enterCourse(PACK);
+  removeElsewhere('other');
+  expect(openedIds()).toEqual(['mine']);
+  expect(course.getState().open?.id).toBe('mine');
+  removeElsewhere('mine');
+  expect(course.getState().open).toBeNull();
 });
 
 test('an answer belongs to one step, even if the course repeats its lesson', () => {
