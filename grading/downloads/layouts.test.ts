@@ -233,3 +233,47 @@ test('a name without a capital gets a row beside one that has a capital', async 
   const { rows } = await list({ ...files, 'kim/cy.pdf': '%PDF' });
   expect(rows).toEqual(['Ada', 'Ben', '(cy.pdf) !']);
 });
+
+describe('groups that have at most one readable file', () => {
+  const toGroups = (names, isTyped) => ({
+    [`Group A/${names[0]}.json`]: file(isTyped ? 'Ada' : '', '1'),
+    [`Group A/${names[1]}.json`]: '',
+    [`Group A/${names[2]}.pdf`]: '%PDF',
+    [`Group B/${names[3]}.json`]: file(isTyped ? 'Di' : '', '2'),
+    [`Group B/${names[4]}.json`]: '',
+    [`Group C/${names[5]}.pdf`]: '%PDF',
+    [`Group C/${names[6]}.pdf`]: '%PDF',
+  });
+  const STYLES = [
+    '1001 1002 1003 1004 1005 1006 1007',
+    '1 2 3 4 5 6 7',
+    'jd123 xy456 zz789 qq111 mm222 nn333 pp444',
+    'ada bob cy di ed flo gus',
+    'races-ada races-bob races-cy races-di races-ed races-flo races-gus',
+  ];
+
+  test.each(STYLES)('have a row for each of %s', async (names) => {
+    for (const isTyped of [true, false]) {
+      const { students, unclear } = await list(toGroups(names.split(' '), isTyped));
+      expect(students).toHaveLength(7);
+      expect(unclear.levels.map(({ level }) => level)).toEqual([2, 3]);
+      const doubtful = new Set([...unclear.folders.values()].map((folder) => folder.at(-1)));
+      expect([...doubtful].toSorted().join('')).toBe(isTyped ? 'C' : 'ABC');
+    }
+  });
+
+  test('are students if the lecturer says so', async () => {
+    const { rows, unclear } = await list(toGroups(STYLES[2].split(' '), false), { level: 2 });
+    expect([rows, unclear]).toEqual([['Group A !', 'Group B !', 'Group C !'], null]);
+  });
+
+  test('are students if their files have one name', async () => {
+    const { rows, unclear } = await list({
+      ...toFiles('jd123/races.json', 'xy456/races.json'),
+      'xy456/photo.png': '',
+      'zz789/front.png': '',
+      'zz789/back.png': '',
+    });
+    expect([rows, unclear]).toEqual([['jd123', 'xy456 !', 'zz789 !'], null]);
+  });
+});

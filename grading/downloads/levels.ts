@@ -46,13 +46,17 @@ export function findStatedAttempts(
 
 /** A folder is in doubt if it has several unnamed rows, and stands beside another such name. */
 export function findUnclearLayout(students: readonly Student[]): UnclearLayout | null {
-  const listFiles = ({ submissions }: Student) => submissions.map(({ file }) => file);
+  const listFiles = (student: Student) => listInput(student).map(({ file }) => file);
   const listFolders = (student: Student) =>
     [...new Set(listFiles(student).flatMap(listAncestors))].filter((folder) => {
       return !isGenericLabel(nameFolder(folder));
     });
   const peers = Map.groupBy(new Set(students.flatMap(listFolders)), getFolder);
-  const unnamed = students.filter(isUnnamed);
+  // Beside a typed name, a file that cannot be read has the right row at either level.
+  const typed = new Set(students.filter(({ typedName }) => typedName).flatMap(listFolders));
+  const isSettled = (student: Student) =>
+    student.submissions.length === 0 && listFolders(student).some((one) => typed.has(one));
+  const unnamed = students.filter((student) => isUnnamed(student) && !isSettled(student));
   const rows = Map.groupBy(unnamed.flatMap(listFolders), (folder) => folder);
   const isUnclear = (folder: string) =>
     rows.get(folder)!.length > 1 && peers.get(getFolder(folder))!.length > 1;
@@ -74,9 +78,13 @@ export function findUnclearLayout(students: readonly Student[]): UnclearLayout |
   };
 }
 
-function isUnnamed({ submissions, typedName, id, email }: Student): boolean {
-  if (submissions.length === 0 || (typedName ?? id ?? email) !== null) return false;
-  return submissions.every(({ owner, row, attempt }) => {
+function listInput({ submissions, problems }: Student): Student['submissions'] {
+  return submissions.length > 0 ? submissions : problems;
+}
+
+function isUnnamed(student: Student): boolean {
+  if ((student.typedName ?? student.id ?? student.email) !== null) return false;
+  return listInput(student).every(({ owner, row, attempt }) => {
     const isGuessed = !attempt || (attempt.series !== undefined && !attempt.isStated);
     return isGuessed && (owner.name ?? owner.speaker ?? row) === undefined;
   });

@@ -7,7 +7,7 @@ import { findStatedAttempts } from './levels.ts';
 import type { SubmissionResult } from './links.ts';
 import { ANSWERS, type Work } from './lookalikes.ts';
 import { describeOwner, isGenericLabel, isNamedAfter, isOnePerson } from './owner.ts';
-import { splitWords, tidyName, type Owner } from './owner.ts';
+import { nameKey, splitWords, tidyName, type Owner } from './owner.ts';
 import { getFolder, getName, getStem, listAncestors } from './paths.ts';
 import { findAttempts, type Attempt } from './platforms.ts';
 import type { Source } from './sources.ts';
@@ -124,6 +124,7 @@ function guessPlaces(sources: readonly Source[]): ReadonlyMap<string, Place> {
   worksByFolder.delete('');
   const homes = findHomes(worksByFolder, findOwner);
   const classFolders = new Set([...homes.keys()].map(getFolder));
+  const others = findOtherStudentsFiles(sources, findOwner);
   const guess = (source: Source): Place => {
     // A picture in a subfolder belongs to the student whose folder is around it.
     const around = hasWork(source)
@@ -135,7 +136,7 @@ function guessPlaces(sources: readonly Source[]): ReadonlyMap<string, Place> {
     if ((hasWork(source) && isList(source)) || !isOnePerson(works.flatMap(listNamesIn)))
       return UNOWNED;
     if (folder === '') return { owners: [owner] };
-    if (countLinks(source) > 1 || isOtherStudentsFile(source, path, works)) return UNOWNED;
+    if (countLinks(source) > 1 || others.has(source)) return UNOWNED;
     const series = isInSeries(source, path) ? toSeries(folder, owner) : undefined;
     if (worksByFolder.has(folder) && !homes.has(folder)) {
       return hasWork(source) ? { owners: [owner], series } : UNOWNED;
@@ -170,20 +171,55 @@ function findHomes(
 }
 
 /**
- * True for `Group A/cy.pdf` beside `Group A/Ada.json`: the files name the students here. A stray
+ * Finds `Group A/cy.pdf` beside `Group A/ada.json`: the files name the students here. A stray
  * `notes.pdf` then gets a row too, which a lecturer notices more easily than a missing one.
  */
-function isOtherStudentsFile(source: Source, path: PathOwner, works: readonly Source[]): boolean {
-  const { alias = '', id } = path.owner;
-  const stem = getStem(source.file);
-  if (hasWork(source) || isGenericLabel(stem) || id !== undefined) return false;
-  return works.some((work) => {
-    const isBeside = getFolder(work.file) === getFolder(source.file);
-    return listNamesIn(work).some((name) => {
-      const isOwn = isNamedAfter(alias, name) || isNamedAfter(stem, name);
-      return isBeside && !isOwn && isNamedAfter(getStem(work.file), name);
+function findOtherStudentsFiles(
+  sources: readonly Source[],
+  findOwner: (file: string) => PathOwner,
+): ReadonlySet<Source> {
+  const naming = findNamingFiles(sources, findOwner);
+  const groups = [...naming].filter(hasWork).map(({ file }) => getFolder(file));
+  const classFolders = new Set(groups.map(getFolder));
+  const byFolder = Map.groupBy(sources, ({ file }) => getFolder(file));
+  const isOthers = (source: Source): boolean => {
+    const folder = getFolder(source.file);
+    const beside = byFolder.get(folder)!;
+    const stem = getStem(source.file);
+    const works = beside.filter(hasWork);
+    if (works.length === 0) {
+      // Nothing in this folder is readable, so the folders beside it show whether it is a group's.
+      const stems = beside.filter((one) => naming.has(one)).map(({ file }) => getStem(file));
+      return naming.has(source) && !isOnePerson(stems) && classFolders.has(getFolder(folder));
+    }
+    return works.some((work) => {
+      const name = getStem(work.file);
+      // `2.png` is a picture beside `ada.json`, and a student's file beside `1.json`.
+      const isAlike = !isGenericLabel(stem) || isGenericLabel(name);
+      const isOwn = listNamesIn(work).some((typed) => isNamedAfter(stem, typed));
+      return naming.has(work) && isAlike && !isOwn && !isOnePerson([stem, name]);
     });
-  });
+  };
+  const unread = sources.filter((one) => !hasWork(one) && !isInSeries(one, findOwner(one.file)));
+  return new Set(unread.filter(isOthers));
+}
+
+/** Finds the files whose own names may be their students', such as a login or a number. */
+function findNamingFiles(
+  sources: readonly Source[],
+  findOwner: (file: string) => PathOwner,
+): ReadonlySet<Source> {
+  const toKey = ({ file }: Source): string => nameKey(getStem(file));
+  const namesakes = Map.groupBy(sources, toKey);
+  const isNaming = (source: Source): boolean => {
+    const path = findOwner(source.file);
+    if (path.owner.id !== undefined || isInSeries(source, path)) return false;
+    if (listNamesIn(source).some((name) => isNamedAfter(getStem(source.file), name))) return true;
+    // A name that other folders have too, such as `races.json`, is the assignment's.
+    const folder = getFolder(source.file);
+    return namesakes.get(toKey(source))!.every(({ file }) => getFolder(file) === folder);
+  };
+  return new Set(sources.filter(isNaming));
 }
 
 function countLinks({ entries }: Source): number {
