@@ -7,6 +7,7 @@ import { startOffline } from './panels/offline/load-offline.ts';
 import { startAutomation } from './routes/automation/automation.ts';
 import { startPageState } from './routes/automation/page-state.ts';
 import { watchUncaughtErrors } from './ui/failures/uncaught.ts';
+import { keepEntryOverReload } from './ui/page/address-bar.ts';
 import { load, trackPending } from './ui/page/loads.ts';
 import { resetState } from './ui/page/state.ts';
 import { startStorage } from './ui/page/storage.ts';
@@ -22,6 +23,7 @@ import { startTheme } from './ui/controls/theme.ts';
 import { onComparison } from './session/pair-view.ts';
 
 startStorage();
+keepEntryOverReload();
 startTheme();
 startPlayback();
 startAutomation();

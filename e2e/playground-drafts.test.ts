@@ -127,3 +127,35 @@ freshTest('a draft needs no consent, and waits for a key after a crash', async (
   await code(page).press('ControlOrMeta+Enter');
   await expect(heading(page)).toHaveText('Mine');
 });
+
+freshTest('a reload shows the last text, even if the browser drops its entry', async ({ page }) => {
+  await openWith(page, SOURCE);
+  await page.keyboard.insertText('const unfinished =');
+  await page.addInitScript(() => history.replaceState(null, ''));
+  await page.reload();
+  await expect(code(page)).toContainText('const unfinished =');
+});
+
+freshTest('the editor keeps the focus when the first run arrives', async ({ page, context }) => {
+  const sandbox = Promise.withResolvers<void>();
+  await context.route(/sandbox\.html/, async (route) => {
+    await sandbox.promise;
+    await route.continue();
+  });
+  await page.goto('./#/playground');
+  await code(page).click();
+  await expect(heading(page)).toHaveText('Playground');
+  const gaps = await page.evaluateHandle(() => {
+    const found: string[] = [];
+    const observer = new MutationObserver(() => {
+      const { shadowRoot, tagName } = document.activeElement;
+      if (!shadowRoot?.activeElement) found.push(tagName);
+    });
+    observer.observe(document.body, { childList: true, subtree: true });
+    return found;
+  });
+  sandbox.resolve();
+  await waitForIdle(page);
+  await expect(heading(page)).not.toHaveText('Playground');
+  expect(await gaps.jsonValue()).toEqual([]);
+});

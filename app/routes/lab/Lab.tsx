@@ -207,3 +207,10 @@ const InspectorOverlay = lazyComponent(
 const Inspector = lazyComponent(
   async () => (await import('../../panels/inspector/Inspector.tsx')).Inspector,
 );
+
+// The user may be typing when the playground's first run arrives, so the editor must move at once.
+const preloadEditor = (): void => {
+  if (current.getState().place === 'playground') EditorPanel.preload();
+};
+current.subscribe(preloadEditor);
+preloadEditor();

@@ -4,6 +4,7 @@
  * seconds.
  */
 import { onReset } from './state.ts';
+import { createTabValue } from './tab-storage.ts';
 
 export type HistoryMode = 'push' | 'replace';
 
@@ -34,6 +35,16 @@ export function storeInEntry(state: object | null): void {
   } catch (thrown) {
     if (!(thrown instanceof DOMException)) throw thrown;
   }
+}
+
+/** Chromium drops an entry's data if the page writes the URL while a reload is under way. */
+export function keepEntryOverReload(): void {
+  const kept = createTabValue('lightcone.entry');
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  if (navigation?.type === 'reload' && history.state === null) {
+    storeInEntry(JSON.parse(kept.get() ?? 'null'));
+  }
+  addEventListener('pagehide', () => kept.set(history.state && JSON.stringify(history.state)));
 }
 
 /** A new entry has the same draft in the playground's editor, and none of the other data. */
