@@ -1,9 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { findBrokenLinks } from './links.ts';
 import { findElements, getText } from './markdown.ts';
+import { PICTURED_LESSONS } from './pictured-lessons.ts';
 import { renderPage } from './render.ts';
 
 const FENCE = '```';
@@ -106,4 +107,11 @@ test('a link to a missing file or heading is reported', () => {
     'a.md: b.md has no heading #c',
     'a.md: there is no c.png',
   ]);
+});
+
+test('a page lists the lessons that its pictures show', () => {
+  const { page } = render('![a](../pictures/embed.png) ![b](../pictures/sketch.png)');
+  expect(page.lessons).toEqual(['store/counter']);
+  const pictures = Object.keys(PICTURED_LESSONS).map((name) => `docs/pictures/${name}.png`);
+  expect(pictures.filter((file) => !existsSync(file))).toEqual([]);
 });

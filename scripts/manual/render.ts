@@ -20,6 +20,7 @@ import { classifyExample, listTutorialSteps, type ExampleKind } from './examples
 import { listLocalLinks } from './links.ts';
 import { findElements, getText, listCodeBlocks, parseMarkdown } from './markdown.ts';
 import type { CodeBlock } from './markdown.ts';
+import { PICTURED_LESSONS } from './pictured-lessons.ts';
 
 export interface RenderedPage {
   readonly page: ManualPage;
@@ -50,8 +51,10 @@ export function renderPage(file: string, read: (file: string) => string): Render
   removePositions(tree);
   const headings = findElements(tree, 'h2').map(toHeading);
   const [opening] = findElements(tree, 'p');
+  const lessons = files.flatMap((one) => PICTURED_LESSONS[posix.basename(one, '.png')] ?? []);
+  const tutorial = steps.map(({ anchor: _, ...step }) => step);
   return {
-    page: { title, tree, headings, examples, steps: steps.map(({ anchor: _, ...step }) => step) },
+    page: { title, tree, headings, examples, lessons, steps: tutorial },
     summary: (opening ? getText(opening) : '').replace(/(?<=\.) [^]*/, ''),
     passages,
     files,

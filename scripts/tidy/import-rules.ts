@@ -273,6 +273,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly string[]>> = {
     'quickjs',
     'programs',
     'scripts/manual/markdown.ts',
+    'scripts/manual/pictured-lessons.ts',
     'cli/build-stamp.js',
     'cli/command-result.ts',
     'cli/arguments.ts',

@@ -1,6 +1,7 @@
 /** One page of the manual, with its sections and its neighbours. */
 import { useEffect } from 'react';
 import { openFiles } from '../../panels/share/open-file.ts';
+import { noteShown } from '../../session/answers/shown-answers.ts';
 import { Fetching } from '../../ui/controls/Fetching.tsx';
 import { toManualHash } from '../../ui/page/manual-address.ts';
 import { PAGES } from './Contents.tsx';
@@ -16,6 +17,7 @@ export function Article({ route }: { readonly route: ManualRoute }) {
   const page = usePage(path);
   useArrival(page && route);
   useEffect(() => void (page && (document.title = `${page.title} · Lightcone`)), [page, route]);
+  useEffect(() => void (page && noteShown(page.lessons)), [page]);
   useEffect(() => {
     const found = Object.entries(page?.examples ?? {}).find(([name]) => name === example);
     if (found) void openFiles([new File([found[1]], found[0])]);

@@ -21,6 +21,8 @@ export interface ManualPage {
   readonly headings: readonly Heading[];
   /** The text of the examples that the page can open, by file name. */
   readonly examples: Readonly<Record<string, string>>;
+  /** The ids of the lessons whose runs the page's pictures show. */
+  readonly lessons: readonly string[];
   /** Empty unless the page is the tutorial. */
   readonly steps: readonly TutorialStep[];
 }

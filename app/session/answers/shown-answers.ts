@@ -40,13 +40,18 @@ export function getTextTopic(text: string): string {
 }
 
 /** @param place the step that was entitled to show the answer */
-export function noteShown(topic: string, place: CoursePlace | null = null): void {
-  const entry = place ? `${topic} ${writePlace(place)}` : topic;
+export function noteShown(
+  topics: string | readonly string[],
+  place: CoursePlace | null = null,
+): void {
+  const shown = [topics].flat().map((topic) => (place ? `${topic} ${writePlace(place)}` : topic));
   shownTopics.update((entries) => {
-    if (entries.includes(entry)) return entries;
-    const texts = entries.filter((one) => one.startsWith(TEXT_MARK));
-    const dropped = texts.length < MAX_TEXT_TOPICS ? undefined : texts[0];
-    return [...entries.filter((one) => one !== dropped), entry];
+    const added = shown.filter((entry) => !entries.includes(entry));
+    if (added.length === 0) return entries;
+    const all = [...entries, ...added];
+    const texts = all.filter((one) => one.startsWith(TEXT_MARK));
+    const dropped = texts.slice(0, -MAX_TEXT_TOPICS);
+    return all.filter((one) => !dropped.includes(one));
   });
 }
 
