@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { count } from '../../../sim-core/base/format.ts';
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
 import type { Pack } from '../../../sim-core/teaching/pack.ts';
-import { deleteAnswers, undoDeletion } from '../../session/answers/delete-answers.ts';
+import { deleteAnswers, joinsTexts, undoDeletion } from '../../session/answers/delete-answers.ts';
 import { listPacks, packs } from '../../session/courses/packs.ts';
 import { notebook } from '../../session/answers/notebook.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -37,6 +37,7 @@ export function DeleteAnswers({ pack, hasCode }: DeleteAnswersProps) {
         <span>
           {` ${count(last.answers.length, 'answer')} deleted. `}
           {pack && 'If you answer again, your teacher sees that it was not your first answer. '}
+          {joinsTexts(last, answers) && 'Undo adds the deleted text to your new text. '}
           <Button onClick={() => undoDeletion(last)}>Undo</Button>
         </span>
       )}

@@ -9,7 +9,7 @@ import { installStorage } from '../../testing/fake-storage.ts';
 import { resetState } from '../../ui/page/state.ts';
 import { notePrediction, noteText } from './give-answers.ts';
 import { notebook, studentName, updateAnswers } from './notebook.ts';
-import { deleteAnswers, undoDeletion } from './delete-answers.ts';
+import { deleteAnswers, joinsTexts, undoDeletion } from './delete-answers.ts';
 
 const lesson = 'store/counter';
 const { seed, variants } = CARDS.find(({ id }) => id === lesson);
@@ -86,8 +86,14 @@ test('Undo brings back the first prediction, and keeps both free texts', () => {
   noteText('a/why', '', 'Second');
   noteText('a/why', 'Second', 'Second try');
   expect(list(A).map(({ flag }) => flag)).toEqual(['repeated', 'repeated']);
+  const { deletions, answers } = notebook.getState();
+  expect([joinsTexts(deletions[0], answers), joinsTexts(deletions[0], [RIGHT])]).toEqual([
+    true,
+    false,
+  ]);
   undoAfterReload();
-  expect(list(A)).toEqual([WRONG, { question: 'a/why', text: 'First Second try' }]);
+  const joined = { question: 'a/why', text: 'First Second try', flag: 'repeated' };
+  expect(list(A)).toEqual([WRONG, joined]);
 });
 
 test.each([

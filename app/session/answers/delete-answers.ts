@@ -2,6 +2,7 @@
 import { isSameData } from '../../ui/page/merge.ts';
 import { createId } from '../../ui/page/stored-list.ts';
 import type { StudentAnswer } from '../../../sim-core/teaching/answer.ts';
+import { findAnswer } from './give-answers.ts';
 import { mergeAnswers, notebook, studentName, type Deletion } from './notebook.ts';
 
 type Answers = readonly StudentAnswer[];
@@ -30,7 +31,13 @@ export function deleteAnswers(
   if (clearsName) studentName.update(() => '');
 }
 
-/** The first answer counts, so a deleted answer replaces one that was given since. */
+/** True if a deleted free text has been written again, so that Undo would keep both. */
+export function joinsTexts({ answers }: Deletion, stored: Answers): boolean {
+  const texts = answers.filter((one) => 'question' in one && one.choice === undefined);
+  return texts.some((one) => findAnswer(stored, one) !== null);
+}
+
+/** The first answer counts, so a deleted choice replaces one that was given since. */
 export function undoDeletion({ id, answers, copies, name }: Deletion): void {
   notebook.update((stored) => {
     const deletions = stored.deletions.filter((one) => one.id !== id);

@@ -107,7 +107,10 @@ function resolveConflict(
   }
   if (!('question' in mine && 'question' in theirs) || theirs.choice !== undefined) return theirs;
   const before = base && 'question' in base ? base.text : undefined;
-  return { ...theirs, text: mergeText(before ?? '', mine.text ?? '', theirs.text ?? '') };
+  const text = mergeText(before ?? '', mine.text ?? '', theirs.text ?? '');
+  // A flag stays for as long as the answer has the words that earned it.
+  const flag = text === theirs.text ? theirs.flag : (theirs.flag ?? mine.flag);
+  return { ...theirs, text, ...(flag && { flag }) };
 }
 
 /** A built-in lesson or challenge has one answer in each course, and one for practice. */
