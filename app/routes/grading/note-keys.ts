@@ -6,14 +6,14 @@ import { writeProtocolLink } from '../../../sim-core/teaching/code-step.ts';
 import { fullName, type Pack } from '../../../sim-core/teaching/pack.ts';
 import { hasPlayed, notebook } from '../../session/answers/notebook.ts';
 import { getRunTopic, noteShown } from '../../session/answers/shown-answers.ts';
-import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
+import { noteShownSketch } from '../../session/answers/shown-sketches.ts';
 
 export function noteShownKeys({ asked, students }: GradedClass, packs: readonly Pack[]): void {
   const marks = students.flatMap((student) => student.marks);
   const sketches = marks.flatMap((mark) => mark?.sketches ?? []);
   for (const text of new Set(sketches.flatMap((sketch) => sketch?.text ?? []))) {
     const solved = solveText(text, {});
-    if (solved.ok) noteShown(getSketchTopic(solved.value));
+    if (solved.ok) noteShownSketch(solved.value);
   }
   for (const [column, { id }] of asked.entries()) {
     // A student who grades their own answer to a lesson learns nothing about its other steps.

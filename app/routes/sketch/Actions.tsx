@@ -2,8 +2,8 @@
 import { useMemo } from 'react';
 import { LEVEL_NAMES, LEVELS, type Level } from '../../../sim-core/sketches/dice.ts';
 import { StorageNotice } from '../../panels/notices/StorageNotice.tsx';
-import { SHOWN_BEFORE, wasShown } from '../../session/answers/shown-answers.ts';
-import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
+import { SHOWN_BEFORE } from '../../session/answers/shown-answers.ts';
+import { wasSketchShown } from '../../session/answers/shown-sketches.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Segments } from '../../ui/controls/Segments.tsx';
 import { takeFocus } from '../../ui/page/take-focus.ts';
@@ -23,7 +23,8 @@ export interface ActionsProps {
 export function Actions({ exercise, course }: ActionsProps) {
   const { link, sketch, isAsking, replies, marks, check, restart } = exercise;
   const { key } = exercise;
-  const isShown = useMemo(() => wasShown(getSketchTopic({ sketch, key })), [sketch, key]);
+  const place = course?.place;
+  const isShown = useMemo(() => wasSketchShown({ sketch, key }, place), [sketch, key, place]);
   const level = link.level ?? 1;
   const draw = (next: Level): void => openLink(linkToAnother(link, sketch.kind, next));
   return (

@@ -16,12 +16,11 @@ import { LocalAddress } from '../../panels/share/LocalAddress.tsx';
 import styles from '../../panels/share/share.module.css';
 import { ShareMethods } from '../../panels/share/ShareTabs.tsx';
 import { toFullUrl } from '../../session/build-link.ts';
-import { noteShown } from '../../session/answers/shown-answers.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useTheme } from '../../ui/controls/theme.ts';
 import { layOutSketch } from './figure/lay-out.ts';
 import { KIND_NAMES } from './kinds.ts';
-import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
+import { noteShownSketch } from '../../session/answers/shown-sketches.ts';
 import type { Exercise } from './use-exercise.ts';
 import { printWorksheet } from './worksheet/print-worksheet.ts';
 
@@ -75,7 +74,7 @@ function useContent(exercise: Exercise) {
   const { isAsking } = exercise;
   const [content, setContent] = useState<keyof typeof CONTENTS>(isAsking ? 'question' : 'answers');
   const choose = (chosen: keyof typeof CONTENTS): void => {
-    if (chosen === 'answers') noteShown(getSketchTopic(exercise));
+    if (chosen === 'answers') noteShownSketch(exercise);
     setContent(chosen);
   };
   const choice = <Choice name="Shows" words={CONTENTS} value={content} onChange={choose} />;

@@ -8,7 +8,6 @@ import { markByEither, markReplies } from '../../../sim-core/sketches/mark.ts';
 import type { MarkedSketch, Replies, Reply } from '../../../sim-core/sketches/mark.ts';
 import type { SketchProblem } from '../../../sim-core/sketches/rows.ts';
 import { solveText, type SolvedSketch } from '../../../sim-core/sketches/solve-text.ts';
-import { flagIfShown, noteShown } from '../../session/answers/shown-answers.ts';
 import { notebook } from '../../session/answers/notebook.ts';
 import type { CourseSketch } from './course/use-course-sketch.ts';
 import {
@@ -23,7 +22,7 @@ import {
   sketchDrafts,
 } from '../../session/answers/sketch-drafts.ts';
 import { changeLink, type FullLink } from './navigation.ts';
-import { getSketchTopic } from '../../session/answers/sketch-topic.ts';
+import { noteShownSketch, wasSketchShown } from '../../session/answers/shown-sketches.ts';
 
 export interface Exercise extends SolvedSketch {
   readonly link: FullLink;
@@ -74,9 +73,11 @@ export function useExercise(
   const isPractised = link.ask === true && !isPresented;
   const isChecked = isPractised && (course ? course.replies !== null : draft.isChecked);
   const isAsking = isPresented ? chosen === null : isPractised && !isChecked;
+  const { course: courseId, stop = '' } = course?.place ?? {};
   useEffect(() => {
-    if (solved && !isAsking) noteShown(getSketchTopic(solved));
-  }, [solved, isAsking]);
+    const place = courseId === undefined ? null : { course: courseId, stop };
+    if (solved && !isAsking) noteShownSketch(solved, place);
+  }, [solved, isAsking, courseId, stop]);
   if (!solved) return null;
   const replies = course?.replies ?? pickAsked(draft.replies, solved);
   const formerKey = course?.isFormerAnswer ? solved.formerKey : null;
@@ -92,7 +93,7 @@ export function useExercise(
     choose,
     reply: (cell, reply) => editReply(subject, cell, replies[cell], reply),
     check() {
-      course?.save(replies, flagIfShown(getSketchTopic(solved)));
+      course?.save(replies, wasSketchShown(solved, course.place) ? { flag: 'shown' } : {});
       if (!course) checkDraft(subject);
       else if (notebook.status.getState().problem === null) deleteDraft(subject);
       choose(markReplies(solved.key, replies).cells.find(({ isRight }) => !isRight)?.cell.id);

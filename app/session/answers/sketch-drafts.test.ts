@@ -1,11 +1,9 @@
-/** Tests of the stored replies to sketches, and of the topic of a sketch. */
+/** Tests of the stored replies to sketches. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { solveText } from '../../../sim-core/sketches/solve-text.ts';
 import { installStorage } from '../../testing/fake-storage.ts';
 import { resetState } from '../../ui/page/state.ts';
 import { listUncheckedSketches } from '../../routes/teach/sketches/unchecked.ts';
 import { checkDraft, editReply, findDraft, getStepSubject, sketchDrafts } from './sketch-drafts.ts';
-import { getSketchTopic } from './sketch-topic.ts';
 
 beforeEach(() => void installStorage(sketchDrafts));
 
@@ -43,14 +41,4 @@ test('“Hand in” names each sketch that has replies and no answer', () => {
   const answers = [{ sketch: 'mine/set', number: 1, text: 'P: a', replies: {} }];
   const unchecked = listUncheckedSketches(pack, answers, sketchDrafts.getState());
   expect(unchecked.map(({ title }) => title)).toEqual(['Set, sketch 2']);
-});
-
-test('another caption or spacing is the same topic, and another event is not', () => {
-  const [plain, disguised, other] = [
-    'P: a>m\nQ: b<m\nask: lamport',
-    '# Mine\nP:   a>m\r\n\nQ: b<m \nask: lamport',
-    'P: a>m\nQ: c b<m\nask: lamport',
-  ].map((text) => getSketchTopic(solveText(text, {}).value));
-  expect(disguised).toBe(plain);
-  expect(other).not.toBe(plain);
 });

@@ -8,9 +8,11 @@ import { findNextLink, type NextLink } from '../../../panels/story/next-stop.ts'
 import type { Course, CourseStop } from '../../../session/course.ts';
 import { withholdsSketch } from '../../../session/courses/withholding.ts';
 import { findAnswer, giveAnswers } from '../../../session/answers/give-answers.ts';
+import type { CoursePlace } from '../../../session/answers/shown-answers.ts';
 
 export interface CourseSketch {
   readonly title: string;
+  readonly place: CoursePlace;
   /** The stored first answer. */
   readonly replies: Replies | null;
   /** True if that answer may come from 0.4.0. */
@@ -43,6 +45,7 @@ export function findCourseSketch(
   const before = open.stops[open.stops.indexOf(stop) - 1];
   return {
     title: sketches.length > 1 ? `${stop.title}: ${number} of ${sketches.length}` : stop.title,
+    place: { course: open.id, stop: `${step} ${number}` },
     replies: stored?.text === text ? stored.replies : null,
     isFormerAnswer: stored?.text === text && !stored.reading,
     isWithheld: withholdsSketch(open, stored?.text === text),

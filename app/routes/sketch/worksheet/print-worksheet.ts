@@ -5,8 +5,7 @@ import { createRoot } from 'react-dom/client';
 import { solveText } from '../../../../sim-core/sketches/solve-text.ts';
 import { readPaperPalette } from '../../../panels/share/image/colors.ts';
 import { printPages } from '../../../panels/share/image/print.ts';
-import { noteShown } from '../../../session/answers/shown-answers.ts';
-import { getSketchTopic } from '../../../session/answers/sketch-topic.ts';
+import { noteShownSketch } from '../../../session/answers/shown-sketches.ts';
 import { Worksheet, type WorksheetContent } from './Worksheet.tsx';
 
 export function printWorksheet(content: WorksheetContent): void {
@@ -20,5 +19,5 @@ export function printWorksheet(content: WorksheetContent): void {
 
 function noteSolutions(text: string): void {
   const solved = solveText(text, {});
-  if (solved.ok) noteShown(getSketchTopic(solved.value));
+  if (solved.ok) noteShownSketch(solved.value);
 }
