@@ -215,6 +215,19 @@ freshTest('a sketch keeps its replies and its course over tabs and reloads', asy
   await expect(stamp(page, 'b')).toHaveValue('');
 });
 
+test('a bookmark of a step returns to its course, and the manual earns a flag', async ({
+  page,
+}) => {
+  await open(page, linkToPack([STEPS.lesson]));
+  await open(page, '#/docs/guide/embedding');
+  await open(page, linkToPack([STEPS.sketch], { id: 'other', title: 'Other' }));
+  const bookmark = await page.context().newPage();
+  await open(bookmark, '#/store/counter?ask');
+  await expect(link(bookmark, 'Mine')).toBeVisible();
+  await answerQuestion(bookmark, 'The counter ends at 11');
+  expect(await listFlags(bookmark)).toEqual(['shown']);
+});
+
 test('an embed starts with a question only if it has one', async ({ page }) => {
   const openEmbedTab = async (hash: string) => {
     await open(page, hash);

@@ -12,6 +12,7 @@ import { course } from './course.ts';
 import type { PageProblem } from './current.ts';
 
 export interface CourseRules {
+  resumeCourse(link: ParsedLink): void;
   applyCourseHiding(shown: RunPayload): RunPayload;
   withholdsAnswer(spec: RunSpec): boolean;
   withholdsRun(spec: PartialSpec): boolean;

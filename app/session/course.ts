@@ -81,6 +81,12 @@ export function setOpenCourse(open: Course): void {
 export function shareCourse(): void {
   const { open } = course.getState();
   if (open && lastCourse.getState()?.id !== open.id) lastCourse.update(() => open);
+  if (isCourseAssumed()) showCourse(open);
+}
+
+/** True in a new tab, until the user does anything in the course with which it has started. */
+export function isCourseAssumed(): boolean {
+  return course.getState().open !== null && tabCourse.get() === null;
 }
 
 /**
@@ -147,10 +153,12 @@ export function findRunStop(spec: PartialSpec): CourseStop | undefined {
   return findStop(spec.scenario, course.getState().open?.stops ?? [], spec);
 }
 
-/** Lists the open course's steps that have a run's lesson or its code. */
-export function listRunStops({ scenario, code }: PartialSpec): readonly CourseStop[] {
-  const stops = course.getState().open?.stops ?? [];
-  return stops.filter((stop) => isAbout(stop, scenario, code));
+/** Lists a course's steps that have a run's lesson or its code. */
+export function listRunStops(
+  { scenario, code }: PartialSpec,
+  open = course.getState().open,
+): readonly CourseStop[] {
+  return (open?.stops ?? []).filter((stop) => isAbout(stop, scenario, code));
 }
 
 /**

@@ -90,6 +90,7 @@ export async function follow(hash: string): Promise<void> {
   const given =
     (!lacksCourseRules() && tryParseLink(link)) || (await parseAfterLoading(link, visit));
   if (!given) return;
+  if (given.ok) courseRules.getState()?.resumeCourse(given.value);
   const refusal = given.ok && courseRules.getState()?.findLinkRefusal(hash, given.value);
   if (refusal) return current.setState(showProblem(refusal));
   const parsed = place === 'explore' ? upgradeLink(given) : given;
