@@ -182,26 +182,27 @@ function findOtherStudentsFiles(
   const groups = [...naming].filter(hasWork).map(({ file }) => getFolder(file));
   const classFolders = new Set(groups.map(getFolder));
   const byFolder = Map.groupBy(sources, ({ file }) => getFolder(file));
-  const isOthers = (source: Source): boolean => {
-    const folder = getFolder(source.file);
-    const beside = byFolder.get(folder)!;
-    const stem = getStem(source.file);
-    const works = beside.filter(hasWork);
-    if (works.length === 0) {
+  const others = [...byFolder].flatMap(([folder, files]) => {
+    const named = files.filter((one) => naming.has(one));
+    if (!files.some(hasWork)) {
       // Nothing in this folder is readable, so the folders beside it show whether it is a group's.
-      const stems = beside.filter((one) => naming.has(one)).map(({ file }) => getStem(file));
-      return naming.has(source) && !isOnePerson(stems) && classFolders.has(getFolder(folder));
+      const isGroup = !isOnePerson(named.map(({ file }) => getStem(file)));
+      return isGroup && classFolders.has(getFolder(folder)) ? named : [];
     }
-    return works.some((work) => {
-      const name = getStem(work.file);
-      // `2.png` is a picture beside `ada.json`, and a student's file beside `1.json`.
-      const isAlike = !isGenericLabel(stem) || isGenericLabel(name);
-      const isOwn = listNamesIn(work).some((typed) => isNamedAfter(stem, typed));
-      return naming.has(work) && isAlike && !isOwn && !isOnePerson([stem, name]);
-    });
-  };
-  const unread = sources.filter((one) => !hasWork(one) && !isInSeries(one, findOwner(one.file)));
-  return new Set(unread.filter(isOthers));
+    const works = named.filter(hasWork);
+    const unread = files.filter((one) => !hasWork(one) && !isInSeries(one, findOwner(one.file)));
+    return unread.filter((one) => works.some((work) => namesAnother(one, work)));
+  });
+  return new Set(others);
+}
+
+/** `2.png` is a picture beside `ada.json`, and another student's file beside `1.json`. */
+function namesAnother(unread: Source, work: Source): boolean {
+  const stem = getStem(unread.file);
+  const workStem = getStem(work.file);
+  if (isGenericLabel(stem) && !isGenericLabel(workStem)) return false;
+  const isOwn = listNamesIn(work).some((name) => isNamedAfter(stem, name));
+  return !isOwn && !isOnePerson([stem, workStem]);
 }
 
 /** Finds the files whose own names may be their students', such as a login or a number. */
@@ -210,14 +211,16 @@ function findNamingFiles(
   findOwner: (file: string) => PathOwner,
 ): ReadonlySet<Source> {
   const toKey = ({ file }: Source): string => nameKey(getStem(file));
-  const namesakes = Map.groupBy(sources, toKey);
+  // A name that several folders have, such as `races.json`, is the assignment's.
+  const unique = [...Map.groupBy(sources, toKey)].flatMap(([key, namesakes]) => {
+    return new Set(namesakes.map(({ file }) => getFolder(file))).size === 1 ? key : [];
+  });
+  const uniqueKeys = new Set(unique);
   const isNaming = (source: Source): boolean => {
     const path = findOwner(source.file);
     if (path.owner.id !== undefined || isInSeries(source, path)) return false;
-    if (listNamesIn(source).some((name) => isNamedAfter(getStem(source.file), name))) return true;
-    // A name that other folders have too, such as `races.json`, is the assignment's.
-    const folder = getFolder(source.file);
-    return namesakes.get(toKey(source))!.every(({ file }) => getFolder(file) === folder);
+    const isTyped = listNamesIn(source).some((name) => isNamedAfter(getStem(source.file), name));
+    return isTyped || uniqueKeys.has(toKey(source));
   };
   return new Set(sources.filter(isNaming));
 }
