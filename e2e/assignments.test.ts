@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { solve } from '../scenarios/testing/assignment-answers.ts';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
 import { toStarter } from '../sim-core/teaching/students-copy.ts';
+import { isDue } from '../sim-core/testing/depth.ts';
 import { findAxeViolations } from './axe.ts';
 import { test } from './fixtures.ts';
 import { open, waitForIdle, LONG_WAIT } from './page-actions.ts';
@@ -118,21 +119,27 @@ test('a teacher’s assignment marks errors, and keeps the draft when it changes
   await expect(page.getByRole('alert')).toContainText('does not call sim.assignment');
 });
 
-test('a teacher tests the grader, and goes to a survivor’s line', async ({ page }) => {
-  test.slow();
-  await open(page, `#/playground/protocol?code=${packCode(TEACHERS)}`);
-  await button(page, 'Run this code').click();
-  await waitForIdle(page);
-  const report = page.getByRole('region', { name: 'Test of the grader' });
-  await button(page, 'Test the grader').click();
-  await waitForIdle(page);
-  await expect(report).toContainText('The solution passes, and the starter fails.');
-  await report
-    .getByRole('button', { name: /^Line 6: / })
-    .first()
-    .click();
-  await expect(code(page)).toBeFocused();
-  await page.keyboard.insertText('/* here */');
-  await expect(code(page)).toContainText(/\/\* here \*\/\s*if \(n < -5\)/);
-  await expect(report).toContainText('This report is out of date.');
-});
+if (isDue('test of the grader')) {
+  test(
+    'a teacher tests the grader, and goes to a survivor’s line',
+    { tag: '@deep' },
+    async ({ page }) => {
+      test.slow();
+      await open(page, `#/playground/protocol?code=${packCode(TEACHERS)}`);
+      await button(page, 'Run this code').click();
+      await waitForIdle(page);
+      const report = page.getByRole('region', { name: 'Test of the grader' });
+      await button(page, 'Test the grader').click();
+      await waitForIdle(page);
+      await expect(report).toContainText('The solution passes, and the starter fails.');
+      await report
+        .getByRole('button', { name: /^Line 6: / })
+        .first()
+        .click();
+      await expect(code(page)).toBeFocused();
+      await page.keyboard.insertText('/* here */');
+      await expect(code(page)).toContainText(/\/\* here \*\/\s*if \(n < -5\)/);
+      await expect(report).toContainText('This report is out of date.');
+    },
+  );
+}

@@ -221,31 +221,39 @@ function defineTests(name: 'Chromium' | 'Firefox'): void {
 
   test('code reaches no server, storage or channel', ({ tab }) => expectConfined(tab, name));
 
-  test('an embed runs in QuickJS without a click, and confirms nothing', async ({ tab }) => {
-    const greedy = `const kept = []; for (;;) kept.push(new Array(1e6).fill(0));`;
-    expect((await open(tab, linkTo(greedy, '&embed'))).problem).toMatch(/memory/);
-    // QuickJS has the stack for the deepest calls that Node allows.
-    const deep = `const f = (n) => n && 1 + f(n - 1), g = (n) => n && [n - 1].map((m) => g(m));
+  // Firefox is slow, so only some commits repeat the other tests there.
+  if (name === 'Firefox' && !isDue('Firefox')) return;
+
+  test(
+    'an embed runs in QuickJS without a click, and confirms nothing',
+    { tag: '@deep' },
+    async ({ tab }) => {
+      const greedy = `const kept = []; for (;;) kept.push(new Array(1e6).fill(0));`;
+      expect((await open(tab, linkTo(greedy, '&embed'))).problem).toMatch(/memory/);
+      // QuickJS has the stack for the deepest calls that Node allows.
+      const deep = `const f = (n) => n && 1 + f(n - 1), g = (n) => n && [n - 1].map((m) => g(m));
       f(1000), g(330);
       const endless = () => endless();
       endless();`;
-    const { problem } = await open(tab, linkTo(deep, '&embed'));
-    expect(problem).toMatch(/^Line 3: .*over 1,024 calls deep/);
-    const prelude = `if ('postMessage' in ${GLOBAL}) throw new Error('This is not QuickJS.');`;
-    const { place, fingerprint } = await open(tab, linkTo(prelude, '&embed'));
-    expect(place).toBe('lab');
-    expect(await runCli('replay', linkTo(prelude))).toMatchObject({ fingerprint });
-    await open(tab, linkTo(prelude));
-    await expectUnconfirmed(tab);
-  });
+      const { problem } = await open(tab, linkTo(deep, '&embed'));
+      expect(problem).toMatch(/^Line 3: .*over 1,024 calls deep/);
+      const prelude = `if ('postMessage' in ${GLOBAL}) throw new Error('This is not QuickJS.');`;
+      const { place, fingerprint } = await open(tab, linkTo(prelude, '&embed'));
+      expect(place).toBe('lab');
+      expect(await runCli('replay', linkTo(prelude))).toMatchObject({ fingerprint });
+      await open(tab, linkTo(prelude));
+      await expectUnconfirmed(tab);
+    },
+  );
 
-  test('code from the offline copy is confined in the same way', async ({ tab }) => {
-    const host = await saveSandbox(tab);
-    await expectConfined(tab, name).finally(() => host.stop());
-  });
-
-  // Firefox takes long over the consent and the watchdog, so only some commits repeat them there.
-  if (name === 'Firefox' && !isDue('Firefox')) return;
+  test(
+    'code from the offline copy is confined in the same way',
+    { tag: '@deep' },
+    async ({ tab }) => {
+      const host = await saveSandbox(tab);
+      await expectConfined(tab, name).finally(() => host.stop());
+    },
+  );
 
   test(
     'code runs only after a click, and gives Node’s fingerprint',

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { packCode } from '../sim-core/spec/protocol-code.ts';
+import { isDue } from '../sim-core/testing/depth.ts';
 import { test } from './fixtures.ts';
 import { BRIEF, open, LONG_WAIT } from './page-actions.ts';
 
@@ -20,21 +21,41 @@ test('Search harder shows the counterexample of a protocol', async ({ page }) =>
   await expect(page).toHaveURL(/check\.run=guided/);
 });
 
-test('the model checker judges a system that never rests', async ({ page }) => {
-  const code = packCode(readFileSync('examples/hidden-bugs/outbox-gap.ts', 'utf8'));
-  await open(page, '#/');
-  const link = `#/explore/playground/protocol?variant=main&code=${code}&${BRIEF}`;
-  await page.evaluate((hash) => window.lightcone.open(hash, { trust: true }), link);
-  const checker = page.getByRole('region', { name: 'All states' });
-  const start = checker.getByRole('button', { name: 'Run the model checker' });
-  await start.click();
-  const proof = checker.getByRole('heading', { name: /^Every state can recover \(model-checked/ });
-  await expect(proof).toBeVisible(LONG_WAIT);
-  await checker.getByRole('combobox', { name: 'Variant to check' }).selectOption('cursor-by-id');
-  await start.click();
-  await expect(checker.getByRole('link', { name: 'Open as a run' })).toBeVisible(LONG_WAIT);
-  await expect(checker).toContainText('the claim stays false in a loop. A shorter run may exist.');
-});
+/** Two updates can cross. Each round repairs that, unless the replica is idle. */
+const NEVER_RESTS = `import { protocol } from 'lightcone';
+export default protocol('Crossed updates', (sim) => {
+  const isIdle = sim.variant('idle', { breaks: 'last' });
+  const replica = sim.role('replica', { state: { value: 0 } });
+  sim.role('db').onStart((me) => [1, 2].forEach((value) => me.send(replica, 'set', { value })));
+  replica.on('set', (me, { value }) => void (me.state.value = value));
+  replica.repeat((me) => {
+    me.sleep(100);
+    if (!isIdle) me.state.value = 2;
+  });
+  sim.atEnd('last', () => replica.state.value === 2);
+});`;
+
+if (isDue('never rests')) {
+  test('the model checker judges a system that never rests', { tag: '@deep' }, async ({ page }) => {
+    const code = packCode(NEVER_RESTS);
+    await open(page, '#/');
+    const link = `#/explore/playground/protocol?variant=main&code=${code}&${BRIEF}`;
+    await page.evaluate((hash) => window.lightcone.open(hash, { trust: true }), link);
+    const checker = page.getByRole('region', { name: 'All states' });
+    const start = checker.getByRole('button', { name: 'Run the model checker' });
+    await start.click();
+    const proof = checker.getByRole('heading', {
+      name: /^Every state can recover \(model-checked/,
+    });
+    await expect(proof).toBeVisible(LONG_WAIT);
+    await checker.getByRole('combobox', { name: 'Variant to check' }).selectOption('idle');
+    await start.click();
+    await expect(checker.getByRole('link', { name: 'Open as a run' })).toBeVisible(LONG_WAIT);
+    await expect(checker).toContainText(
+      'the claim stays false in a loop. A shorter run may exist.',
+    );
+  });
+}
 
 const SENT_TWICE = `import { protocol } from 'lightcone';
 export default protocol('Sent twice', (sim) => {
