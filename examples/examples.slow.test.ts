@@ -22,6 +22,9 @@ describe.each(files)('%s', (file) => {
     expect(lesson.variants.map(({ ends }) => ends).slice(0, 2)).toEqual(expected);
   });
 
+  // A seed of the election takes as long as all the seeds of another example.
+  if (file === 'election.ts' && !searched.includes(file)) return;
+
   it.each(lesson.variants)('$id meets its expectations over seeds', (variant) => {
     const protocol = loadSource(source, variant.id);
     const last = searched.includes(file) ? 200 : 40;

@@ -10,6 +10,7 @@ import { promisify } from 'node:util';
 import playwright from '@playwright/test/package.json' with { type: 'json' };
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../scripts/command.ts';
+import { chooseShare } from '../sim-core/testing/depth.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-managers-'));
 const env = { ...process.env };
@@ -52,10 +53,12 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test.each([
-  ['Yarn', 'npx --yes --package @yarnpkg/cli-dist@4 yarn', 'add'],
-  ['pnpm', 'npx --yes pnpm@12', 'add --allow-build=esbuild'],
-])('the fixture and the library load under %s', async (name, manager, add) => {
+test.each(
+  chooseShare('package managers', [
+    ['Yarn', 'npx --yes --package @yarnpkg/cli-dist@4 yarn', 'add'],
+    ['pnpm', 'npx --yes pnpm@12', 'add --allow-build=esbuild'],
+  ]),
+)('the fixture and the library load under %s', async (name, manager, add) => {
   const home = mkdtempSync(join(folder, name));
   for (const [file, text] of Object.entries(FILES)) writeFileSync(join(home, file), text);
   await run(`${manager} ${add} ${packed}`, home);

@@ -48,21 +48,24 @@ test.each(Object.entries(ORDINARY_DATA))('%s has the same run', async (_, source
   expect(inside).toEqual(observe(loadTrustedScenario(source).value));
 });
 
-test.each([1, 2, 3, 4, 5, 6])('random machine %i has the same run', async (seed) => {
-  const below = createDraws(seed);
-  const { source: machine, actors } = createRandomMachine(below, 15_000);
-  const bindings = actors.map(({ name }) => `${name}: { results: [{ n: 7 }] }`);
-  const options = `input: { n: 1 }, durable: true, actors: { ${bindings} }`;
-  const rest = `${send(...EVENTS)} sim.crash(m, { at: 60, for: 1 }); sim.duration(100);
+test.each(chooseShare('QuickJS machines', [1, 2, 3, 4, 5, 6]))(
+  'random machine %i has the same run',
+  async (seed) => {
+    const below = createDraws(seed);
+    const { source: machine, actors } = createRandomMachine(below, 15_000);
+    const bindings = actors.map(({ name }) => `${name}: { results: [{ n: 7 }] }`);
+    const options = `input: { n: 1 }, durable: true, actors: { ${bindings} }`;
+    const rest = `${send(...EVENTS)} sim.crash(m, { at: 60, for: 1 }); sim.duration(100);
     sim.atEnd('its hash is 0', () => m.state.context.hash === 0);`;
-  const source = writeMachine(`((actors) => ${machine})({})`, options, rest);
-  const observe = (scenario) => {
-    const { fingerprint, verdicts } = run(scenario, toSeedSpec(scenario, 'main', 1));
-    return { fingerprint, verdicts };
-  };
-  const inside = observe((await loadIsolatedScenario(await loadAssets(), source)).value);
-  expect(inside).toEqual(observe(loadTrustedScenario(source).value));
-});
+    const source = writeMachine(`((actors) => ${machine})({})`, options, rest);
+    const observe = (scenario) => {
+      const { fingerprint, verdicts } = run(scenario, toSeedSpec(scenario, 'main', 1));
+      return { fingerprint, verdicts };
+    };
+    const inside = observe((await loadIsolatedScenario(await loadAssets(), source)).value);
+    expect(inside).toEqual(observe(loadTrustedScenario(source).value));
+  },
+);
 
 test.each([
   [

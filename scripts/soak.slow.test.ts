@@ -1,6 +1,6 @@
 /** Every mode of `npm run soak`, and a share of its stages, on one lesson and one model. */
 import { expect, test } from 'vitest';
-import { chooseShare } from '../sim-core/testing/depth.ts';
+import { chooseShare, isDue } from '../sim-core/testing/depth.ts';
 import { STAGES, type StageName } from './soak/options.ts';
 import { runNpmScript } from './testing/npm-script.ts';
 
@@ -34,11 +34,13 @@ test('runs with random faults pass', async () => {
   expect(await soak('raft/election', '--faults=2')).toMatch(/no failures in 2 runs with faults/);
 });
 
-test('a timed soak draws the charts, and walks every state machine far enough', async () => {
-  const output = await soak(LESSON, '--minutes=0.001', '--seed=1', '--each=50', '--steps=200');
-  expect(output).toMatch(RESULTS.charts);
-  expect(output).toMatch(/^Passed after .*: [1-9]\d* runs, .* 200\+ steps each/m);
-});
+if (isDue('timed soak')) {
+  test('a timed soak draws the charts, and walks every state machine far enough', async () => {
+    const output = await soak(LESSON, '--minutes=0.001', '--seed=1', '--each=50', '--steps=200');
+    expect(output).toMatch(RESULTS.charts);
+    expect(output).toMatch(/^Passed after .*: [1-9]\d* runs, .* 200\+ steps each/m);
+  });
+}
 
 async function soak(...args: string[]): Promise<string> {
   const { code, output } = await runNpmScript('soak', ...args);

@@ -5,7 +5,7 @@ import { SCENARIOS } from '../../scenarios/all.ts';
 import { SCENARIOS as LIVE } from '../../scenarios/live/scenarios.ts';
 import { extendRun } from '../../sim-core/run/extend-run.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
-import { chooseLessons, chooseShare } from '../../sim-core/testing/depth.ts';
+import { chooseLessons, chooseShare, isDue } from '../../sim-core/testing/depth.ts';
 import { unwrap } from '../input-error.ts';
 import { replay, save } from './testing/saved.ts';
 import { openStrict, toProtocol } from './testing/strict.ts';
@@ -83,14 +83,14 @@ describe.each([
     `sim.role('b').run((me) => { me.sleep(1500); throw new Error('Oops'); });`,
     "verdict('positive')",
   ],
-])('a protocol with %s', (_, more, assertion) => {
+])('a protocol with %s', (name, more, assertion) => {
   const protocol = toProtocol(COUNTER + more);
 
   test('has the assertion that fits', async () => {
     expect(await checkOptions(await save(protocol))).toContain(assertion);
   });
 
-  test('passes wherever it is saved', () => checkRuns(protocol));
+  if (isDue(name)) test('passes wherever it is saved', () => checkRuns(protocol));
 });
 
 test('a protocol that does nothing is saved as unexercised', async () => {

@@ -9,7 +9,7 @@ import { referenceStepper } from '../kernel/stepper.ts';
 import { extractSteps } from '../run/extract-steps.ts';
 import type { RunResult } from '../run/run.ts';
 import { withSteps } from '../run/steps.ts';
-import { byDepth } from '../testing/depth.ts';
+import { byDepth, chooseShare } from '../testing/depth.ts';
 import { getRunTrace, getVerdict, listEvents, loadBody } from '../testing/user-protocol.ts';
 import { loadSource, replayLink, toLink, toSource, unwrap } from '../testing/user-protocol.ts';
 import { lightCone, relation } from '../trace/causality.ts';
@@ -139,9 +139,19 @@ function replayAsSteps(result: RunResult): RunResult {
 }
 
 describe.each([
-  ...CASES.map(([faults, names]) => ['handlers', faults, names, toBody]),
-  ...SERVED_CASES.map((faults) => ['served requests', faults, NAMES, toServedBody]),
-  ...INVOKING_CASES.map((faults) => ['invocations', faults, NAMES, toInvokingBody]),
+  ...chooseShare('handlers', CASES).map(([faults, names]) => ['handlers', faults, names, toBody]),
+  ...chooseShare('served requests', SERVED_CASES).map((faults) => [
+    'served requests',
+    faults,
+    NAMES,
+    toServedBody,
+  ]),
+  ...chooseShare('invocations', INVOKING_CASES).map((faults) => [
+    'invocations',
+    faults,
+    NAMES,
+    toInvokingBody,
+  ]),
 ])('%s with “%s” and %s', (_, faults, names, createBody) => {
   const protocol = load(createBody(faults, names));
 

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import * as library from '../../../package/index.ts';
+import { chooseShare } from '../../../sim-core/testing/depth.ts';
 import { getVerdict, replayLink, toSource } from '../../../sim-core/testing/user-protocol.ts';
 import { runLightcone } from '../../testing/command.ts';
 
@@ -65,16 +66,19 @@ test.each([
   expect(isViolated(claims.find((one) => one.claim === claim).run.link, claim)).toBe(true);
 });
 
-test.each([CHECK, 'explore crowd.ts --depth 5', 'check store/counter --seeds 30 --cores 1'])(
-  'the shards of %s keep the value',
-  async (plain) => {
-    const line = `${plain} --param ${plain.includes('crowd') ? 'clients=4' : 'think=1'}`;
-    for (const part of [1, 2]) await run(`${line} --shard ${part}/2 --out ${part}.json`);
-    const merged = await json('merge 1.json 2.json');
-    expect(merged).toEqual(await json(line));
-    expect(merged).not.toEqual(await json(plain));
-  },
-);
+test.each(
+  chooseShare('shards with a value', [
+    CHECK,
+    'explore crowd.ts --depth 5',
+    'check store/counter --seeds 30 --cores 1',
+  ]),
+)('the shards of %s keep the value', async (plain) => {
+  const line = `${plain} --param ${plain.includes('crowd') ? 'clients=4' : 'think=1'}`;
+  for (const part of [1, 2]) await run(`${line} --shard ${part}/2 --out ${part}.json`);
+  const merged = await json('merge 1.json 2.json');
+  expect(merged).toEqual(await json(line));
+  expect(merged).not.toEqual(await json(plain));
+});
 
 test.each(['clients', 'client=2', 'clients=9', 'clients=1 --param clients=2'])(
   '--param %s has the error of run',

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { runJob } from '../../../sim-core/jobs/execute.ts';
-import { byDepth } from '../../../sim-core/testing/depth.ts';
+import { byDepth, isDue } from '../../../sim-core/testing/depth.ts';
 import { loadProtocolArguments } from '../../protocol/arguments.ts';
 import { checkProtocols } from '../check.ts';
 import { merge } from '../merge.ts';
@@ -140,17 +140,19 @@ test('a file that does not load is named, and the others are checked', async () 
   );
 });
 
-test('several files share the threads, and the progress names the file', async () => {
-  const effort = ['--effort', byDepth('0.1', '1')];
-  const args = [starter, rare, '--seeds', '10', ...effort];
-  const loaded = await loadProtocolArguments('check', args);
-  const lines = [];
-  const progress = (line) => lines.push(line);
-  expect(await checkProtocols(loaded.value, { ...terminal, progress }, 2)).toEqual(
-    await check(starter, rare, ...effort),
-  );
-  expect([...new Set(lines.map((line) => line.split(': ')[0]))]).toEqual([starter, rare, '']);
-});
+if (isDue('several files')) {
+  test('several files share the threads, and the progress names the file', async () => {
+    const effort = ['--effort', byDepth('0.1', '1')];
+    const args = [starter, rare, '--seeds', '10', ...effort];
+    const loaded = await loadProtocolArguments('check', args);
+    const lines = [];
+    const progress = (line) => lines.push(line);
+    expect(await checkProtocols(loaded.value, { ...terminal, progress }, 2)).toEqual(
+      await check(starter, rare, ...effort),
+    );
+    expect([...new Set(lines.map((line) => line.split(': ')[0]))]).toEqual([starter, rare, '']);
+  });
+}
 
 test.each([
   [[rare, '--shard', '1/2'], '--shard takes one protocol at a time.'],

@@ -5,6 +5,7 @@ import { startMinimizing } from '../../../sim-core/explore/minimize.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { run } from '../../../sim-core/run/run.ts';
 import { parseLink } from '../../../sim-core/spec/schema.ts';
+import { chooseShare } from '../../../sim-core/testing/depth.ts';
 import { getVerdict, unwrap } from '../../../sim-core/testing/user-protocol.ts';
 import { explore } from '../explore.ts';
 
@@ -56,7 +57,7 @@ describe('Paxos', () => {
   });
 });
 
-test.each(['models/election --size 2', 'raft/election --variant three'])(
+test.each(chooseShare('elections', ['models/election --size 2', 'raft/election --variant three']))(
   'the elections of %s can fail forever, with higher terms',
   (name) => {
     const { claims } = JSON.parse(typed(`${name} --liveness --states 2000 --json`).out);

@@ -1,6 +1,7 @@
 /** `grade` on threads: a crash, an interruption, the number of cores, and the test of a grader. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { isDue } from '../../../sim-core/testing/depth.ts';
 import { grade } from '../grade.ts';
 import { openTerminal } from '../../terminal.ts';
 import { write } from './testing/folder.ts';
@@ -65,13 +66,15 @@ test.each([
   await expect.poll(() => process.listeners(signal), { timeout: 30_000 }).toEqual(others);
 });
 
-test('--mutants fails a grader that lets a mutant pass without a reason', async () => {
-  const unchecked = SOLUTION.replace('count++;', 'count++;\n    me.state.last = me.state.count;');
-  const { out, exit } = await call(write({ 'mine.ts': unchecked }), '--mutants');
-  expect(out).toMatch(/^The solution passes, and the starter fails\./);
-  expect(out).toMatch(/line 7 +`me\.state\.last = me\.state\.count;?` is removed\n +No reason/);
-  expect(exit).toBe(1);
-  const strict = await call(write({ 'mine.ts': SOLUTION }), '--mutants', '--json');
-  expect(JSON.parse(strict.out)).toMatchObject({ survivors: [], problems: [] });
-  expect(strict.exit).toBe(0);
-});
+if (isDue('weak grader')) {
+  test('--mutants fails a grader that lets a mutant pass without a reason', async () => {
+    const unchecked = SOLUTION.replace('count++;', 'count++;\n    me.state.last = me.state.count;');
+    const { out, exit } = await call(write({ 'mine.ts': unchecked }), '--mutants');
+    expect(out).toMatch(/^The solution passes, and the starter fails\./);
+    expect(out).toMatch(/line 7 +`me\.state\.last = me\.state\.count;?` is removed\n +No reason/);
+    expect(exit).toBe(1);
+    const strict = await call(write({ 'mine.ts': SOLUTION }), '--mutants', '--json');
+    expect(JSON.parse(strict.out)).toMatchObject({ survivors: [], problems: [] });
+    expect(strict.exit).toBe(0);
+  });
+}

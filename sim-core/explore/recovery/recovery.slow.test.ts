@@ -59,9 +59,11 @@ describe('lasting damage is a violation', () => {
     expect(row.example.sentence).toMatch(/repeats? forever/);
   });
 
-  it('in a loop with a growing counter', () => {
-    expectLasting(check(toReplica(repeat('me.state.ticks++')), 200), ['loop']);
-  });
+  if (isDue('growing counter')) {
+    it('in a loop with a growing counter', () => {
+      expectLasting(check(toReplica(repeat('me.state.ticks++')), 200), ['loop']);
+    });
+  }
 
   it.each(isDue('no loop') ? [1] : [])('at the planned end, if no loop repeats', () => {
     const grows = repeat(`me.state.log = [(me.state.ticks++).toString(36).replace(/\\d/g, 'x')]`);
@@ -90,16 +92,18 @@ describe('lasting damage is a violation', () => {
     expect(loadBody(toReplica(beats)).find('last', UNTIL_FOUND).outcome).toBe('violated');
   });
 
-  it('in a system that stops resting only after the damage', () => {
-    const retries = `replica.repeat((me) => {
+  if (isDue('late unrest')) {
+    it('in a system that stops resting only after the damage', () => {
+      const retries = `replica.repeat((me) => {
       me.waitUntil(() => me.state.log.length > 0);
       me.sleep(100);
       me.state.ticks++;
     })`;
-    const protocol = loadBody(toReplica(retries).replace(PLAIN_SET, NOTING_SET));
-    const { report } = protocol.runJob('explore', { options: UNTIL_FOUND, states: 3000 });
-    expect(report.findings).toMatchObject([{ outcome: 'violated', continuation: {} }]);
-  });
+      const protocol = loadBody(toReplica(retries).replace(PLAIN_SET, NOTING_SET));
+      const { report } = protocol.runJob('explore', { options: UNTIL_FOUND, states: 3000 });
+      expect(report.findings).toMatchObject([{ outcome: 'violated', continuation: {} }]);
+    });
+  }
 
   it('in the guided search, which shortens the run', () => {
     const { examples, report } = loadBody(toReplica(POLL)).runJob('guided', { effort: 0.01 });

@@ -1,5 +1,6 @@
 /** Violations that need a long timer to fire beside a heartbeat. */
 import { expect, it } from 'vitest';
+import { isDue } from '../../testing/depth.ts';
 import { loadBody } from '../../testing/user-protocol.ts';
 
 /** The shard aborts unless a commit arrives in time. `beat` is the type of the heartbeat. */
@@ -37,13 +38,15 @@ it.each([
   );
 });
 
-it('reports a partition that an unrelated heartbeat does not repair', () => {
-  const fault = 'sim.partition(shard, { at: [0, 30], for: 30 });';
-  const find = (settings) =>
-    loadBody(commit(fault, settings)).find('agree', { budgets: { partitions: 1 } }).outcome;
-  expect(find({})).toBe('violated');
-  expect(find({ beat: REPEATS_COMMIT, timeout: 100 })).toBe('not judged');
-});
+if (isDue('partition beside a heartbeat')) {
+  it('reports a partition that an unrelated heartbeat does not repair', () => {
+    const fault = 'sim.partition(shard, { at: [0, 30], for: 30 });';
+    const find = (settings) =>
+      loadBody(commit(fault, settings)).find('agree', { budgets: { partitions: 1 } }).outcome;
+    expect(find({})).toBe('violated');
+    expect(find({ beat: REPEATS_COMMIT, timeout: 100 })).toBe('not judged');
+  });
+}
 
 it('waits for a heartbeat that repairs the loss only after many rounds', () => {
   const beat = "++me.state.beats % 5 ? 'ping' : 'commit'";

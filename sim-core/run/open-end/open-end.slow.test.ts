@@ -1,6 +1,7 @@
 /** The end of a run without `sim.duration`. */
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
+import { isDue } from '../../testing/depth.ts';
 import { getVerdict, loadBody, replayLink, toLink } from '../../testing/user-protocol.ts';
 import { findOrdinaryEnd } from '../live/ordinary-end.ts';
 import { buildCluster, run } from '../run.ts';
@@ -328,7 +329,8 @@ it('reaches a user’s edit after its usual end, in an ordinary and in a live ru
 });
 
 it('passes the check of a slow timer', () => {
-  for (const body of [after(3000), after(3000) + HEARTBEAT, after(3_600_000) + HEARTBEAT])
+  const busy = isDue('slow timers') ? [3000, 3_600_000] : [];
+  for (const body of [after(3000), ...busy.map((time) => after(time) + HEARTBEAT)])
     expect(
       loadBody(body + DONE)
         .check(5)

@@ -170,9 +170,9 @@ beforeEach(() => {
 
 const BATCHES = Array.from({ length: 100 }, (_, batch) => batch);
 
-/** CI runs four batches, which the commit chooses. */
+/** CI runs two batches, which the commit chooses. */
 const CHOSEN = byDepth(
-  chooseShare('machines', BATCHES).filter((_, index) => index % 4 === 0),
+  chooseShare('machines', BATCHES).filter((_, index) => index % 8 === 0),
   BATCHES,
 );
 
