@@ -277,3 +277,13 @@ describe('groups that have at most one readable file', () => {
     expect([rows, unclear]).toEqual([['jd123', 'xy456 !', 'zz789 !'], null]);
   });
 });
+
+test('a namesake in another group hides no student of an unreadable group', async () => {
+  const { rows } = await list({
+    'Group A/alex.pdf': '%PDF',
+    'Group A/bob.pdf': '%PDF',
+    'Group B/alex.json': file('Alex Roe', '1'),
+    'Group B/cy.json': file('Cy', '2'),
+  });
+  expect(rows).toEqual(['Alex Roe', 'Cy', '(alex.pdf) !', '(bob.pdf) !']);
+});

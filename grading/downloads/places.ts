@@ -184,13 +184,13 @@ function findOtherStudentsFiles(
   const byFolder = Map.groupBy(sources, ({ file }) => getFolder(file));
   const others = [...byFolder].flatMap(([folder, files]) => {
     const named = files.filter((one) => naming.has(one));
+    const unread = files.filter((one) => !hasWork(one) && !isInSeries(one, findOwner(one.file)));
     if (!files.some(hasWork)) {
       // Nothing in this folder is readable, so the folders beside it show whether it is a group's.
-      const isGroup = !isOnePerson(named.map(({ file }) => getStem(file)));
-      return isGroup && classFolders.has(getFolder(folder)) ? named : [];
+      const isGroup = named.length > 0 && !isOnePerson(unread.map(({ file }) => getStem(file)));
+      return isGroup && classFolders.has(getFolder(folder)) ? unread : [];
     }
     const works = named.filter(hasWork);
-    const unread = files.filter((one) => !hasWork(one) && !isInSeries(one, findOwner(one.file)));
     return unread.filter((one) => works.some((work) => namesAnother(one, work)));
   });
   return new Set(others);
