@@ -1,8 +1,5 @@
-/**
- * A coordinator collects votes and announces one outcome. It crashes once in each run. All decide
- * alike if every node keeps its disk, and all decide if every crashed node restarts.
- */
-import { protocol, type Mark, type Node, type ProtocolHistory } from 'lightcone';
+/** A coordinator collects votes and announces one outcome. It crashes once in each run. */
+import { protocol, type Mark, type Node, type ProtocolHistory, type Sim } from 'lightcone';
 
 type Outcome = 'commit' | 'abort';
 /** Only a live run has several transactions. Messages name each one after the first. */
@@ -16,20 +13,7 @@ type Messages = {
 
 const tag = ({ transaction = 1 }: Tag) => (transaction > 1 ? { transaction } : undefined);
 
-export default protocol<Messages>('Two-phase commit', (sim) => {
-  const noLog = sim.variant('no log', { breaks: 'all decide alike' });
-  const staysDown = sim.variant('coordinator stays down', { breaks: 'all decide' });
-
-  const coordinator = sim.role('coordinator', {
-    state: {
-      transaction: 1,
-      prepared: new Set<string>(),
-      acks: new Set<string>(),
-      outcome: null as Outcome | null,
-    },
-    durable: noLog ? ['transaction'] : ['transaction', 'outcome'],
-    show: ['outcome'],
-  });
+function addParticipants(sim: Sim<Messages>) {
   const participants = sim.role('participant', {
     count: sim.parameter('participants', 3, { min: 2, max: 6, explore: 2 }),
     state: {
@@ -41,6 +25,51 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
     durable: ['transaction', 'vote', 'outcome', 'nextVote'],
     show: ['vote', 'outcome'],
   });
+  participants.on('prepare', (me, { transaction }) => {
+    if (!join(me, transaction)) return;
+    const yes = (me.state.vote ??= me.state.outcome === null && castVote(me));
+    if (!yes) me.record((me.state.outcome ??= 'abort'), tag(me.state));
+    me.reply('vote', { yes, ...tag(me.state) });
+  });
+  participants.on('decision', (me, { outcome, transaction }) => {
+    if (!join(me, transaction)) return;
+    me.state.outcome ??= outcome;
+    me.record(me.state.outcome, tag(me.state));
+    me.reply('ack', tag(me.state));
+  });
+  participants.command('vote', { answer: ['no', 'yes'] }, (me, { answer }) => {
+    me.state.nextVote = answer === 'yes';
+    me.note(`${me.name} will vote ${answer} when it is next asked`);
+  });
+  // The vote is a user’s choice. Otherwise it is yes, except by chance in the first transaction.
+  function castVote(me: Node<typeof participants>): boolean {
+    const { nextVote, transaction } = me.state;
+    me.state.nextVote = null;
+    return nextVote ?? (transaction > 1 || me.chance(0.9, 'its vote'));
+  }
+  // Moves on to a newer transaction. Returns false for a late message of an older one.
+  function join(me: Node<typeof participants>, transaction = 1): boolean {
+    if (transaction > me.state.transaction)
+      me.state = { ...me.state, transaction, vote: null, outcome: null };
+    return transaction === me.state.transaction;
+  }
+  return participants;
+}
+
+export default protocol<Messages>('Two-phase commit', (sim) => {
+  const noLog = sim.variant('no log', { breaks: 'all decide alike' });
+  const staysDown = sim.variant('coordinator stays down', { breaks: 'all decide' });
+  const coordinator = sim.role('coordinator', {
+    state: {
+      transaction: 1,
+      prepared: new Set<string>(),
+      acks: new Set<string>(),
+      outcome: null as Outcome | null,
+    },
+    durable: noLog ? ['transaction'] : ['transaction', 'outcome'],
+    show: ['outcome'],
+  });
+  const participants = addParticipants(sim);
 
   function decide(me: Node<typeof coordinator>, outcome: Outcome): void {
     me.state.outcome = outcome;
@@ -69,20 +98,7 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
     if (me.state.acks.add(from).size === participants.count) me.cancelTimer('resend');
   });
 
-  participants.on('prepare', (me, { transaction }) => {
-    if (!join(me, transaction)) return;
-    const yes = (me.state.vote ??= me.state.outcome === null && castVote(me));
-    if (!yes) me.record((me.state.outcome ??= 'abort'), tag(me.state));
-    me.reply('vote', { yes, ...tag(me.state) });
-  });
-  participants.on('decision', (me, { outcome, transaction }) => {
-    if (!join(me, transaction)) return;
-    me.state.outcome ??= outcome;
-    me.record(me.state.outcome, tag(me.state));
-    me.reply('ack', tag(me.state));
-  });
-
-  // The commands of a live run. A transaction begins when all have acknowledged the previous one.
+  // In a live run, a transaction begins when all have acknowledged the previous one.
   coordinator.command('transaction', (me) => {
     me.invoke('transaction');
     const isOver = () => me.state.acks.size === participants.count;
@@ -96,22 +112,6 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
     me.record(`${me.state.outcome}`, { transaction });
     me.ok(me.state.outcome);
   });
-  participants.command('vote', { answer: ['no', 'yes'] }, (me, { answer }) => {
-    me.state.nextVote = answer === 'yes';
-    me.note(`${me.name} will vote ${answer} when it is next asked`);
-  });
-  // The vote is a user’s choice. Otherwise it is yes, except by chance in the first transaction.
-  function castVote(me: Node<typeof participants>): boolean {
-    const { nextVote, transaction } = me.state;
-    me.state.nextVote = null;
-    return nextVote ?? (transaction > 1 || me.chance(0.9, 'its vote'));
-  }
-  // Moves on to a newer transaction. Returns false for a late message of an older one.
-  function join(me: Node<typeof participants>, transaction = 1): boolean {
-    if (transaction > me.state.transaction)
-      me.state = { ...me.state, transaction, vote: null, outcome: null };
-    return transaction === me.state.transaction;
-  }
 
   sim.network({ latency: [1, 20] });
   sim.crash(coordinator, staysDown ? { at: [0, 50] } : { at: [0, 50], for: [1, 5] });

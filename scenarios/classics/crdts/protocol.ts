@@ -1,5 +1,5 @@
 /** A cart holds milk. The phone removes it and may add it again, while the laptop adds eggs. */
-import { protocol, type Mark, type Node, type ProtocolHistory } from '#lightcone';
+import { protocol, type Mark, type Node, type ProtocolHistory, type Sim } from '#lightcone';
 
 /** Each add has a unique tag, such as "milk#2". `time` is a Lamport clock. */
 type Cart = { added: string[]; removed: string[]; time: number; by: string };
@@ -216,7 +216,10 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
       order: [2, 0, 1, 3],
     },
   );
+  declareSteps(sim);
+});
 
+function declareSteps(sim: Sim<Messages>): void {
   sim.step('The phone removes the milk, and sends its cart.', {
     mark: 'remove',
     node: 'phone',
@@ -245,4 +248,4 @@ export default protocol<Messages>('CRDTs and the shopping cart', (sim) => {
     label: 'An add is lost',
     looksBeyond: true,
   });
-});
+}

@@ -1,5 +1,5 @@
 /** Single-decree Paxos. P1 proposes x and P2 proposes y to three acceptors. */
-import { protocol, type ProtocolHistory } from '#lightcone';
+import { protocol, type ProtocolHistory, type Sim } from '#lightcone';
 
 type Ballot = { ballot: number };
 type Proposal = { ballot: number; value: string };
@@ -198,7 +198,10 @@ export default protocol<Phase1 & Phase2>('Paxos', (sim) => {
     },
     { variants: ['retries at once'], stop: { receive: 'prepare' }, order: [1, 3, 0, 2] },
   );
+  declareSteps(sim);
+});
 
+function declareSteps(sim: Sim<Phase1 & Phase2>): void {
   sim.step(
     `{node} has promises for {name} from {nodes.0} and {nodes.1}, a majority, so it may start phase
       2.`,
@@ -231,4 +234,4 @@ export default protocol<Phase1 & Phase2>('Paxos', (sim) => {
       breaks agreement.`,
     { violated: 'agreement', label: '{data} is chosen too' },
   );
-});
+}

@@ -1,5 +1,5 @@
 /** Two-phase commit. A coordinator collects votes and announces one outcome. It crashes once. */
-import { protocol, type Mark, type Node, type ProtocolHistory } from '#lightcone';
+import { protocol, type Mark, type Node, type ProtocolHistory, type Sim } from '#lightcone';
 
 type Outcome = 'commit' | 'abort';
 /** Only a live run has several transactions. Messages name each one after the first. */
@@ -12,6 +12,8 @@ type Messages = {
 };
 
 const tag = ({ transaction = 1 }: Tag) => (transaction > 1 ? { transaction } : undefined);
+const count = (marks: readonly Mark[], ...labels: string[]) =>
+  new Set(marks.filter(({ label }) => labels.includes(label)).map(({ node }) => node)).size;
 
 const ALIKE = 'all decide alike';
 const ALL_DECIDE = 'all decide';
@@ -141,8 +143,6 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
   sim.crash(coordinator, staysDown ? { at: [8, 45] } : { at: [8, 45], for: [2, 6] });
   sim.explore({ longTimers: ['resend'] });
 
-  const count = (marks: readonly Mark[], ...labels: string[]) =>
-    new Set(marks.filter(({ label }) => labels.includes(label)).map(({ node }) => node)).size;
   const inEachTransaction =
     (holds: (marks: Mark[]) => boolean) =>
     ({ marks }: ProtocolHistory<Tag | null>) => {
@@ -233,7 +233,10 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
       order: [1, 2, 0, 3],
     },
   );
+  declareSteps(sim);
+});
 
+function declareSteps(sim: Sim<Messages>): void {
   sim.step('{node} votes yes, which is a promise to commit if it is asked to.', {
     draw: 'span start',
     label: 'A yes vote: in doubt',
@@ -267,4 +270,4 @@ export default protocol<Messages>('Two-phase commit', (sim) => {
     earlier: { voter: { draw: 'span start' } },
     looksBeyond: true,
   });
-});
+}
